@@ -271,6 +271,7 @@ void user_lose_profile(void)
         free(path);
     }
     world->has_lost_profile = true;
+    memset(world->kept, 0, sizeof world->kept);
     world->is_following = false;
 }
 
@@ -318,6 +319,7 @@ bool place_equals(const char *top, const struct manifest *m)
 
 void check_nothing_lost(void)
 {
+    keeping_check();
     (void)places_find_contents(world->root);
     for (int content = 0; content <= world->last_content; content++) {
         if (world->is_own[content] && !is_found[content]) {
@@ -493,7 +495,7 @@ void check_no_leftovers(unsigned place)
         globfree(&found);
     }
     (void)nftw(directory, note_older_file, WALK_FDS, FTW_PHYS);
-    if (older_file != NULL) {
+    if (older_file != NULL && !world->keeps) {
         sim_fail("a file of an older version is left: %s", older_file);
     }
     free(pattern);

@@ -521,6 +521,7 @@ ALWAYS(const struct roster_member *group_me(const struct group *g),
        roster_find(group_roster(g), profile_user_id(g->core->profile)))
 ALWAYS(bool hostcmd_is_down(const struct hostcmd *h), false)
 ALWAYS(bool hostcmd_is_cut_off(const struct hostcmd *h), false)
+ALWAYS(const char *hostcmd_duplicate(const struct hostcmd *h), NULL)
 ALWAYS(size_t session_count(const struct session *s), 0)
 ALWAYS(size_t session_logins(const struct session *s), 1)
 ALWAYS(const char *session_refusal_at(const struct session *s, const char *pin),

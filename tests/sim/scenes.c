@@ -179,6 +179,48 @@ static void download_during_revert(void)
     free(top);
 }
 
+/* The first has put the files back, and its share has not stored them yet. */
+static void revert_during_publication(void)
+{
+    char *top = place_top(HOME);
+    unsigned first;
+
+    download_two_versions(HOME);
+    expect(sim_await(ask_share(HOME)) == 0, "it becomes an original");
+    first = ask_revert(0);
+    run_revert_until(HOME, true);
+    run_revert_until(HOME, false);
+    sim_hang_jobs();
+    world->versions[1].open_reverts++;
+    (void)ask((struct command){.kind = COMMAND_REVERT,
+                               .version = world->versions[1].listing.hash});
+    sim_run_for(REST_MS);
+    expect(place_has(top, 0, false), "a second revert waits");
+    sim_resume_jobs();
+    expect(sim_await(first) == 0, "the first is published");
+    free(top);
+}
+
+static void new_download_during_publication(void)
+{
+    char *top = place_top(HOME);
+
+    download_two_versions(HOME);
+    (void)ask_revert(0);
+    run_revert_until(HOME, true);
+    run_revert_until(HOME, false);
+    sim_hang_jobs();
+    (void)sim_await(ask_at(COMMAND_FORGET, HOME));
+    world->has_adopted = true;
+    (void)ask((struct command){.kind = COMMAND_DOWNLOAD_FILE,
+                               .path = place_directory(HOME),
+                               .options = COMMAND_OPTION_ADOPT});
+    sim_run_for(REST_MS);
+    expect(place_has(top, 0, false), "a download without a row waits too");
+    sim_resume_jobs();
+    free(top);
+}
+
 static void restore_during_revert(void)
 {
     unsigned restore;
@@ -295,6 +337,7 @@ static void (*const scenes[])(void) = {
     new_main_copy_during_fetch, new_version_during_share,
     unplug_after_renames,       undo_after_slow_removal,
     expiry_during_removal,      download_during_revert,
+    revert_during_publication,  new_download_during_publication,
 };
 enum { SCENES = sizeof scenes / sizeof *scenes, MOMENTS = 24 };
 

@@ -19,6 +19,7 @@
 struct core;
 struct event;
 struct index_row;
+struct item_record;
 struct manifest;
 struct manifest_file;
 
@@ -113,6 +114,11 @@ struct world {
 
     /* Of stick.c. Only a disk that the profile knows is unplugged. */
     bool has_stick, is_stick_known, is_unplugged;
+
+    /* Of keeping.c. `import` makes copies without --keep. */
+    bool keeps, has_imported;
+    uint8_t kept[SIM_PLACES][SIM_CONTENTS];
+    unsigned long kept_count; /* of all seeds */
 
     /* Of apart.c. */
     bool is_held[SIM_PLACES];
@@ -230,6 +236,12 @@ void apart_check_roles(const struct core *c);
 /* The row at a place, or NULL; of two the unfinished one, and of namesakes the
  * main one. */
 const struct index_row *apart_row(const struct core *c, unsigned place);
+
+/* ---- keeping.c ---- */
+
+void keeping_check(void);
+void keeping_accept_changes(void); /* that the user has just made */
+void keeping_note_removal(const struct item_record *r);
 
 /* ---- turns.c ---- */
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: MIT */
-/* sim_copy [--turns | --all | --scenes] [SEEDS [FIRST]]: an author publishes
- * versions, while a user gives commands, changes her copies, unplugs one and
- * has the engine killed. No byte of hers is lost, success is true, no command
- * changes a place that it does not name, a rule catches up by itself, and in
- * the end each place gives the same result, whatever its past. One seed alone
- * shows its log, and keeps its files. With --turns the author has two computers
- * (turns.c). With --all the user gives every command that can be played
- * (commands.c). With --scenes each seed plays one rare order of events
- * (scenes.c).
+/* sim_copy [--turns | --all | --scenes | --keep] [SEEDS [FIRST]]: an author
+ * publishes versions, while a user gives commands, changes her copies, unplugs
+ * one and has the engine killed. No byte of hers is lost, success is true, no
+ * command changes a place that it does not name, a rule catches up by itself,
+ * and in the end each place gives the same result, whatever its past. One seed
+ * alone shows its log, and keeps its files. With --turns the author has two
+ * computers (turns.c). With --all the user gives every command that can be
+ * played (commands.c). With --scenes each seed plays one rare order of events
+ * (scenes.c). --keep is --all with that option on each download (keeping.c).
  */
 #include "config.h"
 
@@ -260,6 +260,12 @@ unsigned sim_send(struct command command)
         world->has_original &&
         (command.kind == COMMAND_REMOVE || command.kind == COMMAND_FORGET ||
          command.kind == COMMAND_CLEAR);
+    world->has_imported |= command.kind == COMMAND_IMPORT;
+    if (world->keeps && !world->has_original && command.version == NULL &&
+        (command.kind == COMMAND_DOWNLOAD_FILE ||
+         command.kind == COMMAND_FOLLOW)) {
+        command.options |= COMMAND_OPTION_KEEP;
+    }
     command.request = last_request;
     command.group = group;
     sim_trace("command %u: %s %s %.8s %s %s, options %#llx", last_request,
@@ -576,7 +582,9 @@ static void act(void)
 
         (void)download(sim_below(SIM_PLACES), adopts);
     } else if (kind < 16 && may_touch) {
+        keeping_check();
         touch_copy();
+        keeping_accept_changes();
     } else if (kind == 16 && may_control && world->is_folder) {
         download_some();
     } else if (kind > 16 && may_control) {
@@ -822,7 +830,7 @@ static void run_seed(void)
         (void)mkdir(directory, 0700);
         free(directory);
     }
-    world->is_folder = sim_chance(80);
+    world->is_folder = sim_chance(80) || world->keeps;
     world->has_stick = (world->seed & 16) != 0;
     world->role = world->sends_all ? world->seed % ROLES : ROLE_MEMBER;
     if (world->plays_scenes) {
@@ -884,6 +892,8 @@ static void begin_world(const char *parent, uint64_t seed, bool is_verbose)
                             .takes_turns = world->takes_turns,
                             .sends_all = world->sends_all,
                             .plays_scenes = world->plays_scenes,
+                            .keeps = world->keeps,
+                            .kept_count = world->kept_count,
                             .tally = world->tally,
                             .acts_left = ACTS,
                             .last_content = CONTENT_EMPTY,
@@ -899,8 +909,9 @@ int main(int argc, char **argv)
 {
     const bool takes_turns = argc > 1 && strcmp(argv[1], "--turns") == 0;
     const bool plays_scenes = argc > 1 && strcmp(argv[1], "--scenes") == 0;
+    const bool keeps = argc > 1 && strcmp(argv[1], "--keep") == 0;
     const bool sends_all =
-        plays_scenes || (argc > 1 && strcmp(argv[1], "--all") == 0);
+        keeps || plays_scenes || (argc > 1 && strcmp(argv[1], "--all") == 0);
     const int at = takes_turns || sends_all ? 2 : 1;
     const unsigned long seeds = argc > at ? strtoul(argv[at], NULL, 10) : 1;
     const unsigned long first =
@@ -915,6 +926,7 @@ int main(int argc, char **argv)
     }
     world->takes_turns = takes_turns;
     world->sends_all = sends_all;
+    world->keeps = keeps;
     world->plays_scenes = plays_scenes;
     commands_check_table();
     if (sends_all) {
@@ -939,5 +951,9 @@ int main(int argc, char **argv)
            "untouched places checked\n",
            seeds, failures, world->steps, world->kills, world->successes,
            world->holds);
+    if (keeps) {
+        printf("%lu kept files checked\n", world->kept_count);
+        failures += world->kept_count == 0;
+    }
     return failures == 0 && world->successes > 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }

@@ -17,4 +17,7 @@ for seed in 1446 3043 427 533 798 1560 4115 246 6849 6671 6758; do
 done
 # 3746: a further copy is made of a version that is no longer listed.
 "$sim" --all 2 3746 || exit
+# 881416, 882247: a second revert, or a rule, comes between a revert and its publication.
+"$sim" --all 2 881416 && "$sim" --all 3 882246 || exit
+"$sim" --keep 24 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 100

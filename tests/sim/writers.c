@@ -61,6 +61,7 @@ int wrap_removal_take(struct profiledb *db, const struct item_record *r,
                       const struct bitfield *placed, struct err *e)
 {
     check_writer("a removal", r);
+    keeping_note_removal(r);
     return real_removal_take(db, r, placed, e);
 }
 

@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: MIT */
+/* keeping: the model for `sim_copy --keep`. A content that an update finds in a
+ * copy stays there if the new version has neither it nor a file at its path.
+ * The model reads the disk and the manifests, not the engine's list. */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/store/itemrecord.h"
+#include "engine/local/update/apply.h"
+#include "sim/sim.h"
+#include "util/bitfield.h"
+#include "wire/manifest.h"
+
+/* While an update is unfinished, a later version may still overwrite a file. */
+enum { FREE, PENDING, KEPT };
+
+static void compare_with_disk(bool may_lack)
+{
+    for (unsigned place = 0; world->keeps && place < SIM_PLACES; place++) {
+        char *top = place_top(place);
+        const bool *found = places_find_contents(top);
+
+        for (int c = 0; c < SIM_CONTENTS && !stick_is_absent(place); c++) {
+            if (!found[c] && world->kept[place][c] != FREE && !may_lack) {
+                sim_fail("the kept content %d has left %s", c, top);
+            } else if (!found[c]) {
+                world->kept[place][c] = FREE;
+            }
+        }
+        free(top);
+    }
+}
+
+void keeping_check(void)
+{
+    compare_with_disk(false);
+}
+
+void keeping_accept_changes(void)
+{
+    compare_with_disk(true);
+}
+
+/* SIM_PLACES if it lies at none of the usual ones. */
+static unsigned find_place(const struct item_record *r)
+{
+    unsigned found = SIM_PLACES;
+
+    for (unsigned place = 0; place < SIM_PLACES; place++) {
+        char *directory = place_directory(place);
+
+        if (strcmp(directory, r->directory) == 0 &&
+            strcmp(r->file_name, SIM_ITEM) == 0) {
+            found = place;
+        }
+        free(directory);
+    }
+    return found;
+}
+
+static void settle_pending(unsigned place, uint8_t state)
+{
+    for (int c = 0; place < SIM_PLACES && c < SIM_CONTENTS; c++) {
+        if (world->kept[place][c] == PENDING) {
+            world->kept[place][c] = state;
+            world->kept_count += state == KEPT;
+        }
+    }
+}
+
+void keeping_note_removal(const struct item_record *r)
+{
+    settle_pending(find_place(r), FREE);
+}
+
+static bool has_path(const struct manifest *m, const char *path)
+{
+    bool has = false;
+
+    for (size_t i = 0; i < m->file_count; i++) {
+        has |= strcmp(m->files[i].path, path) == 0;
+    }
+    return has;
+}
+
+static void expect_deleted_to_stay(unsigned place, const struct manifest *m)
+{
+    char *top = place_top(place);
+
+    for (unsigned i = 0; i < SIM_PATHS; i++) {
+        const int c = place_content(top, i);
+
+        if (c > CONTENT_EMPTY && !world->is_own[c] &&
+            world->kept[place][c] == FREE && !has_path(m, album_paths[i])) {
+            world->kept[place][c] = PENDING;
+        }
+    }
+    free(top);
+}
+
+WRAP(apply_update);
+int wrap_apply_update(const struct apply_task *t,
+                      const struct storage_stamp *built,
+                      struct apply_result *out, struct err *e)
+{
+    const unsigned place = find_place(t->new);
+    const struct manifest *m = t->new->manifest;
+    const bool is_local_revert = t->omitted != NULL;
+    int rv;
+
+    if (!world->keeps || place == SIM_PLACES) {
+        return real_apply_update(t, built, out, e);
+    }
+    keeping_check();
+    settle_pending(place, FREE);
+    if (!is_local_revert && !world->has_original && !world->has_imported) {
+        expect_deleted_to_stay(place, m);
+    }
+    for (size_t i = 0; !is_local_revert && i < m->file_count; i++) {
+        world->kept[place][album_content_of(&m->files[i])] = FREE;
+    }
+    rv = real_apply_update(t, built, out, e);
+    keeping_check();
+    if (rv == 0 && bitfield_count(out->missing) == 0 &&
+        !world->has_lost_profile && !world->has_copied) {
+        settle_pending(place, KEPT);
+    }
+    return rv;
+}
