@@ -422,6 +422,26 @@ static void a_folder_is_followed_where_it_lies(void **state)
     stage_close(&s);
 }
 
+static void follow_form_sends_keep(void **state)
+{
+    struct command *c;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    press_on(&s, "recipes", 'F');
+    assert_true(stage_shows(&s, "(o) move to trash"));
+    stage_key(&s, KEY_ARROW_DOWN);
+    stage_key(&s, KEY_ARROW_DOWN);
+    stage_key(&s, ' ');
+    assert_true(stage_shows_at(&s, 40, 24, "(o) keep"));
+    stage_key(&s, KEY_RETURN);
+    c = stage_take(&s, COMMAND_FOLLOW);
+    assert_true(c->options == COMMAND_OPTION_KEEP);
+    command_free(c);
+    stage_close(&s);
+}
+
 static void hidden_names_are_allowed_at_40_columns(void **state)
 {
     struct command *c;
@@ -465,7 +485,7 @@ static void a_rule_is_shown_and_stopped(void **state)
     assert_true(stage_shows(&s, "1500M"));
     assert_true(stage_shows(&s, "(o) download"));
     assert_true(stage_shows_at(&s, 40, 24, "[Cancel]"));
-    for (int i = 0; i < 6; i++) {
+    for (int i = 0; i < 8; i++) {
         stage_key(&s, KEY_ARROW_DOWN);
     }
     stage_key(&s, KEY_RETURN);
@@ -806,6 +826,7 @@ int main(void)
         cmocka_unit_test(a_backlog_shows_with_its_reason),
         cmocka_unit_test(enter_lists_changes_and_d_takes_them),
         cmocka_unit_test(a_folder_is_followed_where_it_lies),
+        cmocka_unit_test(follow_form_sends_keep),
         cmocka_unit_test(hidden_names_are_allowed_at_40_columns),
         cmocka_unit_test(a_rule_is_shown_and_stopped),
         cmocka_unit_test(following_is_offered_after_joining),

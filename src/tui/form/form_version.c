@@ -160,6 +160,7 @@ static void add_limits(struct dialog *d, const struct row_follow *rule)
     dialog_add_radio(d, "keep", "keep", _("keep"))->beside = true;
     d->parts[d->part_count - 1].indent = 2;
     dialog_choose(d, "keep", rule->keeps_deleted ? "keep" : "trash");
+    dialog_add_blank(d); /* or typing a limit would choose "keep" */
     dialog_add_field(d, "max", _("Size limit"), max, FOLLOW_NUMBER_MAX);
     dialog_add_field(d, "copies", _("Copies"), copies, 4);
     dialog_add_text(d, _("Items with hidden names, such as .git"));

@@ -83,7 +83,8 @@ def what_stays(lab: Lab, anna: Client, bob: Client) -> None:
     check(not problems(bob) and not bob.do('changes club album'), 'they are no damage or change')
     write(copy, 'his.jpg', 99)
     bob.do('share_additions club album')
-    check(set(contents(anna, '"album (+bob)"')) == {'his.jpg'}, 'and no additions')
+    check([row['files'] for row in bob.do('list') if row['name'] == 'album (+bob)'] == [1],
+          'and no additions')
     check(listed(bob)['album']['keep'] and Path(bob.state, 'format').read_text() == '5\n',
           'the choice is listed, and locks release 0.6 out')
     album.change(delete=['3.jpg'])
@@ -192,8 +193,10 @@ def refusals(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(lab, anna)
     for command in 'download_file', 'follow':
         anna.refused(command + ' club album --keep', 'invalid')
-        bob.refused(command + ' club album --keep --no-keep', 'usage')
-    bob.refused('download_file club album --keep --version ' + album.first, 'usage')
+        check(shell(bob, 'p2ptui %s club album --keep --no-keep' % command).returncode == 2,
+              'the two options exclude each other')
+    check(shell(bob, 'p2ptui get club album --keep --version ' + album.first).returncode == 2,
+          'an earlier version is never updated')
     anna.do('follow club --keep')
     check(not listed(anna)['album']['keep'], "a group's rule passes over originals")
 

@@ -615,6 +615,8 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
         int state;
 
         if (h->fate == FATE_STAYS || h->fate == FATE_REPLACED ||
+            (!is_whole && h->to == NULL &&
+             apply_find_conflict(p, h->f.path) == 0) ||
             (h->f.is_directory && map_get_text(needed, h->f.path) != NULL)) {
             continue;
         }
@@ -634,7 +636,7 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
                    apply_find_conflict(p, h->f.path) > 0) {
             s.action = swaps(h) ? PLAN_LEAVE : PLAN_REMOVE;
             planfile_pack(first, &s);
-        } else if (is_whole || h->to != NULL) {
+        } else {
             if (state == PLANFILE_OTHER ||
                 (h->to == NULL && writer_is_active(p->home.fd, h->f.path))) {
                 s.file = 0;
