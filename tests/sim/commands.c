@@ -559,6 +559,11 @@ void commands_send_some(const struct core *c)
     enum command_kind kind = choose_kind();
 
     for (unsigned n = 1 + sim_below(BURST); n > 0; n--) {
+        /* These two would excuse the checks of keeping.c in most seeds. */
+        if (world->keeps && world->role != ROLE_AUTHOR &&
+            (kind == COMMAND_UPLOAD_FILE || kind == COMMAND_IMPORT)) {
+            kind = COMMAND_REVERT;
+        }
         plays[kind].send(c,
                          (struct command){.kind = kind, .name = choose_name()});
         run_steps(sim_below(GAP_STEPS));

@@ -16,6 +16,7 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "sim/sim.h"
 #include "util/err.h"
+#include "wire/manifest.h"
 
 enum { HOME = 0, OTHER = 2, REST_MS = 30000 };
 
@@ -112,6 +113,16 @@ static void run_revert_until(unsigned place, bool has_lock)
     }
 }
 
+/* Unlike place_has(), this excuses no file while a revert is open. */
+static bool is_first_version(const char *top)
+{
+    struct manifest *m = album_manifest(0);
+    const bool is = place_equals(top, m);
+
+    manifest_free(m);
+    return is;
+}
+
 /* ---- The scenes ---------------------------------------------------------- */
 
 static void undo_before_later_removal(void)
@@ -195,7 +206,7 @@ static void revert_during_publication(void)
     (void)ask((struct command){.kind = COMMAND_REVERT,
                                .version = world->versions[1].listing.hash});
     sim_run_for(REST_MS);
-    expect(place_has(top, 0, false), "a second revert waits");
+    expect(is_first_version(top), "a second revert waits");
     sim_resume_jobs();
     expect(sim_await(first) == 0, "the first is published");
     free(top);
@@ -216,7 +227,7 @@ static void new_download_during_publication(void)
                                .path = place_directory(HOME),
                                .options = COMMAND_OPTION_ADOPT});
     sim_run_for(REST_MS);
-    expect(place_has(top, 0, false), "a download without a row waits too");
+    expect(is_first_version(top), "a download without a row waits too");
     sim_resume_jobs();
     free(top);
 }

@@ -681,6 +681,8 @@ static const struct {
     {"--once", "--once"},
     {"--empty", "--empty"},
     {"--adopt", "--adopt"},
+    {"--keep", "--keep"},
+    {"--no-keep", "--no-keep"},
     {"--fresh", "--fresh"},
     {"--as=NAME", "--as b.txt"},
     {"VERSION", "3d"},

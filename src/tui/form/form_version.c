@@ -94,11 +94,11 @@ static bool read_limits(struct dialog *d, struct command *c)
     return true;
 }
 
-/* The limits are the last parts. */
+/* The limits, and the blank above them, are the last parts. */
 static void show_limits(struct dialog *d, bool shows)
 {
-    for (struct part *p = dialog_part(d, "max"); p < d->parts + d->part_count;
-         p++) {
+    for (struct part *p = dialog_part(d, "max") - 1;
+         p < d->parts + d->part_count; p++) {
         p->hidden = !shows;
     }
     dialog_button(d, FOLLOW_MORE)->hidden = shows;
