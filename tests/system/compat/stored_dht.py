@@ -12,12 +12,12 @@ from samplelib import DISK_SAMPLES, DiskLab, two_homes
 
 
 def main():
-    with meetlib.Internet() as net, DiskLab(DISK_SAMPLES['0.6']) as lab:
+    with DiskLab(DISK_SAMPLES['0.6']) as lab, meetlib.Internet() as net:
         with open(lab.path('facts.json')) as f:
             facts = json.load(f)
         olga, paul = two_homes(lab, net)
         letters = os.path.join(olga.home, 'letters')
-        public = {'public': tree(letters)['public']}
+        public = {name: digest for name, digest in tree(letters).items() if name != 'private'}
 
         check(olga.do('host')['state'] == 'stopped', 'her tracker is offline')
         wait_for(lambda: paul.ask('download_file club letters')['ok'], 'a download')
@@ -29,6 +29,8 @@ def main():
         os.remove(letters + '/.p2pignore')
         check('lost_patterns' in olga.ask('upload_file %s club' % letters)['warnings']
               and 'private' not in contents(olga, 'letters'), 'the stored patterns still apply')
+        olga.stop()
+        paul.stop()
 
 
 enter_namespace()
