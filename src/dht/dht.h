@@ -109,6 +109,9 @@ struct dht_job *dht_lookup(struct dht *d,
                            dht_found_fn *found, dht_result_fn *done,
                            void *user);
 
+/* What a running dht_lookup() has found so far. NULL leaves `out` alone. */
+void dht_lookup_peek(const struct dht_job *job, struct dht_result *out);
+
 /* ---- Jobs at one node, which must be public or DHT_NAMED ---- */
 
 enum dht_status {

@@ -349,3 +349,13 @@ struct dht_job *dht_lookup(struct dht *d,
     j->found = found;
     return &j->job;
 }
+
+void dht_lookup_peek(const struct dht_job *job, struct dht_result *out)
+{
+    const struct lookup_job *j = (const struct lookup_job *)job;
+
+    if (j != NULL) {
+        out->answered = j->answered;
+        shortlist_result(&j->list, out);
+    }
+}

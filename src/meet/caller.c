@@ -19,6 +19,7 @@ enum {
     RECHECK_MS = 3000, /* is our call still in a mailbox? Others write there */
     REFUSED_MS = 10000,
     LAST_CHANCE_MS = 15000, /* for a record that is found late */
+    SLOW_DHT_MS = 15000,    /* for two rounds of look-ups */
     LOCATES_MAX = 3,
     DAYS = 3, /* today, yesterday, tomorrow */
 };
@@ -159,6 +160,21 @@ static void try_other_days(struct caller *c)
     c->tried_other_days = true;
     for (size_t i = is_hopeful ? 1 : 0; i < DAYS; i++) {
         look_up(c, &c->days[i]);
+    }
+}
+
+/* In a slow DHT, the record of a new tracker may arrive during our look-ups. */
+static void try_again(struct caller *c)
+{
+    const int64_t age = c->now.ms - c->started_at;
+
+    if (c->newer_than > 0 || best_day(c) != NULL || age < SLOW_DHT_MS ||
+        !c->now.knows_own) {
+        return;
+    }
+    c->deadline = c->started_at + TUNNEL_CALL_SEARCH_MS - LAST_CHANCE_MS;
+    if (age < TUNNEL_CALL_MS) {
+        look_up(c, &c->days[0]);
     }
 }
 
@@ -359,6 +375,7 @@ enum tunnel_failure caller_run(struct caller *c, const struct meet_now *now)
     }
     update_call(c);
     try_other_days(c);
+    try_again(c);
     if (c->day != NULL && c->path_failure == TUNNEL_OK) {
         post(c);
         watch(c);

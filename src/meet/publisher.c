@@ -19,6 +19,7 @@ enum {
     EARLY_ROUND_MS = 60000, /* when the record is outdated */
     PUT_GAP_MS = 5000,      /* within a routine round */
     LOOKUP_MS = 3600000,
+    FIRST_PUT_MS = 14000, /* into an urgent look-up, at the latest */
     EPOCH_MS = 3600000,
     MIDNIGHT_S = 1800, /* so long before and after it, both days' keys serve */
     SLEEP_S = 20,      /* a longer gap between two runs */
@@ -388,6 +389,9 @@ static void look_up(struct publisher *p)
             (p->is_urgent || !sum_facts(p).is_looking)) {
             d->lookup_at = p->now.ms + LOOKUP_MS;
             replicas_look_up(d->replicas, p->is_urgent);
+        } else if (d->replicas != NULL && p->is_urgent &&
+                   p->now.ms >= d->lookup_at - LOOKUP_MS + FIRST_PUT_MS) {
+            replicas_adopt_early(d->replicas);
         }
     }
 }

@@ -118,6 +118,18 @@ static void adopt_nodes(struct replicas *r)
         r->arg, MAX(r->found_holders.answered, r->found_mailboxes.answered));
 }
 
+void replicas_adopt_early(struct replicas *r)
+{
+    if (r->holder_count > 0) {
+        return;
+    }
+    dht_lookup_peek(r->lookup, &r->found_holders);
+    dht_lookup_peek(r->second_lookup, &r->found_mailboxes);
+    if (r->found_holders.count > 0 && r->found_mailboxes.count > 0) {
+        adopt_nodes(r);
+    }
+}
+
 static void on_mailboxes(void *user, const struct dht_result *result)
 {
     struct replicas *r = user;

@@ -32,6 +32,9 @@ void replicas_free(struct replicas *r); /* NULL is allowed */
  * takes minutes, and sends about a packet a second. */
 void replicas_look_up(struct replicas *r, bool is_urgent);
 
+/* If there are no nodes yet, begin with those that the look-up has so far. */
+void replicas_adopt_early(struct replicas *r);
+
 /* Begin a round of puts with a new record, if nodes are known. */
 void replicas_publish(struct replicas *r, const struct meet_now *now,
                       uint32_t epoch);

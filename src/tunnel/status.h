@@ -58,7 +58,7 @@ struct tunnel_state {
 
 enum {
     TUNNEL_CALL_MS = 30000,        /* an attempt ends by itself after this */
-    TUNNEL_CALL_SEARCH_MS = 60000, /* or this, if it searches ports */
+    TUNNEL_CALL_SEARCH_MS = 60000, /* or this: port search, slow DHT */
     TUNNEL_CALL_MAX_MS = TUNNEL_CALL_SEARCH_MS + 5000, /* whatever happens */
     TUNNEL_FRESH_S = 1500, /* an older address record means "last seen" */
 };

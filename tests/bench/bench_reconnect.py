@@ -7,7 +7,7 @@
   outage       the next file after an outage on either side, whose two hours pass on shifted clocks
   outage=N     the same after a real outage of N minutes
   mapped       a first `share` and `join` behind a mapped port, N (7) times beside release 0.6
-  idle         the traffic of a founder with a mapped port and net.dht = always
+  idle         the traffic of a founder with a mapped port, on a clock N (20) times as fast
 
 All run in the namespaces of meetlib.py, with the DHT of dhtmodel.py.
 """
@@ -32,7 +32,6 @@ from shelllib import converse  # noqa: E402
 
 AT_ONCE = 10
 GIVE_UP = 240  # seconds
-SPEED = 20  # of the idle founder's clock
 CHEAP_PASSWORDS = 'LD_LIBRARY_PATH=%s/tests/lib/fake' % os.path.abspath(BUILD)
 
 
@@ -152,16 +151,16 @@ def mapped(net: Internet, rounds: int = 7) -> None:
                       ours / old, 1.1)
 
 
-def idle(net: Internet) -> None:
+def idle(net: Internet, speed: int = 20) -> None:
     """An hour on a fast clock, once the quick polls after an invitation have ended."""
-    dht, home = LargeDht(net, rtt=175 / SPEED, no_ip=50), net.home('ann', 'open')
+    dht, home = LargeDht(net, rtt=175 / speed, no_ip=50), net.home('ann', 'open')
     with HomeLab() as lab:
         founder = person(lab, dht, home, 'LD_PRELOAD=' + preload(lab, 'clockspeed'),
-                         'CLOCKSPEED=%d' % SPEED)
+                         'CLOCKSPEED=%d' % speed)
         meetlib.found(founder)
-        time.sleep(32 * 60 / SPEED)
+        time.sleep(32 * 60 / speed)
         before = home.traffic()
-        time.sleep(3600 / SPEED)
+        time.sleep(3600 / speed)
         after = home.traffic()
         if founder.do('host')['dht'] != 'published':
             raise Failure('her address is not published')

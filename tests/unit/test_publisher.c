@@ -544,6 +544,20 @@ static void record_is_found_among_very_slow_nodes(void **state)
     }
 }
 
+static void call_in_a_slow_dht_finds_a_late_record(void **state)
+{
+    for (uint64_t seed = 1; seed <= 10; seed++) {
+        open_town(NOON, seed);
+        town.sim->shape.round_trip = 1200;
+        begin_call(town.friends);
+        pass(2 * SECOND);
+        start_publisher();
+        (void)finish_calls();
+        assert_true(town.friends[0].is_in);
+        close_town(state);
+    }
+}
+
 static void outage_since_the_start_ends_at_once(void **state)
 {
     for (int minutes = 40; minutes < 45; minutes++) {
@@ -879,6 +893,7 @@ int main(void)
         TEST(new_address_reaches_a_call_under_way),
         TEST(new_address_is_noticed_where_nodes_omit_ip),
         TEST(record_is_found_among_very_slow_nodes),
+        TEST(call_in_a_slow_dht_finds_a_late_record),
         TEST(outage_since_the_start_ends_at_once),
         TEST(failed_answer_changes_a_trackers_port),
         TEST(sleep_shows_as_last_seen_and_ends_at_once),
