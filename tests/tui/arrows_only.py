@@ -41,10 +41,10 @@ def say_yes(screen: Screen, button: str, *shown: str) -> None:
 
 def menu(screen: Screen, arrows: str, entry: str, *shown: str) -> str:
     """`arrows` lead from the menu that m opens to the one with this entry."""
-    lines = press(screen, 'm ' + arrows, r'\A.*Account.*Group', '[│┃].? ?' + entry).splitlines()
+    lines = press(screen, 'm ' + arrows, r'\A.*Account.*Group', '│[ ▌]' + entry).splitlines()
     y, x = next((y, found.start()) for y, line in enumerate(lines)
-                if (found := re.search('(?<=[│┃])(.? ?)' + entry, line)))
-    above = sum(line[x + 1:x + 3].strip()[:1].isalpha() for line in lines[2:y])
+                if (found := re.search('(?<=│)[ ▌]' + entry, line)))
+    above = sum(line[x + 1].isalpha() for line in lines[2:y])
     return press(screen, 'Down ' * above + 'Enter', *shown)
 
 
@@ -64,7 +64,7 @@ def start_group(ann: Screen) -> str:
     invitation = copied(ann)
     press(ann, 'Enter', 'No files here yet')
     menu(ann, 'Left', 'Requests', 'Nobody waits', 'p2p:')
-    press(ann, 'Enter', '(?i)copied')
+    press(ann, 'Enter', 'Copied.*tracker address')
     press(ann, 'Escape', 'No files here yet')
     return copied(ann, invitation)
 
@@ -80,13 +80,15 @@ def ask_and_accept(ann: Screen, bob: Screen, address: str) -> None:
     menu(ann, 'Left', 'Accept', '▌ bob', 'Enter Accept')
     press(ann, 'Enter', 'Anybody can use the name bob')
     ann.type(numbers)
-    press(ann, 'Enter', 'bob +member')
+    press(ann, 'Enter', 'bob +✓ member')
     press(ann, 'Escape', 'No files here yet')
 
 
 def share_and_download(ann: Screen, bob: Screen) -> None:
     os.makedirs(ann.home + '/Album/day 1')
     original = make_file(ann.home + '/Album/day 1/boat.bin', 300000)
+    press(ann, 'Down Enter', 'Share files')
+    press(ann, 'Escape', 'No files here yet')
     menu(ann, '', 'Share files', '▌ *Album')
     press(ann, 'Enter', 'Right Share this folder')
     press(ann, 'Right', 'Enter Choose this folder')
@@ -130,7 +132,7 @@ def invite_and_remove(ann: Screen, bob: Screen, address: str) -> None:
     ann.wait('● bob')
     menu(ann, 'Left', 'Remove member', '▌ bob', 'Enter Remove member')
     press(ann, 'Enter', 'Remove bob from the group')
-    say_yes(ann, 'Remove')
+    say_yes(ann, 'Remove', 'Enter Continue')
     see(bob, NO_GROUP)
 
 

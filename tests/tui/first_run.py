@@ -96,8 +96,6 @@ def choose_log_out(bob):
     bob.keys('M-a')
     bob.wait('Log out')
     bob.keys('l')
-    bob.wait('[▌>]Log out')
-    bob.keys('Enter')
 
 
 def log_out_and_in(stage, bob):

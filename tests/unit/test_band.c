@@ -303,6 +303,46 @@ static void band_keeps_what_the_gone_gave(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
+static void band_leaves_pacing_to_why(void **state)
+{
+    static const char *const causes[] = {"own_limit", "own_yield",
+                                         "their_yield"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
+        struct event *e = fixture_transfers(0);
+
+        for (size_t n = 0; n < e->rows.count; n++) {
+            mem_set_string(&e->rows.transfers[n].cause, causes[i]);
+            mem_set_string(&e->rows.transfers[n].reason, "It is slow");
+        }
+        stage_post(&s, e);
+        toast_clear(&ui->toast);
+        assert_int_equal(stage_shows(&s, "It is slow"), i == 0);
+    }
+}
+
+static void top_line_keeps_tabs_and_hides_private_addresses(void **state)
+{
+    static const struct {
+        const char *tracker, *corner;
+    } rows[] = {{"127.0.0.1:16666", "christopher @ this computer ●"},
+                {"t2.lab:7070", "christopher @ t2.lab ●"},
+                {"192.168.1.2:16666", "christopher ●"},
+                {"abc.dht.invalid:16666", "christopher ●"}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct event *e = fixture_session(true);
+
+        mem_set_string(&e->session.user, "christopher");
+        mem_set_string(&e->session.tracker, rows[i].tracker);
+        stage_post(&s, e);
+        assert_true(stage_shows_at(&s, 120, 36, rows[i].corner));
+        assert_true(stage_shows(&s, "4 Trackers 5 Log 6 Settings"));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -316,6 +356,8 @@ int main(void)
         TEST(band_scale_sinks_late),
         TEST(band_keeps_what_the_gone_gave),
         TEST(files_narrow_while_typing),
+        TEST(band_leaves_pacing_to_why),
+        TEST(top_line_keeps_tabs_and_hides_private_addresses),
         TEST(files_are_seen_when_the_group_is_left),
         TEST(files_go_with_the_last_group),
         TEST(files_scroll_back_when_there_is_room),

@@ -156,12 +156,13 @@ static void show_entry(struct form_share *s)
     char *day = day_and_time(e == NULL ? 0 : e->time, s->wide);
     bool file = e != NULL && !e->is_directory;
 
-    dialog_set_text(s->name, e == NULL ? "" : e->is_up ? path : e->name);
+    dialog_set_text(s->name, e == NULL  ? ""
+                             : e->is_up ? pathname_base(s->browser->path)
+                                        : e->name);
     if (e == NULL) {
         dialog_set_text(s->facts, "");
     } else if (!file) {
-        dialog_set_text(s->facts,
-                        e->is_up ? _("the folder above") : _("folder"));
+        dialog_set_text(s->facts, e->is_up ? _("this folder") : _("folder"));
     } else {
         set_line(s->facts,
                  mem_printf(s->wide ? _("%s, changed %s") : _("%s, %s"),

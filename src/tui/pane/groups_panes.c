@@ -461,9 +461,10 @@ static void draw_no_requests(struct ui *ui, struct canvas *c)
     const char *text;
 
     if (groups_state_address(ui) != NULL) {
-        int y = draw_wrapped(c, 1, 0, c->width - 2, 0, c->height, ROLE_FRAME,
-                             _("Nobody waits to join. To ask, others paste "
-                               "this tracker address into p2ptui:"));
+        int y =
+            draw_wrapped(c, 1, 0, c->width - 2, 0, c->height, ROLE_FRAME,
+                         _("Nobody waits to join. To ask, others paste this "
+                           "address into p2ptui (Enter here copies it):"));
 
         draw_empty(ui, c, GROUPS_REQUESTS, "");
         draw_wrapped(c, 1, y, c->width - 2, 0, c->height - y, ROLE_TEXT,

@@ -29,6 +29,7 @@ void main_people_describe(const struct ui *ui, int pane, struct pane_title *t);
 const void *main_people_row(const struct ui *ui, size_t n);
 int main_people_compare(const void *left, const void *right, int column);
 void main_files_draw(struct ui *ui, int pane, struct canvas *c);
+bool main_files_press(struct ui *ui, int key);
 void main_files_describe(const struct ui *ui, int pane, struct pane_title *t);
 void main_look_draw(struct ui *ui, int pane, struct canvas *c);
 void main_look_describe(const struct ui *ui, int pane, struct pane_title *t);

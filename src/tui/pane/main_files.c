@@ -9,6 +9,7 @@
 
 #include "tui/setting/setting.h"
 #include "tui/terminal/draw.h"
+#include "tui/terminal/key.h"
 #include "tui/ui/age.h"
 #include "tui/ui/columns.h"
 #include "tui/ui/look.h"
@@ -551,6 +552,35 @@ static void draw_rows(struct ui *ui, const struct columns *k, struct canvas *c,
     }
 }
 
+/* An empty group offers to share, and to an admin also to invite. */
+static int count_offers(const struct ui *ui)
+{
+    const struct row_group *g = main_state_group(ui);
+
+    if (g == NULL || g->items > 0 || ui->main->t.table[MAIN_FILES].count > 0 ||
+        ui->main->news.is_chosen || tables_filtered(ui) != NULL) {
+        return 0;
+    }
+    return (g->role >= GROUP_MEMBER) + (g->role >= GROUP_ADMIN);
+}
+
+bool main_files_press(struct ui *ui, int key)
+{
+    const int count = count_offers(ui);
+    int *offer = &ui->main->offer;
+
+    if (count > 0 && (key == KEY_ARROW_UP || key == KEY_ARROW_DOWN)) {
+        *offer = *offer % count + 1;
+        return true;
+    }
+    if (key != KEY_RETURN || *offer == 0 || *offer > count) {
+        return false;
+    }
+    ui->wants_action = *offer == 1 ? "file.share" : "group.invite";
+    *offer = 0;
+    return true;
+}
+
 static void draw_empty(struct ui *ui, struct canvas *c)
 {
     const struct row_group *g = main_state_group(ui);
@@ -591,6 +621,9 @@ static void draw_empty(struct ui *ui, struct canvas *c)
         text = _("No files here yet.");
     }
     draw_wrapped(c, 3, y, c->width - 4, 0, c->height, ROLE_TEXT, text);
+    if (ui->main->offer > 0 && ui->main->offer <= count_offers(ui)) {
+        tables_draw_chosen(ui, MAIN_FILES, c, y + 1 + ui->main->offer);
+    }
 }
 
 static const struct column *columns_of_list(const struct ui *ui)

@@ -10,6 +10,7 @@
 #include "msgq/status.h"
 #include "tui/command/action.h"
 #include "tui/command/perform.h"
+#include "tui/pane/main.h"
 #include "tui/setting/options.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
@@ -708,6 +709,11 @@ static void name_first(struct key_line *l)
 
 static void name_actions(struct key_line *l)
 {
+    if (main_groups_is_welcome(l->ui)) {
+        l->x = draw_key(l->c, l->x, l->y, l->end, "Enter", _("Select"));
+        draw_key(l->c, l->x, l->y, l->end, "Up Down", _("Choose"));
+        return;
+    }
     name_first(l);
     for (int order = 0; order < BAR_ORDERS; order++) {
         for (size_t i = 0; i < action_count(); i++) {

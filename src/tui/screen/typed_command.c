@@ -255,7 +255,9 @@ bool typed_command_key(struct typed_command *t, struct ui *ui,
 {
 
     if (page_is_first(page_of(ui_dialog(ui)))) {
-        *t = (struct typed_command){.first = ui_dialog(ui)};
+        *t = (struct typed_command){.first = ui_dialog(ui),
+                                    .needs_no_colon =
+                                        typed_command_may_close(t, ui)};
     }
     if ((key == KEY_SPACE || key == KEY_RETURN) && has_left_first(t, ui) &&
         is_command(t->word)) {

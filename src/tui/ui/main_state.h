@@ -140,7 +140,8 @@ struct main_view {
     struct main_look look;
     struct map *filters; /* of the other groups, by name; or NULL */
     struct main_items items;
-    int way; /* chosen on the page for a user without a group */
+    int way;   /* chosen on the page for a user without a group */
+    int offer; /* chosen in an empty list of files, from 1; 0: none */
 };
 
 void main_state_free(void *state);

@@ -413,6 +413,7 @@ static bool press(struct ui *ui, int key)
             ui->wants_action = "group.accept";
         } else if (groups_state_address(ui) != NULL) {
             ui_copy(ui, groups_state_address(ui));
+            ui->copy_name = _("the tracker address");
         }
         return true;
     }
@@ -476,11 +477,6 @@ static bool says(const struct ui *ui, enum notice_level *level, char *out,
         return true;
     }
     *level = NOTICE_INFO;
-    if (tables_has_focus(ui, GROUPS_REQUESTS) &&
-        groups_state_request(ui) == NULL && groups_state_address(ui) != NULL) {
-        snprintf(out, size, "%s", _("Enter copies the address"));
-        return true;
-    }
     snprintf(out, size, "%s",
              _("You are the only owner; R on a member makes a second one"));
     return g != NULL && g->role == GROUP_OWNER && g->owners == 1 &&

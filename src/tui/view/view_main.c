@@ -127,9 +127,6 @@ static const char *keys_of_files(const struct ui *ui)
     enum transfer_state state =
         item != NULL ? main_item_state(item) : TRANSFER_NONE;
 
-    if (ui->main->t.table[MAIN_GROUPS].count == 0) {
-        return "J c";
-    }
     if (look_has_photos(ui)) {
         return keys_of_look(ui);
     }
@@ -187,6 +184,7 @@ static const struct pane panes[MAIN_PANES] = {
                     .keys_now = keys_of_files,
                     .draw = main_files_draw,
                     .describe = main_files_describe,
+                    .press = main_files_press,
                     .source = main_state_files,
                     .weigh = main_state_weigh,
                     .name = offsetof(struct main_item, name),

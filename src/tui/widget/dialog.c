@@ -580,6 +580,11 @@ static bool part_key(struct dialog *d, struct ui *ui, struct part *p, int key)
         choose(d, p);
         return true;
     case PART_LIST:
+        /* Below the last row may be a field. */
+        if (key == KEY_ARROW_DOWN && p->row == p->row_count - 1 &&
+            dialog_asks(d)) {
+            return false;
+        }
         return list_key(p, key);
     case PART_NONE:
     case PART_TEXT:
