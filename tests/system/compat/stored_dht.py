@@ -3,6 +3,7 @@
 """The DHT names and the remembered ignore patterns in the sample of 0.6 keep working."""
 import json
 import os
+import shutil
 
 import meetlib
 from clientlib import check, run, wait_for
@@ -26,7 +27,8 @@ def main():
         check(olga.do('host start')['line'] == facts['dht line'], 'the tracker keeps its name')
         wait_for(lambda: paul.ask('list_files club --fresh')['ok'], 'paul to reach the tracker')
 
-        os.remove(letters + '/.p2pignore')
+        os.rename(letters, letters + '.old')
+        shutil.copytree(letters + '.old', letters, ignore=shutil.ignore_patterns('.p2pignore'))
         check('lost_patterns' in olga.ask('upload_file %s club' % letters)['warnings']
               and 'private' not in contents(olga, 'letters'), 'the stored patterns still apply')
         olga.stop()
