@@ -12,9 +12,7 @@
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
-#include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 #include "confine/confine.h"
@@ -531,33 +529,6 @@ static void harden(void)
     fd_raise_limit();
 }
 
-/* Tell the service manager (sd_notify(3)), when there is one. */
-static void tell_manager(const char *text)
-{
-    const char *path = getenv("NOTIFY_SOCKET");
-    struct sockaddr_un to = {.sun_family = AF_UNIX};
-    size_t length;
-    int fd;
-
-    if (path == NULL || (path[0] != '/' && path[0] != '@')) {
-        return;
-    }
-    length = strlen(path);
-    if (length >= sizeof(to.sun_path)) {
-        return;
-    }
-    memcpy(to.sun_path, path, length);
-    if (path[0] == '@') {
-        to.sun_path[0] = '\0'; /* an abstract socket */
-    }
-    fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-    if (fd >= 0) {
-        sendto(fd, text, strlen(text), MSG_NOSIGNAL, (struct sockaddr *)&to,
-               (socklen_t)(offsetof(struct sockaddr_un, sun_path) + length));
-        close(fd);
-    }
-}
-
 struct tracker_running {
     struct tracker_options *options;
     struct tracker *tracker;
@@ -577,7 +548,7 @@ static void reload(void *arg)
 
     tracker_setup_init(&fresh.setup);
     fresh.data_dir = NULL; /* does not change while running */
-    tell_manager("RELOADING=1");
+    service_notify("RELOADING=1");
     if (trackerconf_resolve(&fresh, &e) < 0) {
         log_error("tracker", "not reloaded: %s", e.text);
     } else {
@@ -588,7 +559,7 @@ static void reload(void *arg)
         log_info("tracker", "configuration reloaded");
     }
     free(fresh.data_dir);
-    tell_manager("READY=1");
+    service_notify("READY=1");
 }
 
 static int fail_to_start(const struct err *e)
@@ -639,14 +610,14 @@ static int run_once(struct tracker_options *o, struct thirdmember **third,
     save_options(o, address);
     log_info("tracker", "listening on %s, http %s, pin sha256:%s, data in %s",
              address, http, tracker_pin(r.tracker), o->data_dir);
-    tell_manager("READY=1");
+    service_notify("READY=1");
     confine_sockets();
     service_report(NULL);
     if (*is_again) {
         reload(&r); /* the options are those of the first start */
     }
     *is_again = tracker_run(r.tracker);
-    tell_manager(*is_again ? "RELOADING=1" : "STOPPING=1");
+    service_notify(*is_again ? "RELOADING=1" : "STOPPING=1");
     listener_keep_local(o->is_confined && *is_again);
     if (!*is_again) { /* now, because `stop` waits only until tracker_free() */
         thirdmember_close(*third);

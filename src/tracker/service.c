@@ -6,9 +6,13 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
+#include <stddef.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/file.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 #include "net/bulletin.h"
@@ -127,6 +131,32 @@ void service_report(const struct err *e)
         fd_write_all(starter, e != NULL ? e : &fine, sizeof fine);
         close(starter);
         starter = -1;
+    }
+}
+
+void service_notify(const char *text)
+{
+    const char *path = getenv("NOTIFY_SOCKET");
+    struct sockaddr_un to = {.sun_family = AF_UNIX};
+    size_t length;
+    int fd;
+
+    if (path == NULL || (path[0] != '/' && path[0] != '@')) {
+        return;
+    }
+    length = strlen(path);
+    if (length >= sizeof(to.sun_path)) {
+        return;
+    }
+    memcpy(to.sun_path, path, length);
+    if (path[0] == '@') {
+        to.sun_path[0] = '\0'; /* an abstract socket */
+    }
+    fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+    if (fd >= 0) {
+        sendto(fd, text, strlen(text), MSG_NOSIGNAL, (struct sockaddr *)&to,
+               (socklen_t)(offsetof(struct sockaddr_un, sun_path) + length));
+        close(fd);
     }
 }
 

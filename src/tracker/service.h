@@ -24,6 +24,9 @@ int service_start(const char *data_dir, const char *const *argv,
  * Does nothing in other processes. */
 void service_report(const struct err *e);
 
+/* Tell the service manager (sd_notify(3)), when there is one. */
+void service_notify(const char *text);
+
 /* Detach this process, and send its output to the file "log" in `data_dir`. */
 void service_leave_terminal(const char *data_dir);
 
