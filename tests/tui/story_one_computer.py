@@ -66,10 +66,19 @@ def more_terminals(user, stage, alice, bob):
     check(alice.engine() is not None, 'that leaves the first member running')
 
 
+def two_trackers(user, alice):
+    user.run('p2p-tracker remove-member 127.0.0.1:5003')
+    user.run('p2ptui tracker forget 127.0.0.1:5003')
+    enter(alice, 'trackers')
+    print(alice.wait('No automatic failover'))
+
+
 def main():
     require_tmux()
     with new_user() as user, Stage(user) as stage:
-        more_terminals(user, stage, *two_members(user, stage))
+        alice, bob = two_members(user, stage)
+        more_terminals(user, stage, alice, bob)
+        two_trackers(user, alice)
 
 
 run(main)

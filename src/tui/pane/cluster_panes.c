@@ -87,9 +87,12 @@ void cluster_sentences_draw(struct ui *ui, struct canvas *c)
 {
     bool wide = c->width >= PANES_WIDE;
     char text[CLUSTER_TEXT];
+    const struct cluster_facts f = cluster_facts(ui);
+    const bool is_pair = f.replicated && f.total == 2;
     int y = draw_troubles(ui, c);
 
-    if (y == 0 && c->height > (wide ? 2 : 1)) {
+    /* No blank row in place of the warning that two trackers get. */
+    if (y == 0 && c->height > (wide || is_pair ? 2 : 1)) {
         y = 1;
     }
     if (y < c->height) {
