@@ -143,6 +143,9 @@ def updated(lab: Lab, anna: Client, bob: Client) -> None:
         wait_for(lambda newest=newest: version(anna, 'docs') == newest, 'the version')
         check(path + ' of the new' in anna.refused('download_file club docs', 'invalid')
               and desk.read() == before, path + ' conflicts')
+    desk.write(**{NESTED: 'other', 'album/notes': None})
+    desk.take()
+    check(desk.read() == lap.read(), 'the same patterns end the conflict')
 
 
 def files_of_others(lab: Lab, anna: Client, bob: Client) -> None:
