@@ -21,6 +21,7 @@
 #include "tui/plain/plainstatus.h"
 #include "tui/plain/prose.h"
 #include "tui/plain/reread.h"
+#include "tui/setting/launch.h"
 #include "tui/setting/options.h"
 #include "tui/setting/profile_defaults.h"
 #include "tui/terminal/stopsignal.h"
@@ -618,12 +619,11 @@ static void on_notice(struct plain *p, const struct event *e)
 
 static void on_session(struct plain *p, const struct event_session *s)
 {
-    struct command *c =
-        s->logged_in && p->setup->options != NULL
-            ? profile_defaults_adopt(&p->setup->options->settings)
-            : NULL;
+    struct options *o = p->setup->options;
 
-    if (c != NULL) {
+    if (s->logged_in && o != NULL && profile_defaults_adopt(&o->settings)) {
+        struct command *c = launch_change(&o->settings, SETTING_NESTED_IGNORE);
+
         c->request = link_next_request(p->link);
         if (!link_send(p->link, c)) {
             command_free(c);

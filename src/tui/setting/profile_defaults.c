@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "tui/setting/launch.h"
+#include "tui/setting/setting.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/mem.h"
@@ -26,17 +26,17 @@ void profile_defaults_load(struct settings *s, const char *state_dir)
 }
 
 /* If the file cannot be written, the setting stays off and shares warn. */
-struct command *profile_defaults_adopt(struct settings *s)
+bool profile_defaults_adopt(struct settings *s)
 {
     char *path;
 
     if (s == NULL || s->new_profile == NULL) {
-        return NULL;
+        return false;
     }
     path = mem_join(s->new_profile, marker);
     (void)fd_create_file(path, "", 0, 0600);
     free(path);
     profile_defaults_load(s, s->new_profile);
     s->new_profile = NULL;
-    return launch_change(s, SETTING_NESTED_IGNORE);
+    return true;
 }

@@ -5,13 +5,14 @@
 #ifndef P2P_TUI_PROFILE_DEFAULTS_H
 #define P2P_TUI_PROFILE_DEFAULTS_H
 
-struct command;
+#include <stdbool.h>
+
 struct settings;
 
 void profile_defaults_load(struct settings *s, const char *state_dir);
 
 /* Call when the user is logged in. If s->new_profile is set, stores the default
- * and returns the command that tells the engine; else NULL. `s` may be NULL. */
-struct command *profile_defaults_adopt(struct settings *s);
+ * and returns true; the caller then tells the engine. `s` may be NULL. */
+bool profile_defaults_adopt(struct settings *s);
 
 #endif /* P2P_TUI_PROFILE_DEFAULTS_H */

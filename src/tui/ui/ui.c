@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "msgq/link.h"
+#include "tui/setting/launch.h"
 #include "tui/setting/profile_defaults.h"
 #include "tui/widget/dialog.h"
 #include "tui/ui/recorder.h"
@@ -495,12 +496,11 @@ static void send_watch(struct ui *ui, int64_t flags)
 static void take_session(struct ui *ui, struct event *e)
 {
     bool had_user = model_user(&ui->model) != NULL;
-    struct command *c = e->session.logged_in && !ui->setup->is_demo
-                            ? profile_defaults_adopt(ui->setup->settings)
-                            : NULL;
+    struct settings *s = ui->setup->settings;
 
-    if (c != NULL) {
-        ui_send(ui, c, ui_ignore_reply);
+    if (e->session.logged_in && !ui->setup->is_demo &&
+        profile_defaults_adopt(s)) {
+        ui_send(ui, launch_change(s, SETTING_NESTED_IGNORE), ui_ignore_reply);
     }
     model_apply(&ui->model, e);
     if (had_user && ui->model.tables[ROWS_TRANSFERS] == NULL && ui->has_parts) {

@@ -21,6 +21,7 @@
 #include "engine/local/store/leaves.h"
 #include "engine/local/store/place.h"
 #include "util/bitfield.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -216,6 +217,15 @@ uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp)
         return c->record->manifest->files[n - 1].size == stamp->size ? n : 0;
     }
     return s != NULL && storage_stamp_equal(s, stamp) ? n : 0;
+}
+
+/* A file that was only renamed is as quiet as its content. */
+bool carry_is_fresh(const struct carry *c, const struct storage_stamp *stamp,
+                    int64_t quiet_ms)
+{
+    int64_t age_ms = clock_wall_ms() - stamp->ctime_ns / 1000000;
+
+    return age_ms >= 0 && age_ms < quiet_ms && carry_find(c, stamp) == 0;
 }
 
 /* A check stores the stamps of changed files, too. */

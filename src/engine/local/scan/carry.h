@@ -70,6 +70,10 @@ uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp);
 uint32_t carry_guess_renamed(const struct carry *c,
                              const struct storage_stamp *stamp);
 
+/* Whether the file was written within the last `quiet_ms`. */
+bool carry_is_fresh(const struct carry *c, const struct storage_stamp *stamp,
+                    int64_t quiet_ms);
+
 /* Before `now` replaces the stamps of `r`: a file that is gone gets
  * storage_stamp_gone(), with a ctime only if it was intact. */
 void carry_note_gone(const struct item_record *r, struct storage_stamp *now);

@@ -8,6 +8,8 @@
 
 #include "engine/local/scan/carry.h"
 #include "engine/local/scan/tree.h"
+#include "util/err.h"
+#include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/standin.h"
@@ -75,4 +77,19 @@ char *hidden_names_new_secrets(const struct tree *t, const struct carry *base)
     }
     map_free(l.seen, NULL);
     return l.text;
+}
+
+int hidden_names_check(const struct tree *t, const struct carry *base,
+                       struct err *e)
+{
+    char *names = hidden_names_new_secrets(t, base);
+    const int rv =
+        names == NULL
+            ? 0
+            : err_set(e, HIDDEN_NAMES_ESECRETS,
+                      _("%s contains %s, which may hold keys or passwords"),
+                      t->name, names);
+
+    free(names);
+    return rv;
 }

@@ -6,6 +6,7 @@
 #define P2P_ENGINE_HIDDEN_NAMES_H
 
 struct carry;
+struct err;
 struct manifest;
 struct tree;
 
@@ -18,5 +19,10 @@ char *hidden_names_list(const struct manifest *m, unsigned others);
 
 /* The well-known secrets with files that `base` (or NULL) does not have. */
 char *hidden_names_new_secrets(const struct tree *t, const struct carry *base);
+
+/* Fails with this internal code if there are any, and names them in `e`. */
+enum { HIDDEN_NAMES_ESECRETS = -200 };
+int hidden_names_check(const struct tree *t, const struct carry *base,
+                       struct err *e);
 
 #endif /* P2P_ENGINE_HIDDEN_NAMES_H */

@@ -230,15 +230,6 @@ static bool is_piece_length(uint32_t length)
            (length & (length - 1)) == 0;
 }
 
-/* A file that was only renamed is as quiet as its content. */
-static bool is_fresh(const struct share *s, const struct storage_stamp *stamp)
-{
-    int64_t age_ms = clock_wall_ms() - stamp->ctime_ns / 1000000;
-
-    return age_ms >= 0 && age_ms < SHARE_QUIET_MS &&
-           carry_find(s->known, stamp) == 0;
-}
-
 static enum leftout_cause filter(void *arg, const char *path,
                                  const struct storage_stamp *stamp)
 {
@@ -251,7 +242,8 @@ static enum leftout_cause filter(void *arg, const char *path,
         return LEFTOUT_TEMPORARY;
     }
     return map_get_text(s->recent, path) != NULL ||
-                   (stamp != NULL && is_fresh(s, stamp))
+                   (stamp != NULL &&
+                    carry_is_fresh(s->known, stamp, SHARE_QUIET_MS))
                ? LEFTOUT_CHANGED
                : LEFTOUT_NONE;
 }
@@ -356,21 +348,6 @@ static int make_leaves(struct share *s, struct err *e)
                : 0;
 }
 
-static int check_secrets(const struct share *s, struct err *e)
-{
-    char *names =
-        hidden_names_new_secrets(&s->tree, has_base(s) ? s->known : NULL);
-    const int rv =
-        names == NULL
-            ? 0
-            : err_set(e, SHARE_ESECRETS,
-                      _("%s contains %s, which may hold keys or passwords"),
-                      s->tree.name, names);
-
-    free(names);
-    return rv;
-}
-
 static void plan_work(void *arg)
 {
     struct chunk *c = arg;
@@ -390,7 +367,9 @@ static void plan_work(void *arg)
         scan_work(c);
     }
     if (c->err.code != 0 ||
-        (s->refuses_secrets && check_secrets(s, &c->err) < 0)) {
+        (s->refuses_secrets &&
+         hidden_names_check(&s->tree, has_base(s) ? s->known : NULL, &c->err) <
+             0)) {
         return;
     }
     if (s->piece_length == 0) {

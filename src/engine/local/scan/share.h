@@ -29,8 +29,6 @@ enum {
     SHARE_QUIET_MS = 2000 /* without a change, before a watch takes a file */
 };
 
-enum { SHARE_ESECRETS = -200 /* only for on_done */ };
-
 /* A scan, and what is known of its item once that is done. */
 struct share_scan {
     struct profiledb *db;
@@ -92,8 +90,8 @@ struct share_setup {
     const struct map *only;  /* the same; borrowed until on_done */
     enum lastignore_mode ignore_mode;
     bool keeps_litter;
-    bool refuses_secrets; /* new ones: SHARE_ESECRETS, and `why` names them */
-    bool accepts_decay;   /* as a change (index/decay.h) */
+    bool refuses_secrets;          /* as hidden_names_check() does */
+    bool accepts_decay;            /* as a change (index/decay.h) */
     bool is_for_old_tracker;       /* refuse what tree_check_old() does */
     const struct manifest *model;  /* no rule leaves its paths out; or NULL */
     const struct manifest *parsed; /* likely that of find_base; or NULL */

@@ -19,6 +19,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/scan/hidden_names.h"
 #include "engine/local/scan/share.h"
 #include "engine/local/store/item.h"
 #include "engine/sync/order/inquiry.h"
@@ -225,7 +226,7 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
     s->stamps = stamps;
     if (s->first.namesake != NULL && code != P2P_ECANCELED) {
         on_hashed_again(s);
-    } else if (code == SHARE_ESECRETS) {
+    } else if (code == HIDDEN_NAMES_ESECRETS) {
         s->remedy = "secrets";
         sharing_end(s, P2P_EINVAL, why);
     } else if (code != 0) {
