@@ -6,7 +6,6 @@
 #include <langinfo.h>
 #include <stdlib.h>
 
-#include "tui/form/confirm.h"
 #include "tui/setting/trash_days.h"
 #include "tui/ui/main_state.h"
 #include "tui/setting/launch.h"
@@ -21,6 +20,8 @@
 #include "util/mem.h"
 #include "util/text.h"
 #include "util/units.h"
+
+enum { BUTTON_DELETE = 1, BUTTON_CANCEL };
 
 void adopt_everywhere(const struct settings *s)
 {
@@ -133,8 +134,8 @@ static bool change(struct ui *ui, enum setting_id id, const char *text)
 
 static bool on_confirmed(struct ui *ui, struct dialog *d, int button)
 {
-    if (button == CONFIRM_YES) {
-        (void)change(ui, SETTING_TRASH_DAYS, confirm_command(d, 0)->text);
+    if (button == BUTTON_DELETE) {
+        (void)change(ui, SETTING_TRASH_DAYS, d->data);
     }
     return true;
 }
@@ -150,13 +151,18 @@ static void on_trash(struct ui *ui, struct ui_request *r, struct event *e)
     } else if (question == NULL) {
         (void)change(ui, SETTING_TRASH_DAYS, r->name);
     } else {
-        struct command *c = command_new(COMMAND_SETTING, 0);
-        struct dialog *d = confirm_new(mem_strdup(_("Trash")), &c, 1);
+        struct dialog *d = dialog_new(_("Trash"), NULL);
 
-        c->text = mem_strdup(r->name);
+        dialog_set_data(d, mem_strdup(r->name), free);
         d->on_button = on_confirmed;
+        d->hint = _("y Yes  n No  Tab Choose  Enter OK  Esc Cancel");
+        dialog_add_blank(d);
         dialog_add_text(d, question);
-        confirm_open(ui, d, _("Delete"), _("Cancel"));
+        dialog_add_button(d, BUTTON_DELETE, _("Delete"), 'y');
+        dialog_add_button(d, BUTTON_CANCEL, _("Cancel"), 'n');
+        dialog_focus_button(d, BUTTON_CANCEL);
+        dialog_set_guard(d, ui->now_ms);
+        ui_open(ui, d);
     }
     free(question);
 }

@@ -25,7 +25,6 @@
 #include "engine/local/update/leftovers.h"
 #include "engine/local/update/plan.h"
 #include "engine/sync/transfer/transfer_choice.h"
-#include "engine/sync/transfer/transfer_internal.h"
 #include "engine/sync/transfer/transfer_receipt.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -118,7 +117,7 @@ static void take_over(struct transfer *t, struct index_row *earlier)
         task_set_text(t->core, w->request, text);
     }
     if (ends) {
-        transfer_discard(old);
+        t->core->pool->discard(old);
     }
     free(text);
 }

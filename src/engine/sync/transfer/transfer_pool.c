@@ -848,6 +848,7 @@ void transfer_pool_open(struct core *c)
     c->pool = mem_calloc(1, sizeof *c->pool);
     c->pool->reconcile = transfer_reconcile;
     c->pool->forget = transfer_pool_forget;
+    c->pool->discard = transfer_discard;
     c->pool->set_running = transfer_pool_set_running;
     c->pool->locks = copylocks_new(c->loop, &lock_ops, c);
     c->pool->groups = map_new();

@@ -112,6 +112,7 @@ struct transfer_pool {
     struct places *places;
     struct copylocks *locks;
     void (*reconcile)(struct transfer *t); /* for transfer_touch() */
+    void (*discard)(struct transfer *t);
     void (*forget)(struct core *c, struct index_row *row, uint64_t request);
     void (*set_running)(struct core *c, struct index_row *row, bool is_running);
     void (*restore)(struct core *c, struct index_key ended,
