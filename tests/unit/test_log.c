@@ -236,10 +236,13 @@ static void log_info_from_threads(void **state)
 
 static void log_trace_masks_secrets(void **state)
 {
+    const struct fixture *f = *state;
+
+    assert_int_equal(log_open(f->path), 0);
     log_set_level(LOG_LEVEL_DEBUG);
     log_trace("x", "'join P2P:a/b' or https://h/t at k5qz.dht.invalid:1, p2p:");
-    assert_log(*state, "2026-01-01T00:00:00Z debug x: 'join P2P:***' or "
-                       "https://*** at ****.dht.invalid:1, p2p:\n");
+    assert_log(f, "2026-01-01T00:00:00Z debug x: 'join P2P:***' or "
+                  "https://*** at ****.dht.invalid:1, p2p:\n");
 }
 
 /* What the program does when it is run as a child of the tests. */

@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import meetlib
-from clientlib import HomeLab, check, make_file, run
+from clientlib import HomeLab, check, make_file, run, wait_for
 from pagelib import Computer
 
 PAGE = Path(os.environ.get('srcdir', '.'), 'docs/network.md').read_text()
@@ -110,8 +110,8 @@ def download(ann, bob):
                  '^tracker/log:.* rpc: ', '^tracker/log:.* meet: a peer asks',
                  '^tracker/log:.* router: UPnP'):
         check(re.search(step, trace, re.M), "the host's processes show: " + step)
-    check(' debug ' not in (ann.state / 'tracker/log').read_text() and
-          meetlib.process_in(ann.host, 'p2p-tracker'), 'the tracker runs on without tracing')
+    wait_for(lambda: ann.result('p2ptui trackers')[0]['logged_in'], 'the tracker to run again')
+    check(' debug ' not in (ann.state / 'tracker/log').read_text(), 'the tracing has ended')
 
 
 def main():
