@@ -19,7 +19,6 @@
 #include "util/text.h"
 #include "util/units.h"
 #include "engine/core/session/dhtcalls.h"
-#include "engine/core/session/session_internal.h"
 
 #define ABSENCE_KEY "absence/%s"
 
@@ -231,9 +230,9 @@ int64_t absence_seconds(const struct uplink *u)
                : 0;
 }
 
-int64_t absence_seconds_at(const struct session *s, const char *pin)
+int64_t absence_seconds_at(const struct uplinks *l, const char *pin)
 {
-    const struct uplink *u = s != NULL ? uplinks_serving(&s->list, pin) : NULL;
+    const struct uplink *u = uplinks_serving(l, pin);
 
     return u != NULL && uplink_problem(u) != NULL && uplink_is_silent(u) &&
                    u->absence.since != 0
@@ -241,20 +240,20 @@ int64_t absence_seconds_at(const struct session *s, const char *pin)
                : -1;
 }
 
-char *absence_summary(const struct session *s, const char *pin)
+char *absence_summary(const struct uplinks *l, const char *pin)
 {
     const struct uplink *u =
-        absence_seconds_at(s, pin) >= 0 ? uplinks_serving(&s->list, pin) : NULL;
+        absence_seconds_at(l, pin) >= 0 ? uplinks_serving(l, pin) : NULL;
 
     if (u == NULL || uplink_owner(u) == NULL ||
         text_equal(uplink_owner(u), profile_user(u->profile)) ||
-        !has_route(&s->list, u) ||
+        !has_route(l, u) ||
         (uplink_dht_failure(u) != NULL &&
          !dhtcalls_seems_offline(u->dht.calls, uplink_dht_pin(u)))) {
         return NULL;
     }
     return mem_printf(
-        s->list.is_isolated
+        l->is_isolated
             ? _("%s's computer is offline, and no other member answers.")
             : _("%s's computer is offline. Files still come from other "
                 "members."),

@@ -11,7 +11,6 @@
 
 #include <stdint.h>
 
-struct session;
 struct uplink;
 struct uplinks;
 
@@ -27,10 +26,10 @@ int64_t absence_seconds(const struct uplink *u);
 
 /* The same for the tracker with this pin ("": the primary one), but -1 unless
  * it is known to be silent. */
-int64_t absence_seconds_at(const struct session *s, const char *pin);
+int64_t absence_seconds_at(const struct uplinks *l, const char *pin);
 
 /* One calm line if a friend hosts that tracker and nothing points to a fault on
  * this side; else NULL. free() it. */
-char *absence_summary(const struct session *s, const char *pin);
+char *absence_summary(const struct uplinks *l, const char *pin);
 
 #endif /* P2P_ENGINE_ABSENCE_H */

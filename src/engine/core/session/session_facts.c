@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "engine/core/session/session_internal.h"
+#include "engine/core/session/absence.h"
 
 size_t session_count(const struct session *s)
 {
@@ -113,6 +114,16 @@ const char *session_refusal_at(const struct session *s, const char *pin)
     const struct uplink *u = uplinks_serving(&s->list, pin);
 
     return u != NULL ? uplink_refusal(u) : NULL;
+}
+
+int64_t session_absent_seconds(const struct session *s, const char *pin)
+{
+    return s != NULL ? absence_seconds_at(&s->list, pin) : -1;
+}
+
+char *session_absence_summary(const struct session *s, const char *pin)
+{
+    return absence_summary(&s->list, pin);
 }
 
 const char *session_absence(const struct session *s, const char *pin)

@@ -283,11 +283,6 @@ static void become_ready(struct uplink *u)
 {
     struct uplink_call *c;
 
-    log_trace("uplink",
-              "tracker %s is connected over %s, version %s; its clock is %+lld "
-              "s from ours",
-              u->address, u->dht.is_used ? "UDP" : "TCP", u->version,
-              (long long)u->clock_ahead);
     state_move(&u->state, UPLINK_READY);
     u->is_vain = false;
     u->ready_ms = loop_now_ms(u->loop);

@@ -17,6 +17,7 @@
 #include "net/interfaces.h"
 #include "net/loop.h"
 #include "util/ipscope.h"
+#include "util/log.h"
 
 enum {
     HEAD_START_MS = 2000,  /* of an address that may well answer */
@@ -187,6 +188,11 @@ void uplink_dht_ready(struct uplink *u)
 {
     const struct uplinks *l = u->dht.list;
 
+    log_trace("uplink",
+              "tracker %s is connected over %s, version %s; its clock is %+lld "
+              "s from ours",
+              u->address, u->dht.is_used ? "UDP" : "TCP", u->version,
+              (long long)u->clock_ahead);
     uplink_dht_stop(u);
     if (uplink_dht_name(u) == NULL || u->key != NULL) {
         return;

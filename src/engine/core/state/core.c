@@ -27,7 +27,6 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/text.h"
-#include "engine/core/session/absence.h"
 
 static bool is_fact(const struct event *e)
 {
@@ -391,7 +390,7 @@ void core_touch_transfer(struct core *c, const char *hash)
 /* The field "offline", if the session's problem is only a host that is off. */
 static void add_offline_host(const struct core *c, struct rows *rows)
 {
-    char *summary = absence_summary(c->session, "");
+    char *summary = session_absence_summary(c->session, "");
 
     if (summary != NULL) {
         rows_init(rows, ROWS_FIELDS);

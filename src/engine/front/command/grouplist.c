@@ -27,7 +27,6 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
-#include "engine/core/session/absence.h"
 
 enum {
     GROUPLIST_SOON_MS = 50, /* gathers the changes of a burst */
@@ -405,7 +404,7 @@ static bool is_cut_off(const struct errand *e)
            session_logins(c->session) == 0 &&
            (lan_stands_in(c->lan) ||
             (command_has(e->task.command, COMMAND_OPTION_BY_HAND) &&
-             absence_seconds_at(c->session, e->pin) >= 0));
+             session_absent_seconds(c->session, e->pin) >= 0));
 }
 
 /* A tracker that is away is waited for once, not at each step. */

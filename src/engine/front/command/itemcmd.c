@@ -42,7 +42,6 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
-#include "engine/core/session/absence.h"
 #include "engine/group/history/group.h"
 
 /* ---- Files of a group -------------------------------------------------- */
@@ -85,8 +84,8 @@ static void on_fresh_files(void *arg, int code, const char *text,
 static bool prefers_stored(struct core *c, const struct command *command)
 {
     return command_has(command, COMMAND_OPTION_BY_HAND) &&
-           absence_seconds_at(c->session, route_of(c, command->group).pin) >=
-               0 &&
+           session_absent_seconds(c->session,
+                                  route_of(c, command->group).pin) >= 0 &&
            group_find(c, command->group) != NULL &&
            !filelist_has_neighbours(c->files, command->group);
 }

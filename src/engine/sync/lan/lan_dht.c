@@ -21,7 +21,6 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "engine/core/session/absence.h"
 
 enum {
     HEAD_START_MS = 12000, /* of a call: a look-up, and the other's next poll */
@@ -488,7 +487,7 @@ bool lan_dht_expects_members(const struct lan_dht *d, const struct group *g)
     /* Also after a start: the tracker may have gone only just now, and members
      * cannot be found until they have noticed that. */
     return now_of(d) - s->since_ms < NOTICE_MS &&
-           absence_seconds_at(d->lan->core->session, group_pin(g)) * 1000 <
+           session_absent_seconds(d->lan->core->session, group_pin(g)) * 1000 <
                TUNNEL_CALL_SEARCH_MS &&
            membernames_count(d->lan->core, g) > 1;
 }
