@@ -12,7 +12,9 @@ enum {
     NETWORK_MAX = 2,    /* nodes of one /24 that others may name */
     TOO_NEAR_BITS = 32, /* to be chance among some millions of nodes */
     INSECURE_SHARE = DHT_REPLICAS / 4,
-    INSECURE_QUERIES = 4, /* for each place of that share */
+    /* For each place of that share: enough to reach a target that has no
+     * valid ids nearby. */
+    INSECURE_QUERIES = 10,
 };
 
 struct dht_candidate *shortlist_find(struct shortlist *s,

@@ -169,7 +169,8 @@ static struct krpc_node node_of(const struct dhtsim *s, uint32_t i)
     uint32_t prefix = i << rest | (uint32_t)(mix(s, i, 1) % (1u << rest));
     struct krpc_node node = secure_node(s, prefix, mix(s, i, 2));
 
-    if ((int)(mix(s, i, 3) % 100) < s->shape.insecure) {
+    if ((int)(mix(s, i >> s->shape.insecure_bits, 3) % 100) <
+        s->shape.insecure) {
         node.address =
             (struct dht_address){{(uint8_t)(INSECURE_NET + (i >> 16)),
                                   (uint8_t)(i >> 8), (uint8_t)i, 1},

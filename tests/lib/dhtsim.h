@@ -29,6 +29,7 @@ struct dhtsim_shape {
     int bits;                  /* 2^bits nodes, at most 2^20 */
     int silent, lying, legacy; /* percent of all nodes */
     int insecure;              /* percent whose id is not valid by BEP 42 */
+    int insecure_bits;         /* they come in runs of 2^this neighbours */
     int omit_ip;               /* percent that send "ip" only for find_node */
     int loss;                  /* percent of the queries */
     int round_trip;            /* the mean, in ms */

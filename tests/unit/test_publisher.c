@@ -558,6 +558,23 @@ static void call_in_a_slow_dht_finds_a_late_record(void **state)
     }
 }
 
+static void record_is_found_far_from_valid_ids(void **state)
+{
+    for (int trial = 1; trial <= 60; trial++) {
+        open_town(NOON + trial * RECORD_DAY_S, (uint64_t)trial);
+        town.sim->shape = (struct dhtsim_shape){.seed = (uint64_t)trial,
+                                                .bits = 20,
+                                                .silent = 50,
+                                                .insecure = 50,
+                                                .insecure_bits = 10,
+                                                .round_trip = 100};
+        start_publisher();
+        pass(15 * SECOND);
+        assert_gets_in(TUNNEL_CALL_MS);
+        close_town(state);
+    }
+}
+
 static void outage_since_the_start_ends_at_once(void **state)
 {
     for (int minutes = 40; minutes < 45; minutes++) {
@@ -894,6 +911,7 @@ int main(void)
         TEST(new_address_is_noticed_where_nodes_omit_ip),
         TEST(record_is_found_among_very_slow_nodes),
         TEST(call_in_a_slow_dht_finds_a_late_record),
+        TEST(record_is_found_far_from_valid_ids),
         TEST(outage_since_the_start_ends_at_once),
         TEST(failed_answer_changes_a_trackers_port),
         TEST(sleep_shows_as_last_seen_and_ends_at_once),
