@@ -45,6 +45,9 @@ def behind_firewall(net, lab, dht):
     home.renumber()
     ann.run('p2ptui share %s friends' % make_file(ann.home / 'two', 1000, 2))
     wait_for(Path(bob.home, 'in/two').exists, 'a file from her new address')
+    _, said = converse(bob.prefix + ['p2ptui', '--state-dir', bob.state, 'create_group', 'band'],
+                       bob.home, dict(ann.environment, HOME=bob.home), {})
+    check("ann's computer hosts band" in said, 'a member learns who hosts his group: ' + said)
     ann.run('p2ptui host stop')
 
 

@@ -75,7 +75,8 @@ def status_of(pid, field):
 
 
 def late_resolver(alice, dht):
-    check('.dht.invalid' not in meetlib.found(alice), 'without first nodes there is no name')
+    meetlib.found(alice)
+    check(alice.do('host')['dht'] == 'dht_silent', 'without bootstrap nodes nothing is published')
     dht.replace_first_nodes()
     wait_for(lambda: alice.do('host')['dht'] == 'published', 'the first nodes to be resolved')
     return re.search(r'\w+\.dht\.invalid', meetlib.invite(alice))[0]

@@ -153,12 +153,6 @@ void session_dht_restart(struct session *s, const char *pin)
     session_dht_look(s);
 }
 
-void session_dht_resume(struct session *s)
-{
-    session_retry(s);
-    session_dht_hurry(s, true);
-}
-
 const char *session_dht_name(const struct session *s, const char *pin)
 {
     return dhtcalls_is_retired(s->dht, pin) ? NULL : dhtcalls_name(s->dht, pin);

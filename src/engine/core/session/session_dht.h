@@ -54,9 +54,6 @@ void session_dht_hurry(struct session *s, bool is_forced);
 /* As dhtcalls_restart(). */
 void session_dht_restart(struct session *s, const char *pin);
 
-/* This computer is online again: retry every tracker now. */
-void session_dht_resume(struct session *s);
-
 /* That tracker's name; NULL if it has none, or a retired one. */
 const char *session_dht_name(const struct session *s, const char *pin);
 

@@ -8,6 +8,7 @@
 #include <sys/param.h>
 
 #include "engine/core/session/redial.h"
+#include "engine/core/session/session.h"
 #include "engine/core/session/session_dht.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/trackernews.h"
@@ -128,7 +129,8 @@ static void on_published(void *arg)
     if (d->is_offline && state->failure == TUNNEL_OK) {
         map_free(d->callees, callee_free);
         d->callees = map_new();
-        session_dht_resume(d->lan->core->session);
+        session_retry(d->lan->core->session);
+        session_dht_hurry(d->lan->core->session, true);
         timer_start(d->lan->review, 0);
     }
     d->is_offline = state->failure != TUNNEL_OK;
