@@ -16,7 +16,7 @@ def deleted_photo(ann: Screen, desk: Path, lap: Path, to_list: tuple[str, ...], 
     ann.keys('V')
     ann.wait('Versions of album', 'Enter Look inside')
     ann.keys('BTab')
-    ann.wait('Enter OK')
+    ann.wait('Enter Close')
     ann.keys('Tab')
     ann.keys(*to_list)
     print(ann.wait('one.jpg', 'Enter Restore'))

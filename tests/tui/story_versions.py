@@ -68,7 +68,8 @@ def follow(bob):
 def unfollow(bob):
     bob.keys('F')
     bob.wait('Turn off')
-    bob.keys(*['Down'] * 2, 'Enter')
+    steps.press_until_shown(bob, 'Down', 'Enter Turn off')
+    bob.keys('Enter')
     bob.wait('↓ auto', gone=True)
 
 

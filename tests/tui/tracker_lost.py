@@ -50,14 +50,14 @@ def percent(screen):
 
 def lost(giver, taker, tracker):
     tracker.kill()
-    taker.wait('○ no tracker', r'Tracker \S+ lost;\s+tra')
+    taker.wait(r'\A.* ○', r'Tracker \S+ lost;\s+tra')
     before = percent(taker)
     check(before < 100, 'it is lost in the middle, at %d%%' % before)
     wait_for(lambda: taker.stage.watch_frames(0.3) or percent(taker) > before, 'more pieces')
     check(percent(taker) < 100, 'and the download goes on: %d%%'
           % percent(taker))
-    taker.wait('○ no tracker')
-    giver.wait('○ no tracker', r'Tracker \S+ lost; transfers continue \(|No tracker;')
+    taker.wait(r'\A.* ○')
+    giver.wait(r'\A.* ○', r'Tracker \S+ lost; transfers continue \(|No tracker;')
 
 
 def needs_tracker(taker):

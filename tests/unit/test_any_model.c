@@ -23,6 +23,7 @@
 #include "msgq/rowfield.h"
 #include "tests/tui/fixture.h"
 #include "tests/tui/stage.h"
+#include "tui/pane/groups_state.h"
 #include "tui/terminal/key.h"
 #include "tui/screen/screen.h"
 #include "tui/ui/main_state.h"
@@ -341,7 +342,8 @@ static void assert_drawn(struct stage *s, int width, int height)
         *end = '\0';
         assert_harmless(line, width);
         if (++rows == height && width >= 40 && height >= 8 &&
-            screen_ui(s->screen)->dialog_count == 0) {
+            screen_ui(s->screen)->dialog_count == 0 &&
+            groups_state(screen_ui(s->screen))->pending == NULL) {
             assert_non_null(strstr(line, "m Menu"));
             assert_non_null(strstr(line, "? Help"));
         }

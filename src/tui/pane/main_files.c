@@ -26,7 +26,7 @@ enum {
     FILES_BAR = 10,     /* columns of a bar, */
     FILES_PROGRESS = 8, /* of the progress without one, */
     FILES_PERSON = 12,  /* of the sharer at most, */
-    FILES_COUNTED = 28, /* of names from which a folder's files are counted, */
+    FILES_COUNTED = 22, /* of names from which a folder's files are counted, */
     FILES_AGED = 70,    /* of a list that has both ages and copies, */
     FILES_RATE = 6,     /* and of a rate with its arrow */
     FILES_WARNED = 4,   /* rows of a list that has room for a warning */

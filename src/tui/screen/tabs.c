@@ -100,8 +100,7 @@ static void say_who(const struct ui *ui, bool in_full, struct phrase *p)
     char *host;
 
     if (ui->setup->is_demo) {
-        phrase_add(p, ROLE_WARNING, "%s",
-                   in_full ? _("DEMO, nothing is sent") : _("DEMO"));
+        phrase_add(p, ROLE_WARNING, "%s", _("DEMO"));
         return;
     }
     phrase_add(p, ROLE_TEXT, "%s",
