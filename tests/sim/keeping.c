@@ -85,15 +85,30 @@ static bool has_path(const struct manifest *m, const char *path)
     return has;
 }
 
-static void expect_deleted_to_stay(unsigned place, const struct manifest *m)
+/* An orphan's copy may share its place with later files of its successor. */
+static bool was_published_before(int content, const struct listing *l)
+{
+    bool was = false;
+
+    for (unsigned v = 0; v < world->version_count; v++) {
+        for (unsigned i = 0; i < SIM_PATHS; i++) {
+            was |= world->versions[v].contents[i] == content &&
+                   world->versions[v].listing.serial < l->serial;
+        }
+    }
+    return was;
+}
+
+static void expect_deleted_to_stay(unsigned place, const struct item_record *r)
 {
     char *top = place_top(place);
 
     for (unsigned i = 0; i < SIM_PATHS; i++) {
         const int c = place_content(top, i);
 
-        if (c > CONTENT_EMPTY && !world->is_own[c] &&
-            world->kept[place][c] == FREE && !has_path(m, album_paths[i])) {
+        if (c > CONTENT_EMPTY && was_published_before(c, &r->listing) &&
+            world->kept[place][c] == FREE &&
+            !has_path(r->manifest, album_paths[i])) {
             world->kept[place][c] = PENDING;
         }
     }
@@ -116,7 +131,7 @@ int wrap_apply_update(const struct apply_task *t,
     keeping_check();
     settle_pending(place, FREE);
     if (!is_local_revert && !world->has_original && !world->has_imported) {
-        expect_deleted_to_stay(place, m);
+        expect_deleted_to_stay(place, t->new);
     }
     for (size_t i = 0; !is_local_revert && i < m->file_count; i++) {
         world->kept[place][album_content_of(&m->files[i])] = FREE;

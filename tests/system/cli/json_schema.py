@@ -17,7 +17,7 @@ NUMBERS = set('''members online files requests created bytes time since seen
     size seeders leechers pieces piece_length have pieces_have rate_down rate_up
     total_down total_up eta peers bad_blocks load use queue rtt_ms delay_ms
     limit_down limit_up priority place rate left_out_count litter hidden_names
-    renamed_count skipped_link_count undated
+    renamed_count skipped_link_count undated update_removes
     cert_until users users_online groups items item_bytes join_requests swarms
     sessions database_bytes uptime refused latency_median_us latency_slow_us
     term log_index behind owners invites uses made until number sent fetched
@@ -26,7 +26,7 @@ FLAGS = set('''new here partial sequential shares_additions can_take
     directory origin original main seed incoming chokes_us banned connected primary
     logged_in hidden adoptable away two_histories compared unchecked own revoked
     damaged_history update followed watched local decayed updated home
-    problem recoverable udp'''.split())
+    problem recoverable udp keep'''.split())
 LISTS = {'missing', 'changed', 'renamed', 'skipped_links', 'guests', 'held_back', 'argv'}
 # The same word is a count in one list and something else in another.
 OTHER = {('upload_file', 'left_out'): list,

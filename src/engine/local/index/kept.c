@@ -225,7 +225,9 @@ const uint8_t *kept_find_copy(const struct map *copies, int fd,
     struct mark mark;
 
     if (fstat(fd, &status) == 0) {
-        copy = map_get(copies, &(uint64_t){status.st_ino}, sizeof(uint64_t));
+        const uint64_t inode = status.st_ino;
+
+        copy = map_get(copies, &inode, sizeof inode);
     }
     if (copy != NULL && mark_read(fd, ".", &mark) &&
         memcmp(mark.item, copy, MARK_ITEM) == 0) {
