@@ -31,7 +31,8 @@ from typing import Iterator, Optional, Sequence
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '../system/lib'))
 import goals  # noqa: E402
 import meetlib  # noqa: E402
-from clientlib import BUILD, Client, Failure, HomeLab, make_file, run, sha256, wait_for  # noqa: E402
+from clientlib import (BUILD, Client, Failure, HomeLab, make_file, run, sha256,  # noqa: E402
+                       wait_for)
 from meetlib import KINDS, PORT, Dht, Home, Internet  # noqa: E402
 from samplelib import preload  # noqa: E402
 

@@ -134,7 +134,7 @@ def share_and_join(dht: LargeDht, homes: list[Home], build: str) -> tuple[float,
                                     LOGNAME=user.host.name)
         try:
             took, said = time_typed(ann, 'share', make_file(str(ann.home / 'film'), 1000))
-            line, = re.findall(r'p2p:%s\S+' % homes[0].public, said)
+            line = re.findall(r'p2p:%s\S+' % homes[0].public, said)[0]
             return took, time_typed(bob, 'join', line)[0]
         finally:
             ann.run('p2ptui host stop')

@@ -3,6 +3,7 @@
 """The invitation page behind a closed router: its warning, the ways out, a VPN.
 After founding it also tells of a tracker that starts with the computer."""
 import os
+from pathlib import Path
 
 import steps
 from screenlib import Stage, clientlib, require_tmux
@@ -21,6 +22,21 @@ def tells_of_boot(lab, stage, host):
     bob.keys('club', 'Enter')
     bob.wait('Copied', r"starts\s+with\s+the\s+computer,\s+until\s+'host\s+stop'")
     print(bob.text())
+
+
+def chooses_always(lab, stage, host):
+    """No computer of this closed network has the bootstrap node's address."""
+    host.prefix = [*host.prefix, 'env', 'P2PTUI_NET_DHT=11.78.0.250:6881']
+    cat = stage.screen('cat', options=('--state-dir', lab.path('cat-state')), host=host)
+    cat.wait('This is the first start')
+    cat.keys('s')
+    cat.wait('Its name', steps.WORDS, 'can always find you')
+    print(cat.text())
+    cat.keys('club', 'Enter')
+    cat.wait('Copied')
+    print(cat.text())
+    check('dht = always,11.78' in Path(lab.path('cat-state/tracker/p2p-tracker.conf')).read_text(),
+          'founding in the TUI chooses net.dht = always')
 
 
 def main():
@@ -54,6 +70,8 @@ def main():
         ann.keys('l')
         ann.wait('p2p:10.8.0.1,192.168')
         tells_of_boot(lab, stage, net.host('bob', behind=net.router('flat')))
+        if 'without ngtcp2' not in netlab.run(clientlib.BUILD + '/p2ptui', '--version'):
+            chooses_always(lab, stage, net.host('cat'))
 
 
 clientlib.run(main)
