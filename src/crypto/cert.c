@@ -336,11 +336,6 @@ int64_t cert_not_after(const struct cert *c)
     return seconds_of(X509_get0_notAfter(c->x509));
 }
 
-int64_t cert_not_before(const struct cert *c)
-{
-    return seconds_of(X509_get0_notBefore(c->x509));
-}
-
 /* ---- Certificates: making ---------------------------------------------- */
 
 static bool set_common_name(X509_NAME *name, const char *text)

@@ -71,6 +71,5 @@ int cert_from_pem(const char *pem, struct cert **out, struct err *e);
 struct cert *cert_for_key(const struct key *k, const char *pem);
 void cert_pin(const struct cert *c, uint8_t out[CERT_PIN_SIZE]);
 int64_t cert_not_after(const struct cert *c);
-int64_t cert_not_before(const struct cert *c);
 
 #endif /* P2P_CRYPTO_CERT_H */

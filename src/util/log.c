@@ -4,7 +4,6 @@
 #include "util/log.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdarg.h>
 #include <stdatomic.h>
 #include <stdint.h>
@@ -17,7 +16,6 @@
 #include <ctype.h>
 
 #include "util/clock.h"
-#include "util/err.h"
 #include "util/text.h"
 
 enum {
@@ -29,8 +27,6 @@ enum {
 
 static _Atomic(enum log_level) log_level = LOG_LEVEL_INFO;
 static _Atomic(void (*)(enum log_level, const char *)) log_hook;
-static atomic_int log_fd = STDERR_FILENO;
-static int log_file = -1;       /* kept for good once opened; see log_open() */
 static atomic_bool log_journal; /* standard error is systemd's journal */
 
 /* P2P_TRACE is read once, before any thread could change the environment. */
@@ -94,34 +90,6 @@ void log_set_level(enum log_level level)
     atomic_store(&trace_on, level == LOG_LEVEL_DEBUG || trace_words[0] != '\0');
 }
 
-int log_open(const char *path)
-{
-    int fd;
-
-    if (path == NULL) {
-        atomic_store(&log_fd, STDERR_FILENO);
-        return 0;
-    }
-    fd = open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | O_NOCTTY, 0600);
-    if (fd < 0) {
-        return err_from_errno(errno);
-    }
-    /* The number of the first file is kept and only points elsewhere later:
-     * another thread may be about to write to it. */
-    if (log_file < 0) {
-        log_file = fd;
-    } else {
-        int rv = dup3(fd, log_file, O_CLOEXEC) < 0 ? err_from_errno(errno) : 0;
-
-        close(fd);
-        if (rv < 0) {
-            return rv;
-        }
-    }
-    atomic_store(&log_fd, log_file);
-    return 0;
-}
-
 void log_set_hook(void (*hook)(enum log_level level, const char *text))
 {
     atomic_store(&log_hook, hook);
@@ -149,8 +117,7 @@ static void make_prefix(enum log_level level, bool journal, char *out,
 
 static void write_line(enum log_level level, const char *text)
 {
-    int fd = atomic_load(&log_fd);
-    bool journal = fd == STDERR_FILENO && atomic_load(&log_journal);
+    bool journal = atomic_load(&log_journal);
     char line[LOG_LINE_MAX];
     size_t length;
     ssize_t written;
@@ -161,7 +128,7 @@ static void write_line(enum log_level level, const char *text)
     length = strlen(line);
     line[length++] = '\n';
     do {
-        written = write(fd, line, length);
+        written = write(STDERR_FILENO, line, length);
     } while (written < 0 && errno == EINTR);
     /* A log that cannot be written is nothing to log about. */
 }

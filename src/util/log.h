@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* log: levels, trace words and where lines go.
  *
- * Lines are "TIME LEVEL module: text" on standard error or in a file; under
+ * Lines are "TIME LEVEL module: text" on standard error; under
  * systemd "<N>text". Foreign strings are escaped with text_log_safe() by the
  * logger itself, so one event is one line. Thread-safe: a line is one write().
  */
@@ -18,10 +18,6 @@ enum log_level {
 };
 
 void log_set_level(enum log_level level);
-
-/* Append lines to `path` from now on instead of standard error (NULL: back).
- * 0 or the error of open. */
-int log_open(const char *path);
 
 /* Called with each line of LOG_LEVEL_INFO or more severe, on the logging
  * thread; NULL takes it away. */

@@ -23,8 +23,3 @@ void state_move(struct state *s, int next)
               s->rules[s->now].name, s->rules[next].name);
     s->now = next;
 }
-
-const char *state_name(const struct state *s)
-{
-    return s->rules[s->now].name;
-}

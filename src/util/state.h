@@ -26,6 +26,4 @@ void state_init(struct state *s, const struct state_rule *rules,
  * the trace word "state". */
 void state_move(struct state *s, int next);
 
-const char *state_name(const struct state *s);
-
 #endif /* P2P_UTIL_STATE_H */

@@ -72,14 +72,6 @@ int jsonrpc_take_long_line(struct buf *in, size_t max, size_t *searched,
     return 1;
 }
 
-int jsonrpc_take_line(struct buf *in, size_t max, char **line, size_t *length,
-                      size_t *used)
-{
-    size_t searched = 0;
-
-    return jsonrpc_take_long_line(in, max, &searched, line, length, used);
-}
-
 /* The end of the string whose opening quote is at `at`, or NULL. */
 static const char *skip_string(const char *at, const char *end)
 {

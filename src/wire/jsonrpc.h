@@ -58,11 +58,8 @@ struct jsonrpc_message {
 /* Take one line out of `in` (without its newline; a '\r' before it is dropped)
  * into *line and *length (inside `in`; buf_consume(in, *used) when done with
  * it). 1 when there is one, 0 when more bytes are needed, P2P_ETOOBIG when the
- * line is longer than `max`. */
-int jsonrpc_take_line(struct buf *in, size_t max, char **line, size_t *length,
-                      size_t *used);
-
-/* The same for lines that come in many reads: *searched (0 at first, kept by
+ * line is longer than `max`.
+ * For lines that come in many reads: *searched (0 at first, kept by
  * the caller between calls) is how much of `in` is known to hold no newline,
  * so that long lines are not searched again and again. Reset to 0 with 1. */
 int jsonrpc_take_long_line(struct buf *in, size_t max, size_t *searched,

@@ -36,7 +36,7 @@ static void begin(void)
     path = mem_printf("%s/" USER, dir);
     loop = loop_new();
     REQUIRE(fd_make_dirs(dir) == 0 && atexit(end) == 0);
-    log_open("/dev/null"); /* damage is told */
+    log_set_level(LOG_LEVEL_ERROR); /* damage is told */
 }
 
 static size_t load_and_store(struct computer out[COMPUTERS_MAX])

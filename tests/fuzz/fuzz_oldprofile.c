@@ -242,7 +242,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
         dir = mem_printf("%s/p2p-fuzz.XXXXXX", top != NULL ? top : "/tmp");
         REQUIRE(mkdtemp(dir) != NULL && atexit(remove_all) == 0);
-        log_open("/dev/null"); /* a repair is told */
+        log_set_level(LOG_LEVEL_ERROR); /* a repair is told */
     }
     input = data;
     input_size = size;

@@ -119,7 +119,7 @@ static void begin(void)
 {
     unsigned n;
 
-    log_open("/dev/null"); /* what operators do is told */
+    log_set_level(LOG_LEVEL_ERROR); /* what operators do is told */
     memset(&rpc, 0, sizeof(rpc));
     rpc.loader = worker_new(NULL, "", 1, SESSIONS);
     rpc.checker = worker_new(NULL, "", 1, SESSIONS);

@@ -159,8 +159,8 @@ static void on_readable(void *arg)
         got = conn_read(k->conn, room, CONN_RECORD);
         buf_commit(&k->in, got > 0 ? (size_t)got : 0);
         while (k->conn != NULL &&
-               jsonrpc_take_line(&k->in, JSONRPC_PUBLISH_MAX, &line, &length,
-                                 &used) > 0) {
+               jsonrpc_take_long_line(&k->in, JSONRPC_PUBLISH_MAX, &(size_t){0},
+                                      &line, &length, &used) > 0) {
             char *copy = mem_strndup(line, length);
 
             buf_consume(&k->in, used);

@@ -132,7 +132,9 @@ static void cert_make_tracker_self_signed(void **state)
     assert_int_equal(cert_make_tracker(k, "tracker.example", NOW, &c), 0);
     assert_int_equal(X509_self_signed(cert_handle(c), 1), 1);
     assert_int_equal(X509_check_ca(cert_handle(c)), 0);
-    assert_int_equal(cert_not_before(c), NOW - CERT_BACKDATE);
+    assert_int_equal(ASN1_TIME_cmp_time_t(X509_get0_notBefore(cert_handle(c)),
+                                          NOW - CERT_BACKDATE),
+                     0);
     assert_int_equal(cert_not_after(c), NOW + 20 * YEAR);
     size = i2d_X509(cert_handle(c), &der);
     assert_true(size > 0);

@@ -480,25 +480,37 @@ static void jsonrpc_take_line_cuts(void **state)
 
     (void)state;
     buf_init(&in, 1000);
-    assert_int_equal(jsonrpc_take_line(&in, 100, &line, &length, &used), 0);
+    assert_int_equal(
+        jsonrpc_take_long_line(&in, 100, &(size_t){0}, &line, &length, &used),
+        0);
     assert_int_equal(buf_append_text(&in, "ab\r\n\nc\rd\n\r\nrest"), 0);
-    assert_int_equal(jsonrpc_take_line(&in, 100, &line, &length, &used), 1);
+    assert_int_equal(
+        jsonrpc_take_long_line(&in, 100, &(size_t){0}, &line, &length, &used),
+        1);
     assert_int_equal(length, 2);
     assert_memory_equal(line, "ab", 2);
     assert_int_equal(used, 4);
     buf_consume(&in, used);
-    assert_int_equal(jsonrpc_take_line(&in, 100, &line, &length, &used), 1);
+    assert_int_equal(
+        jsonrpc_take_long_line(&in, 100, &(size_t){0}, &line, &length, &used),
+        1);
     assert_int_equal(length, 0);
     buf_consume(&in, used);
-    assert_int_equal(jsonrpc_take_line(&in, 100, &line, &length, &used), 1);
+    assert_int_equal(
+        jsonrpc_take_long_line(&in, 100, &(size_t){0}, &line, &length, &used),
+        1);
     assert_int_equal(length, 3);
     assert_memory_equal(line, "c\rd", 3);
     buf_consume(&in, used);
-    assert_int_equal(jsonrpc_take_line(&in, 100, &line, &length, &used), 1);
+    assert_int_equal(
+        jsonrpc_take_long_line(&in, 100, &(size_t){0}, &line, &length, &used),
+        1);
     assert_int_equal(length, 0);
     assert_int_equal(used, 2);
     buf_consume(&in, used);
-    assert_int_equal(jsonrpc_take_line(&in, 100, &line, &length, &used), 0);
+    assert_int_equal(
+        jsonrpc_take_long_line(&in, 100, &(size_t){0}, &line, &length, &used),
+        0);
     buf_close(&in);
 }
 
@@ -528,8 +540,9 @@ static void jsonrpc_take_line_limit(void **state)
 
         buf_init(&in, 1000);
         assert_int_equal(buf_append_text(&in, cases[i].text), 0);
-        assert_int_equal(jsonrpc_take_line(&in, 5, &line, &length, &used),
-                         cases[i].rv);
+        assert_int_equal(
+            jsonrpc_take_long_line(&in, 5, &(size_t){0}, &line, &length, &used),
+            cases[i].rv);
         buf_close(&in);
     }
 }

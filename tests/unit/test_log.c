@@ -28,6 +28,7 @@
 struct fixture {
     char directory[64];
     char *path; /* a file in it */
+    int real_stderr;
 };
 
 static int set_up(void **state)
@@ -40,6 +41,7 @@ static int set_up(void **state)
     }
     f.path = mem_printf("%s/log", f.directory);
     clock_freeze(0, 1767225600); /* 2026-01-01 */
+    f.real_stderr = dup(STDERR_FILENO);
     *state = &f;
     return 0;
 }
@@ -48,7 +50,8 @@ static int tear_down(void **state)
 {
     struct fixture *f = *state;
 
-    log_open(NULL);
+    dup2(f->real_stderr, STDERR_FILENO);
+    close(f->real_stderr);
     log_set_hook(NULL);
     log_set_level(LOG_LEVEL_INFO);
     clock_thaw();
@@ -56,6 +59,15 @@ static int tear_down(void **state)
     rmdir(f->directory);
     free(f->path);
     return 0;
+}
+
+static void capture_stderr(const struct fixture *f)
+{
+    int fd = open(f->path, O_WRONLY | O_CREAT | O_APPEND, 0600);
+
+    assert_true(fd >= 0);
+    assert_int_equal(dup2(fd, STDERR_FILENO), STDERR_FILENO);
+    close(fd);
 }
 
 /* The content of the log; free() it. */
@@ -80,7 +92,7 @@ static void log_info_line(void **state)
 {
     struct fixture *f = *state;
 
-    assert_int_equal(log_open(f->path), 0);
+    capture_stderr(f);
     log_error("net", "cannot %s", "x");
     log_warn("net", "two");
     log_info("tracker", "%d", 3);
@@ -94,7 +106,7 @@ static void log_set_level_filters(void **state)
 {
     struct fixture *f = *state;
 
-    assert_int_equal(log_open(f->path), 0);
+    capture_stderr(f);
     log_trace("net", "not traced");
     log_set_level(LOG_LEVEL_ERROR);
     log_info("net", "no");
@@ -113,7 +125,7 @@ static void log_info_hostile_text(void **state)
 {
     struct fixture *f = *state;
 
-    assert_int_equal(log_open(f->path), 0);
+    capture_stderr(f);
     log_info("net", "user %s",
              "x\n2026 error fake: y\x1b[2J\r\x9b\xe2\x80\xae");
     assert_log(f, "2026-01-01T00:00:00Z info net: user x\\n2026 error fake: "
@@ -129,7 +141,7 @@ static void log_info_long_text(void **state)
 
     memset(text, '\n', 100000);
     text[100000] = '\0';
-    assert_int_equal(log_open(f->path), 0);
+    capture_stderr(f);
     log_info("net", "%s", text);
     log = read_log(f);
     assert_in_range(strlen(log), 1000, 4096);
@@ -155,7 +167,7 @@ static void log_set_hook_sees_lines(void **state)
     struct fixture *f = *state;
 
     hook_calls = 0;
-    assert_int_equal(log_open(f->path), 0);
+    capture_stderr(f);
     log_set_level(LOG_LEVEL_DEBUG);
     log_set_hook(hook);
     log_trace("net", "trace");
@@ -169,31 +181,12 @@ static void log_set_hook_sees_lines(void **state)
     assert_int_equal(hook_calls, 1);
 }
 
-/* A file that was moved away is opened anew; a bad path changes nothing. */
-static void log_open_again(void **state)
-{
-    struct fixture *f = *state;
-    char *moved = mem_printf("%s.1", f->path);
-
-    assert_int_equal(log_open(f->path), 0);
-    log_info("a", "one");
-    assert_int_equal(rename(f->path, moved), 0);
-    assert_int_equal(log_open(f->path), 0);
-    log_info("a", "two");
-    assert_true(log_open("/nonexistent/log") < 0);
-    log_info("a", "three");
-    assert_log(f, "2026-01-01T00:00:00Z info a: two\n"
-                  "2026-01-01T00:00:00Z info a: three\n");
-    unlink(moved);
-    free(moved);
-}
-
 /* Logging does not change errno, which the caller may still need. */
 static void log_info_keeps_errno(void **state)
 {
     struct fixture *f = *state;
 
-    assert_int_equal(log_open(f->path), 0);
+    capture_stderr(f);
     errno = EXDEV;
     log_info("a", "b");
     assert_int_equal(errno, EXDEV);
@@ -218,7 +211,7 @@ static void log_info_from_threads(void **state)
     pthread_t threads[LOG_THREADS];
     char *text;
 
-    assert_int_equal(log_open(f->path), 0);
+    capture_stderr(f);
     for (int i = 0; i < LOG_THREADS; i++) {
         assert_int_equal(pthread_create(&threads[i], NULL, log_many, names[i]),
                          0);
@@ -238,7 +231,7 @@ static void log_trace_masks_secrets(void **state)
 {
     const struct fixture *f = *state;
 
-    assert_int_equal(log_open(f->path), 0);
+    capture_stderr(f);
     log_set_level(LOG_LEVEL_DEBUG);
     log_trace("x", "'join P2P:a/b' or https://h/t at k5qz.dht.invalid:1, p2p:");
     assert_log(f, "2026-01-01T00:00:00Z debug x: 'join P2P:***' or "
@@ -324,17 +317,11 @@ static void log_info_to_journal(void **state)
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
-        LOG_TEST(log_info_line),
-        LOG_TEST(log_set_level_filters),
-        LOG_TEST(log_info_hostile_text),
-        LOG_TEST(log_info_long_text),
-        LOG_TEST(log_set_hook_sees_lines),
-        LOG_TEST(log_open_again),
-        LOG_TEST(log_info_keeps_errno),
-        LOG_TEST(log_info_from_threads),
-        LOG_TEST(log_trace_by_environment),
-        LOG_TEST(log_trace_masks_secrets),
-        LOG_TEST(log_info_to_journal),
+        LOG_TEST(log_info_line),           LOG_TEST(log_set_level_filters),
+        LOG_TEST(log_info_hostile_text),   LOG_TEST(log_info_long_text),
+        LOG_TEST(log_set_hook_sees_lines), LOG_TEST(log_info_keeps_errno),
+        LOG_TEST(log_info_from_threads),   LOG_TEST(log_trace_by_environment),
+        LOG_TEST(log_trace_masks_secrets), LOG_TEST(log_info_to_journal),
     };
 
     if (argc > 1 && strcmp(argv[1], "child") == 0) {

@@ -965,7 +965,7 @@ static void transfer_wait_canceled(void **state)
     (void)state;
     tasks_admit(&f.core, 1, TASK_ENGINE);
     start_loading(1);
-    transfer_wait(f.t, 2);
+    transfer_wait_for(f.t, &(struct transfer_ask){0}, 2);
     assert_true(tasks_cancel(&f.core, 1));
     assert_false(tasks_cancel(&f.core, 1));
     assert_answer(1, P2P_ECANCELED);
@@ -1063,7 +1063,7 @@ static void transfer_verify_some_bad(void **state)
     assert_state(TRANSFER_SHARING); /* what still fits */
     assert_false(transfer_is_complete(f.t));
     assert_int_equal(transfer_pieces_have(f.t), 1);
-    transfer_wait(f.t, 2);
+    transfer_wait_for(f.t, &(struct transfer_ask){0}, 2);
     assert_answer(2, P2P_EVERIFY);
 }
 
@@ -1332,11 +1332,11 @@ static void ask_something(void)
         transfer_verify(f.t, request);
         return;
     case 3:
-        transfer_wait(f.t, request);
+        transfer_wait_for(f.t, &(struct transfer_ask){0}, request);
         return;
     case 4:
         tasks_admit(&f.core, request, TASK_ENGINE);
-        transfer_wait(f.t, request);
+        transfer_wait_for(f.t, &(struct transfer_ask){0}, request);
         (void)tasks_cancel(&f.core, request);
         return;
     case 5:

@@ -79,9 +79,8 @@ void transfer_set_lacking(struct transfer *t, bool lacks_files);
 
 /* What the item's owner can ask. Each writes the wish at once, and answers
  * `request` when that has its effect. */
-void transfer_wait(struct transfer *t, uint64_t request); /* when complete */
-/* The same for what is asked, which is copied; its files are wanted from now
- * on. */
+/* Answers when `ask`, which is copied, is complete; its files are wanted from
+ * now on. */
 void transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
                        uint64_t request);
 void transfer_pause(struct transfer *t, uint64_t request); /* or stop */

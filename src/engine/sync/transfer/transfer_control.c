@@ -224,13 +224,6 @@ void transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
     transfer_come_back(t);
 }
 
-void transfer_wait(struct transfer *t, uint64_t request)
-{
-    const struct transfer_ask ask = {0};
-
-    wait_as_chosen(t, &ask, transfer_answer_later(t, request, &ask));
-}
-
 /* ---- Its files --------------------------------------------------------- */
 
 void transfer_set_origin(struct transfer *t, bool is_origin)
