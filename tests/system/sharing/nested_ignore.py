@@ -102,6 +102,9 @@ def untidy(lab: Lab, anna: Client, bob: Client) -> None:
     (top / NESTED).unlink()
     os.mkfifo(top / NESTED)
     check(NESTED in anna.refused(share, 'invalid'), 'so is a pipe')
+    (top / NESTED).unlink()
+    (top / NESTED).symlink_to('../../moved')
+    check(NESTED in anna.refused(share, 'not_found'), 'and a broken link')
     for number in range(17):
         path = Path(lab.path('many', str(number), '.p2pignore'))
         path.parent.mkdir(parents=True)
@@ -148,6 +151,21 @@ def updated(lab: Lab, anna: Client, bob: Client) -> None:
     check(desk.read() == lap.read(), 'the same patterns end the conflict')
 
 
+def moved_away(lab: Lab, anna: Client, bob: Client) -> None:
+    """The other computer renames or deletes directories, and lacks their private files."""
+    anna.do(TURN_ON)
+    private = {'album/private/x': 'x', 'gone/below/y.raw': 'y'}
+    desk, lap = computers(lab, anna, {'album/a': 'a', NESTED: PATTERNS, 'gone/.p2pignore': '*.raw',
+                                      'idle/.p2pignore': '*.raw', 'idle/b': 'b', **private})
+    (lap.top / 'album').rename(lap.top / 'trip')
+    lap.publish(**{'gone/.p2pignore': None, 'idle/.p2pignore': None})
+    desk.take()
+    check(desk.read() == {**lap.read(), **private, NESTED: PATTERNS, 'gone/.p2pignore': '*.raw'},
+          'only the patterns that exclude a file stay')
+    desk.publish()
+    check(not set(private) & set(contents(anna, 'docs')), 'so those files stay private')
+
+
 def files_of_others(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do(TURN_ON)
     top = make_folder(lab)
@@ -169,5 +187,5 @@ def files_of_others(lab: Lab, anna: Client, bob: Client) -> None:
             check(guest.getresponse().status == status, 'a guest sends ' + name)
 
 
-PARTS = turned_on, watched, served, untidy, reverted, updated, files_of_others
+PARTS = turned_on, watched, served, untidy, reverted, updated, moved_away, files_of_others
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

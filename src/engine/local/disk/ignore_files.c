@@ -190,6 +190,8 @@ static void load_patterns(struct ignore_files *n, struct ignore_directory *d,
         /* The mtime may lie in the future. */
         d->is_old = to_seconds(status.st_mtim) <= n->since ||
                     to_seconds(status.st_ctim) <= n->since;
+    } else if (e.code == 0 && lstat(path, &status) == 0) { /* a broken link */
+        (void)err_set_errno(&e, ENOENT, _("cannot read %s"), path);
     }
     if (n->bytes > IGNORE_FILES_TOTAL_MAX) {
         (void)err_set(&e, P2P_ETOOBIG,

@@ -489,6 +489,7 @@ static int survey(struct planner *p)
          i++) {
         rv = p->wanted[i].is_settled ? 0 : settle_path(p, i);
     }
+    apply_keep_nested_patterns(p);
     for (size_t i = p->held_count; i-- > 0;) {
         struct node *h = &p->held[i];
 

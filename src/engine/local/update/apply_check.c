@@ -4,12 +4,14 @@
 #include "engine/local/update/apply_internal.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/mark.h"
+#include "engine/local/disk/treewalk.h"
 #include "engine/local/scan/lastignore.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item_base.h"
@@ -17,6 +19,7 @@
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -238,4 +241,85 @@ void apply_keep_patterns(const struct planner *p)
     }
     exclusion_close(&x);
     free(top);
+}
+
+/* A walk that ends with 1 at the first private file. */
+struct private_search {
+    struct treewalk walk;
+    struct exclusion rules;
+    const struct manifest *published;
+    const char *directory; /* its path in that manifest */
+};
+
+static enum leftout_cause skip_litter(void *arg, const struct treewalk_entry *x,
+                                      enum leftout_cause rule)
+{
+    (void)arg;
+    return x->parent->depth > MANIFEST_DEPTH_MAX ? LEFTOUT_IGNORED : rule;
+}
+
+static int search_directory(void *search, struct treewalk_dir *d)
+{
+    return treewalk_read(&((struct private_search *)search)->walk, d);
+}
+
+static int is_private(void *search, const struct treewalk_entry *x)
+{
+    const struct private_search *s = search;
+    char *path = mem_join(s->directory, x->path);
+    const bool is =
+        exclusion_is_ignored(&s->rules, x->path, false) &&
+        choice_find(s->published, path, strlen(path), &(size_t){0}) == 0;
+
+    free(path);
+    return is;
+}
+
+/* `file` is "NAME/DIRECTORY/.p2pignore". */
+static bool excludes_private_file(const struct planner *p, const char *file)
+{
+    static const atomic_bool never;
+    char *directory = mem_strndup(file, (size_t)(strrchr(file, '/') - file));
+    char *top = mem_join(p->t->new->directory, directory);
+    const int fd = beneath_open(p->home.fd, directory,
+                                O_RDONLY | O_DIRECTORY | O_CLOEXEC, 0);
+    struct private_search s = {.walk = {.cancel = &never,
+                                        .judge = skip_litter,
+                                        .on_file = is_private,
+                                        .on_directory = search_directory,
+                                        .arg = &s},
+                               .published = p->t->old->manifest,
+                               .directory = strchr(directory, '/') + 1};
+    bool excludes;
+
+    (void)exclusion_open(&s.rules, top, true, NULL);
+    excludes = fd >= 0 && treewalk_run(&s.walk, fd) != 0;
+    exclusion_close(&s.rules);
+    free(top);
+    free(directory);
+    return excludes;
+}
+
+void apply_keep_nested_patterns(struct planner *p)
+{
+    struct map *leaving = map_new();
+    struct node *h;
+
+    for (h = p->held; h < p->held + p->held_count; h++) {
+        const char *inside = strchr(h->f.path, '/');
+
+        if (h->fate == FATE_OPEN && inside != NULL &&
+            ignore_files_is_nested(inside + 1) && !apply_is_revert(p)) {
+            (void)map_put_text(leaving, h->f.path, h);
+        }
+    }
+    for (size_t i = 0; (i = apply_next_node(p, i)) < p->wanted_count; i++) {
+        (void)map_remove_text(leaving, p->wanted[i].f.path);
+    }
+    for (size_t at = 0; (h = map_next(leaving, &at, NULL, NULL)) != NULL;) {
+        if (excludes_private_file(p, h->f.path)) {
+            h->fate = FATE_STAYS;
+        }
+    }
+    map_free(leaving, NULL);
 }

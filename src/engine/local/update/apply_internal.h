@@ -78,6 +78,10 @@ int apply_check_ignored(struct planner *p); /* of an original */
  */
 void apply_keep_patterns(const struct planner *p);
 
+/* A nested .p2pignore that the new version moves or removes stays while it
+ * excludes an unpublished file, which the next scan would otherwise publish. */
+void apply_keep_nested_patterns(struct planner *p);
+
 /* ---- apply_database.c: a database and its journals change together ---- */
 
 void apply_find_databases(struct planner *p, const struct item_record *r);
