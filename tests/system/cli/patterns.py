@@ -48,12 +48,19 @@ def search(anna: Client, bob: Shell) -> None:
         check(sorted(found) == sorted(names.split()), 'search %s finds %s' % (text, found))
 
 
+def literal_wildcard(anna: Client, bob: Shell) -> None:
+    publish(anna, 'songs', 'why?', 'live/1')
+    get(bob, 'songs', 'why?', 'live')
+    publish(anna, 'songs', 'new')
+    check('new' in get(bob, 'songs'), 'names that cover the folder select all of it')
+
+
 def later_versions(anna: Client, engine: Client, bob: Shell) -> None:
-    publish(anna, 'trip', 'sea/1.jpg', 'maps/1.jpg')
-    files = get(bob, 'trip', '*.jpg', 'maps')
+    publish(anna, 'trip', 'sea/1.jpg', 'maps [old]/1.jpg')
+    files = get(bob, 'trip', 'maps [old]/', '*.jpg')
     restart(engine)
-    publish(anna, 'trip', 'sea/1.raw', 'hill/2.jpg', 'maps/2.pdf', '1.txt')
-    files |= {'hill/2.jpg', 'maps/2.pdf'}
+    publish(anna, 'trip', 'sea/1.raw', 'hill/2.jpg', 'maps [old]/2.pdf', '1.txt')
+    files |= {'hill/2.jpg', 'maps [old]/2.pdf'}
     check(get(bob, 'trip') == files, 'a pattern lasts, even if it first matched every file')
     get(bob, 'trip', '*.txt')
     restart(engine)
@@ -73,6 +80,7 @@ def main() -> None:
         engine, bob = lab.member('bob', 'club', anna), Shell(lab, 'bob')
         selection(anna, bob)
         search(anna, bob)
+        literal_wildcard(anna, bob)
         later_versions(anna, engine, bob)
 
 

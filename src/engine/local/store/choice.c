@@ -223,9 +223,9 @@ static bool is_pattern(const struct manifest *m, const char *line)
 }
 
 /* Each line has a newline before and after it, so strstr() finds a repeat. */
-static void add_line(char **lines, const char *prefix, const char *text)
+static void add_line(char **lines, const char *text)
 {
-    char *line = mem_printf("\n%s%s\n", prefix, text), *before = *lines;
+    char *line = mem_printf("\n%s\n", text), *before = *lines;
 
     if (before == NULL || strstr(before, line) == NULL) {
         *lines = mem_printf("%s%s", before != NULL ? before : "\n", line + 1);
@@ -236,22 +236,44 @@ static void add_line(char **lines, const char *prefix, const char *text)
 
 /* A named directory is stored too: if all its files match a pattern, the chosen
  * files do not show that it was wanted as a whole. */
+static void add_directory(char **lines, const struct manifest *m,
+                          const char *typed)
+{
+    char *path = NULL;
+    size_t first;
+
+    (void)choice_resolve(m, typed, strlen(typed), &path, &(struct err){0});
+    if (path != NULL && choice_find(m, path, strlen(path), &first) > 0 &&
+        !text_equal(m->files[first].path, path)) {
+        char *escaped = mem_calloc(2, strlen(path) + 1), *to = escaped;
+
+        *to++ = '/';
+        for (const char *at = path; *at != '\0'; *to++ = *at++) {
+            if (strchr("\\*?[ ", *at) != NULL) {
+                *to++ = '\\';
+            }
+        }
+        add_line(lines, escaped);
+        free(escaped);
+    }
+    free(path);
+}
+
 void choice_add_patterns(char **patterns, const struct manifest *m,
                          const char *paths)
 {
     char *copy = mem_strdup(paths), *rest = copy;
-    const bool has_any = *patterns != NULL || choice_has_wildcard(paths);
     const char *line;
-    size_t first;
 
     while ((line = strsep(&rest, "\n")) != NULL) {
         if (*line != '\0' && (m == NULL || is_pattern(m, line))) {
-            add_line(patterns, "", line);
-        } else if (*line != '\0' && has_any &&
-                   choice_find(m, line, strlen(line), &first) > 0 &&
-                   !text_equal(m->files[first].path, line)) {
-            add_line(patterns, "/", line);
+            add_line(patterns, line);
         }
+    }
+    free(copy);
+    rest = copy = m != NULL && *patterns != NULL ? mem_strdup(paths) : NULL;
+    while ((line = strsep(&rest, "\n")) != NULL) {
+        add_directory(patterns, m, line);
     }
     free(copy);
 }
