@@ -171,6 +171,26 @@ def moved_copy(lab: Lab, anna: Client, bob: Client) -> None:
           'the choice and the list survive a move and forget')
 
 
+def replaced_copy(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(lab, anna)
+    copy = get(bob, '--keep')
+    album.change(delete=['0.jpg'])
+    get(bob)
+    bob.do('remove club album')
+    get(bob)
+    check(listed(bob)['album']['keep'], 'the choice stays with the kept files')
+    write(copy, '5.jpg', 99)
+    bob.ask('verify club album')
+    copy = get(bob, lab.path('disk') + '/')
+    album.change(delete=['1.jpg'])
+    check(get(bob) == copy and set(album.extra(copy)) == {'1.jpg'}, 'a new main copy inherits it')
+    get(bob, '--no-keep')
+    bob.do('forget club album')
+    album.change(delete=['2.jpg'])
+    bob.do('follow club album --once --keep --into ' + lab.path('disk'))
+    check('2.jpg' in album.extra(copy), "a rule overrides a forgotten copy's --no-keep")
+
+
 def watched_copy(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(lab, anna, 'trip/a.jpg')
     laptop = lab.client('laptop')
@@ -202,4 +222,4 @@ def refusals(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(removal_is_reported, what_stays, names_return, archive, size_limit,
-                      moved_copy, watched_copy, refusals))
+                      moved_copy, replaced_copy, watched_copy, refusals))

@@ -387,7 +387,6 @@ static void inherit(struct order *o, const struct order *twin)
     free(o->only);
     o->only = only;
     o->is_sequential |= twin->is_sequential;
-    o->keep = o->keep != KEEP_UNSET ? o->keep : twin->keep;
     o->rank = twin->rank;
     order_book_inherit_place(o);
 }
@@ -412,6 +411,7 @@ static void replace_twin(struct order *o)
     if (twin == NULL) {
         return;
     }
+    o->keep = o->keep != KEEP_UNSET ? o->keep : twin->keep;
     if (o->is_interactive && o->only != NULL && twin->request == 0 &&
         !twin->is_followed &&
         (twin->cause == ORDER_NO_ROOM || twin->cause == ORDER_NO_QUOTA)) {

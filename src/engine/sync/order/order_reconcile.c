@@ -268,15 +268,16 @@ static bool is_place_locked(const struct order *o,
                                scope);
 }
 
-/* Store --keep or --no-keep for a new copy. Without either, a forgotten copy
- * goes on as before, and the choice of a removed one ends. */
+/* Store --keep or --no-keep for a new copy. Without either, an earlier --keep
+ * at this place lasts if that copy was only forgotten, or left kept files. */
 static void choose_keeping(const struct order *o, struct item_record *r)
 {
     struct profiledb *db = profile_db(o->all->core->profile);
 
     item_set_key(r);
-    if (o->keep != KEEP_UNSET ||
-        item_base_load(db, r->copy, NULL) == P2P_ENOENT) {
+    if (o->keep != KEEP_UNSET || kept_choice(db, r->copy) == KEEP_OFF ||
+        (kept_totals(db, r->copy).files == 0 &&
+         item_base_load(db, r->copy, NULL) == P2P_ENOENT)) {
         kept_set_choice(db, r->copy, o->keep);
     }
 }

@@ -12,6 +12,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/filecache.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/content.h"
@@ -106,8 +107,12 @@ static void take_over(struct transfer *t, struct index_row *earlier)
                  "finished files stay there")
              : _("the main copy is now %s/%s; %s/%s stays as a further copy"),
         r->directory, r->file_name, earlier->directory, earlier->file_name);
+    struct profiledb *db = profile_db(t->core->profile);
     const struct waiting *w;
 
+    if (kept_choice(db, t->row->copy) == KEEP_UNSET) {
+        kept_set_choice(db, t->row->copy, kept_choice(db, earlier->copy));
+    }
     transfer_further_set_role(t->core, earlier, INDEX_FURTHER);
     transfer_further_set_role(t->core, t->row, INDEX_MAIN);
     core_notice(t->core, NOTICE_INFO, r->group, r->name, "%s: %s", r->name,
