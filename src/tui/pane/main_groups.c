@@ -90,22 +90,22 @@ void main_groups_draw(struct ui *ui, int pane, struct canvas *c)
 
 enum { WAYS = 3 };
 
-struct choice {
+struct first_step {
     int key;
     const char *what, *more;
 };
 
-static const struct choice *way_at(const struct ui *ui, int n)
+static const struct first_step *way_at(const struct ui *ui, int n)
 {
-    static const struct choice login = {KEY_RETURN, N_("Log in"),
-                                        N_("or create an account")};
-    static const struct choice invited = {'i', N_("I have an invitation"),
-                                          N_("paste it, and you are in")};
-    static const struct choice ask = {'J', N_("Ask to join a group"),
-                                      N_("see which groups there are")};
-    static const struct choice start = {'c', N_("Start a group of my own"),
-                                        N_("then invite others")};
-    static const struct choice *const ways[][WAYS] = {
+    static const struct first_step login = {KEY_RETURN, N_("Log in"),
+                                            N_("or create an account")};
+    static const struct first_step invited = {'i', N_("I have an invitation"),
+                                              N_("paste it, and you are in")};
+    static const struct first_step ask = {'J', N_("Ask to join a group"),
+                                          N_("see which groups there are")};
+    static const struct first_step start = {'c', N_("Start a group of my own"),
+                                            N_("then invite others")};
+    static const struct first_step *const ways[][WAYS] = {
         {&login, &invited, &start}, {&invited, &ask, &start}};
 
     return ways[model_is_logged_in(&ui->model)][n];
@@ -138,7 +138,7 @@ static void draw_ways(struct ui *ui, struct canvas *c, int y, int step)
     bool explains = c->width >= GROUPS_WELCOME;
 
     for (int i = 0; i < WAYS; i++) {
-        const struct choice *w = way_at(ui, i);
+        const struct first_step *w = way_at(ui, i);
 
         if (w->key != KEY_RETURN) {
             canvas_put(c, 0, y, (uint32_t)w->key, ROLE_WARNING);

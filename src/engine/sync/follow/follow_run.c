@@ -94,7 +94,7 @@ static struct index_row *main_copy(struct index *x, const struct listing *l)
     return original != NULL ? original : index_main(x, l, INDEX_DOWNLOAD);
 }
 
-struct recount {
+struct kept_recount_job {
     struct profiledb *db;
     uint8_t copy[INDEX_HASH];
     char path[];
@@ -102,7 +102,7 @@ struct recount {
 
 static void recount_work(void *arg)
 {
-    const struct recount *n = arg;
+    const struct kept_recount_job *n = arg;
     struct map *list = map_new();
 
     if (diskping_answers(n->path, DISKPING_BRIEF) &&
@@ -121,7 +121,7 @@ static uint64_t count_kept(struct follow_rule *r, const struct index_row *row,
 
     if (bytes > 0 && refreshes && row->state != INDEX_INCOMPLETE) {
         const size_t size = strlen(row->directory) + strlen(row->file_name) + 2;
-        struct recount *n = mem_alloc(sizeof *n + size);
+        struct kept_recount_job *n = mem_alloc(sizeof *n + size);
 
         n->db = db;
         memcpy(n->copy, row->copy, INDEX_HASH);
