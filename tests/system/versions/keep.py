@@ -209,6 +209,23 @@ def watched_copy(lab: Lab, anna: Client, bob: Client) -> None:
     check(tree(get(bob)) == tree(copy), '--all does, and they stay published')
 
 
+def shared_elsewhere(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(lab, anna, 'trip/a.jpg', 'trip/b.jpg')
+    copy = get(bob, lab.path('box') + '/ --keep')
+    album.change(delete=['trip/a.jpg'])
+    get(bob)
+    bob.do('create_group other')
+    bob.do('upload_file %s/trip other --watch' % copy)
+    write(copy, 'trip/c.jpg', 99)
+    wait_for(lambda: 'c.jpg' in str(bob.do('contents other trip')), 'the watch')
+    check('a.jpg' not in str(bob.do('contents other trip')), 'a subfolder omits its kept files')
+    for options in '', '--all':
+        bob.do('serve %s other %s' % (lab.path('box'), options))
+        names = [row['name'] for row in bob.do('list_files other')]
+        check('album--trip--b.jpg' in names and ('album--trip--a.jpg' in names) == bool(options),
+              'only --all serves them')
+
+
 def refusals(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(lab, anna)
     for command in 'download_file', 'follow':
@@ -222,4 +239,4 @@ def refusals(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(removal_is_reported, what_stays, names_return, archive, size_limit,
-                      moved_copy, replaced_copy, watched_copy, refusals))
+                      moved_copy, replaced_copy, watched_copy, shared_elsewhere, refusals))

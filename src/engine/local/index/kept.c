@@ -206,18 +206,9 @@ static void index_copy(void *copies, const struct profiledb_row *row)
     }
 }
 
-struct map *kept_index_copies(struct profiledb *db)
-{
-    struct map *copies = map_new();
-
-    (void)profiledb_each(db, PROFILEDB_COPIES, &(uint8_t){TOTALS}, 1,
-                         index_copy, copies);
-    return copies;
-}
-
 /* The mark rules out an inode that was reused, or is on another disk. */
-const uint8_t *kept_find_copy(const struct map *copies, int fd,
-                              const char *path)
+static const uint8_t *find_copy(const struct map *copies, int fd,
+                                const char *path)
 {
     uint8_t digest[SHA256_SIZE];
     const uint8_t *copy = NULL;
@@ -235,4 +226,73 @@ const uint8_t *kept_find_copy(const struct map *copies, int fd,
     }
     sha256_digest(path, strlen(path), digest);
     return map_get(copies, digest, PLACE);
+}
+
+/* If `directory` is a copy, collect its kept files that lie below the top. */
+static int collect(struct kept_scan *s, int fd, const char *directory)
+{
+    const uint8_t *copy = find_copy(s->copies, fd, directory);
+    const size_t length = strlen(s->top);
+    const struct kept_file *f;
+    struct map *list;
+    int rv;
+
+    /* A partial scan comes here for each path. Only these keys are absolute. */
+    if (copy == NULL || map_put_text(s->paths, directory, s) != NULL) {
+        return 0;
+    }
+    list = map_new();
+    rv = kept_load(s->db, copy, list);
+    for (size_t at = 0; (f = map_next(list, &at, NULL, NULL)) != NULL;) {
+        char *path = mem_join(directory, f->path);
+
+        if (strncmp(path, s->top, length) == 0 && path[length] == '/') {
+            (void)map_put_text(s->paths, path + length + 1, s);
+        }
+        free(path);
+    }
+    map_free(list, free);
+    return rv;
+}
+
+int kept_scan_enter(struct kept_scan *s, int fd, const char *path,
+                    struct err *e)
+{
+    const bool is_top = *path == '\0';
+    char *directory, *slash;
+    int rv;
+
+    if (is_top && s->db != NULL) {
+        s->copies = map_new();
+        s->paths = map_new();
+        (void)profiledb_each(s->db, PROFILEDB_COPIES, &(uint8_t){TOTALS}, 1,
+                             index_copy, s->copies);
+    }
+    if (s->copies == NULL || map_count(s->copies) == 0) {
+        return 0;
+    }
+    directory = is_top ? mem_strdup(s->top) : mem_join(s->top, path);
+    rv = collect(s, fd, directory);
+    while (rv == 0 && is_top && (slash = strrchr(directory, '/')) != NULL) {
+        int above;
+
+        *slash = '\0';
+        above = open(directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
+        rv = collect(s, above, directory);
+        fd_close(above);
+    }
+    free(directory);
+    return rv < 0 ? err_set(e, rv, _("cannot read %s"), "profile.db") : 0;
+}
+
+bool kept_scan_has(const struct kept_scan *s, const char *path)
+{
+    return s->paths != NULL && map_count(s->paths) > 0 &&
+           map_get_text(s->paths, path) != NULL;
+}
+
+void kept_scan_close(struct kept_scan *s)
+{
+    map_free(s->copies, free);
+    map_free(s->paths, NULL);
 }

@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+struct err;
 struct map;
 struct profiledb;
 
@@ -48,13 +49,19 @@ struct kept_totals kept_totals(struct profiledb *db, const uint8_t *copy);
 /* Move the records to a copy's new key. A choice made for that key stays. */
 void kept_move(struct profiledb *db, const uint8_t *from, const uint8_t *to);
 
-/* For a scan, which knows no keys: an index of the copies with kept files.
- * Release it with map_free(copies, free). */
-struct map *kept_index_copies(struct profiledb *db);
+/* The kept files that a scan of `top` meets, which may lie above or inside
+ * their copies. Set the first two fields; without `db` it finds none. Worker.
+ */
+struct kept_scan {
+    struct profiledb *db;
+    const char *top;
+    struct map *copies, *paths;
+};
 
-/* The key of the copy that is the open directory `fd` at `path`, or NULL.
- * Worker. */
-const uint8_t *kept_find_copy(const struct map *copies, int fd,
-                              const char *path);
+/* Call for each open directory, first for the top (""). 0 or P2P_EIO. */
+int kept_scan_enter(struct kept_scan *s, int fd, const char *path,
+                    struct err *e);
+bool kept_scan_has(const struct kept_scan *s, const char *path);
+void kept_scan_close(struct kept_scan *s);
 
 #endif /* P2P_ENGINE_KEPT_H */

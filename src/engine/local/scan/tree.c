@@ -37,11 +37,7 @@ struct tree_scan {
     const struct tree_setup *setup;
     struct treewalk walk;
     struct map *kept; /* paths of the model, and their directories; or NULL */
-    /* For kept.h: the index of copies, and the list of the one that the walk is
-     * in, whose paths begin at this offset. */
-    struct map *keepers, *kept_files;
-    size_t kept_offset;
-    struct profiledb *db;
+    struct kept_scan kept_files;
     bool needs_standins;
     struct err *err;
 };
@@ -285,9 +281,8 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
     if (is_outside(s, x->path)) {
         return LEFTOUT_IGNORED;
     }
-    if (rule == LEFTOUT_NONE && s->kept_files != NULL &&
-        S_ISREG(x->status.st_mode) &&
-        map_get_text(s->kept_files, x->path + s->kept_offset) != NULL) {
+    if (rule == LEFTOUT_NONE && S_ISREG(x->status.st_mode) &&
+        kept_scan_has(&s->kept_files, x->path)) {
         rule = LEFTOUT_KEPT;
     }
     if (rule != LEFTOUT_NONE &&
@@ -353,33 +348,6 @@ static int count_directory(struct tree_scan *s, unsigned depth, struct err *e)
                          s->top, MANIFEST_FILES_MAX);
 }
 
-/* Read a directory; if it is a copy, without its kept files. */
-static int read_directory(struct tree_scan *s, struct treewalk_dir *d)
-{
-    const uint8_t *copy = NULL;
-    int rv;
-
-    if (s->keepers != NULL && map_count(s->keepers) > 0 &&
-        s->kept_files == NULL) {
-        char *path =
-            d->depth > 1 ? mem_join(s->top, d->path) : mem_strdup(s->top);
-
-        copy = kept_find_copy(s->keepers, d->fd, path);
-        free(path);
-    }
-    if (copy == NULL) {
-        return treewalk_read(&s->walk, d);
-    }
-    s->kept_files = map_new();
-    s->kept_offset = strlen(d->path) + (d->depth > 1);
-    rv = kept_load(s->db, copy, s->kept_files) == 0
-             ? treewalk_read(&s->walk, d)
-             : err_set(s->err, P2P_EIO, _("cannot read %s"), "profile.db");
-    map_free(s->kept_files, free);
-    s->kept_files = NULL;
-    return rv;
-}
-
 static int on_directory(void *arg, struct treewalk_dir *d)
 {
     struct tree_scan *s = arg;
@@ -402,7 +370,8 @@ static int on_directory(void *arg, struct treewalk_dir *d)
         }
     }
     d->data = map_new();
-    rv = read_directory(s, d);
+    rv = kept_scan_enter(&s->kept_files, d->fd, d->path, s->err);
+    rv = rv == 0 ? treewalk_read(&s->walk, d) : rv;
     map_free(d->data, NULL);
     /* Its author has deleted a directory that has only kept files. */
     if (s->t->extent.files == before &&
@@ -735,12 +704,12 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
                                  &s->walk.exclusion);
     downloads_exclude(&s->walk.exclusion, setup->db, s->top, setup->downloads);
     s->kept = setup->model != NULL ? tree_collect_paths(setup->model) : NULL;
-    s->db = setup->db != NULL ? setup->db : setup->ignore_db;
-    if (s->db != NULL && (setup->is_automatic || !setup->keeps_litter)) {
-        s->keepers = kept_index_copies(s->db);
+    if (setup->is_automatic || !setup->keeps_litter) {
+        s->kept_files.db = setup->db != NULL ? setup->db : setup->ignore_db;
+        s->kept_files.top = s->top;
     }
     rv = treewalk_run(&s->walk, fd);
-    map_free(s->keepers, free);
+    kept_scan_close(&s->kept_files);
     rv = rv == P2P_ECANCELED ? err_set(e, rv, _("canceled")) : rv;
     if (rv == 0 && setup->rescan != NULL) {
         s->needs_standins |= setup->fill(setup->rescan, t);

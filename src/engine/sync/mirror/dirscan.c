@@ -19,6 +19,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/disk/treewalk.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/scan/tree.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -36,6 +37,7 @@ struct dir_walk {
     struct treewalk walk;
     struct dirscan *d;
     const struct dirscan_request *request;
+    struct kept_scan kept_files;
     size_t top_length;
 };
 
@@ -129,6 +131,9 @@ static int on_directory(void *arg, struct treewalk_dir *dir)
             watch_directory(w->d, w->request->notify, dir->fd, dir->path);
         }
     }
+    if (kept_scan_enter(&w->kept_files, dir->fd, dir->path, w->walk.err) < 0) {
+        return P2P_EIO;
+    }
     return w->request->is_flat ? 0 : treewalk_read(&w->walk, dir);
 }
 
@@ -175,6 +180,9 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
     }
     if (!S_ISREG(mode)) {
         return S_ISLNK(mode) ? LEFTOUT_LINK : LEFTOUT_SPECIAL;
+    }
+    if (kept_scan_has(&w->kept_files, x->path)) {
+        return LEFTOUT_KEPT;
     }
     /* As an item, a journal would outlive its state of the database. */
     return x->name[sidecar_stem(x->name)] != '\0' &&
@@ -288,6 +296,7 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
                  .arg = &w},
         .d = out,
         .request = r,
+        .kept_files = {.db = r->keeps_litter ? NULL : r->ignore_db, .top = top},
         .top_length = strlen(top)};
     int fd = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     struct stat status = {0};
@@ -318,6 +327,7 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
         out->ignore = apply_last_patterns(r, &w.walk.exclusion);
     }
     rv = treewalk_run(&w.walk, fd);
+    kept_scan_close(&w.kept_files);
     out->left_out.warning = ignore_files_warning(w.walk.exclusion.nested);
     exclusion_close(&w.walk.exclusion);
     if (rv < 0 && rv != P2P_ECANCELED) {
