@@ -213,7 +213,8 @@ static void look_at_sizes(const char *screen)
 static void check_cuts(const char *screen, int width, int height)
 {
     char *text = stage_draw(&s, width, height);
-    int count = count_of(text, "…");
+    /* English truncates this name too, but a dialog may cover it there. */
+    int count = count_of(text, "…") - count_of(text, "debian-12.1…");
 
     if (in_english) {
         cuts = mem_resize(cuts, screens + 1, sizeof(*cuts));
