@@ -87,6 +87,21 @@ def served(lab: Lab, anna: Client, bob: Client) -> None:
     automatic(lab, anna, 'serve %s club')
 
 
+def no_top_file(lab: Lab, anna: Client, bob: Client) -> None:
+    """Nested exclusions are not mistaken for those of a lost top-level .p2pignore."""
+    anna.do(TURN_ON)
+    for name, patterns in ('listed', '*.pdf'), ('unlisted', '*'):
+        top = Path(fill(lab.path(name), {'a': 1, 'b': 2, 'c': 3, 'album/tax.pdf': 4}))
+        (top / NESTED).write_text(patterns)
+        anna.do('upload_file %s club --watch' % top)
+        (top / 'album').rename(top / 'renamed')
+        fill(str(top), {'map.pdf': 5, 'next': 6})
+        wait_listed(anna, name, 'next')
+        check(not entries(anna, 'unpublished', 'deleted_patterns'), 'no false alarm')
+        wait_listed(anna, name, 'map.pdf')
+        check('renamed/tax.pdf' not in contents(anna, name), 'the nested patterns apply')
+
+
 def untidy(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do(TURN_ON)
     top = make_folder(lab)
@@ -187,5 +202,5 @@ def files_of_others(lab: Lab, anna: Client, bob: Client) -> None:
             check(guest.getresponse().status == status, 'a guest sends ' + name)
 
 
-PARTS = turned_on, watched, served, untidy, reverted, updated, moved_away, files_of_others
+PARTS = turned_on, watched, served, no_top_file, untidy, reverted, updated, moved_away, files_of_others
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

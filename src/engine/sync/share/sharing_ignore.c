@@ -184,6 +184,28 @@ static bool has_patterns(const struct manifest *m)
            m->files[i].size > 0;
 }
 
+/* Whether a nested .p2pignore may have caused the exclusions in `left_out`. It
+ * is missing from the version `last` if it lists itself. */
+static bool has_nested_patterns(const char *top, const struct manifest *last,
+                                const char *left_out)
+{
+    struct ignore_files *nested = ignore_files_new(top);
+    struct leftout_entry entry;
+    bool has = false;
+
+    for (size_t i = 0; !has && i < last->file_count; i++) {
+        has = ignore_files_is_nested(last->files[i].true_path);
+    }
+    while (!has && leftout_next(&left_out, &entry)) {
+        has = ignore_files_is_nested(entry.path) ||
+              ignore_files_match(nested, entry.path, true) >=
+                  NESTED_UNLESS_PUBLISHED;
+        free(entry.path);
+    }
+    ignore_files_free(nested);
+    return has;
+}
+
 static bool derive(const struct share_scan *scan, const struct manifest *last)
 {
     const struct item_record *base = scan->base;
@@ -200,7 +222,9 @@ static bool derive(const struct share_scan *scan, const struct manifest *last)
         ignore_is_text(old.text)) {
         text = mem_strdup(old.text);
     }
-    if (text == NULL && (left_out != NULL || has_patterns(last))) {
+    if (text == NULL &&
+        (has_patterns(last) ||
+         (left_out != NULL && !has_nested_patterns(top, last, left_out)))) {
         text = guess_patterns(top, last, is_whole ? left_out : NULL);
     }
     has = text != NULL && *text != '\0';
