@@ -17,7 +17,6 @@
 
 #include "attach/attach.h"
 #include "attach/background.h"
-#include "attach/banner.h"
 #include "attach/channel.h"
 #include "attach/reaper.h"
 #include "attach/remote.h"
@@ -299,17 +298,28 @@ static struct engine_setup engine_setup_of(const struct options *o)
     return setup;
 }
 
-/* A successor may have waited for long, and must not publish files that the
- * engine before it was told to keep private. */
-static void reload_nested_ignore(struct parts *p)
+static void close_engine_setup(struct engine_setup *setup)
 {
-    struct settings *s = &p->options->settings;
+    weblisten_settings_close(&setup->links);
+    free(setup->computer_name);
+    free(setup->dht);
+    free(setup->status_program);
+    free(setup->download_program);
+}
 
-    (void)setting_store_reload(s, &(struct err){0});
-    p->engine_setup.nested_ignore = settings_on(s, SETTING_NESTED_IGNORE);
-    banner_set(&p->settings, setting_at(SETTING_NESTED_IGNORE)->key,
-               settings_value(s, SETTING_NESTED_IGNORE));
-    p->attach_setup.settings = p->settings;
+/* Settings may have changed while a background process waited to take over. Its
+ * own front end runs no commands, so it does not touch them. */
+static void reload_settings(struct parts *p)
+{
+    struct options *o = p->options;
+
+    (void)setting_store_reload(&o->settings, &(struct err){0});
+    contact_parse_listen(settings_value(&o->settings, SETTING_LISTEN),
+                         &o->listen, NULL);
+    close_engine_setup(&p->engine_setup);
+    p->engine_setup = engine_setup_of(o);
+    free(p->settings);
+    p->attach_setup.settings = p->settings = launch_settings(o, false);
 }
 
 static int start_engine(void *arg, struct link *link, struct err *e)
@@ -318,7 +328,7 @@ static int start_engine(void *arg, struct link *link, struct err *e)
     int rv;
 
     if (p->options->in_background) {
-        reload_nested_ignore(p);
+        reload_settings(p);
     }
     p->engine_setup.link = link;
     rv = engine_new(&p->engine_setup, &p->engine, e);
@@ -431,11 +441,7 @@ static void parts_close(struct parts *p)
     setuplog_free(p->log);
     link_free(p->link);
     launch_free_words(p->words);
-    weblisten_settings_close(&p->engine_setup.links);
-    free(p->engine_setup.computer_name);
-    free(p->engine_setup.dht);
-    free(p->engine_setup.status_program);
-    free(p->engine_setup.download_program);
+    close_engine_setup(&p->engine_setup);
     free(p->trackers);
     free(p->settings);
     free(p->wishes);

@@ -265,6 +265,21 @@ def one_successor(lab, bob):
     wait_for(lambda: not is_running(pids[0]), 'it to end')
 
 
+def settings_at_handover(lab, bob):
+    config = '--config', lab.path('changing.conf')
+    shutil.copy(lab.config, config[1])
+    host = bob.ready(*config, '--plain')
+    bob.run(*config, '--background')
+    successor, = background_engines(bob)
+    check(bob.run(*config, 'set', 'limit.up', '123K')[0] == 0, 'a setting changes')
+    end(host)
+    wait_for(lambda: bob.engine() == successor, 'the handover')
+    answer = str(bob.run(*config, 'limit')[1])
+    check(str(123 << 10) in answer and 'other_options' not in answer, 'it lasts: ' + answer)
+    bob.run('quit')
+    wait_for(lambda: not is_running(successor), 'the engine to end')
+
+
 def leaving_early(lab, bob):
     host = bob.ready('--plain', '--download-dir', lab.path('there'))
     with connect(bob.state) as line:
@@ -357,6 +372,7 @@ def story(lab):
     outliving(lab, alice, bob)
     leaving_early(lab, bob)
     one_successor(lab, bob)
+    settings_at_handover(lab, bob)
     long_log(alice, bob)
     other_version(lab)
     pid = alice.engine()
