@@ -26,7 +26,7 @@ static const struct usage_row options[] = {
     {"revert", "--local", N_("only in your download of it; publish nothing")},
     {"upload_file", "--replace", N_("make it the next version of your item of that name")},
     {"upload_file", "--as", N_("share it under this name")},
-    {NULL, "--only", N_("only this file or folder inside it; repeatable")},
+    {NULL, "--only", N_("only this file, folder or pattern ('*.jpg'); repeatable")},
     {NULL, "--sequential", N_("from beginning to end, to play it meanwhile")},
     {NULL, "--adopt", N_("use files that lie there already; keep those that differ")},
     {NULL, "--keep", N_("files stay when their author deletes them")},

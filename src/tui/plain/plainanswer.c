@@ -498,6 +498,16 @@ static void advise_follow(struct answer *a, const struct row_transfer *t)
     free(command);
 }
 
+static void confirm_keep(struct answer *a, bool keeps)
+{
+    if (keeps) {
+        SAY(a, _("Files stay when their author deletes them.\n"));
+    } else if (command_has(a->command, COMMAND_OPTION_NO_KEEP)) {
+        SAY(a, _("From now on, updates remove the files that their author "
+                 "deletes.\n"));
+    }
+}
+
 static void word_download(struct answer *a)
 {
     const struct row_transfer *t = a->rows->transfers;
@@ -519,8 +529,18 @@ static void word_download(struct answer *a)
     if (!is_old && t->givers != NULL) {
         add_detail(&details, plainlive_senders(t->givers));
     }
-    SAY(a, is_old ? _("{You have} *%s* (%s).\n") : _("{Saved} *%s* (%s).\n"),
-        path, details);
+    /* The row of a local copy has the size of its source. */
+    if (!t->is_main &&
+        (a->command->only != NULL || names_part(a->command, t)) &&
+        a->command->version == NULL) {
+        SAY(a, _("{Saved} the selected files in *%s*.\n"), path);
+    } else {
+        SAY(a,
+            is_old ? _("{You have} *%s* (%s).\n") : _("{Saved} *%s* (%s).\n"),
+            path, details);
+    }
+    confirm_keep(a,
+                 t->files > 0 && command_has(a->command, COMMAND_OPTION_KEEP));
     drop_place(a, t);
     advise_rest(a, t);
     if (!is_old) {
@@ -668,6 +688,7 @@ static void word_follow(struct answer *a)
     if (f->max > 0) {
         SAY(a, _("It may take up to %s.\n"), units_size(f->max, size));
     }
+    confirm_keep(a, f->keeps_deleted);
     if (f->reason != NULL) {
         SAY(a, _("<Note:> %s\n"), f->reason);
     }
