@@ -58,7 +58,7 @@ def main():
         carol.answer()
         carol.do('list')
         bob.stop()
-        dave.wait('○ bob', '● carol', r'automatically\. The tracker on')
+        dave.wait('○ bob', '● carol', "ann's computer is offline")
         print('ok: who has left is shown so')
 
 
