@@ -171,7 +171,9 @@ static struct thirdmember *load(const char *cluster_dir)
 static struct thirdmember *load_beside(const char *data_dir)
 {
     char *real = realpath(data_dir, NULL), *copy = mem_strdup(real);
-    struct thirdmember *t = real != NULL ? load(dirname(copy)) : NULL;
+    char *parent = dirname(copy); /* "." for NULL */
+    struct thirdmember *t =
+        text_equal(strrchr(parent, '/'), "/cluster") ? load(parent) : NULL;
 
     if (t != NULL) {
         t->is_self = strcmp(real, t->data_dir) == 0;
@@ -262,8 +264,7 @@ static void supervise(struct thirdmember *t)
     }
 }
 
-/* It need not be our child, and a wait for its lock could have no time limit.
- */
+/* It need not be our child, and a wait for its lock has no time limit. */
 static void stop_third(const struct thirdmember *t)
 {
     const pid_t pid = lock_owner(t, LOCK_OF_THIRD);
@@ -368,25 +369,55 @@ void thirdmember_stop_if_unused(const char *data_dir)
     release(t);
 }
 
-static int remove_member(const char *data_dir, char *address, struct err *e)
+static int remove_member(const char *data_dir, const char *address,
+                         struct err *e)
 {
-    return operate(data_dir, (char *[]){(char[]){"remove-member"}, address}, 2,
-                   stdout, e);
+    char *words[] = {(char[]){"remove-member"}, mem_strdup(address)};
+    const int rv = operate(data_dir, words, 2, stdout, e);
+
+    free(words[1]);
+    return rv;
 }
 
 /* A tracker that has a majority with the third member refuses to be promoted.
- * Removing the other two has the same result, and loses no change. */
+ * Removing the others has the same result, and loses no change. While any
+ * other member runs, the refusal in `e` stands. */
+static int remove_others(const char *data_dir, const char *third, struct err *e)
+{
+    json_t *answer = NULL, *members, *m;
+    const char *partner = NULL;
+    size_t i, partners = 0;
+    int rv = e->code;
+
+    (void)operate_ask(data_dir, "operator.status", &answer, NULL);
+    members = json_object_get(json_object_get(answer, "result"), "members");
+    json_array_foreach(members, i, m)
+    {
+        const char *address = json_string_value(json_object_get(m, "address"));
+
+        if (!json_is_true(json_object_get(m, "self")) &&
+            !text_equal(address, third)) {
+            partner = address;
+            partners++;
+        }
+    }
+    if (members != NULL && partners <= 1 &&
+        (partner == NULL ||
+         (is_port_free(partner) && remove_member(data_dir, partner, e) == 0))) {
+        rv = remove_member(data_dir, third, e);
+    }
+    json_decref(answer);
+    return rv;
+}
+
 int thirdmember_promote(const char *data_dir, struct err *e)
 {
     struct thirdmember *t = load_beside(data_dir);
     const bool has_third = t != NULL && !t->is_self;
     int rv = operate(data_dir, (char *[]){(char[]){"promote"}}, 1, stdout, e);
 
-    for (int i = 0; has_third && rv == P2P_EACCES && i < 2; i++) {
-        if (is_port_free(t->charter.addresses[i]) &&
-            remove_member(data_dir, t->charter.addresses[i], e) == 0) {
-            rv = remove_member(data_dir, t->charter.addresses[2], e);
-        }
+    if (has_third && rv == P2P_EACCES) {
+        rv = remove_others(data_dir, t->charter.addresses[2], e);
     }
     if (has_third && rv == 0) {
         unlink(t->file);

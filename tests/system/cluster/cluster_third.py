@@ -141,6 +141,31 @@ def promotion(user):
     check('ann' in user.run(command('list-accounts', 2)), 'and keeps the state')
 
 
+def promotion_with_fourth(user):
+    jobs = start_both(user)
+    line = re.search(r'\S{60,}', user.run(command('add-member %s:5004' % HOST, 2)))[0]
+    fourth = user.start("p2p-tracker --http off --data-dir fourth '%s'" % line)
+    wait_for(lambda: re.search(r':5004 +follower', user.run(command('status', 2))), 'its vote')
+    jobs['1'].kill()
+    user.run(CLIENT + 'register ann')
+    user.run(command('promote --yes', 2), 1)
+    check(user.run(command('status', 2)).count('member: ') == 4, 'a refusal removes nobody')
+    user.run(command('remove-member %s:5001' % HOST, 2))
+    fourth.kill()
+    user.run(CLIENT + 'create_group lab')
+    user.run(command('promote --yes', 2))
+    check(user.run(command('status', 2)).count('member: ') == 1 and not thirds(user), 'it is alone')
+
+
+def unrelated_file(user):
+    user.write('third.txt', LINES + HOST + ':5003\n')
+    user.run('mkdir -m 700 own')
+    job = user.start('p2p-tracker --http off --data-dir own --listen %s:5001' % HOST)
+    job.says('listening')
+    check('third' not in job.text() and not os.path.exists(user.path('third.lock')),
+          "a third.txt outside the cluster's directory means nothing")
+
+
 def without_terminal(user):
     first = user.start('p2p-tracker two 1')
     first.says('no automatic failover')
@@ -171,8 +196,8 @@ def sandbox_first(user):
 
 
 def main():
-    for part in (twenty_kills, later_starts, promotion, without_terminal, partner_with_data_dir,
-                 data_dir_first, sandbox_first):
+    for part in (twenty_kills, later_starts, promotion, promotion_with_fourth, unrelated_file,
+                 without_terminal, partner_with_data_dir, data_dir_first, sandbox_first):
         with tempfile.TemporaryDirectory(prefix='p2p-') as home:
             user = User(os.path.realpath(home))
             user.write('two', LINES)
