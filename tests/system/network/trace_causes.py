@@ -90,6 +90,9 @@ def host_without_dns(one):
     one.begin('host start')
     advice = one.result('p2ptui host')['advice']
     check('DNS' in advice and 'UDP' not in advice, 'a host is told the cause too')
+    one.run('p2ptui host stop')  # its last log stays, and has the DHT name
+    one.run(START)
+    check(not re.search(r'\w\.dht\.invalid', collect(one)), 'no untraced log is collected')
 
 
 def download(ann, bob):
