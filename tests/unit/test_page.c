@@ -516,6 +516,9 @@ static void typed_command_runs_after_mistakes_on_first_page(void **state)
     } rows[] = {{"download a.txt b.txt\n", "register NAME"},
                 {"regster bob bread-and-butter\n", "register NAME"},
                 {"logn bob bread-and-butter\n", "register NAME"},
+                {"signup bob bread-and-butter\n", "register NAME"},
+                {"signin bob bread-and-butter\n", "register NAME"},
+                {"adduser bob bread-and-butter\n", "register NAME"},
                 {"help\n", "Help: commands"},
                 {"help register\n", "create_user USER"}};
 

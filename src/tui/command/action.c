@@ -170,13 +170,16 @@ const char *action_short_name(const struct action *a, char out[ACTION_NAME])
 static const struct action *find_synonym(const char *word)
 {
     static const char *const synonyms[][2] = {
-        {"send", "share"},  {"upload", "share"},
-        {"put", "share"},   {"add", "share"},
-        {"push", "share"},  {"publish", "share"},
-        {"receive", "get"}, {"recv", "get"},
-        {"fetch", "get"},   {"pull", "get"},
-        {"list", "ls"},     {"dir", "ls"},
-        {"sync", "follow"}, {"transfers", "downloads"},
+        {"send", "share"},       {"upload", "share"},
+        {"put", "share"},        {"add", "share"},
+        {"push", "share"},       {"publish", "share"},
+        {"receive", "get"},      {"recv", "get"},
+        {"fetch", "get"},        {"pull", "get"},
+        {"list", "ls"},          {"dir", "ls"},
+        {"sync", "follow"},      {"transfers", "downloads"},
+        {"signup", "register"},  {"sign_up", "register"},
+        {"adduser", "register"}, {"add_user", "register"},
+        {"signin", "login"},     {"sign_in", "login"},
     };
 
     for (size_t i = 0; i < sizeof synonyms / sizeof synonyms[0]; i++) {

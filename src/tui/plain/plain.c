@@ -19,7 +19,6 @@
 #include "tui/plain/prose.h"
 #include "tui/plain/setuplog.h"
 #include "tui/setting/options.h"
-#include "tui/setting/options.h"
 #include "tui/terminal/stopsignal.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/newcomer.h"

@@ -593,7 +593,6 @@ void screen_paste(struct screen *s, const char *text, int64_t now_ms)
         taken =
             (page_is_first(page_of(d)) &&
              typed_command_paste(&s->typed, page_of(d), &s->prompt, text)) ||
-
             page_paste(page_of(d), text);
     } else if (d != NULL) {
         taken = dialog_paste(d, text);

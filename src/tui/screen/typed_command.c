@@ -145,8 +145,9 @@ static bool is_command(const char *line)
         return true;
     }
     nearest = strlen(word) >= TYPO_SHORTEST ? action_nearest(word) : NULL;
-    return nearest != NULL &&
-           (nearest->kind == COMMAND_LOGIN || strlen(word) >= TYPO_DISTINCT);
+    return nearest != NULL && (nearest->kind == COMMAND_LOGIN ||
+                               nearest->kind == COMMAND_CREATE_USER ||
+                               strlen(word) >= TYPO_DISTINCT);
 }
 
 /* The first letter of the word has opened another page above the first. */
@@ -253,7 +254,6 @@ bool typed_command_is_letter(int key)
 bool typed_command_key(struct typed_command *t, struct ui *ui,
                        struct prompt *prompt, int key)
 {
-
     if (page_is_first(page_of(ui_dialog(ui)))) {
         *t = (struct typed_command){.first = ui_dialog(ui),
                                     .needs_no_colon =
