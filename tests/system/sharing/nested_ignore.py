@@ -97,8 +97,8 @@ def no_top_file(lab: Lab, anna: Client, bob: Client) -> None:
         (top / 'album').rename(top / 'renamed')
         fill(str(top), {'map.pdf': 5, 'next': 6})
         wait_listed(anna, name, 'next')
+        check('map.pdf' in contents(anna, name), 'no guessed pattern holds a file back')
         check(not entries(anna, 'unpublished', 'deleted_patterns'), 'no false alarm')
-        wait_listed(anna, name, 'map.pdf')
         check('renamed/tax.pdf' not in contents(anna, name), 'the nested patterns apply')
 
 
@@ -202,5 +202,6 @@ def files_of_others(lab: Lab, anna: Client, bob: Client) -> None:
             check(guest.getresponse().status == status, 'a guest sends ' + name)
 
 
-PARTS = turned_on, watched, served, no_top_file, untidy, reverted, updated, moved_away, files_of_others
+PARTS = (turned_on, watched, served, no_top_file, untidy, reverted, updated, moved_away,
+         files_of_others)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))
