@@ -850,34 +850,14 @@ static void word_request(struct answer *a)
     }
 }
 
-/* Two notes are only reminders; every other entry tells of trouble. */
-static bool has_trouble(const struct rows *list)
-{
-    for (size_t i = 0; i < list->count; i++) {
-        if (list->status[i].kind != STATUS_ONLY_COPY &&
-            list->status[i].kind != STATUS_RECOVERY_NOTE) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Of the engine's summary, lines that say nothing are left out. */
 static void word_status(struct answer *a)
 {
-    const size_t problems = status_count_problems(a->rows);
     const bool runs =
         a->rows->count == 0 || a->rows->status->kind != STATUS_NOT_RUNNING;
 
-    if (!has_trouble(a->rows)) {
-        SAY(a, _("{All is well.}\n"));
-    } else if (runs && problems == 0) {
-        SAY(a, _("Not everything is in order; see the notes.\n"));
-    } else if (runs) {
-        SAY(a,
-            ngettext("<%zu problem needs you.>\n", "<%zu problems need you.>\n",
-                     problems),
-            problems);
+    if (runs) {
+        put(a->out, plainstatus_headline(a->rows));
     }
     for (char *rest = a->reply->text; rest != NULL;) {
         const char *line = strsep(&rest, "\n"), *last = strrchr(line, ' ');

@@ -143,6 +143,33 @@ static void put_entry(struct buf *out, const struct row_status *entry)
     free(line);
 }
 
+/* Two notes are only reminders; every other entry tells of trouble. */
+static bool has_trouble(const struct rows *list)
+{
+    for (size_t i = 0; i < list->count; i++) {
+        if (list->status[i].kind != STATUS_ONLY_COPY &&
+            list->status[i].kind != STATUS_RECOVERY_NOTE) {
+            return true;
+        }
+    }
+    return false;
+}
+
+char *plainstatus_headline(const struct rows *list)
+{
+    const size_t problems = status_count_problems(list);
+
+    if (!has_trouble(list)) {
+        return prose_format(_("{All is well.}\n"));
+    }
+    if (problems == 0) {
+        return prose_format(_("Not everything is in order; see the notes.\n"));
+    }
+    return prose_format(ngettext("<%zu problem needs you.>\n",
+                                 "<%zu problems need you.>\n", problems),
+                        problems);
+}
+
 void plainstatus_print(struct buf *out, const struct event *e)
 {
     for (const char *line = e->text; line != NULL && *line != '\0';) {

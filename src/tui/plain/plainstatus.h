@@ -10,6 +10,7 @@ struct buf;
 struct command;
 struct event;
 struct options;
+struct rows;
 struct subcommand;
 
 enum { PLAINSTATUS_PROBLEM = 8 /* the exit status */ };
@@ -24,6 +25,9 @@ struct event *plainstatus_recall(const struct options *o,
 
 /* Leave only the entries that --alive asks about. */
 void plainstatus_keep_alive(struct event *e);
+
+/* The first line on a terminal, for a running engine. free() */
+char *plainstatus_headline(const struct rows *list);
 
 void plainstatus_print(struct buf *out, const struct event *e);
 void plainstatus_print_metrics(struct buf *out, const struct event *e);
