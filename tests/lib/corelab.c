@@ -256,6 +256,20 @@ const char *session_problem(const struct session *s)
     return NULL;
 }
 
+int64_t session_absent_seconds(const struct session *s, const char *pin)
+{
+    (void)s;
+    (void)pin;
+    return -1;
+}
+
+char *session_absence_summary(const struct session *s, const char *pin)
+{
+    (void)s;
+    (void)pin;
+    return NULL;
+}
+
 const char *session_pin(const struct session *s)
 {
     (void)s;
