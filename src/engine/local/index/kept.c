@@ -263,10 +263,12 @@ int kept_scan_enter(struct kept_scan *s, int fd, const char *path,
     int rv;
 
     if (is_top && s->db != NULL) {
+        const uint8_t prefix = TOTALS;
+
         s->copies = map_new();
         s->paths = map_new();
-        (void)profiledb_each(s->db, PROFILEDB_COPIES, &(uint8_t){TOTALS}, 1,
-                             index_copy, s->copies);
+        (void)profiledb_each(s->db, PROFILEDB_COPIES, &prefix, 1, index_copy,
+                             s->copies);
     }
     if (s->copies == NULL || map_count(s->copies) == 0) {
         return 0;
