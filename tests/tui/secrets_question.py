@@ -42,6 +42,10 @@ def main() -> None:
         fill(top, {'b': 1})
         share()
         wait_for(lambda: counts() == [4], 'the next version, without a question')
+        ann.type(':share ~/code/app/.env club')
+        ann.keys('Enter')
+        print(ann.wait('Share secrets too', r'\.env may hold keys'))
+        check(counts() == [4], 'a lone secret waits for the answer too')
 
 
 clientlib.run(main)

@@ -148,10 +148,7 @@ static void ask_about_secrets(struct ui *ui, const struct command *c,
                               const char *reason)
 {
     struct dialog *d =
-        offer_new(c, NULL, _("Share secrets too?"),
-                  mem_printf(_("%s. To leave them out, cancel and list these "
-                               "names in a file .p2pignore in that folder."),
-                             reason));
+        offer_new(c, NULL, _("Share secrets too?"), mem_strdup(reason));
 
     dialog_add_button(d, FORM_CLOSE, _("Cancel"), 0);
     dialog_add_button(d, OFFER_OTHER, _("Share anyway"), 0);

@@ -612,11 +612,16 @@ static bool name_secrets(struct guide_talk *t, char *path, int64_t options)
         t->last->text != NULL) {
         char *shown = wording_path(path);
 
-        prose_print(
-            1,
-            _("%s contains *%s*, which may hold keys or passwords. To leave "
-              "them out, first list these names in %s/.p2pignore.\n"),
-            shown, t->last->text, shown);
+        if (strcmp(t->last->text, ".") == 0) { /* the path itself */
+            prose_print(1, _("*%s* may hold keys or passwords.\n"), shown);
+        } else {
+            prose_print(
+                1,
+                _("%s contains *%s*, which may hold keys or passwords. To "
+                  "leave "
+                  "them out, first list these names in %s/.p2pignore.\n"),
+                shown, t->last->text, shown);
+        }
         free(shown);
     }
     return t->last->code != P2P_ECANCELED;

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """A share names the hidden files and secrets that it publishes. An interactive sign-up turns on
 share.nested-ignore for its profile alone."""
+import re
 from pathlib import Path
 
 from clientlib import Lab, check, run
@@ -17,6 +18,20 @@ def interact(shell: Shell, *words: str, **answers: str) -> str:
 
 def is_nested_on(shell: Shell) -> bool:
     return shell.do('set', 'share.nested-ignore')['share.nested-ignore'] == 'on'
+
+
+def secret_itself(lab: Lab) -> None:
+    ida = Shell(lab, 'ida')
+    top = fill(lab.path('keys'), {'.ssh/key': 1, '.netrc': 2, '.aws/config': 3, '.envoy': 4})
+    said = interact(ida, 'share', top + '/.ssh', Share='c', Meet=lab.tracker_options()[1])
+    check('.ssh may hold keys' in said.partition('[Enter: yes')[0] and '.p2pignore' not in said,
+          'the question names a folder that is itself a secret')
+    said += ' ' + interact(ida, 'share', top + '/.netrc')
+    said += ' ' + interact(ida, 'share', top + '/.aws/config')
+    check('may hold keys' not in interact(ida, 'share', top + '/.envoy'), 'other names are fine')
+    for command in re.findall(r'To take it back: (unpublish \S+ \S+)', said):
+        ida.do(*command.split())
+    check([row['name'] for row in ida.do('ls')] == ['.envoy'], 'each warning has advice that works')
 
 
 def main() -> None:
@@ -42,6 +57,8 @@ def main() -> None:
               "a script's profile keeps the old default")
         eve.expect(0, 'set', 'share.nested-ignore', 'off')
         check(not is_nested_on(eve), 'the configuration file wins')
+    with Lab() as lab:
+        secret_itself(lab)
 
 
 run(main)

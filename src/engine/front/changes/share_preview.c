@@ -10,10 +10,11 @@
 #include "engine/local/scan/tree.h"
 #include "msgq/command.h"
 #include "util/err.h"
+#include "util/mem.h"
 
 struct share_preview {
     struct task task;
-    char *secrets;
+    char *secrets; /* their names, or "." for the path itself */
 };
 
 static void preview_clear(void *task)
@@ -32,7 +33,9 @@ static void scan(void *task)
     struct tree tree;
 
     if (setup.path != NULL && tree_scan(&tree, &setup, &(struct err){0}) == 0) {
-        p->secrets = hidden_names_new_secrets(&tree, NULL);
+        p->secrets = hidden_names_is_secret(tree.path)
+                         ? mem_strdup(".")
+                         : hidden_names_new_secrets(&tree, NULL);
         tree_close(&tree);
     }
 }

@@ -55,6 +55,18 @@ static void add_path(struct hidden_list *l, const char *path)
     }
 }
 
+bool hidden_names_is_secret(const char *path)
+{
+    struct hidden_list l = {.seen = map_new()};
+    bool is_found;
+
+    add_path(&l, path);
+    is_found = l.text != NULL;
+    map_free(l.seen, NULL);
+    free(l.text);
+    return is_found;
+}
+
 char *hidden_names_list(const struct manifest *m, unsigned others)
 {
     struct hidden_list l = {.seen = map_new(), .room = others};
@@ -83,13 +95,22 @@ int hidden_names_check(const struct tree *t, const struct carry *base,
                        struct err *e)
 {
     char *names = hidden_names_new_secrets(t, base);
-    const int rv =
-        names == NULL
-            ? 0
-            : err_set(e, HIDDEN_NAMES_ESECRETS,
-                      _("%s contains %s, which may hold keys or passwords"),
-                      t->name, names);
+    int rv = 0;
 
+    if (base == NULL && hidden_names_is_secret(t->path)) {
+        rv = err_set(e, HIDDEN_NAMES_ESECRETS,
+                     _("%s may hold keys or passwords."), t->name);
+    } else if (names != NULL) {
+        char *reason =
+            mem_printf(_("%s contains %s, which may hold keys or passwords"),
+                       t->name, names);
+
+        rv = err_set(e, HIDDEN_NAMES_ESECRETS,
+                     _("%s. To leave them out, cancel and list these "
+                       "names in a file .p2pignore in that folder."),
+                     reason);
+        free(reason);
+    }
     free(names);
     return rv;
 }

@@ -29,6 +29,7 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/leftout.h"
+#include "msgq/status.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -118,9 +119,20 @@ static void warn_of_lost_patterns(const struct sharecmd *s)
 
 static void warn_of_secrets(const struct sharecmd *s, const struct transfer *t)
 {
-    char *names = hidden_names_list(transfer_manifest(t), 0);
+    char *names = s->report.hidden > 0
+                      ? hidden_names_list(transfer_manifest(t), 0)
+                      : NULL;
 
-    if (names != NULL) {
+    if (hidden_names_is_secret(s->path)) {
+        char *operand = status_operand(transfer_name(t), s->listing.hash);
+        char *command = status_command("unpublish", s->group, operand, NULL);
+
+        core_warn(s->core, s->request, "secrets", s->group,
+                  _("%s may hold keys or passwords. To take it back: %s"),
+                  s->path, command);
+        free(command);
+        free(operand);
+    } else if (names != NULL) {
         core_warn(s->core, s->request, "secrets", s->group,
                   _("Keys or passwords may be published: %s. To take them "
                     "back, list these names in %s/.p2pignore and share again."),
@@ -157,8 +169,8 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
                         _("Hidden names in %s: %s"), name, first);
         }
         free(first);
-        warn_of_secrets(s, t);
     }
+    warn_of_secrets(s, t);
     if (r->left_out != NULL && strstr(r->left_out, "ignored\t") != NULL &&
         lastignore_get_state(profile_db(s->core->profile), s->path) ==
             LASTIGNORE_LOST) {
@@ -383,6 +395,8 @@ static void add_item(struct sharecmd *s)
         transfer_receipt_set_report(t, &s->report);
     } else if (r->manifest->is_directory) {
         tell_report(s, t);
+    } else if (s->on_end == NULL) {
+        warn_of_secrets(s, t);
     }
     if (s->on_shared != NULL) {
         s->on_shared(s);
@@ -461,6 +475,8 @@ static void keep_item(struct sharecmd *s, struct index_row *row)
     } else {
         if (s->manifest->is_directory) {
             tell_report(s, t);
+        } else {
+            warn_of_secrets(s, t);
         }
         if (s->on_shared != NULL) {
             s->on_shared(s);
