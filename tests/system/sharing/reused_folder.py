@@ -30,6 +30,35 @@ def unrelated(anna: Client, top: Path) -> None:
               'the first item keeps its patterns')
 
 
+def other_group(anna: Client, top: Path, is_reused: bool) -> None:
+    """The item in club is older than the patterns, which only a share to another group read."""
+    name = top.name
+    share(anna, refill(top, name + '.txt'), name)
+    (top / '.p2pignore').write_text('*.key\n')
+    anna.do('upload_file %s other' % top)
+    if is_reused:
+        check(share(anna, refill(top, 'talk.key'), 'talk') == {'talk.key'}, 'a new item is complete')
+    files = {name + '.md', name + '.key'}
+    check(share(anna, refill(top, *files), name) == {name + '.md'},
+          'an existing item keeps the patterns of its path')
+    (top / '.p2pignore').touch()
+    share(anna, top, name)
+    (top / '.p2pignore').unlink()
+    check(share(anna, top, name) == files, 'an empty .p2pignore ends them for good')
+
+
+def downloaded(anna: Client, laptop: Client, top: Path) -> None:
+    """Her laptop knows the patterns only from the update that removed their file."""
+    (refill(top, 'one.txt') / '.p2pignore').write_text('*.key\n')
+    share(anna, top, 'site')
+    copy = Path(laptop.do('download_file club site ' + laptop.home)[0]['path'])
+    refill(top, 'two.txt')
+    share(anna, top, 'site')
+    laptop.do('download_file club site')
+    check(share(laptop, refill(copy, 'three.txt', 'site.key'), 'site') == {'three.txt'},
+          "a download's patterns stay too")
+
+
 def copied(anna: Client, bob: Client, top: Path, name: str) -> None:
     for _ in range(2):
         done = shell(anna, 'p2ptui -q share %s club --as %s' % (top, name))
@@ -62,6 +91,12 @@ def main() -> None:
         unrelated(anna, top)
         copied(anna, bob, Path(shutil.copytree(top, lab.path('copy'))), 'elsewhere')
         copied(anna, bob, top, 'here')
+        anna.do('create_group other')
+        other_group(anna, Path(lab.path('direct')), False)
+        other_group(anna, Path(lab.path('reused')), True)
+        laptop = lab.client('laptop')
+        laptop.do('login anna "password of anna"')
+        downloaded(anna, laptop, Path(lab.path('site')))
 
 
 run(main)

@@ -32,6 +32,12 @@
 #define PLACE_PREFIX "patterns-at "
 #define PLACE_KEY PLACE_PREFIX "%s/%s" /* group, name */
 
+/* A pseudo-group, with a path as the name: its place is where
+ * lastignore_release() has moved the patterns of that path. */
+#define RELEASED "/released"
+/* Appended to that place, for an item that was then shared without them. */
+#define UNUSED_SUFFIX "-unused"
+
 enum {
     SAMPLE_FILES = 16,
     SUBDIRECTORY_FILES = 4, /* of these, so that no subdirectory has all */
@@ -69,6 +75,35 @@ static struct stored_patterns load(struct profiledb *db, const char *top,
     rv = profiledb_get(db, PROFILEDB_META, key, strlen(key), value, &size);
     free(key);
     return rv == 0 ? decode(*value, size) : (struct stored_patterns){0};
+}
+
+/* NULL if none is stored; free(). */
+static char *load_place(struct profiledb *db, const char *group,
+                        const char *name)
+{
+    char *key = mem_printf(PLACE_KEY, group, name);
+    uint8_t *place = NULL;
+
+    (void)profiledb_get(db, PROFILEDB_META, key, strlen(key), &place, NULL);
+    free(key);
+    return (char *)place;
+}
+
+/* A `place` of NULL deletes the row. */
+static void store_place(struct profiledb *db, const char *group,
+                        const char *name, const char *place)
+{
+    char *key = mem_printf(PLACE_KEY, group, name);
+    char *old = load_place(db, group, name);
+
+    if (place != NULL && !text_equal(old, place)) {
+        profiledb_put(db, PROFILEDB_META, key, strlen(key), place,
+                      strlen(place));
+    } else if (place == NULL && old != NULL) {
+        profiledb_delete(db, PROFILEDB_META, key, strlen(key));
+    }
+    free(old);
+    free(key);
 }
 
 static void store(struct profiledb *db, const char *top,
@@ -311,6 +346,7 @@ enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
         store_anew(db, top, state, s.patterns);
     } else if (state != s.state && mode != LASTIGNORE_LOOK) {
         s.state = state;
+        store_place(db, RELEASED, top, NULL); /* a deletion ends those too */
         store(db, top, s);
     }
     free(value);
@@ -382,21 +418,27 @@ void lastignore_put(struct profiledb *db, const char *top, const char *patterns,
 
 /* ---- A new place --------------------------------------------------------- */
 
+/* The place of an item at `top` that has no patterns: NULL, unless some were
+ * released there. free(). */
+static char *place_without_patterns(struct profiledb *db, const char *top)
+{
+    char *released = load_place(db, RELEASED, top);
+    char *place =
+        released != NULL ? mem_printf("%s" UNUSED_SUFFIX, released) : NULL;
+
+    free(released);
+    return place;
+}
+
 void lastignore_set_place(struct profiledb *db, const char *group,
                           const char *name, const char *top)
 {
-    char *key = mem_printf(PLACE_KEY, group, name);
-    const bool has_patterns = lastignore_get_state(db, top) != LASTIGNORE_NONE;
-    uint8_t *old = NULL;
+    char *place = lastignore_get_state(db, top) != LASTIGNORE_NONE
+                      ? mem_strdup(top)
+                      : place_without_patterns(db, top);
 
-    (void)profiledb_get(db, PROFILEDB_META, key, strlen(key), &old, NULL);
-    if (has_patterns && !text_equal((char *)old, top)) {
-        profiledb_put(db, PROFILEDB_META, key, strlen(key), top, strlen(top));
-    } else if (!has_patterns && old != NULL) {
-        profiledb_delete(db, PROFILEDB_META, key, strlen(key));
-    }
-    free(old);
-    free(key);
+    store_place(db, group, name, place);
+    free(place);
 }
 
 /* The .p2pignore at `from` may have been edited since its last scan. */
@@ -418,18 +460,34 @@ static bool copy_patterns(struct profiledb *db, const char *from,
     return s.state != LASTIGNORE_NONE;
 }
 
+/* An item has no place if the patterns at `top` were stored for another group
+ * or for a download. It gets them back too, unless it is newer than their
+ * release. */
+static bool inherit_released(struct profiledb *db, const char *place,
+                             const char *top)
+{
+    char *released = load_place(db, RELEASED, top);
+    char *unused = place_without_patterns(db, top);
+    const bool has = released != NULL && !text_equal(place, unused) &&
+                     lastignore_get_state(db, top) == LASTIGNORE_NONE &&
+                     copy_patterns(db, released, top);
+
+    free(unused);
+    free(released);
+    return has;
+}
+
 bool lastignore_inherit(struct profiledb *db, const char *group,
                         const char *name, const char *top)
 {
-    char *key = mem_printf(PLACE_KEY, group, name);
-    uint8_t *place = NULL;
-    const bool has = profiledb_get(db, PROFILEDB_META, key, strlen(key), &place,
-                                   NULL) == 0 &&
-                     strcmp((char *)place, top) != 0 &&
-                     copy_patterns(db, (char *)place, top);
+    char *place = load_place(db, group, name);
+    bool has = place != NULL && strcmp(place, top) != 0 &&
+               copy_patterns(db, place, top);
 
+    if (!has && strcmp(group, LASTIGNORE_SERVED) != 0) {
+        has = inherit_released(db, place, top);
+    }
     free(place);
-    free(key);
     return has;
 }
 
@@ -462,6 +520,7 @@ void lastignore_release(struct profiledb *db, const char *top)
                        (unsigned)crc32c(0, s.patterns, strlen(s.patterns)));
 
         store(db, aside, s);
+        store_place(db, RELEASED, top, aside);
         if (profiledb_each(db, PROFILEDB_META, PLACE_PREFIX,
                            strlen(PLACE_PREFIX), change_place,
                            &(struct place_change){db, top, aside}) == 0) {
