@@ -13,7 +13,8 @@ from statuslib import ODD, restart, shell, use_jumping_clock, write
 
 
 def notes(client: Client) -> list:
-    return [row for row in client.do('status') if row['kind'] == 'files_removed']
+    return [row for row in client.do('status')
+            if row['kind'] == 'files_removed' and row['cause'] is None]
 
 
 def publish(anna: Client, bob: Client, top: str) -> dict:

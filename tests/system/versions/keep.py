@@ -11,7 +11,7 @@ from clientlib import Client, Lab, check, make_file, run, wait_for
 from placelib import listed, tree
 from publishlib import contents
 from revertlib import write
-from statuslib import problems, restart, shell
+from statuslib import entries, problems, restart, shell
 
 
 class Album:
@@ -66,7 +66,26 @@ def removal_is_reported(lab: Lab, anna: Client, bob: Client) -> None:
     check(set(album.extra(copy)) == {'0.jpg', '3.jpg'}, 'restore brings one back')
     album.change(add=['new.jpg'])
     check('removed' not in shell(bob, 'p2ptui get club album').stderr, 'it is said once')
+    check(not entries(bob, 'files_removed'), 'and needs no note')
     check(Path(bob.state, 'format').read_text() == '4\n', 'release 0.6 can still open the profile')
+
+
+def background_removal(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(lab, anna)
+    bob.do('follow club --into ' + bob.home)
+    arrives(bob, album.first)
+    arrives(bob, album.change(delete=['0.jpg', '1.jpg']))
+    arrives(bob, album.change(delete=['2.jpg']))
+    restart(bob)
+    done = shell(bob, 'p2ptui status')
+    check(done.returncode == 0 and all(word in done.stdout for word in (
+        'removed 3 files from album', "'restore'", '--keep')), done.stdout)
+    check(trashed(bob) == {'0.jpg', '1.jpg', '2.jpg'}, 'trash lists them')
+    bob.do('restore %s/album/0.jpg' % bob.home)
+    bob.do('dismiss ' + entries(bob, 'files_removed', 'update')[0]['id'])
+    check(not entries(bob, 'files_removed'), 'the note can be dismissed')
+    arrives(bob, album.change(delete=['3.jpg']))
+    check('removed 1 file ' in entries(bob, 'files_removed')[0]['message'], 'and counts anew')
 
 
 def what_stays(lab: Lab, anna: Client, bob: Client) -> None:
@@ -238,5 +257,6 @@ def refusals(lab: Lab, anna: Client, bob: Client) -> None:
     check(not listed(anna)['album']['keep'], "a group's rule passes over originals")
 
 
-run(lambda: run_parts(removal_is_reported, what_stays, names_return, archive, size_limit,
-                      moved_copy, replaced_copy, watched_copy, shared_elsewhere, refusals))
+run(lambda: run_parts(removal_is_reported, background_removal, what_stays, names_return, archive,
+                      size_limit, moved_copy, replaced_copy, watched_copy, shared_elsewhere,
+                      refusals))

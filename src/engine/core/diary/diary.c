@@ -266,11 +266,20 @@ static bool is_leaving(const struct core *c, const char *group)
 
 void diary_keep_note(struct diary *d, struct status_entry note)
 {
+    struct row_status *queued;
+    char *id;
+
     if (d == NULL || is_leaving(d->core, note.group)) {
         free(note.message);
         free(note.command);
         return;
     }
+    id = status_id(&note);
+    queued = status_find(&d->notes, id);
+    if (queued != NULL) { /* status_add() drops the duplicate */
+        queued->count += note.count;
+    }
+    free(id);
     status_add(&d->notes, note);
     core_touch_status(d->core);
 }

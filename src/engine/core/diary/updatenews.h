@@ -37,6 +37,9 @@ char *updatenews_way_back(const char *group, const char *operand,
 #define UPDATENEWS_ENDED "ended"
 #define UPDATENEWS_CONFLICT "conflict"
 
+/* The cause of the note about files that background updates have removed. */
+#define UPDATENEWS_REMOVED "update"
+
 /* Notes that a watch or a served directory, or else a download, has ended
  * without a command. `name` is that of the item, or the served path. */
 void updatenews_end_sharing(struct core *c, const char *group, const char *name,

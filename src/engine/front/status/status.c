@@ -189,6 +189,10 @@ static bool may_last(void *status, const struct row_status *entry)
                !entry->is_dismissed &&
                map_get_text(s->unseen, entry->id) != NULL &&
                clock_wall() < entry->since + MASSCHANGE_NOTE_S;
+    case STATUS_FILES_REMOVED:
+        return text_equal(entry->cause, UPDATENEWS_REMOVED) &&
+               !entry->is_dismissed &&
+               clock_wall() < entry->since + MASSCHANGE_NOTE_S;
     case STATUS_RECOVERY_NOTE:
         return entry->cause != NULL && !entry->is_dismissed;
     case STATUS_COMMAND_FAILED:

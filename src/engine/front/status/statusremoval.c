@@ -5,11 +5,13 @@
 
 #include <stdlib.h>
 
+#include "engine/core/diary/updatenews.h"
 #include "engine/core/state/core.h"
 #include "engine/front/status/statuscause.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/update/trash.h"
 #include "engine/sync/order/original.h"
 #include "engine/sync/share/removedfiles.h"
 #include "engine/sync/transfer/filelist.h"
@@ -112,9 +114,38 @@ static void visit(void *walk, const struct removal_note *n)
     free(additions);
 }
 
-void statusremoval_add(struct core *c, const struct rows *previous,
-                       struct rows *list)
+/* The new note replaces the item's `old` one (or NULL), so that it gets a new
+ * date and is not dismissed. */
+static void complete_update_note(struct row_status *note,
+                                 struct row_status *old)
 {
+    char *name = spelling_shown(note->name);
+
+    if (old != NULL) {
+        note->count += old->is_dismissed ? 0 : old->count;
+        old->has_ended = true;
+    }
+    note->message = mem_printf(
+        ngettext("Updates removed %u file from %s. %s%s",
+                 "Updates removed %u files from %s. %s%s", note->count),
+        (unsigned)note->count, name,
+        trash_keeps_nothing()
+            ? _("The trash is turned off.")
+            : _("'trash' lists what 'restore' can get back, and until when."),
+        _(" With --keep, files stay when their author deletes them."));
+    free(name);
+}
+
+void statusremoval_add(struct core *c, struct rows *previous, struct rows *list)
+{
+    for (size_t i = 0; i < list->count; i++) {
+        struct row_status *e = &list->status[i];
+
+        if (e->kind == STATUS_FILES_REMOVED &&
+            text_equal(e->cause, UPDATENEWS_REMOVED)) {
+            complete_update_note(e, status_find(previous, e->id));
+        }
+    }
     removedfiles_each(profile_db(c->profile), visit,
                       &(struct removal_walk){c, previous, list});
 }

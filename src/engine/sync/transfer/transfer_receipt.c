@@ -23,6 +23,7 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_wait.h"
+#include "msgq/status.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
@@ -113,6 +114,22 @@ static void tell_changes(const struct transfer *t)
     }
 }
 
+/* statusremoval.c adds the counts up, and writes the message. */
+static void note_removed(const struct transfer *t, unsigned count)
+{
+    const struct item_record *r = t->record;
+    char *key = mem_join(r->listing.by, r->name);
+
+    diary_keep_note(t->core->diary,
+                    (struct status_entry){.kind = STATUS_FILES_REMOVED,
+                                          .key = key,
+                                          .group = r->group,
+                                          .name = r->name,
+                                          .cause = UPDATENEWS_REMOVED,
+                                          .count = count});
+    free(key);
+}
+
 void transfer_receipt_tell_removed(const struct transfer *t)
 {
     const struct item_record *r = t->record;
@@ -126,6 +143,9 @@ void transfer_receipt_tell_removed(const struct transfer *t)
     if (!r->is_original &&
         kept_choice(profile_db(t->core->profile), r->copy) != KEEP_ON) {
         advice = _(" With --keep, files stay when their author deletes them.");
+        if (!transfer_has_command(t)) {
+            note_removed(t, count);
+        }
     }
     name = spelling_shown(r->name);
     fate = trash_keeps_nothing()
