@@ -484,7 +484,7 @@ static const struct rowfield follow_fields[] = {
     FIELD(U32, follow, copies, "copies",
           SHOWN(COUNT, N_("Copies"), N_("COPIES"))),
     FIELD(BOOL, follow, takes_hidden, "hidden"),
-    FIELD(BOOL, follow, keeps_deleted, "keep"),
+    FIELD(BOOL, follow, keeps_deleted, "keep", SHOWN(YES, NULL, N_("KEEP"))),
     FIELD(BOOL, follow, is_adoptable, "adoptable"),
     FIELD(U32, follow, pending, "pending", SHOWN(COUNT, NULL, N_("WAITING"))),
     FIELD(TEXT, follow, reason, "reason", SHOWN(TEXT, NULL, N_("STATE"))),

@@ -94,6 +94,9 @@ static const char *const *columns_of(const struct rows *r)
                                          "state", "is_main", "path", NULL};
     static const char *const links[] = {"id",    "group", "name",
                                         "until", "sent",  NULL};
+    static const char *const follows[] = {
+        "group",  "name",          "path",    "used",   "max",
+        "copies", "keeps_deleted", "pending", "reason", NULL};
     bool has_local = false;
 
     if (r->kind == ROWS_PEERS && prose_columns(1) > 0) {
@@ -109,6 +112,11 @@ static const char *const *columns_of(const struct rows *r)
     for (size_t i = 0; r->kind == ROWS_TRANSFERS && i < r->count; i++) {
         if (!r->transfers[i].is_main) {
             return copies;
+        }
+    }
+    for (size_t i = 0; r->kind == ROWS_FOLLOWS && i < r->count; i++) {
+        if (r->follows[i].keeps_deleted && prose_columns(1) > 0) {
+            return follows;
         }
     }
     return tables[r->kind];
