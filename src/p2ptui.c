@@ -54,6 +54,7 @@
 #include "tui/plain/setuplog.h"
 #include "tui/plain/shelltab.h"
 #include "tui/terminal/stopsignal.h"
+#include "tui/ui/newcomer.h"
 #include "tui/ui/recorder.h"
 #include "tui/ui/setup.h"
 #include "tui/screen/tui.h"
@@ -915,6 +916,7 @@ int main(int argc, char **argv)
     rv = options_read(sub.argc, sub.argv, sub.count > 0, &options, &e);
     use_language(&options);
     prose_setup(&options);
+    newcomer_set_dht_supported(tunnel_is_supported());
     if (rv == 0 && (rv = add_lines(&options, &e)) < 0) {
         options.has_wrong_line =
             settings_origin(&options.settings, SETTING_TRACKER) <= ORIGIN_FILE;

@@ -25,9 +25,11 @@
 #include "tui/pane/groups_state.h"
 #include "tui/screen/menu_table.h"
 #include "tui/screen/screen.h"
+#include "tui/setting/setting.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/age.h"
 #include "tui/ui/main_state.h"
+#include "tui/ui/newcomer.h"
 #include "tui/ui/ui.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -364,6 +366,19 @@ static void removal_stays_in_sight(void **state)
 
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
+static void dht_is_offered_only_if_built_in(void **state)
+{
+    struct settings defaults;
+
+    (void)state;
+    settings_init(&defaults);
+    newcomer_set_dht_supported(false);
+    assert_false(newcomer_may_use_dht(&defaults));
+    newcomer_set_dht_supported(true);
+    assert_true(newcomer_may_use_dht(&defaults));
+    settings_close(&defaults);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -381,6 +396,7 @@ int main(void)
         TEST(a_group_starts_without_a_login),
         TEST(sign_differs_from_key),
         TEST(removal_stays_in_sight),
+        TEST(dht_is_offered_only_if_built_in),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -10,6 +10,7 @@
 #include "msgq/event.h"
 #include "tui/setting/setting.h"
 #include "tui/terminal/cell.h"
+#include "tui/ui/newcomer.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "tui/widget/dialog.h"
@@ -173,7 +174,7 @@ static void note_consent(struct page *p)
     page_set_flag(p, "agrees_to_dht",
                   text_equal(page_get(p, "chosen"), "here") &&
                       settings_on(s, SETTING_ROUTER) &&
-                      !text_equal(settings_value(s, SETTING_DHT), "off"));
+                      newcomer_may_use_dht(s));
 }
 
 void page_rescue(struct ui *ui, const char *group, const char *helper_line)

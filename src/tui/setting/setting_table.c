@@ -237,8 +237,8 @@ static const struct setting table[SETTING_COUNT] = {
         N_("While a tracker is down, members in your network still see and download your files."),
         NULL, SECTION_NETWORK, SETTING_BOOL, 0, 0, false},
     [SETTING_DHT] = {
-        "net.dht", NULL, "", N_("Meet in the DHT"), N_("on, off"),
-        N_("Closed routers meet in BitTorrent's public DHT. Empty: if the group chose it."),
+        "net.dht", NULL, "", N_("Use the DHT"), N_("on/off/always"),
+        N_("Finds peers behind NAT via BitTorrent's public DHT. Empty: if the group uses it."),
         NULL, SECTION_NETWORK, SETTING_TEXT, 0, 0, false},
     [SETTING_LINK_LISTEN] = {
         "link.listen", NULL, "", N_("Links listen on"), N_("[address:]port"),

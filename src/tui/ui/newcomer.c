@@ -193,10 +193,20 @@ char *newcomer_weakness(const char *password, const char *tracker)
                      count, tracker[0] != '\0' ? tracker : _("the tracker"));
 }
 
+static bool is_dht_supported = true;
+
+void newcomer_set_dht_supported(bool is_supported)
+{
+    is_dht_supported = is_supported;
+}
+
 bool newcomer_may_use_dht(const struct settings *s)
 {
     const char *value = settings_value(s, SETTING_DHT);
 
+    if (!is_dht_supported) {
+        return false;
+    }
     return value[0] != '\0' ? strcmp(value, "off") != 0
                             : settings_on(s, SETTING_ROUTER);
 }

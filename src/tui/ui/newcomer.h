@@ -41,7 +41,11 @@ char *newcomer_weakness(const char *password, const char *tracker);
 /* A typed tracker; of a line, whose code may be a secret, the first address. */
 char *newcomer_named_tracker(const char *text);
 
-/* False if net.dht is off, or is unset while net.router is off. */
+/* Whether this build can use the DHT; true until it is set. */
+void newcomer_set_dht_supported(bool is_supported);
+
+/* False if the build cannot, if net.dht is off, or if that is unset while
+ * net.router is off. */
 bool newcomer_may_use_dht(const struct settings *s);
 
 #endif /* P2P_TUI_NEWCOMER_H */
