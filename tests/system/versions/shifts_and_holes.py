@@ -6,7 +6,7 @@ import random
 import subprocess
 from pathlib import Path
 
-from clientlib import Client, Lab, check, run, wait_for
+from clientlib import Client, Lab, allow_inspection, check, run, wait_for
 
 BLOCK, MIB = 1 << 14, 1 << 20
 
@@ -38,6 +38,7 @@ def holes_are_not_read(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def main() -> None:
+    allow_inspection()
     dice = random.Random(1)
     with Lab() as lab:
         anna = lab.member('anna', 'lab')
