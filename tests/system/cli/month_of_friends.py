@@ -16,6 +16,9 @@ ENTER = ''
 # live on one computer.
 NOT_RUN = {'tracker add', 'tracker use', 'host ask', 'move_group'}
 NOT_RUN.add('autostart on')  # it would change this computer; attach.py runs it with a mock systemd
+NOT_RUN.add('restore')  # named without its operand; keep.py runs it after such an update
+# For a recovery note with several trackers; several_trackers.py runs them.
+NOT_RUN |= {'tracker add ADDRESS', 'tracker use ADDRESS', 'login'}
 
 
 def write_note_down(person: Computer, first_answer: Answer) -> str:
@@ -105,7 +108,7 @@ class Month:
             (cleo.home / song).unlink()
         mistake = cleo.type('p2ptui share songs choir', warning='most of its files')
         eva.until('p2ptui --json ls choir', '"update": ?true')
-        update = eva.type(mistake.take('get'), warning='most of its files')
+        update = eva.type(mistake.take('get'), warning='most of its files|removed 5 files')
         eva.type(update.take('get'))
         cleo.type(mistake.take('revert'))
         eva.type(first.take('follow'))

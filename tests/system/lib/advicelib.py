@@ -65,7 +65,8 @@ class Computer:
 
     def type(self, line: str, replies: Optional[Dict[str, str]] = None,
              warning: Optional[str] = None) -> Answer:
-        """`replies` has a part of each question that must come, and what is typed there."""
+        """`replies` has a part of each question that must come, and what is typed there.
+        `warning` is a pattern for the warnings that may come."""
         replies = replies or {}
         status, text = converse(['sh', '-c', line], str(self.home), self.environment, replies,
                                 COLUMNS, QUESTION_END.encode())
@@ -74,7 +75,7 @@ class Computer:
         if len(questions) != len(replies) or not all(map(str.__contains__, questions, replies)):
             raise Failure('expected the questions %s, not %s' % (list(replies), questions))
         complaints = re.findall(r'^(?:p2ptui|warning): .*', text, re.M)
-        if status != 0 or any(warning is None or warning not in one for one in complaints):
+        if status != 0 or any(not (warning and re.search(warning, one)) for one in complaints):
             raise Failure('%s ends with %d: %s' % (line, status, complaints))
 
         self.friends.done.add((self.name, line.removeprefix('p2ptui ')))
