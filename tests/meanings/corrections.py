@@ -38,5 +38,5 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'tui/trash_days.py',
     'get AUTHOR/NAME fails if it fits two people in different groups, also when one of the'
     ' items is downloaded.':
-        'system/accounts/two_trackers.py',
+        'system/accounts/several_trackers.py',
 }

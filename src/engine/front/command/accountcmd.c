@@ -105,7 +105,9 @@ static char *name_groups(struct core *c)
     return names;
 }
 
-/* Trackers do not know of each other, so this computer may have missed one. */
+/* Trackers do not know of each other, so this computer may have missed one.
+ * The advice needs a running engine: before a login at that tracker, the effect
+ * of 'tracker use' ends with the process. */
 static void post_answer(struct account_answer *a)
 {
     const char *user = profile_user(a->task.core->profile);
@@ -119,9 +121,10 @@ static void post_answer(struct account_answer *a)
                 ? mem_printf(
                       _("All other computers must log in again. Groups "
                         "covered: %s. If one is missing, the thief may still "
-                        "read it at another tracker: run 'tracker add "
-                        "ADDRESS', 'tracker use ADDRESS' and 'login' with the "
-                        "old password, then repeat 'passwd --stolen'."),
+                        "read it at another tracker. With p2ptui running "
+                        "('p2ptui --background'), run 'tracker add ADDRESS', "
+                        "'tracker use ADDRESS', 'login NAME' and 'passwd "
+                        "--stolen', the last two with the old password."),
                       names)
                 : mem_strdup(_("Done. All other computers must log in again."));
     } else if (a->task.command->kind == COMMAND_LOGIN && user != NULL) {
@@ -134,8 +137,9 @@ static void post_answer(struct account_answer *a)
         a->reply->text = mem_printf(
             a->is_new_computer
                 ? _("Welcome back, %s. %s If your recovery note lists other "
-                    "trackers, run 'tracker add ADDRESS', 'tracker use "
-                    "ADDRESS' and 'login' for each.")
+                    "trackers, keep p2ptui running ('p2ptui --background') and "
+                    "run 'tracker add ADDRESS', 'tracker use ADDRESS' and "
+                    "'login NAME' for each.")
                 : _("Welcome back, %s. %s"),
             user, groups);
         free(groups);

@@ -525,7 +525,9 @@ static void finish_use(struct question *q)
         rv = explain_unstored(session_save_trackers(c->session, &e), &e);
         if (profile_user(c->profile) != NULL && !uplink_is_logged_in(u)) {
             core_notice(c, NOTICE_WARNING, NULL, uplink_address(u),
-                        _("You are not logged in at %s: use 'login USER'"),
+                        _("You are not logged in at %s: use 'login USER'. "
+                          "Until then, this choice lasts only while p2ptui "
+                          "runs ('p2ptui --background')."),
                         uplink_address(u));
         }
     }
