@@ -18,7 +18,7 @@ NOT_RUN = {'tracker add', 'tracker use', 'host ask', 'move_group'}
 NOT_RUN.add('autostart on')  # it would change this computer; attach.py runs it with a mock systemd
 NOT_RUN.add('restore')  # named without its operand; keep.py runs it after such an update
 # For a recovery note with several trackers; several_trackers.py runs them.
-NOT_RUN |= {'tracker add ADDRESS', 'tracker use ADDRESS', 'login'}
+NOT_RUN |= {'tracker add ADDRESS', 'tracker use ADDRESS', 'login NAME'}
 
 
 def write_note_down(person: Computer, first_answer: Answer) -> str:
