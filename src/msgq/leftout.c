@@ -50,7 +50,7 @@ static const struct {
                       N_("kept after its author deleted it; --all shares it")},
     [LEFTOUT_TEMPORARY] = {"hidden_or_temporary",
                            N_("a hidden or temporary name")},
-    [LEFTOUT_LITTER] = {"litter", N_("litter; --all keeps it")},
+    [LEFTOUT_LITTER] = {"litter", N_("junk; --all keeps it")},
 };
 
 void leftout_add(struct leftout *l, const char *path, enum leftout_cause cause)

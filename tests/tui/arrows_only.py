@@ -13,7 +13,7 @@ from steps import DIALOG_GUARD_S, HERE, NUMBERS, WORDS, paste, row, write_note
 from userlib import new_user
 
 KEYS = {'Up', 'Down', 'Left', 'Right', 'Enter', 'Escape', 'm'}
-NO_GROUP = '▌I have an invitation'
+NO_GROUP = '▌i  I have an invitation'
 captures = itertools.count()
 
 
@@ -143,7 +143,7 @@ def create_group_and_log_out(bob: Screen) -> None:
     menu(bob, 'Left Left', 'Log out', 'or the account is lost')
     write_note(bob)
     see(bob, 'Enter Log in')
-    press(bob, 'Escape', 'Not logged in', '▌Log in')
+    press(bob, 'Escape', 'Not logged in', '▌ +Log in')
 
 
 def main() -> None:

@@ -584,8 +584,11 @@ static struct event *its_version(void)
     struct event *e = event_new(EVENT_ROWS);
 
     rows_init(&e->rows, ROWS_VERSIONS);
-    *(struct row_version *)rows_add(&e->rows) = (struct row_version){
-        .hash = mem_strdup("abcd"), .date = FIXTURE_NOW, .size = 5046586573};
+    *(struct row_version *)rows_add(&e->rows) =
+        (struct row_version){.hash = mem_strdup("abcd"),
+                             .id = mem_strdup("abcd"),
+                             .date = FIXTURE_NOW,
+                             .size = 5046586573};
     return e;
 }
 

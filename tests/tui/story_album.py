@@ -45,7 +45,7 @@ def main() -> None:
         steps.quit_all(ben)
         ann.wait('Has it +● you +○ ben', 'Offline +○ ben')
         ann.keys('5')
-        log = ann.wait('litter such as .DS_Store, 2 in all')
+        log = ann.wait('junk such as .DS_Store, 2 in all')
         check('--all' not in log, 'the log names no option')
         ann.type(':delete_group family\n')
         ann.wait(r'31 files are no longer')

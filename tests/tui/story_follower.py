@@ -42,7 +42,7 @@ def main() -> None:
         screen = stage.screen('bob', options=('--config', lab.config, '--state-dir', bob.state))
         print(screen.wait('8 of the 8 files'))
         screen.keys('!')
-        print(screen.wait(r'version\W+of\W+20\d\d-', 'Enter Mend'))
+        print(screen.wait(r'version\W+of\W+20\d\d-', 'Enter Fix'))
         screen.keys('Enter')
         print(screen.wait('Resume would undo that'))
         check(tree(bob.home + '/album') == trees[0], 'his folder is as it was')

@@ -115,7 +115,7 @@ def main() -> None:
         admin = screen_of(stage, bob)
         print(admin.wait('lab needs a new tracker'))
         admin.keys('!')
-        print(admin.wait('What needs you', 'lab has no tracker', 'Enter Mend'))
+        print(admin.wait('What needs you', 'lab has no tracker', 'Enter Fix'))
         admin.keys('Enter')
         print(admin.wait(r'\(o\) this computer', r'Only an owner \(alice\)'))
         admin.keys('Enter')

@@ -72,7 +72,7 @@ def set_up_anew(lab, screen, spare):
                                     '--data-dir', lab.tracker.data], text=True)
     screen.wait('The tracker at .* ! What to do')
     screen.keys('!')
-    screen.wait('What needs you', 'Enter Mend')
+    screen.wait('What needs you', 'Enter Fix')
     screen.keys('Enter')
     screen.wait('and paste it here')
     steps.paste(screen, line.strip())

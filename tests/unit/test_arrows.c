@@ -22,10 +22,18 @@
 #include "tui/command/action.h"
 #include "tui/command/perform.h"
 #include "tui/form/form.h"
+#include "tui/form/form_offer.h"
+#include "tui/form/form_turn.h"
+#include "tui/form/leaving.h"
+#include "tui/form/sharing.h"
+#include "tui/form/takeover.h"
 #include "tui/page/page.h"
 #include "tui/screen/screen.h"
+#include "tui/setting/options.h"
+#include "tui/setting/setting.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/ui.h"
+#include "tui/view/adopt.h"
 #include "util/err.h"
 #include "util/mem.h"
 
@@ -42,6 +50,10 @@ struct scene {
 };
 
 static struct stage s;
+static struct settings settings;
+/* No scene can write into this profile. */
+static const struct options options = {.state_dir =
+                                           (char[]){"/dev/null/profile"}};
 static const char *scene_name;
 static int failures;
 
@@ -76,6 +88,7 @@ static void expect_hint(const char *words)
 static void check_enter(const struct scene *n)
 {
     const int depth = ui()->dialog_count;
+    const struct ui_request *pending = ui()->requests;
     const struct dialog *d = ui_dialog(ui());
     const struct page_table *table =
         page_of(d) != NULL ? page_of(d)->table : NULL;
@@ -90,7 +103,7 @@ static void check_enter(const struct scene *n)
         expect(c != NULL, "Enter sends the command");
         command_free(c);
     } else if (n->effect == CLOSES) {
-        expect(ui()->dialog_count < depth && ui()->requests == NULL,
+        expect(ui()->dialog_count < depth && ui()->requests == pending,
                "Enter only closes");
     } else if (n->effect == OPENS) {
         expect(ui()->dialog_count >= depth &&
@@ -115,6 +128,15 @@ static void check_escape(void)
     }
     stage_key(&s, KEY_ESCAPE);
     stage_answer_all(&s);
+    if (ui()->sharing != NULL && ui()->sharing->dialog == d) {
+        /* The first one cancels hashing, and the list shows the outcome. */
+        struct event *e = event_new(EVENT_REPLY);
+
+        e->request = ui()->sharing->items->request;
+        e->code = P2P_ECANCELED;
+        stage_post(&s, e);
+        stage_key(&s, KEY_ESCAPE);
+    }
     expect(ui_dialog(ui()) != d || (p != NULL && p->table != table),
            "Esc leaves");
 }
@@ -160,7 +182,9 @@ static void walk_dialog(struct dialog *d)
 
 static void open_stage(const char *keys)
 {
-    stage_open(&s, GLYPH_FULL);
+    settings_close(&settings);
+    settings_init(&settings);
+    stage_open_settings(&s, GLYPH_FULL, &settings);
     s.setup.files = &files_source;
     s.setup.home = "/home/alice";
     s.setup.share_dir = "/home/alice/Public";
@@ -217,6 +241,164 @@ static void pick_folder(void)
     stage_key(&s, KEY_TAB);
 }
 
+/* Answer the last command with one row. */
+static void answer_with(enum rows_kind kind, const void *row)
+{
+    struct command *c = stage_take(&s, ui()->requests->kind);
+    struct event *e = event_new(EVENT_REPLY);
+
+    e->request = c->request;
+    rows_init(&e->rows, kind);
+    rows_copy_row(kind, rows_add(&e->rows), row);
+    command_free(c);
+    stage_post(&s, e);
+}
+
+static char group[] = "dev_team", item[] = "design-notes.pdf", path[] = "/a";
+
+static void list_trash(void)
+{
+    answer_with(ROWS_TRASH,
+                &(struct row_trash){.path = path, .place = path, .until = 1});
+}
+
+static void restore_from_trash(void)
+{
+    list_trash();
+    pages_press(&s, "\n");
+}
+
+static void empty_trash(void)
+{
+    list_trash();
+    pages_press(&s, "\t\t\n");
+}
+
+static void shorten_trash(void)
+{
+    adopt_change(ui(), SETTING_TRASH_DAYS, "0");
+    list_trash();
+}
+
+static void list_changes(void)
+{
+    answer_with(ROWS_CHANGES,
+                &(struct row_change){.path = item, .kind = CHANGE_RENAMED});
+}
+
+/* The fixture has one version, and changes need an earlier one. */
+static void list_old_changes(void)
+{
+    struct command *c = stage_take(&s, COMMAND_VERSIONS);
+    struct event *e = fixture_answer(c);
+
+    *(struct row_version *)rows_add(&e->rows) = (struct row_version){
+        .hash = mem_strdup("0ff1ce"), .id = mem_strdup("0ff1")};
+    command_free(c);
+    stage_post(&s, e);
+    pages_press(&s, "c");
+    list_changes();
+}
+
+static void list_old_files(void)
+{
+    answer_with(ROWS_CONTENTS, &(struct row_file){.name = item});
+}
+
+static void list_follows(void)
+{
+    answer_with(ROWS_FOLLOWS,
+                &(struct row_follow){.group = group, .path = path});
+}
+
+static void keep_hashing(void)
+{
+    command_free(stage_take(&s, COMMAND_UPLOAD_FILE));
+}
+
+static void close_first_time(void)
+{
+    s.setup.options = &options;
+    leaving_begin(ui());
+}
+
+static void ask_for_autostart(void)
+{
+    s.setup.options = &options;
+    leaving_autostart(ui(), NULL);
+}
+
+static void update_elsewhere(void)
+{
+    struct event *e = fixture_files();
+
+    mem_set_string(&e->rows.files->cause, "newer_version");
+    form_turn_note(ui(), &e->rows);
+    stage_post(&s, e);
+    form_turn_ask_next(ui());
+}
+
+static void offer_replace(void)
+{
+    form_turn_replace(
+        ui(), &(struct command){.kind = COMMAND_UPLOAD_FILE, .path = path});
+}
+
+static void offer_orphan(void)
+{
+    form_offer_orphan(ui(),
+                      &(struct row_transfer){.group = group, .path = path});
+}
+
+static void offer_repair(void)
+{
+    form_repair(ui(), &(struct command){.group = group, .name = path});
+}
+
+static void own_a_folder(void)
+{
+    struct event *e = fixture_transfers(0);
+
+    e->rows.transfers->is_original = true;
+    e->rows.transfers->files = 2;
+    mem_set_string(&e->rows.transfers->path, path);
+    mem_set_string(&e->rows.transfers->group, group);
+    mem_set_string(&e->rows.transfers->name, "alice/photos");
+    stage_post(&s, e);
+}
+
+static void offer_two_way(void)
+{
+    own_a_folder();
+    form_turn_ask_to_join(
+        ui(),
+        &(struct row_file){.group = group, .name = (char[]){"alice/photos"}});
+}
+
+static void receive_from_phone(void)
+{
+    own_a_folder();
+    form_phone(ui());
+}
+
+static void restore_one_file(void)
+{
+    list_old_changes();
+    own_a_folder();
+    pages_press(&s, "\n");
+}
+
+/* The first registration stands for another terminal. */
+static void take_over(void)
+{
+    takeover_register(".");
+    takeover_register(".");
+    pages_press(&s, ":login bob bread-and-butter\n");
+    takeover_register(""); /* later scenes have no profile */
+}
+
+#define VERSIONS ":versions dev_team alice/photos\n"
+
 /* clang-format off */
 static const struct scene dialogs[] = {
     {"c", "Create", ASKS, NULL},
@@ -248,7 +430,30 @@ static const struct scene dialogs[] = {
     {":sessions\n", NULL, CLOSES, NULL},
     {":invites\n", NULL, CLOSES, NULL},
     {":history\n", NULL, CLOSES, NULL},
-    {":versions dev_team alice/photos\n", "Look inside", COMMAND_CONTENTS, NULL},
+    {VERSIONS, "Look inside", COMMAND_CONTENTS, NULL},
+    {VERSIONS "\n", "Restore", COMMAND_DOWNLOAD_FILE, list_old_files},
+    {VERSIONS, "Restore", COMMAND_DOWNLOAD_FILE, list_old_changes},
+    {VERSIONS, "Cancel", CLOSES, restore_one_file},
+    {VERSIONS "r", "Cancel", CLOSES, NULL},
+    {":changes dev_team design-notes.pdf\n", "Look inside", COMMAND_LOOK, list_changes},
+    {":trash\n", "Restore", OPENS, list_trash},
+    {":trash\n", "Restore", COMMAND_RESTORE, restore_from_trash},
+    {":trash\n", "Cancel", CLOSES, empty_trash},
+    {":follows\n", "Change", OPENS, list_follows},
+    {":links\n", NULL, CLOSES, NULL},
+    {":status\n", "Fix", COMMAND_REVERT, NULL},
+    {"sG\n", "Background", CLOSES, keep_hashing},
+    {"6\tjj\n\n/tmp", "Save", COMMAND_SETTING, NULL},
+    {"", "Cancel", CLOSES, shorten_trash},
+    {"", "OK", CLOSES, close_first_time},
+    {"", "No", CLOSES, ask_for_autostart},
+    {"", "Not now", CLOSES, update_elsewhere},
+    {"", "Only a copy", CLOSES, offer_two_way},
+    {"", "Cancel", CLOSES, offer_replace},
+    {"", "Cancel", CLOSES, offer_orphan},
+    {"", "Cancel", CLOSES, offer_repair},
+    {"", "Show QR code", COMMAND_LINK, receive_from_phone},
+    {"", "Cancel", CLOSES, take_over},
     {":create_group lab\n", "Try again", COMMAND_CREATE_GROUP, time_out},
     {":create_group lab\n", "OK", ASKS, want_password},
     {":share /a dev_team\n", "Continue it", COMMAND_UPLOAD_FILE, offer_move},
@@ -456,6 +661,56 @@ static void first_page_takes_plain_addresses(void **state)
     }
 }
 
+static void address_leads_a_user_to_the_groups(void **state)
+{
+    (void)state;
+    for (int is_plain = 0; is_plain < 2; is_plain++) {
+        open_stage(":join\n");
+        screen_paste(s.screen, is_plain ? "t2.lab" : FIXTURE_LINE, s.now_ms);
+        if (!is_plain) {
+            refuse_with(P2P_EINVAL, "remedy", "sign_up");
+        }
+        assert_true(stage_shows(&s, "That is a tracker's address"));
+        stage_key(&s, KEY_RETURN);
+        stage_answer_all(&s);
+        assert_true(stage_shows(&s, "Ask to join a group"));
+        stage_close(&s);
+    }
+}
+
+static void no_button_is_marked_while_enter_opens_a_folder(void **state)
+{
+    (void)state;
+    open_stage("sg");
+    assert_true(stage_shows(&s, "[ Choose this folder ]"));
+    stage_key(&s, KEY_ARROW_RIGHT);
+    assert_true(stage_shows(&s, "[> Choose this folder <]"));
+    stage_close(&s);
+}
+
+static void enter_cancels_no_hashing(void **state)
+{
+    (void)state;
+    open_stage("s*");
+    stage_key(&s, KEY_F1 + 6);
+    assert_true(stage_shows(&s, "waits"));
+    stage_key(&s, KEY_RETURN);
+    assert_null(ui_dialog(ui()));
+    assert_int_not_equal(ui()->sharing->items[ui()->sharing->count - 1].state,
+                         SHARING_SKIPPED);
+    stage_close(&s);
+}
+
+static void changes_look_inside_their_own_item(void **state)
+{
+    (void)state;
+    open_stage(":changes dev_team design-notes.pdf\n");
+    list_changes();
+    stage_key(&s, KEY_RETURN);
+    assert_true(stage_shows(&s, "Preview design-notes.pdf"));
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -463,6 +718,10 @@ int main(void)
         cmocka_unit_test(dialogs_of_all_actions_take_arrows),
         cmocka_unit_test(pages_obey_their_hints),
         cmocka_unit_test(first_page_takes_plain_addresses),
+        cmocka_unit_test(address_leads_a_user_to_the_groups),
+        cmocka_unit_test(no_button_is_marked_while_enter_opens_a_folder),
+        cmocka_unit_test(enter_cancels_no_hashing),
+        cmocka_unit_test(changes_look_inside_their_own_item),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -230,10 +230,10 @@ static void dialogs_share_litter(void **state)
 
     (void)state;
     stage_type(&s, "s");
-    assert_false(stage_shows(&s, "Litter"));
+    assert_false(stage_shows(&s, "Junk"));
     stage_key(&s, KEY_ARROW_LEFT);
     stage_type(&s, " ");
-    assert_false(stage_shows(&s, "Litter"));
+    assert_false(stage_shows(&s, "Junk"));
     stage_type(&s, "\t\t\t\t\t\t\t\r"); /* More */
     assert_true(stage_shows(&s, "(o) leave out"));
     stage_type(&s, "\t\t\t\t\t"); /* past the sizes */
@@ -403,7 +403,6 @@ static void dialogs_hashing_in_turns(void **state)
     assert_null(stage_take(&s, COMMAND_UPLOAD_FILE));
     assert_true(stage_shows(&s, "Sharing 8 items with dev_team"));
     assert_true(stage_shows(&s, "waits"));
-    stage_key(&s, KEY_RETURN); /* cancels nothing */
     for (i = 0; i < 4; i++) {
         post_reply(c[i], 0, NULL);
         c[4 + i] = stage_take(&s, COMMAND_UPLOAD_FILE);

@@ -18,8 +18,8 @@ struct usage_row {
 
 /* clang-format off */
 static const struct usage_row options[] = {
-    {"upload_file", "--all", N_("also litter, such as .DS_Store")},
-    {"serve", "--all", N_("also litter, such as .DS_Store")},
+    {"upload_file", "--all", N_("also junk files, such as .DS_Store")},
+    {"serve", "--all", N_("also junk files, such as .DS_Store")},
     {NULL, "--watch", N_("publish every later change too")},
     {NULL, "--exact", N_("move files that this version lacks to the trash")},
     {NULL, "--partial", N_("leave out the files that nobody online has")},

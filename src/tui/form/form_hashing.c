@@ -186,7 +186,6 @@ static int hashing_height(void *state, int width)
     return (int)ui->sharing->count + 1 + cause_rows(ui->sharing, width);
 }
 
-/* While it runs Enter does nothing: what ends it is said in the last line. */
 static bool hashing_key(void *state, int key)
 {
     struct ui *ui = state;
@@ -206,7 +205,7 @@ static bool hashing_key(void *state, int key)
         s->chosen = true;
         return true;
     }
-    return key == KEY_RETURN && sharing_is_running(s);
+    return false;
 }
 
 static void hashing_click(void *state, int row)
@@ -260,7 +259,7 @@ static void on_change(struct dialog *d)
                              "hash is done"));
     }
     d->hint = sharing_is_running(ui->sharing)
-                  ? _("b Background  x Skip this file  Esc Cancel the rest")
+                  ? _("Enter Background  x Skip this file  Esc Cancel the rest")
               : hashing_opens(d->data)
                   ? _("Enter What to do  Up Down Move  Esc Close")
                   : _("Up Down Move  Enter Close");
@@ -314,6 +313,7 @@ void form_hashing(struct ui *ui)
     d->width = HASHING_WIDTH;
     dialog_add_widget(d, &hashing_widget, ui);
     dialog_add_key(d, HASHING_GO_ON, 'b');
+    dialog_add_key(d, HASHING_GO_ON, KEY_RETURN);
     dialog_add_key(d, HASHING_SKIP, 'x');
     dialog_set_data(d, ui, forget_dialog);
     d->on_button = on_hashing;

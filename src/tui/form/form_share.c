@@ -265,8 +265,8 @@ static char *describe_targets(const struct form_share *s,
     char *text;
 
     if (t->count == 0) {
-        text = mem_strdup(_("Nothing is chosen. Space marks a file or a "
-                            "whole folder."));
+        text = mem_strdup(_(
+            "Nothing is chosen. To share a folder, open it and press Right."));
     } else if (t->has_folder) {
         text = mem_printf(_("%zu marked: %s. A folder is shared as one."),
                           t->marked, names);
@@ -471,7 +471,7 @@ static void on_layout(struct dialog *d, bool wide)
     s->sizes[SHARE_SIZES - 1].beside = wide;
     s->litter[SHARE_LITTER_PARTS - 1].beside = wide;
     dialog_set_text(&s->litter[1],
-                    wide ? _("Litter, such as Thumbs.db") : _("Litter"));
+                    wide ? _("Junk, such as Thumbs.db") : _("Junk"));
     label_groups(s);
     on_change(d);
 }
@@ -678,7 +678,7 @@ static void add_litter(struct form_share *s, struct dialog *d)
 {
     s->litter = d->parts + d->part_count;
     dialog_add_blank(d);
-    dialog_add_text(d, _("Litter"));
+    dialog_add_text(d, _("Junk"));
     dialog_add_radio(d, "litter", NULL, _("leave out"))->indent = 2;
     dialog_add_radio(d, "litter", NULL, _("include"))->indent = 2;
 }

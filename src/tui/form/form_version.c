@@ -379,6 +379,8 @@ static bool on_changes(struct ui *ui, struct dialog *d, int button)
         c->kind = COMMAND_DOWNLOAD_FILE;
         ui_send(ui, c, NULL);
     } else if (button == FORM_SEND) {
+        main_state_choose_group(ui, about->group);
+        main_state_choose_file(ui, about->name);
         ui->wants_action = "file.look";
     }
     return true;

@@ -277,11 +277,20 @@ static void hear_step(struct page *p, const struct event *e)
 }
 
 /* The message names a tracker: make an account there, then list its groups. */
-static void sign_up(struct page *p)
+static void open_tracker(struct page *p)
 {
     struct page *form;
 
     forget(p);
+    if (page_has(p, "me")) {
+        turn_to_first(p);
+        page_focus(p, "groups");
+        page_say(p, NOTICE_ASK, "%s",
+                 _("That is a tracker's address. If you have an account there, "
+                   "choose \"Ask to join\". Otherwise ask a member for an "
+                   "invitation."));
+        return;
+    }
     page_register(p->ui, NULL, true);
     form = page_of(ui_dialog(p->ui));
     page_set(form, "address", page_get(p, "message"));
@@ -296,9 +305,8 @@ static void on_refused(struct page *p, const struct event *e)
         keep(p);
         page_set(p, "silence", ui_reply_text(e));
         p->due_ms = p->ui->now_ms + JOIN_AGAIN_MS;
-    } else if (text_equal(rows_value(&e->rows, "remedy"), "sign_up") &&
-               !page_has(p, "me")) {
-        sign_up(p);
+    } else if (text_equal(rows_value(&e->rows, "remedy"), "sign_up")) {
+        open_tracker(p);
     } else if (e->code != P2P_ECANCELED) {
         forget(p);
         turn_to_first(p);
@@ -449,8 +457,8 @@ static bool open_message(struct page *p, const char *text)
     const char *line = contact_find_line(text);
     const bool is_request = page_is_host_request(text);
 
-    if (!page_has(p, "me") && take_address(p, text)) {
-        sign_up(p);
+    if (take_address(p, text)) {
+        open_tracker(p);
         return true;
     }
     page_give(p, "message",
@@ -476,7 +484,10 @@ static const struct page_line first_lines[] = {
      N_("*Share files with people you know, and with nobody else.*")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT, N_("Paste an invitation or a tracker's address here:")},
+    {.kind = PAGE_TEXT,
+     N_("Paste an invitation or a tracker's address here:"),
+     .when = "!me"},
+    {.kind = PAGE_TEXT, N_("Paste an invitation here:"), .when = "me"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_FIELD,
      .empty = N_("  ~Ctrl+Shift+V pastes in most terminals~"),
@@ -494,6 +505,13 @@ static const struct page_line first_lines[] = {
      .keys = "^s^",
      .key = 's'},
     {.kind = PAGE_BLANK},
+    {.kind = PAGE_CHOICE,
+     N_("~see which groups there are~"),
+     N_("Ask to join"),
+     .name = "groups",
+     .when = "me",
+     .keys = "^a^",
+     .key = 'a'},
     {.kind = PAGE_CHOICE,
      N_("~you have an account, and this computer is new~"),
      N_("Log in"),
@@ -562,7 +580,11 @@ static bool first_key(struct page *p, int key)
         return true;
     }
     if (page_has(p, "me")) {
-        return false;
+        if (key == 'a') {
+            p->ui->wants_action = "group.join";
+            page_close(p);
+        }
+        return key == 'a';
     }
     if (key == 'l') {
         page_login(p->ui, NULL);

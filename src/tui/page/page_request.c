@@ -50,8 +50,8 @@ static const struct page_line asked_lines[] = {
      .when = "!owner"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("{owner} decides. Tell the {owner} you know these five numbers, by "
-        "telephone or where you usually write to each other:"),
+     N_("{owner} decides. To prove that it is you, send {owner} these five "
+        "numbers by phone or in your usual chat:"),
      .when = "owner"},
     {.kind = PAGE_TEXT,
      N_("They are compared by telephone, or where you usually write to each "
@@ -165,8 +165,8 @@ static const struct page_line compare_lines[] = {
     {.kind = PAGE_BLANK},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("Anybody can use the name {user}. Call the {user} you know, or write "
-        "where you usually do, and ask for the five numbers on that screen:")},
+     N_("Anybody can use the name {user}. To be sure, call or message "
+        "{user}, and ask for the five numbers on their screen:")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_FIELD,
      "~~ `{good}`^{bad}^~{open} {verdict}~",
@@ -211,7 +211,7 @@ static const struct page_line compare_lines[] = {
     {.kind = PAGE_SAYS,
      N_("The numbers are not shown here, so that nobody just says yes.")},
     {.kind = PAGE_KEYS,
-     N_("Enter Compare and let in  Esc Later"),
+     N_("Enter Compare and let in  {up}{down} Choose  Esc Later"),
      .when = "asks"},
     {.kind = PAGE_KEYS, N_("Enter Compare  Esc Later")},
     {.kind = PAGE_HELP,

@@ -75,7 +75,7 @@ static void explain(struct dialog *d)
     const struct row_status *entry = chosen(d);
     const bool can_mend = entry->command != NULL || has_page(entry);
     char *command = entry->command != NULL
-                        ? mem_printf(_("Mend runs: %s"), entry->command)
+                        ? mem_printf(_("Fix runs: %s"), entry->command)
                         : NULL;
 
     dialog_set_text(dialog_part(d, "message"), entry->message);
@@ -83,7 +83,7 @@ static void explain(struct dialog *d)
     dialog_part(d, "command")->hidden = command == NULL;
     dialog_button(d, FORM_SEND)->hidden = !can_mend;
     dialog_button(d, STATUS_DISMISS)->hidden = !status_can_dismiss(entry);
-    d->hint = can_mend ? _("Up Down Choose  Enter Mend  Esc Close")
+    d->hint = can_mend ? _("Up Down Choose  Enter Fix  Esc Close")
                        : _("Up Down Choose  Esc Close");
     free(command);
 }
@@ -133,7 +133,7 @@ void page_status(struct ui *ui, struct ui_request *r, struct event *e)
     dialog_add_text(d, "")->name = "message";
     dialog_add_blank(d);
     dialog_add_text(d, "")->name = "command";
-    dialog_add_button(d, FORM_SEND, _("Mend"), 0);
+    dialog_add_button(d, FORM_SEND, _("Fix"), 0);
     dialog_add_button(d, STATUS_DISMISS, _("Dismiss"), 'd');
     dialog_add_button(d, FORM_CLOSE, _("Close"), 0);
     explain(d);

@@ -604,8 +604,9 @@ static void draw_empty(struct ui *ui, struct canvas *c)
         text = _("You asked to join. The files appear here when the owner "
                  "lets you in.");
     } else if (g->role == GROUP_REJECTED) {
-        y += 1 + draw_wrapped(c, 3, y, c->width - 4, 0, 2, ROLE_TEXT,
-                              _("Your request was refused."));
+        y += 1 + draw_wrapped(c, 3, y, c->width - 4, 0, 4, ROLE_TEXT,
+                              _("Your request was refused. Ask again later, or "
+                                "paste an invitation here."));
         text = g->note;
     } else if (g->items > 0 &&
                model_rows_of(&ui->model, ROWS_FILES, g->name, NULL)->kind ==

@@ -141,16 +141,16 @@ static void draw_ways(struct ui *ui, struct canvas *c, int y, int step)
         const struct first_step *w = way_at(ui, i);
 
         if (w->key != KEY_RETURN) {
-            canvas_put(c, 0, y, (uint32_t)w->key, ROLE_WARNING);
+            canvas_put(c, 1, y, (uint32_t)w->key, ROLE_WARNING);
         }
-        draw_cut(c, 3, y, c->width - 3, ROLE_TEXT, _(w->what));
+        draw_cut(c, 4, y, c->width - 4, ROLE_TEXT, _(w->what));
         draw_cut(c, GROUPS_EXPLAINED, y,
                  explains ? c->width - GROUPS_EXPLAINED : 0, ROLE_FRAME,
                  _(w->more));
         if (i == ui->main->way) {
             canvas_ground(c, 0, y, GROUPS_WELCOME - 6, ROLE_ROW);
-            canvas_sign(c, 2, y, GLYPH_CHOSEN, ROLE_ACCENT);
-            canvas_cursor(c, 2, y, false);
+            canvas_sign(c, 0, y, GLYPH_CHOSEN, ROLE_ACCENT);
+            canvas_cursor(c, 0, y, false);
         }
         if (w->key != KEY_RETURN || i == ui->main->way) {
             canvas_hit_key(c, 0, y, c->width, w->key);

@@ -42,7 +42,7 @@ static const struct menu_row rows[] = {
      "group.accept_all", "group.settle",
      "group.transfer", "group.move", "host.ask", "group.rescue",
      "group.delete"}},
-    {MORE(ACTION_MENU_GROUP), .joins = true},
+    {MORE(ACTION_MENU_GROUP), .ids = {"account.join"}, .joins = true},
 
     {ACTION_MENU_FILE, .ids = {"file.share", "file.download",
      "file.download_to", "file.look", "file.open", "file.play", "file.stop"}},

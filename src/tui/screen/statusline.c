@@ -442,7 +442,7 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
         level = strchr(said, '!') != NULL ? NOTICE_ASK : NOTICE_WARNING;
         x += draw_level(c, x, y, level);
         draw_cut(c, x, y, room - x, ROLE_WARNING, said);
-    } else if (ui->view->says != NULL &&
+    } else if (ui_dialog(ui) == NULL && ui->view->says != NULL &&
                ui->view->says(ui, &level, said, sizeof(said))) {
         room = room_for(said, c, r);
         x += draw_level(c, x, y, level);

@@ -621,6 +621,9 @@ static int move_or_press(struct dialog *d, const struct part *p, int key)
         if (p != NULL && p->kind == PART_RADIO) {
             choose(d, p); /* who goes on from a radio button means that one */
         }
+        if (button_of_key(d, key) != DIALOG_NONE) {
+            return button_of_key(d, key);
+        }
         return enter(d);
     case KEY_SPACE:
         return p == NULL ? enter(d) : DIALOG_NONE;

@@ -287,8 +287,11 @@ static int draw_button(const struct dialog *d, int index, struct canvas *c,
     bool tight = style == BUTTON_TIGHT;
     const struct button *b = &d->buttons[index];
     bool focused = d->focus == d->part_count + index;
-    bool chosen =
-        focused || (d->focus < d->part_count && index == d->default_button);
+    bool widget_takes_enter = d->widget != NULL && d->focus == 0 &&
+                              d->widget->opens != NULL &&
+                              d->widget->opens(d->widget_state);
+    bool chosen = focused || (d->focus < d->part_count && !widget_takes_enter &&
+                              index == d->default_button);
     char key[KEY_NAME_MAX];
     int start = x;
 

@@ -432,7 +432,7 @@ static char *describe_mass_change(struct core *c, const struct index_row *row,
     if (is_restored(row, mass)) {
         text = mem_printf(
             _("Your copy of %s is restored, but its newest version is "
-              "still damaged. Until its author has mended that, a "
+              "still damaged. Until its author has fixed that, a "
               "download, a repair or a backup brings the damaged files."),
             name);
     } else if (is_exact && mirrorstatus_has_hidden(c->mirrors, row)) {

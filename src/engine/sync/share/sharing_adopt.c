@@ -57,7 +57,7 @@ static void tell_entries(const struct sharecmd *s, const char *name)
 
         if (entry.cause == LEFTOUT_LITTER) {
             core_notice(s->core, NOTICE_INFO, s->group, name,
-                        _("Left out: litter such as %s, %u in all"), entry.path,
+                        _("Left out: junk such as %s, %u in all"), entry.path,
                         (unsigned)s->report.litter);
             list = NULL;
         } else if (s->report.left_out_count > 1) {
