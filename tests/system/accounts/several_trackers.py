@@ -61,7 +61,8 @@ def theft(labs: list[Lab], owners: list[Client], name: str, chosen: bool, late: 
     """With `late`, the second tracker is remembered only after `passwd --stolen`."""
     stolen, new = Shell(labs[0], name), Shell(labs[0], name + '-new')
     old, fresh = ('password of ' + name, 'a much better password') if chosen else ('', '')
-    addresses = [lab.tracker_options()[1] if chosen else re.findall(r'p2p:\S+', lab.tracker.log())[0]
+    addresses = [lab.tracker_options()[1] if chosen
+                 else re.findall(r'p2p:\S+', lab.tracker.log())[0]
                  for lab in labs]  # a note has either form
     if chosen:
         stolen.do('-t', addresses[0], 'register', name)
@@ -88,11 +89,12 @@ def theft(labs: list[Lab], owners: list[Client], name: str, chosen: bool, late: 
 
     for lab, address, group in zip(labs, addresses, GROUPS):
         new.do('ls', group, '--fresh')
-        check(is_locked_out(stolen, Shell(lab, name + '-thief'), address, group), 'the thief has lost ' + group)
+        check(is_locked_out(stolen, Shell(lab, name + '-thief'), address, group),
+              'the thief has lost ' + group)
         other = Shell(lab, name + '-other')
         other.expect(4, '-t', address, '-c', 'login %s "%s"' % (name, old))
-        check('1 group: ' + group in terminal(other, fresh or five_words(said), '-t', address, 'login', name),
-              'the new password works for ' + group)
+        welcome = terminal(other, fresh or five_words(said), '-t', address, 'login', name)
+        check('1 group: ' + group in welcome, 'the new password works for ' + group)
 
 
 def main() -> None:
