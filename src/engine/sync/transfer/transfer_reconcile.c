@@ -103,7 +103,7 @@ void transfer_reconcile(struct transfer *t)
         return;
     }
     t->is_reconciling = true;
-    while ((step = next_step(t)) != STEP_NONE && step != STEP_FORGET) {
+    while ((step = next_step(t)) != STEP_NONE && step < STEP_FORGET) {
         log_trace("decide", "transfer of %s: %s", t->record->name,
                   verdicts[step]);
         steps[step](t);
