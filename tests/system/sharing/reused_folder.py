@@ -37,7 +37,8 @@ def other_group(anna: Client, top: Path, is_reused: bool) -> None:
     (top / '.p2pignore').write_text('*.key\n')
     anna.do('upload_file %s other' % top)
     if is_reused:
-        check(share(anna, refill(top, 'talk.key'), 'talk') == {'talk.key'}, 'a new item is complete')
+        check(share(anna, refill(top, 'talk.key'), 'talk') == {'talk.key'},
+              'a new item is complete')
     files = {name + '.md', name + '.key'}
     check(share(anna, refill(top, *files), name) == {name + '.md'},
           'an existing item keeps the patterns of its path')
