@@ -96,7 +96,7 @@ include src/confine/module.am
 include src/router/module.am
 include src/dht/module.am
 include src/tunnel/module.am
-include src/meet/module.am
+include src/nat/module.am
 include src/thumbnail/module.am
 include src/engine/module.am
 include src/tracker/module.am

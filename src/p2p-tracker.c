@@ -18,7 +18,7 @@
 #include "confine/confine.h"
 #include "engine/peers/peer/yieldgate.h"
 #include "engine/peers/peer/yieldsender.h"
-#include "meet/meet.h"
+#include "nat/main.h"
 #include "net/listener.h"
 #include "router/router.h"
 #include "tracker/admin/operate.h"
@@ -969,7 +969,7 @@ int main(int argc, char **argv)
     int status;
 
     router_take_over(argc, argv);
-    meet_take_over(argc, argv);
+    nat_take_over(argc, argv);
     package_use_locale();
     harden();
     tracker_setup_init(&o.setup);

@@ -27,7 +27,7 @@
 #include "engine/local/update/trash.h"
 #include "engine/upgrade/firstprofile.h"
 #include "engine/upgrade/upgrade.h"
-#include "meet/meet.h"
+#include "nat/main.h"
 #include "msgq/command.h"
 #include "msgq/event.h"
 #include "msgq/link.h"
@@ -905,7 +905,7 @@ int main(int argc, char **argv)
     int rv;
 
     router_take_over(argc, argv);
-    meet_take_over(argc, argv);
+    nat_take_over(argc, argv);
     thumbnail_take_over(argc, argv);
     prepare_process();
     log_set_level(LOG_LEVEL_WARN);

@@ -7,7 +7,7 @@
  * streams. Each stream is one end of a socket pair, and is used like a TCP
  * connection; net knows its real address, round trip and silence.
  *
- * All packets are read by a confined helper process (meet/meet.h). It starts
+ * All packets are read by a confined helper process (nat/main.h). It starts
  * with the first publication or call, so a tunnel that is not used costs
  * nothing and sends nothing. It ends when nothing is published, called or open,
  * and is started again if it is killed. It is not trusted.

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#include "meet/record.h"
+#include "nat/record.h"
 #include "tests/fuzz/fuzz.h"
 #include "util/ipscope.h"
 

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "meet/meet.h"
+#include "nat/main.h"
 #include "net/loop.h"
 #include "tunnel/tunnel.h"
 #include "util/hex.h"
@@ -44,7 +44,7 @@ int main(int argc, char **argv)
     uint8_t half_pin[TUNNEL_HALF_PIN];
     struct loop *l;
 
-    meet_take_over(argc, argv);
+    nat_take_over(argc, argv);
     if (argc < 5 || tunnel_setting_nodes(argv[1], nodes) == 0 ||
         !tunnel_is_name(argv[2]) ||
         hex_decode(argv[3], half_pin, sizeof half_pin) < 0) {

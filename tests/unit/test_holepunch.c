@@ -13,7 +13,7 @@
 
 #include <cmocka.h>
 
-#include "meet/holepunch.h"
+#include "nat/holepunch.h"
 #include "net/address.h"
 #include "net/ration.h"
 

@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "meet/path.h"
+#include "nat/path.h"
 #include "net/address.h"
 #include "tests/lib/streamlab.h"
 #include "util/clock.h"

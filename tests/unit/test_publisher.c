@@ -13,9 +13,9 @@
 
 #include <cmocka.h>
 
-#include "meet/caller.h"
-#include "meet/holepunch.h"
-#include "meet/publisher.h"
+#include "nat/caller.h"
+#include "nat/holepunch.h"
+#include "nat/publisher.h"
 #include "net/ration.h"
 #include "tests/lib/dhtsim.h"
 

@@ -14,7 +14,7 @@
 
 #include <cmocka.h>
 
-#include "meet/quic.h"
+#include "nat/quic.h"
 #include "net/loop.h"
 #include "net/readable.h"
 #include "tests/lib/streamlab.h"

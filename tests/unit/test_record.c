@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "meet/record.h"
+#include "nat/record.h"
 
 enum { DAY = 20000 };
 
