@@ -49,8 +49,8 @@
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/mirror/mirrors.h"
-#include "engine/sync/order/inquiry.h"
-#include "engine/sync/order/orders.h"
+#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/pending/pending.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/place/placesource.h"
 #include "engine/sync/share/sharecmd.h"
@@ -290,7 +290,7 @@ static void start_stop(void *arg)
     e->core.is_stopping = true;
     weblinks_stop(&e->core);
     follows_stop(&e->core);
-    orders_stop(&e->core);
+    pending_stop(&e->core);
     saves_stop(&e->core, e->quit_request);
     timer_stop(e->core.tick);
     timer_stop(e->core.files_timer);
@@ -390,7 +390,7 @@ static void *engine_thread(void *arg)
     group_load_all(&e->core);
     transfer_pool_load(&e->core);
     e->places = places_open(&e->core, e->check_days);
-    orders_load(&e->core);
+    pending_load(&e->core);
     follows_open(&e->core, engine_show_lists, status_is_dismissed);
     mirrors_load(e->core.mirrors);
     weblinks_load(&e->core);
@@ -452,7 +452,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->lists = grouplist_new(c);
     c->files = filelist_new(c);
     c->upkeep = upkeep_new(c);
-    orders_open(c);
+    pending_open(c);
     c->reach = reach_new(c, engine_on_reach);
     reach_set_relay(c->reach, setup->relay);
     c->announce = announce_new(c, &engine_announce_ops, e);
@@ -500,7 +500,7 @@ static void free_state(struct engine *e)
     download_hook_close(c);
     status_close(c);
     follows_close(c);
-    orders_close(c);
+    pending_close(c);
     transfer_pool_close(c);
     manifest_free(c->last_look);
     past_free(c->past);

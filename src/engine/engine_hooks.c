@@ -43,7 +43,7 @@
 #include "engine/sync/lan/addressbook.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/mirror/mirrors.h"
-#include "engine/sync/order/orders.h"
+#include "engine/sync/pending/pending.h"
 #include "engine/sync/past/past.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
@@ -118,7 +118,7 @@ static void on_login(void *arg, size_t n, bool serves)
     hostfiles_update_owner(c);
     hostcmd_session_ready(c->host);
     newscmd_greet(c->news);
-    orders_retry(c);
+    pending_retry(c);
     mirrors_session_ready(c->mirrors);
     grouplist_refresh(c->lists);
     itemcmd_refresh_files(c);
@@ -334,7 +334,7 @@ static void on_group_joined(struct core *c, const char *group)
 {
     transfer_enter_group(c, group);
     past_listen(c->past);
-    orders_retry(c);
+    pending_retry(c);
     if (core_watches(c, group)) {
         itemcmd_refresh_files(c);
     }
@@ -351,7 +351,7 @@ static void on_group_lost(struct core *c, const char *group)
     weblinks_group_lost(c);
     status_note_group_lost(c, group);
     follows_group_lost(c, group);
-    orders_group_lost(c, group);
+    pending_group_lost(c, group);
     mirrors_group_lost(c->mirrors, group);
     filelist_delete_lost(c->files);
     newscmd_changed(c->news);
@@ -375,7 +375,7 @@ static void on_user_change(struct core *c)
     group_load_all(c);
     past_listen(c->past);
     weblinks_load(c);
-    orders_user_changed(c);
+    pending_user_changed(c);
     /* A new password comes here too, but ends no login. */
     if (e->user_id != NULL && !text_equal(e->user_id, user_id)) {
         tasks_end(c, (struct task_scope){.need = TASK_LOGIN});

@@ -9,7 +9,7 @@
 #include "engine/local/disk/diskping.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/order/order_search.h"
+#include "engine/sync/pending/pending_search.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "trust/listing.h"
 #include "util/text.h"
@@ -61,6 +61,6 @@ void groupfinder_run(struct core *c, const struct command *command)
     } else if (c->session == NULL) {
         reply(t, P2P_ENOTRACKER, NULL, NULL);
     } else {
-        order_search_start(c, command->name, reply, t);
+        pending_search_start(c, command->name, reply, t);
     }
 }

@@ -48,7 +48,7 @@
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/mirror/watches.h"
-#include "engine/sync/order/order_control.h"
+#include "engine/sync/pending/pending_control.h"
 #include "engine/sync/place/trashcmd.h"
 #include "engine/sync/place/undo.h"
 #include "engine/typedname.h"
@@ -69,7 +69,7 @@ static void do_cancel(struct core *c, const struct command *command)
         return;
     }
     if (command_has(command, COMMAND_OPTION_PAUSE)) {
-        order_control_interrupt(c, request);
+        pending_control_interrupt(c, request);
     }
     is_known = request != command->request && tasks_cancel(c, request);
     core_reply(c, command->request, is_known ? 0 : P2P_ENOENT, NULL);
@@ -286,7 +286,7 @@ static void run_respelled(struct core *c, const struct command *command)
     if (has_trait(command, TRAIT_ENDS_FETCH) && command->name != NULL &&
         fetches_remove(c, command)) {
         core_reply(c, command->request, 0, NULL);
-    } else if (!order_control_run(c, command)) {
+    } else if (!pending_control_run(c, command)) {
         row_of(command)->run(c, command);
     }
 }

@@ -14,7 +14,7 @@
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/place.h"
-#include "engine/sync/order/order_search.h"
+#include "engine/sync/pending/pending_search.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/typedname.h"
@@ -234,7 +234,7 @@ static void resolve_group(struct operands *o)
 
     if (rv == 0 && command->group == NULL && c->session != NULL &&
         strchr(command->name, '/') != NULL && has_namesake(c, row)) {
-        order_search_start(c, command->name, on_searched, o);
+        pending_search_start(c, command->name, on_searched, o);
         return;
     }
     if (rv == 0) {
@@ -244,7 +244,7 @@ static void resolve_group(struct operands *o)
         (o->first_group != NULL ||
          (command->group == NULL &&
           (command->version != NULL || find_copy(o, NULL) != NULL)))) {
-        order_search_start(c, command->name, on_searched, o);
+        pending_search_start(c, command->name, on_searched, o);
     } else {
         resolve_item(o);
     }
@@ -312,7 +312,7 @@ static void read_as_file_and_place(struct operands *o, bool asks_tracker)
         strchr(o->second_word, '/') != NULL) {
         resolve_group(o);
     } else if (asks_tracker) {
-        order_search_start(c, o->second_word, on_second_word, o);
+        pending_search_start(c, o->second_word, on_second_word, o);
     } else {
         on_second_word(o, is_in_stored_list(c, o->second_word) ? 0 : P2P_ENOENT,
                        NULL, NULL);
@@ -396,7 +396,7 @@ static void resolve(void *operands)
         resolve_download(o);
     } else if ((o->traits & TRAIT_FINDS_GROUP) != 0 && command->group == NULL &&
                c->session != NULL) {
-        order_search_start(c, command->name, on_searched, o);
+        pending_search_start(c, command->name, on_searched, o);
     } else {
         resolve_item(o);
     }

@@ -27,7 +27,7 @@
 #include "engine/peers/member/endpoint.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/mirror/mirrors.h"
-#include "engine/sync/order/orders.h"
+#include "engine/sync/pending/pending.h"
 #include "engine/sync/past/pastaccess.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/announce.h"
@@ -161,7 +161,7 @@ static void on_unpublished(struct core *c, json_t *params)
             pastaccess_note_withdrawal(c, text_of(params, "group"),
                                        text_of(params, "hash"));
         }
-        orders_unpublished(c, hash);
+        pending_unpublished(c, hash);
         if (!sharing_is_replaced(c, hash) &&
             !mirrors_unpublished(c->mirrors, hash)) {
             const bool is_other = has_other_author(c, text_of(params, "hash"));

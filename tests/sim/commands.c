@@ -10,7 +10,7 @@
 /* Its table is static. */
 #include "engine/handlers.c" /* NOLINT(bugprone-suspicious-include) */
 #include "engine/local/index/index.h"
-#include "engine/sync/order/original.h"
+#include "engine/sync/pending/original.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "msgq/event.h"
 #include "sim/sim.h"

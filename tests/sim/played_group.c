@@ -19,8 +19,8 @@
 #include "engine/peers/member/membership.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/follow/follows.h"
-#include "engine/sync/order/inquiry.h"
-#include "engine/sync/order/orders.h"
+#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/pending/pending.h"
 #include "engine/sync/past/pastpoll.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/announce.h"
@@ -161,7 +161,7 @@ static void on_version(void *arg)
         return;
     }
     (void)hex_decode(replaced, hash, sizeof hash);
-    orders_unpublished(family.core, hash);
+    pending_unpublished(family.core, hash);
     if (!sharing_is_replaced(family.core, hash)) {
         transfer_unpublished(family.core, hash, "bob", true);
     }

@@ -31,7 +31,7 @@
 #include "engine/local/update/siblings.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrors.h"
-#include "engine/sync/order/orders.h"
+#include "engine/sync/pending/pending.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/place/placesource.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -133,7 +133,7 @@ static void start_engine(struct core *c)
     c->files_timer = timer_new(c->loop, ignore_timer, NULL);
     c->patience = timer_new(c->loop, ignore_timer, NULL);
     c->upkeep = upkeep_new(c);
-    orders_open(c);
+    pending_open(c);
     c->undo = undo_new(c);
     c->diary = diary_new(c, ignore_core);
     c->limits = limits_new(c, &(struct limits_settings){0});
@@ -141,7 +141,7 @@ static void start_engine(struct core *c)
     played_group_open(c);
     transfer_pool_load(c);
     (void)places_open(c, 0);
-    orders_load(c);
+    pending_load(c);
     follows_open(c, ignore_core, is_never_dismissed);
     mirrors_load(c->mirrors);
     if (world->sends_all) {

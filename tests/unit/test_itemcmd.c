@@ -14,9 +14,9 @@
 #include "engine/front/command/itemcmd.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/follow/follows.h"
-#include "engine/sync/order/order_book.h"
-#include "engine/sync/order/order_control.h"
-#include "engine/sync/order/orders.h"
+#include "engine/sync/pending/pending_store.h"
+#include "engine/sync/pending/pending_control.h"
+#include "engine/sync/pending/pending.h"
 #include "engine/sync/place/places.h"
 #include "engine/front/command/unpublish.h"
 #include "lib/itemlab.h"
@@ -143,12 +143,12 @@ bool follows_has_any(const struct core *c)
     return false;
 }
 
-static struct order *hold_order(const char *name, enum order_cause cause)
+static struct pending *hold_order(const char *name, enum pending_cause cause)
 {
-    struct order *o =
-        order_book_new(order_book_of(&lab.core), "club", name, lab.directory);
+    struct pending *o = pending_store_new(pending_store_of(&lab.core), "club",
+                                          name, lab.directory);
 
-    assert_true(order_book_hold(o, cause, "why"));
+    assert_true(pending_store_hold(o, cause, "why"));
     return o;
 }
 
@@ -163,16 +163,16 @@ static void itemcmd_list_and_clear_stopped(void **state)
     corelab_assert_reply(&lab, 2, 0);
     assert_int_equal(lab.replies[1].rows.count, 1);
     assert_int_equal(lab.replies[2].rows.count, 0);
-    orders_open(&lab.core);
-    hold_order("failed", ORDER_FAILED);
-    hold_order("failed too", ORDER_FAILED);
-    order_book_set_paused(hold_order("paused", ORDER_NO_HOLDER), true);
-    assert_int_equal(order_control_clear(&lab.core), 2);
-    hold_order("failed", ORDER_FAILED);
+    pending_open(&lab.core);
+    hold_order("failed", PENDING_FAILED);
+    hold_order("failed too", PENDING_FAILED);
+    pending_store_set_paused(hold_order("paused", PENDING_NO_HOLDER), true);
+    assert_int_equal(pending_control_clear(&lab.core), 2);
+    hold_order("failed", PENDING_FAILED);
     run(itemcmd_clear, 3, NULL);
     assert_int_equal(index_count(lab.core.index, NULL), 1);
     assert_non_null(index_named(lab.core.index, "paused", NULL));
-    orders_close(&lab.core);
+    pending_close(&lab.core);
 }
 
 int main(void)

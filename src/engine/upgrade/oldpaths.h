@@ -3,7 +3,8 @@
  *
  * A copy's key is made from its path, so its records move to a new key, once.
  * Every step can be repeated after a kill, and release 0.4 reads the result.
- * Rules, orders and the trash resolve their paths when they are loaded.
+ * Rules, pending downloads and the trash resolve their paths when they are
+ * loaded.
  */
 #ifndef P2P_ENGINE_OLDPATHS_H
 #define P2P_ENGINE_OLDPATHS_H

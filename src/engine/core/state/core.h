@@ -41,7 +41,7 @@ struct group;
 struct trackers;
 struct hostcmd;
 struct lan;
-struct order;
+struct pending;
 struct undo;
 struct upkeep;
 struct weblinks;
@@ -78,14 +78,15 @@ struct core_front {
     struct rows shares;                /* being hashed, at the last tick */
 };
 
-/* What the floors below order/orders.h need of it. */
-struct core_orders {
-    /* The state of an order; `row`, unless NULL, gets its cause and reason. */
-    enum transfer_state (*fill)(const struct order *o,
+/* What the floors below pending/pending.h need of it. */
+struct core_pending {
+    /* The state of a pending download; `row`, unless NULL, gets its cause and
+     * reason. */
+    enum transfer_state (*fill)(const struct pending *o,
                                 struct row_transfer *row);
     /* What it has waited for at `row` is true, or has failed. True: it goes on,
      * and its command is not answered yet. */
-    bool (*take_end)(struct order *o, const struct index_row *row, int code,
+    bool (*take_end)(struct pending *o, const struct index_row *row, int code,
                      const char *why);
     /* A copy is about to get this row. */
     void (*note_copy)(struct core *c, const struct index_row *row);
@@ -141,7 +142,7 @@ struct core {
     struct map *ended_reverts; /* for the status list: struct listing */
     struct map *shares;        /* request number -> struct sharecmd */
     struct tasks *tasks;
-    struct core_orders *orders;
+    struct core_pending *pending;
     TAILQ_HEAD(, inquiry) inquiries;
     struct timer *patience; /* somebody waits for a transfer */
     struct timer *tick;

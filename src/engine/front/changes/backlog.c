@@ -25,7 +25,7 @@
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/survey.h"
 #include "engine/sync/mirror/watches.h"
-#include "engine/sync/order/original.h"
+#include "engine/sync/pending/original.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_ignore.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -326,8 +326,8 @@ static void warn_behind(const struct flush *f, const struct index_row *row,
 
     indexrow_listing(row, &own);
     if (newer != NULL) {
-        f->task.core->orders->note_file(f->task.core, row->group, newer,
-                                        &shown);
+        f->task.core->pending->note_file(f->task.core, row->group, newer,
+                                         &shown);
     }
     if (shown.reason == NULL) {
         shown.reason = original_describe_behind(

@@ -22,7 +22,7 @@
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/survey.h"
 #include "engine/sync/mirror/watches.h"
-#include "engine/sync/order/inquiry.h"
+#include "engine/sync/pending/inquiry.h"
 #include "engine/sync/place/placerow.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/share/additions.h"

@@ -10,7 +10,7 @@
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
-#include "engine/sync/order/orders.h"
+#include "engine/sync/pending/pending.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "util/err.h"
@@ -43,7 +43,7 @@ char *downloadcmd_split(const char *path, const char **name)
 
 /* Returns `w->directory`, for free(). */
 static char *read_wish(struct core *c, const struct command *command,
-                       struct order_wish *w)
+                       struct pending_request *w)
 {
     const char *path = command->path != NULL
                            ? command->path
@@ -51,11 +51,11 @@ static char *read_wish(struct core *c, const struct command *command,
     const bool may_name = command->path != NULL && command->names == NULL;
     char *directory;
 
-    *w = (struct order_wish){
+    *w = (struct pending_request){
         .group = command->group,
         .words = command->name,
         .only = command->only,
-        .keep = orders_keep_choice(command),
+        .keep = pending_keep_choice(command),
         .is_usual = command->path == NULL ||
                     command_has(command, COMMAND_OPTION_USUAL_PLACE),
         .is_of_script = !core_is_of_screen(c, command->request),
@@ -77,17 +77,17 @@ void downloadcmd_known(struct core *c, const struct command *command,
                        struct manifest *m, const struct listing *l,
                        const char *publisher)
 {
-    struct order_wish w;
+    struct pending_request w;
     char *directory = read_wish(c, command, &w);
 
-    orders_place_known(c, &w, l, publisher, m, command->request);
+    pending_start_known(c, &w, l, publisher, m, command->request);
     free(directory);
 }
 
 static void place(struct core *c, const struct command *command)
 {
     struct index_row *row;
-    struct order_wish w;
+    struct pending_request w;
     struct err e = {0};
     char *directory;
 
@@ -100,7 +100,7 @@ static void place(struct core *c, const struct command *command)
         return;
     }
     directory = read_wish(c, command, &w);
-    orders_place(c, &w, command->request);
+    pending_start(c, &w, command->request);
     free(directory);
 }
 
@@ -110,7 +110,7 @@ static void place(struct core *c, const struct command *command)
 static unsigned enqueue_all(struct core *c, struct command *command,
                             const struct catalog *k, struct err *first)
 {
-    struct order_wish w;
+    struct pending_request w;
     char *directory = read_wish(c, command, &w), *rest = NULL;
     unsigned refused = 0;
 
@@ -119,7 +119,8 @@ static unsigned enqueue_all(struct core *c, struct command *command,
         struct err e = {0};
         const struct catalog_file *f = catalog_choose(k, w.words, &e);
 
-        if ((f == NULL || orders_enqueue(c, &w, f, &e) < 0) && refused++ == 0) {
+        if ((f == NULL || pending_enqueue(c, &w, f, &e) < 0) &&
+            refused++ == 0) {
             *first = e;
         }
     }
@@ -194,7 +195,7 @@ void downloadcmd_run(struct core *c, const struct command *command)
 {
     bool is_many = command->names != NULL;
 
-    if (orders_refuse_keep(c, command)) {
+    if (pending_refuse_keep(c, command)) {
         return;
     }
     if ((is_many ? command->group == NULL : command->name == NULL) ||

@@ -8,7 +8,7 @@
 
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/order/order_control.h"
+#include "engine/sync/pending/pending_control.h"
 #include "engine/sync/past/pastaccess.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"
@@ -243,7 +243,7 @@ bool fetches_remove(struct core *c, const struct command *command)
     } else if (rv == P2P_ENOENT && t != NULL && command->at == NULL) {
         l = t->item;
         tasks_end(c, gone);
-        return order_control_named(c, command) == NULL;
+        return pending_control_named(c, command) == NULL;
     }
     return false;
 }

@@ -21,7 +21,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/follow/follows.h"
-#include "engine/sync/order/order_control.h"
+#include "engine/sync/pending/pending_control.h"
 #include "engine/sync/past/pastaccess.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/share/sharecmd.h"
@@ -252,7 +252,7 @@ static void add_report(struct rows *rows, const struct receipt_report *r)
 
 void itemcmd_info(struct core *c, const struct command *command)
 {
-    struct index_row *ordered = order_control_named(c, command);
+    struct index_row *ordered = pending_control_named(c, command);
     struct transfer *t = ordered == NULL ? find(c, command) : NULL;
     struct row_transfer row = {0};
     struct rows holder, rows;
@@ -539,7 +539,7 @@ void itemcmd_verify(struct core *c, const struct command *command)
 /* An order or an unfinished download looks the same after a pause. */
 void itemcmd_note_stop(struct core *c, const struct command *command)
 {
-    struct index_row *row = order_control_named(c, command);
+    struct index_row *row = pending_control_named(c, command);
     struct listing l;
 
     if (row == NULL &&
@@ -616,7 +616,7 @@ void itemcmd_clear(struct core *c, const struct command *command)
 {
     struct index_row *row;
     size_t cursor = 0;
-    unsigned count = order_control_clear(c);
+    unsigned count = pending_control_clear(c);
     struct task *r = task_new(c, command, &task_stateless);
 
     while ((row = index_next(c->index, NULL, &cursor)) != NULL) {

@@ -17,7 +17,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/content.h"
 #include "engine/sync/lan/lan.h"
-#include "engine/sync/order/inquiry.h"
+#include "engine/sync/pending/inquiry.h"
 #include "engine/sync/past/continuation.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"

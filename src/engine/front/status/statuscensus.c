@@ -16,7 +16,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/massrow.h"
 #include "engine/sync/follow/follow_status.h"
-#include "engine/sync/order/original.h"
+#include "engine/sync/pending/original.h"
 #include "engine/sync/past/continuation.h"
 #include "engine/sync/place/replaced.h"
 #include "engine/sync/share/sharing_version.h"

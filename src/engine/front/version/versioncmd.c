@@ -21,7 +21,7 @@
 #include "engine/local/store/provenance.h"
 #include "engine/local/store/item.h"
 #include "engine/sync/mirror/watches.h"
-#include "engine/sync/order/inquiry.h"
+#include "engine/sync/pending/inquiry.h"
 #include "engine/sync/past/continuation.h"
 #include "engine/sync/past/pastaccess.h"
 #include "engine/sync/share/sharing.h"

@@ -12,7 +12,7 @@
 #include "engine/local/store/choice.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/update/versionfiles.h"
-#include "engine/sync/order/inquiry.h"
+#include "engine/sync/pending/inquiry.h"
 #include "util/bitfield.h"
 #include "util/map.h"
 #include "util/mem.h"

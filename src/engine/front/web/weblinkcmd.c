@@ -21,7 +21,7 @@
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/choice.h"
-#include "engine/sync/order/inquiry.h"
+#include "engine/sync/pending/inquiry.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"

@@ -24,7 +24,7 @@
 #include "engine/local/store/storage.h"
 #include "engine/peers/server/mailbox.h"
 #include "engine/peers/swarm/swarm.h"
-#include "engine/sync/order/orders.h"
+#include "engine/sync/pending/pending.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -33,7 +33,7 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "trust/listing.h"
-#include "engine/sync/order/original.h"
+#include "engine/sync/pending/original.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -183,7 +183,7 @@ static int order(struct websource *s)
 {
     struct core *c = s->all->core;
     const struct index_row *older = s->has_ordered ? NULL : find_older(s);
-    const struct order_wish w = {
+    const struct pending_request w = {
         .group = s->group,
         .words = s->listing.name,
         .directory = older != NULL ? older->directory : c->download_dir,
@@ -203,8 +203,8 @@ static int order(struct websource *s)
     }
     if (!s->has_ordered) {
         s->has_ordered = true;
-        orders_place_known(c, &w, &s->listing, s->publisher, manifest_ref(s->m),
-                           0);
+        pending_start_known(c, &w, &s->listing, s->publisher,
+                            manifest_ref(s->m), 0);
     }
     return P2P_EAGAIN;
 }
@@ -293,7 +293,7 @@ static int examine(struct websource *s)
         return P2P_ECANCELED;
     }
     if (row == NULL || row->order != NULL) {
-        rv = row != NULL ? refusal_of(c->orders->fill(row->order, NULL)) : 0;
+        rv = row != NULL ? refusal_of(c->pending->fill(row->order, NULL)) : 0;
         return rv < 0 ? rv : order(s);
     }
     if (transfer_must_wait(c, row)) {

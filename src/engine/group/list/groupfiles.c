@@ -303,8 +303,8 @@ void groupfiles_tell(struct groupfiles *s)
         if (!s->may_have_older && f->publisher != NULL) {
             s->may_have_older = catalog_file_is_older(f);
         }
-        if (s->core->orders != NULL) {
-            s->core->orders->note_file(s->core, s->group, f, NULL);
+        if (s->core->pending != NULL) {
+            s->core->pending->note_file(s->core, s->group, f, NULL);
         }
         core_touch_file(s->core, s->group, f->hash);
         /* Also its namesakes, whose labels depend on it. */

@@ -2,10 +2,11 @@
 /* index: a row (indexrow.h) for each copy that is here or is wanted, with maps
  * and lists. No I/O. For one thread, except index_find_offered().
  *
- * A copy has one row, but two while another version is ordered or opened at its
+ * A copy has one row, but two while another version is pending or opened at its
  * place. An item (group id, by, name) may have several copies. Maps, lists and
  * observers see only main copies, unless a function has "copy" in its name or
- * says otherwise. Every row but that of an order has a record (store/item.h).
+ * says otherwise. Every row but that of a pending download has a record
+ * (store/item.h).
  */
 #ifndef P2P_ENGINE_INDEX_H
 #define P2P_ENGINE_INDEX_H
@@ -64,21 +65,21 @@ struct index_row *index_active_hex(const struct index *x, const char *hash);
 
 /* ---- Maps. Those with `after` give the next match; begin with NULL. ---- */
 
-/* The row with this key, of any role; not that of an order. */
+/* The row with this key, of any role; not that of a pending download. */
 struct index_row *index_find(const struct index *x,
                              const struct index_key *key);
 
-/* The rows with this hash, including further copies and orders. */
+/* The rows with this hash, including further copies and pending downloads. */
 struct index_row *index_with_hash(const struct index *x,
                                   const uint8_t hash[INDEX_HASH],
                                   const struct index_row *after);
 
-/* The row of a version, or else of an order for it. */
+/* The row of a version, or else of a pending download for it. */
 struct index_row *index_wanted(const struct index *x,
                                const uint8_t hash[INDEX_HASH]);
 struct index_row *index_wanted_hex(const struct index *x, const char *hash);
 
-/* These never return the row of an order; nor do index_at() and
+/* These never return the row of a pending download; nor do index_at() and
  * index_version(). */
 struct index_row *index_get(const struct index *x,
                             const uint8_t hash[INDEX_HASH]);

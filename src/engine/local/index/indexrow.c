@@ -168,7 +168,7 @@ static bool get_texts(const uint8_t *at, const uint8_t *end,
 static struct index_row row_of(const uint64_t n[NUMBERS])
 {
     return (struct index_row){
-        /* Release 0.2 stored 0 for an order. */
+        /* Release 0.2 stored 0 for a pending download. */
         .state = n[STATE] != 0 ? (uint8_t)n[STATE] : INDEX_INCOMPLETE,
         .is_paused = n[PAUSED] != 0,
         .wish = (uint8_t)n[WISH],

@@ -18,7 +18,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
 #include "engine/sync/follow/follow_known.h"
-#include "engine/sync/order/orders.h"
+#include "engine/sync/pending/pending.h"
 #include "msgq/status.h"
 #include "net/loop.h"
 #include "util/buf.h"
@@ -98,7 +98,7 @@ void follow_rule_drop_item(struct follow_item *i)
 
     if (map_get(r->all->ordered, i->hash, INDEX_HASH) == i) {
         map_remove(r->all->ordered, i->hash, INDEX_HASH);
-        orders_cancel_followed(r->all->core, i->hash);
+        pending_cancel_followed(r->all->core, i->hash);
     }
     if (i->is_dirty) {
         TAILQ_REMOVE(&r->dirty, i, link);

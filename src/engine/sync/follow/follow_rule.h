@@ -27,8 +27,8 @@ struct follow_item {
     bool is_dirty, is_update, is_told;
     bool needs_look; /* --once believes no copy without one */
     bool may_adopt;  /* it was listed when --adopt was given */
-    bool is_stuck;   /* two orders have failed, and none has succeeded since */
-    int failure;     /* the code of its last order */
+    bool is_stuck; /* two downloads have failed, and none has succeeded since */
+    int failure;   /* the code of its last download */
     char by[CARD_ID_SIZE];
     char name[];
 };

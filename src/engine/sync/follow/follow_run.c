@@ -18,8 +18,8 @@
 #include "engine/local/update/trash.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/follow/follow_place.h"
-#include "engine/sync/order/order_hidden.h"
-#include "engine/sync/order/original.h"
+#include "engine/sync/pending/pending_hidden.h"
+#include "engine/sync/pending/original.h"
 #include "engine/sync/past/continuation.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/place/replaced.h"
@@ -206,7 +206,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
                   const struct index_row *held)
 {
     struct follow_rule *r = i->rule;
-    const struct order_wish w = {
+    const struct pending_request w = {
         .group = r->group,
         .words = i->name,
         .directory = held != NULL ? held->directory : r->directory,
@@ -218,7 +218,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
         .is_followed = true};
     struct err e = {0};
 
-    if (orders_enqueue(core_of(r), &w, f, &e) < 0) {
+    if (pending_enqueue(core_of(r), &w, f, &e) < 0) {
         fail(i, FOLLOW_FAILED, e.text);
         return;
     }
@@ -304,7 +304,7 @@ static void begin_version(struct follow_item *i, const uint8_t hash[INDEX_HASH])
 {
     if (map_get(i->rule->all->ordered, i->hash, INDEX_HASH) == i) {
         map_remove(i->rule->all->ordered, i->hash, INDEX_HASH);
-        orders_cancel_followed(core_of(i->rule), i->hash);
+        pending_cancel_followed(core_of(i->rule), i->hash);
         i->rule->is_counted = false;
     }
     memcpy(i->hash, hash, INDEX_HASH);
@@ -338,7 +338,7 @@ static void on_looked(void *core, enum place_state state, const char *why)
     (void)state;
     (void)why;
     if (!c->is_stopping) {
-        timer_start(((struct follows *)orders_follower_arg(c))->soon, 0);
+        timer_start(((struct follows *)pending_follower_arg(c))->soon, 0);
     }
 }
 
@@ -758,7 +758,7 @@ struct admission {
     bool is_update, needs_known;
     uint64_t cost;
     struct err err;
-    orders_admitted_cb cb;
+    pending_admitted_cb cb;
     void *arg;
 };
 
@@ -920,9 +920,9 @@ static bool has_namesake(struct index *x, const struct follow_place *p,
     return row != NULL && strcmp(row->by, p->author) != 0;
 }
 
-static void admit(void *follows, const struct order_wish *w,
+static void admit(void *follows, const struct pending_request *w,
                   const struct listing *l, const struct manifest *m,
-                  orders_admitted_cb cb, void *arg)
+                  pending_admitted_cb cb, void *arg)
 {
     struct follows *all = follows;
     struct core *c = all->core;
@@ -930,8 +930,9 @@ static void admit(void *follows, const struct order_wish *w,
     struct index_row *held = main_copy(c->index, l);
     struct admission *a;
 
-    if (i == NULL || (!i->rule->takes_hidden && order_hidden_needs_consent(m) &&
-                      !original_is_mine(c, held))) {
+    if (i == NULL ||
+        (!i->rule->takes_hidden && pending_hidden_needs_consent(m) &&
+         !original_is_mine(c, held))) {
         if (i != NULL) {
             fail(i, FOLLOW_HIDDEN,
                  _("it has hidden names; allow them when you follow "
@@ -994,4 +995,4 @@ static bool has_rule(void *follows, const struct index_row *row)
     return r != NULL;
 }
 
-const struct orders_follower follow_run_follower = {admit, on_end, has_rule};
+const struct pending_follower follow_run_follower = {admit, on_end, has_rule};

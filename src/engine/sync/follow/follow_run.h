@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* follow_run: from changes of catalogs and rows to orders.
+/* follow_run: from changes of catalogs and rows to downloads.
  *
- *   changed item -> follow_decide() -> order -> its manifest -> hidden names,
- *   --max, follow_place_prepare() -> transfer -> the order's end
+ *   changed item -> follow_decide() -> download -> its manifest -> hidden
+ * names,
+ *   --max, follow_place_prepare() -> transfer -> the download's end
  *
  * A catalog is walked once for each rule; after that only changes are seen.
  */
@@ -10,11 +11,11 @@
 #define P2P_ENGINE_FOLLOW_RUN_H
 
 #include "engine/sync/follow/follow_rule.h"
-#include "engine/sync/order/orders.h"
+#include "engine/sync/pending/pending.h"
 
 struct catalog;
 
-extern const struct orders_follower follow_run_follower;
+extern const struct pending_follower follow_run_follower;
 void follow_run_on_row(void *follows, const struct index_row *row,
                        bool is_removed);
 

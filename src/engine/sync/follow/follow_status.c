@@ -66,7 +66,7 @@ static bool is_stored(const struct follow_rule *r)
 
 static struct follow_rule *first_rule(const struct core *c)
 {
-    const struct follows *all = orders_follower_arg(c);
+    const struct follows *all = pending_follower_arg(c);
 
     return all != NULL ? TAILQ_FIRST(&all->rules) : NULL;
 }

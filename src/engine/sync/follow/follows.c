@@ -21,9 +21,9 @@
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_run.h"
-#include "engine/sync/order/order_control.h"
-#include "engine/sync/order/orders.h"
-#include "engine/sync/order/original.h"
+#include "engine/sync/pending/pending_control.h"
+#include "engine/sync/pending/pending.h"
+#include "engine/sync/pending/original.h"
 #include "engine/sync/past/continuation.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/transfer/announce.h"
@@ -46,7 +46,7 @@ enum {
 
 static struct follows *follows_of(const struct core *c)
 {
-    return c->orders != NULL ? orders_follower_arg(c) : NULL;
+    return c->pending != NULL ? pending_follower_arg(c) : NULL;
 }
 
 /* ---- As people see it --------------------------------------------------- */
@@ -613,7 +613,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
                     "neither updates nor copies it"),
                   own->directory, own->file_name);
     }
-    choose_keeping(r, orders_keep_choice(command), model);
+    choose_keeping(r, pending_keep_choice(command), model);
     r->max = (uint64_t)command->bytes;
     r->goal =
         command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
@@ -680,7 +680,7 @@ static void on_continued(struct pending_follow *p, const struct listing *orphan)
         command->bytes =
             command->bytes != 0 ? command->bytes : (int64_t)old->max;
         command->options |= old->takes_hidden ? COMMAND_OPTION_HIDDEN : 0;
-        if (old->keeps_deleted && orders_keep_choice(command) == KEEP_UNSET) {
+        if (old->keeps_deleted && pending_keep_choice(command) == KEEP_UNSET) {
             command->options |= COMMAND_OPTION_KEEP;
         }
     }
@@ -751,7 +751,7 @@ void follows_follow(struct core *c, const struct command *command)
         core_reply(c, command->request, P2P_EUSAGE,
                    _("name a group and a file"));
     } else if (!core_refuse_without_tracker(c, command->request) &&
-               !orders_refuse_keep(c, command)) {
+               !pending_refuse_keep(c, command)) {
         p = task_new(c, command, &follow_task);
         p->usual = mem_strdup(core_download_dir(c, command->request));
         if (command->path != NULL) {
@@ -876,7 +876,7 @@ void follows_note_command(struct core *c, const struct command *command)
         command->name != NULL) {
         (void)transfer_row_of_command(c, command, &row, &(struct err){0});
         decline(c, row != NULL && row->role == INDEX_MAIN ? row : NULL);
-        decline(c, order_control_named(c, command));
+        decline(c, pending_control_named(c, command));
     }
     while (command->kind == COMMAND_CLEAR &&
            (row = index_next(c->index, NULL, &cursor)) != NULL) {
@@ -933,7 +933,7 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c),
     all->ordered = map_new();
     all->soon = timer_new(c->loop, on_soon, all);
     all->tick = timer_new(c->loop, on_tick, all);
-    orders_set_follower(c, &follow_run_follower, all);
+    pending_set_follower(c, &follow_run_follower, all);
     index_observe(c->index, follow_run_on_row, all);
     filelist_set_followed(c->files, is_followed, all);
     follow_rule_load_all(all);
@@ -954,7 +954,7 @@ void follows_close(struct core *c)
 
     if (all != NULL) {
         index_unobserve(c->index, all);
-        orders_set_follower(c, NULL, NULL);
+        pending_set_follower(c, NULL, NULL);
         map_free(all->ordered, NULL);
         timer_free(all->soon);
         timer_free(all->tick);

@@ -13,8 +13,8 @@ struct group;
 struct index_row;
 struct listing;
 
-/* After orders_load(); before orders_stop(); between the workers' end and
- * orders_close(). `on_rules` runs when one has come or gone. `is_dismissed`
+/* After pending_load(); before pending_stop(); between the workers' end and
+ * pending_close(). `on_rules` runs when one has come or gone. `is_dismissed`
  * tells whether the user has dismissed the damage of a copy. */
 void follows_open(struct core *c, void (*on_rules)(struct core *c),
                   bool (*is_dismissed)(struct core *c,

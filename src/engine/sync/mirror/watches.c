@@ -27,7 +27,7 @@
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/mirror/watches_record.h"
 #include "engine/sync/mirror/watches_strays.h"
-#include "engine/sync/order/original.h"
+#include "engine/sync/pending/original.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/share/additions.h"
 #include "engine/sync/share/publication.h"

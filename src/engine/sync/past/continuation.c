@@ -13,7 +13,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item_base.h"
-#include "engine/sync/order/inquiry.h"
+#include "engine/sync/pending/inquiry.h"
 #include "engine/sync/transfer/filelist.h"
 #include "msgq/rows.h"
 #include "msgq/status.h"

@@ -13,7 +13,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/peers/member/membership.h"
-#include "engine/sync/order/inquiry.h"
+#include "engine/sync/pending/inquiry.h"
 #include "engine/sync/past/past_parts.h"
 #include "engine/sync/past/pastaccess.h"
 #include "engine/sync/past/pastjob.h"

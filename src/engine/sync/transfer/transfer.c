@@ -605,8 +605,8 @@ static void enter_index(struct transfer *t)
     t->core->pool->waking += t->is_waking;
     if (!t->is_waking) {
         itemrow_of(t->record, &row);
-        if (t->core->orders != NULL) {
-            t->core->orders->note_copy(t->core, &row);
+        if (t->core->pending != NULL) {
+            t->core->pending->note_copy(t->core, &row);
         }
         t->row = index_put(x, &row);
     } else if (!t->record->complete) { /* item_load() may have paused it */
@@ -649,7 +649,7 @@ void transfer_adopt(struct core *c, struct item_record *r,
 }
 
 struct index_key transfer_download(struct core *c, struct item_record *r,
-                                   struct order *o, uint64_t request)
+                                   struct pending *o, uint64_t request)
 {
     struct transfer *t = transfer_new(c, r, FILEJOB_DOWNLOAD);
     struct transfer_ask ask = {.order = o};

@@ -6,7 +6,7 @@
 #include <stdint.h>
 
 struct bitfield;
-struct order;
+struct pending;
 struct transfer;
 
 /* What a command waits for. A repair passes through all but the first. */
@@ -25,7 +25,7 @@ enum transfer_scope { SCOPE_NONE, SCOPE_CHANGED, SCOPE_ALL, SCOPE_REPAIR };
 typedef void (*transfer_reply_fn)(struct transfer *t, uint64_t request);
 
 struct transfer_ask {
-    struct order *order;    /* waits beside the command, or alone; or NULL */
+    struct pending *order;  /* waits beside the command, or alone; or NULL */
     struct bitfield *files; /* NULL: whatever is chosen, and changed or not */
 };
 

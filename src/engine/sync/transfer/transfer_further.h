@@ -21,7 +21,7 @@ bool transfer_further_may_return(struct core *c, const struct index_row *row,
                                  const struct listing *l);
 
 /* A new copy stays a further one if the main copy was removed while it opened:
- * an order may be making that one again. Call this before
+ * a pending download may be making that one again. Call this before
  * transfer_choice_opened(), which forgets a main copy that was moved. */
 void transfer_further_check_claim(struct transfer *t);
 

@@ -314,7 +314,7 @@ idle_state(struct core *c, const struct index_row *row, const char **reason)
 
     *reason = NULL;
     if (row->order != NULL) {
-        return c->orders->fill(row->order, NULL);
+        return c->pending->fill(row->order, NULL);
     }
     if (row->is_offered) {
         return TRANSFER_SHARING;
@@ -408,7 +408,7 @@ static void fill_idle(struct core *c, const struct index_row *row,
         free(why);
     } else {
         if (row->order != NULL) {
-            (void)c->orders->fill(row->order, out);
+            (void)c->pending->fill(row->order, out);
         } else {
             transfer_why_idle(c, row, reason, out);
         }

@@ -32,7 +32,8 @@ struct transfer;
 struct waiting {
     STAILQ_ENTRY(waiting) link;
     struct transfer *transfer;
-    uint64_t request; /* 0: an order, or the engine itself, wants it */
+    uint64_t
+        request; /* 0: a pending download, or the engine itself, wants it */
     enum transfer_goal goal;
     enum transfer_scope scope;
     bool was_complete; /* when it came */
@@ -251,7 +252,7 @@ void transfer_check_end(struct transfer *t);          /* stop hashing */
 
 bool transfer_is_awaited(const struct transfer *t, enum transfer_goal goal);
 
-/* Does a command wait for it, and not just an order? */
+/* Does a command wait for it, and not just a pending download? */
 bool transfer_has_command(const struct transfer *t);
 
 /* The files that are wanted, and what is here of them. */

@@ -179,12 +179,12 @@ uint64_t transfer_waiter_end(struct waiting *w, int code, const char *why)
 {
     struct transfer *t = w->transfer;
     struct core *c = t->core;
-    struct order *o = w->ask.order;
+    struct pending *o = w->ask.order;
     const bool pauses = w->pauses;
     const uint64_t request = transfer_waiter_take(w);
 
-    if (o != NULL && c->orders != NULL &&
-        c->orders->take_end(o, t->row, code, why)) {
+    if (o != NULL && c->pending != NULL &&
+        c->pending->take_end(o, t->row, code, why)) {
         return 0;
     }
     if (request != 0 && (pauses || t->row->role == INDEX_FURTHER) &&

@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/pending/pending_attempt.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/task.h"
+#include "engine/group/history/group.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/pending/pending_older.h"
+#include "engine/sync/pending/pending_target.h"
+#include "net/loop.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+enum { REFUSAL_MS = 10000 /* after which a full target is tried again */ };
+
+struct pending_attempt *pending_attempt_await(struct pending *o,
+                                              bool asks_tracker)
+{
+    o->attempt->is_busy = true;
+    o->attempt->asks_tracker = asks_tracker;
+    return o->attempt;
+}
+
+struct pending *pending_attempt_resume(struct pending_attempt *a)
+{
+    struct pending *o = a->order;
+
+    a->is_busy = a->asks_tracker = false;
+    if (o == NULL) {
+        pending_store_free_attempt(a);
+    } else {
+        timer_start(o->all->soon, 0);
+    }
+    return o;
+}
+
+void pending_attempt_set_error(struct pending *o, int code, const char *text)
+{
+    char out[ERR_TEXT_MAX];
+    const char *why = core_explain(code, text, out);
+
+    err_set(&o->attempt->err, code, "%s",
+            why != NULL ? why : _(err_text(code)));
+}
+
+void pending_attempt_release(struct pending *o, int code, const char *text)
+{
+    uint64_t request = o->request;
+
+    o->request = 0;
+    core_reply(o->all->core, request, code, text);
+}
+
+bool pending_attempt_has_group(struct pending *o)
+{
+    struct core *c = o->all->core;
+    const struct group *g = o->group != NULL ? group_find(c, o->group) : NULL;
+
+    if (o->group_id != NULL &&
+        (g == NULL || strcmp(group_roster(g)->group, o->group_id) != 0)) {
+        g = group_find_id(c, o->group_id);
+        if (g != NULL) {
+            mem_set_string(&o->group, group_name(g)); /* its label changed */
+        }
+    }
+    return o->group != NULL ? g != NULL : map_count(c->groups) > 0;
+}
+
+enum pending_cause pending_attempt_disk_cause(const struct pending *o)
+{
+    const struct pending_target *t = o->target;
+
+    if (t->mount.code != 0) {
+        return PENDING_NO_DISK;
+    }
+    if (t->refusal.code != 0 &&
+        loop_now_ms(o->all->core->loop) - t->refused_ms < REFUSAL_MS) {
+        return t->refusal.code == P2P_EDQUOT ? PENDING_NO_QUOTA
+                                             : PENDING_NO_ROOM;
+    }
+    return o->only == NULL && t->too_large != 0 && o->size >= t->too_large &&
+                   pending_older(o) == NULL
+               ? PENDING_NO_ROOM
+               : PENDING_NO_CAUSE;
+}
+
+void pending_attempt_refuse(struct pending *o)
+{
+    struct err e = o->attempt->err;
+
+    if (o->request != 0) {
+        pending_attempt_release(o, e.code, e.text);
+    } else {
+        bool stays = !o->is_followed && (e.code != P2P_ENOENT || o->by == NULL);
+
+        pending_store_tally(o, e.code, e.text);
+        if (stays && pending_store_hold(o, PENDING_FAILED, e.text)) {
+            return;
+        }
+    }
+    pending_store_drop(o);
+}
+
+static char *kept_text(const struct pending *o, const char *why)
+{
+    const struct index_row *row = pending_store_row(o);
+    char *place = indexrow_place_word(row);
+    char *text =
+        row->role == INDEX_MAIN
+            ? mem_printf(_("%s; the download is kept, and begins by itself "
+                           "as soon as it can ('remove' ends it)"),
+                         why)
+            : mem_printf(_("%s; the download is kept, and begins by itself "
+                           "as soon as it can ('forget' with --at %s ends it)"),
+                         why, place);
+
+    free(place);
+    return text;
+}
+
+void pending_attempt_defer(struct pending *o, enum pending_cause cause)
+{
+    struct err e = o->attempt->err;
+    struct event *reply;
+    char *text;
+
+    if (!pending_store_hold(o, cause, NULL)) {
+        if (o->request == 0) {
+            pending_store_tally(o, e.code, e.text);
+        }
+        pending_attempt_release(o, e.code, e.text);
+        pending_store_drop(o);
+    } else if (o->request != 0) {
+        text = cause == PENDING_NO_TRACKER ? pending_store_awaits(o, e.text)
+                                           : kept_text(o, e.text);
+        reply = event_new(EVENT_REPLY);
+        reply->request = o->request;
+        reply->code = e.code;
+        reply->level = NOTICE_WARNING;
+        reply->text = text;
+        o->request = 0;
+        core_post(o->all->core, reply);
+    }
+}
+
+bool pending_attempt_is_tracker_away(int code)
+{
+    return code == P2P_ENOTRACKER || code == P2P_ETIMEDOUT ||
+           code == P2P_ECLOSED || code == P2P_ECONNECT || code == P2P_EBUSY ||
+           code == P2P_EPIN || code == P2P_ETLS;
+}
+
+void pending_attempt_give_up(struct pending *o)
+{
+    int code = o->attempt->err.code;
+    bool has_group = pending_attempt_has_group(o);
+
+    timer_start(o->all->soon, 0);
+    if (o->request == 0 && o->is_stored && !has_group) {
+        pending_attempt_defer(o, PENDING_LOGGED_OUT);
+    } else if (has_group && (pending_attempt_is_tracker_away(code) ||
+                             (o->request == 0 && (code == P2P_ENOTLOGIN ||
+                                                  code == P2P_ECANCELED)))) {
+        pending_attempt_defer(o, PENDING_NO_TRACKER);
+    } else {
+        pending_attempt_refuse(o);
+    }
+}
+
+void pending_attempt_fail(struct pending *o, int code, const char *text)
+{
+    pending_attempt_set_error(o, code, text);
+    pending_attempt_give_up(o);
+}
+
+static void cancel(void *order)
+{
+    struct pending *o = order;
+    struct core *c = o->all->core;
+    bool is_kept = pending_attempt_has_group(o) && pending_store_keep(o, NULL);
+    struct event *e = event_new(EVENT_REPLY);
+    const char *why = _("the download has not begun, and is kept");
+
+    e->request = o->request;
+    e->code = P2P_ECANCELED;
+    e->text = mem_strdup(_("canceled"));
+    o->request = 0;
+    if (is_kept) {
+        task_set_sequel(c, e->request, "download");
+        free(e->text);
+        e->text = mem_printf("%s; %s", _("canceled"), why);
+        rows_init(&e->rows, ROWS_FIELDS);
+        core_add_field(&e->rows, "reason", _("Why"), why);
+    } else {
+        pending_store_drop(o);
+    }
+    core_post(c, e);
+}
+
+void pending_attempt_own(struct pending *o)
+{
+    task_own(o->all->core, o->request, cancel, o);
+}
+
+void pending_attempt_hand_over(struct pending *o)
+{
+    task_disown(o->all->core, o->request, o);
+    pending_store_hide(o);
+    pending_store_move(o, PENDING_RUNNING);
+    o->cause = PENDING_NO_CAUSE;
+    o->attempt->has = PENDING_HAS_TRANSFER;
+    o->attempt->begun_ms = loop_now_ms(o->all->core->loop);
+}
+
+struct index_row *pending_attempt_held(const struct pending *o)
+{
+    return index_get(o->all->core->index, o->hash);
+}

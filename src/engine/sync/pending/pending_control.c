@@ -1,0 +1,362 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/pending/pending_control.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/index/index.h"
+#include "engine/sync/pending/pending_attempt.h"
+#include "engine/sync/pending/pending_run.h"
+#include "engine/sync/pending/pending_window.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_wait.h"
+#include "net/loop.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+
+typedef void pending_action(struct pending *o, const struct command *command);
+
+static bool is_called(const struct index_row *row, const char *group,
+                      const char *words)
+{
+    struct listing l;
+
+    indexrow_listing(row, &l);
+    return (group == NULL || row->group[0] == '\0' ||
+            strcmp(row->group, group) == 0) &&
+           listing_is_by(&l, row->publisher, words);
+}
+
+/* Words that are not resolved yet differ from nothing. */
+static bool differs(const char *a, const char *b)
+{
+    return a[0] != '\0' && b[0] != '\0' && strcmp(a, b) != 0;
+}
+
+/* P2P_EINVAL when the name fits files of several groups or people. */
+static int find(struct core *c, const struct command *command,
+                struct index_row **out, struct err *e)
+{
+    const char *group = command->group, *words = command->name;
+    const char *name = listing_name_in(words);
+    struct index_row *row = NULL;
+
+    do {
+        row = (command->at != NULL ? index_named_copy : index_named)(c->index,
+                                                                     name, row);
+    } while (row != NULL &&
+             (row->order == NULL || !is_called(row, group, words) ||
+              (command->at != NULL && !transfer_row_is_at(row, command->at))));
+    *out = row;
+    if (row == NULL) {
+        return P2P_ENOENT;
+    }
+    for (row = NULL; (row = index_named(c->index, name, row)) != NULL;) {
+        if (is_called(row, group, words) &&
+            (differs(row->group, (*out)->group) ||
+             differs(row->by, (*out)->by))) {
+            return err_set(e, P2P_EINVAL,
+                           _("several downloads are called %s; give the group, "
+                             "and the name as 'downloads' has it"),
+                           name);
+        }
+    }
+    return 0;
+}
+
+struct index_row *pending_control_named(struct core *c,
+                                        const struct command *command)
+{
+    struct index_row *row = NULL;
+
+    return command->name != NULL && find(c, command, &row, NULL) == 0 ? row
+                                                                      : NULL;
+}
+
+void pending_control_note_copy(struct core *c, const struct index_row *copy)
+{
+    const struct index_row *row = NULL;
+    struct listing l;
+
+    indexrow_listing(copy, &l);
+    while (pending_store_of(c)->stored > 0 &&
+           (row = index_named_copy(c->index, copy->name, row)) != NULL) {
+        struct pending *o = row->order;
+        const bool is_fulfilled =
+            memcmp(row->hash, copy->hash, INDEX_HASH) == 0;
+
+        if (o == NULL || differs(row->group, copy->group) ||
+            differs(row->by, copy->by) ||
+            ((row->role == INDEX_FURTHER || copy->role == INDEX_FURTHER) &&
+             memcmp(row->copy, copy->copy, INDEX_HASH) != 0)) {
+            continue;
+        }
+        if (o->request == 0 &&
+            (o->cause == PENDING_FAILED
+                 ? o->by != NULL || listing_is_by(&l, copy->publisher, o->name)
+                 : is_fulfilled && row->is_paused)) {
+            pending_store_drop(o);
+            row = NULL;
+        } else if (is_fulfilled) {
+            pending_store_hide(o); /* it finds the copy when it runs */
+            row = NULL;
+        }
+    }
+}
+
+/* ---- Changes ------------------------------------------------------------ */
+
+static void pause_order(struct pending *o, const struct command *command)
+{
+    (void)command;
+    if (o->list != PENDING_ASIDE) {
+        pending_store_set_paused(o, true);
+    }
+}
+
+static void resume_order(struct pending *o, const struct command *command)
+{
+    (void)command;
+    if (o->list == PENDING_ASIDE) {
+        pending_store_set_paused(o, false);
+        timer_start(o->all->soon, 0);
+    }
+}
+
+static void set_sequential(struct pending *o, const struct command *command)
+{
+    o->is_sequential = !command_has(command, COMMAND_OPTION_OFF);
+    (void)pending_store_keep(o, NULL);
+}
+
+/* A stored download may stand for an earlier command too, so it is kept. */
+static void interrupt(struct pending *o)
+{
+    if (o->list == PENDING_RUNNING) {
+        const struct pending_attempt *a = o->attempt;
+        const struct index_row *row = index_find(o->all->core->index, &a->row);
+
+        if (row != NULL && row->transfer != NULL &&
+            (a->is_new || a->has_resumed)) {
+            transfer_pause_at_cancel(row->transfer, o->request);
+        }
+    } else if (!o->is_stored) {
+        pending_attempt_release(o, P2P_ECANCELED, _("canceled"));
+        pending_store_drop(o);
+    }
+}
+
+void pending_control_interrupt(struct core *c, uint64_t request)
+{
+    struct pending *o;
+
+    for (int list = 0; list < PENDING_LISTS && request != 0; list++) {
+        TAILQ_FOREACH(o, &pending_store_of(c)->lists[list], link)
+        {
+            if (o->request == request) {
+                interrupt(o);
+                return;
+            }
+        }
+    }
+}
+
+unsigned pending_control_clear(struct core *c)
+{
+    struct pending *o,
+        *next = TAILQ_FIRST(&pending_store_of(c)->lists[PENDING_ASIDE]);
+    unsigned count = 0;
+
+    while ((o = next) != NULL) {
+        next = TAILQ_NEXT(o, link);
+        if (o->cause == PENDING_FAILED && pending_store_row(o) != NULL) {
+            pending_store_drop(o);
+            count++;
+        }
+    }
+    return count;
+}
+
+/* Its number in its list. It and those before it get ranks below all others,
+ * so that no more than these are stored anew. */
+static uint32_t move_up(struct pending *o, uint64_t place)
+{
+    struct pending_queue *list = &o->all->lists[o->list];
+    struct pending *at;
+    uint32_t number = 1;
+
+    TAILQ_REMOVE(list, o, link);
+    for (at = TAILQ_FIRST(list); at != NULL && number < place; number++) {
+        at = TAILQ_NEXT(at, link);
+    }
+    if (at != NULL) {
+        TAILQ_INSERT_BEFORE(at, o, link);
+    } else {
+        TAILQ_INSERT_TAIL(list, o, link);
+    }
+    for (at = o; at != NULL; at = TAILQ_PREV(at, pending_queue, link)) {
+        at->rank = --o->all->first_rank;
+        at->is_moved = true;
+        if (at->list < PENDING_STARTING) {
+            TAILQ_REMOVE(&at->author->ready[at->list], at, author_link);
+            TAILQ_INSERT_HEAD(&at->author->ready[at->list], at, author_link);
+        }
+        if (pending_store_row(at) != NULL) {
+            (void)pending_store_keep(at, NULL);
+        }
+    }
+    return number;
+}
+
+/* Places at the front belong to transfers: it has to become one. */
+static void queue_order(struct pending *o, const struct command *command)
+{
+    uint64_t place = (uint64_t)command->number;
+    bool is_front = place <= PENDING_WINDOW_LARGE;
+    char *text;
+
+    if (o->list == PENDING_ASIDE) {
+        core_reply(o->all->core, command->request, P2P_EINVAL,
+                   _("it is neither downloading nor in the queue"));
+        return;
+    }
+    o->turn = is_front ? (uint32_t)place + 1 : 0;
+    if (o->list == PENDING_HELD) {
+        text = mem_printf(_("%s is number %u in the queue"), o->name,
+                          move_up(o, place));
+    } else if (!is_front && o->list != PENDING_STARTING) {
+        text = mem_printf(_("%s is number %u in the queue"), o->name,
+                          PENDING_WINDOW_LARGE +
+                              move_up(o, place - PENDING_WINDOW_LARGE));
+    } else {
+        text = mem_printf(_("%s is starting"), o->name);
+    }
+    core_reply(o->all->core, command->request, 0, text);
+    free(text);
+    if (is_front && o->list < PENDING_STARTING) {
+        pending_run_begin(o);
+    }
+}
+
+/* ---- Answers ------------------------------------------------------------ */
+
+static void fill_rows(const struct pending *o, struct rows *rows)
+{
+    rows_init(rows, ROWS_TRANSFERS);
+    transfer_row_fill(o->all->core, pending_store_row(o), rows_add(rows));
+}
+
+static void reply_row(struct pending *o, const struct command *command)
+{
+    struct rows rows;
+
+    fill_rows(o, &rows);
+    core_reply_rows(o->all->core, command->request, &rows);
+}
+
+static void reply_why(struct pending *o, const struct command *command)
+{
+    struct rows rows, fields;
+
+    fill_rows(o, &rows);
+    rows_init(&fields, ROWS_FIELDS);
+    core_add_field(&fields, "cause", _("Cause"), rows.transfers->cause);
+    core_add_field(&fields, "reason", _("Why"), rows.transfers->reason);
+    core_reply_rows(o->all->core, command->request, &fields);
+    rows_close(&rows);
+}
+
+static void reply_no_peers(struct pending *o, const struct command *command)
+{
+    struct rows rows;
+
+    rows_init(&rows, ROWS_PEERS);
+    core_reply_rows(o->all->core, command->request, &rows);
+}
+
+static void reply_not_begun(struct pending *o, const struct command *command)
+{
+    core_reply(o->all->core, command->request, P2P_EBUSY,
+               _("its download has not begun; 'why' says what it waits for"));
+}
+
+static void remove_order(struct pending *o, const struct command *command)
+{
+    struct core *c = o->all->core;
+    char *name = spelling_shown(o->name);
+    char *text =
+        mem_printf(_("%s is removed; its download had not begun"), name);
+
+    pending_attempt_release(o, P2P_ECANCELED, _("it was removed"));
+    pending_store_drop(o);
+    core_reply(c, command->request, 0, text);
+    free(text);
+    free(name);
+}
+
+static const struct {
+    pending_action *change; /* to all downloads when no name is given */
+    pending_action *answer;
+} actions[COMMAND_KIND_COUNT] = {
+    [COMMAND_PAUSE] = {pause_order, reply_row},
+    [COMMAND_STOP_SHARE] = {pause_order, reply_row},
+    [COMMAND_RESUME] = {resume_order, reply_row},
+    [COMMAND_SEQUENTIAL] = {set_sequential, reply_row},
+    [COMMAND_REMOVE] = {NULL, remove_order},
+    [COMMAND_FORGET] = {NULL, remove_order},
+    [COMMAND_QUEUE] = {NULL, queue_order},
+    [COMMAND_WHY] = {NULL, reply_why},
+    [COMMAND_PEERS] = {NULL, reply_no_peers},
+    [COMMAND_PIECES] = {NULL, reply_not_begun},
+    [COMMAND_VERIFY] = {NULL, reply_not_begun},
+    [COMMAND_ANNOUNCE] = {NULL, reply_not_begun},
+    [COMMAND_DROP_PEER] = {NULL, reply_not_begun},
+};
+
+/* In the order of the queue. What a change appends is not met again. */
+static void change_all(struct pending_set *all, const struct command *command)
+{
+    for (int list = 0; list < PENDING_LISTS; list++) {
+        struct pending *last = TAILQ_LAST(&all->lists[list], pending_queue);
+        struct pending *o, *next = TAILQ_FIRST(&all->lists[list]);
+
+        while ((o = next) != NULL) {
+            next = o != last ? TAILQ_NEXT(o, link) : NULL;
+            if (pending_store_row(o) != NULL &&
+                pending_store_row(o)->role == INDEX_MAIN) {
+                actions[command->kind].change(o, command);
+            }
+        }
+    }
+}
+
+bool pending_control_run(struct core *c, const struct command *command)
+{
+    pending_action *change = actions[command->kind].change;
+    pending_action *answer = actions[command->kind].answer;
+    struct index_row *row = NULL;
+    struct err e = {0};
+    struct pending *o;
+
+    if (command->name == NULL && change != NULL &&
+        command->kind != COMMAND_STOP_SHARE) {
+        change_all(pending_store_of(c), command);
+    }
+    if (command->name == NULL || answer == NULL ||
+        find(c, command, &row, &e) == P2P_ENOENT) {
+        return false;
+    }
+    if (e.code != 0) {
+        core_reply(c, command->request, e.code, e.text);
+        return true;
+    }
+    o = row->order;
+    if (change != NULL) {
+        change(o, command);
+    }
+    answer(o, command);
+    return true;
+}

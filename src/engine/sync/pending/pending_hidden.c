@@ -1,0 +1,145 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/pending/pending_hidden.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/sync/pending/pending_attempt.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/ignore.h"
+#include "wire/manifest.h"
+
+enum { NAMES_SHOWN = 4 };
+
+/* One name more than is shown tells that there are more. */
+struct hidden_names {
+    char *paths[NAMES_SHOWN + 1];
+    size_t count;
+};
+
+static bool is_harmless(const char *name, bool is_link)
+{
+    static const char *const names[] = {
+        ".directory", ".picasa.ini", ".nomedia",   ".thumbnails",
+        ".hidden",    ".localized",  ".gitignore", ".gitkeep",
+    };
+    bool is_known = ignore_is_litter(name);
+
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        is_known |= strcmp(name, names[i]) == 0;
+    }
+    return name[0] != '.' || strcmp(name, IGNORE_FILE) == 0 ||
+           (is_known && !is_link);
+}
+
+/* Note `path` up to its first name that needs consent, if it has one. */
+static void note_path(struct hidden_names *h, const char *path, bool is_link)
+{
+    char *copy = mem_strdup(path), *rest = copy, *name = strsep(&rest, "/");
+    bool is_new = h->count <= NAMES_SHOWN;
+
+    while (name != NULL && is_harmless(name, is_link && rest == NULL)) {
+        if (rest != NULL) {
+            rest[-1] = '/';
+        }
+        name = strsep(&rest, "/");
+    }
+    for (size_t i = 0; i < h->count; i++) {
+        is_new &= !text_equal(h->paths[i], copy);
+    }
+    if (name != NULL && is_new) {
+        h->paths[h->count++] = copy;
+    } else {
+        free(copy);
+    }
+}
+
+/* The first names that need consent, with commas; NULL if none does. free() */
+static char *list_names(const struct manifest *m)
+{
+    struct hidden_names h = {0};
+    char *list = NULL;
+
+    if (!m->has_hidden || m->name[0] == '.') {
+        return m->has_hidden ? mem_strdup(m->name) : NULL;
+    }
+    for (size_t i = 0; i < m->file_count; i++) {
+        note_path(&h, m->files[i].path, false);
+    }
+    for (size_t i = 0; i < m->extra_count; i++) {
+        note_path(&h, m->extras[i].path, m->extras[i].target != NULL);
+    }
+    for (size_t i = 0; i < h.count; i++) {
+        char *before = list;
+
+        list = mem_printf("%s%s%s", i > 0 ? before : "", i > 0 ? ", " : "",
+                          i < NAMES_SHOWN ? h.paths[i] : "...");
+        free(before);
+        free(h.paths[i]);
+    }
+    return list;
+}
+
+bool pending_hidden_needs_consent(const struct manifest *m)
+{
+    char *names = list_names(m);
+    const bool has_any = names != NULL;
+
+    free(names);
+    return has_any;
+}
+
+/* An update of a copy in another directory counts as one with a destination,
+ * unless that copy's hidden names came without consent. */
+static bool has_consent(const struct pending *o, const struct index_row *older)
+{
+    return o->takes_hidden || (!o->is_usual && !o->is_followed &&
+                               (older == NULL || !older->lacks_consent));
+}
+
+bool pending_hidden_are_unasked(const struct pending *o,
+                                const struct index_row *older)
+{
+    const struct manifest *m = o->attempt->manifest;
+
+    return m->has_hidden && !has_consent(o, older) &&
+           !pending_hidden_needs_consent(m);
+}
+
+bool pending_hidden_refuse(struct pending *o, const struct index_row *older)
+{
+    struct err *e = &o->attempt->err;
+    char *names = !o->is_followed && !has_consent(o, older)
+                      ? list_names(o->attempt->manifest)
+                      : NULL;
+
+    if (names == NULL) {
+        return false;
+    }
+    err_set(e, P2P_EINVAL,
+            _("%s has names that begin with a dot; say where to put "
+              "it: get GROUP FILE DIRECTORY/"),
+            o->name);
+    if (o->request == 0) {
+        pending_attempt_refuse(o);
+    } else {
+        struct event *reply = event_new(EVENT_REPLY);
+
+        reply->request = o->request;
+        reply->code = e->code;
+        reply->text = mem_strdup(e->text);
+        rows_init(&reply->rows, ROWS_FIELDS);
+        core_add_field(&reply->rows, "hidden", "", names);
+        o->request = 0;
+        core_post(o->all->core, reply);
+        pending_store_drop(o);
+    }
+    free(names);
+    return true;
+}

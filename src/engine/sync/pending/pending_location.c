@@ -1,0 +1,238 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/pending/pending_location.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/disk/naming.h"
+#include "engine/local/index/additions_name.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/item_base.h"
+#include "engine/sync/pending/pending_store.h"
+#include "engine/sync/transfer/transfer_names.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "util/mem.h"
+#include "util/standin.h"
+#include "util/text.h"
+#include "engine/local/disk/mark.h"
+#include "util/fd.h"
+#include "wire/manifest.h"
+
+/* What belongs to another item, or lies in an original, is not written to. */
+enum item_entry pending_location_entry(const struct pending *o,
+                                       const char *directory,
+                                       const char *file_name)
+{
+    const struct index_row *row =
+        additions_find_owner(o->all->core->index, directory, file_name);
+    char *above = mem_strdup(directory), *slash;
+
+    while (row == NULL && (slash = strrchr(above, '/')) != NULL) {
+        *slash = '\0';
+        row = additions_find_owner(o->all->core->index,
+                                   slash > above ? above : "/", slash + 1);
+        row = row != NULL && row->is_original ? row : NULL;
+    }
+    free(above);
+    return row != NULL ? ITEM_ENTER_WHOLE
+           : o->adopts ? ITEM_ENTER_ANY
+                       : ITEM_ENTER_COPY;
+}
+
+/* "IMG_0001 (bob).JPG". A name that is too long for that stays, and is refused
+ * as any that is taken. */
+static char *with_tag(const char *name, bool is_directory, const char *tag)
+{
+    const char *dot = is_directory ? NULL : strrchr(name + 1, '.');
+    size_t stem = dot != NULL ? (size_t)(dot - name) : strlen(name);
+
+    if (strlen(name) + strlen(tag) + 3 > TEXT_COMPONENT_MAX) {
+        return mem_strdup(name);
+    }
+    return mem_printf("%.*s (%s)%s", (int)stem, name, tag, name + stem);
+}
+
+/* Beside a namesake it is tagged with its publisher, or with its group if the
+ * author does not tell them apart. */
+char *pending_location_new_name(const struct pending *o,
+                                const struct manifest *m)
+{
+    struct index *x = o->all->core->index;
+    const char *usual = o->file_name != NULL ? o->file_name : naming_usual(m);
+    const struct index_row *there =
+        additions_find_owner(x, o->target->directory, usual);
+    char *name = mem_strdup(usual);
+
+    if (there == NULL || strcmp(usual, naming_usual(m)) != 0) {
+        return name;
+    }
+    if (strcmp(there->by, o->by) != 0) {
+        free(name);
+        name = with_tag(usual, m->is_directory, o->attempt->publisher);
+        there = additions_find_owner(x, o->target->directory, name);
+    }
+    if (there != NULL && o->group != NULL && strcmp(there->by, o->by) == 0 &&
+        !text_equal(there->group, o->group)) {
+        free(name);
+        name = with_tag(usual, m->is_directory, o->group);
+        for (char *at = name; (at = strchr(at, '/')) != NULL;) {
+            *at = '_'; /* a group's name may have slashes */
+        }
+    }
+    return name;
+}
+
+/* The name that is asked for; NULL when any will do. Beside a namesake, or on a
+ * disk that refuses its name, the item has another one, and needs no copy. */
+const char *pending_location_name(const struct pending *o,
+                                  const struct transfer *t)
+{
+    const char *usual = naming_usual(transfer_manifest(t));
+    const char *name = o->file_name != NULL ? o->file_name : usual;
+
+    return strcmp(name, usual) == 0 &&
+                   strcmp(o->target->directory, transfer_directory(t)) == 0 &&
+                   (transfer_names_is_renamed(t) ||
+                    additions_find_owner(o->all->core->index,
+                                         o->target->directory, name) != NULL)
+               ? NULL
+               : name;
+}
+
+/* Is a copy of its item remembered at the place that it names? */
+bool pending_location_has_copy(const struct pending *o,
+                               const struct index_row *held,
+                               const char *file_name)
+{
+    struct index_row there = *held;
+    uint8_t key[ITEM_COPY_KEY];
+
+    there.directory = o->target->directory;
+    there.file_name = file_name != NULL ? file_name : held->file_name;
+    indexrow_copy_key(&there, key);
+    return item_base_load(profile_db(o->all->core->profile), key, NULL) == 0;
+}
+
+/* Does the profile know a copy of the item there? */
+static bool is_copy(const struct pending *o, const char *directory,
+                    const char *file_name)
+{
+    const struct index_row there = {.group_id = o->group_id,
+                                    .by = o->by,
+                                    .name = o->name,
+                                    .directory = directory,
+                                    .file_name = file_name};
+    uint8_t key[ITEM_COPY_KEY];
+
+    indexrow_copy_key(&there, key);
+    return index_copy_at(o->all->core->index, &o->attempt->listing, directory,
+                         file_name) != NULL ||
+           item_base_load(profile_db(o->all->core->profile), key, NULL) == 0;
+}
+
+static bool has_asked_name(const struct index_row *row, const char *file_name)
+{
+    char *listed = file_name != NULL ? standin_name(file_name) : NULL;
+    const bool has = listed == NULL || strcmp(listed, row->name) == 0
+                         ? row->has_own_name
+                         : strcmp(file_name, row->file_name) == 0;
+
+    free(listed);
+    return has;
+}
+
+struct index_row *pending_location_secondary(struct index *x,
+                                             const struct listing *l,
+                                             const char *directory,
+                                             const char *file_name)
+{
+    struct index_row *row = NULL, *newest = NULL;
+
+    while ((row = index_named_copy(x, l->name, row)) != NULL) {
+        if (row->role == INDEX_FURTHER && row->order == NULL &&
+            index_is_of(row, l) && strcmp(row->directory, directory) == 0 &&
+            has_asked_name(row, file_name) &&
+            (newest == NULL || row->serial > newest->serial)) {
+            newest = row;
+        }
+    }
+    return newest;
+}
+
+static void set_target(struct pending *o, const char *directory)
+{
+    struct pending_target *target =
+        pending_target_get(&o->all->targets, directory);
+
+    pending_target_unref(o->target);
+    o->target = target;
+}
+
+/* A place that has a row is that copy, through whichever path it is named. */
+static void respell_target(struct pending *o)
+{
+    const struct index_row *row = NULL, *found = NULL;
+
+    while (o->request != 0 && (row = index_named_copy(o->all->core->index,
+                                                      o->name, row)) != NULL) {
+        if (row->order != NULL || !index_is_of(row, &o->attempt->listing) ||
+            (o->file_name != NULL ? strcmp(o->file_name, row->file_name) != 0
+                                  : !row->has_own_name)) {
+            continue;
+        }
+        if (strcmp(row->directory, o->target->directory) == 0) {
+            return;
+        }
+        found = transfer_row_is_in(row, o->target->directory) ? row : found;
+    }
+    if (found != NULL) {
+        set_target(o, found->directory);
+    }
+}
+
+/* On the loop, so only for a command, which has just examined that place. */
+static bool has_mark(const struct pending *o, const char *path)
+{
+    const int dir =
+        o->request != 0
+            ? open(path, O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)
+            : -1;
+    uint8_t item[MARK_ITEM];
+    struct mark found;
+    const bool is_marked = dir >= 0 && mark_read(dir, ".", &found);
+
+    fd_close(dir);
+    mark_item(o->group_id, o->by, o->name, item);
+    return is_marked && memcmp(found.item, item, sizeof item) == 0;
+}
+
+static void step_out_of_copy(struct pending *o)
+{
+    const char *path = o->target->directory, *slash = strrchr(path, '/');
+    char *above;
+
+    if (slash == NULL) {
+        return;
+    }
+    above = mem_strndup(path, slash > path ? (size_t)(slash - path) : 1);
+    if (is_copy(o, above, slash + 1) || has_mark(o, path)) {
+        o->file_name = mem_strdup(slash + 1);
+        set_target(o, above);
+    }
+    free(above);
+}
+
+void pending_location_fix_target(struct pending *o, bool is_folder)
+{
+    if (!o->is_usual && o->file_name == NULL && is_folder) {
+        step_out_of_copy(o);
+    }
+    if (!o->is_usual) {
+        respell_target(o);
+    }
+}

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: MIT */
+/* pending_older: finds the older version that a download updates. No I/O. */
+#ifndef P2P_ENGINE_PENDING_OLDER_H
+#define P2P_ENGINE_PENDING_OLDER_H
+
+#include <stdbool.h>
+
+struct group;
+struct index_row;
+struct pending;
+struct transfer;
+
+bool pending_is_at_target(const struct pending *o, const struct index_row *row);
+
+/* The row of another version of its item where the download wants that: the
+ * newest there, and a download rather than an original, except in a turn. NULL
+ * when there is none, or a pinned download is for an older one. */
+struct index_row *pending_older(const struct pending *o);
+
+/* May the version and manifest of its attempt change `older`? 0, or a code with
+ * the attempt's error. */
+int pending_older_check(struct pending *o, const struct transfer *older,
+                        const struct group *g);
+
+/* Is `row` an original that `o` updates, rather than any download? */
+bool pending_is_turn(const struct pending *o, const struct index_row *row);
+
+#endif /* P2P_ENGINE_PENDING_OLDER_H */

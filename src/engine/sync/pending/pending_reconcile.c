@@ -1,0 +1,928 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/pending/pending_reconcile.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/copylock.h"
+#include "engine/core/state/task.h"
+#include "engine/group/history/group.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/local/store/place.h"
+#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/pending/pending_attempt.h"
+#include "engine/sync/pending/pending_decide.h"
+#include "engine/sync/pending/pending_hidden.h"
+#include "engine/sync/pending/pending_older.h"
+#include "engine/sync/pending/pending_location.h"
+#include "engine/sync/pending/pending_target.h"
+#include "engine/sync/pending/original.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_ask.h"
+#include "engine/sync/transfer/transfer_choice.h"
+#include "engine/sync/transfer/transfer_further.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_update.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+#include "util/log.h"
+
+enum {
+    LOOK_VALID_MS = 1000, /* a look at the target, for orders of a batch */
+    ABSENCES_MAX = 3,     /* a disk that was mounted anew is absent at first */
+};
+
+/* ---- Abandoned downloads ------------------------------------------------ */
+
+/* An unfinished main copy that this download may overrule, or NULL. */
+static struct index_row *find_unfinished(const struct pending *o)
+{
+    struct index_row *row =
+        o->is_interactive && o->attempt->is_listed
+            ? index_main(o->all->core->index, &o->attempt->listing,
+                         INDEX_DOWNLOAD)
+            : NULL;
+
+    return row != NULL && row->order == NULL &&
+                   row->state == INDEX_INCOMPLETE &&
+                   !o->all->follower->has_rule(o->all->follower_arg, row)
+               ? row
+               : NULL;
+}
+
+/* If a subcommand has had to start the engine, nothing was running before. */
+static bool is_abandoned(const struct pending *o, const struct index_row *row)
+{
+    return row != NULL && row == find_unfinished(o) && row->transfer != NULL &&
+           transfer_choice_is_abandoned(
+               row->transfer, o->request != 0 &&
+                                  o->request >> COMMAND_FRONT_SHIFT == 0 &&
+                                  !core_is_of_screen(o->all->core, o->request));
+}
+
+static void replace_selection(const struct pending *o,
+                              const struct index_row *row,
+                              const struct bitfield *files)
+{
+    if (o->only != NULL && is_abandoned(o, row) &&
+        transfer_choice_narrow(row->transfer, files)) {
+        const char *text =
+            _("This selection replaces that of the unfinished download");
+
+        task_set_text(o->all->core, o->request, text);
+        core_notice(o->all->core, NOTICE_INFO, row->group, row->name, "%s: %s",
+                    row->name, text);
+    }
+}
+
+/* A named destination takes the role of an abandoned main copy. Returns false
+ * until that copy is open, since only then can it be judged. */
+static bool replace_destination(struct pending *o)
+{
+    struct index_row *row = find_unfinished(o);
+
+    if (row == NULL || (o->is_usual && o->only == NULL)) {
+        return true;
+    }
+    if (transfer_must_wait(o->all->core, row) ||
+        (transfer_of(o->all->core, row) != NULL &&
+         transfer_is_opening(row->transfer))) {
+        return false;
+    }
+    if (!o->is_usual && !pending_is_at_target(o, row) &&
+        o->attempt->err.code == 0 && is_abandoned(o, row)) {
+        o->attempt->claim = ITEM_CLAIM_ALWAYS;
+        transfer_choice_give_way(row->transfer);
+    }
+    return true;
+}
+
+/* ---- Downloading -------------------------------------------------------- */
+
+/* The choice of an earlier download is added, if it is right. NULL: all. */
+static struct bitfield *choose_files(struct pending *o)
+{
+    const struct manifest *m = o->attempt->manifest;
+    struct bitfield *files = NULL, *both;
+
+    (void)choice_parse(m, o->only, &files, &(struct err){0});
+    if (pending_store_twin(o) != NULL && pending_store_keep(o, NULL) &&
+        choice_parse(m, o->only, &both, &(struct err){0}) == 0) {
+        bitfield_free(files);
+        files = both;
+    }
+    if (bitfield_is_full(files) && !choice_has_wildcard(o->only)) {
+        bitfield_free(files);
+        files = NULL;
+    }
+    return files;
+}
+
+/* The row at its place is gone or of no use; or the main copy is gone. */
+static void forget(struct pending *o, struct index_row *row)
+{
+    struct pending_attempt *a = o->attempt;
+
+    if (transfer_is_going(row->transfer)) {
+        return;
+    }
+    if (index_key_equal(&a->forgotten, &row->key)) {
+        pending_attempt_fail(o, P2P_EBUSY,
+                             _("its earlier copy could not be forgotten"));
+        return;
+    }
+    if (row->role == INDEX_MAIN && !o->is_usual &&
+        !pending_is_at_target(o, row)) {
+        char *text = mem_printf(
+            _("%s/%s is missing, so the new place is the main copy now"),
+            row->directory, row->file_name);
+
+        task_set_text(o->all->core, o->request, text);
+        free(text);
+    }
+    a->forgotten = row->key;
+    a->look = (struct pending_look){0};
+    transfer_pool_forget(o->all->core, row, 0);
+    timer_start(o->all->soon, 0);
+}
+
+/* False when a further copy lies there, which comes first. */
+static bool choose_place(struct pending *o, const struct index_row *older)
+{
+    struct pending_attempt *a = o->attempt;
+    struct index_row *there;
+
+    if (older != NULL) {
+        mem_set_string(&a->directory, older->directory);
+        mem_set_string(&a->file_name, older->file_name);
+        return true;
+    }
+    if (!o->is_followed) {
+        mem_set_string(&a->directory, o->target->directory);
+        free(a->file_name);
+        a->file_name = pending_location_new_name(o, a->manifest);
+    }
+    there = pending_location_secondary(o->all->core->index, &a->listing,
+                                       a->directory, a->file_name);
+    if (there == NULL) {
+        return true;
+    }
+    if (o->is_usual || o->is_followed) {
+        forget(o, there);
+    } else {
+        mem_set_string(&o->file_name, a->file_name);
+        timer_start(o->all->soon, 0);
+    }
+    return false;
+}
+
+/* A named place has the main copy only if the item has no other. */
+static void choose_role(const struct pending *o, const struct index_row *older,
+                        struct item_record *r)
+{
+    const struct pending_attempt *a = o->attempt;
+
+    if (older != NULL) {
+        r->role = (enum index_role)older->role;
+        if (r->role == INDEX_FURTHER) {
+            r->claim = a->claim;
+        }
+    } else if (!o->is_usual && !o->is_followed &&
+               (a->claim == ITEM_CLAIM_NONE ||
+                pending_attempt_held(o) != NULL ||
+                index_main(o->all->core->index, &a->listing, INDEX_DOWNLOAD) !=
+                    NULL)) {
+        r->role = INDEX_FURTHER;
+        r->claim = a->claim;
+    }
+}
+
+/* A new main copy has at least the files of the changed one that it replaces.
+ */
+static void inherit_choice(const struct pending *o, struct item_record *r)
+{
+    const struct index_row *held = pending_attempt_held(o);
+
+    if (r->chosen == NULL || o->attempt->claim != ITEM_CLAIM_ALWAYS ||
+        held == NULL || held->is_away || held->transfer == NULL ||
+        is_abandoned(o, held)) {
+        return;
+    }
+    if (transfer_chosen(held->transfer) != NULL) {
+        choice_add(r->chosen, transfer_chosen(held->transfer));
+    } else {
+        bitfield_free(r->chosen);
+        r->chosen = NULL;
+    }
+}
+
+/* A share makes the user's own download an original, with the files as they
+ * are. */
+static bool is_locked(const struct pending *o, const struct index_row *row)
+{
+    const struct core *c = o->all->core;
+    unsigned scope = COPYLOCK_FILES;
+
+    if (!row->is_original && text_equal(row->by, profile_user_id(c->profile))) {
+        scope |= COPYLOCK_SHARING;
+    }
+    return copylocks_is_wanted(transfer_pool_locks(c), row->copy, scope);
+}
+
+/* Whether a command has the chosen place, or a role that this copy may get. */
+static bool is_place_locked(const struct pending *o,
+                            const struct index_row *older)
+{
+    const struct pending_attempt *a = o->attempt;
+    struct item_record r = {0};
+    struct index_row row = {.group_id = a->listing.group,
+                            .by = a->listing.by,
+                            .name = a->manifest->name,
+                            .directory = a->directory,
+                            .file_name = a->file_name};
+    unsigned scope = COPYLOCK_FILES;
+
+    choose_role(o, older, &r);
+    if (r.role == INDEX_MAIN || r.claim != ITEM_CLAIM_NONE) {
+        scope |= COPYLOCK_MAIN;
+    }
+    /* The share of a revert goes on after `remove` has taken the row. */
+    if (text_equal(row.by, profile_user_id(o->all->core->profile))) {
+        scope |= COPYLOCK_SHARING;
+    }
+    indexrow_copy_key(&row, row.copy);
+    return copylocks_is_wanted(transfer_pool_locks(o->all->core), row.copy,
+                               scope);
+}
+
+/* Store --keep or --no-keep for a new copy. Without either, an earlier --keep
+ * at this place lasts if that copy was only forgotten, or left kept files. */
+static void choose_keeping(const struct pending *o, struct item_record *r)
+{
+    struct profiledb *db = profile_db(o->all->core->profile);
+
+    item_set_key(r);
+    if (o->keep != KEEP_UNSET || kept_choice(db, r->copy) == KEEP_OFF ||
+        (kept_totals(db, r->copy).files == 0 &&
+         item_base_load(db, r->copy, NULL) == P2P_ENOENT)) {
+        kept_set_choice(db, r->copy, o->keep);
+    }
+}
+
+static void adopt(struct pending *o, const struct index_row *older)
+{
+    struct pending_attempt *a = o->attempt;
+    struct core *c = o->all->core;
+    const bool is_original = older != NULL && older->is_original;
+    const bool is_mine =
+        is_original ||
+        (older != NULL && text_equal(older->by, profile_user_id(c->profile)));
+    struct item_record *r;
+
+    if (is_mine && copylocks_is_wanted(transfer_pool_locks(c), older->copy,
+                                       COPYLOCK_SHARING)) {
+        return; /* that may give it another version */
+    }
+    replace_selection(o, older, NULL);
+    if (older != NULL && !transfer_update_prepare(older->transfer)) {
+        a->look = (struct pending_look){0}; /* the next waits for its files */
+        return;
+    }
+    if (!choose_place(o, older) || is_place_locked(o, older)) {
+        return;
+    }
+    r = mem_calloc(1, sizeof *r);
+    choose_role(o, older, r);
+    r->is_original = is_original;
+    r->is_adopted = is_original && !o->is_followed; /* whatever lies there */
+    r->mode = o->is_followed || is_original ? ITEM_FOLLOW : ITEM_FETCH;
+    r->chosen = choose_files(o);
+    inherit_choice(o, r);
+    choice_add_patterns(&r->patterns, a->manifest, o->only);
+    if (r->patterns != NULL) { /* release 0.6 would drop them */
+        (void)profile_raise_format(c->profile, NULL);
+    }
+    r->directory = mem_strdup(a->directory);
+    r->file_name = mem_strdup(a->file_name);
+    r->entry = older == NULL
+                   ? pending_location_entry(o, r->directory, r->file_name)
+               : o->adopts && !is_original ? ITEM_ENTER_ANY
+                                           : ITEM_ENTER_COPY;
+    r->is_sequential = o->is_sequential;
+    r->lacks_consent = pending_hidden_are_unasked(o, older);
+    r->group = mem_strdup(o->group);
+    r->name = mem_strdup(a->manifest->name);
+    r->listing = a->listing;
+    memcpy(r->publisher, a->publisher, sizeof r->publisher);
+    r->is_ordered = o->is_stored && o->request == 0;
+    r->manifest = a->manifest;
+    a->manifest = NULL;
+    if (older == NULL && r->manifest->is_directory) {
+        choose_keeping(o, r);
+    }
+    a->is_new = true;
+    a->is_update = older != NULL;
+    pending_attempt_hand_over(o);
+    a->row = transfer_download(c, r, o, o->request);
+    core_stir(c);
+}
+
+static int check_manifest(const struct pending *o, const struct group *g)
+{
+    const struct manifest *m = o->attempt->manifest;
+    struct index *x = o->all->core->index;
+    struct err *e = &o->attempt->err;
+
+    if (m->root_pem == NULL || strcmp(m->root_pem, group_root_pem(g)) != 0) {
+        return err_set(e, P2P_EVERIFY,
+                       _("the item was not made for this group: it has "
+                         "another group's certificate"));
+    }
+    return index_wanted(x, o->hash) != NULL ? 0 : index_check_room(x, 1, e);
+}
+
+static void on_admitted(void *arg, const struct err *e, const char *directory,
+                        const char *file_name)
+{
+    struct pending *o = pending_attempt_resume(arg);
+
+    if (o == NULL || e == NULL) {
+        return;
+    }
+    if (e->code != 0) {
+        o->attempt->err = *e;
+        pending_attempt_refuse(o);
+    } else {
+        o->attempt->directory = mem_strdup(directory);
+        o->attempt->file_name = mem_strdup(file_name);
+        pending_reconcile(o, NULL);
+    }
+}
+
+static void ask_follower(struct pending *o)
+{
+    const struct pending_request w = {.directory = o->target->directory,
+                                      .file_name = o->file_name};
+
+    o->all->follower->admit(o->all->follower_arg, &w, &o->attempt->listing,
+                            o->attempt->manifest, on_admitted,
+                            pending_attempt_await(o, false));
+}
+
+static void on_group(void *arg, int code, const char *text, struct group *g)
+{
+    struct pending *o = pending_attempt_resume(arg);
+
+    if (o != NULL && code != 0) {
+        pending_attempt_fail(o, code, text);
+    } else if (o != NULL) {
+        pending_reconcile(o, g);
+    }
+}
+
+static void on_manifest(void *arg, int code, const char *text,
+                        struct manifest *m)
+{
+    struct pending_attempt *a = arg;
+
+    a->manifest = m;
+    on_group(a, code, text, NULL);
+}
+
+/* A command on a full disk gets a transfer all the same, which waits. */
+static bool is_target_ready(struct pending *o)
+{
+    enum pending_cause cause;
+
+    if (!pending_target_is_fresh(o->target,
+                                 o->attempt->begun_ms -
+                                     (o->request != 0 ? 0 : LOOK_VALID_MS))) {
+        return false;
+    }
+    cause = pending_attempt_disk_cause(o);
+    if (cause == PENDING_NO_DISK) {
+        pending_attempt_set_error(o, P2P_EIO, o->target->mount.text);
+    } else if (cause != PENDING_NO_CAUSE && o->request == 0) {
+        pending_attempt_set_error(o, P2P_ENOSPC, NULL);
+    } else {
+        return true;
+    }
+    pending_attempt_defer(o, cause);
+    return false;
+}
+
+/* The main copy, if a further one is to get the version that it has. Then
+ * neither the tracker nor the group is needed. */
+static struct index_row *find_source(const struct pending *o)
+{
+    struct index_row *row = pending_attempt_held(o);
+
+    return o->attempt->claim == ITEM_CLAIM_NONE && row != NULL &&
+                   !row->is_away && !transfer_row_is_unreadable(row)
+               ? row
+               : NULL;
+}
+
+/* Has it a manifest that it may download? `older` is the version at the place,
+ * or NULL. Otherwise it is asked for, or the download ends. */
+static bool is_checked(struct pending *o, const struct index_row *older,
+                       const struct group *ready)
+{
+    struct pending_attempt *a = o->attempt;
+    struct index_row *source = find_source(o);
+    const bool replaces_main = older != NULL && older->role == INDEX_MAIN;
+    struct bitfield *files = NULL;
+
+    if (a->manifest == NULL && source != NULL) {
+        if (transfer_must_wait(o->all->core, source)) {
+            return false;
+        }
+        a->manifest = transfer_read_manifest(o->all->core, source);
+    }
+    if (a->manifest == NULL) {
+        inquiry_add(o->all->core, &a->listing, on_manifest,
+                    pending_attempt_await(o, true));
+        timer_start(o->all->soon, 0);
+    } else if (ready == NULL && (source == NULL || replaces_main)) {
+        group_need(o->all->core, o->group, on_group,
+                   pending_attempt_await(o, true));
+    } else if (replaces_main &&
+               pending_older_check(o, older->transfer, ready) < 0) {
+        pending_attempt_refuse(o);
+    } else if (source == NULL && pending_hidden_refuse(o, older)) {
+        return false;
+    } else if ((source != NULL ? index_check_room(o->all->core->index,
+                                                  older == NULL, &a->err)
+                               : check_manifest(o, ready)) < 0 ||
+               choice_parse(a->manifest, o->only, &files, &a->err) < 0) {
+        pending_attempt_refuse(o);
+    } else {
+        bitfield_free(files);
+        return true;
+    }
+    return false;
+}
+
+static void fetch(struct pending *o, const struct index_row *older,
+                  const struct group *ready)
+{
+    const bool is_local = find_source(o) != NULL;
+
+    if (o->attempt->err.code != 0 && !is_local) {
+        pending_attempt_give_up(o); /* the stored list has named it */
+    } else if ((!is_local && !is_target_ready(o)) ||
+               !is_checked(o, older, ready)) {
+        return;
+    } else if (o->is_followed && o->attempt->directory == NULL) {
+        ask_follower(o);
+    } else {
+        adopt(o, older);
+    }
+}
+
+/* ---- What is here ------------------------------------------------------- */
+
+/* The main row that it is about. While no list is confirmed, the version that
+ * is here counts. */
+static struct index_row *find_main(const struct pending *o)
+{
+    const struct pending_attempt *a = o->attempt;
+    struct index_row *row = a->is_listed ? pending_attempt_held(o) : NULL;
+    struct index_row *older = a->is_listed ? pending_older(o) : NULL;
+    const struct group *g;
+
+    if (older != NULL &&
+        (row == NULL ||
+         ((!o->is_usual || pending_is_turn(o, older)) &&
+          row->state == INDEX_COMPLETE && !row->is_original &&
+          !index_is_at(older, row->directory, row->file_name)))) {
+        return older;
+    }
+    if (row != NULL || a->err.code == 0 || a->err.code == P2P_ECANCELED ||
+        a->err.code == P2P_EINVAL || (o->request == 0 && o->by != NULL)) {
+        return row;
+    }
+    row = transfer_row_named(o->all->core, o->group, a->words);
+    g = row != NULL ? group_find(o->all->core, row->group) : NULL;
+    return g == NULL || strcmp(group_roster(g)->group, row->group_id) == 0
+               ? row
+               : NULL;
+}
+
+/* From now on it wants the version of `row`. */
+static void take_version(struct pending *o, const struct index_row *row)
+{
+    struct pending_attempt *a = o->attempt;
+
+    /* A download may know its version, while this attempt has found no listing.
+     */
+    if ((memcmp(row->hash, o->hash, INDEX_HASH) != 0 ||
+         a->listing.hash[0] == '\0') &&
+        transfer_row_listing(o->all->core, row, &a->listing)) {
+        (void)snprintf(a->publisher, sizeof a->publisher, "%s", row->publisher);
+        mem_set_string(&o->group, row->group);
+        pending_store_bind(o, &a->listing);
+        manifest_free(a->manifest);
+        a->manifest = NULL;
+        a->is_listed = true;
+    }
+}
+
+/* The row that decides: the one at its place, or else the main copy's. */
+static struct index_row *find_row(struct pending *o)
+{
+    struct index_row *row = find_main(o), *further;
+    struct listing l = o->attempt->listing;
+
+    if (row != NULL && row == pending_older(o)) {
+        return row;
+    }
+    if (row != NULL) {
+        indexrow_listing(row, &l);
+    }
+    further =
+        (row != NULL || o->attempt->is_listed) && !o->is_usual &&
+                !o->is_followed
+            ? pending_location_secondary(o->all->core->index, &l,
+                                         o->target->directory, o->file_name)
+            : NULL;
+    if (further == NULL) {
+        return o->attempt->claim == ITEM_CLAIM_VACANT || o->is_usual ||
+                       (row != NULL && pending_is_at_target(o, row))
+                   ? row
+                   : NULL;
+    }
+    if (row != NULL && memcmp(further->hash, o->hash, INDEX_HASH) != 0 &&
+        (row->serial >= further->serial || o->is_pinned)) {
+        take_version(o, row);
+    }
+    return further;
+}
+
+/* An update without --only keeps its choice. */
+static void wait_for(struct pending *o, const struct index_row *row)
+{
+    struct pending_attempt *a = o->attempt;
+    struct transfer *t = row->transfer;
+    struct transfer_ask ask = {.order = o};
+
+    if (choice_has_wildcard(o->only) && transfer_is_opening(t)) {
+        return; /* the opening would overwrite the patterns in its record */
+    }
+    if (!o->is_followed && (o->only != NULL || !transfer_is_update(t)) &&
+        choice_parse(transfer_manifest(t), o->only, &ask.files, &a->err) < 0) {
+        pending_attempt_refuse(o);
+        return;
+    }
+    if (ask.files != NULL) {
+        replace_selection(o, row, ask.files);
+        transfer_choice_note_patterns(t, o->only);
+    }
+    if (o->is_sequential) {
+        transfer_choice_in_order(t, 0);
+    }
+    if (row->role == INDEX_FURTHER && row->is_withdrawn && a->err.code == 0) {
+        transfer_set_listing(t, &a->listing, a->publisher);
+    }
+    pending_attempt_hand_over(o);
+    a->row = row->key;
+    a->has_resumed = row->is_paused || row->state == INDEX_COMPLETE;
+    a->has_joined_rule = transfer_is_of_rule(t);
+    transfer_wait_for(t, &ask, o->request);
+    bitfield_free(ask.files);
+}
+
+/* A version has one main copy, so one elsewhere becomes a further copy. */
+static void update(struct pending *o, const struct index_row *older,
+                   const struct group *ready)
+{
+    struct index_row *elsewhere =
+        older->role == INDEX_MAIN ? pending_attempt_held(o) : NULL;
+    struct pending_target *target =
+        pending_target_get(&o->all->targets, older->directory);
+
+    o->is_usual &= target == o->target;
+    pending_target_unref(o->target);
+    o->target = target;
+    mem_set_string(&o->file_name, older->file_name);
+    if (o->cause ==
+        PENDING_SLOW_TRACKER) { /* kept before its place was known */
+        (void)pending_store_keep(o, NULL);
+    }
+    if (elsewhere == NULL) {
+        fetch(o, older, ready);
+    } else if (is_checked(o, older, ready)) {
+        transfer_further_set_role(o->all->core, elsewhere, INDEX_FURTHER);
+        timer_start(o->all->soon, 0);
+    }
+}
+
+static void explain_refusal(struct pending *o, const struct pending_facts *f)
+{
+    if (f->is_forbidden) {
+        pending_attempt_set_error(o, P2P_EACCES,
+                                  transfer_reason(f->held->transfer));
+    } else if (f->held != NULL && f->place == PLACE_MISSING && f->is_followed) {
+        err_set(&o->attempt->err, P2P_ENOENT,
+                _("%s/%s was deleted or moved; 'get' brings it back"),
+                f->held->directory, f->held->file_name);
+    } else if (f->is_older && o->only != NULL &&
+               original_is_mine(o->all->core, f->held)) {
+        err_set(&o->attempt->err, P2P_EEXIST,
+                _("%s/%s is your original, and takes only whole versions; "
+                  "download single files to another place"),
+                f->held->directory, f->held->file_name);
+    } else if (f->is_older) {
+        err_set(&o->attempt->err, P2P_EEXIST,
+                _("%s/%s is an original, not a download, and is never updated; "
+                  "download the new version to another place"),
+                f->held->directory, f->held->file_name);
+    }
+}
+
+/* A command that is refused forgets nothing. One that has to wait for the
+ * tracker needs the row. */
+static void replace(struct pending *o, struct index_row *row,
+                    const struct group *ready)
+{
+    struct pending_attempt *a = o->attempt;
+
+    if (a->manifest == NULL && row->transfer != NULL &&
+        memcmp(row->hash, o->hash, INDEX_HASH) == 0) {
+        a->manifest = manifest_ref(transfer_manifest(row->transfer));
+    }
+    if (a->err.code != 0 || is_checked(o, NULL, ready)) {
+        a->claim = row->role == INDEX_FURTHER && o->adopts &&
+                           pending_attempt_held(o) == NULL
+                       ? ITEM_CLAIM_VACANT
+                       : a->claim;
+        forget(o, row);
+    }
+}
+
+static void copy(struct pending *o, const struct pending_facts *f,
+                 enum item_claim claim, const struct group *ready)
+{
+    const struct transfer *t = f->held->transfer;
+    struct index_row *older = pending_older(o);
+
+    /* It may yet turn out to be changed, or fail to be made. */
+    if (((f->is_on_same_disk || f->held->is_original) &&
+         transfer_state(t) == TRANSFER_CHECKING) ||
+        transfer_is_being_created(t)) {
+        return;
+    }
+    /* An original has the version, so a download at the place yields its role.
+     */
+    if (f->held->is_original && older != NULL && !older->is_original &&
+        pending_is_at_target(o, older)) {
+        if (!transfer_is_going(older->transfer) && !is_locked(o, older)) {
+            transfer_further_set_role(o->all->core, older, INDEX_FURTHER);
+            timer_start(o->all->soon, 0);
+        }
+        return;
+    }
+    o->attempt->claim = claim;
+    take_version(o, f->held);
+    if (o->attempt->manifest == NULL) {
+        o->attempt->manifest = manifest_ref(transfer_manifest(t));
+    }
+    fetch(o, NULL, ready);
+}
+
+static void miss_disk(struct pending *o, const struct index_row *further)
+{
+    char *why;
+
+    if (++o->attempt->absences < ABSENCES_MAX) {
+        o->attempt->look = (struct pending_look){0};
+        timer_start(o->all->soon, 0);
+    } else if (find_source(o) != NULL || is_target_ready(o)) {
+        why = place_missing_text(further->directory, further->file_name);
+        pending_attempt_fail(o, P2P_ENOENT,
+                             o->target->mount.code != 0 ? o->target->mount.text
+                                                        : why);
+        free(why);
+    }
+}
+
+/* The same as choose_keeping() for a copy that exists. False if refused. */
+static bool change_keeping(struct pending *o, const struct index_row *row)
+{
+    if (o->keep == KEEP_ON && row->is_original) {
+        pending_attempt_fail(
+            o, P2P_EINVAL,
+            _("--keep is for downloads, and this is an original"));
+        return false;
+    }
+    if (o->keep != KEEP_UNSET) {
+        kept_set_choice(profile_db(o->all->core->profile), row->copy, o->keep);
+    }
+    return true;
+}
+
+static void decide(struct pending *o, struct index_row *row,
+                   enum place_state place, const struct group *ready)
+{
+    struct transfer *t =
+        place != PLACE_MISSING ? transfer_of(o->all->core, row) : NULL;
+    const bool is_further = row != NULL && row->role == INDEX_FURTHER;
+    const bool names_place = row != NULL && !is_further && !o->is_usual;
+    const struct pending_facts facts = {
+        .listed = o->attempt->is_listed ? &o->attempt->listing : NULL,
+        .held = row,
+        .place = t != NULL ? place : PLACE_MISSING, /* or has no record */
+        .directory = names_place ? o->target->directory : NULL,
+        .file_name = t != NULL ? pending_location_name(o, t) : NULL,
+        .is_changed =
+            t != NULL && !row->is_original &&
+            (place == PLACE_PARTLY ||
+             (transfer_was_complete(t) && !transfer_is_complete(t))) &&
+            !pending_location_has_copy(o, row, pending_location_name(o, t)),
+        .is_on_same_disk =
+            t != NULL && names_place && !o->is_followed &&
+            place != PLACE_UNMOUNTED &&
+            place_is_on_disk_of(o->target->directory, row->directory),
+        .adopts = o->adopts && row != NULL && pending_is_at_target(o, row) &&
+                  (!is_further || o->attempt->err.code == 0),
+        .is_older = row != NULL && o->attempt->is_listed &&
+                    memcmp(row->hash, o->hash, INDEX_HASH) != 0 &&
+                    (is_further || row == pending_older(o)),
+        .is_forbidden = row != NULL && transfer_is_forbidden(row->transfer),
+        .is_followed = o->is_followed,
+        .updates_original =
+            o->updates_original && original_is_mine(o->all->core, row),
+    };
+    static const char *const verdicts[] = {
+        [PENDING_DOWNLOAD] = "download it",
+        [PENDING_LEAVE] = "it is in place already",
+        [PENDING_COPY] = "make another copy",
+        [PENDING_TAKE_OVER] = "make a new main copy",
+        [PENDING_UPDATE] = "update the copy",
+        [PENDING_REFUSE] = "refuse",
+    };
+    enum pending_verdict verdict;
+
+    if (is_further) {
+        const bool returns =
+            facts.listed != NULL &&
+            transfer_further_may_return(o->all->core, row, facts.listed);
+
+        o->attempt->claim = returns ? ITEM_CLAIM_ALWAYS : ITEM_CLAIM_NONE;
+    }
+    if (is_further && place == PLACE_UNMOUNTED) {
+        miss_disk(o, row);
+        return;
+    }
+    verdict = pending_decide(&facts);
+    log_trace("decide", "request for %s: %s", o->name, verdicts[verdict]);
+    assert(row != NULL || verdict == PENDING_DOWNLOAD ||
+           verdict == PENDING_REFUSE);
+    if ((verdict == PENDING_UPDATE || verdict == PENDING_LEAVE) &&
+        !change_keeping(o, row)) {
+        return;
+    }
+    switch (verdict) {
+    case PENDING_DOWNLOAD:
+        if (row != NULL) {
+            replace(o, row, ready);
+        } else {
+            fetch(o, NULL, ready);
+        }
+        break;
+    case PENDING_UPDATE:
+        update(o, row, ready);
+        break;
+    case PENDING_LEAVE:
+        wait_for(o, row);
+        break;
+    case PENDING_COPY:
+        /* An older row at the place is updated once this one is complete. */
+        if (row->state != INDEX_INCOMPLETE || pending_older(o) == NULL) {
+            copy(o, &facts, ITEM_CLAIM_NONE, ready);
+        }
+        break;
+    case PENDING_TAKE_OVER:
+        copy(o, &facts, ITEM_CLAIM_ALWAYS, ready);
+        break;
+    case PENDING_REFUSE:
+        explain_refusal(o, &facts);
+        pending_attempt_give_up(o);
+        break;
+    }
+}
+
+static void on_looked(void *arg, enum place_state place, const char *why)
+{
+    struct pending *o = pending_attempt_resume(arg);
+    const struct index_row *row;
+
+    (void)why;
+    if (o == NULL) {
+        return;
+    }
+    row = index_find(o->all->core->index, &o->attempt->look.row);
+    o->attempt->look.place = place;
+    o->attempt->look.was_away = row != NULL && row->is_away;
+    pending_reconcile(o, NULL);
+}
+
+/* Another look could begin another check, so one serves while it holds. */
+static bool look_holds(const struct pending_look *l,
+                       const struct index_row *row)
+{
+    return index_key_equal(&l->row, &row->key) && l->was_away == row->is_away;
+}
+
+/* Scripts of 0.1, which had no versions, expect each item where they run. */
+static void on_lineage(void *arg, int code, const char *text,
+                       struct manifest *m)
+{
+    struct pending_attempt *a = arg;
+    struct pending *o;
+
+    a->manifest = m;
+    o = pending_attempt_resume(a);
+    if (o == NULL) {
+        return;
+    }
+    if (code != 0) {
+        pending_attempt_fail(o, code, text);
+        return;
+    }
+    o->is_anew = !m->has_base;
+    if (o->is_anew) {
+        pending_target_unref(o->target);
+        o->target = pending_target_get(&o->all->targets, o->anew_directory);
+        mem_set_string(&o->file_name, NULL);
+        o->is_usual = true;
+    }
+    pending_reconcile(o, NULL);
+}
+
+/* Serials alone do not tell: upkeep.c gives an old copy the new listing. */
+static bool has_copy_since_listing(const struct pending *o)
+{
+    const struct listing *l = &o->attempt->listing;
+    const struct index_row *row = NULL;
+
+    while ((row = index_with_hash(o->all->core->index, o->hash, row)) != NULL) {
+        if (row->state == INDEX_COMPLETE && row->serial >= l->serial &&
+            !row->is_shared_anew) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void pending_reconcile(struct pending *o, const struct group *ready)
+{
+    struct pending_attempt *a = o->attempt;
+    struct index_row *row;
+
+    if (!replace_destination(o)) {
+        return;
+    }
+    row = find_row(o);
+    if (o->anew_directory != NULL && row != NULL &&
+        row == pending_attempt_held(o) && row->state == INDEX_COMPLETE &&
+        a->is_listed && !has_copy_since_listing(o)) {
+        o->is_usual =
+            false; /* the same content was shared anew: it is copied */
+    }
+    if (o->anew_directory != NULL && a->manifest == NULL && a->err.code == 0 &&
+        row != NULL && pending_attempt_held(o) == NULL) {
+        inquiry_start(o->all->core, &a->listing, on_lineage,
+                      pending_attempt_await(o, true));
+    } else if (row != NULL &&
+               (transfer_is_going(row->transfer) || is_locked(o, row))) {
+        a->look = (struct pending_look){0};
+    } else if (row == NULL || (row->transfer != NULL &&
+                               transfer_is_being_created(row->transfer))) {
+        decide(o, row, PLACE_HERE, ready);
+    } else if (!look_holds(&a->look, row)) {
+        a->look.row = row->key;
+        /* An update finds the changed files itself. */
+        places_look_if(o->all->core, row,
+                       !o->is_followed || !a->is_listed ||
+                           row == pending_attempt_held(o),
+                       on_looked, pending_attempt_await(o, false));
+    } else if (a->look.place == PLACE_MISSING ||
+               !transfer_must_wait(o->all->core, row)) {
+        decide(o, row, a->look.place, ready);
+    }
+}

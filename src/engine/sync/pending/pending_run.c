@@ -1,0 +1,355 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/pending/pending_run.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/diary/updatenews.h"
+#include "engine/core/state/task.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/route.h"
+#include "engine/sync/pending/pending_attempt.h"
+#include "engine/sync/pending/pending_location.h"
+#include "engine/sync/pending/pending_reconcile.h"
+#include "engine/sync/pending/pending_search.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_further.h"
+#include "engine/sync/transfer/transfer_queue.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "wire/manifest.h"
+
+enum { SUCCESSOR_MS = 3000 /* from a withdrawal to the next version */ };
+
+/* ---- The file list ------------------------------------------------------ */
+
+static const struct catalog_file *choose(const struct pending *o,
+                                         const struct catalog *k, struct err *e)
+{
+    const struct catalog_file *f;
+
+    if (o->by == NULL) {
+        return catalog_choose(k, o->name, e);
+    }
+    for (f = catalog_named(k, o->name); f != NULL; f = catalog_next_named(f)) {
+        struct listing l = catalog_listing(f);
+
+        if (f->publisher != NULL && strcmp(f->by, o->by) == 0 &&
+            (o->is_pinned ? f->serial == o->serial
+                          : !catalog_is_older(k, &l))) {
+            return f;
+        }
+    }
+    err_set(e, P2P_ENOENT, _("it is no longer shared with %s"), o->group);
+    return NULL;
+}
+
+static void set_version(struct pending *o, const struct listing *l,
+                        const char *publisher, bool is_folder)
+{
+    struct pending_attempt *a = o->attempt;
+
+    a->is_listed = true;
+    o->is_anew = false;
+    a->listing = *l;
+    snprintf(a->publisher, sizeof a->publisher, "%s", publisher);
+    pending_store_bind(o, l);
+    pending_store_inherit_place(o);
+    pending_location_fix_target(o, is_folder);
+}
+
+/* Words that name no item may be FOLDER/INSIDE, which means --only. */
+static bool take_inside(struct pending *o, const struct catalog *k)
+{
+    const size_t length = o->by == NULL && o->only == NULL
+                              ? catalog_folder_length(k, o->name)
+                              : 0;
+
+    if (length > 0) {
+        o->only = mem_strdup(o->name + length + 1);
+        o->name[length] = '\0';
+        o->updates_original = false;
+        mem_set_string(&o->attempt->words, o->name);
+        o->attempt->err = (struct err){0};
+    }
+    return length > 0;
+}
+
+static void ask_list(struct pending *o);
+
+static void take_list(struct pending *o, const struct catalog *k, struct err *e)
+{
+    const struct catalog_file *f = k != NULL ? choose(o, k, e) : NULL;
+
+    if (f == NULL && k != NULL && e->code == P2P_ENOENT && take_inside(o, k)) {
+        ask_list(o);
+        return;
+    }
+    if (f != NULL) {
+        struct listing l = catalog_listing(f);
+
+        o->is_pinned |= listing_name_in(o->name) != o->name &&
+                        strncmp(o->name, f->hash, LISTING_HASH_SHORT) == 0;
+        o->is_unlisted = f->is_nearby;
+        set_version(o, &l, f->publisher, f->is_directory);
+    } else if (k != NULL && o->by != NULL && o->request == 0 &&
+               (o->is_unlisted || !route_is_open(o->all->core, o->group))) {
+        /* It is not withdrawn: its holders are off, or have yet to list it. */
+        pending_attempt_defer(o, o->is_unlisted ? PENDING_NO_HOLDER
+                                                : PENDING_NO_TRACKER);
+        return;
+    }
+    pending_reconcile(o, NULL);
+}
+
+static void on_stored_list(void *arg, int code, const char *text,
+                           const struct catalog *k)
+{
+    struct pending *o = pending_attempt_resume(arg);
+
+    (void)code;
+    (void)text;
+    if (o != NULL) {
+        take_list(o, k, &(struct err){0});
+    }
+}
+
+static void on_list(void *arg, int code, const char *text,
+                    const struct catalog *k)
+{
+    struct pending *o = pending_attempt_resume(arg);
+
+    if (o == NULL) {
+        return;
+    }
+    if (code != 0) {
+        pending_attempt_set_error(o, code, text);
+    }
+    if (code != 0 && o->request != 0 && !pending_attempt_has_group(o) &&
+        !pending_attempt_is_tracker_away(code)) {
+        pending_attempt_refuse(o); /* a copy that is here may be outdated */
+    } else if (pending_attempt_is_tracker_away(code) &&
+               pending_attempt_has_group(o)) {
+        filelist_ask_stored(o->all->core->files, o->group, o->name,
+                            on_stored_list, pending_attempt_await(o, false));
+    } else {
+        take_list(o, k, &o->attempt->err);
+    }
+}
+
+/* A command gets the newest list; a batch shares the one that is kept. */
+static void ask_list(struct pending *o)
+{
+    struct filelist *files = o->all->core->files;
+
+    if (o->request == 0 &&
+        (filelist_is_current(files, o->group) ||
+         (o->is_unlisted && filelist_has_neighbours(files, o->group)))) {
+        filelist_ask_stored(files, o->group, o->name, on_list,
+                            pending_attempt_await(o, false));
+    } else {
+        filelist_ask(files, o->group, o->name, on_list,
+                     pending_attempt_await(o, true));
+    }
+}
+
+static void on_found(void *arg, int code, const char *text, const char *group)
+{
+    struct pending *o = pending_attempt_resume(arg);
+
+    if (o != NULL && code != 0) {
+        pending_attempt_fail(o, code, text);
+    } else if (o != NULL) {
+        o->group = mem_strdup(group);
+        ask_list(o);
+    }
+}
+
+static void begin_attempt(struct pending *o)
+{
+    pending_store_move(o, PENDING_STARTING);
+    o->attempt = mem_calloc(1, sizeof *o->attempt);
+    o->attempt->order = o;
+    o->attempt->claim = ITEM_CLAIM_VACANT;
+    o->attempt->begun_ms = loop_now_ms(o->all->core->loop);
+    o->attempt->words = mem_strdup(o->name);
+    pending_attempt_own(o);
+    pending_store_inherit_place(o);
+    timer_start(o->all->soon, 0);
+}
+
+void pending_run_begin(struct pending *o)
+{
+    begin_attempt(o);
+    if (o->all->core->session == NULL) {
+        pending_attempt_set_error(o, P2P_ENOTRACKER, NULL);
+        pending_reconcile(o, NULL);
+    } else if (o->group != NULL) {
+        ask_list(o);
+    } else {
+        pending_search_start(o->all->core, o->name, on_found,
+                             pending_attempt_await(o, true));
+    }
+}
+
+void pending_run_known(struct pending *o, const struct listing *l,
+                       const char *publisher, struct manifest *m)
+{
+    begin_attempt(o);
+    o->attempt->manifest = m;
+    set_version(o, l, publisher, m->is_directory);
+    pending_reconcile(o, NULL);
+}
+
+/* ---- A withdrawal, which a new version may follow ------------------------ */
+
+static void await_successor(struct pending *o)
+{
+    const struct catalog *k = filelist_loaded(o->all->core->files, o->group);
+    const struct catalog_file *f = k != NULL ? catalog_named(k, o->name) : NULL;
+
+    while (f != NULL && (strcmp(f->by, o->by) != 0 || f->serial <= o->serial)) {
+        f = catalog_next_named(f);
+    }
+    if (f != NULL && pending_store_is_paused(o)) {
+        pending_store_set_paused(o, true);
+    } else if (f != NULL) {
+        o->attempt->has = PENDING_HAS_WISH;
+        ask_list(o);
+    } else if (loop_now_ms(o->all->core->loop) - o->attempt->begun_ms >=
+               SUCCESSOR_MS) {
+        pending_attempt_set_error(o, P2P_ENOENT,
+                                  _("it was withdrawn from its group"));
+        pending_attempt_refuse(o);
+    }
+}
+
+bool pending_run_withdrawn(struct pending *o)
+{
+    if (o->is_pinned || o->is_followed || o->by == NULL ||
+        o->cause == PENDING_FAILED) {
+        return false;
+    }
+    pending_store_move(o, PENDING_HELD); /* that ends its attempt */
+    begin_attempt(o);
+    o->attempt->has = PENDING_HAS_WITHDRAWAL;
+    return true;
+}
+
+static bool take_withdrawal(struct pending *o, const struct index_row *row)
+{
+    if (row->wish == INDEX_THIS_VERSION || transfer_is_going(row->transfer)) {
+        return false;
+    }
+    return pending_run_withdrawn(o);
+}
+
+/* ---- With the transfer -------------------------------------------------- */
+
+/* The row of a transfer that could not be opened is gone by now. */
+static void after_failure(struct pending *o)
+{
+    const struct err *e = &o->attempt->err;
+
+    if (o->attempt->is_new && err_is_no_room(e->code) &&
+        pending_attempt_held(o) == NULL) {
+        o->target->refusal = *e;
+        o->target->refused_ms = loop_now_ms(o->all->core->loop);
+        pending_attempt_defer(o, pending_attempt_disk_cause(o));
+    } else {
+        pending_attempt_refuse(o);
+    }
+}
+
+/* The copy may lie anywhere, and a script sees no notices. */
+static void say_where(const struct pending *o)
+{
+    char *name = spelling_shown(o->name);
+    char *where = mem_printf(_("%s is up to date: %s/%s"), name,
+                             o->attempt->directory, o->attempt->file_name);
+
+    task_set_text(o->all->core, o->request, where);
+    free(where);
+    free(name);
+}
+
+static void grow_window(const struct pending *o)
+{
+    if (o->author != NULL && o->size <= TRANSFER_QUEUE_SMALL &&
+        !o->attempt->is_late) {
+        o->author->window = itemwindow_grow(o->author->window, o->size);
+    }
+}
+
+bool pending_run_take_end(struct pending *o, const struct index_row *row,
+                          int code, const char *why)
+{
+    const bool has_command = o->request != 0;
+
+    if (o->all->core->is_stopping) {
+        pending_store_free(o); /* the next start sees whether it has begun */
+        return false;
+    }
+    timer_start(o->all->soon, 0);
+    if (code == P2P_ECANCELED && take_withdrawal(o, row)) {
+        return true;
+    }
+    if (code == 0 && o->attempt->is_update && o->anew_directory != NULL &&
+        !(o->is_interactive && task_text(o->all->core, o->request) != NULL)) {
+        say_where(o);
+    }
+    /* A former main copy that needed no update gets its role back. */
+    if (code == 0 && !o->attempt->is_new && row->role == INDEX_FURTHER &&
+        o->attempt->claim == ITEM_CLAIM_ALWAYS) {
+        transfer_further_promote(row->transfer);
+    }
+    if (code == 0 && row->role == INDEX_FURTHER) {
+        struct listing l;
+
+        indexrow_listing(row, &l);
+        updatenews_check_backup(o->all->core, o->request, row->group, &l);
+    }
+    /* The update of a rule brings no deleted file back; a command does. */
+    if (code == 0 && has_command && o->attempt->has_joined_rule) {
+        o->attempt->has = PENDING_HAS_WISH;
+        o->attempt->look = (struct pending_look){0};
+    } else if (code == 0 || code == P2P_ECANCELED ||
+               (has_command && !err_is_no_room(code))) {
+        if (!has_command && code == 0) {
+            grow_window(o);
+            pending_store_tally(o, 0, NULL);
+        }
+        pending_store_drop(o);
+        return false;
+    } else {
+        pending_attempt_set_error(o, code, why);
+    }
+    pending_attempt_own(o);
+    pending_store_move(o, PENDING_STARTING);
+    return true;
+}
+
+void pending_run_continue(struct pending *o)
+{
+    if (o->attempt == NULL || o->attempt->is_busy) {
+        return;
+    }
+    switch (o->attempt->has) {
+    case PENDING_HAS_WISH:
+        pending_reconcile(o, NULL);
+        break;
+    case PENDING_HAS_TRANSFER:
+        after_failure(o);
+        break;
+    case PENDING_HAS_WITHDRAWAL:
+        await_successor(o);
+        break;
+    }
+}

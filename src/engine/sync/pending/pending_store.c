@@ -1,0 +1,752 @@
+/* SPDX-License-Identifier: MIT */
+/* A value in the table "orders" (pack.h), under the key of its row: flags, the
+ * typed words, `only`, the cause of a failure, and the row as indexrow.c writes
+ * it.
+ */
+#include "config.h"
+
+#include "engine/sync/pending/pending_store.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/sha256.h"
+#include "engine/core/diary/updatenews.h"
+#include "engine/core/session/absence.h"
+#include "engine/core/state/task.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/local/index/index.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/place.h"
+#include "engine/sync/pending/pending_target.h"
+#include "engine/sync/transfer/transfer_queue.h"
+#include "net/loop.h"
+#include "util/buf.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum {
+    STORED_USUAL = 1,
+    STORED_FILE_NAME = 2,
+    STORED_NO_DISK = 4,
+    STORED_ADOPTS = 8,
+    STORED_ORIGINAL = 16,
+    STORED_HIDDEN = 32,
+    STORED_KEEP = 256,
+    STORED_NO_KEEP = 512
+};
+
+struct pending_set *pending_store_of(const struct core *c)
+{
+    return (struct pending_set *)c->pending;
+}
+
+static struct profiledb *db_of(const struct pending_set *all)
+{
+    return profile_db(all->core->profile);
+}
+
+static const char *or_empty(const char *text)
+{
+    return text != NULL ? text : "";
+}
+
+static char *copy_unless_empty(const char *text)
+{
+    return text[0] != '\0' ? mem_strdup(text) : NULL;
+}
+
+/* ---- In memory ---------------------------------------------------------- */
+
+static struct pending *allocate(struct pending_set *all, const char *name,
+                                const char *directory)
+{
+    struct pending *o = mem_calloc(1, sizeof *o);
+
+    o->all = all;
+    o->name = mem_strdup(name);
+    o->target = pending_target_get(&all->targets, directory);
+    o->list = PENDING_STARTING;
+    TAILQ_INSERT_TAIL(&all->lists[o->list], o, link);
+    return o;
+}
+
+struct pending *pending_store_new(struct pending_set *all, const char *group,
+                                  const char *words, const char *directory)
+{
+    struct pending *o = allocate(all, words, directory);
+    char *key = mem_printf("%s/%s", or_empty(group), words);
+
+    o->group = mem_strdup(group);
+    o->rank = ++all->last_rank;
+    sha256_digest(key, strlen(key), o->hash);
+    memset(o->hash, 0, INDEX_HASH / 2);
+    free(key);
+    return o;
+}
+
+void pending_store_free_attempt(struct pending_attempt *a)
+{
+    manifest_free(a->manifest);
+    free(a->words);
+    free(a->directory);
+    free(a->file_name);
+    free(a);
+}
+
+static void end_attempt(struct pending *o)
+{
+    if (o->attempt != NULL && o->attempt->is_busy) {
+        o->attempt->order = NULL;
+    } else if (o->attempt != NULL) {
+        pending_store_free_attempt(o->attempt);
+    }
+    o->attempt = NULL;
+}
+
+static struct pending_author *author_of(const struct pending *o)
+{
+    struct pending_author *a = map_get_text(o->all->authors, or_empty(o->by));
+
+    if (a == NULL) {
+        a = mem_calloc(1, sizeof *a);
+        TAILQ_INIT(&a->ready[PENDING_SMALL]);
+        TAILQ_INIT(&a->ready[PENDING_LARGE]);
+        a->window = ITEMWINDOW_MIN;
+        map_put_text(o->all->authors, or_empty(o->by), a);
+    }
+    return a;
+}
+
+static void leave_list(struct pending *o)
+{
+    TAILQ_REMOVE(&o->all->lists[o->list], o, link);
+    if (o->list < PENDING_STARTING) {
+        TAILQ_REMOVE(&o->author->ready[o->list], o, author_link);
+    }
+}
+
+void pending_store_move(struct pending *o, enum pending_list list)
+{
+    leave_list(o);
+    o->list = list;
+    TAILQ_INSERT_TAIL(&o->all->lists[list], o, link);
+    if (list < PENDING_STARTING) {
+        o->author = author_of(o);
+        TAILQ_INSERT_TAIL(&o->author->ready[list], o, author_link);
+    }
+    if (list != PENDING_STARTING && list != PENDING_RUNNING) {
+        end_attempt(o);
+    }
+}
+
+void pending_store_make_ready(struct pending *o)
+{
+    const struct index_row *row = pending_store_row(o);
+
+    pending_store_move(o, o->size > TRANSFER_QUEUE_SMALL ? PENDING_LARGE
+                                                         : PENDING_SMALL);
+    if (o->cause != PENDING_NO_CAUSE && row != NULL) {
+        index_changed(o->all->core->index, row);
+    }
+    o->cause = PENDING_NO_CAUSE;
+    mem_set_string(&o->detail, NULL);
+}
+
+void pending_store_free(struct pending *o)
+{
+    leave_list(o);
+    pending_target_unref(o->target);
+    end_attempt(o);
+    free(o->group);
+    free(o->group_id);
+    free(o->by);
+    free(o->name);
+    free(o->file_name);
+    free(o->only);
+    free(o->anew_directory);
+    free(o->detail);
+    free(o);
+}
+
+/* ---- Rows --------------------------------------------------------------- */
+
+struct index_row *pending_store_row(const struct pending *o)
+{
+    struct index_row *row = NULL;
+
+    do {
+        row = index_with_hash(o->all->core->index, o->hash, row);
+    } while (row != NULL && row->order != o);
+    return row;
+}
+
+struct pending *pending_store_next(const struct pending_set *all,
+                                   const uint8_t hash[INDEX_HASH],
+                                   const struct pending *after)
+{
+    const struct index_row *row =
+        after != NULL ? pending_store_row(after) : NULL;
+
+    do {
+        row = index_with_hash(all->core->index, hash, row);
+    } while (row != NULL && row->order == NULL);
+    return row != NULL ? row->order : NULL;
+}
+
+bool pending_store_is_paused(const struct pending *o)
+{
+    const struct index_row *row = pending_store_row(o);
+
+    return row != NULL && row->is_paused;
+}
+
+void pending_store_hide(struct pending *o)
+{
+    struct index_row *row = pending_store_row(o);
+
+    if (row != NULL) {
+        index_remove(o->all->core->index, row);
+    }
+}
+
+/* Until the main copy has begun, or while that is away, any place that is named
+ * is the main copy's. */
+static enum index_role role_of(const struct pending *o,
+                               const struct index_row *own)
+{
+    const struct index_row *row;
+    struct listing l;
+
+    if (o->is_usual || o->is_followed || o->by == NULL) {
+        return INDEX_MAIN;
+    }
+    indexrow_listing(own, &l);
+    row = index_main(o->all->core->index, &l, INDEX_DOWNLOAD);
+    return row != NULL && !row->is_away &&
+                   !index_is_at(row, own->directory, own->file_name)
+               ? INDEX_FURTHER
+               : INDEX_MAIN;
+}
+
+static struct index_row row_of(const struct pending *o)
+{
+    struct index_row row = {
+        .group = or_empty(o->group),
+        .group_id = or_empty(o->group_id),
+        .by = or_empty(o->by),
+        .name = listing_name_in(o->name),
+        .publisher = "",
+        .directory = o->target->directory,
+        .file_name =
+            o->file_name != NULL ? o->file_name : listing_name_in(o->name),
+        .serial = o->serial,
+        .size = o->size,
+        .chosen_size = o->size,
+        .rank = o->rank,
+        .state = INDEX_INCOMPLETE,
+        .is_paused = pending_store_is_paused(o),
+        .wish = o->is_pinned ? INDEX_THIS_VERSION : INDEX_NEWEST,
+        .is_partial = o->only != NULL,
+        .is_sequential = o->is_sequential,
+    };
+
+    memcpy(row.hash, o->hash, INDEX_HASH);
+    if (o->by != NULL) {
+        indexrow_copy_key(&row, row.copy);
+    } else {
+        memcpy(row.copy, o->hash, INDEX_HASH);
+    }
+    row.role = (uint8_t)role_of(o, &row);
+    return row;
+}
+
+static void show(struct pending *o, struct index_row *row)
+{
+    const struct group *g =
+        o->by != NULL ? group_find(o->all->core, o->group) : NULL;
+    const struct roster_member *m =
+        g != NULL ? roster_find(group_roster(g), o->by) : NULL;
+
+    row->publisher = m != NULL ? m->card.name : "";
+    row->order = o;
+    index_set_role(o->all->core->index, index_put(o->all->core->index, row),
+                   (enum index_role)row->role);
+    o->all->stored += !o->is_stored;
+    o->is_stored = true;
+    o->row = row->key;
+}
+
+static void store(const struct pending *o, const struct index_row *row)
+{
+    unsigned flags = (o->is_usual ? STORED_USUAL : 0) |
+                     (o->adopts ? STORED_ADOPTS : 0) |
+                     (o->keep == KEEP_ON ? STORED_KEEP : 0) |
+                     (o->keep == KEEP_OFF ? STORED_NO_KEEP : 0) |
+                     (o->updates_original ? STORED_ORIGINAL : 0) |
+                     (o->takes_hidden ? STORED_HIDDEN : 0) |
+                     (o->file_name != NULL ? STORED_FILE_NAME : 0) |
+                     (o->cause == PENDING_NO_DISK ? STORED_NO_DISK : 0);
+    size_t size;
+    uint8_t *encoded = indexrow_encode(row, &size);
+    struct buf value;
+
+    buf_init(&value, PACK_MAX);
+    pack_number(&value, flags);
+    pack_text(&value, o->by == NULL ? o->name : NULL);
+    pack_text(&value, o->only);
+    pack_text(&value, o->cause == PENDING_FAILED ? o->detail : NULL);
+    pack_bytes(&value, encoded, size);
+    pack_text(&value, o->anew_directory);
+    profiledb_put(db_of(o->all), PROFILEDB_ORDERS, row->copy, INDEX_HASH,
+                  buf_head(&value), buf_length(&value));
+    buf_close(&value);
+    free(encoded);
+}
+
+/* The other download that has a row for the copy `key`, or NULL. */
+static struct pending *find_at(const struct pending *o,
+                               const struct index_key *key)
+{
+    const struct index_row *row = NULL;
+
+    do {
+        row = index_named_copy(o->all->core->index, listing_name_in(o->name),
+                               row);
+    } while (row != NULL && (row->order == NULL || row->order == o ||
+                             memcmp(row->copy, key->copy, INDEX_HASH) != 0));
+    return row != NULL ? row->order : NULL;
+}
+
+static void unstore(struct pending *o)
+{
+    if (o->is_stored && find_at(o, &o->row) == NULL) {
+        profiledb_delete(db_of(o->all), PROFILEDB_ORDERS, o->row.copy,
+                         INDEX_HASH);
+    }
+    pending_store_hide(o);
+    o->all->stored -= o->is_stored;
+    o->is_stored = false;
+}
+
+static void tell_follower(struct pending *o, int code, const char *why)
+{
+    if (o->is_followed && o->all->follower != NULL) {
+        o->all->follower->on_end(o->all->follower_arg, o->hash, code, why);
+    }
+    o->is_followed = false;
+}
+
+void pending_store_drop(struct pending *o)
+{
+    tell_follower(o, P2P_ECANCELED, NULL);
+    unstore(o);
+    pending_store_free(o);
+}
+
+struct pending *pending_store_twin(const struct pending *o)
+{
+    const struct index_row row = row_of(o);
+    struct pending *twin = NULL;
+
+    do {
+        twin = pending_store_next(o->all, o->hash, twin);
+    } while (twin == o ||
+             (twin != NULL && (row.role == INDEX_FURTHER ||
+                               row_of(twin).role == INDEX_FURTHER)));
+    return twin != NULL ? twin : find_at(o, &row.key);
+}
+
+void pending_store_inherit_place(struct pending *o)
+{
+    const struct pending *twin = pending_store_twin(o);
+
+    if (twin != NULL && twin->cause != PENDING_FAILED && o->is_usual &&
+        !twin->is_followed) {
+        pending_target_unref(o->target);
+        o->target =
+            pending_target_get(&o->all->targets, twin->target->directory);
+        mem_set_string(&o->file_name, twin->file_name);
+        o->is_usual = twin->is_usual;
+        if (twin->anew_directory == NULL) {
+            mem_set_string(&o->anew_directory, NULL);
+        }
+    }
+}
+
+/* As with a download under way, choices add up. */
+static void inherit(struct pending *o, const struct pending *twin)
+{
+    char *only = o->only != NULL && twin->only != NULL
+                     ? mem_printf("%s\n%s", twin->only, o->only)
+                     : NULL;
+
+    free(o->only);
+    o->only = only;
+    o->is_sequential |= twin->is_sequential;
+    o->rank = twin->rank;
+    pending_store_inherit_place(o);
+}
+
+static void tell_replaced(const struct pending *o, const struct pending *twin)
+{
+    const struct index_row now = row_of(o), before = row_of(twin);
+
+    if (o->target != twin->target ||
+        strcmp(now.file_name, before.file_name) != 0) {
+        core_notice(o->all->core, NOTICE_WARNING, o->group, now.name,
+                    _("%s will be downloaded to %s/%s instead of %s/%s"),
+                    now.name, now.directory, now.file_name, before.directory,
+                    before.file_name);
+    }
+}
+
+static void replace_twin(struct pending *o)
+{
+    struct pending *twin = pending_store_twin(o);
+
+    if (twin == NULL) {
+        return;
+    }
+    o->keep = o->keep != KEEP_UNSET ? o->keep : twin->keep;
+    if (o->is_interactive && o->only != NULL && twin->request == 0 &&
+        !twin->is_followed &&
+        (twin->cause == PENDING_NO_ROOM || twin->cause == PENDING_NO_QUOTA)) {
+        task_set_text(
+            o->all->core, o->request,
+            _("This selection replaces that of the unfinished download"));
+    } else if (twin->cause != PENDING_FAILED) {
+        inherit(o, twin);
+    }
+    if (twin->cause != PENDING_FAILED && twin->request == 0 &&
+        !twin->is_followed) {
+        tell_replaced(o, twin);
+    }
+    unstore(twin);
+    if (twin->request == 0) {
+        if (!o->is_followed) {
+            tell_follower(twin, P2P_ECANCELED, NULL);
+        }
+        pending_store_free(twin);
+    } else if (twin->list == PENDING_ASIDE) { /* nobody could resume it */
+        pending_store_make_ready(twin);
+        timer_start(o->all->soon, 0);
+    }
+}
+
+static void keep(struct pending *o, struct index_row *row)
+{
+    if (!index_key_equal(&row->key, &o->row)) {
+        unstore(o);
+    }
+    if (!o->is_followed) { /* a follower orders anew after a start */
+        store(o, row);
+    }
+    show(o, row);
+}
+
+bool pending_store_keep(struct pending *o, struct err *e)
+{
+    struct index *x = o->all->core->index;
+    const struct index_row *there = index_wanted(x, o->hash);
+    struct index_row row = row_of(o);
+
+    if (index_find(x, &row.key) != NULL ||
+        (there != NULL ? there->order == NULL
+                       : index_check_room(x, 1, e) < 0)) {
+        return false;
+    }
+    replace_twin(o);
+    row = row_of(o);
+    keep(o, &row);
+    return true;
+}
+
+void pending_store_set_paused(struct pending *o, bool is_paused)
+{
+    struct index_row row = row_of(o);
+
+    row.is_paused = is_paused;
+    if (is_paused) {
+        o->cause = PENDING_NO_CAUSE;
+        pending_store_move(o, PENDING_ASIDE);
+    } else {
+        pending_store_make_ready(o);
+    }
+    keep(o, &row);
+}
+
+bool pending_store_hold(struct pending *o, enum pending_cause cause,
+                        const char *detail)
+{
+    const struct index_row *row = pending_store_row(o);
+
+    o->cause = cause;
+    mem_set_string(&o->detail, detail);
+    pending_store_move(o,
+                       cause == PENDING_FAILED ? PENDING_ASIDE : PENDING_HELD);
+    if (row == NULL || o->list == PENDING_ASIDE || cause == PENDING_NO_DISK) {
+        return pending_store_keep(o, NULL);
+    }
+    index_changed(o->all->core->index, row); /* such a cause is not stored */
+    return true;
+}
+
+void pending_store_bind(struct pending *o, const struct listing *l)
+{
+    uint8_t hash[INDEX_HASH];
+    bool was_stored = o->is_stored;
+
+    if (hex_decode(l->hash, hash, sizeof hash) < 0 ||
+        memcmp(hash, o->hash, sizeof hash) == 0) {
+        return;
+    }
+    unstore(o);
+    memcpy(o->hash, hash, sizeof hash);
+    mem_set_string(&o->group_id, l->group);
+    mem_set_string(&o->by, l->by);
+    mem_set_string(&o->name, l->name);
+    o->size = l->size;
+    o->serial = l->serial;
+    if (was_stored) {
+        (void)pending_store_keep(o, NULL);
+    }
+}
+
+/* ---- After a start ------------------------------------------------------ */
+
+struct stored_pending {
+    uint64_t flags;
+    const char *words, *only, *failure, *anew_directory; /* or NULL */
+    struct index_row row;
+};
+
+static void restore(struct pending_set *all, struct stored_pending *s)
+{
+    struct index_row *row = &s->row;
+    char *directory = mem_strdup(row->directory);
+    struct pending *o;
+
+    (void)place_resolve_parents(&directory); /* as oldpaths.h does */
+    o = allocate(all, s->words != NULL ? s->words : row->name, directory);
+    free(directory);
+    memcpy(o->hash, row->hash, INDEX_HASH);
+    o->group = copy_unless_empty(row->group);
+    o->group_id = copy_unless_empty(row->group_id);
+    o->by = copy_unless_empty(row->by);
+    o->size = row->size;
+    o->serial = row->serial;
+    o->rank = row->rank;
+    o->is_usual = (s->flags & STORED_USUAL) != 0;
+    o->updates_original = (s->flags & STORED_ORIGINAL) != 0;
+    if ((s->flags & (STORED_KEEP | STORED_NO_KEEP)) != 0) {
+        o->keep = (s->flags & STORED_KEEP) != 0 ? KEEP_ON : KEEP_OFF;
+    }
+    o->adopts = (s->flags & STORED_ADOPTS) != 0;
+    o->takes_hidden = (s->flags & STORED_HIDDEN) != 0 || !o->is_usual;
+    o->is_pinned = row->wish == INDEX_THIS_VERSION;
+    o->is_sequential = row->is_sequential;
+    if ((s->flags & STORED_FILE_NAME) != 0) {
+        o->file_name = mem_strdup(row->file_name);
+    }
+    o->only = mem_strdup(s->only);
+    o->anew_directory = mem_strdup(s->anew_directory);
+    o->detail = mem_strdup(s->failure);
+    o->cause = o->detail != NULL ? PENDING_FAILED : PENDING_NO_CAUSE;
+    if ((s->flags & STORED_NO_DISK) != 0 && o->cause == PENDING_NO_CAUSE) {
+        o->cause = PENDING_NO_DISK;
+        o->target->mount.code = P2P_ENOENT; /* until it is looked at */
+        (void)pending_target_is_fresh(o->target, 0);
+    }
+    all->first_rank = o->rank < all->first_rank ? o->rank : all->first_rank;
+    all->last_rank = o->rank > all->last_rank ? o->rank : all->last_rank;
+    show(o, row);
+}
+
+static bool read_order(struct pending_set *all, const struct profiledb_row *r)
+{
+    struct unpack u = {.at = r->value, .left = r->size};
+    struct stored_pending s = {.flags = unpack_number(&u)};
+    const uint8_t *encoded;
+    size_t size = 0;
+
+    s.words = unpack_text(&u);
+    s.only = unpack_text(&u);
+    s.failure = unpack_text(&u);
+    encoded = unpack_bytes(&u, &size);
+    s.anew_directory = u.left > 0 ? unpack_text(&u) : NULL; /* since 0.3 */
+    if (r->is_damaged || r->key_size != INDEX_HASH || u.has_failed ||
+        !indexrow_decode(r->key, encoded, size, &s.row) ||
+        s.row.state != INDEX_INCOMPLETE) {
+        core_notice(all->core, NOTICE_ERROR, NULL, NULL, "%s",
+                    _("A download that had not begun is lost: its record was "
+                      "damaged. Ask for the file again."));
+        return false;
+    }
+    if (index_get(all->core->index, s.row.hash) != NULL ||
+        index_find(all->core->index, &s.row.key) != NULL) {
+        return false; /* it has begun */
+    }
+    restore(all, &s);
+    return true;
+}
+
+static void on_stored(void *arg, const struct profiledb_row *r)
+{
+    if (!read_order(arg, r)) {
+        profiledb_delete(db_of(arg), PROFILEDB_ORDERS, r->key, r->key_size);
+    }
+}
+
+static int compare_ranks(const void *left, const void *right)
+{
+    uint32_t a = (*(struct pending *const *)left)->rank;
+    uint32_t b = (*(struct pending *const *)right)->rank;
+
+    return (a > b) - (a < b);
+}
+
+/* Up to release 0.3 the key was the hash. */
+static void enter_list(struct pending *o)
+{
+    struct index_row row = row_of(o);
+
+    if (row.is_paused || o->cause == PENDING_FAILED) {
+        pending_store_move(o, PENDING_ASIDE);
+    } else if (o->cause != PENDING_NO_CAUSE) {
+        pending_store_move(o, PENDING_HELD);
+    } else {
+        pending_store_make_ready(o);
+    }
+    if (!index_key_equal(&row.key, &o->row)) {
+        store(o, &row); /* first, since a kill may come */
+        keep(o, &row);
+    }
+}
+
+void pending_store_load(struct pending_set *all)
+{
+    struct pending **sorted, *o;
+    size_t count = 0;
+
+    (void)profiledb_each(db_of(all), PROFILEDB_ORDERS, "", 0, on_stored, all);
+    sorted = mem_calloc(all->stored + 1, sizeof(struct pending *));
+    TAILQ_FOREACH(o, &all->lists[PENDING_STARTING], link)
+    {
+        if (o->is_stored) {
+            sorted[count++] = o;
+        }
+    }
+    qsort(sorted, count, sizeof(struct pending *), compare_ranks);
+    for (size_t i = 0; i < count; i++) {
+        enter_list(sorted[i]);
+    }
+    free(sorted);
+}
+
+/* ---- As people see it --------------------------------------------------- */
+
+void pending_store_tally(struct pending *o, int code, const char *why)
+{
+    struct pending_tally *y = code == 0 ? &o->all->done : &o->all->failed;
+
+    if (o->is_followed) {
+        tell_follower(o, code, why);
+        return;
+    }
+    if (code != 0 && code != P2P_ECANCELED && why != NULL && o->name != NULL &&
+        o->group != NULL) {
+        updatenews_end_download(o->all->core, o->group, o->name, why);
+    }
+    o->all->tallied_ms = loop_now_ms(o->all->core->loop);
+    if (y->count++ == 0) {
+        mem_set_string(&y->group, o->group);
+        mem_set_string(&y->name, o->name);
+        mem_set_string(&y->why, why);
+    }
+    timer_start(o->all->soon, 0);
+}
+
+static const struct {
+    enum transfer_state state;
+    const char *word, *reason;
+} shown[] = {
+    [PENDING_NO_CAUSE] = {TRANSFER_QUEUED, "queue",
+                          N_("starts after those before it")},
+    [PENDING_SLOW_TRACKER] = {TRANSFER_WAITING, "no_tracker",
+                              N_("the tracker has not answered yet; it begins "
+                                 "when it does")},
+    [PENDING_NO_TRACKER] = {TRANSFER_WAITING, "no_tracker", NULL},
+    [PENDING_NO_HOLDER] = {TRANSFER_WAITING, "no_holder",
+                           N_("nobody online has it; it begins when a holder "
+                              "comes online")},
+    [PENDING_BEHIND_STALLED] = {TRANSFER_WAITING, "queue",
+                                N_("earlier downloads from the same member are "
+                                   "not moving; it starts after them")},
+    [PENDING_NO_DISK] = {TRANSFER_WAITING, "away",
+                         N_("its disk is not mounted; it begins when the disk "
+                            "is back")},
+    [PENDING_NO_ROOM] = {TRANSFER_WAITING, "disk_full",
+                         N_("disk full; make room, it begins automatically")},
+    [PENDING_NO_QUOTA] = {TRANSFER_WAITING, "quota",
+                          N_("your quota on the disk is used up; make room, it "
+                             "begins automatically")},
+    [PENDING_LOGGED_OUT] = {TRANSFER_STOPPED, "stopped",
+                            N_("nobody who may download it is logged in")},
+    [PENDING_FAILED] = {TRANSFER_FAILED, "failed", NULL},
+};
+
+char *pending_store_awaits(const struct pending *o, const char *why)
+{
+    const struct session *s = o->all->core->session;
+    struct route r = route_of(o->all->core, o->group);
+    char *advice = NULL, *text;
+
+    for (size_t i = 0; s != NULL && advice == NULL && i < session_count(s);
+         i++) {
+        const struct uplink *u = session_uplink(s, i);
+
+        if (u != NULL && text_equal(uplink_known_pin(u), r.pin)) {
+            advice = absence_advice(u);
+        }
+    }
+    text = mem_printf(_("%s; the download is kept, and begins when the tracker "
+                        "or a member who has the file can be reached%s%s"),
+                      why, advice != NULL ? ". " : "",
+                      advice != NULL ? advice : "");
+    free(advice);
+    return text;
+}
+
+enum transfer_state pending_store_fill(const struct pending *o,
+                                       struct row_transfer *row)
+{
+    if (pending_store_is_paused(o)) {
+        if (row != NULL) {
+            row->cause = mem_strdup("paused");
+            row->reason =
+                mem_strdup(_("you paused it; it begins when you resume"));
+        }
+        return TRANSFER_PAUSED;
+    }
+    if (row != NULL && o->cause == PENDING_NO_TRACKER &&
+        route_is_connecting(o->all->core, o->group)) {
+        row->cause = mem_strdup(shown[o->cause].word);
+        row->reason = mem_strdup(_("connecting to the tracker"));
+    } else if (row != NULL) {
+        row->cause = mem_strdup(shown[o->cause].word);
+        row->reason =
+            o->cause == PENDING_NO_TRACKER
+                ? pending_store_awaits(o, route_absence(o->all->core, o->group))
+                : mem_strdup(o->cause == PENDING_FAILED
+                                 ? o->detail
+                                 : _(shown[o->cause].reason));
+    }
+    return shown[o->cause].state;
+}

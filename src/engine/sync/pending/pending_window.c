@@ -1,0 +1,513 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/pending/pending_window.h"
+
+#include <stdlib.h>
+
+#include "engine/core/state/limits.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/route.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/lan/lan.h"
+#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/pending/pending_attempt.h"
+#include "engine/sync/pending/pending_run.h"
+#include "engine/sync/pending/pending_target.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_queue.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+
+enum {
+    TICK_MS = 500,
+    PATIENCE_MS = 2000, /* for a tracker's answer, or a transfer's first peer */
+    QUIET_MS = 10000,   /* without a result: those so far are told */
+    RETRY_MS = 3000,
+    RETRY_PER_MS = 10, /* held downloads that make the pause 1 ms longer */
+};
+
+/* ---- What holds a download back -------------------------------------------
+ */
+
+static void count_stalled(struct pending_set *all, const char *by)
+{
+    size_t *count = map_get_text(all->stalled, by);
+
+    if (count == NULL) {
+        count = mem_calloc(1, sizeof *count);
+        map_put_text(all->stalled, by, count);
+    }
+    ++*count;
+}
+
+/* Only a transfer judges room (swarm/room.c); larger downloads wait behind it.
+ */
+static void note_no_room(const struct pending *o)
+{
+    if (o->target->too_large == 0 || o->size < o->target->too_large) {
+        o->target->too_large = o->size;
+    }
+}
+
+static void note_requests(struct pending_attempt *a, const struct transfer *t,
+                          int64_t now)
+{
+    uint32_t rtt_ms;
+
+    if (t == NULL || !transfer_queue_awaits_blocks(t, &rtt_ms)) {
+        a->requested_ms = 0;
+    } else if (a->requested_ms == 0) {
+        a->requested_ms = now;
+    } else {
+        a->is_late = itemwindow_is_late(now - a->requested_ms, rtt_ms);
+    }
+}
+
+static void look_at_running(struct pending_set *all, int64_t now)
+{
+    struct pending_target *target;
+    struct pending *o;
+    size_t cursor = 0;
+
+    while ((target = map_next(all->targets.by_directory, &cursor, NULL,
+                              NULL)) != NULL) {
+        target->too_large = 0;
+    }
+    map_free(all->stalled, free);
+    all->stalled = map_new();
+    TAILQ_FOREACH(o, &all->lists[PENDING_RUNNING], link)
+    {
+        const struct index_row *own =
+            index_find(all->core->index, &o->attempt->row);
+        const struct index_row *row =
+            own != NULL
+                ? own
+                : pending_attempt_held(o); /* it may have another name */
+        struct transfer *t = row != NULL ? row->transfer : NULL;
+
+        if (t != NULL && o->turn > 0 && transfer_queue_has(t)) {
+            transfer_queue_move(t, o->turn - 1, 0);
+            o->turn = 0;
+        }
+        note_requests(o->attempt, t, now);
+        o->attempt->is_stalled = now - o->attempt->begun_ms >= PATIENCE_MS &&
+                                 (t == NULL || transfer_queue_is_stalled(t));
+        if (t != NULL && transfer_state(t) == TRANSFER_WAITING) {
+            note_no_room(o);
+        } else if (o->attempt->is_stalled && t != NULL && !row->is_paused) {
+            count_stalled(all, row->by);
+        }
+    }
+}
+
+static bool has_source(const struct pending *o, const char *hex)
+{
+    struct core *c = o->all->core;
+
+    if (c->session == NULL) {
+        return false;
+    }
+    if (route_is_open(c, o->group)) {
+        return true;
+    }
+    return o->by != NULL
+               ? c->lan != NULL && lan_next_holder(c->lan, hex, 0) != 0
+               : o->group != NULL &&
+                     filelist_has_neighbours(c->files, o->group);
+}
+
+static enum pending_cause holder_cause(const struct pending *o, const char *hex)
+{
+    const size_t *stalled =
+        o->by != NULL ? map_get_text(o->all->stalled, o->by) : NULL;
+    const struct catalog *k;
+    const struct catalog_file *f;
+
+    if (stalled == NULL || *stalled < PENDING_STALLED_FEW) {
+        return PENDING_NO_CAUSE;
+    }
+    k = filelist_loaded(o->all->core->files, o->group);
+    f = k != NULL ? catalog_get(k, hex) : NULL;
+    if (f != NULL && f->seeders + f->leechers == 0) {
+        return PENDING_NO_HOLDER;
+    }
+    return *stalled < PENDING_STALLED_MAX ? PENDING_NO_CAUSE
+                                          : PENDING_BEHIND_STALLED;
+}
+
+/* As far as it is known without asking anybody. */
+static enum pending_cause cause_of(struct pending *o)
+{
+    char hex[2 * INDEX_HASH + 1];
+    enum pending_cause cause;
+
+    if (o->request != 0 || pending_store_row(o) == NULL) {
+        return PENDING_NO_CAUSE;
+    }
+    if (!pending_attempt_has_group(o)) {
+        return PENDING_LOGGED_OUT;
+    }
+    hex_encode(o->hash, INDEX_HASH, hex);
+    if (!has_source(o, hex)) {
+        return PENDING_NO_TRACKER;
+    }
+    cause = pending_attempt_disk_cause(o);
+    return cause != PENDING_NO_CAUSE ? cause : holder_cause(o, hex);
+}
+
+/* Ask what may end the cause, once for each group. */
+static void refresh(const struct pending *o, struct map *asked)
+{
+    struct core *c = o->all->core;
+
+    if (o->cause == PENDING_NO_DISK) {
+        (void)pending_target_is_fresh(o->target,
+                                      loop_now_ms(c->loop) - RETRY_MS / 2);
+    } else if (o->group == NULL || map_get_text(asked, o->group) != NULL) {
+        return;
+    } else if (o->cause == PENDING_NO_HOLDER) {
+        map_put_text(asked, o->group, c);
+        filelist_ask(c->files, o->group, o->name, NULL, NULL);
+    } else if (o->cause == PENDING_NO_TRACKER) {
+        map_put_text(asked, o->group, c);
+        (void)filelist_seek(c->files, o->group, P2P_ENOTRACKER);
+    }
+}
+
+void pending_window_on_retry(void *orders)
+{
+    struct pending_set *all = orders;
+    struct pending *o, *next = TAILQ_FIRST(&all->lists[PENDING_HELD]);
+    struct map *asked;
+
+    if (all->core->is_stopping) {
+        return;
+    }
+    asked = map_new();
+    look_at_running(all, loop_now_ms(all->core->loop));
+    while ((o = next) != NULL) {
+        enum pending_cause cause = cause_of(o);
+
+        next = TAILQ_NEXT(o, link);
+        if (cause == PENDING_NO_CAUSE) {
+            pending_store_make_ready(o);
+            continue;
+        }
+        if (cause != o->cause) {
+            o->cause = cause;
+            index_changed(all->core->index, pending_store_row(o));
+        }
+        refresh(o, asked);
+    }
+    map_free(asked, NULL);
+    timer_start(all->soon, 0);
+}
+
+/* ---- The window --------------------------------------------------------- */
+
+static enum pending_list window_of(const struct pending *o)
+{
+    return o->size > TRANSFER_QUEUE_SMALL ? PENDING_LARGE : PENDING_SMALL;
+}
+
+static void count_for_author(const struct pending *o)
+{
+    struct itemwindow_use *use = &o->author->use;
+
+    o->author->active[window_of(o)]++;
+    if (window_of(o) != PENDING_SMALL) {
+        return;
+    }
+    use->active += o->size;
+    if (o->attempt != NULL && o->attempt->requested_ms != 0) {
+        use->requested += o->size;
+        use->late += o->attempt->is_late ? o->size : 0;
+    }
+}
+
+static void count_active(struct pending_set *all, size_t out[PENDING_WINDOWS])
+{
+    struct pending_author *a;
+    const struct pending *o;
+    size_t cursor = 0;
+
+    while ((a = map_next(all->authors, &cursor, NULL, NULL)) != NULL) {
+        a->active[PENDING_SMALL] = a->active[PENDING_LARGE] = 0;
+        a->use = (struct itemwindow_use){0};
+    }
+    out[PENDING_SMALL] = out[PENDING_LARGE] = 0;
+    for (int list = PENDING_STARTING; list <= PENDING_RUNNING; list++) {
+        TAILQ_FOREACH(o, &all->lists[list], link)
+        {
+            bool is_active = o->request == 0 && !o->attempt->is_stalled;
+
+            out[window_of(o)] += is_active;
+            if (is_active && o->author != NULL) {
+                count_for_author(o);
+            }
+        }
+    }
+}
+
+/* Begin a ready download. False if it is held instead. */
+static bool admit(struct pending *o)
+{
+    enum pending_cause cause = cause_of(o);
+
+    if (cause != PENDING_NO_CAUSE) {
+        (void)pending_store_hold(o, cause, NULL);
+        return false;
+    }
+    count_for_author(o);
+    pending_run_begin(o);
+    return true;
+}
+
+/* A window is filled only then, so that manifests are asked for together. */
+static bool has_quarter_free(uint64_t active, uint64_t size)
+{
+    return active <= size - size / 4;
+}
+
+/* Each computer takes tiny followed items in another sequence, so that members
+ * have something to give each other. A sequence that the user chose stays. */
+static struct pending *next_small(const struct pending_author *a)
+{
+    struct pending *choices[PENDING_WINDOW_SMALL];
+    struct pending *o = TAILQ_FIRST(&a->ready[PENDING_SMALL]);
+    uint64_t key[2];
+    size_t count = 0;
+
+    while (o != NULL && o->size <= PENDING_SHUFFLED && o->is_followed &&
+           !o->is_moved && count < PENDING_WINDOW_SMALL) {
+        choices[count++] = o;
+        o = TAILQ_NEXT(o, author_link);
+    }
+    if (count == 0) {
+        return o;
+    }
+    o = choices[count - 1];
+    key[0] = count;
+    key[1] = o->rank;
+    return choices[siphash(key, o->all->core->peer_id, CORE_PEER_ID) % count];
+}
+
+/* Begin at most `room` small orders of one author; returns how many. */
+static size_t fill_author(struct pending_author *a, size_t room)
+{
+    struct pending *o;
+    size_t begun = 0;
+
+    if (a->active[PENDING_SMALL] == 0 &&
+        TAILQ_EMPTY(&a->ready[PENDING_SMALL])) {
+        a->window = ITEMWINDOW_MIN; /* the next batch may meet a busier line */
+    }
+    if (!has_quarter_free(a->use.active, a->window)) {
+        room = 0;
+    }
+    while ((a->active[PENDING_SMALL] < PENDING_AUTHOR_SMALL ||
+            (begun < room && a->use.active < a->window)) &&
+           (o = next_small(a)) != NULL) {
+        begun += admit(o);
+    }
+    return begun;
+}
+
+static void fill_small(struct pending_set *all, size_t active)
+{
+    size_t room = has_quarter_free(active, PENDING_WINDOW_SMALL)
+                      ? PENDING_WINDOW_SMALL - active
+                      : 0;
+    struct pending_author *a;
+    size_t cursor = 0;
+
+    while ((a = map_next(all->authors, &cursor, NULL, NULL)) != NULL) {
+        size_t begun = fill_author(a, room);
+
+        room -= begun < room ? begun : room;
+    }
+}
+
+static void fill_large(struct pending_set *all, size_t active, size_t size)
+{
+    const bool is_due = has_quarter_free(active, size);
+    struct pending_author *a;
+    struct pending *o;
+    size_t cursor = 0;
+
+    while (is_due && active < size &&
+           (o = TAILQ_FIRST(&all->lists[PENDING_LARGE])) != NULL) {
+        active += admit(o);
+    }
+    if (limits_is_at_once_set(all->core->limits)) {
+        return;
+    }
+    /* Only a transfer can find out that its holder is idle. */
+    while ((a = map_next(all->authors, &cursor, NULL, NULL)) != NULL) {
+        while (a->active[PENDING_LARGE] < PENDING_AUTHOR_MIN &&
+               (o = TAILQ_FIRST(&a->ready[PENDING_LARGE])) != NULL) {
+            (void)admit(o);
+        }
+    }
+}
+
+/* A step may end any download, so the list is turned over instead of walked. */
+static void reconcile_starting(struct pending_set *all)
+{
+    struct pending_queue *list = &all->lists[PENDING_STARTING];
+    struct pending *o;
+    size_t left = 0;
+
+    TAILQ_FOREACH(o, list, link)
+    {
+        left++;
+    }
+    for (; left > 0 && (o = TAILQ_FIRST(list)) != NULL; left--) {
+        pending_store_move(o, PENDING_STARTING);
+        pending_run_continue(o);
+    }
+}
+
+static bool has_any(const struct pending_set *all, enum pending_list list)
+{
+    return !TAILQ_EMPTY(&all->lists[list]);
+}
+
+static void start_timers(struct pending_set *all, size_t active)
+{
+    if (!timer_is_running(all->tick) &&
+        (active > 0 || has_any(all, PENDING_STARTING) ||
+         all->done.count + all->failed.count > 0)) {
+        timer_start(all->tick, TICK_MS);
+    }
+    if (!timer_is_running(all->retry) && has_any(all, PENDING_HELD)) {
+        timer_start(all->retry, RETRY_MS + all->stored / RETRY_PER_MS);
+    }
+}
+
+void pending_window_on_soon(void *orders)
+{
+    struct pending_set *all = orders;
+    unsigned at_once = limits_at_once(all->core->limits);
+    size_t active[PENDING_WINDOWS];
+
+    if (all->core->is_stopping) {
+        return;
+    }
+    count_active(all, active);
+    fill_small(all, active[PENDING_SMALL]);
+    fill_large(all, active[PENDING_LARGE],
+               at_once > 0 ? at_once + PENDING_WINDOW_LARGE
+                           : PENDING_WINDOW_SMALL);
+    reconcile_starting(all);
+    inquiry_flush(all->core);
+    start_timers(all, active[PENDING_SMALL] + active[PENDING_LARGE]);
+}
+
+/* ---- The tick ----------------------------------------------------------- */
+
+/* From then on it is listed, and outlasts a kill. One at a time: it may end
+ * its twin. */
+static bool keep_slow(struct pending_set *all, int64_t now)
+{
+    struct pending *o;
+
+    TAILQ_FOREACH(o, &all->lists[PENDING_STARTING], link)
+    {
+        if (o->cause == PENDING_NO_CAUSE && o->attempt->asks_tracker &&
+            now - o->attempt->begun_ms >= PATIENCE_MS &&
+            pending_attempt_has_group(o)) {
+            o->cause = PENDING_SLOW_TRACKER;
+            (void)pending_store_keep(o, NULL);
+            return true;
+        }
+    }
+    return false;
+}
+
+static void adjust_windows(struct pending_set *all)
+{
+    struct pending_author *a;
+    size_t cursor = 0;
+
+    while ((a = map_next(all->authors, &cursor, NULL, NULL)) != NULL) {
+        a->window = itemwindow_adjust(a->window, &a->use);
+    }
+}
+
+static void tell_done(struct core *c, const struct pending_tally *y,
+                      bool is_all)
+{
+    char *name = spelling_shown(y->name);
+
+    if (y->count == 1) {
+        core_notice(c, NOTICE_DONE, y->group, y->name, _("%s is downloaded"),
+                    name);
+    } else if (!is_all) {
+        core_notice(c, NOTICE_INFO, y->group, NULL,
+                    ngettext("%u file is downloaded; others are waiting",
+                             "%u files are downloaded; others are waiting",
+                             y->count),
+                    y->count);
+    } else {
+        core_notice(c, NOTICE_DONE, y->group, NULL,
+                    ngettext("%u file is downloaded", "%u files are downloaded",
+                             y->count),
+                    y->count);
+    }
+    free(name);
+}
+
+static void tell_failed(struct core *c, const struct pending_tally *y)
+{
+    char *name = spelling_shown(y->name);
+
+    if (y->count == 1) {
+        core_notice(c, NOTICE_ERROR, y->group, y->name,
+                    _("%s is not downloaded: %s"), name, y->why);
+    } else {
+        core_notice(c, NOTICE_ERROR, y->group, NULL,
+                    ngettext("%u file is not downloaded; the first is %s: %s",
+                             "%u files are not downloaded; the first is %s: %s",
+                             y->count),
+                    y->count, name, y->why);
+    }
+    free(name);
+}
+
+void pending_window_tell(struct pending_set *all)
+{
+    if (all->done.count > 0) {
+        tell_done(all->core, &all->done,
+                  TAILQ_EMPTY(&all->lists[PENDING_HELD]));
+    }
+    if (all->failed.count > 0) {
+        tell_failed(all->core, &all->failed);
+    }
+    all->done.count = all->failed.count = 0;
+}
+
+void pending_window_on_tick(void *orders)
+{
+    struct pending_set *all = orders;
+    int64_t now = loop_now_ms(all->core->loop);
+    size_t active[PENDING_WINDOWS];
+
+    look_at_running(all, now);
+    while (keep_slow(all, now)) {
+    }
+    count_active(all, active);
+    adjust_windows(all);
+    if (now - all->tallied_ms >= QUIET_MS ||
+        (active[PENDING_SMALL] + active[PENDING_LARGE] == 0 &&
+         !has_any(all, PENDING_SMALL) && !has_any(all, PENDING_LARGE))) {
+        pending_window_tell(all);
+    }
+    pending_window_on_soon(all);
+}
