@@ -66,7 +66,7 @@
 #include "engine/sync/share/upkeep.h"
 #include "engine/group/reach/reach_udp.h"
 #include "engine/group/reach/ways.h"
-#include "engine/sync/past/past.h"
+#include "engine/sync/oldversion/oldversion.h"
 #include "engine/sync/share/relist.h"
 #include "engine/upgrade/firstlogin.h"
 #include "engine/upgrade/upgrade.h"
@@ -295,7 +295,7 @@ static void start_stop(void *arg)
     timer_stop(e->core.tick);
     timer_stop(e->core.files_timer);
     end_lan(&e->core);
-    past_stop(e->core.past);
+    oldversion_stop(e->core.oldversion);
     changes_stop(&e->core);
     mirrors_stop(e->core.mirrors);
     if (e->core.session != NULL) {
@@ -448,7 +448,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->files_timer = timer_new(c->loop, on_files_timer, e);
     c->patience = timer_new(c->loop, on_patience, e);
     glimpse_clean_up(c->state_dir);
-    c->past = past_new(c, relist_start);
+    c->oldversion = oldversion_new(c, relist_start);
     c->lists = grouplist_new(c);
     c->files = filelist_new(c);
     c->upkeep = upkeep_new(c);
@@ -503,7 +503,7 @@ static void free_state(struct engine *e)
     pending_close(c);
     transfer_pool_close(c);
     manifest_free(c->last_look);
-    past_free(c->past);
+    oldversion_free(c->oldversion);
     places_close(e->places);
     sharecmd_drop_all(c);
     map_free(c->shares, NULL);
@@ -549,7 +549,7 @@ static void close_core(struct engine *e)
 
     /* First what tells others of its end, while they are all there. */
     end_lan(c);
-    past_stop(c->past);
+    oldversion_stop(c->oldversion);
     dialer_free(c->dialer);
     reach_udp_end_all(c->reach);
     changes_close(c);
@@ -646,7 +646,7 @@ int engine_new(const struct engine_setup *setup, struct engine **out,
     }
     e->core.limits = limits_new(&e->core, &setup->limits);
     open_session(e);
-    past_listen(e->core.past);
+    oldversion_listen(e->core.oldversion);
     e->core.lan = lan_new(&e->core, server_host(e->core.server),
                           server_port(e->core.server), setup->seeks_lan);
     copywait_listen(&e->core);

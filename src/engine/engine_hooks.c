@@ -44,7 +44,7 @@
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/pending/pending.h"
-#include "engine/sync/past/past.h"
+#include "engine/sync/oldversion/oldversion.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
@@ -172,7 +172,7 @@ static void on_incoming(void *arg, const uint8_t hash[32], struct conn *parcel,
 {
     struct engine *e = arg;
 
-    if (!past_incoming(e->core.past, hash, parcel, handshake)) {
+    if (!oldversion_incoming(e->core.oldversion, hash, parcel, handshake)) {
         transfer_incoming(&e->core, hash, parcel, handshake);
     }
 }
@@ -281,7 +281,7 @@ static void on_membership(struct core *c, struct membership *m)
     server_set_membership(c->server, m);
     transfer_set_membership(c, m);
     fetches_set_membership(c, m);
-    past_set_membership(c->past, m);
+    oldversion_set_membership(c->oldversion, m);
     reach_follow_members(c->reach);
     status_note_change(c);
     lan_look(c->lan);
@@ -333,7 +333,7 @@ static void on_unsigned(struct core *c, const char *group)
 static void on_group_joined(struct core *c, const char *group)
 {
     transfer_enter_group(c, group);
-    past_listen(c->past);
+    oldversion_listen(c->oldversion);
     pending_retry(c);
     if (core_watches(c, group)) {
         itemcmd_refresh_files(c);
@@ -373,7 +373,7 @@ static void on_user_change(struct core *c)
     group_forget_all(c);
     filelist_unload_lost(c->files);
     group_load_all(c);
-    past_listen(c->past);
+    oldversion_listen(c->oldversion);
     weblinks_load(c);
     pending_user_changed(c);
     /* A new password comes here too, but ends no login. */
@@ -467,7 +467,7 @@ static void on_hungry(void *arg, const struct index_row *row)
     const struct core *c = arg;
 
     (void)filelist_seek(c->files, row->group, P2P_ENOTRACKER);
-    past_seek(c->past, row->hash);
+    oldversion_seek(c->oldversion, row->hash);
 }
 
 void engine_on_reach(struct core *c)

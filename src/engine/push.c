@@ -28,7 +28,7 @@
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/pending/pending.h"
-#include "engine/sync/past/pastaccess.h"
+#include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
@@ -158,8 +158,8 @@ static void on_unpublished(struct core *c, json_t *params)
         if (!is_replaced) {
             fetches_note_withdrawal(c, text_of(params, "group"),
                                     text_of(params, "hash"));
-            pastaccess_note_withdrawal(c, text_of(params, "group"),
-                                       text_of(params, "hash"));
+            oldversion_access_note_withdrawal(c, text_of(params, "group"),
+                                              text_of(params, "hash"));
         }
         pending_unpublished(c, hash);
         if (!sharing_is_replaced(c, hash) &&

@@ -21,7 +21,7 @@
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/pending/pending.h"
-#include "engine/sync/past/pastpoll.h"
+#include "engine/sync/oldversion/oldversion_poll.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
@@ -355,21 +355,22 @@ void session_forget(struct session *s, const void *arg)
 struct pastpoll {
     void (*on_done)(void *arg); /* NULL once it is called or unwanted */
     void *arg;
-    void (*on_list)(void *arg, const struct pastpoll_answer *a); /* or NULL */
+    void (*on_list)(void *arg,
+                    const struct oldversion_poll_answer *a); /* or NULL */
 };
 
 static void list_first_version(const struct pastpoll *p)
 {
     static const struct endpoint holder;
     json_t *list = json_pack("{s:[o]}", "versions",
-                             pastmsg_write_version(&(struct version){
+                             oldversion_msg_write_version(&(struct version){
                                  .listing = world->versions[0].listing}));
     char *text = json_dumps(list, 0);
 
-    p->on_list(p->arg, &(struct pastpoll_answer){.from = &holder,
-                                                 .user = "anna",
-                                                 .data = (uint8_t *)text,
-                                                 .size = strlen(text)});
+    p->on_list(p->arg, &(struct oldversion_poll_answer){.from = &holder,
+                                                        .user = "anna",
+                                                        .data = (uint8_t *)text,
+                                                        .size = strlen(text)});
     free(text);
     json_decref(list);
 }
@@ -390,19 +391,20 @@ static void end_poll(void *poll)
     }
 }
 
-struct pastpoll *pastpoll_start(const struct pastpoll_setup *setup)
+struct pastpoll *
+oldversion_poll_start(const struct oldversion_poll_setup *setup)
 {
     struct pastpoll *p = mem_alloc(sizeof *p);
 
     *p = (struct pastpoll){setup->on_done, setup->arg, NULL};
-    if (world->has_past_holder && setup->query.kind == PASTMSG_LIST) {
+    if (world->has_past_holder && setup->query.kind == OLDVERSION_MSG_LIST) {
         p->on_list = setup->on_answer;
     }
     sim_later(NULL, end_poll, p);
     return p;
 }
 
-void pastpoll_free(struct pastpoll *p)
+void oldversion_poll_free(struct pastpoll *p)
 {
     if (p != NULL && p->on_done != NULL) {
         p->on_done = NULL; /* end_poll() is still to come */
@@ -497,9 +499,9 @@ ALWAYS(struct membership *group_membership(const struct group *g),
        world->sends_all ? (struct membership *)(void *)&family : NULL)
 ALWAYS(const char *membership_own_user_id(const struct membership *m),
        profile_user_id(family.core->profile))
-ALWAYS(struct pastpoll *pastpoll_relist(struct core *c, const char *group,
-                                        const char *name,
-                                        void (*on_done)(void *arg), void *arg),
+ALWAYS(struct pastpoll *oldversion_poll_relist(
+           struct core *c, const char *group, const char *name,
+           void (*on_done)(void *arg), void *arg),
        NULL)
 ALWAYS(bool announce_is_busy(const struct announce *a), false)
 ALWAYS(bool announce_read_peer(const struct announce *a, json_t *o,

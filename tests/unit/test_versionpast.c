@@ -70,7 +70,7 @@ static int set_up(void **state)
     make(NEWEST, 6, "present");
     made[TAMPERED].listing.serial++;
     for (size_t i = 0; i < NEWEST; i++) {
-        json_array_append_new(rows, pastmsg_write_version(&made[i]));
+        json_array_append_new(rows, oldversion_msg_write_version(&made[i]));
     }
     while (p->holder_count < 2) {
         char *text = json_dumps(answer, 0);
@@ -119,7 +119,7 @@ static void answer_with(size_t holder, const struct manifest *m)
     assert_ptr_equal(job.past->asked, &job.past->holders[holder]);
     answer->size = manifest_size(m) + 1;
     answer->data = mem_alloc(answer->size);
-    answer->data[0] = PASTMSG_WHOLE;
+    answer->data[0] = OLDVERSION_MSG_WHOLE;
     manifest_copy(m, 0, manifest_size(m), answer->data + 1);
     assert_true(versionpast_merge(&job));
 }

@@ -133,7 +133,7 @@ def peer_messages(source: str) -> Iterator[str]:
         yield 'peer-notification ' + name
     for call in re.findall(r'json_pack\([^;]*', talks):
         yield from ('peer-notification-key ' + key for key in re.findall(WORD, call))
-    for word in re.findall(WORD, read(source, 'engine/**/pastmsg.c').split('#include')[-1]):
+    for word in re.findall(WORD, read(source, 'engine/**/oldversion_msg.c').split('#include')[-1]):
         yield 'peer-versions-word ' + word
     for key in re.findall(r'"(p2p [a-z]+)"', read(source, 'wire/manifest*.c')):
         yield 'manifest-key ' + key

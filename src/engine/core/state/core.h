@@ -115,7 +115,7 @@ struct core {
     struct logout *logout;
     struct lan *lan;            /* NULL while the engine stops */
     struct manifest *last_look; /* kept for a walk through its folders */
-    struct past *past;
+    struct past *oldversion;
     struct undo *undo;
     struct siblings *siblings;
     struct weblinks *web;

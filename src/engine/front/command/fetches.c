@@ -9,7 +9,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/pending/pending_control.h"
-#include "engine/sync/past/pastaccess.h"
+#include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/glimpse.h"
@@ -175,7 +175,7 @@ void fetches_note_withdrawal(struct core *c, const char *group,
 static bool is_superseded(const struct task *t)
 {
     struct core *c = t->core;
-    const struct catalog_file *f = pastaccess_listed(
+    const struct catalog_file *f = oldversion_access_listed(
         filelist_loaded(c->files, t->command->group), t->item.by, t->item.name);
     const struct index_row *own =
         index_main(c->index, &t->item, INDEX_ANY_KIND);

@@ -22,7 +22,7 @@
 #include "engine/peers/server/server.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/pending/pending_control.h"
-#include "engine/sync/past/pastaccess.h"
+#include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/transfer/filelist.h"
@@ -549,7 +549,7 @@ void itemcmd_note_stop(struct core *c, const struct command *command)
     }
     if (row->state == INDEX_INCOMPLETE) {
         indexrow_listing(row, &l);
-        pastaccess_withhold(c, &l);
+        oldversion_access_withhold(c, &l);
     }
 }
 

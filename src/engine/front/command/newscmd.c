@@ -19,7 +19,7 @@
 #include "engine/group/history/route.h"
 #include "engine/group/list/listround.h"
 #include "engine/local/profile/profile.h"
-#include "engine/sync/past/continuation.h"
+#include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/transfer/filelist.h"
 #include "net/loop.h"
 #include "trust/chronicle.h"

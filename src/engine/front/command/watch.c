@@ -19,7 +19,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/peers/server/server.h"
-#include "engine/sync/past/continuation.h"
+#include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"

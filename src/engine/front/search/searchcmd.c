@@ -18,7 +18,7 @@
 #include "engine/local/store/content.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/pending/inquiry.h"
-#include "engine/sync/past/continuation.h"
+#include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"

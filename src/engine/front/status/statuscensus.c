@@ -17,7 +17,7 @@
 #include "engine/local/store/massrow.h"
 #include "engine/sync/follow/follow_status.h"
 #include "engine/sync/pending/original.h"
-#include "engine/sync/past/continuation.h"
+#include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/place/replaced.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"

@@ -22,8 +22,8 @@
 #include "engine/local/store/item.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/pending/inquiry.h"
-#include "engine/sync/past/continuation.h"
-#include "engine/sync/past/pastaccess.h"
+#include "engine/sync/oldversion/continuation.h"
+#include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_away.h"
@@ -39,7 +39,8 @@
 struct version_query {
     struct versionjob job; /* begins with the task */
     bool is_listed;
-    struct pastpoll *relisting; /* while the holders are asked for that */
+    struct oldversion_poll
+        *relisting; /* while the holders are asked for that */
     bool has_asked_holders;
     struct versionfetch *fetch; /* or NULL */
 };
@@ -73,7 +74,7 @@ static void query_clear(void *query)
         transfer_come_back(j->suspended);
     }
     versionfetch_free(q->fetch);
-    pastpoll_free(q->relisting);
+    oldversion_poll_free(q->relisting);
     versionjob_close(j);
 }
 
@@ -386,8 +387,8 @@ static const struct catalog_file *choose_file(const struct version_query *q,
     const struct command *asked = q->job.command;
     const struct profile *p = q->job.task.core->profile;
     const struct catalog_file *f = catalog_choose(k, asked->name, e);
-    const struct catalog_file *own =
-        pastaccess_listed(k, profile_user_id(p), listing_name_in(asked->name));
+    const struct catalog_file *own = oldversion_access_listed(
+        k, profile_user_id(p), listing_name_in(asked->name));
 
     return own != NULL &&
                    (publishes(asked) || (f == NULL && e->code != P2P_EINVAL)) &&
@@ -405,7 +406,7 @@ static void on_relisted(void *query)
     struct version_query *q = query;
     const struct command *asked = q->job.command;
 
-    pastpoll_free(q->relisting);
+    oldversion_poll_free(q->relisting);
     q->relisting = NULL;
     if (task_resume(&q->job.task, 0, NULL)) {
         filelist_ask_known(q->job.task.core->files, asked->group, asked->name,
@@ -425,7 +426,7 @@ static bool ask_holders(struct version_query *q)
         return false;
     }
     q->has_asked_holders = true;
-    q->relisting = pastpoll_relist(
+    q->relisting = oldversion_poll_relist(
         c, asked->group, listing_name_in(asked->name), on_relisted, q);
     return q->relisting != NULL;
 }

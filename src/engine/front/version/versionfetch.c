@@ -36,7 +36,7 @@ enum {
 struct versionfetch {
     struct core *core;
     struct versionjob *job;
-    struct pastpoll *poll;
+    struct oldversion_poll *poll;
     bool is_running;
     struct bitfield *offered; /* of the needed files */
     struct endpoint givers[GLIMPSE_HOLDERS];
@@ -71,12 +71,13 @@ static void add_obstacle(struct versionfetch *f, char *text)
     free(text);
 }
 
-static bool is_given(struct versionfetch *f, const struct pastpoll_answer *a)
+static bool is_given(struct versionfetch *f,
+                     const struct oldversion_poll_answer *a)
 {
-    if (a->outcome != PASTPOLL_ANSWERED) {
+    if (a->outcome != OLDVERSION_POLL_ANSWERED) {
         add_obstacle(
             f, mem_printf(
-                   a->outcome == PASTPOLL_UNSUPPORTED
+                   a->outcome == OLDVERSION_POLL_UNSUPPORTED
                        ? _("%s must upgrade to 0.3 to give earlier versions")
                        : _("%s did not answer"),
                    a->user));
@@ -92,17 +93,18 @@ static void resume(void *fetch)
     f->on_ready(f->arg);
 }
 
-static void start_poll(struct versionfetch *f, struct pastpoll_setup setup)
+static void start_poll(struct versionfetch *f,
+                       struct oldversion_poll_setup setup)
 {
     setup.core = f->core;
     setup.newest = &f->job->item;
     setup.arg = f;
-    pastpoll_free(f->poll);
-    f->poll = pastpoll_start(&setup);
+    oldversion_poll_free(f->poll);
+    f->poll = oldversion_poll_start(&setup);
     f->is_running = true;
 }
 
-static void on_list(void *fetch, const struct pastpoll_answer *a)
+static void on_list(void *fetch, const struct oldversion_poll_answer *a)
 {
     struct versionfetch *f = fetch;
     struct versionpast *p = f->job->past;
@@ -114,7 +116,7 @@ static void on_list(void *fetch, const struct pastpoll_answer *a)
     }
 }
 
-static void on_manifest(void *fetch, const struct pastpoll_answer *a)
+static void on_manifest(void *fetch, const struct oldversion_poll_answer *a)
 {
     struct versionfetch *f = fetch;
 
@@ -135,7 +137,7 @@ static bool is_staged(const struct versionfetch *f, uint32_t file)
 }
 
 /* Half of the places are kept for those who add a file. */
-static void on_opened(void *fetch, const struct pastpoll_answer *a)
+static void on_opened(void *fetch, const struct oldversion_poll_answer *a)
 {
     struct versionfetch *f = fetch;
     const struct bitfield *needed = f->job->past->search.needed;
@@ -145,11 +147,11 @@ static void on_opened(void *fetch, const struct pastpoll_answer *a)
                     : NULL;
     bool helps = false;
 
-    if (a->outcome == PASTPOLL_ANSWERED) {
+    if (a->outcome == OLDVERSION_POLL_ANSWERED) {
         (void)map_remove_text(f->absent, a->user);
     }
     if (f->giver_count < GLIMPSE_HOLDERS &&
-        pastmsg_read_files(json_object_get(o, "files"), files)) {
+        oldversion_msg_read_files(json_object_get(o, "files"), files)) {
         for (uint32_t i = 0; i < bitfield_size(files); i++) {
             if (bitfield_test(files, i) && bitfield_test(needed, i) &&
                 !is_staged(f, i)) {
@@ -240,7 +242,7 @@ static void on_staged(void *fetch, int code, const char *why,
     (void)content;
     take_progress(f);
     timer_stop(f->tick);
-    pastpoll_free(f->poll);
+    oldversion_poll_free(f->poll);
     glimpse_end(f->job->task.glimpse);
     f->poll = NULL;
     f->job->task.glimpse = NULL;
@@ -315,9 +317,9 @@ static void ask_for_files(struct versionfetch *f)
     }
     f->giver_count = 0;
     f->poll_ms = INT64_MAX;
-    start_poll(f, (struct pastpoll_setup){
-                      .query = pastmsg_query_of(PASTMSG_OPEN,
-                                                f->job->past->search.listing),
+    start_poll(f, (struct oldversion_poll_setup){
+                      .query = oldversion_msg_query_of(
+                          OLDVERSION_MSG_OPEN, f->job->past->search.listing),
                       .on_answer = on_opened,
                       .on_done = on_all_opened});
 }
@@ -339,10 +341,10 @@ bool versionfetch_continue(struct versionfetch *f)
     struct versionpast *p = f->job->past;
 
     if (p->asked != NULL) {
-        start_poll(f, (struct pastpoll_setup){.query = p->query,
-                                              .only = p->asked,
-                                              .on_answer = on_manifest,
-                                              .on_done = resume});
+        start_poll(f, (struct oldversion_poll_setup){.query = p->query,
+                                                     .only = p->asked,
+                                                     .on_answer = on_manifest,
+                                                     .on_done = resume});
     } else if (p->search.is_due) {
         p->search.is_due = false;
         f->finished = mem_resize(f->finished, f->finished_count + 1,
@@ -405,10 +407,11 @@ struct versionfetch *versionfetch_start(struct core *c, struct versionjob *j,
     j->past = mem_calloc(1, sizeof *j->past);
     find_keys(j->past, group_history(group_find_id(c, j->item.group)),
               j->item.by);
-    start_poll(f, (struct pastpoll_setup){
-                      .query = pastmsg_query_of(PASTMSG_LIST, &j->item),
-                      .on_answer = on_list,
-                      .on_done = resume});
+    start_poll(
+        f, (struct oldversion_poll_setup){
+               .query = oldversion_msg_query_of(OLDVERSION_MSG_LIST, &j->item),
+               .on_answer = on_list,
+               .on_done = resume});
     return f;
 }
 
@@ -425,7 +428,7 @@ const char *versionfetch_obstacles(const struct versionfetch *f)
 void versionfetch_free(struct versionfetch *f)
 {
     if (f != NULL) {
-        pastpoll_free(f->poll);
+        oldversion_poll_free(f->poll);
         glimpse_end(f->job->task.glimpse);
         /* Without a pool, the engine is gone: see tasks_close(). */
         for (size_t i = 0; i < f->finished_count && f->core->pool != NULL;

@@ -23,7 +23,7 @@
 #include "engine/local/update/checkout.h"
 #include "engine/local/update/storage_update.h"
 #include "engine/local/update/versionfiles.h"
-#include "engine/sync/past/pastaccess.h"
+#include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "msgq/command.h"
@@ -271,7 +271,8 @@ static void close_copy(void *job)
     } else {
         if (row->is_paused && row->state != INDEX_INCOMPLETE &&
             !row->is_retired) {
-            pastaccess_withhold(c, &j->copy->listing); /* it stays stopped */
+            oldversion_access_withhold(
+                c, &j->copy->listing); /* it stays stopped */
         }
         j->task.note = _("its update is paused");
         j->suspended = row->transfer;

@@ -10,8 +10,8 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/sync/past/pastaccess.h"
-#include "engine/sync/past/pastpoll.h"
+#include "engine/sync/oldversion/oldversion_access.h"
+#include "engine/sync/oldversion/oldversion_poll.h"
 #include "engine/sync/transfer/filelist.h"
 #include "msgq/command.h"
 #include "util/err.h"
@@ -21,12 +21,12 @@
 
 struct lost_query {
     struct task task;
-    struct pastpoll *poll;
+    struct oldversion_poll *poll;
 };
 
 static void query_clear(void *query)
 {
-    pastpoll_free(((struct lost_query *)query)->poll);
+    oldversion_poll_free(((struct lost_query *)query)->poll);
 }
 
 static const struct task_type lost_task = {.size = sizeof(struct lost_query),
@@ -36,7 +36,7 @@ static bool is_lost(struct core *c, const struct catalog *k,
                     const struct catalog_file *f)
 {
     return f->is_directory && text_equal(f->by, profile_user_id(c->profile)) &&
-           f == pastaccess_listed(k, f->by, f->name) &&
+           f == oldversion_access_listed(k, f->by, f->name) &&
            index_main(c->index, (struct listing[]){catalog_listing(f)},
                       INDEX_ORIGINAL) == NULL;
 }
@@ -71,7 +71,7 @@ static void on_relisted(void *query)
 {
     struct lost_query *q = query;
 
-    pastpoll_free(q->poll);
+    oldversion_poll_free(q->poll);
     q->poll = NULL;
     if (task_resume(&q->task, 0, NULL)) {
         filelist_ask_known(q->task.core->files, q->task.command->group, NULL,
@@ -87,8 +87,8 @@ void versionlost_run(struct core *c, const struct command *command)
         core_reply(c, command->request, P2P_EUSAGE, NULL);
     } else if (!core_refuse_without_tracker(c, command->request)) {
         q = task_new(c, command, &lost_task);
-        q->poll = pastpoll_relist(c, q->task.command->group, PASTMSG_FOLDERS,
-                                  on_relisted, q);
+        q->poll = oldversion_poll_relist(
+            c, q->task.command->group, OLDVERSION_MSG_FOLDERS, on_relisted, q);
         if (q->poll != NULL) {
             task_await(&q->task);
         } else {

@@ -110,9 +110,10 @@ static void read_lists(struct versionjob *j)
                                0, NULL);
         json_t *rows = json_object_get(o, "versions");
 
-        for (size_t i = 0; i < json_array_size(rows) && i < PASTMSG_VERSIONS;
-             i++) {
-            if (pastmsg_read_version(json_array_get(rows, i), &any, &v)) {
+        for (size_t i = 0;
+             i < json_array_size(rows) && i < OLDVERSION_MSG_VERSIONS; i++) {
+            if (oldversion_msg_read_version(json_array_get(rows, i), &any,
+                                            &v)) {
                 take_version(p, h, &v);
             }
         }
@@ -143,7 +144,8 @@ void versionpast_ask(struct versionjob *j, const uint8_t hash[32])
 
     if (e != NULL && e->holders != 0 && patch_base(j) != NULL) {
         p->asked = &p->holders[__builtin_ctzll(e->holders)];
-        p->query = pastmsg_query_of(PASTMSG_MANIFEST, &e->version.listing);
+        p->query = oldversion_msg_query_of(OLDVERSION_MSG_MANIFEST,
+                                           &e->version.listing);
         memcpy(p->query.base, patch_base(j)->hash, MANIFEST_HASH);
     }
 }
@@ -179,7 +181,7 @@ static struct manifest *parse_answer(struct patch_bytes answer,
     struct manifest *m = NULL;
     int rv = 0;
 
-    if (answer.data[0] == PASTMSG_PATCH) {
+    if (answer.data[0] == OLDVERSION_MSG_PATCH) {
         patched = patch_bytes_of(base);
         rv = patch_apply(&patched, body, NULL);
         body = patched;

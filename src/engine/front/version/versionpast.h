@@ -12,7 +12,7 @@
 
 #include "engine/local/update/versionrow.h"
 #include "engine/peers/member/endpoint.h"
-#include "engine/sync/past/pastpoll.h"
+#include "engine/sync/oldversion/oldversion_poll.h"
 #include "wire/patch.h"
 
 struct versionjob;
@@ -49,8 +49,8 @@ struct versionpast_search {
 struct versionpast {
     char key[PUBKEY_SIZE];
     struct map *earlier_keys; /* a set */
-    struct endpoint holders[PASTPOLL_PEERS];
-    struct patch_bytes lists[PASTPOLL_PEERS]; /* their answers */
+    struct endpoint holders[OLDVERSION_POLL_PEERS];
+    struct patch_bytes lists[OLDVERSION_POLL_PEERS]; /* their answers */
     size_t holder_count;
 
     struct version first_local; /* as a holder describes it */
@@ -62,7 +62,7 @@ struct versionpast {
 
     /* What the job waits for: a manifest, or files of its version. */
     const struct endpoint *asked;
-    struct pastmsg_query query;
+    struct oldversion_msg_query query;
     struct patch_bytes answer;
     struct versionpast_search search;
     bool was_cut_short; /* some that were offered have not come */

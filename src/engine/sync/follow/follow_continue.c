@@ -22,7 +22,7 @@
 #include "engine/local/update/versions.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/pending/inquiry.h"
-#include "engine/sync/past/continuation.h"
+#include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"

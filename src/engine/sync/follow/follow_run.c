@@ -20,7 +20,7 @@
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/pending/pending_hidden.h"
 #include "engine/sync/pending/original.h"
-#include "engine/sync/past/continuation.h"
+#include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/place/replaced.h"
 #include "engine/sync/transfer/filelist.h"

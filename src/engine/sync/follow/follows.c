@@ -24,7 +24,7 @@
 #include "engine/sync/pending/pending_control.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/original.h"
-#include "engine/sync/past/continuation.h"
+#include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"

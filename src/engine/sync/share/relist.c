@@ -12,7 +12,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/serials.h"
-#include "engine/sync/past/pastaccess.h"
+#include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/share/publication.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -25,7 +25,7 @@
 struct relist {
     struct core *core;
     char *group;
-    const struct pastmsg_query *query;
+    const struct oldversion_msg_query *query;
     size_t cursor;
     struct listing listing;    /* under way */
     struct manifest *manifest; /* of that */
@@ -33,10 +33,11 @@ struct relist {
     void *arg;
 };
 
-static bool is_asked(const struct pastmsg_query *q, const struct index_row *row)
+static bool is_asked(const struct oldversion_msg_query *q,
+                     const struct index_row *row)
 {
     return strcmp(row->by, q->by) == 0 &&
-           (strcmp(q->name, PASTMSG_FOLDERS) == 0
+           (strcmp(q->name, OLDVERSION_MSG_FOLDERS) == 0
                 ? row->is_directory
                 : strcmp(row->name, q->name) == 0);
 }
@@ -61,7 +62,7 @@ static bool is_lost(struct core *c, const struct index_row *row)
     }
     return f == NULL && (!row->is_withdrawn || row->wish == INDEX_NEWEST) &&
            !serials_is_withdrawn(catalog_seen(k), &last) &&
-           !pastaccess_is_withheld(c, &last);
+           !oldversion_access_is_withheld(c, &last);
 }
 
 static const struct manifest *manifest_of(void *relist)
@@ -81,8 +82,9 @@ static bool restore(struct relist *r, const struct index_row *row)
     struct listing l;
 
     if (!is_asked(r->query, row) ||
-        row != pastaccess_row(c, g, row->by, row->name) || !is_lost(c, row) ||
-        !transfer_row_listing(c, row, &l) || !listing_is_signed(&l)) {
+        row != oldversion_access_row(c, g, row->by, row->name) ||
+        !is_lost(c, row) || !transfer_row_listing(c, row, &l) ||
+        !listing_is_signed(&l)) {
         return false;
     }
     if (listing_state(&l, group_roster(g)) != LISTING_COUNTS) {
@@ -109,7 +111,7 @@ static void next(void *relist, int code, const char *text)
 
     (void)text;
     if (code == P2P_EVERIFY) { /* the tracker remembers a withdrawal */
-        pastaccess_withhold(r->core, &r->listing);
+        oldversion_access_withhold(r->core, &r->listing);
     }
     while (publication_check(r->core, r->group, NULL) == 0 &&
            (row = index_next(r->core->index, r->group, &r->cursor)) != NULL) {
@@ -124,7 +126,7 @@ static void next(void *relist, int code, const char *text)
 }
 
 void relist_start(struct core *c, const struct group *g,
-                  const struct pastmsg_query *q, void (*then)(void *arg),
+                  const struct oldversion_msg_query *q, void (*then)(void *arg),
                   void *arg)
 {
     const struct relist r = {.core = c,

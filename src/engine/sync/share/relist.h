@@ -7,11 +7,11 @@
 
 struct core;
 struct group;
-struct pastmsg_query;
+struct oldversion_msg_query;
 
 /* `q` is borrowed until `then`, which may run inside. */
 void relist_start(struct core *c, const struct group *g,
-                  const struct pastmsg_query *q, void (*then)(void *arg),
+                  const struct oldversion_msg_query *q, void (*then)(void *arg),
                   void *arg);
 
 #endif /* P2P_ENGINE_RELIST_H */

@@ -17,7 +17,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/pending/original.h"
-#include "engine/sync/past/continuation.h"
+#include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/share/publication.h"
 #include "engine/sync/share/publish_decide.h"
 #include "engine/sync/share/sharing.h"

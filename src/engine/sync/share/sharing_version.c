@@ -22,7 +22,7 @@
 #include "engine/local/update/versions.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/pending/original.h"
-#include "engine/sync/past/continuation.h"
+#include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/share/publication.h"
 #include "engine/sync/share/removedfiles.h"
 #include "engine/sync/share/sharing.h"

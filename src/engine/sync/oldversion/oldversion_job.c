@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/past/pastjob.h"
+#include "engine/sync/oldversion/oldversion_job.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -18,21 +18,23 @@
 #include "wire/manifest.h"
 #include "wire/patch.h"
 
-static void list_versions(struct pastjob *j, const struct item_record *copy)
+static void list_versions(struct oldversion_job *j,
+                          const struct item_record *copy)
 {
     const struct versions list = versions_list(j->db, &copy->listing);
     json_t *rows = json_array();
 
-    for (size_t i = 0; i < list.count && i < PASTMSG_VERSIONS; i++) {
+    for (size_t i = 0; i < list.count && i < OLDVERSION_MSG_VERSIONS; i++) {
         if (!versions_is_inherited(&list.all[i].listing)) {
-            json_array_append_new(rows, pastmsg_write_version(&list.all[i]));
+            json_array_append_new(rows,
+                                  oldversion_msg_write_version(&list.all[i]));
         }
     }
-    pastmsg_put_json(&j->answer, json_pack("{s:o}", "versions", rows));
+    oldversion_msg_put_json(&j->answer, json_pack("{s:o}", "versions", rows));
     free(list.all);
 }
 
-static struct manifest *load(const struct pastjob *j,
+static struct manifest *load(const struct oldversion_job *j,
                              const struct item_record *copy,
                              const uint8_t *hash)
 {
@@ -53,7 +55,8 @@ static struct manifest *load(const struct pastjob *j,
     return m;
 }
 
-static void give_manifest(struct pastjob *j, const struct item_record *copy,
+static void give_manifest(struct oldversion_job *j,
+                          const struct item_record *copy,
                           const struct manifest *m)
 {
     struct manifest *base = load(j, copy, j->query.base);
@@ -70,14 +73,14 @@ static void give_manifest(struct pastjob *j, const struct item_record *copy,
     }
     body.data = mem_resize(body.data, body.size + 1, 1);
     memmove(body.data + 1, body.data, body.size);
-    body.data[0] = patch.size > 0 ? PASTMSG_PATCH : PASTMSG_WHOLE;
-    pastmsg_put_frame(&j->answer, body.data, body.size + 1);
+    body.data[0] = patch.size > 0 ? OLDVERSION_MSG_PATCH : OLDVERSION_MSG_WHOLE;
+    oldversion_msg_put_frame(&j->answer, body.data, body.size + 1);
     free(body.data);
     manifest_free(base);
 }
 
 /* No piece counts as verified, so each block is hashed before it is sent. */
-static struct content *map_files(const struct pastjob *j,
+static struct content *map_files(const struct oldversion_job *j,
                                  const struct item_record *copy,
                                  const struct manifest *m,
                                  struct versionfiles *files,
@@ -114,7 +117,7 @@ static struct content *map_files(const struct pastjob *j,
     return content;
 }
 
-static json_t *last_whole(const struct pastjob *j,
+static json_t *last_whole(const struct oldversion_job *j,
                           const struct item_record *copy,
                           struct versionfiles *files)
 {
@@ -125,7 +128,7 @@ static json_t *last_whole(const struct pastjob *j,
     for (size_t i = 0; i < list.count && row == NULL; i++) {
         if (list.all[i].here >= list.all[i].contents &&
             !versions_is_inherited(&list.all[i].listing)) {
-            row = pastmsg_write_version(
+            row = oldversion_msg_write_version(
                 &(struct version){.listing = list.all[i].listing});
         }
     }
@@ -133,7 +136,8 @@ static json_t *last_whole(const struct pastjob *j,
     return row;
 }
 
-static void open_version(struct pastjob *j, const struct item_record *copy,
+static void open_version(struct oldversion_job *j,
+                         const struct item_record *copy,
                          const struct manifest *m)
 {
     struct versionfiles *files = versionfiles_open(j->db, copy);
@@ -144,15 +148,16 @@ static void open_version(struct pastjob *j, const struct item_record *copy,
         j->content = content_ref(content);
         (void)item_make_directory(j->scratch, m, NULL);
     }
-    pastmsg_put_json(&j->answer,
-                     json_pack("{s:o,s:o*}", "files", pastmsg_write_files(here),
-                               "whole", last_whole(j, copy, files)));
+    oldversion_msg_put_json(&j->answer,
+                            json_pack("{s:o,s:o*}", "files",
+                                      oldversion_msg_write_files(here), "whole",
+                                      last_whole(j, copy, files)));
     content_unref(content);
     bitfield_free(here);
     versionfiles_free(files);
 }
 
-void pastjob_run(struct pastjob *j)
+void oldversion_job_run(struct oldversion_job *j)
 {
     struct item_record *copy = item_load_at(j->db, j->held.copy, NULL);
     struct manifest *m = NULL;
@@ -163,21 +168,21 @@ void pastjob_run(struct pastjob *j)
     if (copy == NULL) {
         return;
     }
-    if (j->query.kind == PASTMSG_LIST) {
+    if (j->query.kind == OLDVERSION_MSG_LIST) {
         list_versions(j, copy);
     } else {
         m = j->newest != NULL ? manifest_ref(j->newest)
                               : load(j, copy, j->query.version);
     }
     if (m != NULL) {
-        (j->query.kind == PASTMSG_OPEN ? open_version : give_manifest)(j, copy,
-                                                                       m);
+        (j->query.kind == OLDVERSION_MSG_OPEN ? open_version
+                                              : give_manifest)(j, copy, m);
     }
     manifest_free(m);
     item_record_free(copy);
 }
 
-void pastjob_close(struct pastjob *j)
+void oldversion_job_close(struct oldversion_job *j)
 {
     manifest_free(j->newest);
     content_unref(j->content);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/past/pastseed.h"
+#include "engine/sync/oldversion/oldversion_seed.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -19,8 +19,8 @@
 #include "engine/peers/member/membership.h"
 #include "engine/peers/server/server.h"
 #include "engine/peers/swarm/swarm.h"
-#include "engine/sync/past/past_parts.h"
-#include "engine/sync/past/pastaccess.h"
+#include "engine/sync/oldversion/oldversion_parts.h"
+#include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "net/conn.h"
 #include "net/loop.h"
@@ -30,10 +30,10 @@
 
 enum { LOOK_MS = 1000 };
 
-struct pastseed {
+struct oldversion_seed {
     struct past *past;
     char group[ENTRY_HASH_SIZE];
-    struct pastmsg_query query;
+    struct oldversion_msg_query query;
     struct content *content;
     struct swarm *swarm;
     struct timer *look;
@@ -58,7 +58,7 @@ static void delete_scratch(const struct core *c, const struct content *content)
 
 static void on_stopped(void *seed)
 {
-    struct pastseed *s = seed;
+    struct oldversion_seed *s = seed;
     struct core *c = s->past->core;
 
     swarm_free(s->swarm);
@@ -75,7 +75,7 @@ static bool has_own_swarm(const struct core *c, const uint8_t *hash)
     return row != NULL && transfer_row_is_announced(row);
 }
 
-static void stop(struct pastseed *s)
+static void stop(struct oldversion_seed *s)
 {
     const struct core *c = s->past->core;
 
@@ -88,16 +88,16 @@ static void stop(struct pastseed *s)
 }
 
 /* May it go on? `*is_for_members`: others than the author may connect. */
-static bool judge(const struct pastseed *s, bool *is_for_members)
+static bool judge(const struct oldversion_seed *s, bool *is_for_members)
 {
     struct core *c = s->past->core;
     const struct group *g = group_find_id(c, s->group);
     const struct roster_member *author =
         g != NULL ? roster_find(group_roster(g), s->query.by) : NULL;
-    struct pastaccess a;
+    struct oldversion_access a;
 
     if (author == NULL || author->role < ROSTER_MEMBER ||
-        !pastaccess_find(c, g, &s->query, &a)) {
+        !oldversion_access_find(c, g, &s->query, &a)) {
         return false;
     }
     *is_for_members = a.is_for_members;
@@ -106,10 +106,10 @@ static bool judge(const struct pastseed *s, bool *is_for_members)
 
 static void on_look(void *seed)
 {
-    struct pastseed *s = seed;
+    struct oldversion_seed *s = seed;
 
     s->idle_looks = swarm_is_empty(s->swarm) ? s->idle_looks + 1 : 0;
-    if (s->idle_looks > PASTSEED_IDLE_S ||
+    if (s->idle_looks > OLDVERSION_SEED_IDLE_S ||
         has_own_swarm(s->past->core, s->query.version) ||
         !judge(s, &(bool){false})) {
         stop(s);
@@ -120,7 +120,7 @@ static void on_look(void *seed)
 
 static void on_tally(void *seed, const struct swarm_tally *y)
 {
-    struct core *c = ((struct pastseed *)seed)->past->core;
+    struct core *c = ((struct oldversion_seed *)seed)->past->core;
 
     diary_count(c->diary, y);
     core_stir(c);
@@ -147,7 +147,7 @@ static bool has_same_sources(const struct content *a, const struct content *b)
 static bool is_in_use(struct past *p, const uint8_t *hash,
                       const struct content *now)
 {
-    struct pastseed *s = map_get(p->seeds, hash, MANIFEST_HASH);
+    struct oldversion_seed *s = map_get(p->seeds, hash, MANIFEST_HASH);
 
     if (s != NULL &&
         (swarm_is_empty(s->swarm) || !has_same_sources(s->content, now))) {
@@ -157,32 +157,33 @@ static bool is_in_use(struct past *p, const uint8_t *hash,
     return s != NULL;
 }
 
-bool pastseed_start(struct past *p, const struct group *g,
-                    const struct pastmsg_query *q, struct content *content)
+bool oldversion_seed_start(struct past *p, const struct group *g,
+                           const struct oldversion_msg_query *q,
+                           struct content *content)
 {
     static const struct swarm_ops ops = {.on_tally = on_tally,
                                          .on_stopped = on_stopped};
     struct core *c = p->core;
     const bool is_served = g != NULL && (has_own_swarm(c, q->version) ||
                                          is_in_use(p, q->version, content));
-    struct pastseed *s;
+    struct oldversion_seed *s;
     size_t cursor = 0;
 
-    while (map_count(p->seeds) == PASTSEED_MAX &&
+    while (map_count(p->seeds) == OLDVERSION_SEED_MAX &&
            (s = map_next(p->seeds, &cursor, NULL, NULL)) != NULL) {
         if (swarm_is_empty(s->swarm)) {
             stop(s);
         }
     }
-    if (g == NULL || is_served || map_count(p->seeds) == PASTSEED_MAX) {
+    if (g == NULL || is_served || map_count(p->seeds) == OLDVERSION_SEED_MAX) {
         delete_scratch(c, content);
         return is_served;
     }
     s = mem_alloc(sizeof *s);
-    *s = (struct pastseed){.past = p,
-                           .query = *q,
-                           .content = content_ref(content),
-                           .look = timer_new(c->loop, on_look, s)};
+    *s = (struct oldversion_seed){.past = p,
+                                  .query = *q,
+                                  .content = content_ref(content),
+                                  .look = timer_new(c->loop, on_look, s)};
     memcpy(s->group, group_roster(g)->group, sizeof s->group);
     s->swarm =
         swarm_new(&(struct swarm_setup){.loop = c->loop,
@@ -201,18 +202,18 @@ bool pastseed_start(struct past *p, const struct group *g,
     return true;
 }
 
-const struct manifest *pastseed_manifest(const struct past *p,
-                                         const uint8_t hash[32])
+const struct manifest *oldversion_seed_manifest(const struct past *p,
+                                                const uint8_t hash[32])
 {
-    const struct pastseed *s = map_get(p->seeds, hash, MANIFEST_HASH);
+    const struct oldversion_seed *s = map_get(p->seeds, hash, MANIFEST_HASH);
 
     return s != NULL ? content_manifest(s->content) : NULL;
 }
 
-bool pastseed_incoming(struct past *p, const uint8_t hash[32],
-                       struct conn *parcel, const uint8_t handshake[68])
+bool oldversion_seed_incoming(struct past *p, const uint8_t hash[32],
+                              struct conn *parcel, const uint8_t handshake[68])
 {
-    struct pastseed *s = map_get(p->seeds, hash, MANIFEST_HASH);
+    struct oldversion_seed *s = map_get(p->seeds, hash, MANIFEST_HASH);
     const struct group *g = s != NULL ? group_find_id(p->core, s->group) : NULL;
     const struct membership_user *u;
     bool is_author, is_for_members = false;
@@ -224,7 +225,8 @@ bool pastseed_incoming(struct past *p, const uint8_t hash[32],
     leaf = conn_peer_cert(parcel);
     u = leaf != NULL ? membership_check(group_membership(g), leaf) : NULL;
     cert_free(leaf);
-    is_author = u != NULL && pastaccess_is_author(g, s->query.by, u->key);
+    is_author =
+        u != NULL && oldversion_access_is_author(g, s->query.by, u->key);
     if (u == NULL || !judge(s, &is_for_members) ||
         !(is_author || (is_for_members &&
                         roster_find_key(group_roster(g), u->key) != NULL))) {
@@ -236,9 +238,9 @@ bool pastseed_incoming(struct past *p, const uint8_t hash[32],
     return true;
 }
 
-void pastseed_set_membership(struct past *p, struct membership *m)
+void oldversion_seed_set_membership(struct past *p, struct membership *m)
 {
-    const struct pastseed *s;
+    const struct oldversion_seed *s;
     size_t cursor = 0;
 
     while ((s = map_next(p->seeds, &cursor, NULL, NULL)) != NULL) {
@@ -248,9 +250,9 @@ void pastseed_set_membership(struct past *p, struct membership *m)
     }
 }
 
-void pastseed_stop_all(struct past *p)
+void oldversion_seed_stop_all(struct past *p)
 {
-    struct pastseed *s;
+    struct oldversion_seed *s;
     size_t cursor = 0;
 
     while ((s = map_next(p->seeds, &cursor, NULL, NULL)) != NULL) {

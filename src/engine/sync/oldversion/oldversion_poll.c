@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/past/pastpoll.h"
+#include "engine/sync/oldversion/oldversion_poll.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -21,8 +21,8 @@
 #include "wire/manifest.h"
 #include "wire/peermsg.h"
 
-struct past_call {
-    struct pastpoll *poll;
+struct oldversion_call {
+    struct oldversion_poll *poll;
     struct endpoint to;
     char user[CARD_NAME_SIZE];
     struct dialer_wish *wish;
@@ -32,24 +32,24 @@ struct past_call {
     struct buf answer;
 };
 
-struct pastpoll {
-    struct pastpoll_setup setup;
+struct oldversion_poll {
+    struct oldversion_poll_setup setup;
     char group[ENTRY_HASH_SIZE];
     uint8_t service[MANIFEST_HASH];
-    struct past_call *calls[PASTPOLL_PEERS];
+    struct oldversion_call *calls[OLDVERSION_POLL_PEERS];
     size_t count, running;
     unsigned lookups; /* at the tracker */
     struct timer *timer;
 };
 
-static void check_done(struct pastpoll *p)
+static void check_done(struct oldversion_poll *p)
 {
     if (p->running + p->lookups == 0) {
         timer_start(p->timer, 0);
     }
 }
 
-static void hang_up(struct past_call *k)
+static void hang_up(struct oldversion_call *k)
 {
     if (k->wish != NULL) {
         dialer_cancel(k->wish);
@@ -62,14 +62,15 @@ static void hang_up(struct past_call *k)
     buf_init(&k->answer, 1);
 }
 
-static void end_call(struct past_call *k, enum pastpoll_outcome outcome)
+static void end_call(struct oldversion_call *k,
+                     enum oldversion_poll_outcome outcome)
 {
-    struct pastpoll *p = k->poll;
-    struct pastpoll_answer a = {&k->to, k->user, outcome, NULL, 0};
+    struct oldversion_poll *p = k->poll;
+    struct oldversion_poll_answer a = {&k->to, k->user, outcome, NULL, 0};
 
-    if (outcome == PASTPOLL_ANSWERED) {
-        a.data = buf_head(&k->answer) + PASTMSG_HEADER;
-        a.size = buf_length(&k->answer) - PASTMSG_HEADER;
+    if (outcome == OLDVERSION_POLL_ANSWERED) {
+        a.data = buf_head(&k->answer) + OLDVERSION_MSG_HEADER;
+        a.size = buf_length(&k->answer) - OLDVERSION_MSG_HEADER;
     }
     p->setup.on_answer(p->setup.arg, &a);
     hang_up(k);
@@ -79,51 +80,52 @@ static void end_call(struct past_call *k, enum pastpoll_outcome outcome)
 
 static void on_deadline(void *call)
 {
-    end_call(call, PASTPOLL_UNREACHED);
+    end_call(call, OLDVERSION_POLL_UNREACHED);
 }
 
 static void on_readable(void *call)
 {
-    struct past_call *k = call;
+    struct oldversion_call *k = call;
     uint8_t bytes[CONN_RECORD];
     ssize_t got;
 
     if (!k->is_heard && conn_read(k->conn, bytes, 1) > 0) {
         k->is_heard = true;
-        timer_start(k->deadline, PASTPOLL_ANSWER_MS);
+        timer_start(k->deadline, OLDVERSION_POLL_ANSWER_MS);
     }
     while (k->is_heard && (got = conn_read(k->conn, bytes, sizeof bytes)) > 0) {
         const size_t length = buf_length(&k->answer) + (size_t)got;
 
         if (buf_append(&k->answer, bytes, (size_t)got) < 0) {
-            end_call(k, PASTPOLL_UNREACHED);
+            end_call(k, OLDVERSION_POLL_UNREACHED);
             return;
         }
-        if (length >= PASTMSG_HEADER &&
-            length - PASTMSG_HEADER >=
-                pastmsg_frame_size(buf_head(&k->answer), length)) {
-            end_call(k, PASTPOLL_ANSWERED);
+        if (length >= OLDVERSION_MSG_HEADER &&
+            length - OLDVERSION_MSG_HEADER >=
+                oldversion_msg_frame_size(buf_head(&k->answer), length)) {
+            end_call(k, OLDVERSION_POLL_ANSWERED);
             return;
         }
-        if (length % PASTMSG_CHUNK == 0) {
+        if (length % OLDVERSION_MSG_CHUNK == 0) {
             conn_write(k->conn, "", 1);
-            timer_start(k->deadline, PASTPOLL_ANSWER_MS);
+            timer_start(k->deadline, OLDVERSION_POLL_ANSWER_MS);
         }
     }
 }
 
-static void dial(struct past_call *k);
+static void dial(struct oldversion_call *k);
 
 static void on_close(void *call, int code, const char *why)
 {
-    struct past_call *k = call;
+    struct oldversion_call *k = call;
 
     (void)why;
     if (code == TRUNK_SWITCHED) {
         hang_up(k);
         dial(k);
     } else {
-        end_call(k, k->is_heard ? PASTPOLL_UNREACHED : PASTPOLL_UNSUPPORTED);
+        end_call(k, k->is_heard ? OLDVERSION_POLL_UNREACHED
+                                : OLDVERSION_POLL_UNSUPPORTED);
     }
 }
 
@@ -131,7 +133,7 @@ static void on_conn(void *call, struct conn *conn)
 {
     static const struct conn_ops ops = {.on_readable = on_readable,
                                         .on_close = on_close};
-    struct past_call *k = call;
+    struct oldversion_call *k = call;
     struct peermsg_handshake h = {0};
     uint8_t greeting[PEERMSG_HANDSHAKE];
     struct buf query;
@@ -143,18 +145,20 @@ static void on_conn(void *call, struct conn *conn)
     memcpy(h.peer_id, k->poll->setup.core->peer_id, sizeof h.peer_id);
     peermsg_write_handshake(&h, greeting);
     conn_write(conn, greeting, sizeof greeting);
-    buf_init(&query, PASTMSG_QUERY_MAX);
-    pastmsg_put_json(&query, pastmsg_write_query(&k->poll->setup.query));
+    buf_init(&query, OLDVERSION_MSG_QUERY_MAX);
+    oldversion_msg_put_json(&query,
+                            oldversion_msg_write_query(&k->poll->setup.query));
     conn_write(conn, buf_head(&query), buf_length(&query));
     buf_close(&query);
 }
 
 static void on_failed(void *call, bool was_answered)
 {
-    struct past_call *k = call;
+    struct oldversion_call *k = call;
 
     k->wish = NULL;
-    end_call(k, was_answered ? PASTPOLL_UNSUPPORTED : PASTPOLL_UNREACHED);
+    end_call(k, was_answered ? OLDVERSION_POLL_UNSUPPORTED
+                             : OLDVERSION_POLL_UNREACHED);
 }
 
 static void on_stranger(void *call)
@@ -162,31 +166,31 @@ static void on_stranger(void *call)
     (void)call;
 }
 
-static void dial(struct past_call *k)
+static void dial(struct oldversion_call *k)
 {
     static const struct dialer_wish_ops ops = {on_conn, on_failed, on_stranger};
-    const struct pastpoll *p = k->poll;
+    const struct oldversion_poll *p = k->poll;
     const struct group *g = group_find_id(p->setup.core, p->group);
 
     k->is_heard = false;
-    buf_init(&k->answer,
-             p->setup.query.kind == PASTMSG_MANIFEST
-                 ? PASTMSG_HEADER + 1 + MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX
-                 : PASTMSG_JSON_MAX);
-    timer_start(k->deadline, PASTPOLL_REACH_MS);
+    buf_init(&k->answer, p->setup.query.kind == OLDVERSION_MSG_MANIFEST
+                             ? OLDVERSION_MSG_HEADER + 1 + MANIFEST_INFO_MAX +
+                                   MANIFEST_LAYERS_MAX
+                             : OLDVERSION_MSG_JSON_MAX);
+    timer_start(k->deadline, OLDVERSION_POLL_REACH_MS);
     if (g != NULL) {
         k->wish = dialer_want(p->setup.core->dialer, group_membership(g),
                               p->service, &k->to, &ops, k);
     }
 }
 
-static void add_call(struct pastpoll *p, const struct endpoint *to)
+static void add_call(struct oldversion_poll *p, const struct endpoint *to)
 {
     const struct group *g = group_find_id(p->setup.core, p->group);
     char *id = mem_strndup(to->key, strcspn(to->key, "/"));
     const struct roster_member *m =
         g != NULL ? roster_find(group_roster(g), id) : NULL;
-    struct past_call *k;
+    struct oldversion_call *k;
 
     free(id);
     for (size_t i = 0; i < p->count; i++) {
@@ -194,7 +198,7 @@ static void add_call(struct pastpoll *p, const struct endpoint *to)
             return;
         }
     }
-    if (m == NULL || p->count == PASTPOLL_PEERS) {
+    if (m == NULL || p->count == OLDVERSION_POLL_PEERS) {
         return;
     }
     k = p->calls[p->count++] = mem_calloc(1, sizeof *k);
@@ -208,7 +212,7 @@ static void add_call(struct pastpoll *p, const struct endpoint *to)
 
 static void on_peers(void *poll, int code, const char *text, json_t *result)
 {
-    struct pastpoll *p = poll;
+    struct oldversion_poll *p = poll;
     json_t *peers = code == 0 ? json_object_get(result, "peers") : NULL;
     struct endpoint to;
 
@@ -223,7 +227,7 @@ static void on_peers(void *poll, int code, const char *text, json_t *result)
     check_done(p);
 }
 
-static void end_lookups(struct pastpoll *p)
+static void end_lookups(struct oldversion_poll *p)
 {
     if (p->lookups > 0) {
         session_forget(p->setup.core->session, p);
@@ -233,7 +237,7 @@ static void end_lookups(struct pastpoll *p)
 
 static void on_timer(void *poll)
 {
-    struct pastpoll *p = poll;
+    struct oldversion_poll *p = poll;
 
     end_lookups(p);
     if (p->running == 0) {
@@ -242,23 +246,24 @@ static void on_timer(void *poll)
 }
 
 /* The tracker names only 32 members, so holders of the newest are added. */
-static void find_members(struct pastpoll *p, const struct group *g,
+static void find_members(struct oldversion_poll *p, const struct group *g,
                          const struct listing *newest)
 {
     const struct core *c = p->setup.core;
-    const struct pastmsg_query listed = pastmsg_query_of(PASTMSG_LIST, newest);
-    struct endpoint *near = mem_calloc(PASTPOLL_PEERS, sizeof *near);
-    size_t count = lan_members(c->lan, g, near, PASTPOLL_PEERS);
+    const struct oldversion_msg_query listed =
+        oldversion_msg_query_of(OLDVERSION_MSG_LIST, newest);
+    struct endpoint *near = mem_calloc(OLDVERSION_POLL_PEERS, sizeof *near);
+    size_t count = lan_members(c->lan, g, near, OLDVERSION_POLL_PEERS);
 
     count += lan_locate(c->lan, listed.version, near + count,
-                        PASTPOLL_PEERS - count);
+                        OLDVERSION_POLL_PEERS - count);
     for (size_t i = 0; i < count; i++) {
         add_call(p, &near[i]);
     }
     free(near);
     if (route_is_open(c, group_name(g))) {
         p->lookups = 2;
-        timer_start(p->timer, PASTPOLL_REACH_MS);
+        timer_start(p->timer, OLDVERSION_POLL_REACH_MS);
         route_call(c, group_name(g), "group.peers",
                    json_pack("{s:s}", "group", group_name(g)), on_peers, p);
         route_call(c, group_name(g), "swarm.locate",
@@ -267,15 +272,16 @@ static void find_members(struct pastpoll *p, const struct group *g,
     }
 }
 
-struct pastpoll *pastpoll_start(const struct pastpoll_setup *setup)
+struct oldversion_poll *
+oldversion_poll_start(const struct oldversion_poll_setup *setup)
 {
     const struct group *g = group_find_id(setup->core, setup->newest->group);
-    struct pastpoll *p = mem_calloc(1, sizeof *p);
+    struct oldversion_poll *p = mem_calloc(1, sizeof *p);
 
     p->setup = *setup;
     p->timer = timer_new(setup->core->loop, on_timer, p);
     memcpy(p->group, setup->newest->group, sizeof p->group);
-    pastmsg_service(p->group, p->service);
+    oldversion_msg_service(p->group, p->service);
     if (setup->only != NULL) {
         add_call(p, setup->only);
     } else if (g != NULL) {
@@ -285,15 +291,15 @@ struct pastpoll *pastpoll_start(const struct pastpoll_setup *setup)
     return p;
 }
 
-static void ignore_answer(void *arg, const struct pastpoll_answer *a)
+static void ignore_answer(void *arg, const struct oldversion_poll_answer *a)
 {
     (void)arg;
     (void)a;
 }
 
-struct pastpoll *pastpoll_relist(struct core *c, const char *group,
-                                 const char *name, void (*on_done)(void *arg),
-                                 void *arg)
+struct oldversion_poll *
+oldversion_poll_relist(struct core *c, const char *group, const char *name,
+                       void (*on_done)(void *arg), void *arg)
 {
     const struct group *g = group_find(c, group);
     const struct roster_member *me = g != NULL ? group_me(g) : NULL;
@@ -307,16 +313,16 @@ struct pastpoll *pastpoll_relist(struct core *c, const char *group,
     memcpy(l.group, group_roster(g)->group, sizeof l.group);
     memcpy(l.by, me->card.id, sizeof l.by);
     memset(l.hash, '0', sizeof l.hash - 1);
-    return pastpoll_start(
-        &(struct pastpoll_setup){.core = c,
-                                 .newest = &l,
-                                 .query = pastmsg_query_of(PASTMSG_LIST, &l),
-                                 .on_answer = ignore_answer,
-                                 .on_done = on_done,
-                                 .arg = arg});
+    return oldversion_poll_start(&(struct oldversion_poll_setup){
+        .core = c,
+        .newest = &l,
+        .query = oldversion_msg_query_of(OLDVERSION_MSG_LIST, &l),
+        .on_answer = ignore_answer,
+        .on_done = on_done,
+        .arg = arg});
 }
 
-void pastpoll_free(struct pastpoll *p)
+void oldversion_poll_free(struct oldversion_poll *p)
 {
     if (p == NULL) {
         return;

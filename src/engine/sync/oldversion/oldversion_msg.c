@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/past/pastmsg.h"
+#include "engine/sync/oldversion/oldversion_msg.h"
 
 #include <arpa/inet.h>
 #include <stdlib.h>
@@ -14,7 +14,8 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-static const char *const kinds[PASTMSG_KINDS] = {"list", "manifest", "open"};
+static const char *const kinds[OLDVERSION_MSG_KINDS] = {"list", "manifest",
+                                                        "open"};
 
 static const char *const counts[DIFF_KINDS] = {[DIFF_SAME] = "same",
                                                [DIFF_NEW] = "added",
@@ -22,7 +23,7 @@ static const char *const counts[DIFF_KINDS] = {[DIFF_SAME] = "same",
                                                [DIFF_MOVED] = "renamed",
                                                [DIFF_REMOVED] = "removed"};
 
-void pastmsg_service(const char *group, uint8_t out[32])
+void oldversion_msg_service(const char *group, uint8_t out[32])
 {
     char *text = mem_printf("p2p past %s", group);
 
@@ -30,7 +31,7 @@ void pastmsg_service(const char *group, uint8_t out[32])
     free(text);
 }
 
-void pastmsg_put_frame(struct buf *out, const uint8_t *data, size_t size)
+void oldversion_msg_put_frame(struct buf *out, const uint8_t *data, size_t size)
 {
     const uint32_t header = htonl((uint32_t)size);
 
@@ -40,18 +41,18 @@ void pastmsg_put_frame(struct buf *out, const uint8_t *data, size_t size)
     }
 }
 
-void pastmsg_put_json(struct buf *out, json_t *value)
+void oldversion_msg_put_json(struct buf *out, json_t *value)
 {
     const size_t size = json_dumpb(value, NULL, 0, JSON_COMPACT);
     char *text = mem_alloc(size + 1);
 
     (void)json_dumpb(value, text, size, JSON_COMPACT);
-    pastmsg_put_frame(out, (const uint8_t *)text, size);
+    oldversion_msg_put_frame(out, (const uint8_t *)text, size);
     free(text);
     json_decref(value);
 }
 
-size_t pastmsg_frame_size(const uint8_t *data, size_t size)
+size_t oldversion_msg_frame_size(const uint8_t *data, size_t size)
 {
     uint32_t header = 0;
 
@@ -86,10 +87,10 @@ static bool read_text(json_t *o, const char *key, char *out, size_t size)
            memccpy(out, text, '\0', size) != NULL;
 }
 
-struct pastmsg_query pastmsg_query_of(enum pastmsg_kind kind,
-                                      const struct listing *l)
+struct oldversion_msg_query
+oldversion_msg_query_of(enum oldversion_msg_kind kind, const struct listing *l)
 {
-    struct pastmsg_query q = {.kind = kind};
+    struct oldversion_msg_query q = {.kind = kind};
 
     memcpy(q.by, l->by, sizeof q.by);
     memcpy(q.name, l->name, sizeof q.name);
@@ -97,7 +98,7 @@ struct pastmsg_query pastmsg_query_of(enum pastmsg_kind kind,
     return q;
 }
 
-json_t *pastmsg_write_query(const struct pastmsg_query *q)
+json_t *oldversion_msg_write_query(const struct oldversion_msg_query *q)
 {
     return json_pack("{s:s,s:s,s:s,s:o,s:o}", "ask", kinds[q->kind], "by",
                      q->by, "name", q->name, "version",
@@ -105,16 +106,16 @@ json_t *pastmsg_write_query(const struct pastmsg_query *q)
                      write_hex(q->base, sizeof q->base));
 }
 
-bool pastmsg_read_query(json_t *o, struct pastmsg_query *out)
+bool oldversion_msg_read_query(json_t *o, struct oldversion_msg_query *out)
 {
     const char *ask = json_string_value(json_object_get(o, "ask"));
 
-    *out = (struct pastmsg_query){0};
-    while (out->kind < PASTMSG_KINDS &&
+    *out = (struct oldversion_msg_query){0};
+    while (out->kind < OLDVERSION_MSG_KINDS &&
            (ask == NULL || strcmp(ask, kinds[out->kind]) != 0)) {
         out->kind++;
     }
-    return out->kind < PASTMSG_KINDS &&
+    return out->kind < OLDVERSION_MSG_KINDS &&
            read_text(o, "by", out->by, sizeof out->by) &&
            read_text(o, "name", out->name, sizeof out->name) &&
            read_hex(json_object_get(o, "version"), out->version,
@@ -122,7 +123,7 @@ bool pastmsg_read_query(json_t *o, struct pastmsg_query *out)
            read_hex(json_object_get(o, "base"), out->base, MANIFEST_HASH);
 }
 
-json_t *pastmsg_write_version(const struct version *v)
+json_t *oldversion_msg_write_version(const struct version *v)
 {
     char *text = listing_text(&v->listing);
     json_t *o =
@@ -138,8 +139,8 @@ json_t *pastmsg_write_version(const struct version *v)
     return o;
 }
 
-bool pastmsg_read_version(json_t *o, const struct listing *newest,
-                          struct version *out)
+bool oldversion_msg_read_version(json_t *o, const struct listing *newest,
+                                 struct version *out)
 {
     char text[LISTING_TEXT_MAX + 1], signer[PUBKEY_SIZE],
         signature[PUBKEY_SIGNATURE_MAX];
@@ -172,7 +173,7 @@ bool pastmsg_read_version(json_t *o, const struct listing *newest,
            out->previous_serial < l->serial;
 }
 
-json_t *pastmsg_write_files(const struct bitfield *files)
+json_t *oldversion_msg_write_files(const struct bitfield *files)
 {
     const size_t size = bitfield_wire_size(files);
     uint8_t *bits = mem_alloc(size + 1);
@@ -184,7 +185,7 @@ json_t *pastmsg_write_files(const struct bitfield *files)
     return text;
 }
 
-bool pastmsg_read_files(json_t *text, struct bitfield *files)
+bool oldversion_msg_read_files(json_t *text, struct bitfield *files)
 {
     const size_t size = bitfield_wire_size(files);
     uint8_t *bits = mem_alloc(size + 1);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/past/pastaccess.h"
+#include "engine/sync/oldversion/oldversion_access.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -20,7 +20,7 @@
 /* In the table meta, with a serial as its value. */
 #define WITHHELD_KEY "withheld %s/%s/%s" /* group id, by, name */
 
-bool pastaccess_is_withheld(struct core *c, const struct listing *l)
+bool oldversion_access_is_withheld(struct core *c, const struct listing *l)
 {
     char *key = mem_printf(WITHHELD_KEY, l->group, l->by, l->name);
     uint8_t *serial = NULL;
@@ -33,12 +33,12 @@ bool pastaccess_is_withheld(struct core *c, const struct listing *l)
     return is;
 }
 
-void pastaccess_withhold(struct core *c, const struct listing *l)
+void oldversion_access_withhold(struct core *c, const struct listing *l)
 {
     char *key = mem_printf(WITHHELD_KEY, l->group, l->by, l->name);
     char *serial = mem_printf("%" PRIu64, l->serial);
 
-    if (!pastaccess_is_withheld(c, l)) {
+    if (!oldversion_access_is_withheld(c, l)) {
         profiledb_put(profile_db(c->profile), PROFILEDB_META, key, strlen(key),
                       serial, strlen(serial));
     }
@@ -46,8 +46,8 @@ void pastaccess_withhold(struct core *c, const struct listing *l)
     free(key);
 }
 
-void pastaccess_note_withdrawal(struct core *c, const char *group,
-                                const char *hash)
+void oldversion_access_note_withdrawal(struct core *c, const char *group,
+                                       const char *hash)
 {
     const struct catalog *k = filelist_loaded(c->files, group);
     const struct catalog_file *f = k != NULL ? catalog_get(k, hash) : NULL;
@@ -58,7 +58,7 @@ void pastaccess_note_withdrawal(struct core *c, const char *group,
 
         if (row != NULL &&
             (row->serial < l.serial || row->state == INDEX_INCOMPLETE)) {
-            pastaccess_withhold(c, &l);
+            oldversion_access_withhold(c, &l);
         }
     }
 }
@@ -68,8 +68,9 @@ static bool is_current(const struct catalog_file *f)
     return f->publisher != NULL && !catalog_file_is_older(f);
 }
 
-const struct catalog_file *pastaccess_listed(const struct catalog *k,
-                                             const char *by, const char *name)
+const struct catalog_file *oldversion_access_listed(const struct catalog *k,
+                                                    const char *by,
+                                                    const char *name)
 {
     const struct catalog_file *f = k != NULL ? catalog_named(k, name) : NULL;
     const struct catalog_file *best = NULL;
@@ -90,13 +91,14 @@ static bool is_stopped(struct core *c, const struct index_row *row)
     struct listing l;
 
     indexrow_listing(row, &l);
-    return row->is_paused &&
-           (row->state == INDEX_INCOMPLETE ? pastaccess_is_withheld(c, &l)
-                                           : !row->is_retired);
+    return row->is_paused && (row->state == INDEX_INCOMPLETE
+                                  ? oldversion_access_is_withheld(c, &l)
+                                  : !row->is_retired);
 }
 
-const struct index_row *pastaccess_row(struct core *c, const struct group *g,
-                                       const char *by, const char *name)
+const struct index_row *oldversion_access_row(struct core *c,
+                                              const struct group *g,
+                                              const char *by, const char *name)
 {
     const struct index_row *row = NULL, *best = NULL;
 
@@ -112,8 +114,8 @@ const struct index_row *pastaccess_row(struct core *c, const struct group *g,
                : NULL;
 }
 
-bool pastaccess_is_author(const struct group *g, const char *by,
-                          const char *key)
+bool oldversion_access_is_author(const struct group *g, const char *by,
+                                 const char *key)
 {
     const struct roster_member *m = roster_find_key(group_roster(g), key);
 
@@ -132,26 +134,27 @@ static bool is_withdrawn(const struct catalog *k, const struct catalog_file *f)
            serials_is_withdrawn(catalog_seen(k), &last);
 }
 
-bool pastaccess_find(struct core *c, const struct group *g,
-                     const struct pastmsg_query *q, struct pastaccess *out)
+bool oldversion_access_find(struct core *c, const struct group *g,
+                            const struct oldversion_msg_query *q,
+                            struct oldversion_access *out)
 {
     const struct index_row *row =
-        g != NULL ? pastaccess_row(c, g, q->by, q->name) : NULL;
+        g != NULL ? oldversion_access_row(c, g, q->by, q->name) : NULL;
     const struct catalog_file *f =
         row != NULL
-            ? pastaccess_listed(filelist_catalog(c->files, group_name(g)),
-                                q->by, q->name)
+            ? oldversion_access_listed(
+                  filelist_catalog(c->files, group_name(g)), q->by, q->name)
             : NULL;
-    struct pastmsg_query opening;
+    struct oldversion_msg_query opening;
 
     if (f == NULL ||
         is_withdrawn(filelist_catalog(c->files, group_name(g)), f)) {
         return false;
     }
-    *out = (struct pastaccess){.row = row, .listed = catalog_listing(f)};
-    opening = pastmsg_query_of(PASTMSG_OPEN, &out->listed);
+    *out = (struct oldversion_access){.row = row, .listed = catalog_listing(f)};
+    opening = oldversion_msg_query_of(OLDVERSION_MSG_OPEN, &out->listed);
     out->is_listed_version =
-        q->kind == PASTMSG_OPEN &&
+        q->kind == OLDVERSION_MSG_OPEN &&
         memcmp(q->version, opening.version, sizeof q->version) == 0;
     /* A holder may sign any listing, also one with a removed file's root. */
     out->is_for_members = out->is_listed_version && is_current(f) &&

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/past/pastserve.h"
+#include "engine/sync/oldversion/oldversion_serve.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -14,11 +14,11 @@
 #include "engine/local/profile/profile.h"
 #include "engine/peers/member/membership.h"
 #include "engine/sync/pending/inquiry.h"
-#include "engine/sync/past/past_parts.h"
-#include "engine/sync/past/pastaccess.h"
-#include "engine/sync/past/pastjob.h"
-#include "engine/sync/past/pastpoll.h"
-#include "engine/sync/past/pastseed.h"
+#include "engine/sync/oldversion/oldversion_parts.h"
+#include "engine/sync/oldversion/oldversion_access.h"
+#include "engine/sync/oldversion/oldversion_job.h"
+#include "engine/sync/oldversion/oldversion_poll.h"
+#include "engine/sync/oldversion/oldversion_seed.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/glimpse.h"
 #include "engine/sync/transfer/transfer_stage.h"
@@ -27,32 +27,32 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-struct past_request {
-    LIST_ENTRY(past_request) link;
+struct oldversion_request {
+    LIST_ENTRY(oldversion_request) link;
     struct past *past;
     char group[ENTRY_HASH_SIZE], key[PUBKEY_SIZE];
     struct conn *conn; /* NULL: it has ended */
     struct timer *deadline;
-    uint8_t query[PASTMSG_QUERY_MAX];
+    uint8_t query[OLDVERSION_MSG_QUERY_MAX];
     size_t length;
     bool is_read;
     bool is_busy; /* a callback is due, which frees it if it has ended */
-    struct pastjob job;
+    struct oldversion_job job;
     const struct content *lane; /* in which the job ran; only compared */
 };
 
 static void request_free(void *request)
 {
-    struct past_request *r = request;
+    struct oldversion_request *r = request;
 
     LIST_REMOVE(r, link);
-    pastjob_close(&r->job);
+    oldversion_job_close(&r->job);
     free(r);
 }
 
 static void end(void *request)
 {
-    struct past_request *r = request;
+    struct oldversion_request *r = request;
 
     conn_free(r->conn);
     timer_free(r->deadline);
@@ -63,19 +63,20 @@ static void end(void *request)
     }
 }
 
-static void send_chunk(struct past_request *r)
+static void send_chunk(struct oldversion_request *r)
 {
     const size_t left = buf_length(&r->job.answer);
-    const size_t size = left < PASTMSG_CHUNK ? left : PASTMSG_CHUNK;
+    const size_t size =
+        left < OLDVERSION_MSG_CHUNK ? left : OLDVERSION_MSG_CHUNK;
 
     if (size > 0) {
         conn_write(r->conn, buf_head(&r->job.answer), size);
         buf_consume(&r->job.answer, size);
-        timer_start(r->deadline, PASTPOLL_ANSWER_MS);
+        timer_start(r->deadline, OLDVERSION_POLL_ANSWER_MS);
     }
 }
 
-static void reply(struct past_request *r, bool is_given)
+static void reply(struct oldversion_request *r, bool is_given)
 {
     r->is_busy = false;
     if (r->conn == NULL) {
@@ -84,24 +85,24 @@ static void reply(struct past_request *r, bool is_given)
     }
     if (!is_given || buf_length(&r->job.answer) == 0) {
         buf_clear(&r->job.answer);
-        pastmsg_put_frame(&r->job.answer, NULL, 0);
+        oldversion_msg_put_frame(&r->job.answer, NULL, 0);
     }
     send_chunk(r);
 }
 
 /* Its group, if the query is allowed now. Sets the job's row. */
-static const struct group *check_access(struct past_request *r,
-                                        struct pastaccess *a)
+static const struct group *check_access(struct oldversion_request *r,
+                                        struct oldversion_access *a)
 {
     struct core *c = r->past->core;
-    const struct pastmsg_query *q = &r->job.query;
+    const struct oldversion_msg_query *q = &r->job.query;
     const struct group *g = r->conn != NULL ? group_find_id(c, r->group) : NULL;
 
-    if (!pastaccess_find(c, g, q, a)) {
+    if (!oldversion_access_find(c, g, q, a)) {
         return NULL;
     }
     r->job.held = a->row->key;
-    return pastaccess_is_author(g, q->by, r->key) ||
+    return oldversion_access_is_author(g, q->by, r->key) ||
                    (a->is_for_members &&
                     roster_find_key(group_roster(g), r->key) != NULL)
                ? g
@@ -110,7 +111,7 @@ static const struct group *check_access(struct past_request *r,
 
 static void work(void *request)
 {
-    pastjob_run(&((struct past_request *)request)->job);
+    oldversion_job_run(&((struct oldversion_request *)request)->job);
 }
 
 static void on_worked(void *request);
@@ -121,7 +122,7 @@ static const struct content *lane_of(const struct index_row *row)
     return row->transfer != NULL ? row->transfer->content : NULL;
 }
 
-static void submit(struct past_request *r, const struct index_row *row)
+static void submit(struct oldversion_request *r, const struct index_row *row)
 {
     r->lane = lane_of(row);
     disk_submit(r->past->core->port, &(struct disk_job){.work = work,
@@ -134,9 +135,9 @@ static void submit(struct past_request *r, const struct index_row *row)
 
 static void on_worked(void *request)
 {
-    struct past_request *r = request;
+    struct oldversion_request *r = request;
     const struct index_key held = r->job.held;
-    struct pastaccess a;
+    struct oldversion_access a;
     const struct group *g = check_access(r, &a);
 
     if (g != NULL &&
@@ -144,17 +145,18 @@ static void on_worked(void *request)
         submit(r, a.row);
         return;
     }
-    reply(r, r->job.content != NULL
-                 ? pastseed_start(r->past, g, &r->job.query, r->job.content)
-                 : g != NULL);
+    reply(r,
+          r->job.content != NULL
+              ? oldversion_seed_start(r->past, g, &r->job.query, r->job.content)
+              : g != NULL);
 }
 
 static void on_manifest(void *request, int code, const char *text,
                         struct manifest *m)
 {
-    struct past_request *r = request;
+    struct oldversion_request *r = request;
     const struct core *c = r->past->core;
-    struct pastaccess a;
+    struct oldversion_access a;
 
     (void)text;
     r->job.newest = m;
@@ -174,12 +176,12 @@ static void refuse(void *request)
 }
 
 /* The author asks again when the list has her item. */
-static void refuse_after_relisting(struct past_request *r)
+static void refuse_after_relisting(struct oldversion_request *r)
 {
     struct core *c = r->past->core;
     const struct group *g = group_find_id(c, r->group);
 
-    if (g != NULL && pastaccess_is_author(g, r->job.query.by, r->key) &&
+    if (g != NULL && oldversion_access_is_author(g, r->job.query.by, r->key) &&
         filelist_is_current(c->files, group_name(g))) {
         r->past->relist(c, g, &r->job.query, refuse, r);
     } else {
@@ -190,10 +192,11 @@ static void refuse_after_relisting(struct past_request *r)
 static void on_listed(void *request, int code, const char *text,
                       const struct catalog *k)
 {
-    struct past_request *r = request;
-    const struct pastmsg_query *q = &r->job.query;
-    const struct manifest *served = pastseed_manifest(r->past, q->version);
-    struct pastaccess a;
+    struct oldversion_request *r = request;
+    const struct oldversion_msg_query *q = &r->job.query;
+    const struct manifest *served =
+        oldversion_seed_manifest(r->past, q->version);
+    struct oldversion_access a;
 
     (void)text;
     (void)k;
@@ -211,17 +214,17 @@ static void on_listed(void *request, int code, const char *text,
     }
 }
 
-static void take_query(struct past_request *r)
+static void take_query(struct oldversion_request *r)
 {
     struct core *c = r->past->core;
-    struct pastmsg_query *q = &r->job.query;
+    struct oldversion_msg_query *q = &r->job.query;
     const struct group *g = group_find_id(c, r->group);
-    json_t *o = json_loadb((const char *)r->query + PASTMSG_HEADER,
-                           r->length - PASTMSG_HEADER, 0, NULL);
+    json_t *o = json_loadb((const char *)r->query + OLDVERSION_MSG_HEADER,
+                           r->length - OLDVERSION_MSG_HEADER, 0, NULL);
 
     r->is_read = r->is_busy = true;
-    if (g != NULL && pastmsg_read_query(o, q) &&
-        (strcmp(q->name, PASTMSG_FOLDERS) == 0 ||
+    if (g != NULL && oldversion_msg_read_query(o, q) &&
+        (strcmp(q->name, OLDVERSION_MSG_FOLDERS) == 0 ||
          index_version(c->index, r->group, q->by, q->name, NULL) != NULL)) {
         filelist_ask_known(c->files, group_name(g), q->name, on_listed, r);
     } else {
@@ -232,7 +235,7 @@ static void take_query(struct past_request *r)
 
 static void on_readable(void *request)
 {
-    struct past_request *r = request;
+    struct oldversion_request *r = request;
     uint8_t byte;
 
     while (conn_read(r->conn, &byte, 1) > 0) {
@@ -246,9 +249,9 @@ static void on_readable(void *request)
             continue;
         }
         r->query[r->length++] = byte;
-        if (r->length >= PASTMSG_HEADER &&
-            r->length - PASTMSG_HEADER ==
-                pastmsg_frame_size(r->query, r->length)) {
+        if (r->length >= OLDVERSION_MSG_HEADER &&
+            r->length - OLDVERSION_MSG_HEADER ==
+                oldversion_msg_frame_size(r->query, r->length)) {
             take_query(r);
         }
     }
@@ -263,7 +266,7 @@ static void on_close(void *request, int code, const char *why)
 
 static unsigned count_requests(const struct past *p, const char *key)
 {
-    const struct past_request *r;
+    const struct oldversion_request *r;
     unsigned count = 0;
 
     LIST_FOREACH(r, &p->requests, link)
@@ -273,18 +276,18 @@ static unsigned count_requests(const struct past *p, const char *key)
     return count;
 }
 
-void pastserve_incoming(struct past *p, const struct group *g,
-                        struct conn *parcel)
+void oldversion_serve_incoming(struct past *p, const struct group *g,
+                               struct conn *parcel)
 {
     static const struct conn_ops ops = {.on_readable = on_readable,
                                         .on_close = on_close};
     struct cert *leaf = conn_peer_cert(parcel);
     const struct membership_user *u =
         leaf != NULL ? membership_check(group_membership(g), leaf) : NULL;
-    struct past_request *r;
+    struct oldversion_request *r;
 
     cert_free(leaf);
-    if (u == NULL || count_requests(p, u->key) >= PASTSERVE_EACH) {
+    if (u == NULL || count_requests(p, u->key) >= OLDVERSION_SERVE_EACH) {
         conn_free(parcel);
         return;
     }
@@ -296,15 +299,15 @@ void pastserve_incoming(struct past *p, const struct group *g,
     memcpy(r->key, u->key, sizeof r->key);
     buf_init(&r->job.answer, SIZE_MAX / 2);
     LIST_INSERT_HEAD(&p->requests, r, link);
-    timer_start(r->deadline, PASTPOLL_ANSWER_MS);
+    timer_start(r->deadline, OLDVERSION_POLL_ANSWER_MS);
     conn_attach(parcel, p->core->loop, &ops, r);
     conn_write(parcel, "", 1);
 }
 
-void pastserve_stop_all(struct past *p)
+void oldversion_serve_stop_all(struct past *p)
 {
-    for (struct past_request *r = LIST_FIRST(&p->requests), *next; r != NULL;
-         r = next) {
+    for (struct oldversion_request *r = LIST_FIRST(&p->requests), *next;
+         r != NULL; r = next) {
         next = LIST_NEXT(r, link);
         end(r);
     }

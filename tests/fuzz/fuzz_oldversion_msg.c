@@ -5,18 +5,18 @@
 
 #include <string.h>
 
-#include "engine/sync/past/pastmsg.h"
+#include "engine/sync/oldversion/oldversion_msg.h"
 #include "tests/fuzz/fuzz.h"
 #include "util/bitfield.h"
 
 static void try_query(json_t *o)
 {
-    struct pastmsg_query a, b;
+    struct oldversion_msg_query a, b;
 
-    if (pastmsg_read_query(o, &a)) {
-        json_t *again = pastmsg_write_query(&a);
+    if (oldversion_msg_read_query(o, &a)) {
+        json_t *again = oldversion_msg_write_query(&a);
 
-        REQUIRE(pastmsg_read_query(again, &b) && a.kind == b.kind);
+        REQUIRE(oldversion_msg_read_query(again, &b) && a.kind == b.kind);
         REQUIRE(strcmp(a.name, b.name) == 0 && strcmp(a.by, b.by) == 0);
         REQUIRE(memcmp(a.version, b.version, sizeof a.version) == 0);
         json_decref(again);
@@ -31,14 +31,14 @@ static void try_version(json_t *o)
     memset(newest.group, 'a', sizeof newest.group - 1);
     memset(newest.by, 'b', sizeof newest.by - 1);
     memset(newest.hash, 'c', sizeof newest.hash - 1);
-    if (pastmsg_read_version(o, &newest, &a)) {
-        json_t *again = pastmsg_write_version(&a);
+    if (oldversion_msg_read_version(o, &newest, &a)) {
+        json_t *again = oldversion_msg_write_version(&a);
 
         REQUIRE(strcmp(a.listing.name, "song") == 0);
         REQUIRE(a.listing.serial < 9 ||
                 (a.listing.serial == 9 &&
                  strcmp(a.listing.hash, newest.hash) == 0));
-        REQUIRE(pastmsg_read_version(again, &newest, &b));
+        REQUIRE(oldversion_msg_read_version(again, &newest, &b));
         REQUIRE(listing_equal(&a.listing, &b.listing));
         json_decref(again);
     }
@@ -49,10 +49,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     json_t *o = json_loadb((const char *)data, size, 0, NULL);
     struct bitfield *files = bitfield_new(11);
 
-    REQUIRE(pastmsg_frame_size(data, size) == 0 || size >= PASTMSG_HEADER);
+    REQUIRE(oldversion_msg_frame_size(data, size) == 0 ||
+            size >= OLDVERSION_MSG_HEADER);
     try_query(o);
     try_version(json_object_get(o, "whole"));
-    if (pastmsg_read_files(json_object_get(o, "files"), files)) {
+    if (oldversion_msg_read_files(json_object_get(o, "files"), files)) {
         REQUIRE(bitfield_count(files) == bitfield_count_range(files, 0, 11));
     }
     bitfield_free(files);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/past/pastseek.h"
+#include "engine/sync/oldversion/oldversion_seek.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,7 +14,7 @@
 #include "engine/local/store/itemrecord.h"
 #include "engine/peers/member/membership.h"
 #include "engine/peers/swarm/swarm.h"
-#include "engine/sync/past/pastpoll.h"
+#include "engine/sync/oldversion/oldversion_poll.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_internal.h"
@@ -35,17 +35,17 @@ enum {
     NEXT_MS = 1000,
 };
 
-struct pastseek {
+struct oldversion_seek {
     struct core *core;
     struct map *due; /* set of hashes */
     size_t cursor;
     struct timer *timer;
-    struct pastpoll *poll;
+    struct oldversion_poll *poll;
     uint8_t hash[MANIFEST_HASH];
     uint64_t whole; /* the serial of the advice; 0: none yet */
 };
 
-static struct transfer *download_of(const struct pastseek *s)
+static struct transfer *download_of(const struct oldversion_seek *s)
 {
     struct transfer *t = transfer_live(s->core, s->hash);
 
@@ -54,8 +54,8 @@ static struct transfer *download_of(const struct pastseek *s)
                : NULL;
 }
 
-static void advise(struct pastseek *s, struct transfer *t, const char *user,
-                   const struct listing *l)
+static void advise(struct oldversion_seek *s, struct transfer *t,
+                   const char *user, const struct listing *l)
 {
     const struct group *g = group_find_id(s->core, l->group);
     char hash[LISTING_HASH_SHORT + 1], *item, *command;
@@ -88,7 +88,7 @@ static bool has_missing(const struct transfer *t, json_t *offered)
 {
     const struct manifest *m = t->record->manifest;
     struct bitfield *files = bitfield_new((uint32_t)m->file_count);
-    uint32_t i = pastmsg_read_files(offered, files)
+    uint32_t i = oldversion_msg_read_files(offered, files)
                      ? bitfield_next_set(files, 0)
                      : BITFIELD_NONE;
 
@@ -100,9 +100,9 @@ static bool has_missing(const struct transfer *t, json_t *offered)
     return i != BITFIELD_NONE;
 }
 
-static void on_answer(void *seek, const struct pastpoll_answer *a)
+static void on_answer(void *seek, const struct oldversion_poll_answer *a)
 {
-    struct pastseek *s = seek;
+    struct oldversion_seek *s = seek;
     struct transfer *t = download_of(s);
     struct version whole;
     json_t *o;
@@ -111,8 +111,8 @@ static void on_answer(void *seek, const struct pastpoll_answer *a)
         return;
     }
     o = json_loadb((const char *)a->data, a->size, 0, NULL);
-    if (pastmsg_read_version(json_object_get(o, "whole"), &t->record->listing,
-                             &whole) &&
+    if (oldversion_msg_read_version(json_object_get(o, "whole"),
+                                    &t->record->listing, &whole) &&
         whole.listing.serial < t->record->listing.serial) {
         advise(s, t, a->user, &whole.listing);
     }
@@ -128,18 +128,18 @@ static void on_answer(void *seek, const struct pastpoll_answer *a)
 
 static void on_done(void *seek)
 {
-    struct pastseek *s = seek;
+    struct oldversion_seek *s = seek;
     struct transfer *t = download_of(s);
 
     if (t != NULL && s->whole == 0) {
         mem_set_string(&t->stall.advice, NULL);
     }
-    pastpoll_free(s->poll);
+    oldversion_poll_free(s->poll);
     s->poll = NULL;
     timer_start(s->timer, NEXT_MS);
 }
 
-static void poll_if_alone(struct pastseek *s)
+static void poll_if_alone(struct oldversion_seek *s)
 {
     const struct transfer *t = download_of(s);
     struct swarm_stats stats = {0};
@@ -149,10 +149,11 @@ static void poll_if_alone(struct pastseek *s)
     }
     if (t != NULL && transfer_why_is_alone(&stats)) {
         s->whole = 0;
-        s->poll = pastpoll_start(&(struct pastpoll_setup){
+        s->poll = oldversion_poll_start(&(struct oldversion_poll_setup){
             .core = s->core,
             .newest = &t->record->listing,
-            .query = pastmsg_query_of(PASTMSG_OPEN, &t->record->listing),
+            .query = oldversion_msg_query_of(OLDVERSION_MSG_OPEN,
+                                             &t->record->listing),
             .on_answer = on_answer,
             .on_done = on_done,
             .arg = s});
@@ -161,7 +162,7 @@ static void poll_if_alone(struct pastseek *s)
 
 static void on_timer(void *seek)
 {
-    struct pastseek *s = seek;
+    struct oldversion_seek *s = seek;
     const void *key;
 
     while (s->poll == NULL && map_count(s->due) > 0) {
@@ -175,7 +176,7 @@ static void on_timer(void *seek)
     }
 }
 
-void pastseek_add(struct pastseek *s, const uint8_t hash[32])
+void oldversion_seek_add(struct oldversion_seek *s, const uint8_t hash[32])
 {
     const struct transfer *t = transfer_live(s->core, hash);
 
@@ -187,9 +188,9 @@ void pastseek_add(struct pastseek *s, const uint8_t hash[32])
     }
 }
 
-struct pastseek *pastseek_new(struct core *c)
+struct oldversion_seek *oldversion_seek_new(struct core *c)
 {
-    struct pastseek *s = mem_calloc(1, sizeof *s);
+    struct oldversion_seek *s = mem_calloc(1, sizeof *s);
 
     s->core = c;
     s->due = map_new();
@@ -197,10 +198,10 @@ struct pastseek *pastseek_new(struct core *c)
     return s;
 }
 
-void pastseek_free(struct pastseek *s)
+void oldversion_seek_free(struct oldversion_seek *s)
 {
     if (s != NULL) {
-        pastpoll_free(s->poll);
+        oldversion_poll_free(s->poll);
         timer_free(s->timer);
         map_free(s->due, NULL);
         free(s);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/past/continuation.h"
+#include "engine/sync/oldversion/continuation.h"
 
 #include <stdlib.h>
 #include <string.h>

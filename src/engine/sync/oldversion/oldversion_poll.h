@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: MIT */
+/* oldversion_poll: sends a query about earlier versions to one or all online
+ * peers of a group. Their addresses come from the tracker and from lan.h. */
+#ifndef P2P_ENGINE_OLDVERSION_POLL_H
+#define P2P_ENGINE_OLDVERSION_POLL_H
+
+#include "engine/peers/member/endpoint.h"
+#include "engine/sync/oldversion/oldversion_msg.h"
+
+struct core;
+struct oldversion_poll;
+
+enum {
+    OLDVERSION_POLL_PEERS = 64,
+    OLDVERSION_POLL_REACH_MS = 10000, /* for a computer to confirm the query */
+    OLDVERSION_POLL_ANSWER_MS = 120000, /* for each chunk */
+};
+
+enum oldversion_poll_outcome {
+    OLDVERSION_POLL_ANSWERED,
+    OLDVERSION_POLL_UNREACHED,
+    OLDVERSION_POLL_UNSUPPORTED, /* it closed without a byte, as 0.2 does */
+};
+
+struct oldversion_poll_answer {
+    const struct endpoint *from;
+    const char *user;
+    enum oldversion_poll_outcome outcome;
+    const uint8_t *data;
+    size_t size; /* 0: it gives nothing */
+};
+
+/* Neither callback runs inside oldversion_poll_start(). */
+struct oldversion_poll_setup {
+    struct core *core;
+    const struct listing *newest;
+    struct oldversion_msg_query query;
+    const struct endpoint *only; /* or NULL */
+    void (*on_answer)(void *arg, const struct oldversion_poll_answer *a);
+    void (*on_done)(void *arg); /* may free the poll */
+    void *arg;
+};
+
+struct oldversion_poll *
+oldversion_poll_start(const struct oldversion_poll_setup *setup);
+
+/* If the tracker has lost the user's item, ask its holders to list it again.
+ * With OLDVERSION_MSG_FOLDERS, all of the user's folders. NULL if they cannot
+ * be asked now. */
+struct oldversion_poll *
+oldversion_poll_relist(struct core *c, const char *group, const char *name,
+                       void (*on_done)(void *arg), void *arg);
+
+void oldversion_poll_free(struct oldversion_poll *p); /* NULL is allowed. */
+
+#endif /* P2P_ENGINE_OLDVERSION_POLL_H */

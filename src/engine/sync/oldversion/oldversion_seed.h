@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: MIT */
+/* oldversion_seed: seeds an earlier version from local copies and the trash,
+ * while a peer uses it. The swarm is never announced, and oldversion_access.h
+ * authorizes each connection. */
+#ifndef P2P_ENGINE_OLDVERSION_SEED_H
+#define P2P_ENGINE_OLDVERSION_SEED_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct conn;
+struct content;
+struct group;
+struct manifest;
+struct membership;
+struct past;
+struct oldversion_msg_query;
+
+enum {
+    OLDVERSION_SEED_MAX = 64,
+    OLDVERSION_SEED_IDLE_S = 150, /* longer than a poll waits for the others */
+};
+
+/* Serve `content`, which gets a reference. Its scratch directory is deleted
+ * when the swarm ends, or at once if none is started, as with `g` NULL. False
+ * when the version is not served. */
+bool oldversion_seed_start(struct past *p, const struct group *g,
+                           const struct oldversion_msg_query *q,
+                           struct content *content);
+
+/* The manifest of a version that is being served; or NULL. */
+const struct manifest *oldversion_seed_manifest(const struct past *p,
+                                                const uint8_t hash[32]);
+
+/* False, and `parcel` is not taken, when there is no such swarm. */
+bool oldversion_seed_incoming(struct past *p, const uint8_t hash[32],
+                              struct conn *parcel, const uint8_t handshake[68]);
+void oldversion_seed_set_membership(struct past *p, struct membership *m);
+void oldversion_seed_stop_all(struct past *p);
+
+#endif /* P2P_ENGINE_OLDVERSION_SEED_H */
