@@ -51,8 +51,8 @@
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/pending/pending.h"
-#include "engine/sync/place/places.h"
-#include "engine/sync/place/placesource.h"
+#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/location/dedup_access.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
@@ -62,7 +62,7 @@
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
-#include "engine/sync/place/undo.h"
+#include "engine/sync/location/undo.h"
 #include "engine/sync/share/upkeep.h"
 #include "engine/group/reach/reach_udp.h"
 #include "engine/group/reach/ways.h"
@@ -389,7 +389,7 @@ static void *engine_thread(void *arg)
     }
     group_load_all(&e->core);
     transfer_pool_load(&e->core);
-    e->places = places_open(&e->core, e->check_days);
+    e->places = location_monitor_open(&e->core, e->check_days);
     pending_load(&e->core);
     follows_open(&e->core, engine_show_lists, status_is_dismissed);
     mirrors_load(e->core.mirrors);
@@ -416,7 +416,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->is_dir_named = setup->is_dir_named;
     c->groups = map_new();
     c->index = index_new();
-    c->siblings = siblings_new(c->index, placesource_is_allowed, c);
+    c->siblings = siblings_new(c->index, dedup_access_is_allowed, c);
     transfer_pool_open(c);
     c->shares = map_new();
     c->ended_reverts = map_new();
@@ -504,7 +504,7 @@ static void free_state(struct engine *e)
     transfer_pool_close(c);
     manifest_free(c->last_look);
     oldversion_free(c->oldversion);
-    places_close(e->places);
+    location_monitor_close(e->places);
     sharecmd_drop_all(c);
     map_free(c->shares, NULL);
     limits_free(c->limits);

@@ -22,7 +22,7 @@ struct engine {
     struct contact trackers[CONTACT_LIST_MAX];
     size_t tracker_count;
     struct trackernews *news;
-    struct places *places;
+    struct location_monitor *places;
     unsigned check_days;
     struct restore *restore;
     struct netwatch *netwatch;

@@ -10,7 +10,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/groupowner.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -197,7 +197,7 @@ static void run(struct typedname *n)
             memcpy(n->copy, row->copy, INDEX_HASH);
             transfer_pool_expect(n->task.core, n->copy, true);
         }
-        places_look(n->task.core, row, on_looked, n);
+        location_look(n->task.core, row, on_looked, n);
     } else {
         open_item(n, command->name != NULL &&
                          (n->traits & (TRAIT_NO_ITEM | TRAIT_UNOPENED)) == 0);

@@ -32,11 +32,11 @@
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/pending/pending.h"
-#include "engine/sync/place/places.h"
-#include "engine/sync/place/placesource.h"
+#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/location/dedup_access.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
-#include "engine/sync/place/undo.h"
+#include "engine/sync/location/undo.h"
 #include "engine/sync/share/upkeep.h"
 #include "lib/signin.h"
 #include "msgq/link.h"
@@ -120,7 +120,7 @@ static void start_engine(struct core *c)
     c->session = (struct session *)(void *)c; /* only tested against NULL */
     c->groups = map_new();
     c->index = index_new();
-    c->siblings = siblings_new(c->index, placesource_is_allowed, c);
+    c->siblings = siblings_new(c->index, dedup_access_is_allowed, c);
     transfer_pool_open(c);
     c->shares = map_new();
     c->ended_reverts = map_new();
@@ -140,7 +140,7 @@ static void start_engine(struct core *c)
     c->mirrors = mirrors_new(c);
     played_group_open(c);
     transfer_pool_load(c);
-    (void)places_open(c, 0);
+    (void)location_monitor_open(c, 0);
     pending_load(c);
     follows_open(c, ignore_core, is_never_dismissed);
     mirrors_load(c->mirrors);

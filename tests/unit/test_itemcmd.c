@@ -17,7 +17,7 @@
 #include "engine/sync/pending/pending_store.h"
 #include "engine/sync/pending/pending_control.h"
 #include "engine/sync/pending/pending.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/front/command/unpublish.h"
 #include "lib/itemlab.h"
 #include "util/err.h"
@@ -99,38 +99,38 @@ const struct roster_member *group_me(const struct group *g)
     return NULL;
 }
 
-void places_look(struct core *c, struct index_row *row, places_look_cb cb,
-                 void *arg)
+void location_look(struct core *c, struct index_row *row, location_look_cb cb,
+                   void *arg)
 {
     (void)c;
     (void)row;
     cb(arg, PLACE_HERE, NULL);
 }
 
-void places_look_if(struct core *c, struct index_row *row, bool looks_inside,
-                    places_look_cb cb, void *arg)
+void location_look_if(struct core *c, struct index_row *row, bool looks_inside,
+                      location_look_cb cb, void *arg)
 {
     (void)looks_inside;
-    places_look(c, row, cb, arg);
+    location_look(c, row, cb, arg);
 }
 
-void places_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
+void location_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
 {
     (void)c;
     cb(arg);
 }
 
-void places_refresh(struct core *c)
+void location_refresh(struct core *c)
 {
     (void)c;
 }
 
-void places_note_listing(struct core *c, const char *name)
+void location_note_listing(struct core *c, const char *name)
 {
     (void)c, (void)name;
 }
 
-void places_observe(struct core *c, void (*cb)(void *arg), void *arg)
+void location_observe(struct core *c, void (*cb)(void *arg), void *arg)
 {
     (void)c;
     (void)cb;

@@ -21,7 +21,7 @@
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/mirror/recovery.h"
 #include "engine/sync/mirror/watches.h"
-#include "engine/sync/place/placerow.h"
+#include "engine/sync/location/location_row.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/share/publication.h"
@@ -198,8 +198,8 @@ struct manifest *transfer_read_manifest(struct core *c,
     return NULL;
 }
 
-void placerow_set_running(struct core *c, struct index_row *row,
-                          bool is_running)
+void location_row_set_running(struct core *c, struct index_row *row,
+                              bool is_running)
 {
     (void)c;
     row->is_paused = !is_running;
@@ -224,20 +224,20 @@ bool transfer_is_going(const struct transfer *t)
     return false;
 }
 
-struct storage_stamp placerow_stamp(const struct index_row *row)
+struct storage_stamp location_row_stamp(const struct index_row *row)
 {
     return (struct storage_stamp){row->size, row->stamp.mtime_ns,
                                   row->stamp.ctime_ns, row->stamp.inode,
                                   row->stamp.device};
 }
 
-void placerow_set_origin(struct index_row *row, bool is_origin)
+void location_row_set_origin(struct index_row *row, bool is_origin)
 {
     row->is_origin = is_origin;
 }
 
-bool placerow_set_away(struct core *c, struct index_row *row,
-                       enum place_state state, const char *why)
+bool location_row_set_away(struct core *c, struct index_row *row,
+                           enum place_state state, const char *why)
 {
     (void)state;
     (void)why;
@@ -246,7 +246,7 @@ bool placerow_set_away(struct core *c, struct index_row *row,
     return true;
 }
 
-void placerow_set_back(struct core *c, struct index_row *row)
+void location_row_set_back(struct core *c, struct index_row *row)
 {
     if (row->is_away) {
         row->is_away = false;

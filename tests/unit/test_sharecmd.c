@@ -18,8 +18,8 @@
 #include "engine/local/scan/share.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage_stamp.h"
-#include "engine/sync/place/placerow.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_row.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/share/upkeep.h"
 #include "engine/sync/transfer/filelist.h"
@@ -400,33 +400,33 @@ static void forget_all(void)
     }
 }
 
-void places_look(struct core *c, struct index_row *row, places_look_cb cb,
-                 void *arg)
+void location_look(struct core *c, struct index_row *row, location_look_cb cb,
+                   void *arg)
 {
     (void)c;
     (void)row;
     cb(arg, PLACE_HERE, NULL);
 }
 
-struct storage_stamp placerow_stamp(const struct index_row *row)
+struct storage_stamp location_row_stamp(const struct index_row *row)
 {
     return (struct storage_stamp){.size = row->size};
 }
 
-void placerow_set_origin(struct index_row *row, bool is_origin)
+void location_row_set_origin(struct index_row *row, bool is_origin)
 {
     row->is_origin = is_origin;
 }
 
-bool placerow_clear(struct core *c, const struct listing *l,
-                    const char *directory, const char *name)
+bool location_row_clear(struct core *c, const struct listing *l,
+                        const char *directory, const char *name)
 {
     (void)c, (void)l, (void)directory, (void)name;
     return true;
 }
 
-bool placerow_move(struct core *c, struct index_row *row,
-                   const struct placerow_files *at)
+bool location_row_move(struct core *c, struct index_row *row,
+                       const struct location_row_files *at)
 {
     (void)c;
     assert_string_equal(row->directory, at->directory);

@@ -23,8 +23,8 @@
 #include "engine/sync/mirror/survey.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/pending/inquiry.h"
-#include "engine/sync/place/placerow.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_row.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/share/additions.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_version.h"
@@ -322,7 +322,7 @@ static void set_counts(struct core *c, struct index_row *row, const uint32_t *n)
         row->files_removed = n[CHANGE_REMOVED];
         show_row(c, row);
         if (changed + n[CHANGE_REMOVED] > 0 && row->state == INDEX_COMPLETE) {
-            places_look(c, row, on_look, NULL);
+            location_look(c, row, on_look, NULL);
         }
     }
 }
@@ -375,7 +375,7 @@ static void add_original(struct count *n, const struct index_row *row)
         n->originals = mem_resize(n->originals, 2 * n->size + 1, sizeof *o);
     }
     o = &n->originals[n->size++];
-    *o = (struct original){.stamp = placerow_stamp(row),
+    *o = (struct original){.stamp = location_row_stamp(row),
                            .survey.cancel = &n->is_canceled};
     o->row = row->key;
     if (!row->is_directory) {
@@ -459,7 +459,7 @@ static struct count *start_count(struct changes *all, const char *group,
 /* So `status` hears of new files. These disks have just been woken anyway. */
 static void count_unwatched(struct changes *all)
 {
-    struct map *due = places_take_unwatched(all->core);
+    struct map *due = location_take_unwatched(all->core);
     const struct group *g;
     size_t cursor = 0;
 

@@ -23,7 +23,7 @@
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/pending/pending_control.h"
 #include "engine/sync/oldversion/oldversion_access.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
@@ -35,7 +35,7 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
-#include "engine/sync/place/undo.h"
+#include "engine/sync/location/undo.h"
 #include "msgq/leftout.h"
 #include "msgq/rowfeed.h"
 #include "util/err.h"
@@ -180,16 +180,16 @@ void itemcmd_show_downloads(struct core *c, const struct command *command)
     const bool is_all = command_has(command, COMMAND_OPTION_ALL);
 
     if (is_all) { /* nothing else looks for an absent further copy */
-        places_refresh(c);
+        location_refresh(c);
     }
-    places_when_seen(c, on_seen, task_new(c, command, &task_stateless));
+    location_when_seen(c, on_seen, task_new(c, command, &task_stateless));
 }
 
 void itemcmd_list(struct core *c, const struct command *command)
 {
     struct task *t = task_new(c, command, &task_stateless);
 
-    places_when_seen(c, on_seen, t);
+    location_when_seen(c, on_seen, t);
 }
 
 /* The transfer a command names, or NULL after refusing. */

@@ -12,7 +12,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/lan/lan_copy.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "trust/lines.h"
@@ -264,6 +264,6 @@ void copylist_run(struct core *c, const struct command *command)
 
     if (e != NULL) {
         e->next = begin;
-        places_when_seen(c, errand_go_on, e);
+        location_when_seen(c, errand_go_on, e);
     }
 }

@@ -17,7 +17,7 @@
 #include "engine/local/index/index.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/lan/lan_copy.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -207,7 +207,7 @@ static bool look(struct core *c, json_t *question)
     struct copy_look l = {.core = c, .question = question};
 
     if (row != NULL) {
-        places_look(c, row, on_look, mem_dup(&l, sizeof l));
+        location_look(c, row, on_look, mem_dup(&l, sizeof l));
     } else {
         json_decref(question);
     }
@@ -218,7 +218,7 @@ static void on_question(struct core *c, json_t *question)
 {
     if (strlen(text_of(question, "ticket")) < TICKET_SIZE &&
         strlen(text_of(question, "user_id")) < CARD_ID_SIZE &&
-        places_count_looks(c, on_look) < COPYWAIT_LOOKS) {
+        location_count_looks(c, on_look) < COPYWAIT_LOOKS) {
         (void)look(c, json_incref(question));
     }
 }

@@ -31,7 +31,7 @@
 #include "engine/local/update/masschange.h"
 #include "engine/sync/follow/follow_status.h"
 #include "engine/sync/mirror/mirrorstatus.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -96,7 +96,7 @@ static bool may_be_damaged(const struct status *s,
              : row->transfer != NULL
                  ? transfer_is_opening(row->transfer) ||
                        transfer_is_being_looked_at(row->transfer) ||
-                       places_is_judging(s->core)
+                       location_is_judging(s->core)
                  : is_unseen &&
                        (row->is_directory || row->state == INDEX_DAMAGED))) {
             return true;

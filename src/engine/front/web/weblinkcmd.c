@@ -22,7 +22,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/store/choice.h"
 #include "engine/sync/pending/inquiry.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -357,7 +357,7 @@ static void look_and_make(struct weblinkcmd *m)
         (m->is_file || weblink_original(m->task.core, m->link) == NULL)) {
         task_end(&m->task, P2P_EINVAL, _(needs_folder));
     } else if (row != NULL && row->state >= INDEX_COMPLETE) {
-        places_look(m->task.core, row, on_looked, m);
+        location_look(m->task.core, row, on_looked, m);
     } else {
         make(m);
     }

@@ -89,12 +89,12 @@ struct index_row {
     uint32_t bad_blocks;
     uint32_t files_new, files_changed, files_removed; /* changes.h */
     uint32_t files_own;                               /* the same */
-    uint16_t tracker;      /* announce.c: the one that was told, or 0 */
-    bool is_due;           /* announce.c */
-    bool is_offered;       /* index_set_offered() */
-    bool is_standby;       /* index_set_standby() */
-    bool is_origin;        /* a file of a served directory */
-    bool is_away : 1;      /* its place is missing (place/places.h) */
+    uint16_t tracker; /* announce.c: the one that was told, or 0 */
+    bool is_due;      /* announce.c */
+    bool is_offered;  /* index_set_offered() */
+    bool is_standby;  /* index_set_standby() */
+    bool is_origin;   /* a file of a served directory */
+    bool is_away : 1; /* its place is missing (location/location_monitor.h) */
     bool is_unmounted : 1; /* because its disk is not mounted */
     bool is_away_told : 1;
     bool is_watched : 1;       /* mirror/watches.h */
@@ -104,7 +104,7 @@ struct index_row {
     bool is_quiet : 1;         /* places.c: an event will tell of a change */
     bool is_polled : 1;        /* places.c: it could not get a watch */
     bool yields : 1;           /* stalled; lets another copy be active */
-    bool is_replaced : 1;      /* place/replaced.h */
+    bool is_replaced : 1;      /* location/replaced.h */
     bool is_sibling : 1;       /* update/siblings.c knows it */
     bool is_taken_down : 1;    /* withdrawn, and not from this computer */
 };

@@ -11,7 +11,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/follow/follow_rule.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_ask.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -192,7 +192,7 @@ static void look_at_next(struct refill *f)
            (row = index_next(f->core->index, NULL, &f->cursor)) != NULL) {
         if (is_of_rule(f, row)) {
             memcpy(f->hash, row->hash, sizeof f->hash);
-            places_look(f->core, row, on_looked, f);
+            location_look(f->core, row, on_looked, f);
             return;
         }
     }

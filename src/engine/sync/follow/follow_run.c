@@ -21,8 +21,8 @@
 #include "engine/sync/pending/pending_hidden.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/oldversion/continuation.h"
-#include "engine/sync/place/places.h"
-#include "engine/sync/place/replaced.h"
+#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/location/replaced.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_missing.h"
@@ -344,7 +344,7 @@ static void on_looked(void *core, enum place_state state, const char *why)
 
 size_t follow_run_count_looks(struct core *c)
 {
-    return places_count_looks(c, on_looked) + places_is_judging(c);
+    return location_count_looks(c, on_looked) + location_is_judging(c);
 }
 
 static bool is_checking(const struct index_row *row)
@@ -361,7 +361,7 @@ static void inspect(struct follow_item *i, struct index_row *row,
         return;
     }
     if (i->needs_look && row->state != INDEX_INCOMPLETE) {
-        places_look(core_of(i->rule), row, on_looked, core_of(i->rule));
+        location_look(core_of(i->rule), row, on_looked, core_of(i->rule));
     }
     i->needs_look = false;
     facts->is_checking = is_checking(row);

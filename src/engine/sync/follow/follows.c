@@ -25,7 +25,7 @@
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/oldversion/continuation.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -937,7 +937,7 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c),
     index_observe(c->index, follow_run_on_row, all);
     filelist_set_followed(c->files, is_followed, all);
     follow_rule_load_all(all);
-    places_when_seen(c, on_places_seen, c);
+    location_when_seen(c, on_places_seen, c);
 }
 
 void follows_stop(struct core *c)

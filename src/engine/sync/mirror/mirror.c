@@ -25,7 +25,7 @@
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/treewatch.h"
-#include "engine/sync/place/placerow.h"
+#include "engine/sync/location/location_row.h"
 #include "engine/sync/transfer/filelist.h"
 #include "msgq/rows.h"
 #include "net/loop.h"
@@ -66,7 +66,7 @@ bool mirror_unpublished(struct mirror *s, const struct index_row *row,
 {
     /* Somebody took it out of the group: it does not come back as long as it is
      * the same file. */
-    const struct mirror_refusal why = {.stamp = placerow_stamp(row),
+    const struct mirror_refusal why = {.stamp = location_row_stamp(row),
                                        .cause = LEFTOUT_REFUSED,
                                        .is_unpublished = true};
     char path[PATH_MAX];

@@ -17,7 +17,7 @@
 #include "engine/sync/mirror/mirror_work.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/treewatch.h"
-#include "engine/sync/place/placerow.h"
+#include "engine/sync/location/location_row.h"
 #include "engine/sync/share/sharing.h"
 #include "msgq/rows.h"
 #include "net/loop.h"
@@ -325,7 +325,7 @@ static bool is_unchanged(const struct mirror *s, const struct index_row *row,
                          const struct dirscan_file *file)
 {
     const struct group *g = group_find(s->core, s->group);
-    struct storage_stamp hashed = placerow_stamp(row);
+    struct storage_stamp hashed = location_row_stamp(row);
 
     /* A check that found other content has stamped the file anew. */
     return row->state != INDEX_DAMAGED && row->is_original &&
@@ -357,11 +357,11 @@ static void compare_row(struct mirror *s, struct index_row *row)
     if (!mirror_work_path(s, row, path)) {
         return;
     }
-    placerow_set_origin(row, true);
+    location_row_set_origin(row, true);
     file = found != NULL ? dirscan_find(found, path) : NULL;
     if (found == NULL || is_away(s, path)) {
         if (file == NULL || row->is_original) { /* a fetched file is offered */
-            (void)placerow_set_away(s->core, row, PLACE_UNMOUNTED, NULL);
+            (void)location_row_set_away(s->core, row, PLACE_UNMOUNTED, NULL);
         }
         return;
     }
@@ -377,7 +377,7 @@ static void compare_row(struct mirror *s, struct index_row *row)
         } else {
             mirror_work_release(s, path);
         }
-        placerow_set_back(s->core, row);
+        location_row_set_back(s->core, row);
     } else {
         share(s, file, row);
     }

@@ -21,7 +21,7 @@
 #include "engine/sync/mirror/recovery.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/mirror/watches.h"
-#include "engine/sync/place/placerow.h"
+#include "engine/sync/location/location_row.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/log.h"
@@ -139,7 +139,7 @@ static struct mirror *find(struct mirrors *v, const char *user_id,
 static void mark_origin(struct core *c, struct index_row *row)
 {
     (void)c;
-    placerow_set_origin(row, true);
+    location_row_set_origin(row, true);
 }
 
 static void on_stored(void *arg, const struct mirrorlist_entry *entry)
@@ -203,8 +203,8 @@ static bool holds_secrets(const struct core *c, const char *directory)
 /* Everything of a directory that was stopped goes on, too. */
 static void resume(struct core *c, struct index_row *row)
 {
-    placerow_set_origin(row, true);
-    placerow_set_running(c, row, true);
+    location_row_set_origin(row, true);
+    location_row_set_running(c, row, true);
 }
 
 static void start_serving(struct core *c, const struct command *command,
@@ -262,8 +262,8 @@ void mirrors_command(struct core *c, const struct command *command)
 
 static void stop_item(struct core *c, struct index_row *row)
 {
-    placerow_set_origin(row, false);
-    placerow_set_running(c, row, false);
+    location_row_set_origin(row, false);
+    location_row_set_running(c, row, false);
 }
 
 /* With an item's name, the path is that of its file, at any depth in the served

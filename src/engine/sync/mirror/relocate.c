@@ -16,7 +16,7 @@
 #include "engine/sync/mirror/dirscan.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/mirror/watches_parts.h"
-#include "engine/sync/place/placerow.h"
+#include "engine/sync/location/location_row.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -97,10 +97,11 @@ int relocate_move(const struct relocate_setup *from, const char *to)
         return P2P_ENOENT; /* its staging and trash are in the old directory */
     }
     sharing_put_alias(c, from->group, to, from->name);
-    is_moved = row == NULL ||
-               placerow_move(c, row,
-                             &(struct placerow_files){.directory = directory,
-                                                      .name = slash + 1});
+    is_moved =
+        row == NULL ||
+        location_row_move(c, row,
+                          &(struct location_row_files){.directory = directory,
+                                                       .name = slash + 1});
     free(directory);
     return is_moved ? 0 : row->transfer != NULL ? P2P_EBUSY : P2P_ENOENT;
 }

@@ -28,7 +28,7 @@
 #include "engine/sync/mirror/watches_record.h"
 #include "engine/sync/mirror/watches_strays.h"
 #include "engine/sync/pending/original.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/share/additions.h"
 #include "engine/sync/share/publication.h"
 #include "engine/sync/share/sharecmd.h"
@@ -603,7 +603,7 @@ static void show_absence(struct item_watch *w)
     struct index_row *row = mark_row(w);
 
     if (row != NULL && !row->is_away && !w->core->is_stopping) {
-        places_look(w->core, row, on_looked, NULL);
+        location_look(w->core, row, on_looked, NULL);
     }
     set_problem(w, "away", text);
     free(text);

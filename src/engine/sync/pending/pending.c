@@ -18,7 +18,7 @@
 #include "engine/sync/pending/pending_target.h"
 #include "engine/sync/pending/pending_window.h"
 #include "engine/sync/pending/original.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "msgq/command.h"
@@ -264,7 +264,7 @@ static void note_file(struct core *c, const char *group,
         end_older(c, group, f);
     }
     if (row == NULL) {
-        places_note_listing(c, f->name);
+        location_note_listing(c, f->name);
     } else if (f->is_directory) {
         const struct listing l = catalog_listing(f);
         const struct index_row *held = index_main(c->index, &l, INDEX_ANY_KIND);
@@ -307,7 +307,7 @@ static void on_mounts(void *core)
 
 void pending_load(struct core *c)
 {
-    places_observe(c, on_mounts, c);
+    location_observe(c, on_mounts, c);
     pending_store_load(pending_store_of(c));
     timer_start(pending_store_of(c)->soon, 0);
 }

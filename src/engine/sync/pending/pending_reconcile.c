@@ -24,7 +24,7 @@
 #include "engine/sync/pending/pending_location.h"
 #include "engine/sync/pending/pending_target.h"
 #include "engine/sync/pending/original.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_ask.h"
 #include "engine/sync/transfer/transfer_choice.h"
@@ -917,10 +917,10 @@ void pending_reconcile(struct pending *o, const struct group *ready)
     } else if (!look_holds(&a->look, row)) {
         a->look.row = row->key;
         /* An update finds the changed files itself. */
-        places_look_if(o->all->core, row,
-                       !o->is_followed || !a->is_listed ||
-                           row == pending_attempt_held(o),
-                       on_looked, pending_attempt_await(o, false));
+        location_look_if(o->all->core, row,
+                         !o->is_followed || !a->is_listed ||
+                             row == pending_attempt_held(o),
+                         on_looked, pending_attempt_await(o, false));
     } else if (a->look.place == PLACE_MISSING ||
                !transfer_must_wait(o->all->core, row)) {
         decide(o, row, a->look.place, ready);

@@ -72,7 +72,7 @@ struct sharecmd {
     uint8_t former[MANIFEST_HASH];
     bool has_former;
     bool is_former;               /* the stamps of all files prove it */
-    bool is_looking, is_canceled; /* a cancel waits for places_look() */
+    bool is_looking, is_canceled; /* a cancel waits for location_look() */
     struct copylock lock;         /* asked for while a copy is busy */
     struct copylock place;        /* COPYLOCK_SHARING */
     bool is_adopted;              /* its transfer answers */

@@ -17,8 +17,8 @@
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/plan.h"
-#include "engine/sync/place/placerow.h"
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_row.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_ignore.h"
 #include "engine/sync/share/sharing_version.h"
@@ -194,7 +194,7 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
 static bool is_same_file(const struct index_row *row,
                          const struct storage_stamp *stamp)
 {
-    struct storage_stamp hashed = placerow_stamp(row);
+    struct storage_stamp hashed = location_row_stamp(row);
 
     return storage_stamp_equal(&hashed, stamp);
 }
@@ -264,10 +264,10 @@ static bool has_same_content(const struct sharecmd *s,
 static bool move_here(const struct sharecmd *s, struct index_row *row)
 {
     struct item_layout *layout = sharing_layout(s);
-    const bool is_moved =
-        placerow_move(s->core, row,
-                      &(struct placerow_files){s->directory, s->name, s->stamps,
-                                               s->good, layout, s->resumes});
+    const bool is_moved = location_row_move(
+        s->core, row,
+        &(struct location_row_files){s->directory, s->name, s->stamps, s->good,
+                                     layout, s->resumes});
 
     layout_unref(layout);
     return is_moved;
@@ -280,10 +280,10 @@ static bool read_first(struct sharecmd *s, const struct index_row *row,
     return s->is_looking;
 }
 
-static void look(struct sharecmd *s, struct index_row *row, places_look_cb cb)
+static void look(struct sharecmd *s, struct index_row *row, location_look_cb cb)
 {
     s->is_looking = true;
-    places_look(s->core, row, cb, s);
+    location_look(s->core, row, cb, s);
 }
 
 /* ---- The lock ------------------------------------------------------------ */
@@ -324,7 +324,7 @@ static bool claim_place(struct sharecmd *s, const struct listing *l)
         wait_for(s, &row);
         return false;
     }
-    if (!placerow_clear(s->core, l, s->directory, s->name)) {
+    if (!location_row_clear(s->core, l, s->directory, s->name)) {
         wait_for(s, index_copy_at(s->core->index, l, s->directory, s->name));
         return false;
     }
@@ -468,7 +468,7 @@ static void keep_item(struct sharecmd *s, struct index_row *row)
         sharing_retire(s);
     }
     if (s->on_end != NULL) {
-        placerow_set_origin(row, s->is_served);
+        location_row_set_origin(row, s->is_served);
         sharing_end(s, 0, NULL);
     } else if (t == NULL) {
         sharing_end(s, P2P_ECANCELED, _("canceled"));

@@ -378,7 +378,8 @@ void transfer_unpublished(struct core *c, const uint8_t hash[32],
 
     while ((row = index_with_hash(c->index, hash, row)) != NULL) {
         if (row->role == INDEX_FURTHER) {
-            index_changed(c->index, row); /* place/standby.c looks again */
+            index_changed(c->index,
+                          row); /* location/active_copy.c looks again */
         }
     }
     row = index_get(c->index, hash);

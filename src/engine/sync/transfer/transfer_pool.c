@@ -654,7 +654,7 @@ void transfer_pool_deactivate(struct core *c, struct index_row *row)
     transfer_deactivate(c, row);
 }
 
-struct places **transfer_pool_places(const struct core *c)
+struct location_monitor **transfer_pool_places(const struct core *c)
 {
     return &c->pool->places;
 }

@@ -20,7 +20,7 @@ struct core;
 struct index_row;
 struct item_record;
 struct manifest;
-struct places;
+struct location_monitor;
 struct transfer;
 
 /* Sets c->pool. Closing stores the rows of the idle transfers, and drops all.
@@ -82,12 +82,12 @@ void transfer_pool_set_away(struct core *c, struct index_row *row,
 void transfer_pool_set_running(struct core *c, struct index_row *row,
                                bool is_running);
 
-/* For place/standby.c. At most one row of a version is active. */
+/* For location/active_copy.c. At most one row of a version is active. */
 void transfer_pool_activate(struct core *c, struct index_row *row);
 void transfer_pool_deactivate(struct core *c, struct index_row *row);
 
-/* Where place/places.c keeps itself. */
-struct places **transfer_pool_places(const struct core *c);
+/* Where location/location_monitor.c keeps itself. */
+struct location_monitor **transfer_pool_places(const struct core *c);
 
 /* As in struct server_ops. */
 void transfer_pool_wanted(struct core *c, const uint8_t hash[32]);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/place/standby.h"
+#include "engine/sync/location/active_copy.h"
 
 #include <stdlib.h>
 
@@ -26,7 +26,7 @@ enum {
 };
 
 /* The highest is active. */
-enum standby_rank {
+enum active_copy_rank {
     RANK_NONE,
     RANK_MAIN, /* it is neither offered nor downloaded */
     RANK_FURTHER_STALLED,
@@ -39,7 +39,7 @@ enum standby_rank {
     RANK_MAIN_LOADING,
 };
 
-struct standby {
+struct active_copy {
     struct core *core;
     struct map *names; /* of items that are due -> the same text */
     struct timer *timer, *turn;
@@ -55,7 +55,7 @@ static bool is_loading(const struct index_row *row)
            !transfer_is_lost(t) && !transfer_is_going(t);
 }
 
-static enum standby_rank rank_main(const struct index_row *row)
+static enum active_copy_rank rank_main(const struct index_row *row)
 {
     if (is_loading(row)) {
         const enum transfer_state state = transfer_state(row->transfer);
@@ -101,7 +101,8 @@ static bool may_be_offered(struct core *c, const struct index_row *row)
            (!indexrow_is_stopped(main_copy) || main_copy->is_retired);
 }
 
-static enum standby_rank rank_of(const struct index_row *row, bool may_offer)
+static enum active_copy_rank rank_of(const struct index_row *row,
+                                     bool may_offer)
 {
     if (row->order != NULL) {
         return RANK_NONE;
@@ -123,10 +124,10 @@ static void choose(struct core *c, const struct index_row *first)
 {
     const bool may_offer = may_be_offered(c, first);
     struct index_row *row = NULL, *best = NULL;
-    enum standby_rank highest = RANK_NONE;
+    enum active_copy_rank highest = RANK_NONE;
 
     while ((row = index_with_hash(c->index, first->hash, row)) != NULL) {
-        const enum standby_rank rank = rank_of(row, may_offer);
+        const enum active_copy_rank rank = rank_of(row, may_offer);
 
         if (rank > highest ||
             (rank == highest && best != NULL && !row->is_standby)) {
@@ -146,7 +147,7 @@ static void choose(struct core *c, const struct index_row *first)
 
 /* ---- When --------------------------------------------------------------- */
 
-static void put_due(struct standby *s, const char *name, int64_t delay_ms)
+static void put_due(struct active_copy *s, const char *name, int64_t delay_ms)
 {
     if (map_get_text(s->names, name) == NULL) {
         (void)map_put_text(s->names, name, mem_strdup(name));
@@ -154,7 +155,7 @@ static void put_due(struct standby *s, const char *name, int64_t delay_ms)
     timer_start(s->timer, delay_ms);
 }
 
-static void examine_further(struct standby *s, struct index_row *row)
+static void examine_further(struct active_copy *s, struct index_row *row)
 {
     struct core *c = s->core;
     struct index_row *main_copy;
@@ -180,7 +181,7 @@ static void examine_further(struct standby *s, struct index_row *row)
 }
 
 /* No step here removes a row. */
-static void examine(struct standby *s, const char *name)
+static void examine(struct active_copy *s, const char *name)
 {
     struct index *x = s->core->index;
     struct map *versions = map_new();
@@ -204,7 +205,7 @@ static void examine(struct standby *s, const char *name)
 
 static void on_timer(void *arg)
 {
-    struct standby *s = arg;
+    struct active_copy *s = arg;
     struct map *names = s->names;
     const char *name;
     size_t cursor = 0;
@@ -217,7 +218,7 @@ static void on_timer(void *arg)
     map_free(names, free);
 }
 
-static void end_turn(struct standby *s, struct index_row *row)
+static void end_turn(struct active_copy *s, struct index_row *row)
 {
     const struct index_row *main_copy = index_get(s->core->index, row->hash);
 
@@ -234,7 +235,7 @@ static void end_turn(struct standby *s, struct index_row *row)
 
 static void on_turn(void *arg)
 {
-    struct standby *s = arg;
+    struct active_copy *s = arg;
     const struct transfer *t;
     size_t cursor = 0;
 
@@ -247,7 +248,7 @@ static void on_turn(void *arg)
     }
 }
 
-void standby_note(struct standby *s, const char *name)
+void active_copy_note(struct active_copy *s, const char *name)
 {
     if (index_count_further(s->core->index) > 0) {
         put_due(s, name, 0);
@@ -256,7 +257,7 @@ void standby_note(struct standby *s, const char *name)
 
 static void on_row(void *standby, const struct index_row *row, bool is_removed)
 {
-    struct standby *s = standby;
+    struct active_copy *s = standby;
 
     (void)is_removed;
     if (row->is_standby || index_count_further(s->core->index) > 0) {
@@ -264,25 +265,25 @@ static void on_row(void *standby, const struct index_row *row, bool is_removed)
     }
 }
 
-struct standby *standby_open(struct core *c)
+struct active_copy *active_copy_open(struct core *c)
 {
-    struct standby *s = mem_alloc(sizeof *s);
+    struct active_copy *s = mem_alloc(sizeof *s);
     const struct index_row *row;
     size_t cursor = 0;
 
-    *s = (struct standby){c, map_new(), timer_new(c->loop, on_timer, s),
-                          timer_new(c->loop, on_turn, s)};
+    *s = (struct active_copy){c, map_new(), timer_new(c->loop, on_timer, s),
+                              timer_new(c->loop, on_turn, s)};
     index_observe_copies(c->index, on_row, s);
     while (index_count_further(c->index) > 0 &&
            (row = index_next_copy(c->index, NULL, &cursor)) != NULL) {
         if (row->role == INDEX_FURTHER) {
-            standby_note(s, row->name);
+            active_copy_note(s, row->name);
         }
     }
     return s;
 }
 
-void standby_close(struct standby *s)
+void active_copy_close(struct active_copy *s)
 {
     index_unobserve(s->core->index, s);
     timer_free(s->timer);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* placeprobe: one check of whether a row's files are still at their place. It
- * is prepared on the loop, run on a worker, and applied on the loop again. */
-#ifndef P2P_ENGINE_PLACEPROBE_H
-#define P2P_ENGINE_PLACEPROBE_H
+/* location_probe: one check that a copy's files are still at their path. It is
+ * prepared on the loop, run on a worker, and applied on the loop. */
+#ifndef P2P_ENGINE_LOCATION_PROBE_H
+#define P2P_ENGINE_LOCATION_PROBE_H
 
 #include <stdbool.h>
 
@@ -14,7 +14,7 @@ struct bitfield;
 struct content;
 struct core;
 
-struct placeprobe {
+struct location_probe {
     struct index_key row;
     char *directory, *name;
     char *staging;               /* NULL if the copy is complete */
@@ -33,15 +33,17 @@ struct placeprobe {
     bool is_deleted; /* missing from the profile's disk, so not unplugged */
 };
 
-void placeprobe_init(struct placeprobe *p, const struct index_row *row);
-void placeprobe_close(struct placeprobe *p);
-void placeprobe_take(struct placeprobe *p, struct profiledb *db); /* worker */
+void location_probe_init(struct location_probe *p, const struct index_row *row);
+void location_probe_close(struct location_probe *p);
+void location_probe_take(struct location_probe *p,
+                         struct profiledb *db); /* worker */
 
 /* The row, unless it has gone or moved meanwhile. */
-struct index_row *placeprobe_row(const struct placeprobe *p, struct core *c);
+struct index_row *location_probe_row(const struct location_probe *p,
+                                     struct core *c);
 
 /* Act on the result: mark the copy as away or as back, or start a check of its
  * files. False when its transfer is busy. */
-bool placeprobe_apply(const struct placeprobe *p, struct core *c);
+bool location_probe_apply(const struct location_probe *p, struct core *c);
 
-#endif /* P2P_ENGINE_PLACEPROBE_H */
+#endif /* P2P_ENGINE_LOCATION_PROBE_H */

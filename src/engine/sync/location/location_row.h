@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* placerow: changes to a copy's place and state, which work whether it has a
- * transfer or is only a row. None of them makes a transfer for a single file.
- */
-#ifndef P2P_ENGINE_PLACEROW_H
-#define P2P_ENGINE_PLACEROW_H
+/* location_row: updates a copy's path and state, with or without a running
+ * transfer. No function here creates a transfer for a single file. */
+#ifndef P2P_ENGINE_LOCATION_ROW_H
+#define P2P_ENGINE_LOCATION_ROW_H
 
 #include <stdbool.h>
 
@@ -18,22 +17,22 @@ struct listing;
 
 /* The stamp of a complete single file when it was hashed. For any other row the
  * inode is 0. */
-struct storage_stamp placerow_stamp(const struct index_row *row);
+struct storage_stamp location_row_stamp(const struct index_row *row);
 
-void placerow_set_origin(struct index_row *row, bool is_origin);
+void location_row_set_origin(struct index_row *row, bool is_origin);
 
-void placerow_set_running(struct core *c, struct index_row *row,
-                          bool is_running);
+void location_row_set_running(struct core *c, struct index_row *row,
+                              bool is_running);
 
 /* Mark the copy as away; it is not offered until it is back. `why` may be NULL.
  * False when its transfer is busy: try again later. */
-bool placerow_set_away(struct core *c, struct index_row *row,
-                       enum place_state state, const char *why);
+bool location_row_set_away(struct core *c, struct index_row *row,
+                           enum place_state state, const char *why);
 
 /* Call when the place is there again and, for a single file, is unchanged. */
-void placerow_set_back(struct core *c, struct index_row *row);
+void location_row_set_back(struct core *c, struct index_row *row);
 
-struct placerow_files {
+struct location_row_files {
     const char *directory, *name;
     const struct storage_stamp *stamps; /* NULL: an original, only renamed */
     const struct bitfield *good;        /* as in struct item_record */
@@ -45,16 +44,16 @@ struct placerow_files {
  * That makes the row an original, unless `stays_download`. Call
  * transfer_read_first() before. False when the row is busy or its record is
  * unreadable. */
-bool placerow_move(struct core *c, struct index_row *row,
-                   const struct placerow_files *at);
+bool location_row_move(struct core *c, struct index_row *row,
+                       const struct location_row_files *at);
 
 /* Forget the further copy of the item of `l` at this place, which is about to
  * be the place of a main copy. False while that copy is not forgotten yet. */
-bool placerow_clear(struct core *c, const struct listing *l,
-                    const char *directory, const char *name);
+bool location_row_clear(struct core *c, const struct listing *l,
+                        const char *directory, const char *name);
 
 /* Release 0.3 took two spellings of a path for two copies. If `row` has such a
  * duplicate, the later version stays, with the higher role. May free `row`. */
-void placerow_join(struct core *c, struct index_row *row);
+void location_row_join(struct core *c, struct index_row *row);
 
-#endif /* P2P_ENGINE_PLACEROW_H */
+#endif /* P2P_ENGINE_LOCATION_ROW_H */

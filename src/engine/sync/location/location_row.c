@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/place/placerow.h"
+#include "engine/sync/location/location_row.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -29,7 +29,7 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-struct storage_stamp placerow_stamp(const struct index_row *row)
+struct storage_stamp location_row_stamp(const struct index_row *row)
 {
     return (struct storage_stamp){.size = row->size,
                                   .mtime_ns = row->stamp.mtime_ns,
@@ -38,7 +38,7 @@ struct storage_stamp placerow_stamp(const struct index_row *row)
                                   .device = row->stamp.device};
 }
 
-void placerow_set_origin(struct index_row *row, bool is_origin)
+void location_row_set_origin(struct index_row *row, bool is_origin)
 {
     row->is_origin = is_origin;
     if (row->transfer != NULL) {
@@ -46,8 +46,8 @@ void placerow_set_origin(struct index_row *row, bool is_origin)
     }
 }
 
-void placerow_set_running(struct core *c, struct index_row *row,
-                          bool is_running)
+void location_row_set_running(struct core *c, struct index_row *row,
+                              bool is_running)
 {
     struct transfer *t = row->transfer;
 
@@ -59,8 +59,8 @@ void placerow_set_running(struct core *c, struct index_row *row,
     transfer_pool_set_running(c, row, is_running);
 }
 
-bool placerow_set_away(struct core *c, struct index_row *row,
-                       enum place_state state, const char *why)
+bool location_row_set_away(struct core *c, struct index_row *row,
+                           enum place_state state, const char *why)
 {
     char *text;
     bool is_done;
@@ -77,7 +77,7 @@ bool placerow_set_away(struct core *c, struct index_row *row,
     return is_done;
 }
 
-void placerow_set_back(struct core *c, struct index_row *row)
+void location_row_set_back(struct core *c, struct index_row *row)
 {
     const struct index_row *other = NULL;
 
@@ -108,7 +108,8 @@ static void invalidate_stamps(struct item_record *r)
     }
 }
 
-static void set_place(struct item_record *r, const struct placerow_files *at)
+static void set_place(struct item_record *r,
+                      const struct location_row_files *at)
 {
     r->is_original = !at->stays_download;
     r->is_shared = at->stays_download;
@@ -160,7 +161,7 @@ static void delete_staging(void *path)
 
 /* An unfinished update has its base at either place, whenever a kill comes. */
 static void move_record(struct core *c, struct item_record *r,
-                        const struct placerow_files *at)
+                        const struct location_row_files *at)
 {
     struct profiledb *db = profile_db(c->profile);
     struct item_record *base = NULL;
@@ -191,7 +192,7 @@ static void move_record(struct core *c, struct item_record *r,
 }
 
 static bool move_idle(struct core *c, struct index_row *row,
-                      const struct placerow_files *at)
+                      const struct location_row_files *at)
 {
     struct profiledb *db = profile_db(c->profile);
     struct index_row moved = *row, fresh;
@@ -217,8 +218,8 @@ static bool move_idle(struct core *c, struct index_row *row,
     return true;
 }
 
-bool placerow_clear(struct core *c, const struct listing *l,
-                    const char *directory, const char *name)
+bool location_row_clear(struct core *c, const struct listing *l,
+                        const char *directory, const char *name)
 {
     struct index_row *row = index_copy_at(c->index, l, directory, name);
 
@@ -230,15 +231,15 @@ bool placerow_clear(struct core *c, const struct listing *l,
     return row == NULL || row->role == INDEX_MAIN;
 }
 
-bool placerow_move(struct core *c, struct index_row *row,
-                   const struct placerow_files *at)
+bool location_row_move(struct core *c, struct index_row *row,
+                       const struct location_row_files *at)
 {
     struct index_row moved;
     struct item_record *r;
     struct listing l;
 
     indexrow_listing(row, &l);
-    if (!placerow_clear(c, &l, at->directory, at->name)) {
+    if (!location_row_clear(c, &l, at->directory, at->name)) {
         return false;
     }
     if (row->transfer == NULL) {
@@ -274,7 +275,7 @@ static bool is_duplicate(const struct index_row *a, const struct index_row *b)
                 : place_is_spelled_alike)(a->directory, b->directory);
 }
 
-void placerow_join(struct core *c, struct index_row *row)
+void location_row_join(struct core *c, struct index_row *row)
 {
     struct index_row *stale = NULL, *kept = row;
 
@@ -294,7 +295,8 @@ void placerow_join(struct core *c, struct index_row *row)
     }
     if (stale->role == INDEX_MAIN && index_get(c->index, kept->hash) == NULL) {
         transfer_further_set_role(c, kept, INDEX_MAIN);
-        placerow_set_running(c, kept, !stale->is_paused || stale->is_retired);
+        location_row_set_running(c, kept,
+                                 !stale->is_paused || stale->is_retired);
     }
     transfer_pool_forget(c, stale, 0);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/place/places.h"
+#include "engine/sync/location/location_monitor.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -15,11 +15,11 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/sync/place/placeprobe.h"
-#include "engine/sync/place/placerow.h"
-#include "engine/sync/place/replaced.h"
-#include "engine/sync/place/scrub.h"
-#include "engine/sync/place/standby.h"
+#include "engine/sync/location/location_probe.h"
+#include "engine/sync/location/location_row.h"
+#include "engine/sync/location/replaced.h"
+#include "engine/sync/location/scrub.h"
+#include "engine/sync/location/active_copy.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -64,47 +64,47 @@ enum sweep_kind {
     SWEEP_ALL
 };
 
-struct place_sweep {
+struct location_sweep {
     enum sweep_kind kind;
     struct map *points;  /* SWEEP_MOUNT: of the mounts that came or went */
     struct map *changes; /* SWEEP_ROUND: copywatch_take_changes() */
     bool takes_polled;   /* the same */
 };
 
-struct place_batch {
-    struct places *places;
+struct location_batch {
+    struct location_monitor *places;
     struct profiledb *db;
     bool closes_files;
     size_t count;
-    struct placeprobe probes[SWEEP_ROWS];
+    struct location_probe probes[SWEEP_ROWS];
     bool is_silent[SWEEP_ROWS]; /* its disk has not answered */
 };
 
-/* A places_look(), or with `on_seen` a places_when_seen(). */
-struct place_wait {
-    LIST_ENTRY(place_wait) link;
-    struct places *places;
+/* A location_look(), or with `on_seen` a location_when_seen(). */
+struct location_wait {
+    LIST_ENTRY(location_wait) link;
+    struct location_monitor *places;
     struct profiledb *db;
-    struct placeprobe probe;
+    struct location_probe probe;
     struct timer *timer;
     unsigned steps;
     bool skips_files;
-    places_look_cb on_look;
+    location_look_cb on_look;
     void (*on_seen)(void *arg);
     void *arg;
 };
 
-struct places {
+struct location_monitor {
     struct scrub *scrub;
-    struct standby *standby;
+    struct active_copy *standby;
     struct replaced *replaced;
     struct core *core;
     struct mounts_watch *mounts;
     void (*on_mounts)(void *arg);
     void *arg;
-    LIST_HEAD(, place_wait) looks, waits;
+    LIST_HEAD(, location_wait) looks, waits;
 
-    struct place_sweep now, next;
+    struct location_sweep now, next;
     size_t cursor;
     struct map *directories; /* met by this sweep -> how many of their rows */
     bool is_working;
@@ -113,7 +113,7 @@ struct places {
     struct timer *poll, *tell, *round;
     int64_t polled_due_ms, renew_due_ms;
     struct map *changes;   /* for the next round; a worker's until it begins */
-    struct map *unwatched; /* for places_take_unwatched(); or NULL */
+    struct map *unwatched; /* for location_take_unwatched(); or NULL */
     bool is_renewing;
     int64_t poll_ms;
     unsigned polls;
@@ -123,14 +123,15 @@ struct places {
         why; /* the first reason that a sweep has found since the last notice */
 };
 
-static struct places *places_of(const struct core *c)
+static struct location_monitor *places_of(const struct core *c)
 {
     return *transfer_pool_places(c);
 }
 
 /* ---- Sweeps -------------------------------------------------------------- */
 
-static void ask_sweep(struct places *p, enum sweep_kind kind, int64_t delay_ms)
+static void ask_sweep(struct location_monitor *p, enum sweep_kind kind,
+                      int64_t delay_ms)
 {
     p->next.kind = kind > p->next.kind ? kind : p->next.kind;
     if (!p->is_working) {
@@ -139,7 +140,8 @@ static void ask_sweep(struct places *p, enum sweep_kind kind, int64_t delay_ms)
 }
 
 /* How many rows of its directory this sweep has met before. */
-static size_t count_in_directory(struct places *p, const struct index_row *row)
+static size_t count_in_directory(struct location_monitor *p,
+                                 const struct index_row *row)
 {
     size_t *count = map_get_text(p->directories, row->directory);
 
@@ -150,8 +152,8 @@ static size_t count_in_directory(struct places *p, const struct index_row *row)
     return (*count)++;
 }
 
-static bool is_below_mount(const struct places *p, const char *directory,
-                           bool or_above)
+static bool is_below_mount(const struct location_monitor *p,
+                           const char *directory, bool or_above)
 {
     const char *point;
     size_t cursor = 0;
@@ -168,7 +170,7 @@ static bool can_be_watched(const struct index_row *row)
     return row->state != INDEX_INCOMPLETE && !row->is_away;
 }
 
-static bool is_due(const struct place_sweep *s, const struct index_row *row)
+static bool is_due(const struct location_sweep *s, const struct index_row *row)
 {
     char *path;
     bool is_named;
@@ -190,7 +192,7 @@ static bool is_due(const struct place_sweep *s, const struct index_row *row)
 
 /* A path may lead to a mount through a link: the first row of each directory is
  * looked at in any case, and if that is missing, all are. */
-static bool is_swept(struct places *p, const struct index_row *row)
+static bool is_swept(struct location_monitor *p, const struct index_row *row)
 {
     size_t nth;
 
@@ -215,9 +217,9 @@ static bool is_swept(struct places *p, const struct index_row *row)
 
 /* A folder may be a mount point. Single files share their directory's answer.
  */
-static bool is_silent(const struct place_batch *j, size_t i)
+static bool is_silent(const struct location_batch *j, size_t i)
 {
-    const struct placeprobe *probe = &j->probes[i];
+    const struct location_probe *probe = &j->probes[i];
     char *path;
     bool is;
 
@@ -233,7 +235,7 @@ static bool is_silent(const struct place_batch *j, size_t i)
 
 static void sweep_work(void *arg)
 {
-    struct place_batch *j = arg;
+    struct location_batch *j = arg;
     const char *directory = ""; /* of the last single file */
     bool is_watched = false;
 
@@ -241,7 +243,7 @@ static void sweep_work(void *arg)
         filecache_close_idle(0);
     }
     for (size_t i = 0; i < j->count && !disk_is_ending(); i++) {
-        struct placeprobe *probe = &j->probes[i];
+        struct location_probe *probe = &j->probes[i];
 
         j->is_silent[i] = is_silent(j, i);
         if (j->is_silent[i]) {
@@ -254,16 +256,16 @@ static void sweep_work(void *arg)
             }
             probe->watches = is_watched;
         }
-        placeprobe_take(probe, j->db);
+        location_probe_take(probe, j->db);
     }
 }
 
 static void sweep_drop(void *arg)
 {
-    struct place_batch *j = arg;
+    struct location_batch *j = arg;
 
     for (size_t i = 0; i < j->count; i++) {
-        placeprobe_close(&j->probes[i]);
+        location_probe_close(&j->probes[i]);
     }
     free(j);
 }
@@ -285,7 +287,8 @@ static bool is_worth_telling(const struct index_row *row)
             (row->state == INDEX_INCOMPLETE && !row->is_paused));
 }
 
-static void note_unwatched(struct places *p, const struct index_row *row)
+static void note_unwatched(struct location_monitor *p,
+                           const struct index_row *row)
 {
     if (row->is_original && row->is_directory && !row->is_watched) {
         p->unwatched = p->unwatched != NULL ? p->unwatched : map_new();
@@ -293,7 +296,7 @@ static void note_unwatched(struct places *p, const struct index_row *row)
     }
 }
 
-struct map *places_take_unwatched(struct core *c)
+struct map *location_take_unwatched(struct core *c)
 {
     struct map *taken = places_of(c)->unwatched;
 
@@ -302,16 +305,17 @@ struct map *places_take_unwatched(struct core *c)
 }
 
 /* A sample that has news stands for the rows that were passed over. */
-static void apply(struct places *p, const struct placeprobe *probe)
+static void apply(struct location_monitor *p,
+                  const struct location_probe *probe)
 {
-    struct index_row *row = placeprobe_row(probe, p->core);
+    struct index_row *row = location_probe_row(probe, p->core);
     bool was_away = row != NULL && row->is_away;
     const bool was_seen = row != NULL && row->was_here;
 
     if (row == NULL) {
         return;
     }
-    if (!placeprobe_apply(probe, p->core)) {
+    if (!location_probe_apply(probe, p->core)) {
         p->next.kind = SWEEP_ALL;
     }
     if (p->now.kind == SWEEP_ROUND) {
@@ -344,14 +348,15 @@ static void apply(struct places *p, const struct placeprobe *probe)
         transfer_when_open(p->core, row, NULL, NULL); /* that looks inside */
     }
     if (!was_seen && row->was_here && index_count_further(p->core->index) > 0) {
-        placerow_join(p->core, row);
+        location_row_join(p->core, row);
     }
 }
 
 /* The next round takes the row. */
-static void postpone(struct places *p, const struct placeprobe *probe)
+static void postpone(struct location_monitor *p,
+                     const struct location_probe *probe)
 {
-    struct index_row *row = placeprobe_row(probe, p->core);
+    struct index_row *row = location_probe_row(probe, p->core);
 
     if (row != NULL) {
         row->is_quiet = row->is_polled = false;
@@ -360,8 +365,8 @@ static void postpone(struct places *p, const struct placeprobe *probe)
 
 static void sweep_done(void *arg)
 {
-    struct place_batch *j = arg;
-    struct places *p = j->places;
+    struct location_batch *j = arg;
+    struct location_monitor *p = j->places;
 
     for (size_t i = 0; i < j->count; i++) {
         if (j->is_silent[i]) {
@@ -376,9 +381,9 @@ static void sweep_done(void *arg)
 }
 
 /* False at the end of the rows. */
-static bool submit_rows(struct places *p)
+static bool submit_rows(struct location_monitor *p)
 {
-    struct place_batch *j = mem_calloc(1, sizeof *j);
+    struct location_batch *j = mem_calloc(1, sizeof *j);
     const struct index_row *row;
     unsigned folders = 0;
 
@@ -388,9 +393,9 @@ static bool submit_rows(struct places *p)
     while (j->count < SWEEP_ROWS && folders < SWEEP_FOLDERS &&
            (row = index_next_copy(p->core->index, NULL, &p->cursor)) != NULL) {
         if (is_swept(p, row)) {
-            struct placeprobe *probe = &j->probes[j->count++];
+            struct location_probe *probe = &j->probes[j->count++];
 
-            placeprobe_init(probe, row);
+            location_probe_init(probe, row);
             probe->looks_inside =
                 p->now.kind >= SWEEP_ROUND && row->is_directory;
             probe->notes_mounts =
@@ -414,18 +419,18 @@ static bool submit_rows(struct places *p)
     return true;
 }
 
-static void wait_free(struct place_wait *w)
+static void wait_free(struct location_wait *w)
 {
     LIST_REMOVE(w, link);
-    placeprobe_close(&w->probe);
+    location_probe_close(&w->probe);
     timer_free(w->timer);
     free(w);
 }
 
-static void end_waits(struct places *p)
+static void end_waits(struct location_monitor *p)
 {
     while (!LIST_EMPTY(&p->waits)) {
-        struct place_wait *w = LIST_FIRST(&p->waits);
+        struct location_wait *w = LIST_FIRST(&p->waits);
         void (*on_seen)(void *arg) = w->on_seen;
         void *arg = w->arg;
 
@@ -436,7 +441,7 @@ static void end_waits(struct places *p)
 
 /* The first round comes late, so that a short run takes no inotify instance. So
  * does the one after an overflow, whose cause may last. */
-static void plan_round(struct places *p)
+static void plan_round(struct location_monitor *p)
 {
     const int64_t files = (int64_t)p->polled_files;
     const int64_t pause_ms = POLLED_MS + POLLED_FILE_MS * files;
@@ -450,7 +455,7 @@ static void plan_round(struct places *p)
     timer_start(p->round, is_late ? pause_ms : ROUND_MS + files);
 }
 
-static void end_sweep(struct places *p)
+static void end_sweep(struct location_monitor *p)
 {
     if (p->polled_files > 0 && p->now.kind == SWEEP_SAMPLE) {
         timer_start(p->poll, p->poll_ms + (int64_t)(p->polled_files / 4));
@@ -465,14 +470,14 @@ static void end_sweep(struct places *p)
     map_free(p->directories, free);
     map_free(p->now.points, free);
     p->directories = NULL;
-    p->now = (struct place_sweep){0};
+    p->now = (struct location_sweep){0};
     if (p->next.kind != SWEEP_NONE) {
         timer_start(p->step, p->next.kind == SWEEP_ALL ? POLL_MS : 0);
     }
     end_waits(p);
 }
 
-static void begin_sweep(struct places *p, struct place_sweep sweep)
+static void begin_sweep(struct location_monitor *p, struct location_sweep sweep)
 {
     p->now = sweep;
     p->cursor = p->polled_files = 0;
@@ -481,7 +486,7 @@ static void begin_sweep(struct places *p, struct place_sweep sweep)
 
 static void on_step(void *arg)
 {
-    struct places *p = arg;
+    struct location_monitor *p = arg;
 
     if (p->core->is_stopping) {
         end_waits(p);
@@ -489,7 +494,7 @@ static void on_step(void *arg)
     }
     if (p->now.kind == SWEEP_NONE) {
         begin_sweep(p, p->next);
-        p->next = (struct place_sweep){0};
+        p->next = (struct location_sweep){0};
     }
     if (transfer_pool_is_busy(p->core)) {
         timer_start(p->step, SWEEP_PAUSE_MS);
@@ -498,10 +503,10 @@ static void on_step(void *arg)
     }
 }
 
-void places_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
+void location_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
 {
-    struct places *p = places_of(c);
-    struct place_wait *w;
+    struct location_monitor *p = places_of(c);
+    struct location_wait *w;
 
     if (p->now.kind < SWEEP_MOUNT && p->next.kind < SWEEP_MOUNT) {
         cb(arg);
@@ -516,7 +521,7 @@ void places_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
 
 static void take_changes(void *arg)
 {
-    struct places *p = arg;
+    struct location_monitor *p = arg;
 
     if (p->is_renewing) {
         copywatch_reset();
@@ -526,7 +531,7 @@ static void take_changes(void *arg)
 
 static void on_changes(void *arg)
 {
-    struct places *p = arg;
+    struct location_monitor *p = arg;
 
     if (p->is_renewing) {
         map_free(p->changes, NULL);
@@ -542,7 +547,7 @@ static void on_changes(void *arg)
 /* Or a copy that nobody asks for would count long after it was changed. */
 static void on_round(void *arg)
 {
-    struct places *p = arg;
+    struct location_monitor *p = arg;
     const int64_t now = loop_now_ms(p->core->loop);
 
     if (p->now.kind != SWEEP_NONE || p->next.kind != SWEEP_NONE) {
@@ -551,9 +556,9 @@ static void on_round(void *arg)
     }
     p->is_renewing = now >= p->renew_due_ms;
     p->renew_due_ms = p->is_renewing ? now + RENEW_MS : p->renew_due_ms;
-    begin_sweep(p,
-                (struct place_sweep){.kind = SWEEP_ROUND,
-                                     .takes_polled = now >= p->polled_due_ms});
+    begin_sweep(
+        p, (struct location_sweep){.kind = SWEEP_ROUND,
+                                   .takes_polled = now >= p->polled_due_ms});
     p->is_working = true;
     disk_submit(p->core->port, &(struct disk_job){.work = take_changes,
                                                   .done = on_changes,
@@ -563,7 +568,7 @@ static void on_round(void *arg)
 
 static void on_mount(void *arg, const char *point)
 {
-    struct places *p = arg;
+    struct location_monitor *p = arg;
 
     if (p->next.points == NULL) {
         p->next.points = map_new();
@@ -584,7 +589,7 @@ static void on_mount(void *arg, const char *point)
 /* A directory that is moved back gives no event. */
 static void on_poll(void *arg)
 {
-    struct places *p = arg;
+    struct location_monitor *p = arg;
 
     p->polls++;
     p->poll_ms =
@@ -596,7 +601,7 @@ static void on_poll(void *arg)
     }
 }
 
-static void tell(struct places *p, const struct index_row *first,
+static void tell(struct location_monitor *p, const struct index_row *first,
                  unsigned count)
 {
     char *missing = place_missing_text(first->directory, first->file_name);
@@ -633,7 +638,7 @@ static void tell(struct places *p, const struct index_row *first,
 
 static void on_tell(void *arg)
 {
-    struct places *p = arg;
+    struct location_monitor *p = arg;
     const struct index_row *first = NULL;
     struct index_row *row;
     size_t cursor = 0;
@@ -659,7 +664,7 @@ static void on_tell(void *arg)
 
 static void on_row(void *arg, const struct index_row *row, bool is_removed)
 {
-    struct places *p = arg;
+    struct location_monitor *p = arg;
 
     if (!is_removed && row->is_away && !row->is_away_told &&
         !timer_is_running(p->tell)) {
@@ -669,7 +674,7 @@ static void on_row(void *arg, const struct index_row *row, bool is_removed)
 
 /* ---- One row ------------------------------------------------------------- */
 
-static void end_look(struct place_wait *w, enum place_state state,
+static void end_look(struct location_wait *w, enum place_state state,
                      const char *why)
 {
     w->on_look(w->arg, state, why);
@@ -677,7 +682,7 @@ static void end_look(struct place_wait *w, enum place_state state,
 }
 
 /* A folder of which only directories are left cannot be opened. */
-static void judge(struct place_wait *w, struct index_row *row)
+static void judge(struct location_wait *w, struct index_row *row)
 {
     struct transfer *t = row->transfer;
     bool is_lost = t != NULL && transfer_is_lost(t);
@@ -695,14 +700,14 @@ static void judge(struct place_wait *w, struct index_row *row)
     free(why);
 }
 
-static void submit_look(struct place_wait *w, const struct index_row *row);
+static void submit_look(struct location_wait *w, const struct index_row *row);
 
 /* Opening shows no missing file that is empty, or was known to be missing, so a
  * folder is looked at once more when it is open. */
 static void on_look_step(void *arg)
 {
-    struct place_wait *w = arg;
-    struct index_row *row = placeprobe_row(&w->probe, w->places->core);
+    struct location_wait *w = arg;
+    struct index_row *row = location_probe_row(&w->probe, w->places->core);
     const struct transfer *t = row != NULL ? row->transfer : NULL;
 
     if (row == NULL) {
@@ -722,18 +727,18 @@ static void on_look_step(void *arg)
 
 static void look_work(void *arg)
 {
-    struct place_wait *w = arg;
+    struct location_wait *w = arg;
 
-    placeprobe_take(&w->probe, w->db);
+    location_probe_take(&w->probe, w->db);
 }
 
 static void look_done(void *arg)
 {
-    struct place_wait *w = arg;
+    struct location_wait *w = arg;
     struct core *c = w->places->core;
-    struct index_row *row = placeprobe_row(&w->probe, c);
+    struct index_row *row = location_probe_row(&w->probe, c);
 
-    (void)placeprobe_apply(&w->probe, c);
+    (void)location_probe_apply(&w->probe, c);
     if (w->probe.state != PLACE_HERE) {
         end_look(w, w->probe.state, w->probe.why);
     } else if (row != NULL && (row->is_directory || row->transfer != NULL ||
@@ -744,10 +749,10 @@ static void look_done(void *arg)
     }
 }
 
-static void submit_look(struct place_wait *w, const struct index_row *row)
+static void submit_look(struct location_wait *w, const struct index_row *row)
 {
-    placeprobe_close(&w->probe);
-    placeprobe_init(&w->probe, row);
+    location_probe_close(&w->probe);
+    location_probe_init(&w->probe, row);
     w->probe.looks_inside = !w->skips_files;
     disk_submit(w->places->core->port,
                 &(struct disk_job){.work = look_work,
@@ -756,10 +761,10 @@ static void submit_look(struct place_wait *w, const struct index_row *row)
                                    .class = DISK_NORMAL});
 }
 
-void places_look_if(struct core *c, struct index_row *row, bool looks_inside,
-                    places_look_cb cb, void *arg)
+void location_look_if(struct core *c, struct index_row *row, bool looks_inside,
+                      location_look_cb cb, void *arg)
 {
-    struct place_wait *w = mem_calloc(1, sizeof *w);
+    struct location_wait *w = mem_calloc(1, sizeof *w);
 
     w->places = places_of(c);
     w->db = profile_db(c->profile);
@@ -771,15 +776,15 @@ void places_look_if(struct core *c, struct index_row *row, bool looks_inside,
     submit_look(w, row);
 }
 
-void places_look(struct core *c, struct index_row *row, places_look_cb cb,
-                 void *arg)
+void location_look(struct core *c, struct index_row *row, location_look_cb cb,
+                   void *arg)
 {
-    places_look_if(c, row, true, cb, arg);
+    location_look_if(c, row, true, cb, arg);
 }
 
-size_t places_count_looks(struct core *c, places_look_cb cb)
+size_t location_count_looks(struct core *c, location_look_cb cb)
 {
-    const struct place_wait *w;
+    const struct location_wait *w;
     size_t count = 0;
 
     LIST_FOREACH(w, &places_of(c)->looks, link)
@@ -789,23 +794,23 @@ size_t places_count_looks(struct core *c, places_look_cb cb)
     return count;
 }
 
-bool places_is_judging(struct core *c)
+bool location_is_judging(struct core *c)
 {
     return replaced_is_busy(places_of(c)->replaced);
 }
 
 /* ---- Life ---------------------------------------------------------------- */
 
-void places_note_listing(struct core *c, const char *name)
+void location_note_listing(struct core *c, const char *name)
 {
     if (places_of(c) != NULL) {
-        standby_note(places_of(c)->standby, name);
+        active_copy_note(places_of(c)->standby, name);
     }
 }
 
-void places_refresh(struct core *c)
+void location_refresh(struct core *c)
 {
-    struct places *p = places_of(c);
+    struct location_monitor *p = places_of(c);
 
     if (p->next.points == NULL) {
         p->next.points = map_new();
@@ -813,15 +818,16 @@ void places_refresh(struct core *c)
     ask_sweep(p, SWEEP_MOUNT, 0);
 }
 
-void places_observe(struct core *c, void (*cb)(void *arg), void *arg)
+void location_observe(struct core *c, void (*cb)(void *arg), void *arg)
 {
     places_of(c)->on_mounts = cb;
     places_of(c)->arg = arg;
 }
 
-struct places *places_open(struct core *c, unsigned check_days)
+struct location_monitor *location_monitor_open(struct core *c,
+                                               unsigned check_days)
 {
-    struct places *p = mem_calloc(1, sizeof *p);
+    struct location_monitor *p = mem_calloc(1, sizeof *p);
     struct index_row *row;
     size_t cursor = 0;
 
@@ -829,7 +835,7 @@ struct places *places_open(struct core *c, unsigned check_days)
     p->core = c;
     transfer_update_open(c);
     p->scrub = scrub_open(c, check_days);
-    p->standby = standby_open(c);
+    p->standby = active_copy_open(c);
     p->replaced = replaced_open(c);
     p->mounts = mounts_watch_new(c->loop, on_mount, p);
     p->step = timer_new(c->loop, on_step, p);
@@ -840,7 +846,7 @@ struct places *places_open(struct core *c, unsigned check_days)
     while (index_count_further(c->index) > 0 &&
            (row = index_next_copy(c->index, NULL, &cursor)) != NULL) {
         if (row->role == INDEX_FURTHER) {
-            placerow_join(c, row); /* before the first command */
+            location_row_join(c, row); /* before the first command */
         }
     }
     ask_sweep(p, SWEEP_ALL,
@@ -848,7 +854,7 @@ struct places *places_open(struct core *c, unsigned check_days)
     return p;
 }
 
-void places_close(struct places *p)
+void location_monitor_close(struct location_monitor *p)
 {
     if (p == NULL) {
         return;
@@ -859,7 +865,7 @@ void places_close(struct places *p)
     end_waits(p);
     index_unobserve(p->core->index, p);
     scrub_close(p->scrub);
-    standby_close(p->standby);
+    active_copy_close(p->standby);
     replaced_close(p->replaced);
     mounts_watch_free(p->mounts);
     timer_free(p->step);

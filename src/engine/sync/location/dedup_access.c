@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/place/placesource.h"
+#include "engine/sync/location/dedup_access.h"
 
 #include <string.h>
 
@@ -28,8 +28,8 @@ static bool is_listed(struct core *c, const struct group *g, const char *group,
            !catalog_is_gone(k, own);
 }
 
-bool placesource_is_allowed(void *core, const struct index_row *row,
-                            const struct item_record *wanted)
+bool dedup_access_is_allowed(void *core, const struct index_row *row,
+                             const struct item_record *wanted)
 {
     const struct group *g = group_find(core, wanted->group);
     struct listing l;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/place/placeprobe.h"
+#include "engine/sync/location/location_probe.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -17,7 +17,7 @@
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
-#include "engine/sync/place/placerow.h"
+#include "engine/sync/location/location_row.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_away.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -27,14 +27,14 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-void placeprobe_init(struct placeprobe *p, const struct index_row *row)
+void location_probe_init(struct location_probe *p, const struct index_row *row)
 {
     const struct transfer *t = row->transfer;
 
-    *p = (struct placeprobe){.directory = mem_strdup(row->directory),
-                             .name = mem_strdup(row->file_name),
-                             .hashed = placerow_stamp(row),
-                             .is_directory = row->is_directory};
+    *p = (struct location_probe){.directory = mem_strdup(row->directory),
+                                 .name = mem_strdup(row->file_name),
+                                 .hashed = location_row_stamp(row),
+                                 .is_directory = row->is_directory};
     if (row->state == INDEX_INCOMPLETE) {
         p->staging =
             staging_name(row->file_name, row->group_id, row->by, row->name);
@@ -46,7 +46,7 @@ void placeprobe_init(struct placeprobe *p, const struct index_row *row)
     }
 }
 
-void placeprobe_close(struct placeprobe *p)
+void location_probe_close(struct location_probe *p)
 {
     content_unref(p->content);
     bitfield_free(p->chosen);
@@ -59,7 +59,7 @@ void placeprobe_close(struct placeprobe *p)
 /* ---- On a worker --------------------------------------------------------- */
 
 /* False when there is no such file. */
-static bool compare_file(struct placeprobe *p, const char *path)
+static bool compare_file(struct location_probe *p, const char *path)
 {
     struct storage_stamp now;
     struct stat status;
@@ -78,8 +78,8 @@ static bool compare_file(struct placeprobe *p, const char *path)
     return true;
 }
 
-static bool is_quiet_folder(const struct placeprobe *p, struct profiledb *db,
-                            const char *path)
+static bool is_quiet_folder(const struct location_probe *p,
+                            struct profiledb *db, const char *path)
 {
     struct item_record *r = NULL;
     const bool is_quiet = guard_works(path) &&
@@ -90,7 +90,7 @@ static bool is_quiet_folder(const struct placeprobe *p, struct profiledb *db,
     return is_quiet;
 }
 
-static void compare_inside(struct placeprobe *p)
+static void compare_inside(struct location_probe *p)
 {
     const struct manifest *m = content_manifest(p->content);
     struct storage *s = content_storage(p->content);
@@ -112,7 +112,7 @@ static void compare_inside(struct placeprobe *p)
     free(hashed);
 }
 
-void placeprobe_take(struct placeprobe *p, struct profiledb *db)
+void location_probe_take(struct location_probe *p, struct profiledb *db)
 {
     char *path = mem_printf("%s/%s", p->directory, p->name);
     const struct storage *s =
@@ -140,15 +140,16 @@ void placeprobe_take(struct placeprobe *p, struct profiledb *db)
 
 /* ---- On the loop --------------------------------------------------------- */
 
-struct index_row *placeprobe_row(const struct placeprobe *p, struct core *c)
+struct index_row *location_probe_row(const struct location_probe *p,
+                                     struct core *c)
 {
     return c->is_stopping ? NULL : index_find(c->index, &p->row);
 }
 
 /* A served directory hashes its changed files itself. */
-bool placeprobe_apply(const struct placeprobe *p, struct core *c)
+bool location_probe_apply(const struct location_probe *p, struct core *c)
 {
-    struct index_row *row = placeprobe_row(p, c);
+    struct index_row *row = location_probe_row(p, c);
 
     if (row == NULL) {
         return true;
@@ -158,10 +159,10 @@ bool placeprobe_apply(const struct placeprobe *p, struct core *c)
         return true; /* opening its files was a later look */
     }
     if (p->state != PLACE_HERE) {
-        return placerow_set_away(c, row, p->state, p->why);
+        return location_row_set_away(c, row, p->state, p->why);
     }
     if (!p->has_changed) {
-        placerow_set_back(c, row);
+        location_row_set_back(c, row);
     } else if (row->is_origin && !p->looks_inside) {
         return true;
     } else if (row->transfer == NULL) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/place/replaced.h"
+#include "engine/sync/location/replaced.h"
 
 #include <fcntl.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/place/undo.h"
+#include "engine/sync/location/undo.h"
 
 #include <stdlib.h>
 
