@@ -10,7 +10,7 @@
 #include "engine/core/state/task.h"
 #include "engine/front/command/trackercmd.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/lan/lan_poll.h"
+#include "engine/sync/lan/trackerless_poll.h"
 #include "lib/corelab.h"
 
 #include <stdio.h>
@@ -122,16 +122,16 @@ uint16_t lan_outside_port(const struct lan *l)
     return 0;
 }
 
-void lan_poll(struct lan *l, const struct group *g, group_ready_cb cb,
-              void *arg)
+void trackerless_poll(struct lan *l, const struct group *g, group_ready_cb cb,
+                      void *arg)
 {
     (void)l;
     (void)g;
     cb(arg, P2P_ECANCELED, NULL, NULL);
 }
 
-bool lan_poll_agrees(const struct lan *l, const struct group *g,
-                     const char *key)
+bool trackerless_poll_agrees(const struct lan *l, const struct group *g,
+                             const char *key)
 {
     (void)l;
     (void)g;

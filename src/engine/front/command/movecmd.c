@@ -16,7 +16,7 @@
 #include "engine/group/history/hostline.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
-#include "engine/sync/lan/lan_poll.h"
+#include "engine/sync/lan/trackerless_poll.h"
 #include "engine/sync/share/upkeep.h"
 #include "trust/history.h"
 #include "util/hex.h"
@@ -333,7 +333,7 @@ static void find_tracker(struct errand *e)
     }
     if (e->trouble.code != 0) {
         e->next = review;
-        lan_poll(e->task.core->lan, e->group, on_polled, e);
+        trackerless_poll(e->task.core->lan, e->group, on_polled, e);
     } else if (m == NULL ||
                session_pin_of(e->task.core->session, name) != NULL) {
         visit(e);

@@ -11,7 +11,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/sync/lan/lan_copy.h"
+#include "engine/sync/lan/trackerless_copy.h"
 #include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -116,8 +116,8 @@ static void ask_members(struct copy_query *q)
 
     q->is_old = false;
     while (q->done < q->files.count) {
-        json_t *copies =
-            lan_copy_list(q->task.core->lan, g, q->files.files[q->done].hash);
+        json_t *copies = trackerless_copy_list(q->task.core->lan, g,
+                                               q->files.files[q->done].hash);
 
         take_file(q, copies);
         json_decref(copies);
@@ -136,8 +136,8 @@ static void take_answer(struct copy_query *q, const json_t *copies)
     json_t *near = NULL;
 
     if (json_array_size(copies) == 0 && route_is_read_only(c, group)) {
-        near = lan_copy_list(c->lan, group_find(c, group),
-                             q->files.files[q->done].hash);
+        near = trackerless_copy_list(c->lan, group_find(c, group),
+                                     q->files.files[q->done].hash);
     }
     take_file(q, near != NULL ? near : copies);
     json_decref(near);

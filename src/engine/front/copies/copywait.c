@@ -16,7 +16,7 @@
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
 #include "engine/peers/server/server.h"
-#include "engine/sync/lan/lan_copy.h"
+#include "engine/sync/lan/trackerless_copy.h"
 #include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -47,7 +47,8 @@ struct copywait {
 /* A look at the disk, for a ticket of this computer or another. */
 struct copy_look {
     struct core *core;
-    json_t *question; /* as in copy.asked, or lan_copy.h; ours names no asker */
+    json_t *question; /* as in copy.asked, or trackerless_copy.h; ours names no
+                         asker */
 };
 
 static const char *text_of(json_t *object, const char *key)
@@ -190,7 +191,7 @@ static void on_look(void *arg, enum place_state state, const char *why)
     if (is_whole && w != NULL) {
         confirm(w, NULL);
     } else if (is_whole && is_of_talk) {
-        lan_copy_confirm(c->lan, l->question);
+        trackerless_copy_confirm(c->lan, l->question);
     } else if (is_whole && !is_ours) {
         (void)session_call_all(c->session, group_pin(g), "copy.confirm",
                                json_incref(l->question), on_sent, NULL);
@@ -235,10 +236,10 @@ void copywait_asked(struct core *c, json_t *params)
 
 void copywait_listen(struct core *c)
 {
-    static const struct lan_copy_ops ops = {.on_asked = on_question,
-                                            .on_confirmed = copywait_confirmed};
+    static const struct trackerless_copy_ops ops = {
+        .on_asked = on_question, .on_confirmed = copywait_confirmed};
 
-    lan_copy_set_ops(c->lan, &ops);
+    trackerless_copy_set_ops(c->lan, &ops);
 }
 
 /* ---- Progress ----------------------------------------------------------- */
@@ -408,9 +409,9 @@ static void ask_holders(struct copywait *w)
                                  w->ticket, "known", json_copy(w->known));
 
     if (!route_is_writable(w->task.core, w->task.command->group)) {
-        lan_copy_ask(w->task.core->lan,
-                     group_find(w->task.core, w->task.command->group),
-                     question);
+        trackerless_copy_ask(w->task.core->lan,
+                             group_find(w->task.core, w->task.command->group),
+                             question);
     }
     if (!w->is_listing) {
         w->is_listing = true;

@@ -16,7 +16,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/peers/member/introduce.h"
 #include "engine/sync/lan/addressbook.h"
-#include "engine/sync/lan/lan_poll.h"
+#include "engine/sync/lan/trackerless_poll.h"
 #include "engine/sync/lan/lanmsg.h"
 #include "trust/history.h"
 #include "trust/lines.h"
@@ -69,7 +69,7 @@ static void review(struct reclaim *r)
     while ((g = map_next(r->core->groups, &cursor, NULL, NULL)) != NULL) {
         if (r->reviews_all || rescue_helper(g) != NULL) {
             r->open++;
-            lan_poll(r->core->lan, g, on_polled, r);
+            trackerless_poll(r->core->lan, g, on_polled, r);
         }
     }
     release(r);

@@ -13,7 +13,7 @@
 #include "engine/group/history/group.h"
 #include "engine/group/history/groupescrow.h"
 #include "engine/group/history/groupnews.h"
-#include "engine/sync/lan/lan_poll.h"
+#include "engine/sync/lan/trackerless_poll.h"
 #include "trust/chronicle.h"
 #include "util/clock.h"
 #include "util/intl.h"
@@ -125,7 +125,7 @@ static void add_witnesses(const struct core *c, const struct group *g,
             continue;
         }
         namelist_add(
-            lan_poll_agrees(c->lan, g, who->key) &&
+            trackerless_poll_agrees(c->lan, g, who->key) &&
                     !text_equal(
                         chronicle_arrival(group_chronicle(g), who->id)->by->id,
                         helper)
@@ -229,7 +229,7 @@ static void on_found(void *arg, int code, const char *text, struct group *g)
     struct task *r = arg;
 
     if (task_resume(r, code, text)) {
-        lan_poll(r->core->lan, g, on_polled, r);
+        trackerless_poll(r->core->lan, g, on_polled, r);
     }
 }
 

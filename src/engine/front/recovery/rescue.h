@@ -23,7 +23,7 @@ const struct card *rescue_helper(const struct group *g); /* NULL after a move */
 /* Why the group must not move to this tracker, in new memory; or NULL. */
 char *rescue_refusal(const struct group *g, const char *pin);
 
-/* After lan_poll(): a warning with the members, the last change and who
+/* After trackerless_poll(): a warning with the members, the last change and who
  * confirms it. */
 void rescue_warn(struct core *c, uint64_t request, const char *word,
                  struct group *g);

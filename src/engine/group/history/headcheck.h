@@ -2,7 +2,7 @@
 /* headcheck: after a start or waking, the host of a group's tracker asks
  * members for the heads of their histories before it signs anything unasked.
  * The group may have moved meanwhile, which its own tracker cannot know.
- * lan_poll.c makes the calls.
+ * trackerless_poll.c makes the calls.
  */
 #ifndef P2P_ENGINE_HEADCHECK_H
 #define P2P_ENGINE_HEADCHECK_H

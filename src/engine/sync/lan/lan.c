@@ -20,11 +20,11 @@
 #include "engine/peers/member/membership.h"
 #include "engine/sync/lan/addressbook.h"
 #include "engine/sync/lan/discovery.h"
-#include "engine/sync/lan/lan_dht.h"
-#include "engine/sync/lan/lan_dial.h"
-#include "engine/sync/lan/lan_hub.h"
-#include "engine/sync/lan/lan_line.h"
-#include "engine/sync/lan/lan_poll.h"
+#include "engine/sync/lan/trackerless_dht.h"
+#include "engine/sync/lan/trackerless_dial.h"
+#include "engine/sync/lan/trackerless_hub.h"
+#include "engine/sync/lan/trackerless_conn.h"
+#include "engine/sync/lan/trackerless_poll.h"
 #include "engine/sync/lan/lanmsg.h"
 #include "engine/sync/lan/membernames.h"
 #include "engine/sync/transfer/filelist.h"
@@ -72,12 +72,12 @@ static void on_found(void *arg, const char *key, const char *host,
             return;
         }
     }
-    (void)lan_line_dial(l, key, host, port, NULL);
+    (void)trackerless_conn_dial(l, key, host, port, NULL);
 }
 
 static void on_guest(void *arg, int fd, const char *host)
 {
-    lan_line_accept(arg, fd, host, true);
+    trackerless_conn_accept(arg, fd, host, true);
 }
 
 /* ---- The port for pieces ------------------------------------------------ */
@@ -94,7 +94,7 @@ void lan_opened(struct lan *l, int fd, const struct opening *o)
         return;
     }
     address_host((struct sockaddr *)&other, host);
-    lan_line_accept(l, fd, host, false);
+    trackerless_conn_accept(l, fd, host, false);
 }
 
 void lan_set_router(struct lan *l, const struct portmap_state *router)
@@ -108,9 +108,9 @@ void lan_set_router(struct lan *l, const struct portmap_state *router)
     TAILQ_FOREACH(k, &l->lines, link)
     {
         k->signed_at = 0;
-        lan_hub_tell_address(k);
+        trackerless_hub_tell_address(k);
     }
-    lan_dial_hurry(l); /* with a new address the old talks are dead */
+    trackerless_dial_hurry(l); /* with a new address the old talks are dead */
 }
 
 uint16_t lan_outside_port(const struct lan *l)
@@ -170,7 +170,7 @@ void lan_synced(struct lan *l, const struct group *g)
     route_call(l->core, r->group, "group.peers",
                json_pack("{s:s}", "group", r->group), on_peers, r);
     membernames_exchange(l->core, g);
-    lan_dial_synced(l, g);
+    trackerless_dial_synced(l, g);
 }
 
 /* ---- Following groups and trackers -------------------------------------- */
@@ -207,7 +207,7 @@ static bool count_away(struct lan *l)
 static void hang_up(struct lan *l)
 {
     while (!TAILQ_EMPTY(&l->lines)) {
-        lan_line_free(TAILQ_FIRST(&l->lines));
+        trackerless_conn_free(TAILQ_FIRST(&l->lines));
     }
     discovery_free(l->discovery);
     l->discovery = NULL;
@@ -225,7 +225,7 @@ static unsigned follow_members(struct lan *l)
         if (strcmp(before.own, l->ring.own) != 0 ||
             (k->key[0] != '\0' &&
              map_get_text(l->ring.people, k->key) == NULL)) {
-            lan_line_free(k);
+            trackerless_conn_free(k);
         } else if (k->neighbour != NULL) {
             neighbour_look(k->neighbour);
         }
@@ -256,10 +256,10 @@ static void on_look(void *arg)
         (added > 0 || l->away > was_away || !had_discovery)) {
         call_anew(l, LAN_FIRST_MS);
     }
-    lan_dial_look(l, added > 0 || l->away > was_away);
+    trackerless_dial_look(l, added > 0 || l->away > was_away);
     for (size_t i = 0; l->away > was_away && s && i < session_count(s); i++) {
         if (uplink_is_unheard(session_uplink(s, i))) {
-            lan_dial_hurry(l); /* the tracker has had its time */
+            trackerless_dial_hurry(l); /* the tracker has had its time */
         }
     }
 }
@@ -277,7 +277,7 @@ static void on_synced(void *arg, int code, const char *text, struct group *g)
 
     (void)text;
     if (code == 0 && c->lan != NULL) {
-        lan_dial_synced(c->lan, g);
+        trackerless_dial_synced(c->lan, g);
     }
 }
 
@@ -325,10 +325,10 @@ void lan_moved(struct lan *l)
         return;
     }
     hang_up(l);
-    lan_dht_free(l->dht);
-    l->dht = lan_dht_new(l, lan_line_take_stream);
-    lan_dial_hold(l);
-    lan_poll_restart(l);
+    trackerless_dht_free(l->dht);
+    l->dht = trackerless_dht_new(l, trackerless_conn_take_stream);
+    trackerless_dial_hold(l);
+    trackerless_poll_restart(l);
     l->away = 0;
     lan_look(l);
     while ((g = map_next(l->core->groups, &cursor, NULL, NULL)) != NULL) {
@@ -368,11 +368,11 @@ static bool seek(void *arg, const struct group *g)
     if (has_beacons) {
         call_anew(l, 0);
     }
-    lan_dial_hurry(l);
-    if (lan_hub_has_talk(l, g)) {
+    trackerless_dial_hurry(l);
+    if (trackerless_hub_has_talk(l, g)) {
         return true;
     }
-    lan_dht_hurry(l->dht, NULL);
+    trackerless_dht_hurry(l->dht, NULL);
     return has_beacons || addressbook_has_any(g) ||
            membernames_count(l->core, g) > 0;
 }
@@ -381,8 +381,8 @@ static bool expects_any(void *arg, const struct group *g, bool has_stored)
 {
     const struct lan *l = arg;
 
-    return has_stored ? lan_dht_is_starting(l->dht, g)
-                      : lan_dht_expects_members(l->dht, g);
+    return has_stored ? trackerless_dht_is_starting(l->dht, g)
+                      : trackerless_dht_expects_members(l->dht, g);
 }
 
 static bool seek_early(void *arg, const struct group *g)
@@ -399,7 +399,7 @@ static bool seek_early(void *arg, const struct group *g)
     }
     snprintf(l->silent_pin, sizeof l->silent_pin, "%s", group_pin(g));
     l->silent_until_ms = now + LAN_FIRST_MS;
-    lan_dht_call_early(l->dht, g);
+    trackerless_dht_call_early(l->dht, g);
     return true;
 }
 
@@ -421,7 +421,7 @@ static bool has_any(void *arg, const struct group *g)
 {
     const struct lan *l = arg;
 
-    return lan_hub_has_talk(arg, g) &&
+    return trackerless_hub_has_talk(arg, g) &&
            has_failed(l->core->session, group_pin(g));
 }
 
@@ -536,7 +536,8 @@ void lan_call(struct lan *l, uint64_t holder, const char *method,
 {
     json_object_set_new(params, "forward", json_true());
     json_object_set_new(params, "inline", json_true());
-    talk_call(lan_hub_find(l, holder)->other.talk, method, params, cb, arg);
+    talk_call(trackerless_hub_find(l, holder)->other.talk, method, params, cb,
+              arg);
 }
 
 /* ---- Life --------------------------------------------------------------- */
@@ -563,10 +564,10 @@ struct lan *lan_new(struct core *c, const char *host, uint16_t port,
     l->look = timer_new(c->loop, on_look, l);
     l->call = timer_new(c->loop, on_call, l);
     l->uses_beacons = uses_beacons;
-    l->dht = lan_dht_new(l, lan_line_take_stream);
-    lan_poll_open(l);
-    lan_dial_open(l);
-    reach_set_hubs(c->reach, lan_hub_for_reach(), l);
+    l->dht = trackerless_dht_new(l, trackerless_conn_take_stream);
+    trackerless_poll_open(l);
+    trackerless_dial_open(l);
+    reach_set_hubs(c->reach, trackerless_hub_for_reach(), l);
     filelist_set_neighbours(c->files, &ops, l);
     return l;
 }
@@ -579,9 +580,9 @@ void lan_free(struct lan *l)
     filelist_set_neighbours(l->core->files, NULL, NULL);
     hang_up(l);
     reach_set_hubs(l->core->reach, NULL, NULL);
-    lan_poll_close(l);
-    lan_dial_close(l);
-    lan_dht_free(l->dht);
+    trackerless_poll_close(l);
+    trackerless_dial_close(l);
+    trackerless_dht_free(l->dht);
     keyring_close(&l->ring);
     timer_free(l->look);
     timer_free(l->call);

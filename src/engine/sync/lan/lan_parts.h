@@ -40,22 +40,22 @@ struct lan_line {
     char host[ADDRESS_TEXT_MAX];
     uint16_t port;             /* that we called, or 0 */
     bool is_by_beacon;         /* else it uses the port for pieces */
-    bool is_over_udp;          /* or a stream of lan_dht.c */
+    bool is_over_udp;          /* or a stream of trackerless_dht.c */
     struct lan_target *target; /* that we called, or NULL */
     struct neighbour_setup other;
     struct neighbour *neighbour;
     int64_t begun_ms;
     int64_t ping_ms; /* between the caller's signs of life; 0: no hub */
     struct timer *ping;
-    bool is_wanted; /* by lan_dial.c or lan_dht.c */
+    bool is_wanted; /* by trackerless_dial.c or trackerless_dht.c */
     bool has_said_relay;
-    /* Of lan_hub.c: */
+    /* Of trackerless_hub.c: */
     char seen[ADDRESS_TEXT_MAX]; /* our host as he sees it */
     json_t *address;             /* his own, signed; or NULL */
     int64_t signed_at;           /* ours; seconds since 1970 */
     unsigned turn;               /* of the holder who is asked for him */
     struct ratelimit wishes;
-    /* Of lan_copy.c: */
+    /* Of trackerless_copy.c: */
     json_t *computer; /* what his hello says of it, or NULL */
     struct ratelimit copy_notices;
 };
@@ -74,8 +74,8 @@ struct lan {
     char silent_pin[SESSION_PIN_SIZE]; /* of one that a command waits for, */
     int64_t silent_until_ms;           /* and until when that counts */
     struct timer *look;
-    const struct lan_copy_ops *copy_ops;
-    struct lan_dht *dht;
+    const struct trackerless_copy_ops *copy_ops;
+    struct trackerless_dht *dht;
     bool is_tracker_published;
     /* Beacons: */
     bool uses_beacons;
@@ -83,7 +83,7 @@ struct lan {
     int64_t pause_ms;            /* after the next call */
     int64_t allowed_ms;          /* no call before */
     struct timer *call;
-    /* Of lan_dial.c: */
+    /* Of trackerless_dial.c: */
     struct map *targets; /* "KEY ADDRESS" -> struct lan_target */
     unsigned round;      /* each address is called once in it */
     unsigned calls;      /* in this round */
@@ -94,8 +94,8 @@ struct lan {
     struct map *synced; /* ids of groups; NULL unless uploads wait for all */
     struct timer *hold;
     int64_t retried_ms; /* the trackers, on a member's word */
-    /* Of lan_poll.c: */
-    STAILQ_HEAD(, lan_poll) polls;
+    /* Of trackerless_poll.c: */
+    STAILQ_HEAD(, trackerless_poll) polls;
     struct timer *poll_look;
     unsigned wakings; /* loop_wakings() when the talks began anew */
 };

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/lan/lan_udp.h"
+#include "engine/sync/lan/trackerless_udp.h"
 
 #include <string.h>
 
@@ -9,7 +9,7 @@
 #include "engine/group/history/group.h"
 #include "engine/group/reach/reach_udp.h"
 #include "engine/peers/member/membership.h"
-#include "engine/sync/lan/lan_dht.h"
+#include "engine/sync/lan/trackerless_dht.h"
 #include "engine/sync/lan/lanmsg.h"
 #include "engine/sync/lan/talk.h"
 #include "util/text.h"
@@ -37,7 +37,7 @@ find_receiver(const struct lan *l, const struct group *g, json_t *notice)
 
 /* Without a talk with the receiver all members get it, since any may be the hub
  * that the two have in common. The receiver follows a ticket only once. */
-bool lan_udp_pass(void *lan, const struct group *g, json_t *wish)
+bool trackerless_udp_pass(void *lan, const struct group *g, json_t *wish)
 {
     const struct lan *l = lan;
     json_t *notice = json_pack(
@@ -61,7 +61,8 @@ bool lan_udp_pass(void *lan, const struct group *g, json_t *wish)
     return is_sent;
 }
 
-bool lan_udp_is_informed(void *lan, const struct group *g, const char *asker)
+bool trackerless_udp_is_informed(void *lan, const struct group *g,
+                                 const char *asker)
 {
     const struct lan *l = lan;
     const struct lan_line *k;
@@ -75,10 +76,11 @@ bool lan_udp_is_informed(void *lan, const struct group *g, const char *asker)
             return true;
         }
     }
-    return !lan_dht_is_calling(l->dht, g);
+    return !trackerless_dht_is_calling(l->dht, g);
 }
 
-void lan_udp_hear(const struct lan_line *k, struct group *g, json_t *params)
+void trackerless_udp_hear(const struct lan_line *k, struct group *g,
+                          json_t *params)
 {
     const struct lan *l = k->lan;
     const struct lan_line *receiver = find_receiver(l, g, params);

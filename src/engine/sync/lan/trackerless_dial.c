@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/lan/lan_dial.h"
+#include "engine/sync/lan/trackerless_dial.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -12,9 +12,9 @@
 #include "engine/group/history/route.h"
 #include "engine/peers/member/membership.h"
 #include "engine/sync/lan/addressbook.h"
-#include "engine/sync/lan/lan_dht.h"
-#include "engine/sync/lan/lan_isolation.h"
-#include "engine/sync/lan/lan_line.h"
+#include "engine/sync/lan/trackerless_dht.h"
+#include "engine/sync/lan/trackerless_isolation.h"
+#include "engine/sync/lan/trackerless_conn.h"
 #include "engine/sync/lan/talk.h"
 #include "net/loop.h"
 #include "trust/history.h"
@@ -91,13 +91,13 @@ static struct lan_line *reach(struct lan *l, const char *key,
     t->round = l->round;
     l->calls++;
     log_trace("lan", "calling %s", address);
-    return lan_line_dial(l, key, at.host, at.port, t);
+    return trackerless_conn_dial(l, key, at.host, at.port, t);
 }
 
 static bool is_promising(const struct lan_line *k)
 {
     return talk_is_connected(k->other.talk) ||
-           now_of(k->lan) - k->begun_ms < LAN_HEAD_START_MS;
+           now_of(k->lan) - k->begun_ms < TRACKERLESS_HEAD_START_MS;
 }
 
 /* Whether one of his computers answers, or may in a moment. */
@@ -117,8 +117,8 @@ static bool call_member(struct lan *l, const struct card *who,
     return is_there;
 }
 
-void lan_dial_call(struct lan *l, const struct card *who,
-                   const struct endpoint *at)
+void trackerless_dial_call(struct lan *l, const struct card *who,
+                           const struct endpoint *at)
 {
     (void)call_member(l, who, at, false);
 }
@@ -147,7 +147,8 @@ static uint32_t entries_of_news(const struct lan *l, const struct group *g)
     while (h->entries[n]->act != ENTRY_MEET) {
         n--;
     }
-    return h->entries[n]->time > route_time(l->core, group_name(g)) - LAN_NEWS_S
+    return h->entries[n]->time >
+                   route_time(l->core, group_name(g)) - TRACKERLESS_NEWS_S
                ? n + 1
                : 0;
 }
@@ -161,7 +162,8 @@ static unsigned try_closed(struct lan *l, const struct group *g,
     unsigned tried = 0;
 
     for (uint32_t i = 0;
-         i < group_roster(g)->member_count && tried < LAN_CANDIDATES; i++) {
+         i < group_roster(g)->member_count && tried < TRACKERLESS_CANDIDATES;
+         i++) {
         if (addressbook_get(g, order[i]->card.id, &e) && e.closed.count > 0 &&
             (hubs > 0 || e.entries < news)) {
             tried++;
@@ -191,7 +193,8 @@ static bool plan_group(struct lan *l, const struct group *g)
         order[i] = &r->members[i];
     }
     qsort(order, r->member_count, sizeof(struct roster_member *), compare_ids);
-    for (uint32_t i = 0; i < r->member_count && tried < LAN_CANDIDATES; i++) {
+    for (uint32_t i = 0; i < r->member_count && tried < TRACKERLESS_CANDIDATES;
+         i++) {
         const struct card *who = &order[i]->card;
         bool is_admin = admins > 0 && order[i]->role >= ROSTER_ADMIN;
 
@@ -224,7 +227,7 @@ static void end_hold(void *arg)
     limits_hold_uploads(l->core->limits, false);
 }
 
-void lan_dial_hold(struct lan *l)
+void trackerless_dial_hold(struct lan *l)
 {
     map_free(l->synced, NULL);
     l->synced = map_new();
@@ -265,7 +268,7 @@ static void review_hold(struct lan *l)
         return;
     }
     if (!timer_is_running(l->hold)) {
-        timer_start(l->hold, LAN_HOLD_MS);
+        timer_start(l->hold, TRACKERLESS_HOLD_MS);
     }
     while ((g = map_next(l->core->groups, &cursor, NULL, NULL)) != NULL) {
         if (map_get_text(l->synced, group_id(g)) == NULL &&
@@ -319,15 +322,15 @@ static int64_t end_needless(struct lan *l)
 
     for (struct lan_line *k = TAILQ_FIRST(&l->lines); k != NULL; k = next) {
         int64_t age = now_of(l) - k->begun_ms;
-        int64_t left = k->target != NULL && age < LAN_HEAD_START_MS
-                           ? LAN_HEAD_START_MS - age
+        int64_t left = k->target != NULL && age < TRACKERLESS_HEAD_START_MS
+                           ? TRACKERLESS_HEAD_START_MS - age
                        : is_needed(k) ? -1
-                                      : LAN_LINGER_MS - age;
+                                      : TRACKERLESS_LINGER_MS - age;
 
         next = TAILQ_NEXT(k, link);
-        if (age >= LAN_LINGER_MS && !is_needed(k)) {
+        if (age >= TRACKERLESS_LINGER_MS && !is_needed(k)) {
             note_current(k);
-            lan_line_free(k);
+            trackerless_conn_free(k);
         } else if (left > 0 && (wait < 0 || left < wait)) {
             wait = left;
         }
@@ -354,17 +357,17 @@ static void on_review(void *arg)
     }
     if (has_work && !timer_is_running(l->next_round)) {
         int64_t most =
-            (int64_t)LAN_PAUSE_EACH_MS * (l->calls + (l->calls == 0));
+            (int64_t)TRACKERLESS_PAUSE_EACH_MS * (l->calls + (l->calls == 0));
 
         most = most < LAN_SELDOM_MS ? most : LAN_SELDOM_MS;
         l->round_pause_ms =
             2 * l->round_pause_ms < most ? 2 * l->round_pause_ms : most;
         timer_start(l->next_round, l->round_pause_ms);
     }
-    lan_dht_review(l->dht);
+    trackerless_dht_review(l->dht);
     wait = end_needless(l);
-    if (lan_isolation_review(l) && wait < 0) {
-        wait = LAN_HEAD_START_MS / 2;
+    if (trackerless_isolation_review(l) && wait < 0) {
+        wait = TRACKERLESS_HEAD_START_MS / 2;
     }
     if (wait >= 0) {
         timer_start(l->review, wait);
@@ -380,7 +383,7 @@ static void forget_targets(struct lan *l)
     for (struct lan_line *k = TAILQ_FIRST(&l->lines); k != NULL; k = next) {
         next = TAILQ_NEXT(k, link);
         if (k->target != NULL) {
-            lan_line_free(k);
+            trackerless_conn_free(k);
         }
     }
     map_free(l->targets, free);
@@ -401,7 +404,7 @@ static void on_round(void *arg)
     on_review(l);
 }
 
-void lan_dial_look(struct lan *l, bool is_anew)
+void trackerless_dial_look(struct lan *l, bool is_anew)
 {
     if (is_anew) {
         l->has_called = !TAILQ_EMPTY(&l->lines) && l->has_called;
@@ -411,46 +414,46 @@ void lan_dial_look(struct lan *l, bool is_anew)
     timer_start(l->review, 0);
 }
 
-void lan_dial_synced(struct lan *l, const struct group *g)
+void trackerless_dial_synced(struct lan *l, const struct group *g)
 {
     if (l->synced != NULL) {
         map_put_text(l->synced, group_id(g), l);
     }
-    lan_dial_look(l, entries_of_news(l, g) == group_roster(g)->count);
+    trackerless_dial_look(l, entries_of_news(l, g) == group_roster(g)->count);
 }
 
-void lan_dial_hurry(struct lan *l)
+void trackerless_dial_hurry(struct lan *l)
 {
     struct lan_line *k;
 
     if (l->away == 0 || now_of(l) < l->hurried_ms) {
         return;
     }
-    l->hurried_ms = now_of(l) + LAN_HURRY_MS;
+    l->hurried_ms = now_of(l) + TRACKERLESS_HURRY_MS;
     if (l->core->session != NULL) {
         session_retry(l->core->session);
     }
     TAILQ_FOREACH(k, &l->lines, link)
     {
         if (k->is_wanted) {
-            lan_line_probe(k);
+            trackerless_conn_probe(k);
         }
     }
     timer_start(l->next_round, 0);
 }
 
-void lan_dial_open(struct lan *l)
+void trackerless_dial_open(struct lan *l)
 {
     l->targets = map_new();
     l->round_pause_ms = LAN_FIRST_MS;
     l->next_round = timer_new(l->core->loop, on_round, l);
     l->review = timer_new(l->core->loop, on_review, l);
     l->hold = timer_new(l->core->loop, end_hold, l);
-    lan_dial_hold(l);
+    trackerless_dial_hold(l);
     timer_start(l->look, 0);
 }
 
-void lan_dial_close(struct lan *l)
+void trackerless_dial_close(struct lan *l)
 {
     map_free(l->targets, free);
     map_free(l->synced, NULL);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/lan/lan_isolation.h"
+#include "engine/sync/lan/trackerless_isolation.h"
 
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
@@ -52,7 +52,7 @@ static bool has_witness(const struct core *c)
     return false;
 }
 
-bool lan_isolation_review(struct lan *l)
+bool trackerless_isolation_review(struct lan *l)
 {
     const int64_t now = loop_now_ms(l->core->loop);
     bool is_isolated = l->has_called, is_early = false;
@@ -61,7 +61,7 @@ bool lan_isolation_review(struct lan *l)
     TAILQ_FOREACH(k, &l->lines, link)
     {
         is_isolated &= !talk_is_connected(k->other.talk);
-        is_early |= now - k->begun_ms < LAN_UNANSWERED_MS;
+        is_early |= now - k->begun_ms < TRACKERLESS_UNANSWERED_MS;
     }
     is_isolated = is_isolated && has_witness(l->core);
     if (is_isolated == l->is_isolated || l->core->session == NULL) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/lan/lan_hub.h"
+#include "engine/sync/lan/trackerless_hub.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>
@@ -20,8 +20,8 @@
 #include "engine/peers/member/introduce.h"
 #include "engine/peers/member/membership.h"
 #include "engine/sync/lan/addressbook.h"
-#include "engine/sync/lan/lan_dht.h"
-#include "engine/sync/lan/lan_udp.h"
+#include "engine/sync/lan/trackerless_dht.h"
+#include "engine/sync/lan/trackerless_udp.h"
 #include "engine/sync/lan/lanmsg.h"
 #include "engine/sync/lan/talk.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -33,7 +33,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-struct lan_line *lan_hub_find(const struct lan *l, uint64_t ticket)
+struct lan_line *trackerless_hub_find(const struct lan *l, uint64_t ticket)
 {
     struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
 
@@ -43,7 +43,7 @@ struct lan_line *lan_hub_find(const struct lan *l, uint64_t ticket)
     return k;
 }
 
-bool lan_hub_has_talk(void *lan, const struct group *g)
+bool trackerless_hub_has_talk(void *lan, const struct group *g)
 {
     const struct lan *l = lan;
     const struct lan_line *k;
@@ -169,15 +169,15 @@ static bool is_checked(struct lan_line *of, const struct listing *l)
     return false;
 }
 
-struct lan_proxy {
+struct trackerless_proxy {
     struct core *core;
     uint64_t asker; /* 0: he has his answer */
     struct timer *patience;
 };
 
-static void answer_asker(struct lan_proxy *p, int code, json_t *result)
+static void answer_asker(struct trackerless_proxy *p, int code, json_t *result)
 {
-    const struct lan_line *k = lan_hub_find(p->core->lan, p->asker);
+    const struct lan_line *k = trackerless_hub_find(p->core->lan, p->asker);
 
     if (k != NULL && p->asker != 0) {
         talk_reply(k->other.talk, code, json_incref(result));
@@ -193,7 +193,7 @@ static void on_silent_holder(void *arg)
 
 static void on_proxied(void *arg, int code, const char *text, json_t *result)
 {
-    struct lan_proxy *p = arg;
+    struct trackerless_proxy *p = arg;
 
     (void)text;
     answer_asker(p, code, result);
@@ -208,7 +208,7 @@ static bool proxy(struct lan_line *asker, const char *method, json_t *params)
     const char *hash = lanmsg_text(params, "hash");
     const struct index_row *own = index_active_hex(c->index, hash);
     const struct lan_line *k, *holders[LAN_TALKS];
-    struct lan_proxy *p;
+    struct trackerless_proxy *p;
     size_t count = 0;
 
     if (own != NULL && transfer_row_is_announced(own) && !own->is_withdrawn) {
@@ -224,8 +224,8 @@ static bool proxy(struct lan_line *asker, const char *method, json_t *params)
         return false;
     }
     p = mem_alloc(sizeof *p);
-    *p = (struct lan_proxy){c, asker->other.way.ticket,
-                            timer_new(c->loop, on_silent_holder, p)};
+    *p = (struct trackerless_proxy){c, asker->other.way.ticket,
+                                    timer_new(c->loop, on_silent_holder, p)};
     timer_start(p->patience, timeout_ms(TIMEOUT_REQUEST) / 2);
     asker->turn += strcmp(method, "item.get") == 0;
     talk_call(holders[asker->turn % count]->other.talk, method,
@@ -240,7 +240,7 @@ static bool proxy(struct lan_line *asker, const char *method, json_t *params)
 
 /* We sign only a host that we know to be ours, or he could make others call
  * anybody in our name. */
-void lan_hub_tell_address(struct lan_line *k)
+void trackerless_hub_tell_address(struct lan_line *k)
 {
     const struct lan *l = k->lan;
     struct contact at = {.port = l->port};
@@ -254,7 +254,7 @@ void lan_hub_tell_address(struct lan_line *k)
         is_ours = true;
     }
     if (k->neighbour == NULL || k->is_by_beacon ||
-        now - k->signed_at < LAN_SIGN_S ||
+        now - k->signed_at < TRACKERLESS_SIGN_S ||
         (!is_ours && l->core->callable != CALLABLE_OPEN) ||
         l->core->callable >= CALLABLE_CLOSED) {
         return;
@@ -307,7 +307,7 @@ static void take_address(struct lan_line *k, const struct lanmsg_address *a,
 
     if (!may_pass(a->address, k) ||
         (is_own ? !is_at(a->address, k->host)
-                : llabs(clock_wall() - a->time) > LAN_SIGNED_S)) {
+                : llabs(clock_wall() - a->time) > TRACKERLESS_SIGNED_S)) {
         return;
     }
     if (is_own && a->signer[0] != '\0') {
@@ -359,7 +359,7 @@ static void on_state(struct lan_line *to, const struct group *g)
             }
         }
     } else if (to->ping_ms > 0 && l->core->session != NULL &&
-               now - l->retried_ms >= LAN_RETRY_MIN_MS) {
+               now - l->retried_ms >= TRACKERLESS_RETRY_MIN_MS) {
         l->retried_ms = now;
         session_retry(l->core->session); /* he has the tracker */
     }
@@ -369,7 +369,7 @@ static void on_state(struct lan_line *to, const struct group *g)
     }
 }
 
-const struct neighbour_ops *lan_hub_ops(void)
+const struct neighbour_ops *trackerless_hub_ops(void)
 {
     static const struct neighbour_ops ops = {.on_offer = on_offer,
                                              .on_state = on_state,
@@ -435,7 +435,8 @@ static bool may_wish(struct lan_line *k)
     return ratelimit_take(&k->wishes, 1, loop_now_ms(k->lan->core->loop));
 }
 
-bool lan_hub_answer(struct lan_line *k, const char *method, json_t *params)
+bool trackerless_hub_answer(struct lan_line *k, const char *method,
+                            json_t *params)
 {
     const struct group *g =
         group_find_id(k->lan->core, lanmsg_text(params, "group_id"));
@@ -471,7 +472,8 @@ static void describe(const struct lan_line *k, const struct group *g,
                  : k->other.address);
 }
 
-bool lan_hub_hear(struct lan_line *k, const char *method, json_t *params)
+bool trackerless_hub_hear(struct lan_line *k, const char *method,
+                          json_t *params)
 {
     struct group *g =
         group_find_id(k->lan->core, lanmsg_text(params, "group_id"));
@@ -489,14 +491,14 @@ bool lan_hub_hear(struct lan_line *k, const char *method, json_t *params)
                text_equal(user_in(k, g), lanmsg_text(params, "user_id"))) {
         reach_consent_push(k->lan->core, g, method, params);
     } else if (strcmp(method, "lan.online") == 0 && may_wish(k)) {
-        lan_dht_hurry(k->lan->dht, lanmsg_text(params, "key"));
+        trackerless_dht_hurry(k->lan->dht, lanmsg_text(params, "key"));
     } else if (strcmp(method, "reach.udp") == 0 && user_in(k, g) != NULL &&
                may_wish(k)) {
-        lan_udp_hear(k, g, params);
+        trackerless_udp_hear(k, g, params);
     } else if (is_wish(method) && user_in(k, g) != NULL &&
                (!k->is_over_udp ||
-                lan_udp_is_informed(k->lan, g,
-                                    lanmsg_text(params, "user_id")))) {
+                trackerless_udp_is_informed(k->lan, g,
+                                            lanmsg_text(params, "user_id")))) {
         describe(k, g, &hub);
         reach_hub_push(k->lan->core->reach, g, &hub, method, params);
     }
@@ -553,14 +555,15 @@ static void forget(void *arg, const void *cb_arg)
     }
 }
 
-const struct reach_hubs *lan_hub_for_reach(void)
+const struct reach_hubs *trackerless_hub_for_reach(void)
 {
     static const struct reach_hubs ops = {.ask_self = ask_self,
                                           .ask = ask,
                                           .forget = forget,
-                                          .has_talk = lan_hub_has_talk,
-                                          .pass_udp = lan_udp_pass,
-                                          .is_informed = lan_udp_is_informed};
+                                          .has_talk = trackerless_hub_has_talk,
+                                          .pass_udp = trackerless_udp_pass,
+                                          .is_informed =
+                                              trackerless_udp_is_informed};
 
     return &ops;
 }

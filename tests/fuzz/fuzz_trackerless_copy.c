@@ -12,8 +12,8 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/peers/member/membership.h"
-#include "engine/sync/lan/lan_copy.h"
-#include "engine/sync/lan/lan_hub.h"
+#include "engine/sync/lan/trackerless_copy.h"
+#include "engine/sync/lan/trackerless_hub.h"
 #include "engine/sync/lan/lanmsg.h"
 #include "engine/sync/lan/talk.h"
 #include "net/loop.h"
@@ -101,7 +101,7 @@ const struct lanmsg_forwarded *neighbour_forwarded(const struct neighbour *n,
     return NULL;
 }
 
-struct lan_line *lan_hub_find(const struct lan *l, uint64_t ticket)
+struct lan_line *trackerless_hub_find(const struct lan *l, uint64_t ticket)
 {
     (void)l;
     return ticket < LINES ? &lines[ticket] : NULL;
@@ -145,7 +145,7 @@ void talk_notify(struct talk *t, const char *method, json_t *params)
                     : strcmp(lanmsg_text(params, "user_id"),
                              users[SENDER].id) == 0);
         is_second_hop = true;
-        lan_copy_hear(&lines[SENDER], method, params);
+        trackerless_copy_hear(&lines[SENDER], method, params);
         is_second_hop = false;
     }
     json_decref(params);
@@ -155,7 +155,7 @@ static void on_asked(struct core *c, json_t *question)
 {
     (void)c;
     is_answering = true;
-    lan_copy_confirm(&hub, question);
+    trackerless_copy_confirm(&hub, question);
     is_answering = false;
 }
 
@@ -168,10 +168,10 @@ static void on_confirmed(struct core *c, json_t *answer)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    static const struct lan_copy_ops ops = {on_asked, on_confirmed};
+    static const struct trackerless_copy_ops ops = {on_asked, on_confirmed};
     json_t *params = json_loadb((const char *)data, size, 0, NULL);
 
-    lan_copy_set_ops(&hub, &ops);
+    trackerless_copy_set_ops(&hub, &ops);
     TAILQ_INIT(&hub.lines);
     for (size_t i = 0; i < LINES; i++) {
         lines[i].lan = &hub;
@@ -181,10 +181,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         ratelimit_init(&lines[i].copy_notices, 100, 100, 0);
         TAILQ_INSERT_TAIL(&hub.lines, &lines[i], link);
     }
-    lan_copy_hear(&lines[SENDER], "copy.ask", params);
-    lan_copy_hear(&lines[SENDER], "copy.confirm", params);
-    lan_copy_hear(&lines[OUTSIDER], "copy.ask", params);
-    lan_copy_hear(&lines[OUTSIDER], "copy.confirm", params);
+    trackerless_copy_hear(&lines[SENDER], "copy.ask", params);
+    trackerless_copy_hear(&lines[SENDER], "copy.confirm", params);
+    trackerless_copy_hear(&lines[OUTSIDER], "copy.ask", params);
+    trackerless_copy_hear(&lines[OUTSIDER], "copy.confirm", params);
     json_decref(params);
     return 0;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/lan/lan_dht.h"
+#include "engine/sync/lan/trackerless_dht.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -40,7 +40,7 @@ static const struct redial_pace pace = {
 static const uint8_t no_pin[TUNNEL_HALF_PIN];
 
 struct dht_callee {
-    struct lan_dht *owner;
+    struct trackerless_dht *owner;
     char key[PUBKEY_SIZE];
     struct redial redial;
     struct tunnel_call *call; /* or NULL */
@@ -74,9 +74,9 @@ struct dht_group {
     bool has_unasked;   /* computers that have not had their first call */
 };
 
-struct lan_dht {
+struct trackerless_dht {
     struct lan *lan;
-    lan_dht_stream_cb *take_stream;
+    trackerless_dht_stream_cb *take_stream;
     struct map *groups;  /* id -> struct dht_group */
     struct map *callees; /* "KEY NAME" -> struct dht_callee */
     struct tunnel_publication *publication;
@@ -88,13 +88,13 @@ struct lan_dht {
     int64_t next_ms; /* of the next review that the clock asks for */
 };
 
-static int64_t now_of(const struct lan_dht *d)
+static int64_t now_of(const struct trackerless_dht *d)
 {
     return loop_now_ms(d->lan->core->loop);
 }
 
 /* If so, a review follows at that time. */
-static bool waits_until(struct lan_dht *d, int64_t ms)
+static bool waits_until(struct trackerless_dht *d, int64_t ms)
 {
     if (ms <= now_of(d)) {
         return false;
@@ -103,7 +103,8 @@ static bool waits_until(struct lan_dht *d, int64_t ms)
     return true;
 }
 
-static struct tunnel *tunnel_for(const struct lan_dht *d, const struct group *g)
+static struct tunnel *tunnel_for(const struct trackerless_dht *d,
+                                 const struct group *g)
 {
     return session_dht_use_tunnel(d->lan->core->session, group_pin(g));
 }
@@ -121,7 +122,7 @@ static void callee_free(void *callee)
 /* Who is back on the internet has come online, and must call. */
 static void on_published(void *arg)
 {
-    struct lan_dht *d = arg;
+    struct trackerless_dht *d = arg;
     const struct tunnel_state *state = tunnel_state(d->publication);
 
     log_trace("lan", "our name in the DHT: %s, at %u nodes",
@@ -138,12 +139,12 @@ static void on_published(void *arg)
 
 static void on_stream(void *arg, int fd, const char *address)
 {
-    const struct lan_dht *d = arg;
+    const struct trackerless_dht *d = arg;
 
     d->take_stream(d->lan, fd, address, NULL);
 }
 
-static void withdraw(struct lan_dht *d)
+static void withdraw(struct trackerless_dht *d)
 {
     if (d->publication != NULL) {
         log_info("lan", "no longer waiting for members in the DHT");
@@ -152,7 +153,7 @@ static void withdraw(struct lan_dht *d)
     d->publication = NULL;
 }
 
-static void publish(struct lan_dht *d, struct group *g)
+static void publish(struct trackerless_dht *d, struct group *g)
 {
     static const struct tunnel_listener listener = {
         .on_state = on_published, .on_stream = on_stream, .is_slow = true};
@@ -175,7 +176,7 @@ static void publish(struct lan_dht *d, struct group *g)
 
 /* ---- Calling one computer ---- */
 
-static struct dht_callee *callee_of(struct lan_dht *d,
+static struct dht_callee *callee_of(struct trackerless_dht *d,
                                     const struct membername *m)
 {
     char *id = mem_printf("%s %s", m->who->key, m->name);
@@ -236,7 +237,7 @@ static void call_if_due(struct dht_callee *t, const struct group *g,
                         const char *name)
 {
     static const struct tunnel_caller caller = {on_step, on_called};
-    struct lan_dht *d = t->owner;
+    struct trackerless_dht *d = t->owner;
     const int64_t wall = clock_wall();
     int64_t tried;
 
@@ -291,7 +292,8 @@ static void follow_talk(struct dht_callee *t, const struct lan_line *k)
 
 /* ---- One group ---- */
 
-static struct dht_group *state_of(struct lan_dht *d, const struct group *g)
+static struct dht_group *state_of(struct trackerless_dht *d,
+                                  const struct group *g)
 {
     struct dht_group *s = map_get_text(d->groups, group_id(g));
 
@@ -302,15 +304,15 @@ static struct dht_group *state_of(struct lan_dht *d, const struct group *g)
     return s;
 }
 
-static void enter(const struct lan_dht *d, struct dht_group *s,
+static void enter(const struct trackerless_dht *d, struct dht_group *s,
                   enum tracker_phase phase, int64_t delay_ms)
 {
     s->phase = phase;
     s->since_ms = now_of(d) + delay_ms;
 }
 
-static void follow_tracker(const struct lan_dht *d, const struct group *g,
-                           struct dht_group *s)
+static void follow_tracker(const struct trackerless_dht *d,
+                           const struct group *g, struct dht_group *s)
 {
     const struct core *c = d->lan->core;
     const bool is_published = d->lan->is_tracker_published;
@@ -335,7 +337,7 @@ static void follow_tracker(const struct lan_dht *d, const struct group *g,
     s->had_tracker = true;
 }
 
-static bool is_greeting(struct lan_dht *d, const struct lan_line *k,
+static bool is_greeting(struct trackerless_dht *d, const struct lan_line *k,
                         const struct group *g)
 {
     return (k->neighbour == NULL || !neighbour_is_synced(k->neighbour, g)) &&
@@ -344,7 +346,7 @@ static bool is_greeting(struct lan_dht *d, const struct lan_line *k,
 
 /* A call keeps later names waiting, but only a talk takes a hub's place. The
  * computers of one member count as one hub, since he may have been removed. */
-static void call_members(struct lan_dht *d, const struct group *g,
+static void call_members(struct trackerless_dht *d, const struct group *g,
                          struct dht_group *s, const struct membername *names,
                          size_t count)
 {
@@ -379,7 +381,7 @@ static void call_members(struct lan_dht *d, const struct group *g,
 }
 
 /* Returns whether this computer has to be published for it. */
-static bool review_group(struct lan_dht *d, const struct group *g)
+static bool review_group(struct trackerless_dht *d, const struct group *g)
 {
     struct dht_group *s = state_of(d, g);
     struct membername names[TUNNEL_GROUP_NAMES];
@@ -401,7 +403,7 @@ static bool review_group(struct lan_dht *d, const struct group *g)
 
 /* ---- All groups ---- */
 
-static void drop_unlisted(struct lan_dht *d)
+static void drop_unlisted(struct trackerless_dht *d)
 {
     struct dht_callee *t;
     const void *id;
@@ -417,7 +419,7 @@ static void drop_unlisted(struct lan_dht *d)
     }
 }
 
-void lan_dht_review(struct lan_dht *d)
+void trackerless_dht_review(struct trackerless_dht *d)
 {
     struct group *g, *absent = NULL;
     size_t cursor = 0;
@@ -440,7 +442,8 @@ void lan_dht_review(struct lan_dht *d)
     }
 }
 
-void lan_dht_call_early(struct lan_dht *d, const struct group *g)
+void trackerless_dht_call_early(struct trackerless_dht *d,
+                                const struct group *g)
 {
     struct dht_group *s = state_of(d, g);
 
@@ -450,7 +453,7 @@ void lan_dht_call_early(struct lan_dht *d, const struct group *g)
     }
 }
 
-void lan_dht_hurry(struct lan_dht *d, const char *key)
+void trackerless_dht_hurry(struct trackerless_dht *d, const char *key)
 {
     struct dht_callee *t;
     size_t cursor = 0;
@@ -466,7 +469,8 @@ void lan_dht_hurry(struct lan_dht *d, const char *key)
 }
 
 /* Until a review has found the tracker absent, the calls are yet to begin. */
-bool lan_dht_is_calling(const struct lan_dht *d, const struct group *g)
+bool trackerless_dht_is_calling(const struct trackerless_dht *d,
+                                const struct group *g)
 {
     const struct dht_group *s = map_get_text(d->groups, group_id(g));
 
@@ -476,12 +480,13 @@ bool lan_dht_is_calling(const struct lan_dht *d, const struct group *g)
 }
 
 /* One of the names is that of the tracker's own computer. */
-bool lan_dht_expects_members(const struct lan_dht *d, const struct group *g)
+bool trackerless_dht_expects_members(const struct trackerless_dht *d,
+                                     const struct group *g)
 {
     const struct dht_group *s = map_get_text(d->groups, group_id(g));
 
     if (s == NULL || s->phase != PHASE_ABSENT) {
-        return lan_dht_is_calling(d, g);
+        return trackerless_dht_is_calling(d, g);
     }
     if (s->has_calls) {
         return now_of(d) - s->since_ms < TUNNEL_CALL_SEARCH_MS;
@@ -494,7 +499,8 @@ bool lan_dht_expects_members(const struct lan_dht *d, const struct group *g)
            membernames_count(d->lan->core, g) > 1;
 }
 
-bool lan_dht_is_starting(const struct lan_dht *d, const struct group *g)
+bool trackerless_dht_is_starting(const struct trackerless_dht *d,
+                                 const struct group *g)
 {
     const struct dht_group *s = map_get_text(d->groups, group_id(g));
 
@@ -504,14 +510,15 @@ bool lan_dht_is_starting(const struct lan_dht *d, const struct group *g)
 
 static void on_next(void *arg)
 {
-    const struct lan_dht *d = arg;
+    const struct trackerless_dht *d = arg;
 
     timer_start(d->lan->review, 0);
 }
 
-struct lan_dht *lan_dht_new(struct lan *l, lan_dht_stream_cb *take_stream)
+struct trackerless_dht *
+trackerless_dht_new(struct lan *l, trackerless_dht_stream_cb *take_stream)
 {
-    struct lan_dht *d = mem_calloc(1, sizeof *d);
+    struct trackerless_dht *d = mem_calloc(1, sizeof *d);
 
     d->lan = l;
     d->take_stream = take_stream;
@@ -524,7 +531,7 @@ struct lan_dht *lan_dht_new(struct lan *l, lan_dht_stream_cb *take_stream)
     return d;
 }
 
-void lan_dht_free(struct lan_dht *d)
+void trackerless_dht_free(struct trackerless_dht *d)
 {
     withdraw(d);
     map_free(d->callees, callee_free);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/lan/lan_line.h"
+#include "engine/sync/lan/trackerless_conn.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,8 +13,8 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/lan/addressbook.h"
-#include "engine/sync/lan/lan_copy.h"
-#include "engine/sync/lan/lan_hub.h"
+#include "engine/sync/lan/trackerless_copy.h"
+#include "engine/sync/lan/trackerless_hub.h"
 #include "engine/sync/lan/lanmsg.h"
 #include "engine/sync/lan/talk.h"
 #include "engine/sync/transfer/transfer.h"
@@ -39,7 +39,7 @@ enum {
     WISHES_BURST = 64,
 };
 
-void lan_line_free(struct lan_line *k)
+void trackerless_conn_free(struct lan_line *k)
 {
     TAILQ_REMOVE(&k->lan->lines, k, link);
     neighbour_free(k->neighbour);
@@ -72,7 +72,7 @@ static bool has_room(const struct lan *l, const char *key)
 static void send_history(struct core *c, const struct gossip_way *way,
                          const struct peermsg_history *h)
 {
-    const struct lan_line *k = lan_hub_find(c->lan, way->ticket);
+    const struct lan_line *k = trackerless_hub_find(c->lan, way->ticket);
     char id[ENTRY_HASH_SIZE];
 
     hex_encode(way->item, sizeof way->item, id);
@@ -83,7 +83,7 @@ static void send_history(struct core *c, const struct gossip_way *way,
 
 /* ---- Signs of life ------------------------------------------------------ */
 
-void lan_line_probe(struct lan_line *k)
+void trackerless_conn_probe(struct lan_line *k)
 {
     if (k->neighbour != NULL && k->ping_ms > 0) {
         talk_notify(k->other.talk, "lan.alive", NULL);
@@ -99,20 +99,20 @@ static void on_ping(void *arg)
     if (k->ping_ms == 0 && k->lan->away > 0) {
         talk_notify(k->other.talk, "lan.ping", NULL);
     } else if (k->port != 0) {
-        lan_line_probe(k);
+        trackerless_conn_probe(k);
     }
     if (k->ping_ms > 0 || k->lan->away > 0) {
         neighbour_look(k->neighbour);
     }
-    lan_hub_tell_address(k);
-    timer_start(k->ping, k->ping_ms > 0 ? k->ping_ms : LAN_OLD_PING_MS);
+    trackerless_hub_tell_address(k);
+    timer_start(k->ping, k->ping_ms > 0 ? k->ping_ms : TRACKERLESS_OLD_PING_MS);
 }
 
 static int64_t clamp_ping(int64_t ms)
 {
-    return ms < LAN_PING_MIN_MS   ? LAN_PING_MIN_MS
-           : ms > LAN_PING_MAX_MS ? LAN_PING_MAX_MS
-                                  : ms;
+    return ms < TRACKERLESS_PING_MIN_MS   ? TRACKERLESS_PING_MIN_MS
+           : ms > TRACKERLESS_PING_MAX_MS ? TRACKERLESS_PING_MAX_MS
+                                          : ms;
 }
 
 /* ---- Greeting ----------------------------------------------------------- */
@@ -124,8 +124,8 @@ static void on_open(void *arg, const char *key)
 
     if (k->port != 0 || has_room(l, key)) {
         memcpy(k->key, key, sizeof k->key);
-        k->ping_ms =
-            clamp_ping((int64_t)map_count(l->ring.people) * LAN_PING_EACH_MS);
+        k->ping_ms = clamp_ping((int64_t)map_count(l->ring.people) *
+                                TRACKERLESS_PING_EACH_MS);
         talk_notify(k->other.talk, "lan.hello",
                     json_pack("{s:s,s:i,s:I,s:s,s:s,s:s*}", "id", l->id, "port",
                               l->port, "ping_ms", (json_int_t)k->ping_ms,
@@ -163,17 +163,18 @@ static void welcome(struct lan_line *k)
     struct lan_line *twin = find_twin(k);
 
     if (twin != NULL) {
-        lan_line_free(twin);
+        trackerless_conn_free(twin);
     }
     log_info("lan", "a member is at %s", k->other.address);
     k->neighbour = neighbour_new(&k->other);
     show_change(k->lan->core);
     if (k->ping_ms > 0) {
-        talk_allow_silence(k->other.talk,
-                           k->port != 0 ? 0 : k->ping_ms + LAN_PING_LATE_MS);
+        talk_allow_silence(
+            k->other.talk,
+            k->port != 0 ? 0 : k->ping_ms + TRACKERLESS_PING_LATE_MS);
     }
-    lan_hub_tell_address(k);
-    timer_start(k->ping, k->ping_ms > 0 ? k->ping_ms : LAN_OLD_PING_MS);
+    trackerless_hub_tell_address(k);
+    timer_start(k->ping, k->ping_ms > 0 ? k->ping_ms : TRACKERLESS_OLD_PING_MS);
 }
 
 /* Beacons lead to new calls all the time. Who calls our port again has lost the
@@ -261,9 +262,9 @@ static bool on_notice(void *arg, const char *method, json_t *params)
     } else if (strcmp(method, "lan.relay") == 0) {
         hear_relay(k);
     } else if (strncmp(method, "copy.", 5) == 0) {
-        lan_copy_hear(k, method, params);
+        trackerless_copy_hear(k, method, params);
     }
-    return lan_hub_hear(k, method, params) &&
+    return trackerless_hub_hear(k, method, params) &&
            neighbour_hear(k->neighbour, method, params);
 }
 
@@ -275,7 +276,7 @@ static bool on_request(void *arg, const char *method, json_t *params)
         talk_reply(k->other.talk, P2P_ENOENT, NULL);
         return true;
     }
-    return lan_hub_answer(k, method, params) ||
+    return trackerless_hub_answer(k, method, params) ||
            neighbour_answer(k->neighbour, method, params);
 }
 
@@ -290,7 +291,7 @@ static void on_room(void *arg)
 
 /* ---- Programs that have no talks at their port -------------------------- */
 
-struct lan_old_call {
+struct trackerless_old_call {
     struct core *core;
     uint8_t hash[INDEX_HASH];
     struct endpoint to;
@@ -298,7 +299,7 @@ struct lan_old_call {
 
 static void on_item_open(void *arg)
 {
-    struct lan_old_call *q = arg;
+    struct trackerless_old_call *q = arg;
     struct transfer *t =
         q->core->is_stopping ? NULL : transfer_active(q->core, q->hash);
 
@@ -311,7 +312,7 @@ static void on_item_open(void *arg)
 /* They compare histories only on a connection for an item. */
 static void call_about_items(const struct lan_line *k)
 {
-    struct lan_old_call q = {.core = k->lan->core, .to.count = 1};
+    struct trackerless_old_call q = {.core = k->lan->core, .to.count = 1};
     struct contact where = {.port = k->port};
     struct addressbook_entry e;
     const struct group *g;
@@ -364,7 +365,7 @@ static void on_close(void *arg)
     if (k->neighbour != NULL) {
         show_change(l->core);
     }
-    lan_line_free(k);
+    trackerless_conn_free(k);
     timer_start(l->review, 0);
 }
 
@@ -391,15 +392,16 @@ static struct lan_line *line_new(struct lan *l, const char *host,
         .key = k->key,
         .total = &l->files,
         .way = {.ticket = ++l->tickets, .send = send_history},
-        .ops = lan_hub_ops(),
+        .ops = trackerless_hub_ops(),
         .line = k,
     };
     TAILQ_INSERT_TAIL(&l->lines, k, link);
     return k;
 }
 
-struct lan_line *lan_line_dial(struct lan *l, const char *key, const char *host,
-                               uint16_t port, struct lan_target *target)
+struct lan_line *trackerless_conn_dial(struct lan *l, const char *key,
+                                       const char *host, uint16_t port,
+                                       struct lan_target *target)
 {
     struct lan_line *k;
 
@@ -422,18 +424,19 @@ static void make_room_for_guest(struct lan *l)
         oldest = TAILQ_NEXT(oldest, link);
     }
     if (oldest != NULL && count_lines(l, "") >= LAN_GUESTS) {
-        lan_line_free(oldest);
+        trackerless_conn_free(oldest);
     }
 }
 
-void lan_line_accept(struct lan *l, int fd, const char *host, bool is_by_beacon)
+void trackerless_conn_accept(struct lan *l, int fd, const char *host,
+                             bool is_by_beacon)
 {
     make_room_for_guest(l);
     talk_accept(line_new(l, host, is_by_beacon)->other.talk, fd);
 }
 
-void lan_line_take_stream(struct lan *l, int fd, const char *address,
-                          const char *called)
+void trackerless_conn_take_stream(struct lan *l, int fd, const char *address,
+                                  const char *called)
 {
     struct lan_line *k;
     struct contact at;

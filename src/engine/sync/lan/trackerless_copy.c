@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/lan/lan_copy.h"
+#include "engine/sync/lan/trackerless_copy.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -11,7 +11,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/peers/member/membership.h"
-#include "engine/sync/lan/lan_hub.h"
+#include "engine/sync/lan/trackerless_hub.h"
 #include "engine/sync/lan/lanmsg.h"
 #include "engine/sync/lan/talk.h"
 #include "net/loop.h"
@@ -19,7 +19,8 @@
 
 enum { TEXT_MAX = 64 /* bytes of a text that is passed on */ };
 
-void lan_copy_set_ops(struct lan *l, const struct lan_copy_ops *ops)
+void trackerless_copy_set_ops(struct lan *l,
+                              const struct trackerless_copy_ops *ops)
 {
     l->copy_ops = ops;
 }
@@ -76,7 +77,8 @@ static bool has_confirmed(json_t *params, const char *user_id,
     return is_known;
 }
 
-void lan_copy_ask(const struct lan *l, const struct group *g, json_t *params)
+void trackerless_copy_ask(const struct lan *l, const struct group *g,
+                          json_t *params)
 {
     for (const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
          k != NULL; k = TAILQ_NEXT(k, link)) {
@@ -91,10 +93,10 @@ void lan_copy_ask(const struct lan *l, const struct group *g, json_t *params)
     }
 }
 
-void lan_copy_confirm(const struct lan *l, json_t *question)
+void trackerless_copy_confirm(const struct lan *l, json_t *question)
 {
     const struct lan_line *k =
-        lan_hub_find(l, (uint64_t)core_json_integer(question, "talk"));
+        trackerless_hub_find(l, (uint64_t)core_json_integer(question, "talk"));
 
     if (k != NULL) {
         talk_notify(k->other.talk, "copy.confirm", pack(question));
@@ -154,7 +156,8 @@ static void hear_answer(const struct lan_line *from, const struct group *g,
     json_decref(answer);
 }
 
-void lan_copy_hear(struct lan_line *k, const char *method, json_t *params)
+void trackerless_copy_hear(struct lan_line *k, const char *method,
+                           json_t *params)
 {
     struct core *c = k->lan->core;
     const struct group *g = group_find_id(c, lanmsg_text(params, "group_id"));
@@ -189,8 +192,8 @@ static void add_holders(const struct lan_line *k, const struct group *g,
     }
 }
 
-json_t *lan_copy_list(const struct lan *l, const struct group *g,
-                      const char *hash)
+json_t *trackerless_copy_list(const struct lan *l, const struct group *g,
+                              const char *hash)
 {
     json_t *by_id = json_object(), *copies = json_array(), *one;
     const char *id;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/lan/lan_poll.h"
+#include "engine/sync/lan/trackerless_poll.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -11,15 +11,15 @@
 #include "engine/group/history/headcheck.h"
 #include "engine/peers/member/membership.h"
 #include "engine/sync/lan/addressbook.h"
-#include "engine/sync/lan/lan_dial.h"
+#include "engine/sync/lan/trackerless_dial.h"
 #include "net/loop.h"
 #include "trust/roster.h"
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
 
-struct lan_poll {
-    STAILQ_ENTRY(lan_poll) link;
+struct trackerless_poll {
+    STAILQ_ENTRY(trackerless_poll) link;
     char group_id[CARD_ID_SIZE];
     int64_t due_ms;
     group_ready_cb cb;
@@ -48,8 +48,8 @@ has_line(const struct lan *l, const struct group *g, const char *key,
     return k != NULL;
 }
 
-bool lan_poll_agrees(const struct lan *l, const struct group *g,
-                     const char *key)
+bool trackerless_poll_agrees(const struct lan *l, const struct group *g,
+                             const char *key)
 {
     return has_line(l, g, key, is_current);
 }
@@ -61,13 +61,13 @@ static void call_members(struct lan *l, const struct group *g)
     unsigned called = 0;
 
     for (enum roster_role role = ROSTER_OWNER; role > ROSTER_NOBODY; role--) {
-        for (uint32_t i = 0; i < r->member_count && called < LAN_CANDIDATES;
-             i++) {
+        for (uint32_t i = 0;
+             i < r->member_count && called < TRACKERLESS_CANDIDATES; i++) {
             const struct card *who = &r->members[i].card;
 
             if (r->members[i].role == role && addressbook_get(g, who->id, &e)) {
-                lan_dial_call(l, who, &e.at);
-                lan_dial_call(l, who, &e.closed);
+                trackerless_dial_call(l, who, &e.at);
+                trackerless_dial_call(l, who, &e.closed);
                 called++;
             }
         }
@@ -90,9 +90,10 @@ static bool has_heard_all(const struct lan *l, const struct group *g)
     return !timer_is_running(l->look);
 }
 
-static void end(struct lan *l, struct lan_poll *p, int code, struct group *g)
+static void end(struct lan *l, struct trackerless_poll *p, int code,
+                struct group *g)
 {
-    STAILQ_REMOVE(&l->polls, p, lan_poll, link);
+    STAILQ_REMOVE(&l->polls, p, trackerless_poll, link);
     timer_start(l->review, 0); /* talks were kept for it */
     if (p->cb != NULL) {
         p->cb(p->arg, code, NULL, g);
@@ -110,13 +111,13 @@ static void start_headchecks(struct lan *l)
 
     while (l->wakings == loop_wakings(l->core->loop) &&
            (g = map_next(l->core->groups, &cursor, NULL, NULL)) != NULL) {
-        const struct lan_poll *p = STAILQ_FIRST(&l->polls);
+        const struct trackerless_poll *p = STAILQ_FIRST(&l->polls);
 
         while (p != NULL && strcmp(p->group_id, group_id(g)) != 0) {
             p = STAILQ_NEXT(p, link);
         }
         if (p == NULL && headcheck_is_due(g)) {
-            lan_poll(l, g, NULL, NULL);
+            trackerless_poll(l, g, NULL, NULL);
         }
     }
 }
@@ -125,10 +126,11 @@ static void on_look(void *arg)
 {
     struct lan *l = arg;
     int64_t now = loop_now_ms(l->core->loop);
-    struct lan_poll *next;
+    struct trackerless_poll *next;
 
     start_headchecks(l);
-    for (struct lan_poll *p = STAILQ_FIRST(&l->polls); p != NULL; p = next) {
+    for (struct trackerless_poll *p = STAILQ_FIRST(&l->polls); p != NULL;
+         p = next) {
         struct group *g = group_find_id(l->core, p->group_id);
 
         next = STAILQ_NEXT(p, link);
@@ -144,45 +146,46 @@ static void on_look(void *arg)
     }
 }
 
-void lan_poll(struct lan *l, const struct group *g, group_ready_cb cb,
-              void *arg)
+void trackerless_poll(struct lan *l, const struct group *g, group_ready_cb cb,
+                      void *arg)
 {
-    struct lan_poll *p;
+    struct trackerless_poll *p;
 
     if (l == NULL) {
         cb(arg, P2P_ECANCELED, NULL, NULL);
         return;
     }
     p = mem_alloc(sizeof *p);
-    *p = (struct lan_poll){.due_ms = loop_now_ms(l->core->loop) + LAN_HOLD_MS,
-                           .cb = cb,
-                           .arg = arg};
+    *p = (struct trackerless_poll){.due_ms = loop_now_ms(l->core->loop) +
+                                             TRACKERLESS_HOLD_MS,
+                                   .cb = cb,
+                                   .arg = arg};
     memcpy(p->group_id, group_id(g), sizeof p->group_id);
     STAILQ_INSERT_TAIL(&l->polls, p, link);
     l->round++; /* addresses that have failed are called again */
     timer_start(l->poll_look, 0);
 }
 
-void lan_poll_restart(struct lan *l)
+void trackerless_poll_restart(struct lan *l)
 {
-    struct lan_poll *p;
+    struct trackerless_poll *p;
 
     l->wakings = loop_wakings(l->core->loop);
     l->round++;
     STAILQ_FOREACH(p, &l->polls, link)
     {
-        p->due_ms = loop_now_ms(l->core->loop) + LAN_HOLD_MS;
+        p->due_ms = loop_now_ms(l->core->loop) + TRACKERLESS_HOLD_MS;
     }
 }
 
-void lan_poll_open(struct lan *l)
+void trackerless_poll_open(struct lan *l)
 {
     STAILQ_INIT(&l->polls);
     l->wakings = loop_wakings(l->core->loop);
     l->poll_look = timer_new(l->core->loop, on_look, l);
 }
 
-void lan_poll_close(struct lan *l)
+void trackerless_poll_close(struct lan *l)
 {
     while (!STAILQ_EMPTY(&l->polls)) {
         end(l, STAILQ_FIRST(&l->polls), P2P_ECANCELED, NULL);
