@@ -25,7 +25,7 @@
 #include "engine/engine.h"
 #include "engine/group/list/storedlist.h"
 #include "engine/local/update/trash.h"
-#include "engine/upgrade/firstprofile.h"
+#include "engine/upgrade/pre01_profile.h"
 #include "engine/upgrade/upgrade.h"
 #include "nat/main.h"
 #include "msgq/command.h"
@@ -461,7 +461,7 @@ static bool has_had_account(const struct options *o)
 
 static bool is_first_run(const struct options *o)
 {
-    return !has_had_account(o) && !firstprofile_exists(o->state_dir);
+    return !has_had_account(o) && !pre01_profile_exists(o->state_dir);
 }
 
 static char *parse_invitation(const char *text)
@@ -646,7 +646,7 @@ static int run_screen(struct options *o)
     struct parts p = {.options = o};
     char *demo = find_demo();
     char *kept = state_file(&p, "invitation");
-    char *old_user = firstprofile_user(p.options->state_dir);
+    char *old_user = pre01_profile_user(p.options->state_dir);
     char *user = old_user != NULL ? old_user : last_user(&p);
     struct tui_setup setup = {
         .first_run = o->demo == NULL && is_first_run(o),

@@ -68,7 +68,7 @@
 #include "engine/group/reach/ways.h"
 #include "engine/sync/oldversion/oldversion.h"
 #include "engine/sync/share/relist.h"
-#include "engine/upgrade/firstlogin.h"
+#include "engine/upgrade/pre01_login.h"
 #include "engine/upgrade/upgrade.h"
 #include "msgq/link.h"
 #include "net/loop.h"
@@ -396,7 +396,7 @@ static void *engine_thread(void *arg)
     weblinks_load(&e->core);
     upgrade_finish(&e->core);
     status_open(&e->core, e->status_program);
-    firstlogin_remind(&e->core);
+    pre01_login_remind(&e->core);
     core_post_session(&e->core);
     reach_consent_remind(&e->core, 0);
     timer_start(e->certify, CERTIFY_LOOK_MS);

@@ -53,7 +53,7 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/share/upkeep.h"
-#include "engine/upgrade/firstgroups.h"
+#include "engine/upgrade/pre01_groups.h"
 #include "net/opening.h"
 #include "net/portmap.h"
 #include "trust/roster.h"
@@ -113,7 +113,7 @@ static void on_login(void *arg, size_t n, bool serves)
     reach_renew(c->reach);
     dialer_hurry(c->dialer);
     group_session_ready(c, pin);
-    firstgroups_run(c, pin, NULL, NULL);
+    pre01_groups_run(c, pin, NULL, NULL);
     transfer_resume_all(c);
     hostfiles_update_owner(c);
     hostcmd_session_ready(c->host);
@@ -132,7 +132,7 @@ static void on_push(void *arg, const char *pin, const char *method,
     push_handle(&e->core, &e->pushed_ms, pin, method, params);
     if (strcmp(method, "group.requested") == 0 ||
         strcmp(method, "upgrade.changed") == 0) {
-        firstgroups_run(&e->core, pin, NULL, NULL);
+        pre01_groups_run(&e->core, pin, NULL, NULL);
     }
 }
 
@@ -298,7 +298,7 @@ static void on_group(struct core *c, struct group *g)
     groupescrow_sync(g);
     certify_members(c, g, NULL, NULL);
     filelist_follow(c->files, group_name(g));
-    firstgroups_carry(c, g);
+    pre01_groups_carry(c, g);
     upkeep_look(c->upkeep, group_name(g));
     follows_wake(c);
     mirrors_session_ready(c->mirrors);

@@ -52,7 +52,7 @@
 #include "engine/sync/location/trashcmd.h"
 #include "engine/sync/location/undo.h"
 #include "engine/typedname.h"
-#include "engine/upgrade/firstlogin.h"
+#include "engine/upgrade/pre01_login.h"
 #include "util/err.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -134,7 +134,7 @@ static const struct command_row {
     [COMMAND_NOTE] = {hostcmd_note, NEEDS_ENGINE},
     [COMMAND_SESSIONS] = {sessioncmd_list, NEEDS_ASKER},
     [COMMAND_REVOKE] = {sessioncmd_revoke, NEEDS_LOGIN},
-    [COMMAND_LOGIN] = {firstlogin_run, NEEDS_ENGINE},
+    [COMMAND_LOGIN] = {pre01_login_run, NEEDS_ENGINE},
     [COMMAND_LOGOUT] = {accountcmd_logout, NEEDS_ENGINE},
     [COMMAND_WHOAMI] = {accountcmd_whoami, TASK_FRONT},
     [COMMAND_PASSWD] = {accountcmd_passwd, NEEDS_ENGINE},

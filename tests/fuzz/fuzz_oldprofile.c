@@ -18,8 +18,8 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/journal.h"
-#include "engine/upgrade/firstitems.h"
-#include "engine/upgrade/firstprofile.h"
+#include "engine/upgrade/pre01_items.h"
+#include "engine/upgrade/pre01_profile.h"
 #include "engine/upgrade/olditem.h"
 #include "tests/fuzz/fuzz.h"
 #include "util/bitfield.h"
@@ -195,12 +195,12 @@ static void try_root(const struct manifest *old)
     struct manifest *m = NULL, *back = NULL;
 
     if (old->root_pem == NULL) {
-        REQUIRE(firstitems_replace_root(old, "root", &m, NULL) < 0);
+        REQUIRE(pre01_items_replace_root(old, "root", &m, NULL) < 0);
         return;
     }
-    REQUIRE(firstitems_replace_root(old, "root", &m, NULL) == 0);
+    REQUIRE(pre01_items_replace_root(old, "root", &m, NULL) == 0);
     REQUIRE(strcmp(m->root_pem, "root") == 0);
-    REQUIRE(firstitems_replace_root(m, old->root_pem, &back, NULL) == 0);
+    REQUIRE(pre01_items_replace_root(m, old->root_pem, &back, NULL) == 0);
     REQUIRE(memcmp(back->hash, old->hash, MANIFEST_HASH) == 0);
     manifest_free(back);
     manifest_free(m);
@@ -248,7 +248,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     input_size = size;
     write_files(hash);
     try_item(hash);
-    free(firstprofile_user(dir));
-    REQUIRE(!firstprofile_has_tracker(dir, PIN) || has_pin());
+    free(pre01_profile_user(dir));
+    REQUIRE(!pre01_profile_has_tracker(dir, PIN) || has_pin());
     return 0;
 }

@@ -26,8 +26,8 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
-#include "engine/upgrade/firstprofile.h"
-#include "engine/upgrade/olddecay.h"
+#include "engine/upgrade/pre01_profile.h"
+#include "engine/upgrade/oldbitrot.h"
 #include "engine/upgrade/olditem.h"
 #include "engine/upgrade/oldkeys.h"
 #include "engine/upgrade/oldpaths.h"
@@ -343,7 +343,7 @@ int upgrade_open_profile(const char *state_dir, struct profile **out,
                          struct err *e)
 {
     struct upgrade u = {.dir = state_dir, .say_ms = clock_now_ms() + QUIET_MS};
-    int rv = firstprofile_set_aside(state_dir, e);
+    int rv = pre01_profile_set_aside(state_dir, e);
     char *begun;
 
     rv = rv < 0 ? rv : profile_open(state_dir, &u.profile, e);
@@ -398,7 +398,7 @@ void upgrade_finish(struct core *c)
                                          place_exists(c->state_dir, OBSOLETE)};
 
     delete_more(mem_dup(&deletion, sizeof deletion));
-    olddecay_record(c);
+    oldbitrot_record(c);
     if (place_exists(c->state_dir, KEPT)) {
         core_notice(c, NOTICE_WARNING, NULL, NULL,
                     _("Some records of an older version could not be upgraded. "

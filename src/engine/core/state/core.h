@@ -129,8 +129,8 @@ struct core {
     struct timer *status_timer; /* derives its list soon; may be NULL */
     LIST_HEAD(, publications) publications; /* under way, for each group */
     struct login *logins; /* the one under way, then those that wait */
-    struct firstround *first_rounds; /* the same: upgrade/firstgroups.h */
-    struct trackers *trackers;       /* what is known of each, and who waits */
+    struct pre01_round *first_rounds; /* the same: upgrade/pre01_groups.h */
+    struct trackers *trackers;        /* what is known of each, and who waits */
     char *state_dir;
     char *download_dir; /* where downloads go that name no place */
     bool is_dir_named;  /* by an option, which a script's directory yields to */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/upgrade/olddecay.h"
+#include "engine/upgrade/oldbitrot.h"
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/decay.h"
@@ -44,7 +44,7 @@ static bool record_files(struct profiledb *db, const struct item_record *r)
     return has_any;
 }
 
-void olddecay_record(struct core *c)
+void oldbitrot_record(struct core *c)
 {
     struct profiledb *db = profile_db(c->profile);
     struct index_row *row;

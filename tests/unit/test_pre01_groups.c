@@ -11,8 +11,8 @@
 
 #include "engine/group/history/group.h"
 #include "engine/local/disk/disk.h"
-#include "engine/upgrade/firstgroups.h"
-#include "engine/upgrade/firstprofile.h"
+#include "engine/upgrade/pre01_groups.h"
+#include "engine/upgrade/pre01_profile.h"
 #include "lib/corelab.h"
 #include "lib/people.h"
 #include "trust/lines.h"
@@ -32,12 +32,12 @@ static struct group *group;
 static unsigned carried;
 
 // NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*): the linker wants the name
-void __wrap_firstitems_carry(struct core *c, const char *old_dir,
-                             const char *old_user_id, const char *old_group_id,
-                             struct group *g);
-void __wrap_firstitems_carry(struct core *c, const char *old_dir,
-                             const char *old_user_id, const char *old_group_id,
-                             struct group *g)
+void __wrap_pre01_items_carry(struct core *c, const char *old_dir,
+                              const char *old_user_id, const char *old_group_id,
+                              struct group *g);
+void __wrap_pre01_items_carry(struct core *c, const char *old_dir,
+                              const char *old_user_id, const char *old_group_id,
+                              struct group *g)
 {
     (void)c;
     (void)old_dir;
@@ -100,7 +100,7 @@ static int tear_down(void **state)
 /* Does "lab" get the items of this old group, of the tracker with this pin? */
 static bool gets_items(const char *pin, const char *name, const char *old_id)
 {
-    char *dir = mem_printf("%s/" FIRSTPROFILE_DIR, lab.core.state_dir);
+    char *dir = mem_printf("%s/" PRE01_PROFILE_DIR, lab.core.state_dir);
     char *path = mem_printf("%s/carried-%s", dir, anna->card.id);
     json_t *kept =
         json_pack("{s:s,s:s,s:[{s:s,s:s}]}", "pin", pin, "old_user_id",
@@ -109,7 +109,7 @@ static bool gets_items(const char *pin, const char *name, const char *old_id)
     assert_int_equal(fd_make_dirs(dir), 0);
     assert_int_equal(json_dump_file(kept, path, 0), 0);
     carried = 0;
-    firstgroups_carry(&lab.core, group);
+    pre01_groups_carry(&lab.core, group);
     json_decref(kept);
     free(path);
     free(dir);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/upgrade/firstprofile.h"
+#include "engine/upgrade/pre01_profile.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -27,9 +27,9 @@ static bool is_first_profile(const char *dir)
            (place_exists(dir, "session") || place_exists(dir, "keys"));
 }
 
-bool firstprofile_exists(const char *state_dir)
+bool pre01_profile_exists(const char *state_dir)
 {
-    char *old_dir = mem_printf("%s/" FIRSTPROFILE_DIR, state_dir);
+    char *old_dir = mem_printf("%s/" PRE01_PROFILE_DIR, state_dir);
     bool is_there = is_first_profile(state_dir) || is_first_profile(old_dir);
 
     free(old_dir);
@@ -82,7 +82,7 @@ static int move_all(const char *dir, const char *old_dir)
     /* The last two mark the profile as an old one. */
     static const char *const moved[] = {"items", "served", "groups", "keys",
                                         "session"};
-    char *user = firstprofile_user(dir);
+    char *user = pre01_profile_user(dir);
     int rv = fd_make_dirs(old_dir);
 
     if (rv == 0 && user != NULL) {
@@ -111,9 +111,9 @@ static int lock_and_move(const char *dir, const char *old_dir)
     return rv;
 }
 
-int firstprofile_set_aside(const char *state_dir, struct err *e)
+int pre01_profile_set_aside(const char *state_dir, struct err *e)
 {
-    char *old_dir = mem_printf("%s/" FIRSTPROFILE_DIR, state_dir);
+    char *old_dir = mem_printf("%s/" PRE01_PROFILE_DIR, state_dir);
     int rv =
         is_first_profile(state_dir) ? lock_and_move(state_dir, old_dir) : 0;
 
@@ -148,12 +148,12 @@ static char *read_value(char *path, const char *key)
     return value;
 }
 
-char *firstprofile_user(const char *old_dir)
+char *pre01_profile_user(const char *old_dir)
 {
     return read_value(mem_printf("%s/session", old_dir), "user");
 }
 
-bool firstprofile_has_item(const char *old_dir, const char *hash)
+bool pre01_profile_has_item(const char *old_dir, const char *hash)
 {
     char *name = mem_printf("items/%s", hash);
     bool is_there = place_exists(old_dir, name);
@@ -162,7 +162,7 @@ bool firstprofile_has_item(const char *old_dir, const char *hash)
     return is_there;
 }
 
-json_t *firstprofile_groups(const char *old_dir)
+json_t *pre01_profile_groups(const char *old_dir)
 {
     char *items = mem_printf("%s/items", old_dir);
     DIR *dir = opendir(items);
@@ -202,7 +202,7 @@ static bool has_pin(const struct contact *c, const char *known, const char *pin)
     return is_known;
 }
 
-bool firstprofile_has_tracker(const char *old_dir, const char *pin)
+bool pre01_profile_has_tracker(const char *old_dir, const char *pin)
 {
     static const char *const lists[] = {"trackers", "added-trackers"};
     char *known = read_text(old_dir, "known-trackers");

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* firstlogin: the command `login`, which also claims an account from before
+/* pre01_login: the command `login`, which also migrates an account from before
  * release 0.1.
  *
  * That shows the tracker the password. So it is done only in a profile that
@@ -7,15 +7,15 @@
  * user asks for it. Generated words are never shown: no account of that time
  * has any.
  */
-#ifndef P2P_ENGINE_FIRSTLOGIN_H
-#define P2P_ENGINE_FIRSTLOGIN_H
+#ifndef P2P_ENGINE_PRE01_LOGIN_H
+#define P2P_ENGINE_PRE01_LOGIN_H
 
 struct command;
 struct core;
 
-void firstlogin_run(struct core *c, const struct command *command);
+void pre01_login_run(struct core *c, const struct command *command);
 
 /* At the start: tell the user of an old profile to log in. */
-void firstlogin_remind(struct core *c);
+void pre01_login_remind(struct core *c);
 
-#endif /* P2P_ENGINE_FIRSTLOGIN_H */
+#endif /* P2P_ENGINE_PRE01_LOGIN_H */

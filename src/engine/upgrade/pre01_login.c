@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/upgrade/firstlogin.h"
+#include "engine/upgrade/pre01_login.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,24 +11,24 @@
 #include "engine/core/state/login.h"
 #include "engine/core/state/task.h"
 #include "engine/front/command/accountcmd.h"
-#include "engine/upgrade/firstgroups.h"
-#include "engine/upgrade/firstprofile.h"
+#include "engine/upgrade/pre01_groups.h"
+#include "engine/upgrade/pre01_profile.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/twin.h"
 
-struct firstlogin {
+struct pre01_login {
     struct task task;
     char pin[SESSION_PIN_SIZE];
     struct rows fields;
-    int noted; /* by firstgroups_note_claim() */
+    int noted; /* by pre01_groups_note_claim() */
 };
 
-static const struct task_type firstlogin_task = {.size =
-                                                     sizeof(struct firstlogin)};
+static const struct task_type firstlogin_task = {
+    .size = sizeof(struct pre01_login)};
 
-static void end(struct firstlogin *f, int code, const char *text)
+static void end(struct pre01_login *f, int code, const char *text)
 {
     accountcmd_answer(f->task.core, f->task.command, code, text, &f->fields);
     rows_close(&f->fields);
@@ -43,7 +43,7 @@ static void on_groups(void *arg)
 static void on_entered(void *arg, int code, const char *text,
                        struct rows *fields)
 {
-    struct firstlogin *f = arg;
+    struct pre01_login *f = arg;
 
     f->fields = *fields;
     rows_init(fields, ROWS_NONE);
@@ -51,30 +51,30 @@ static void on_entered(void *arg, int code, const char *text,
         end(f, code, text);
     } else {
         task_commit(&f->task, _("the command may still be carried out"));
-        firstgroups_run(f->task.core, f->pin, on_groups, f);
+        pre01_groups_run(f->task.core, f->pin, on_groups, f);
     }
 }
 
 static void on_claimed(void *arg, int code, const char *text,
                        struct rows *fields)
 {
-    struct firstlogin *f = arg;
+    struct pre01_login *f = arg;
 
     if (code == 0) {
         core_warn(f->task.core, f->task.command->request, "weak_password", NULL,
                   _("Your account is upgraded. The tracker has seen this "
                     "password; choose a new one with 'passwd'."));
     } else if (f->noted > 0 && (code == P2P_EAUTH || code == P2P_EBUSY) &&
-               !firstgroups_has_had_account(f->task.core)) {
+               !pre01_groups_has_had_account(f->task.core)) {
         /* After other failures the tracker may have made the account. */
-        firstgroups_drop_claim(f->task.core);
+        pre01_groups_drop_claim(f->task.core);
     }
     on_entered(f, code, text, fields);
 }
 
 static void on_probed(void *arg, int code, const char *text, json_t *result)
 {
-    struct firstlogin *f = arg;
+    struct pre01_login *f = arg;
     struct err e = {0};
 
     (void)result;
@@ -85,7 +85,7 @@ static void on_probed(void *arg, int code, const char *text, json_t *result)
         login_enter(f->task.core, f->task.command, on_entered, f);
     } else if (code != 0) {
         end(f, code, text);
-    } else if ((f->noted = firstgroups_note_claim(f->task.core, f->pin, &e)) <
+    } else if ((f->noted = pre01_groups_note_claim(f->task.core, f->pin, &e)) <
                0) {
         end(f, e.code, e.text);
     } else {
@@ -93,13 +93,13 @@ static void on_probed(void *arg, int code, const char *text, json_t *result)
     }
 }
 
-static bool may_claim(const struct firstlogin *f)
+static bool may_claim(const struct pre01_login *f)
 {
-    char *dir = mem_printf("%s/" FIRSTPROFILE_DIR, f->task.core->state_dir);
-    char *user = firstprofile_user(dir);
-    bool may = !firstgroups_has_had_account(f->task.core) &&
+    char *dir = mem_printf("%s/" PRE01_PROFILE_DIR, f->task.core->state_dir);
+    char *user = pre01_profile_user(dir);
+    bool may = !pre01_groups_has_had_account(f->task.core) &&
                (user == NULL || twin_equal(user, f->task.command->user)) &&
-               firstprofile_has_tracker(dir, f->pin);
+               pre01_profile_has_tracker(dir, f->pin);
 
     free(user);
     free(dir);
@@ -108,7 +108,7 @@ static bool may_claim(const struct firstlogin *f)
 
 static void on_reached(void *arg, int code, const char *text, json_t *result)
 {
-    struct firstlogin *f = arg;
+    struct pre01_login *f = arg;
     struct core *c = f->task.core;
 
     (void)result;
@@ -129,14 +129,14 @@ static void on_reached(void *arg, int code, const char *text, json_t *result)
     }
 }
 
-void firstlogin_run(struct core *c, const struct command *command)
+void pre01_login_run(struct core *c, const struct command *command)
 {
-    struct firstlogin *f;
+    struct pre01_login *f;
 
     if (c->session == NULL || command->user == NULL ||
         command->secret == NULL ||
         command_has(command, COMMAND_OPTION_WORDS_ONLY) ||
-        !(firstprofile_exists(c->state_dir) ||
+        !(pre01_profile_exists(c->state_dir) ||
           command_has(command, COMMAND_OPTION_UPGRADE))) {
         accountcmd_login(c, command);
         return;
@@ -145,9 +145,10 @@ void firstlogin_run(struct core *c, const struct command *command)
     session_call(c->session, "server.ping", NULL, on_reached, f);
 }
 
-void firstlogin_remind(struct core *c)
+void pre01_login_remind(struct core *c)
 {
-    if (!firstgroups_has_had_account(c) && firstprofile_exists(c->state_dir)) {
+    if (!pre01_groups_has_had_account(c) &&
+        pre01_profile_exists(c->state_dir)) {
         core_notice(c, NOTICE_WARNING, NULL, NULL,
                     _("This profile is from an older p2ptui. Log in with your "
                       "old password to get your groups and files back. The "

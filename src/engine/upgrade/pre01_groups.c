@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/upgrade/firstgroups.h"
+#include "engine/upgrade/pre01_groups.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,8 +18,8 @@
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/local/profile/profile.h"
-#include "engine/upgrade/firstitems.h"
-#include "engine/upgrade/firstprofile.h"
+#include "engine/upgrade/pre01_items.h"
+#include "engine/upgrade/pre01_profile.h"
 #include "trust/chronicle.h"
 #include "trust/history.h"
 #include "trust/lines.h"
@@ -39,8 +39,8 @@ enum {
 };
 
 /* One pass over the old groups. Those of a core run one after the other. */
-struct firstround {
-    struct firstround *later;
+struct pre01_round {
+    struct pre01_round *later;
     struct core *core;
     char pin[SESSION_PIN_SIZE], user_id[CARD_ID_SIZE];
     json_t *kept;         /* the first answer to upgrade.groups */
@@ -53,7 +53,7 @@ struct firstround {
 };
 
 static void go_on(void *arg);
-static void fetch(struct firstround *r);
+static void fetch(struct pre01_round *r);
 
 static const char *field(const json_t *object, const char *key)
 {
@@ -82,8 +82,8 @@ static json_t *find_like(const json_t *object, const char *list,
 
 static char *path_of(const struct core *c, const char *name)
 {
-    return name == NULL ? mem_printf("%s/" FIRSTPROFILE_DIR, c->state_dir)
-                        : mem_printf("%s/" FIRSTPROFILE_DIR "/carried-%s",
+    return name == NULL ? mem_printf("%s/" PRE01_PROFILE_DIR, c->state_dir)
+                        : mem_printf("%s/" PRE01_PROFILE_DIR "/carried-%s",
                                      c->state_dir, name);
 }
 
@@ -111,7 +111,7 @@ static int save(const struct core *c, const char *name, const json_t *value,
     return rv;
 }
 
-int firstgroups_note_claim(struct core *c, const char *pin, struct err *e)
+int pre01_groups_note_claim(struct core *c, const char *pin, struct err *e)
 {
     json_t *claim = json_pack("{s:s}", "pin", pin);
     json_t *before = load(c, CLAIM);
@@ -123,7 +123,7 @@ int firstgroups_note_claim(struct core *c, const char *pin, struct err *e)
     return rv;
 }
 
-void firstgroups_drop_claim(const struct core *c)
+void pre01_groups_drop_claim(const struct core *c)
 {
     char *dir = path_of(c, NULL), *path = path_of(c, CLAIM);
 
@@ -133,7 +133,7 @@ void firstgroups_drop_claim(const struct core *c)
     free(dir);
 }
 
-bool firstgroups_has_had_account(const struct core *c)
+bool pre01_groups_has_had_account(const struct core *c)
 {
     char *path = path_of(c, LOGIN);
     bool has = profile_identity(c->profile) != NULL || access(path, F_OK) == 0;
@@ -188,7 +188,7 @@ static bool is_successor(const struct group *g, const json_t *kept,
            strcmp(group_roster(g)->random, random) == 0;
 }
 
-void firstgroups_carry(struct core *c, struct group *g)
+void pre01_groups_carry(struct core *c, struct group *g)
 {
     const char *user_id = profile_user_id(c->profile);
     json_t *kept = user_id != NULL ? load(c, user_id) : NULL, *old;
@@ -201,8 +201,8 @@ void firstgroups_carry(struct core *c, struct group *g)
         if (is_successor(g, kept, old) &&
             lines_is_hex(field(kept, "old_user_id"), OLD_ID_DIGITS) &&
             lines_is_hex(field(old, "old_group_id"), OLD_ID_DIGITS)) {
-            firstitems_carry(c, dir, field(kept, "old_user_id"),
-                             field(old, "old_group_id"), g);
+            pre01_items_carry(c, dir, field(kept, "old_user_id"),
+                              field(old, "old_group_id"), g);
         }
     }
     free(dir);
@@ -211,19 +211,19 @@ void firstgroups_carry(struct core *c, struct group *g)
 
 /* ---- Steps: each returns true when it calls go_on() ---------------------- */
 
-static json_t *old_group(const struct firstround *r)
+static json_t *old_group(const struct pre01_round *r)
 {
     return json_array_get(json_object_get(r->kept, "groups"), r->group);
 }
 
-static bool is_over(const struct firstround *r)
+static bool is_over(const struct pre01_round *r)
 {
     return r->core->is_stopping || r->core->session == NULL ||
            r->core->known == NULL ||
            !text_equal(profile_user_id(r->core->profile), r->user_id);
 }
 
-static void report(const struct firstround *r, int code, const char *text)
+static void report(const struct pre01_round *r, int code, const char *text)
 {
     const char *name = field(old_group(r), "group");
 
@@ -252,7 +252,7 @@ static void append(char **list, char *word)
     free(word);
 }
 
-static void show_members(const struct firstround *r)
+static void show_members(const struct pre01_round *r)
 {
     char *list = NULL;
     json_t *member;
@@ -272,7 +272,7 @@ static void show_members(const struct firstround *r)
     free(list);
 }
 
-static void show_items_of_others(const struct firstround *r)
+static void show_items_of_others(const struct pre01_round *r)
 {
     char *dir = path_of(r->core, NULL), *list = NULL;
     json_t *item;
@@ -280,7 +280,7 @@ static void show_items_of_others(const struct firstround *r)
 
     json_array_foreach(json_object_get(old_group(r), "items"), i, item)
     {
-        if (!firstprofile_has_item(dir, field(item, "hash"))) {
+        if (!pre01_profile_has_item(dir, field(item, "hash"))) {
             append(&list, mem_printf("%.240s", field(item, "name")));
         }
     }
@@ -294,10 +294,10 @@ static void show_items_of_others(const struct firstround *r)
     free(dir);
 }
 
-static void show_lost_groups(const struct firstround *r)
+static void show_lost_groups(const struct pre01_round *r)
 {
     char *dir = path_of(r->core, NULL);
-    json_t *lost = firstprofile_groups(dir), *one;
+    json_t *lost = pre01_profile_groups(dir), *one;
     const char *name;
     size_t i;
 
@@ -318,7 +318,7 @@ static void show_lost_groups(const struct firstround *r)
 
 static void on_created(void *arg, int code, const char *text, json_t *result)
 {
-    struct firstround *r = arg;
+    struct pre01_round *r = arg;
 
     (void)result;
     report(r, code, text);
@@ -335,7 +335,7 @@ static void on_created(void *arg, int code, const char *text, json_t *result)
     fetch(r); /* the tracker tells those who wait */
 }
 
-static bool create(struct firstround *r)
+static bool create(struct pre01_round *r)
 {
     char random[ROSTER_RANDOM_SIZE];
     struct err e = {0};
@@ -357,7 +357,7 @@ static bool create(struct firstround *r)
 /* A request that is withdrawn or rejected is not made again. */
 static void on_asked(void *arg, int code, const char *text, json_t *result)
 {
-    struct firstround *r = arg;
+    struct pre01_round *r = arg;
     struct err e = {0};
 
     (void)result;
@@ -374,7 +374,7 @@ static void on_asked(void *arg, int code, const char *text, json_t *result)
     go_on(r);
 }
 
-static void ask(struct firstround *r, const char *first_entry)
+static void ask(struct pre01_round *r, const char *first_entry)
 {
     const json_t *old = old_group(r);
     char consent[PUBKEY_SIGNATURE_MAX];
@@ -388,7 +388,7 @@ static void ask(struct firstround *r, const char *first_entry)
                   on_asked, r);
 }
 
-static bool enter(struct firstround *r, const json_t *now)
+static bool enter(struct pre01_round *r, const json_t *now)
 {
     const json_t *old = old_group(r);
     const char *first_entry = field(now, "first_entry");
@@ -420,7 +420,7 @@ static bool enter(struct firstround *r, const json_t *now)
 /* After an addition the same member is looked at again, for his role. */
 static void on_acted(void *arg, int code, const char *text, struct group *g)
 {
-    struct firstround *r = arg;
+    struct pre01_round *r = arg;
 
     if (code != 0) {
         report(r, code, text);
@@ -448,7 +448,7 @@ static bool has_deed(const struct group *g, enum entry_act act,
     return false;
 }
 
-static bool add(struct firstround *r, struct group *g, const json_t *old,
+static bool add(struct pre01_round *r, struct group *g, const json_t *old,
                 json_t *request)
 {
     const char *text, *signature, *consent;
@@ -474,7 +474,7 @@ static bool add(struct firstround *r, struct group *g, const json_t *old,
 }
 
 /* Each old place is given once: what was decided since then stands. */
-static bool restore(struct firstround *r, struct group *g, const json_t *old,
+static bool restore(struct pre01_round *r, struct group *g, const json_t *old,
                     const json_t *now)
 {
     const char *name = field(old, "user");
@@ -500,7 +500,7 @@ static bool restore(struct firstround *r, struct group *g, const json_t *old,
     return true;
 }
 
-static bool visit(struct firstround *r)
+static bool visit(struct pre01_round *r)
 {
     const json_t *old = old_group(r);
     const json_t *now = find_like(r->now, "groups", old, "old_group_id");
@@ -521,13 +521,13 @@ static bool visit(struct firstround *r)
             return true;
         }
     }
-    firstgroups_carry(r->core, g);
+    pre01_groups_carry(r->core, g);
     return false;
 }
 
 /* ---- Rounds -------------------------------------------------------------- */
 
-static void end(struct firstround *r)
+static void end(struct pre01_round *r)
 {
     struct core *c = r->core;
 
@@ -546,7 +546,7 @@ static void end(struct firstround *r)
 
 static void go_on(void *arg)
 {
-    struct firstround *r = arg;
+    struct pre01_round *r = arg;
 
     for (; !is_over(r) && old_group(r) != NULL; r->group++, r->member = 0) {
         if (visit(r)) {
@@ -558,7 +558,7 @@ static void go_on(void *arg)
 
 static void on_fetched(void *arg, int code, const char *text, json_t *result)
 {
-    struct firstround *r = arg;
+    struct pre01_round *r = arg;
     struct err e = {0};
 
     if (code != 0 || is_over(r) || !json_is_object(result)) {
@@ -582,7 +582,7 @@ static void on_fetched(void *arg, int code, const char *text, json_t *result)
     }
 }
 
-static void fetch(struct firstround *r)
+static void fetch(struct pre01_round *r)
 {
     if (is_over(r)) {
         end(r);
@@ -595,16 +595,16 @@ static void fetch(struct firstround *r)
 static bool is_old_tracker(const struct core *c, const char *pin)
 {
     char *dir = path_of(c, NULL);
-    bool is_old = has_pin(c, CLAIM, pin) || firstprofile_has_tracker(dir, pin);
+    bool is_old = has_pin(c, CLAIM, pin) || pre01_profile_has_tracker(dir, pin);
 
     free(dir);
     return is_old;
 }
 
-void firstgroups_run(struct core *c, const char *pin, void (*cb)(void *arg),
-                     void *arg)
+void pre01_groups_run(struct core *c, const char *pin, void (*cb)(void *arg),
+                      void *arg)
 {
-    struct firstround **at = &c->first_rounds, *r;
+    struct pre01_round **at = &c->first_rounds, *r;
     bool is_due = pin != NULL && profile_deposit(c->profile, pin) != NULL &&
                   is_old_tracker(c, pin);
 

@@ -8,7 +8,7 @@
  */
 #include "config.h"
 
-#include "engine/upgrade/firstitems.h"
+#include "engine/upgrade/pre01_items.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -110,8 +110,8 @@ static bool is_of_group(const struct manifest *m, const char *id)
     return result;
 }
 
-int firstitems_replace_root(const struct manifest *m, const char *root_pem,
-                            struct manifest **out, struct err *e)
+int pre01_items_replace_root(const struct manifest *m, const char *root_pem,
+                             struct manifest **out, struct err *e)
 {
     struct bencode info, root;
     const uint8_t *rest;
@@ -368,7 +368,7 @@ static int convert(const struct carrying *k, const char *path,
         return err_set(e, P2P_EACCES, "%s",
                        _("it belongs to another group of this name"));
     }
-    rv = firstitems_replace_root(old, k->root_pem, &new, e);
+    rv = pre01_items_replace_root(old, k->root_pem, &new, e);
     if (new == NULL) {
         return rv;
     }
@@ -616,9 +616,9 @@ static void on_carried(void *arg)
     carrying_free(k);
 }
 
-void firstitems_carry(struct core *c, const char *old_dir,
-                      const char *old_user_id, const char *old_group_id,
-                      struct group *g)
+void pre01_items_carry(struct core *c, const char *old_dir,
+                       const char *old_user_id, const char *old_group_id,
+                       struct group *g)
 {
     static const char lane;
     const struct roster *r = group_roster(g);
