@@ -8,10 +8,10 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include "engine/peers/policy/yield.h"
+#include "engine/peers/policy/upload_control.h"
 
 enum {
-    PACKET = YIELD_BLOCK / 12,
+    PACKET = UPLOAD_CONTROL_BLOCK / 12,
     RING = 1 << 15,  /* packets of one connection that can be under way */
     UNSENT = 3 * 12, /* packets that wait in the kernel, at a low rate */
     BEGIN_MS = 5000,
@@ -28,12 +28,12 @@ struct flow {
     double window, before; /* packets: now, and at the last cut */
     double srtt_ms, least_ms, downlink_ms;
     int64_t cut_ms, due_ms, fresh_ms; /* cut_ms 0: still in slow start */
-    struct yield_turn turn;
+    struct upload_control_turn turn;
 };
 
 struct world {
     const struct linesim *setup;
-    struct yield yield;
+    struct upload_control yield;
     struct flow flows[LINESIM_TAKERS], bulk;
     int64_t now;
     double packet_ms, busy_ms, used_ms;
@@ -117,20 +117,20 @@ static void upload(struct world *w, struct flow *f)
                 ? w->now
                 : f->fresh_ms;
         f->least_ms = MIN(f->least_ms, f->srtt_ms);
-        if (w->now - f->fresh_ms < YIELD_FRESH_MS) {
-            struct yield_path p = {
+        if (w->now - f->fresh_ms < UPLOAD_CONTROL_FRESH_MS) {
+            struct upload_control_path p = {
                 f->srtt_ms, f->least_ms,
                 (uint64_t)(f->acked - f->observed) * PACKET,
                 (uint64_t)(f->tail - f->head + f->unsent) * PACKET, 0};
 
-            yield_observe(&w->yield, &p, w->now);
+            upload_control_observe(&w->yield, &p, w->now);
         }
         f->observed = f->acked;
     }
     while (f->unsent < UNSENT && w->now >= f->due_ms &&
-           yield_allow(&w->yield, &f->turn, w->now, &f->due_ms) > 0) {
-        yield_spend(&w->yield, &f->turn, YIELD_BLOCK);
-        f->unsent += YIELD_BLOCK / PACKET;
+           upload_control_allow(&w->yield, &f->turn, w->now, &f->due_ms) > 0) {
+        upload_control_spend(&w->yield, &f->turn, UPLOAD_CONTROL_BLOCK);
+        f->unsent += UPLOAD_CONTROL_BLOCK / PACKET;
         if (w->now < w->setup->trickle_s * 1000) {
             f->due_ms = w->now + TRICKLE_MS;
         }

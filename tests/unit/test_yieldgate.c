@@ -10,7 +10,11 @@
 
 #include "engine/peers/peer/yieldgate.h"
 
-enum { LEAST_US = 20000, QUEUED_US = 200000, UNACKED = 20 * YIELD_BLOCK };
+enum {
+    LEAST_US = 20000,
+    QUEUED_US = 200000,
+    UNACKED = 20 * UPLOAD_CONTROL_BLOCK
+};
 
 /* Whether a flow with long round trips gets paced, beside one that holds a turn
  * and last had a short round trip. */
@@ -18,12 +22,12 @@ static bool is_paced_beside(bool keeps_asking)
 {
     struct yieldgate_flow busy = {.sent = UNACKED};
     struct yieldgate_flow other = {
-        .turn.bytes = YIELD_BLOCK, .acked_ms = 1000, .held_ms = 1000};
+        .turn.bytes = UPLOAD_CONTROL_BLOCK, .acked_ms = 1000, .held_ms = 1000};
     int64_t now, due;
 
     yieldgate_enable(false);
     yieldgate_enable(true);
-    for (now = 1000; now < 3000; now += YIELD_SAMPLE_MS) {
+    for (now = 1000; now < 3000; now += UPLOAD_CONTROL_SAMPLE_MS) {
         if (keeps_asking) {
             other.held_ms = now;
         }

@@ -13,7 +13,7 @@ enum { PACKET = 1200 };
 
 static struct {
     pthread_mutex_t lock;
-    struct yield yield;
+    struct upload_control yield;
     uint64_t left_behind; /* bytes of flows that ended unobserved */
     _Atomic bool is_on;
 } gate = {.lock = PTHREAD_MUTEX_INITIALIZER};
@@ -22,8 +22,8 @@ void yieldgate_enable(bool is_on)
 {
     pthread_mutex_lock(&gate.lock);
     if (!is_on) {
-        gate.yield = (struct yield){.booked = gate.yield.booked,
-                                    .granted = gate.yield.booked};
+        gate.yield = (struct upload_control){.booked = gate.yield.booked,
+                                             .granted = gate.yield.booked};
     }
     gate.is_on = is_on;
     pthread_mutex_unlock(&gate.lock);
@@ -45,7 +45,7 @@ size_t yieldgate_allow(struct yieldgate_flow *f, int64_t now_ms,
     size_t bytes;
 
     pthread_mutex_lock(&gate.lock);
-    bytes = yield_allow(&gate.yield, &f->turn, now_ms, due_ms);
+    bytes = upload_control_allow(&gate.yield, &f->turn, now_ms, due_ms);
     pthread_mutex_unlock(&gate.lock);
     if (bytes == 0) {
         f->held_ms = now_ms;
@@ -57,7 +57,7 @@ void yieldgate_spend(struct yieldgate_flow *f, size_t bytes)
 {
     f->sent += bytes;
     pthread_mutex_lock(&gate.lock);
-    yield_spend(&gate.yield, &f->turn, bytes);
+    upload_control_spend(&gate.yield, &f->turn, bytes);
     pthread_mutex_unlock(&gate.lock);
 }
 
@@ -66,7 +66,7 @@ bool yieldgate_is_holding(int64_t now_ms)
     bool is_holding;
 
     pthread_mutex_lock(&gate.lock);
-    is_holding = yield_is_holding(&gate.yield, now_ms);
+    is_holding = upload_control_is_holding(&gate.yield, now_ms);
     pthread_mutex_unlock(&gate.lock);
     return is_holding;
 }
@@ -76,9 +76,10 @@ bool yieldgate_is_holding(int64_t now_ms)
 static uint64_t guess_on_line(struct yieldgate_flow *f, uint32_t rtt_us,
                               int64_t now_ms)
 {
-    double span_ms = (double)MIN(now_ms - f->observed_ms, YIELD_FRESH_MS);
-    double rate =
-        (double)(f->sent - f->observed_sent) / MAX(span_ms, YIELD_SAMPLE_MS);
+    double span_ms =
+        (double)MIN(now_ms - f->observed_ms, UPLOAD_CONTROL_FRESH_MS);
+    double rate = (double)(f->sent - f->observed_sent) /
+                  MAX(span_ms, UPLOAD_CONTROL_SAMPLE_MS);
 
     f->rate += (rate - f->rate) / 4;
     f->observed_sent = f->sent;
@@ -88,24 +89,26 @@ static uint64_t guess_on_line(struct yieldgate_flow *f, uint32_t rtt_us,
 /* A flow whose requests were cancelled keeps its turn, but stops asking. */
 static bool is_waiting(const struct yieldgate_flow *f, int64_t now_ms)
 {
-    return f->turn.bytes > 0 && now_ms - f->held_ms < YIELD_FRESH_MS;
+    return f->turn.bytes > 0 && now_ms - f->held_ms < UPLOAD_CONTROL_FRESH_MS;
 }
 
 void yieldgate_observe(struct yieldgate_flow *f, uint32_t rtt_us,
                        uint32_t least_us, uint64_t unacked, int64_t now_ms)
 {
-    struct yield_path p;
+    struct upload_control_path p;
     uint64_t acked;
 
-    if (now_ms / YIELD_SAMPLE_MS == f->observed_ms / YIELD_SAMPLE_MS) {
+    if (now_ms / UPLOAD_CONTROL_SAMPLE_MS ==
+        f->observed_ms / UPLOAD_CONTROL_SAMPLE_MS) {
         return;
     }
     if (f->is_carried) {
         unacked += guess_on_line(f, rtt_us, now_ms);
     }
     acked = MAX(f->acked, f->sent - MIN(f->sent, unacked));
-    p = (struct yield_path){rtt_us / 1000.0, least_us / 1000.0,
-                            acked - f->acked, f->sent - acked, f->return_ms};
+    p = (struct upload_control_path){rtt_us / 1000.0, least_us / 1000.0,
+                                     acked - f->acked, f->sent - acked,
+                                     f->return_ms};
     f->observed_ms = now_ms;
     f->acked = acked;
     /* On a slow line the wait for a turn is long, and ages no round trip. */
@@ -113,13 +116,13 @@ void yieldgate_observe(struct yieldgate_flow *f, uint32_t rtt_us,
         (p.unacked == 0 && is_waiting(f, now_ms) && f->acked_ms > 0)) {
         f->acked_ms = now_ms;
     }
-    if (rtt_us == 0 || now_ms - f->acked_ms >= YIELD_FRESH_MS) {
+    if (rtt_us == 0 || now_ms - f->acked_ms >= UPLOAD_CONTROL_FRESH_MS) {
         return;
     }
     pthread_mutex_lock(&gate.lock);
     if (gate.is_on) {
         p.acked += gate.left_behind;
-        yield_observe(&gate.yield, &p, now_ms);
+        upload_control_observe(&gate.yield, &p, now_ms);
     }
     gate.left_behind = 0;
     pthread_mutex_unlock(&gate.lock);
@@ -128,7 +131,7 @@ void yieldgate_observe(struct yieldgate_flow *f, uint32_t rtt_us,
 void yieldgate_leave(struct yieldgate_flow *f)
 {
     pthread_mutex_lock(&gate.lock);
-    yield_spend(&gate.yield, &f->turn, 0);
+    upload_control_spend(&gate.yield, &f->turn, 0);
     if (gate.yield.rate > 0) {
         gate.left_behind += f->sent - f->acked;
     }

@@ -22,7 +22,8 @@ static _Atomic uint64_t total;
 static void await_sample(struct gate_sender *s)
 {
     timer_start(s->watch,
-                YIELD_SAMPLE_MS - loop_now_ms(s->setup.loop) % YIELD_SAMPLE_MS);
+                UPLOAD_CONTROL_SAMPLE_MS -
+                    loop_now_ms(s->setup.loop) % UPLOAD_CONTROL_SAMPLE_MS);
 }
 
 static void observe(void *arg)

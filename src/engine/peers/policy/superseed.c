@@ -5,7 +5,7 @@
 
 #include <sys/param.h>
 
-#include "engine/peers/policy/capacity.h"
+#include "engine/peers/policy/upload_bandwidth.h"
 #include "engine/peers/policy/pace.h"
 
 enum {
@@ -41,7 +41,7 @@ static bool is_half_idle(const struct superseed_line *l)
 int superseed_line_window(struct superseed_recent *r,
                           const struct superseed_line *l, int64_t now_ms)
 {
-    double queue_ms = capacity_queue_ms(l->queue, l->rate);
+    double queue_ms = bandwidth_queue_ms(l->queue, l->rate);
     double ahead = l->rate * SUPERSEED_AHEAD_MS / 1000 / l->piece_length;
     double pieces = fade(r, now_ms);
 
@@ -101,13 +101,13 @@ bool superseed_is_overdue(const struct superseed_wait *w)
 bool superseed_is_busy(const struct superseed_line *l, uint32_t unseen)
 {
     uint64_t copies = (uint64_t)unseen * l->takers * l->piece_length;
-    double copies_ms = capacity_queue_ms(copies, l->rate);
+    double copies_ms = bandwidth_queue_ms(copies, l->rate);
 
     if (is_half_idle(l)) {
         return copies_ms > SUPERSEED_QUEUE_MS;
     }
     return copies_ms > SUPERSEED_AHEAD_MS ||
-           capacity_queue_ms(l->queue, l->rate) > CAPACITY_URGENT_MS;
+           bandwidth_queue_ms(l->queue, l->rate) > BANDWIDTH_URGENT_MS;
 }
 
 double superseed_weight(uint64_t queue, uint64_t rate, double seeder_rate,
@@ -115,7 +115,7 @@ double superseed_weight(uint64_t queue, uint64_t rate, double seeder_rate,
 {
     double known = rate > 0 ? (double)rate : MAX(seeder_rate, PACE_START);
     double weight = (known + MAX(surplus, 0)) /
-                    (capacity_queue_ms(queue, (double)rate) + PACE_BUSY_MS);
+                    (bandwidth_queue_ms(queue, (double)rate) + PACE_BUSY_MS);
 
     return weight * weight;
 }

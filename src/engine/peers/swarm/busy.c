@@ -24,9 +24,9 @@ static int use_of(const struct peermsg_load *l)
     return l->has_use ? (int)l->use : -1;
 }
 
-static struct capacity_report recall(const struct loadmeter_report *r)
+static struct bandwidth_report recall(const struct loadmeter_report *r)
 {
-    return (struct capacity_report){r->queue, r->own, r->rate};
+    return (struct bandwidth_report){r->queue, r->own, r->rate};
 }
 
 static void keep(struct loadmeter_report *r, const struct peermsg_load *l,
@@ -46,15 +46,15 @@ static bool is_computer_news(const struct peermsg_load *l,
                              const struct loadmeter_report *told,
                              int64_t now_ms)
 {
-    struct capacity_report now = {l->queue, l->own, l->rate};
-    struct capacity_report then = recall(told);
+    struct bandwidth_report now = {l->queue, l->own, l->rate};
+    struct bandwidth_report then = recall(told);
     int use = use_of(l), told_use = told->use;
     bool looks_different = abs(use - told_use) >= BUSY_USE_STEP ||
                            (use <= 0 && use != told_use) ||
                            l->is_yielding != told->is_yielding;
 
-    return told->ms == 0 || capacity_is_news(&now, &then, now_ms - told->ms) ||
-           (looks_different && now_ms - told->ms >= CAPACITY_NEWS_MS);
+    return told->ms == 0 || bandwidth_is_news(&now, &then, now_ms - told->ms) ||
+           (looks_different && now_ms - told->ms >= BANDWIDTH_NEWS_MS);
 }
 
 static bool is_item_news(const struct peermsg_load *l,
@@ -71,7 +71,7 @@ static bool is_item_news(const struct peermsg_load *l,
 static struct peermsg_load measure(const struct member *m, int64_t now_ms)
 {
     const struct budget_rule *r = throttle_holds_taker(m);
-    struct capacity line;
+    struct upload_bandwidth line;
     struct peermsg_load l = {.queue = loadmeter_read(&line, now_ms),
                              .slots = choke_free(m->swarm),
                              .own = m->meter.computer->queue,
@@ -80,10 +80,10 @@ static struct peermsg_load measure(const struct member *m, int64_t now_ms)
                                  m->swarm->is_queued && m->load.is_spreading,
                              .is_spreading = m->swarm->is_spreading};
     uint64_t limit = throttle_upload_limit(m);
-    int use = capacity_use(&line, limit);
+    int use = bandwidth_use(&line, limit);
 
     l.rate = (uint64_t)line.best;
-    l.line = (uint64_t)capacity_most(&line, limit);
+    l.line = (uint64_t)bandwidth_most(&line, limit);
     l.is_yielding = r == NULL && loadmeter_yields(m);
     if (r != NULL) {
         l.limit = r->speed.rate;
@@ -141,7 +141,7 @@ void busy_tell(struct member *m)
 void busy_recall(struct member *m)
 {
     struct loadmeter_peer *c = m->meter.computer;
-    struct capacity_report r = recall(&c->heard);
+    struct bandwidth_report r = recall(&c->heard);
     int64_t now = loop_now_ms(m->swarm->loop);
 
     if (c->least_rtt_us == 0 || c->least_rtt_us >= SWARM_FAR_MS * 1000) {
@@ -152,7 +152,7 @@ void busy_recall(struct member *m)
     m->load.queue = r.queue;
     m->load.rate = r.rate;
     m->load.is_yielding = c->heard.is_yielding;
-    m->pace.others_ms = capacity_others_ms(&r);
+    m->pace.others_ms = bandwidth_others_ms(&r);
     /* When it stops, all its takers would rush at it for their last pieces. */
     if (m->load.is_spreading && m->in_picker && !m->swarm->is_queued) {
         c->spreading_ms = now;
@@ -167,7 +167,7 @@ void busy_recall(struct member *m)
  * expect an equal share of what those whom we ask can send. */
 static void describe_download(struct swarm *s)
 {
-    struct capacity_download d = {.least_delay = DBL_MAX};
+    struct bandwidth_download d = {.least_delay = DBL_MAX};
     double supply = 0, takers = 1, in_flight = 1;
 
     for (uint32_t i = 0; i < s->slots; i++) {

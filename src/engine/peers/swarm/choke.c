@@ -19,7 +19,7 @@ enum { CHOKE_LEFT_MS = 10000 /* what was sent before must be gone by then */ };
 /* While we spread, our suggestions say who may ask, so turns are not needed. */
 static uint32_t count_places(const struct swarm *s)
 {
-    struct capacity line;
+    struct upload_bandwidth line;
     uint32_t obedient = 0;
 
     (void)loadmeter_read(&line, loop_now_ms(s->loop));
@@ -117,7 +117,7 @@ void choke_look(struct swarm *s)
  * load. */
 void choke_joined(struct swarm *s, struct member *m)
 {
-    struct capacity line;
+    struct upload_bandwidth line;
     bool has_others =
         s->member_count > 1 ||
         loadmeter_read(&line, loop_now_ms(s->loop)) > m->meter.computer->queue;

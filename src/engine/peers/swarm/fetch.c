@@ -470,8 +470,8 @@ void fetch_block(struct swarm *s, struct member *m,
     if (s->down.total == 0) {
         log_trace("swarm", "%s: first block", s->m->name);
         /* Uploads begin with slow start from now on. */
-        loadmeter_expect(&(struct capacity_download){.rate = PACE_BLOCK,
-                                                     .least_delay = DBL_MAX},
+        loadmeter_expect(&(struct bandwidth_download){.rate = PACE_BLOCK,
+                                                      .least_delay = DBL_MAX},
                          loop_now_ms(s->loop));
     }
     note_block(s, m, b->length);
@@ -558,13 +558,13 @@ void fetch_reject(struct swarm *s, struct member *m,
  * have the piece too: those are told together, by the next tick. */
 static void tell_of_piece(const struct swarm *s, uint32_t piece)
 {
-    struct capacity line;
+    struct upload_bandwidth line;
     bool can_wait = s->sources[piece] == '=';
 
     if (!can_wait && picker_is_held(s->picker, piece)) {
         (void)loadmeter_read(&line, loop_now_ms(s->loop));
         can_wait =
-            capacity_batches_haves(&line, s->m->piece_length, s->member_count);
+            bandwidth_batches_haves(&line, s->m->piece_length, s->member_count);
     }
     for (uint32_t i = 0; i < s->slots && !content_is_private(s->content); i++) {
         if (s->members[i] != NULL && can_wait) {

@@ -26,13 +26,13 @@ enum {
 
 static struct {
     pthread_mutex_t lock;
-    struct capacity_counts counts;
-    struct capacity capacity;
+    struct bandwidth_counts counts;
+    struct upload_bandwidth capacity;
     struct map *peers; /* by name_of() */
 } meter = {.lock = PTHREAD_MUTEX_INITIALIZER};
 
 static void set_counts(struct loadmeter_share *share,
-                       struct capacity_counts now)
+                       struct bandwidth_counts now)
 {
     pthread_mutex_lock(&meter.lock);
     share->computer->queue += now.queue - share->counts.queue;
@@ -94,7 +94,7 @@ void loadmeter_leave(struct member *m)
     char name[LOADMETER_NAME];
 
     set_counts(&m->meter,
-               (struct capacity_counts){
+               (struct bandwidth_counts){
                    .prompt = m->meter.counts.prompt,
                    .acked = MAX(m->up.total, m->meter.counts.acked)});
     if (pace_under_way(&m->pace) > 0) { /* we have waited in vain */
@@ -144,7 +144,7 @@ static double return_ms(const struct member *m, int64_t now_ms)
         return LOADMETER_START_QUEUE_MS;
     }
     return r->use >= LOADMETER_FULL && line > 0
-               ? capacity_queue_ms(2 * YIELD_BLOCK, (double)line)
+               ? bandwidth_queue_ms(2 * UPLOAD_CONTROL_BLOCK, (double)line)
                : 0;
 }
 
@@ -161,7 +161,7 @@ void loadmeter_count(struct member *m)
         in_flight = MIN(in_flight, MAX(unacked, begun - upload_total(u)));
     }
     set_counts(&m->meter,
-               (struct capacity_counts){
+               (struct bandwidth_counts){
                    .queue = upload_waiting(u) * PICKER_BLOCK + in_flight,
                    .in_flight = in_flight,
                    .acked = begun - in_flight,
@@ -179,23 +179,23 @@ void loadmeter_count(struct member *m)
     }
 }
 
-uint64_t loadmeter_read(struct capacity *out, int64_t now_ms)
+uint64_t loadmeter_read(struct upload_bandwidth *out, int64_t now_ms)
 {
     uint64_t queue;
 
     pthread_mutex_lock(&meter.lock);
     meter.counts.other = yieldsender_total();
-    capacity_sample(&meter.capacity, &meter.counts, now_ms);
+    bandwidth_sample(&meter.capacity, &meter.counts, now_ms);
     *out = meter.capacity;
     queue = meter.counts.queue;
     pthread_mutex_unlock(&meter.lock);
     return queue;
 }
 
-void loadmeter_expect(const struct capacity_download *d, int64_t now_ms)
+void loadmeter_expect(const struct bandwidth_download *d, int64_t now_ms)
 {
     pthread_mutex_lock(&meter.lock);
-    capacity_expect(&meter.capacity, d, now_ms);
+    bandwidth_expect(&meter.capacity, d, now_ms);
     pthread_mutex_unlock(&meter.lock);
 }
 
@@ -210,14 +210,14 @@ unsigned loadmeter_allow(struct member *m, unsigned blocks, int64_t now_ms,
                          int64_t *due_ms)
 {
     pthread_mutex_lock(&meter.lock);
-    blocks = capacity_allow(&meter.capacity, &meter.counts,
-                            m->meter.counts.in_flight > 0, blocks, now_ms);
+    blocks = bandwidth_allow(&meter.capacity, &meter.counts,
+                             m->meter.counts.in_flight > 0, blocks, now_ms);
     *due_ms = (int64_t)meter.capacity.paced_ms + 1;
     pthread_mutex_unlock(&meter.lock);
     if (blocks > 0 && m->meter.is_remote) {
         size_t bytes = yieldgate_allow(&m->meter.flow, now_ms, due_ms);
 
-        blocks = (unsigned)MIN(blocks, bytes / YIELD_BLOCK);
+        blocks = (unsigned)MIN(blocks, bytes / UPLOAD_CONTROL_BLOCK);
     }
     return blocks;
 }
@@ -230,7 +230,7 @@ void loadmeter_spend(struct member *m, uint64_t bytes, int64_t now_ms)
     m->meter.counts.in_flight += bytes;
     pthread_mutex_lock(&meter.lock);
     meter.counts.in_flight += bytes;
-    capacity_spend(&meter.capacity, bytes, now_ms);
+    bandwidth_spend(&meter.capacity, bytes, now_ms);
     pthread_mutex_unlock(&meter.lock);
 }
 

@@ -8,7 +8,7 @@
 #ifndef P2P_ENGINE_LOADMETER_H
 #define P2P_ENGINE_LOADMETER_H
 
-#include "engine/peers/policy/capacity.h"
+#include "engine/peers/policy/upload_bandwidth.h"
 
 struct member;
 
@@ -19,10 +19,10 @@ void loadmeter_leave(struct member *m);
 void loadmeter_count(struct member *m);
 
 /* Returns the bytes that are due to all. */
-uint64_t loadmeter_read(struct capacity *out, int64_t now_ms);
+uint64_t loadmeter_read(struct upload_bandwidth *out, int64_t now_ms);
 
-/* As capacity_expect(). */
-void loadmeter_expect(const struct capacity_download *d, int64_t now_ms);
+/* As bandwidth_expect(). */
+void loadmeter_expect(const struct bandwidth_download *d, int64_t now_ms);
 
 /* New pieces of some item are keeping the line busy. */
 void loadmeter_spread(int64_t now_ms);
@@ -33,7 +33,7 @@ uint32_t loadmeter_delay_us(const struct member *m);
 /* Whether its requests wait for the sake of our home's other traffic. */
 bool loadmeter_yields(const struct member *m);
 
-/* As capacity_allow() and capacity_spend(), and through the yield gate. */
+/* As bandwidth_allow() and bandwidth_spend(), and through the yield gate. */
 unsigned loadmeter_allow(struct member *m, unsigned blocks, int64_t now_ms,
                          int64_t *due_ms);
 void loadmeter_spend(struct member *m, uint64_t bytes, int64_t now_ms);

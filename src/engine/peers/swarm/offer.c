@@ -201,7 +201,7 @@ static bool is_reserved(const struct swarm *s, const struct member *m)
 {
     struct loadmeter_peer *c = m->meter.computer;
     double piece_ms =
-        capacity_queue_ms(s->m->piece_length, (double)m->load.rate);
+        bandwidth_queue_ms(s->m->piece_length, (double)m->load.rate);
     double waited;
 
     c->passed_ms = MAX(c->passed_ms, s->passed_ms);

@@ -6,7 +6,7 @@
 
 #include <sys/queue.h>
 
-#include "engine/peers/policy/capacity.h"
+#include "engine/peers/policy/upload_bandwidth.h"
 #include "engine/peers/policy/origin.h"
 #include "engine/peers/policy/valve.h"
 #include "engine/peers/peer/yieldgate.h"
@@ -56,7 +56,7 @@ struct loadmeter_peer {
 
 struct loadmeter_share {
     struct loadmeter_peer *computer; /* NULL before it has joined */
-    struct capacity_counts counts;   /* as they were added */
+    struct bandwidth_counts counts;  /* as they were added */
     uint64_t begun;                  /* upload_begun() at the last count */
     bool is_remote;                  /* then it passes the yield gate, as: */
     struct yieldgate_flow flow;

@@ -239,7 +239,7 @@ static int count_room(struct swarm *s, struct member *m, double queue_ms)
 }
 
 static struct superseed_line describe_line(const struct swarm *s,
-                                           struct capacity *c)
+                                           struct upload_bandwidth *c)
 {
     uint64_t queue = loadmeter_read(c, loop_now_ms(s->loop));
 
@@ -253,9 +253,9 @@ static struct superseed_line describe_line(const struct swarm *s,
 /* Also counts the item's open suggestions. Returns the line's window. */
 static int list_takers(struct swarm *s, struct spread_takers *all)
 {
-    struct capacity c;
+    struct upload_bandwidth c;
     struct superseed_line line = describe_line(s, &c);
-    double queue_ms = capacity_queue_ms(line.queue, line.rate),
+    double queue_ms = bandwidth_queue_ms(line.queue, line.rate),
            surplus = line.rate;
 
     all->count = 0;
@@ -421,7 +421,7 @@ static bool has_taker(const struct swarm *s)
 
 void spread_poll(struct swarm *s, int64_t now_ms)
 {
-    struct capacity c;
+    struct upload_bandwidth c;
     struct superseed_line line = describe_line(s, &c);
     bool has_new, is_first;
 
@@ -445,7 +445,7 @@ void spread_poll(struct swarm *s, int64_t now_ms)
                      (has_new || now_ms - s->seen_ms < SPREAD_YIELD_MS));
     spread_suggest(s);
     if (has_new && s->member_count > 1) {
-        suggest_again(s, capacity_queue_ms(line.queue, line.rate), now_ms);
+        suggest_again(s, bandwidth_queue_ms(line.queue, line.rate), now_ms);
     }
 }
 

@@ -266,7 +266,7 @@ static void fill_use(const struct member *m, struct row_peer *row)
     row->use = row->load >= 0 ? r->use : -1;
     if (row->load >= 0 && row->use < 0 && r->rate > 0 &&
         (m->load.limit > 0 ||
-         capacity_queue_ms(r->queue, (double)r->rate) >= PACE_BUSY_MS)) {
+         bandwidth_queue_ms(r->queue, (double)r->rate) >= PACE_BUSY_MS)) {
         row->use = 100;
         line = r->rate;
     }

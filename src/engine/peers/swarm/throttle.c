@@ -111,7 +111,7 @@ static void go_on(struct swarm *s, enum speed_direction d)
             s->above->fill(s, m);
         } else if (m != NULL && peer_is_active(m->peer)) {
             if (m->meter.counts.in_flight > 0 &&
-                m->up.total < CAPACITY_SLOW_START) {
+                m->up.total < BANDWIDTH_SLOW_START) {
                 loadmeter_count(m); /* slow start waits for acknowledgements */
             }
             upload_pump(peer_upload(m->peer));

@@ -8,27 +8,28 @@
 
 #include <cmocka.h>
 
-#include "engine/peers/policy/yield.h"
+#include "engine/peers/policy/upload_control.h"
 #include "lib/linesim.h"
 
 enum { RATE = 1000000, UPTIME_MS = 3600000 };
 
 /* Two seconds of two paths that carry RATE together; then the first has one
  * delay and the second another. */
-static struct yield after_delays(double first_ms, double second_ms,
-                                 double rtt_ms, unsigned blocks,
-                                 double return_ms)
+static struct upload_control after_delays(double first_ms, double second_ms,
+                                          double rtt_ms, unsigned blocks,
+                                          double return_ms)
 {
-    struct yield y = {0};
+    struct upload_control y = {0};
 
-    for (int64_t now = 1000; now <= 3300; now += YIELD_SAMPLE_MS) {
-        struct yield_path p = {rtt_ms, rtt_ms, RATE / 20,
-                               (uint64_t)blocks * YIELD_BLOCK, return_ms};
+    for (int64_t now = 1000; now <= 3300; now += UPLOAD_CONTROL_SAMPLE_MS) {
+        struct upload_control_path p = {rtt_ms, rtt_ms, RATE / 20,
+                                        (uint64_t)blocks * UPLOAD_CONTROL_BLOCK,
+                                        return_ms};
 
         p.rtt_ms = rtt_ms + (now > 3000 ? first_ms : 0);
-        yield_observe(&y, &p, UPTIME_MS + now);
+        upload_control_observe(&y, &p, UPTIME_MS + now);
         p.rtt_ms = rtt_ms + (now > 3000 ? second_ms : 0);
-        yield_observe(&y, &p, UPTIME_MS + now);
+        upload_control_observe(&y, &p, UPTIME_MS + now);
     }
     return y;
 }
@@ -52,7 +53,7 @@ static void yield_holds_back_when_all_are_delayed(void **state)
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct yield y =
+        struct upload_control y =
             after_delays(rows[i].first_ms, rows[i].second_ms, rows[i].rtt_ms,
                          rows[i].blocks, rows[i].return_ms);
 
@@ -62,14 +63,15 @@ static void yield_holds_back_when_all_are_delayed(void **state)
 
 static unsigned known_after_settling(double delay_ms)
 {
-    struct yield y = {.phase = YIELD_SETTLING,
-                      .until_ms = 1300,
-                      .line = RATE / 2.0,
-                      .known = RATE};
-    const struct yield_path p = {20 + delay_ms, 20, RATE / 20, YIELD_BLOCK, 0};
+    struct upload_control y = {.phase = UPLOAD_CONTROL_SETTLING,
+                               .until_ms = 1300,
+                               .line = RATE / 2.0,
+                               .known = RATE};
+    const struct upload_control_path p = {20 + delay_ms, 20, RATE / 20,
+                                          UPLOAD_CONTROL_BLOCK, 0};
 
-    for (int64_t now = 1000; now <= 1500; now += YIELD_SAMPLE_MS) {
-        yield_observe(&y, &p, now);
+    for (int64_t now = 1000; now <= 1500; now += UPLOAD_CONTROL_SAMPLE_MS) {
+        upload_control_observe(&y, &p, now);
     }
     return (unsigned)y.known;
 }
@@ -83,42 +85,49 @@ static void yield_keeps_the_known_rate_while_a_queue_grows(void **state)
 
 static void yield_gives_turns_in_order(void **state)
 {
-    struct yield y = {.rate = 10 * YIELD_BLOCK};
-    struct yield_turn eager = {0}, patient = {0};
+    struct upload_control y = {.rate = 10 * UPLOAD_CONTROL_BLOCK};
+    struct upload_control_turn eager = {0}, patient = {0};
     int64_t due = 0;
 
     (void)state;
-    assert_int_equal(yield_allow(&y, &eager, 0, &due), YIELD_BLOCK);
-    yield_spend(&y, &eager, YIELD_BLOCK);
-    assert_int_equal(yield_allow(&y, &patient, 50, &due), 0);
+    assert_int_equal(upload_control_allow(&y, &eager, 0, &due),
+                     UPLOAD_CONTROL_BLOCK);
+    upload_control_spend(&y, &eager, UPLOAD_CONTROL_BLOCK);
+    assert_int_equal(upload_control_allow(&y, &patient, 50, &due), 0);
     assert_in_range(due, 100, 101);
-    assert_int_equal(yield_allow(&y, &eager, 101, &due), 0);
-    assert_int_equal(yield_allow(&y, &patient, 101, &due), YIELD_BLOCK);
-    yield_spend(&y, &patient, 0);
-    assert_int_equal(yield_allow(&y, &eager, 101, &due), YIELD_BLOCK);
-    assert_int_equal(yield_allow(&y, &patient, 101, &due), 0);
+    assert_int_equal(upload_control_allow(&y, &eager, 101, &due), 0);
+    assert_int_equal(upload_control_allow(&y, &patient, 101, &due),
+                     UPLOAD_CONTROL_BLOCK);
+    upload_control_spend(&y, &patient, 0);
+    assert_int_equal(upload_control_allow(&y, &eager, 101, &due),
+                     UPLOAD_CONTROL_BLOCK);
+    assert_int_equal(upload_control_allow(&y, &patient, 101, &due), 0);
 }
 
 static void yield_lets_a_block_follow_its_hashes(void **state)
 {
-    struct yield y = {.rate = 10 * YIELD_BLOCK};
-    struct yield_turn first = {0}, second = {0};
+    struct upload_control y = {.rate = 10 * UPLOAD_CONTROL_BLOCK};
+    struct upload_control_turn first = {0}, second = {0};
     int64_t due = 0;
 
     (void)state;
-    assert_int_equal(yield_allow(&y, &first, 0, &due), YIELD_BLOCK);
-    assert_int_equal(yield_allow(&y, &second, 0, &due), 0);
-    yield_spend(&y, &first, 128);
-    assert_int_equal(yield_allow(&y, &first, 0, &due), YIELD_BLOCK);
-    yield_spend(&y, &first, YIELD_BLOCK);
-    assert_int_equal(yield_allow(&y, &first, 0, &due), 0);
-    assert_int_equal(yield_allow(&y, &second, 99, &due), 0);
+    assert_int_equal(upload_control_allow(&y, &first, 0, &due),
+                     UPLOAD_CONTROL_BLOCK);
+    assert_int_equal(upload_control_allow(&y, &second, 0, &due), 0);
+    upload_control_spend(&y, &first, 128);
+    assert_int_equal(upload_control_allow(&y, &first, 0, &due),
+                     UPLOAD_CONTROL_BLOCK);
+    upload_control_spend(&y, &first, UPLOAD_CONTROL_BLOCK);
+    assert_int_equal(upload_control_allow(&y, &first, 0, &due), 0);
+    assert_int_equal(upload_control_allow(&y, &second, 99, &due), 0);
 
     /* Without a block, the rest of the turn goes to the next sender. */
-    assert_int_equal(yield_allow(&y, &second, 101, &due), YIELD_BLOCK);
-    yield_spend(&y, &second, 128);
-    assert_int_equal(yield_allow(&y, &first, 103, &due), YIELD_BLOCK);
-    assert_int_equal(yield_allow(&y, &second, 103, &due), 0);
+    assert_int_equal(upload_control_allow(&y, &second, 101, &due),
+                     UPLOAD_CONTROL_BLOCK);
+    upload_control_spend(&y, &second, 128);
+    assert_int_equal(upload_control_allow(&y, &first, 103, &due),
+                     UPLOAD_CONTROL_BLOCK);
+    assert_int_equal(upload_control_allow(&y, &second, 103, &due), 0);
 }
 
 static void expect(const struct linesim *s, double median_ms, double p95_ms,

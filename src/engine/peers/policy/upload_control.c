@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/peers/policy/yield.h"
+#include "engine/peers/policy/upload_control.h"
 
 #include <float.h>
 #include <sys/param.h>
@@ -22,7 +22,7 @@ enum {
     WAIT_MOST_MS = 100, /* the rate may change meanwhile */
     QUEUE_BLOCKS = 3,   /* under way: up to so many say nothing of the line */
     FALL_PERIODS = 8,
-    RATE_LEAST = 2 * YIELD_BLOCK,
+    RATE_LEAST = 2 * UPLOAD_CONTROL_BLOCK,
 };
 
 /* Parts of what the line carries. The floor is above a quarter, since a full
@@ -36,21 +36,21 @@ static const double STEP_LEAST = 0.001, STEP_UNSURE = 0.008, STEP_EAGER = 0.03,
 
 /* ---- Measuring --------------------------------------------------------- */
 
-static double best_guess(const struct yield *y)
+static double best_guess(const struct upload_control *y)
 {
     return MAX(MAX(y->line, y->rate), RATE_LEAST);
 }
 
 /* A block leaves in one burst, so on a slow line it is a queue by itself. */
-static double block_ms(const struct yield *y)
+static double block_ms(const struct upload_control *y)
 {
-    return y->line > 0 ? YIELD_BLOCK * 1000 / best_guess(y) : 0;
+    return y->line > 0 ? UPLOAD_CONTROL_BLOCK * 1000 / best_guess(y) : 0;
 }
 
 /* The longest that our own queue can be. Unlike a smoothed round trip this has
  * no lag, but it includes what waits elsewhere. A long shortest round trip may
  * have had a queue in it. */
-static double backlog_ms(const struct yield *y)
+static double backlog_ms(const struct upload_control *y)
 {
     return (double)y->samples[0].unacked * 1000 / best_guess(y) -
            MIN(y->samples[0].least_ms, LONG_QUEUE_MS);
@@ -58,7 +58,7 @@ static double backlog_ms(const struct yield *y)
 
 /* The backlog that has lasted. One sample may catch a fresh block, or a late
  * ACK. */
-static double standing_ms(const struct yield *y)
+static double standing_ms(const struct upload_control *y)
 {
     uint64_t now = y->samples[0].unacked;
     uint64_t grown = now - MIN(now, y->samples[1].unacked);
@@ -68,14 +68,14 @@ static double standing_ms(const struct yield *y)
 
 /* A round trip without our own burst. The shortest one counts too: somebody
  * else's queue may have been there from the beginning. */
-static double foreign_ms(const struct yield *y, double delay_ms)
+static double foreign_ms(const struct upload_control *y, double delay_ms)
 {
     return y->samples[0].least_ms +
            MAX(delay_ms - MIN(block_ms(y), 2 * LONG_QUEUE_MS), 0);
 }
 
 /* Somebody else's queue swells and ebbs by a part of its length. */
-static double margin_ms(const struct yield *y)
+static double margin_ms(const struct upload_control *y)
 {
     double least = y->line > 0 ? MARGIN_MS + y->noise_ms : FIRST_MARGIN_MS;
 
@@ -83,27 +83,31 @@ static double margin_ms(const struct yield *y)
 }
 
 /* The rate over the last `periods`, or as many as there are. */
-static double delivered(const struct yield *y, unsigned periods)
+static double delivered(const struct upload_control *y, unsigned periods)
 {
-    const struct yield_sample *now = y->samples;
-    const struct yield_sample *then = &y->samples[MIN(periods, y->count - 1)];
+    const struct upload_control_sample *now = y->samples;
+    const struct upload_control_sample *then =
+        &y->samples[MIN(periods, y->count - 1)];
 
     return (double)(now->acked - then->acked) * 1000 /
-           (double)MAX(now->ms - then->ms, YIELD_SAMPLE_MS);
+           (double)MAX(now->ms - then->ms, UPLOAD_CONTROL_SAMPLE_MS);
 }
 
 /* The periods in which the line carries so many blocks, or `least`. */
-static unsigned periods_for(const struct yield *y, int blocks, unsigned least)
+static unsigned periods_for(const struct upload_control *y, int blocks,
+                            unsigned least)
 {
-    return (unsigned)MAX(blocks * block_ms(y) / YIELD_SAMPLE_MS, least);
+    return (unsigned)MAX(blocks * block_ms(y) / UPLOAD_CONTROL_SAMPLE_MS,
+                         least);
 }
 
 /* Whether more than so many blocks were under way throughout. */
-static bool has_stood(const struct yield *y, unsigned blocks, unsigned periods)
+static bool has_stood(const struct upload_control *y, unsigned blocks,
+                      unsigned periods)
 {
     for (unsigned i = 0; i <= periods; i++) {
         if (i >= y->count ||
-            y->samples[i].unacked <= (uint64_t)blocks * YIELD_BLOCK) {
+            y->samples[i].unacked <= (uint64_t)blocks * UPLOAD_CONTROL_BLOCK) {
             return false;
         }
     }
@@ -112,7 +116,7 @@ static bool has_stood(const struct yield *y, unsigned blocks, unsigned periods)
 
 /* Our queue consists of our bytes. With few under way the delay is elsewhere:
  * on the way back, in the air, or at the takers. */
-static bool may_be_our_queue(const struct yield *y)
+static bool may_be_our_queue(const struct upload_control *y)
 {
     if (y->line <= 0) {
         return has_stood(y, QUEUE_BLOCKS, 5);
@@ -122,7 +126,7 @@ static bool may_be_our_queue(const struct yield *y)
 
 /* Far less gets through than is allowed, and not for a moment only. Somebody
  * else's upload looks the same, so the test is not repeated at once. */
-static bool has_line_fallen(const struct yield *y)
+static bool has_line_fallen(const struct upload_control *y)
 {
     unsigned periods = FALL_PERIODS;
     double allowed = 0;
@@ -140,10 +144,10 @@ static bool has_line_fallen(const struct yield *y)
 }
 
 /* A long queue loses packets, and a repair acknowledges much at once. */
-static void follow_peak(struct yield *y)
+static void follow_peak(struct upload_control *y)
 {
-    const struct yield_sample *now = y->samples;
-    unsigned periods = MIN(periods_for(y, 20, 12), YIELD_SAMPLES - 1);
+    const struct upload_control_sample *now = y->samples;
+    unsigned periods = MIN(periods_for(y, 20, 12), UPLOAD_CONTROL_SAMPLES - 1);
 
     if (now->ms - y->peak_ms > PEAK_MS) {
         y->peaks[1] = y->peaks[0];
@@ -156,7 +160,7 @@ static void follow_peak(struct yield *y)
 }
 
 /* The delay has risen: what does that say of the line? */
-static void measure_line(struct yield *y)
+static void measure_line(struct upload_control *y)
 {
     double before = y->line, peak = MAX(y->peaks[0], y->peaks[1]);
     bool is_growing = y->rate <= 0 || y->rate > 1.3 * before;
@@ -185,22 +189,22 @@ static void measure_line(struct yield *y)
 
 /* ---- Phases ------------------------------------------------------------ */
 
-static void enter(struct yield *y, enum yield_phase phase, int64_t now_ms,
-                  double span_ms)
+static void enter(struct upload_control *y, enum upload_control_phase phase,
+                  int64_t now_ms, double span_ms)
 {
     y->phase = phase;
     y->phase_ms = now_ms;
     y->until_ms = now_ms + (int64_t)span_ms;
 }
 
-static void set_rate(struct yield *y, double part)
+static void set_rate(struct upload_control *y, double part)
 {
     y->rate = MAX(part * y->line, MIN(part, FLOOR_PART) * y->known);
 }
 
-static void begin_draining(struct yield *y)
+static void begin_draining(struct upload_control *y)
 {
-    const struct yield_sample *now = y->samples;
+    const struct upload_control_sample *now = y->samples;
     double before = y->rate > 0 ? y->line : 0, span_ms;
 
     y->line = before;
@@ -218,13 +222,15 @@ static void begin_draining(struct yield *y)
         span_ms =
             1.1 * MIN(MAX(now->delay_ms, backlog_ms(y)), 2 * now->delay_ms);
     }
-    enter(y, YIELD_DRAINING, now->ms, span_ms);
+    enter(y, UPLOAD_CONTROL_DRAINING, now->ms, span_ms);
 }
 
 /* The first long queue keeps the line full, and so measures it well. */
-static void drain(struct yield *y, const struct yield_sample *now)
+static void drain(struct upload_control *y,
+                  const struct upload_control_sample *now)
 {
-    unsigned periods = (unsigned)((now->ms - y->phase_ms) / YIELD_SAMPLE_MS);
+    unsigned periods =
+        (unsigned)((now->ms - y->phase_ms) / UPLOAD_CONTROL_SAMPLE_MS);
 
     if (backlog_ms(y) < block_ms(y) + 10) {
         y->until_ms = now->ms;
@@ -235,20 +241,21 @@ static void drain(struct yield *y, const struct yield_sample *now)
 }
 
 /* DRAINING may be shorter than a period. */
-static void follow_clock(struct yield *y, int64_t now_ms)
+static void follow_clock(struct upload_control *y, int64_t now_ms)
 {
-    if (y->phase == YIELD_DRAINING && now_ms >= y->until_ms) {
+    if (y->phase == UPLOAD_CONTROL_DRAINING && now_ms >= y->until_ms) {
         /* On a long way the round trips catch up later. */
         double far_ms = MIN(y->samples[0].least_ms - LONG_QUEUE_MS, CROWDED_MS);
 
         set_rate(y, SETTLE_PART);
         y->baseline_ms = y->samples[0].delay_ms;
-        enter(y, YIELD_SETTLING, now_ms,
+        enter(y, UPLOAD_CONTROL_SETTLING, now_ms,
               SETTLE_MS + 3 * (block_ms(y) + MAX(far_ms, 0)));
     }
 }
 
-static void end_settling(struct yield *y, const struct yield_sample *now)
+static void end_settling(struct upload_control *y,
+                         const struct upload_control_sample *now)
 {
     bool is_crowded = foreign_ms(y, now->delay_ms) >= CROWDED_MS;
     bool is_queued = now->delay_ms > LONG_QUEUE_MS + block_ms(y);
@@ -260,26 +267,27 @@ static void end_settling(struct yield *y, const struct yield_sample *now)
     if (!is_crowded || (y->known <= 0 && !is_queued)) { /* or a long way */
         y->low_backlog_ms = DBL_MAX;
         set_rate(y, PROBE_PART);
-        enter(y, YIELD_PROBING, now->ms, 0);
+        enter(y, UPLOAD_CONTROL_PROBING, now->ms, 0);
     } else if (y->known <= 0 && !y->has_drained_twice &&
                now->least_ms < CROWDED_MS) {
         y->has_drained_twice = true;
         begin_draining(y);
     } else {
         y->rate = FLOOR_PART * y->known;
-        enter(y, YIELD_SHARING, now->ms, RECHECK_MS);
+        enter(y, UPLOAD_CONTROL_SHARING, now->ms, RECHECK_MS);
     }
 }
 
 /* If the rate does not hold us back, the queue may be ours after all. */
-static void share(struct yield *y, const struct yield_sample *now)
+static void share(struct upload_control *y,
+                  const struct upload_control_sample *now)
 {
     if (y->known > 0 && foreign_ms(y, now->delay_ms) < CROWDED_MS) {
         y->line = MAX(y->line, 0.8 * y->known);
         y->step = STEP_EAGER;
         y->noise_ms = 0;
         y->baseline_ms = now->delay_ms;
-        enter(y, YIELD_SETTLING, now->ms, SETTLE_MS);
+        enter(y, UPLOAD_CONTROL_SETTLING, now->ms, SETTLE_MS);
     } else if (y->held > 0.5) {
         y->until_ms = now->ms + RECHECK_MS;
     } else if (now->ms >= y->until_ms && has_stood(y, QUEUE_BLOCKS, 5)) {
@@ -288,7 +296,8 @@ static void share(struct yield *y, const struct yield_sample *now)
     }
 }
 
-static bool must_drain(const struct yield *y, const struct yield_sample *now)
+static bool must_drain(const struct upload_control *y,
+                       const struct upload_control_sample *now)
 {
     double risen_ms = now->delay_ms - y->baseline_ms, margin = margin_ms(y);
     /* Far above the last measurement, what piles up is at a slow taker. */
@@ -311,7 +320,8 @@ static bool must_drain(const struct yield *y, const struct yield_sample *now)
 
 /* The last measurement says little if its paths were slow and a new one has
  * come. */
-static void raise_rate(struct yield *y, const struct yield_sample *now)
+static void raise_rate(struct upload_control *y,
+                       const struct upload_control_sample *now)
 {
     if (now->paths > 1.4 * y->paths) {
         y->step = MAX(y->step, STEP_EAGER);
@@ -325,19 +335,19 @@ static void raise_rate(struct yield *y, const struct yield_sample *now)
     y->step = MIN(y->step, STEP_MOST);
 }
 
-static void decide(struct yield *y)
+static void decide(struct upload_control *y)
 {
-    const struct yield_sample *now = y->samples;
+    const struct upload_control_sample *now = y->samples;
 
     y->baseline_ms = MIN(y->baseline_ms, now->delay_ms);
     y->low_backlog_ms = MIN(y->low_backlog_ms, backlog_ms(y));
-    if (y->phase == YIELD_DRAINING) {
+    if (y->phase == UPLOAD_CONTROL_DRAINING) {
         drain(y, now);
-    } else if (y->phase == YIELD_SHARING) {
+    } else if (y->phase == UPLOAD_CONTROL_SHARING) {
         share(y, now);
     } else if (has_line_fallen(y)) {
         begin_draining(y);
-    } else if (y->phase == YIELD_SETTLING) {
+    } else if (y->phase == UPLOAD_CONTROL_SETTLING) {
         if (now->ms >= y->until_ms) {
             end_settling(y, now);
         }
@@ -350,7 +360,7 @@ static void decide(struct yield *y)
 
 /* ---- Samples and turns ------------------------------------------------- */
 
-static void grant(struct yield *y, int64_t now_ms)
+static void grant(struct upload_control *y, int64_t now_ms)
 {
     double rate = y->rate;
 
@@ -362,7 +372,7 @@ static void grant(struct yield *y, int64_t now_ms)
     follow_clock(y, now_ms);
 }
 
-static void take_sample(struct yield *y)
+static void take_sample(struct upload_control *y)
 {
     if ((double)(y->next.ms - y->samples[0].ms) > PAUSE_MS + block_ms(y)) {
         y->count = 0;
@@ -371,7 +381,7 @@ static void take_sample(struct yield *y)
     if (y->phase_ms == 0) { /* the first PROBING begins with the first upload */
         y->phase_ms = y->next.ms;
     }
-    y->count = MIN(y->count + 1, YIELD_SAMPLES);
+    y->count = MIN(y->count + 1, UPLOAD_CONTROL_SAMPLES);
     for (unsigned i = y->count - 1; i > 0; i--) {
         y->samples[i] = y->samples[i - 1];
     }
@@ -387,19 +397,20 @@ static void take_sample(struct yield *y)
     y->was_held = false;
 }
 
-void yield_observe(struct yield *y, const struct yield_path *p, int64_t now_ms)
+void upload_control_observe(struct upload_control *y,
+                            const struct upload_control_path *p, int64_t now_ms)
 {
-    struct yield_sample *s = &y->next;
+    struct upload_control_sample *s = &y->next;
     double delay_ms = p->rtt_ms - p->least_ms;
 
     grant(y, now_ms);
-    if (now_ms / YIELD_SAMPLE_MS > s->ms / YIELD_SAMPLE_MS) {
+    if (now_ms / UPLOAD_CONTROL_SAMPLE_MS > s->ms / UPLOAD_CONTROL_SAMPLE_MS) {
         take_sample(y);
-        *s = (struct yield_sample){.ms = now_ms,
-                                   .acked = s->acked,
-                                   .delay_ms = delay_ms,
-                                   .least_ms = p->least_ms,
-                                   .return_ms = p->return_ms};
+        *s = (struct upload_control_sample){.ms = now_ms,
+                                            .acked = s->acked,
+                                            .delay_ms = delay_ms,
+                                            .least_ms = p->least_ms,
+                                            .return_ms = p->return_ms};
     }
     s->paths++;
     s->sending += p->unacked > 0;
@@ -411,8 +422,9 @@ void yield_observe(struct yield *y, const struct yield_path *p, int64_t now_ms)
     follow_clock(y, now_ms);
 }
 
-size_t yield_allow(struct yield *y, struct yield_turn *t, int64_t now_ms,
-                   int64_t *due_ms)
+size_t upload_control_allow(struct upload_control *y,
+                            struct upload_control_turn *t, int64_t now_ms,
+                            int64_t *due_ms)
 {
     double rate, wait_ms;
 
@@ -421,28 +433,30 @@ size_t yield_allow(struct yield *y, struct yield_turn *t, int64_t now_ms,
     }
     grant(y, now_ms);
     rate = y->rate;
-    if (t->bytes == 0 && t->rest >= YIELD_BLOCK / 2 && now_ms <= t->rest_ms) {
+    if (t->bytes == 0 && t->rest >= UPLOAD_CONTROL_BLOCK / 2 &&
+        now_ms <= t->rest_ms) {
         y->granted -= (double)t->rest;
         t->at = y->granted;
         t->bytes = t->rest;
     } else if (t->bytes == 0) {
         t->at = y->booked;
-        t->bytes = (size_t)MAX(rate * TURN_MS / 1000, YIELD_BLOCK);
+        t->bytes = (size_t)MAX(rate * TURN_MS / 1000, UPLOAD_CONTROL_BLOCK);
         y->booked += (double)t->bytes;
     }
     if (t->at <= y->granted) {
-        return MAX(t->bytes, YIELD_BLOCK);
+        return MAX(t->bytes, UPLOAD_CONTROL_BLOCK);
     }
     y->was_held = true;
     wait_ms = MIN((t->at - y->granted) * 1000 / rate, WAIT_MOST_MS);
     *due_ms = now_ms + 1 + (int64_t)wait_ms;
-    if (y->phase == YIELD_DRAINING && y->until_ms > now_ms) {
+    if (y->phase == UPLOAD_CONTROL_DRAINING && y->until_ms > now_ms) {
         *due_ms = MIN(*due_ms, y->until_ms);
     }
     return 0;
 }
 
-void yield_spend(struct yield *y, struct yield_turn *t, size_t bytes)
+void upload_control_spend(struct upload_control *y,
+                          struct upload_control_turn *t, size_t bytes)
 {
     size_t rest = t->bytes - MIN(bytes, t->bytes);
 
@@ -451,14 +465,14 @@ void yield_spend(struct yield *y, struct yield_turn *t, size_t bytes)
     } else if (y->rate > 0) {
         y->booked += (double)(bytes - t->bytes);
     }
-    *t = (struct yield_turn){0};
-    if (bytes > 0 && bytes < YIELD_BLOCK) {
+    *t = (struct upload_control_turn){0};
+    if (bytes > 0 && bytes < UPLOAD_CONTROL_BLOCK) {
         t->rest = rest;
         t->rest_ms = y->granted_ms;
     }
 }
 
-bool yield_is_holding(const struct yield *y, int64_t now_ms)
+bool upload_control_is_holding(const struct upload_control *y, int64_t now_ms)
 {
     return y->held > 0.5 && now_ms - y->next.ms < PAUSE_MS;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/peers/policy/capacity.h"
+#include "engine/peers/policy/upload_bandwidth.h"
 
 #include <sys/param.h>
 
@@ -23,7 +23,7 @@ enum {
     NEWS_URGENT_PART = 2,
 };
 
-double capacity_queue_ms(uint64_t queue, double rate)
+double bandwidth_queue_ms(uint64_t queue, double rate)
 {
     if (rate <= 0) {
         return queue > 0 ? PACE_BUSY_MS : 0;
@@ -41,14 +41,14 @@ static bool is_standing(uint64_t before, uint64_t now, uint64_t acked)
  * packets queue up, and else rises ever faster. Takers who answer late look
  * like a full line too, so it rises steeply beyond what round trips have
  * confirmed. */
-static void follow_line(struct capacity *c, bool is_full, bool has_begun,
-                        int64_t now_ms)
+static void follow_line(struct upload_bandwidth *c, bool is_full,
+                        bool has_begun, int64_t now_ms)
 {
     /* A line that carries all that pacing lets through is not full, however
      * late its takers answer. A weak one sends too few blocks to show that. */
     bool is_measured = c->was_paced && c->best > 10 * PACE_BLOCK;
 
-    if (is_full && (!is_measured || c->up < 0.8 * capacity_pacing(c))) {
+    if (is_full && (!is_measured || c->up < 0.8 * bandwidth_pacing(c))) {
         c->full = MAX(c->up, 0.7 * c->best);
         c->full = MAX(c->full, PACE_BLOCK);
         if (!is_measured) {
@@ -71,10 +71,10 @@ static void follow_line(struct capacity *c, bool is_full, bool has_begun,
 }
 
 /* While requests are kept waiting, it sends all that it can. */
-static void follow_use(struct capacity *c, const struct capacity_counts *now,
-                       double span_ms)
+static void follow_use(struct upload_bandwidth *c,
+                       const struct bandwidth_counts *now, double span_ms)
 {
-    const struct capacity_counts *then = &c->sampled;
+    const struct bandwidth_counts *then = &c->sampled;
     uint64_t acked = now->acked - then->acked;
     double rate = (double)(acked + now->other - then->other) * 1000 / span_ms;
     bool is_backlogged =
@@ -93,10 +93,10 @@ static void follow_use(struct capacity *c, const struct capacity_counts *now,
     }
 }
 
-static void estimate(struct capacity *c, const struct capacity_counts *now,
-                     int64_t now_ms)
+static void estimate(struct upload_bandwidth *c,
+                     const struct bandwidth_counts *now, int64_t now_ms)
 {
-    const struct capacity_counts *then = &c->sampled;
+    const struct bandwidth_counts *then = &c->sampled;
     uint64_t acked = now->acked - then->acked;
     double span_ms = (double)(now_ms - c->sampled_ms);
     double rate = (double)acked * 1000 / span_ms;
@@ -127,11 +127,11 @@ static void estimate(struct capacity *c, const struct capacity_counts *now,
     follow_line(c, is_full && !c->was_clear, has_begun, now_ms);
 }
 
-void capacity_expect(struct capacity *c, const struct capacity_download *d,
-                     int64_t now_ms)
+void bandwidth_expect(struct upload_bandwidth *c,
+                      const struct bandwidth_download *d, int64_t now_ms)
 {
     c->was_empty |= d->least_delay / 1000 <
-                    EMPTY_MS + capacity_queue_ms(PACE_BLOCK, c->best) / 2;
+                    EMPTY_MS + bandwidth_queue_ms(PACE_BLOCK, c->best) / 2;
     c->was_clear |= 4 * d->least_delay < d->upload_delay;
     if (d->rate >= c->down || now_ms - c->down_ms > EXPECT_MS) {
         c->down = d->rate;
@@ -139,23 +139,23 @@ void capacity_expect(struct capacity *c, const struct capacity_download *d,
     }
 }
 
-void capacity_sample(struct capacity *c, const struct capacity_counts *now,
-                     int64_t now_ms)
+void bandwidth_sample(struct upload_bandwidth *c,
+                      const struct bandwidth_counts *now, int64_t now_ms)
 {
     int64_t span = now_ms - c->sampled_ms;
 
-    if (span < CAPACITY_SAMPLE_MS) {
+    if (span < BANDWIDTH_SAMPLE_MS) {
         return;
     }
-    if (span < CAPACITY_REST_MS) {
+    if (span < BANDWIDTH_REST_MS) {
         estimate(c, now, now_ms);
         follow_use(c, now, (double)span);
     } else {
-        *c = (struct capacity){.best = c->best,
-                               .line = c->line,
-                               .down = c->down,
-                               .down_ms = c->down_ms,
-                               .rested = now->acked};
+        *c = (struct upload_bandwidth){.best = c->best,
+                                       .line = c->line,
+                                       .down = c->down,
+                                       .down_ms = c->down_ms,
+                                       .rested = now->acked};
     }
     if (now_ms - c->down_ms > 2 * EXPECT_MS) {
         c->down = 0;
@@ -166,7 +166,7 @@ void capacity_sample(struct capacity *c, const struct capacity_counts *now,
 }
 
 /* Among equals every uplink is needed whole. */
-double capacity_pacing(const struct capacity *c)
+double bandwidth_pacing(const struct upload_bandwidth *c)
 {
     if (c->full <= 0 || c->down < 1.3 * c->full) {
         return 0;
@@ -174,14 +174,15 @@ double capacity_pacing(const struct capacity *c)
     return MAX(c->full - c->down / REPLY_PART, c->full / 6);
 }
 
-unsigned capacity_allow(struct capacity *c, const struct capacity_counts *now,
-                        bool is_sending, unsigned blocks, int64_t now_ms)
+unsigned bandwidth_allow(struct upload_bandwidth *c,
+                         const struct bandwidth_counts *now, bool is_sending,
+                         unsigned blocks, int64_t now_ms)
 {
-    double rate = capacity_pacing(c);
+    double rate = bandwidth_pacing(c);
 
     /* Slow start: on a weak line a first burst would take seconds to leave. */
     if (is_sending && c->full <= 0 && c->down > 0 &&
-        now->acked - c->rested < CAPACITY_SLOW_START &&
+        now->acked - c->rested < BANDWIDTH_SLOW_START &&
         now->in_flight >= 2 * PACE_BLOCK + (now->acked - c->rested) / 2) {
         c->paced_ms = (double)(now_ms + PACING_BURST_MS);
         return 0;
@@ -197,24 +198,24 @@ unsigned capacity_allow(struct capacity *c, const struct capacity_counts *now,
                          1 + rate * PACING_BURST_MS / 1000 / PACE_BLOCK);
 }
 
-void capacity_spend(struct capacity *c, uint64_t bytes, int64_t now_ms)
+void bandwidth_spend(struct upload_bandwidth *c, uint64_t bytes, int64_t now_ms)
 {
-    double rate = capacity_pacing(c);
+    double rate = bandwidth_pacing(c);
 
     if (rate > 0) {
         c->paced_ms = MAX(c->paced_ms, (double)(now_ms - PACING_LATE_MS)) +
-                      capacity_queue_ms(bytes, rate);
+                      bandwidth_queue_ms(bytes, rate);
     }
 }
 
-bool capacity_batches_haves(const struct capacity *c, uint32_t piece_length,
-                            uint32_t peers)
+bool bandwidth_batches_haves(const struct upload_bandwidth *c,
+                             uint32_t piece_length, uint32_t peers)
 {
     return c->full > 0 &&
            c->down / piece_length * peers * HAVE_BYTES > c->full / 8;
 }
 
-double capacity_most(const struct capacity *c, uint64_t limit)
+double bandwidth_most(const struct upload_bandwidth *c, uint64_t limit)
 {
     if (limit > 0 && (c->line <= 0 || (double)limit < c->line)) {
         return (double)limit;
@@ -222,9 +223,9 @@ double capacity_most(const struct capacity *c, uint64_t limit)
     return c->line;
 }
 
-int capacity_use(const struct capacity *c, uint64_t limit)
+int bandwidth_use(const struct upload_bandwidth *c, uint64_t limit)
 {
-    double most = capacity_most(c, limit);
+    double most = bandwidth_most(c, limit);
 
     if (most <= 0) {
         return c->used < PACE_BLOCK ? 0 : -1;
@@ -237,21 +238,22 @@ static bool differ(double a, double b, unsigned part)
     return MAX(a, b) - MIN(a, b) > MAX(a, b) / part;
 }
 
-double capacity_others_ms(const struct capacity_report *r)
+double bandwidth_others_ms(const struct bandwidth_report *r)
 {
-    return capacity_queue_ms(r->queue - MIN(r->own, r->queue), (double)r->rate);
+    return bandwidth_queue_ms(r->queue - MIN(r->own, r->queue),
+                              (double)r->rate);
 }
 
-bool capacity_is_news(const struct capacity_report *now,
-                      const struct capacity_report *told, int64_t age_ms)
+bool bandwidth_is_news(const struct bandwidth_report *now,
+                       const struct bandwidth_report *told, int64_t age_ms)
 {
-    double others = capacity_others_ms(now), then = capacity_others_ms(told);
+    double others = bandwidth_others_ms(now), then = bandwidth_others_ms(told);
 
     if (differ((double)now->rate, (double)told->rate, NEWS_URGENT_PART) ||
-        (others < CAPACITY_URGENT_MS && then >= PACE_BUSY_MS)) {
-        return age_ms >= CAPACITY_URGENT_MS;
+        (others < BANDWIDTH_URGENT_MS && then >= PACE_BUSY_MS)) {
+        return age_ms >= BANDWIDTH_URGENT_MS;
     }
-    return age_ms >= CAPACITY_NEWS_MS &&
+    return age_ms >= BANDWIDTH_NEWS_MS &&
            (differ((double)now->queue, (double)told->queue, NEWS_PART) ||
             differ((double)now->rate, (double)told->rate, NEWS_PART) ||
             (differ(others, then, NEWS_PART) && MAX(others, then) >= 1));

@@ -11,14 +11,14 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include "engine/peers/policy/capacity.h"
+#include "engine/peers/policy/upload_bandwidth.h"
 
 enum { BLOCK = 16384, BUFFERS = 16 * BLOCK };
 
 /* An uplink whose takers always want more. Rates are kB a second. */
 struct model {
-    struct capacity c;
-    struct capacity_counts n;
+    struct upload_bandwidth c;
+    struct bandwidth_counts n;
     uint64_t counted; /* bytes begun at the last count */
     int64_t now;
     double delay_us;
@@ -27,7 +27,7 @@ struct model {
 /* Returns the mean rate of the uploads. */
 static uint64_t run(struct model *m, uint64_t up, uint64_t down, int ms)
 {
-    struct capacity_download d = {.rate = (double)down * 1000};
+    struct bandwidth_download d = {.rate = (double)down * 1000};
     uint64_t before = m->n.acked;
 
     for (int i = 0; i < ms; i++) {
@@ -42,12 +42,12 @@ static uint64_t run(struct model *m, uint64_t up, uint64_t down, int ms)
             d.least_delay =
                 m->delay_us +
                 (up > 0 ? (double)m->n.in_flight * 1000 / (double)up : 0);
-            capacity_expect(&m->c, &d, m->now);
-            capacity_sample(&m->c, &m->n, m->now);
+            bandwidth_expect(&m->c, &d, m->now);
+            bandwidth_sample(&m->c, &m->n, m->now);
         }
         while (m->n.in_flight < BUFFERS &&
-               capacity_allow(&m->c, &m->n, true, 1, m->now) > 0) {
-            capacity_spend(&m->c, BLOCK, m->now);
+               bandwidth_allow(&m->c, &m->n, true, 1, m->now) > 0) {
+            bandwidth_spend(&m->c, BLOCK, m->now);
             m->n.in_flight += BLOCK;
         }
     }
@@ -103,23 +103,23 @@ static void capacity_starts_slowly_while_downloading(void **state)
 
 static void capacity_ignores_a_queue_at_the_peers(void **state)
 {
-    const struct capacity_counts stuck = {.queue = BUFFERS,
-                                          .in_flight = BUFFERS};
+    const struct bandwidth_counts stuck = {.queue = BUFFERS,
+                                           .in_flight = BUFFERS};
     static const struct {
-        struct capacity_download d;
+        struct bandwidth_download d;
         bool is_paced;
     } rows[] = {{{1e6, 5, 300}, false}, {{1e6, 200, 300}, true}};
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct capacity c = {.sampled = stuck};
+        struct upload_bandwidth c = {.sampled = stuck};
 
-        capacity_expect(&c, &rows[i].d, 200);
-        capacity_sample(&c, &stuck, 200);
-        assert_int_equal(capacity_pacing(&c) > 0, rows[i].is_paced);
-        assert_int_equal(capacity_batches_haves(&c, 65536, 8),
+        bandwidth_expect(&c, &rows[i].d, 200);
+        bandwidth_sample(&c, &stuck, 200);
+        assert_int_equal(bandwidth_pacing(&c) > 0, rows[i].is_paced);
+        assert_int_equal(bandwidth_batches_haves(&c, 65536, 8),
                          rows[i].is_paced);
-        assert_false(capacity_batches_haves(&c, 1 << 24, 8));
+        assert_false(bandwidth_batches_haves(&c, 1 << 24, 8));
     }
 }
 
@@ -142,7 +142,7 @@ static void capacity_survives_one_stuck_connection(void **state)
     (void)run(&m, 625, 0, 3000);
     m.n.queue = m.n.in_flight = 2 * (uint64_t)BLOCK;
     for (int64_t i = 1; i <= 3; i++) {
-        capacity_sample(&m.c, &m.n, m.now + 200 * i);
+        bandwidth_sample(&m.c, &m.n, m.now + 200 * i);
     }
     assert_in_range(m.c.best, 550e3, 700e3);
 }
@@ -154,7 +154,7 @@ static void capacity_recovers_from_a_false_alarm(void **state)
 
     (void)state;
     (void)run(&m, 0, 1000, 1000);
-    assert_true(capacity_pacing(&m.c) > 0);
+    assert_true(bandwidth_pacing(&m.c) > 0);
     (void)run(&m, 5000, 1000, 15000);
     assert_int_equal(run(&m, 5000, 1000, 1000), 5000);
 }
@@ -165,20 +165,20 @@ static void capacity_survives_one_stalled_sample(void **state)
 
     (void)state;
     (void)run(&m, 5000, 0, 3001);
-    capacity_sample(&m.c, &m.n, m.now + 200);
+    bandwidth_sample(&m.c, &m.n, m.now + 200);
     assert_in_range(m.c.best, 4500e3, 5500e3);
 }
 
 static void capacity_makes_up_for_late_timers(void **state)
 {
-    struct capacity c = {.full = 1100e3, .down = 2000e3};
-    const struct capacity_counts n = {0};
+    struct upload_bandwidth c = {.full = 1100e3, .down = 2000e3};
+    const struct bandwidth_counts n = {0};
     uint64_t sent = 0;
 
     (void)state;
     for (int64_t now = 0; now <= 1000; now += 50) {
-        for (; capacity_allow(&c, &n, true, 1, now) > 0; sent += BLOCK) {
-            capacity_spend(&c, BLOCK, now);
+        for (; bandwidth_allow(&c, &n, true, 1, now) > 0; sent += BLOCK) {
+            bandwidth_spend(&c, BLOCK, now);
         }
     }
     assert_in_range(sent, 950e3, 1050e3);
@@ -186,9 +186,9 @@ static void capacity_makes_up_for_late_timers(void **state)
 
 static void capacity_is_news_by_change_and_age(void **state)
 {
-    static const struct capacity_report told = {1000000, 0, 1000000};
+    static const struct bandwidth_report told = {1000000, 0, 1000000};
     static const struct {
-        struct capacity_report now;
+        struct bandwidth_report now;
         int64_t age_ms;
         bool is_news;
     } rows[] = {
@@ -203,7 +203,7 @@ static void capacity_is_news_by_change_and_age(void **state)
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        assert_int_equal(capacity_is_news(&rows[i].now, &told, rows[i].age_ms),
+        assert_int_equal(bandwidth_is_news(&rows[i].now, &told, rows[i].age_ms),
                          rows[i].is_news);
     }
 }
@@ -215,7 +215,7 @@ static void send_at(struct model *m, int rate)
         m->n.acked += (uint64_t)abs(rate) * 200;
         m->n.queue = rate < 0 ? BUFFERS : 0;
         m->now += 200;
-        capacity_sample(&m->c, &m->n, m->now);
+        bandwidth_sample(&m->c, &m->n, m->now);
     }
 }
 
@@ -236,12 +236,13 @@ static void capacity_use_of_line_or_limit(void **state)
 
         send_at(&m, rows[i].before);
         send_at(&m, rows[i].now);
-        assert_in_range(abs(capacity_use(&m.c, (uint64_t)rows[i].limit * 1000) -
-                            rows[i].use),
-                        0, 7);
+        assert_in_range(
+            abs(bandwidth_use(&m.c, (uint64_t)rows[i].limit * 1000) -
+                rows[i].use),
+            0, 7);
     }
     send_at(&never_full, 300);
-    assert_int_equal(capacity_use(&never_full.c, 0), -1);
+    assert_int_equal(bandwidth_use(&never_full.c, 0), -1);
 }
 
 int main(void)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* yield: paces the uploads that leave the local network, so that the router's
- * queue stays short for the rest of the household. The aim is that of LEDBAT
- * (RFC 6817), but the means are a rate and TCP's round trips.
+/* upload_control: paces the uploads that leave the local network, so that the
+ * router's queue stays short for the rest of the household. The aim is that of
+ * LEDBAT (RFC 6817), but the means are a rate and TCP's round trips.
  *
  * Only the lowest delay of all busy connections counts: a queue that delays
  * just some of them is not on our line. Nor is a delay ours while we have few
@@ -22,29 +22,30 @@
  *
  * Pure: rates are bytes per second, times milliseconds of a steady clock.
  */
-#ifndef P2P_ENGINE_YIELD_H
-#define P2P_ENGINE_YIELD_H
+#ifndef P2P_ENGINE_UPLOAD_CONTROL_H
+#define P2P_ENGINE_UPLOAD_CONTROL_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 enum {
-    YIELD_SAMPLE_MS = 100,
-    YIELD_SAMPLES = 32,   /* that are kept */
-    YIELD_FRESH_MS = 500, /* a round trip counts so long after an ACK */
-    YIELD_BLOCK = 16384,
+    UPLOAD_CONTROL_SAMPLE_MS = 100,
+    UPLOAD_CONTROL_SAMPLES = 32, /* that are kept */
+    UPLOAD_CONTROL_FRESH_MS =
+        500, /* a round trip counts so long after an ACK */
+    UPLOAD_CONTROL_BLOCK = 16384,
 };
 
-enum yield_phase {
-    YIELD_PROBING,
-    YIELD_DRAINING,
-    YIELD_SETTLING,
-    YIELD_SHARING
+enum upload_control_phase {
+    UPLOAD_CONTROL_PROBING,
+    UPLOAD_CONTROL_DRAINING,
+    UPLOAD_CONTROL_SETTLING,
+    UPLOAD_CONTROL_SHARING
 };
 
 /* Of all busy connections, in one period. */
-struct yield_sample {
+struct upload_control_sample {
     int64_t ms;
     uint64_t acked, unacked; /* bytes: since the beginning, and now */
     double delay_ms, least_ms, return_ms; /* the lowest of each */
@@ -53,15 +54,16 @@ struct yield_sample {
 };
 
 /* All zeros: nothing is known, and nothing is held back. */
-struct yield {
-    struct yield_sample next;                   /* being collected */
-    struct yield_sample samples[YIELD_SAMPLES]; /* the newest first */
+struct upload_control {
+    struct upload_control_sample next; /* being collected */
+    struct upload_control_sample
+        samples[UPLOAD_CONTROL_SAMPLES]; /* the newest first */
     unsigned count;
     double former_ms; /* the lowest delay in the period before `next` */
     double peaks[2];  /* the best rate since `peak_ms`, and before */
     int64_t peak_ms;
 
-    enum yield_phase phase;
+    enum upload_control_phase phase;
     int64_t phase_ms, until_ms; /* its beginning, and its end if it has one */
     double rate;                /* allowed now; 0: any */
     double step;                /* the part by which it grows with a sample */
@@ -82,7 +84,7 @@ struct yield {
 };
 
 /* A sender's place in the order of turns. All zeros: it has none. */
-struct yield_turn {
+struct upload_control_turn {
     double at;
     size_t bytes;
     size_t rest; /* of its last turn, which it may go on with at `rest_ms` */
@@ -90,25 +92,30 @@ struct yield_turn {
 };
 
 /* A busy connection. */
-struct yield_path {
+struct upload_control_path {
     double rtt_ms, least_ms; /* its smoothed round trip, and the shortest */
     uint64_t acked;          /* bytes, since it was last observed */
     uint64_t unacked;
     double return_ms; /* its ACKs may wait so long behind the taker's uploads */
 };
-void yield_observe(struct yield *y, const struct yield_path *p, int64_t now_ms);
+void upload_control_observe(struct upload_control *y,
+                            const struct upload_control_path *p,
+                            int64_t now_ms);
 
-/* Bytes that may go now: at least YIELD_BLOCK, or 0, and then `*due_ms` says
- * when to ask again. Senders take turns in the order in which they asked. */
-size_t yield_allow(struct yield *y, struct yield_turn *t, int64_t now_ms,
-                   int64_t *due_ms);
+/* Bytes that may go now: at least UPLOAD_CONTROL_BLOCK, or 0, and then
+ * `*due_ms` says when to ask again. Senders take turns in the order in which
+ * they asked. */
+size_t upload_control_allow(struct upload_control *y,
+                            struct upload_control_turn *t, int64_t now_ms,
+                            int64_t *due_ms);
 
 /* Ends the turn; what it did not use goes to the others. After a short message
  * the sender may go on at once: the next one sleeps until its own turn, and
  * would then send together with the one after it. */
-void yield_spend(struct yield *y, struct yield_turn *t, size_t bytes);
+void upload_control_spend(struct upload_control *y,
+                          struct upload_control_turn *t, size_t bytes);
 
 /* Whether senders have mostly been waiting for their turns. */
-bool yield_is_holding(const struct yield *y, int64_t now_ms);
+bool upload_control_is_holding(const struct upload_control *y, int64_t now_ms);
 
-#endif /* P2P_ENGINE_YIELD_H */
+#endif /* P2P_ENGINE_UPLOAD_CONTROL_H */
