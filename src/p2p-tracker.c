@@ -16,8 +16,8 @@
 #include <unistd.h>
 
 #include "confine/confine.h"
-#include "engine/peers/peer/yieldgate.h"
-#include "engine/peers/peer/yieldsender.h"
+#include "engine/peers/peer/upload_control_shared.h"
+#include "engine/peers/peer/upload_control_conn.h"
 #include "nat/main.h"
 #include "net/listener.h"
 #include "router/router.h"
@@ -553,7 +553,7 @@ static void reload(void *arg)
         log_error("tracker", "not reloaded: %s", e.text);
     } else {
         log_set_level(fresh.level);
-        yieldgate_enable(fresh.owner_yields);
+        upload_control_shared_enable(fresh.owner_yields);
         tracker_reload(r->tracker, &fresh.setup);
         thirdmember_reload(r->third);
         log_info("tracker", "configuration reloaded");
@@ -591,8 +591,8 @@ static int run_once(struct tracker_options *o, struct thirdmember **third,
     char http[CONTACT_HOST_MAX + 10];
 
     o->setup.data_dir = o->data_dir;
-    o->setup.owner_gate = &yieldsender_gate;
-    yieldgate_enable(o->owner_yields);
+    o->setup.owner_gate = &upload_control_conn_gate;
+    upload_control_shared_enable(o->owner_yields);
     if (o->config_is_given && o->listen == NULL) {
         o->setup.listen_config = o->config;
     }

@@ -12,7 +12,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/peers/server/server.h"
 #include "engine/peers/swarm/throttle.h"
-#include "engine/peers/peer/yieldgate.h"
+#include "engine/peers/peer/upload_control_shared.h"
 #include "net/loop.h"
 #include "net/stream.h"
 #include "util/clock.h"
@@ -253,7 +253,7 @@ static void configure(struct limits *l, const struct limits_settings *s)
         }
     }
     l->settings = *s;
-    yieldgate_enable(s->yields);
+    upload_control_shared_enable(s->yields);
     hand_out(l);
     if (ends_command) {
         save(l);

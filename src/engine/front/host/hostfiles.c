@@ -13,7 +13,7 @@
 #include "engine/core/state/core.h"
 #include "engine/front/host/hostport.h"
 #include "engine/local/profile/profile.h"
-#include "engine/peers/peer/yieldgate.h"
+#include "engine/peers/peer/upload_control_shared.h"
 #include "net/bulletin.h"
 #include "tunnel/tunnel.h"
 #include "util/child.h"
@@ -221,7 +221,7 @@ static int configure(const struct core *c, const char *dir, const char *path,
                        : hostport_choose(c, first_config, address);
     raise_quotas(&text);
     set(&text, "router", c->asks_router ? "on" : "off");
-    set(&text, "owner-yield", yield_value(yieldgate_is_enabled()));
+    set(&text, "owner-yield", yield_value(upload_control_shared_is_enabled()));
     set_dht(c, &text, wish);
     if (has_only(text, "relay", NULL) && has_only(text, "owner-relay", NULL)) {
         set(&text, "owner-relay", HOSTFILES_RELAY);

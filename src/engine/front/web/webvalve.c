@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "engine/peers/policy/valve.h"
-#include "engine/peers/peer/yieldsender.h"
+#include "engine/peers/peer/upload_control_conn.h"
 #include "http/httpd.h"
 #include "net/interfaces.h"
 #include "net/loop.h"
@@ -151,18 +151,19 @@ static size_t pace(struct webvalve_user *u, size_t size)
 
     if (u->paced != NULL && !u->has_begun) {
         u->has_begun = true;
-        u->pacing = yieldsender_gate.open(
+        u->pacing = upload_control_conn_gate.open(
             &(struct gate_setup){u->valve->all->loop, httpd_next_hop(u->paced),
                                  measure, on_paced_turn, u});
     }
-    allowed = u->pacing != NULL ? yieldsender_gate.allow(u->pacing) : size;
+    allowed =
+        u->pacing != NULL ? upload_control_conn_gate.allow(u->pacing) : size;
     return allowed < size ? allowed : size;
 }
 
 void webvalve_end(struct webvalve_user *u)
 {
     if (u->pacing != NULL) {
-        yieldsender_gate.close(u->pacing);
+        upload_control_conn_gate.close(u->pacing);
     }
 }
 
@@ -181,7 +182,7 @@ size_t webvalve_allow(struct webvalve_user *u)
 void webvalve_spend(const struct webvalve_user *u, size_t bytes)
 {
     if (u->pacing != NULL) {
-        yieldsender_gate.spend(u->pacing, bytes);
+        upload_control_conn_gate.spend(u->pacing, bytes);
     }
     if (!is_exempt(u)) {
         valve_spend(&u->valve->valve, "", bytes,

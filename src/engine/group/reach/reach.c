@@ -13,7 +13,7 @@
 #include "engine/group/reach/reach_parts.h"
 #include "engine/group/reach/reach_self.h"
 #include "engine/group/reach/reach_udp.h"
-#include "engine/peers/peer/yieldsender.h"
+#include "engine/peers/peer/upload_control_conn.h"
 #include "net/ration.h"
 #include "net/relay.h"
 #include "net/rendezvous.h"
@@ -37,7 +37,7 @@ struct reach *reach_new(struct core *c, void (*on_change)(struct core *c))
     r->on_change = on_change;
     r->rendezvous = rendezvous_new(c->loop, REACH_LINKS, on_links, r);
     r->relay = rendezvous_relay(r->rendezvous);
-    relay_set_gate(r->relay, &yieldsender_gate);
+    relay_set_gate(r->relay, &upload_control_conn_gate);
     r->ration = ration_new();
     r->asks = map_new();
     r->tickets = map_new();

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "engine/peers/peer/yieldsender.h"
+#include "engine/peers/peer/upload_control_conn.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "net/conn.h"
 #include "net/loop.h"
@@ -62,7 +62,7 @@ static void locate(struct loadmeter_peer *p, const char *address)
                    port != NULL ? (int)(port - address) : 0, address);
     if (strcmp(host, p->host) != 0) {
         memcpy(p->host, host, sizeof host);
-        p->is_remote = yieldgate_applies(address);
+        p->is_remote = upload_control_shared_applies(address);
         p->least_rtt_us = 0;
     }
 }
@@ -102,7 +102,7 @@ void loadmeter_leave(struct member *m)
                               loop_now_ms(m->swarm->loop));
     }
     if (m->meter.is_remote) {
-        yieldgate_leave(&m->meter.flow);
+        upload_control_shared_leave(&m->meter.flow);
     }
     m->meter.computer->requested -= (int64_t)pace_under_way(&m->pace);
     pthread_mutex_lock(&meter.lock);
@@ -174,8 +174,8 @@ void loadmeter_count(struct member *m)
         uint32_t least = m->meter.computer->least_rtt_us;
 
         m->meter.flow.return_ms = return_ms(m, loop_now_ms(m->swarm->loop));
-        yieldgate_observe(&m->meter.flow, least + delay, least, in_flight,
-                          loop_now_ms(m->swarm->loop));
+        upload_control_shared_observe(&m->meter.flow, least + delay, least,
+                                      in_flight, loop_now_ms(m->swarm->loop));
     }
 }
 
@@ -184,7 +184,7 @@ uint64_t loadmeter_read(struct upload_bandwidth *out, int64_t now_ms)
     uint64_t queue;
 
     pthread_mutex_lock(&meter.lock);
-    meter.counts.other = yieldsender_total();
+    meter.counts.other = upload_control_conn_total();
     bandwidth_sample(&meter.capacity, &meter.counts, now_ms);
     *out = meter.capacity;
     queue = meter.counts.queue;
@@ -215,7 +215,8 @@ unsigned loadmeter_allow(struct member *m, unsigned blocks, int64_t now_ms,
     *due_ms = (int64_t)meter.capacity.paced_ms + 1;
     pthread_mutex_unlock(&meter.lock);
     if (blocks > 0 && m->meter.is_remote) {
-        size_t bytes = yieldgate_allow(&m->meter.flow, now_ms, due_ms);
+        size_t bytes =
+            upload_control_shared_allow(&m->meter.flow, now_ms, due_ms);
 
         blocks = (unsigned)MIN(blocks, bytes / UPLOAD_CONTROL_BLOCK);
     }
@@ -225,7 +226,7 @@ unsigned loadmeter_allow(struct member *m, unsigned blocks, int64_t now_ms,
 void loadmeter_spend(struct member *m, uint64_t bytes, int64_t now_ms)
 {
     if (m->meter.is_remote) {
-        yieldgate_spend(&m->meter.flow, bytes);
+        upload_control_shared_spend(&m->meter.flow, bytes);
     }
     m->meter.counts.in_flight += bytes;
     pthread_mutex_lock(&meter.lock);
@@ -237,5 +238,5 @@ void loadmeter_spend(struct member *m, uint64_t bytes, int64_t now_ms)
 bool loadmeter_yields(const struct member *m)
 {
     return m->meter.is_remote && m->meter.counts.queue > 0 &&
-           yieldgate_is_holding(loop_now_ms(m->swarm->loop));
+           upload_control_shared_is_holding(loop_now_ms(m->swarm->loop));
 }

@@ -9,7 +9,7 @@
 #include "engine/peers/policy/upload_bandwidth.h"
 #include "engine/peers/policy/origin.h"
 #include "engine/peers/policy/valve.h"
-#include "engine/peers/peer/yieldgate.h"
+#include "engine/peers/peer/upload_control_shared.h"
 #include "util/ratelimit.h"
 #include "wire/peermsg.h"
 
@@ -59,7 +59,7 @@ struct loadmeter_share {
     struct bandwidth_counts counts;  /* as they were added */
     uint64_t begun;                  /* upload_begun() at the last count */
     bool is_remote;                  /* then it passes the yield gate, as: */
-    struct yieldgate_flow flow;
+    struct upload_control_shared_flow flow;
 };
 
 struct busy_reports {

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/peers/peer/yieldsender.h"
+#include "engine/peers/peer/upload_control_conn.h"
 
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include "engine/peers/peer/yieldgate.h"
+#include "engine/peers/peer/upload_control_shared.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/mem.h"
 
 struct gate_sender {
     struct gate_setup setup;
-    struct yieldgate_flow flow;
+    struct upload_control_shared_flow flow;
     struct timer *turn, *watch;
 };
 
@@ -31,8 +31,8 @@ static void observe(void *arg)
     struct gate_sender *s = arg;
     struct gate_facts f = s->setup.measure(s->setup.arg);
 
-    yieldgate_observe(&s->flow, f.rtt_us, f.least_rtt_us, f.unacked,
-                      loop_now_ms(s->setup.loop));
+    upload_control_shared_observe(&s->flow, f.rtt_us, f.least_rtt_us, f.unacked,
+                                  loop_now_ms(s->setup.loop));
     if (f.unacked > 0 || s->flow.sent > s->flow.acked) {
         await_sample(s);
     }
@@ -42,7 +42,7 @@ static struct gate_sender *sender_open(const struct gate_setup *setup)
 {
     struct gate_sender *s;
 
-    if (!yieldgate_applies(setup->address)) {
+    if (!upload_control_shared_applies(setup->address)) {
         return NULL;
     }
     s = mem_calloc(1, sizeof *s);
@@ -61,7 +61,7 @@ static struct gate_sender *sender_open(const struct gate_setup *setup)
 static size_t sender_allow(struct gate_sender *s)
 {
     int64_t now = loop_now_ms(s->setup.loop), due = now;
-    size_t bytes = yieldgate_allow(&s->flow, now, &due);
+    size_t bytes = upload_control_shared_allow(&s->flow, now, &due);
 
     if (bytes == 0) {
         timer_start(s->turn, MAX(due - now, 1));
@@ -71,7 +71,7 @@ static size_t sender_allow(struct gate_sender *s)
 
 static void sender_spend(struct gate_sender *s, size_t bytes)
 {
-    yieldgate_spend(&s->flow, bytes);
+    upload_control_shared_spend(&s->flow, bytes);
     total += bytes;
     if (!timer_is_running(s->watch)) {
         await_sample(s);
@@ -80,16 +80,16 @@ static void sender_spend(struct gate_sender *s, size_t bytes)
 
 static void sender_close(struct gate_sender *s)
 {
-    yieldgate_leave(&s->flow);
+    upload_control_shared_leave(&s->flow);
     timer_free(s->turn);
     timer_free(s->watch);
     free(s);
 }
 
-uint64_t yieldsender_total(void)
+uint64_t upload_control_conn_total(void)
 {
     return total;
 }
 
-const struct gate yieldsender_gate = {sender_open, sender_allow, sender_spend,
-                                      sender_close};
+const struct gate upload_control_conn_gate = {sender_open, sender_allow,
+                                              sender_spend, sender_close};

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/peers/peer/yieldgate.h"
+#include "engine/peers/peer/upload_control_shared.h"
 
 #include <pthread.h>
 #include <sys/param.h>
@@ -18,7 +18,7 @@ static struct {
     _Atomic bool is_on;
 } gate = {.lock = PTHREAD_MUTEX_INITIALIZER};
 
-void yieldgate_enable(bool is_on)
+void upload_control_shared_enable(bool is_on)
 {
     pthread_mutex_lock(&gate.lock);
     if (!is_on) {
@@ -29,18 +29,18 @@ void yieldgate_enable(bool is_on)
     pthread_mutex_unlock(&gate.lock);
 }
 
-bool yieldgate_is_enabled(void)
+bool upload_control_shared_is_enabled(void)
 {
     return gate.is_on;
 }
 
-bool yieldgate_applies(const char *address)
+bool upload_control_shared_applies(const char *address)
 {
     return !interfaces_are_in_lan(address);
 }
 
-size_t yieldgate_allow(struct yieldgate_flow *f, int64_t now_ms,
-                       int64_t *due_ms)
+size_t upload_control_shared_allow(struct upload_control_shared_flow *f,
+                                   int64_t now_ms, int64_t *due_ms)
 {
     size_t bytes;
 
@@ -53,7 +53,8 @@ size_t yieldgate_allow(struct yieldgate_flow *f, int64_t now_ms,
     return bytes;
 }
 
-void yieldgate_spend(struct yieldgate_flow *f, size_t bytes)
+void upload_control_shared_spend(struct upload_control_shared_flow *f,
+                                 size_t bytes)
 {
     f->sent += bytes;
     pthread_mutex_lock(&gate.lock);
@@ -61,7 +62,7 @@ void yieldgate_spend(struct yieldgate_flow *f, size_t bytes)
     pthread_mutex_unlock(&gate.lock);
 }
 
-bool yieldgate_is_holding(int64_t now_ms)
+bool upload_control_shared_is_holding(int64_t now_ms)
 {
     bool is_holding;
 
@@ -73,8 +74,8 @@ bool yieldgate_is_holding(int64_t now_ms)
 
 /* The kernel knows only what waits for the carrying process. On the line is
  * what was sent within the last round trip. */
-static uint64_t guess_on_line(struct yieldgate_flow *f, uint32_t rtt_us,
-                              int64_t now_ms)
+static uint64_t guess_on_line(struct upload_control_shared_flow *f,
+                              uint32_t rtt_us, int64_t now_ms)
 {
     double span_ms =
         (double)MIN(now_ms - f->observed_ms, UPLOAD_CONTROL_FRESH_MS);
@@ -87,13 +88,15 @@ static uint64_t guess_on_line(struct yieldgate_flow *f, uint32_t rtt_us,
 }
 
 /* A flow whose requests were cancelled keeps its turn, but stops asking. */
-static bool is_waiting(const struct yieldgate_flow *f, int64_t now_ms)
+static bool is_waiting(const struct upload_control_shared_flow *f,
+                       int64_t now_ms)
 {
     return f->turn.bytes > 0 && now_ms - f->held_ms < UPLOAD_CONTROL_FRESH_MS;
 }
 
-void yieldgate_observe(struct yieldgate_flow *f, uint32_t rtt_us,
-                       uint32_t least_us, uint64_t unacked, int64_t now_ms)
+void upload_control_shared_observe(struct upload_control_shared_flow *f,
+                                   uint32_t rtt_us, uint32_t least_us,
+                                   uint64_t unacked, int64_t now_ms)
 {
     struct upload_control_path p;
     uint64_t acked;
@@ -128,7 +131,7 @@ void yieldgate_observe(struct yieldgate_flow *f, uint32_t rtt_us,
     pthread_mutex_unlock(&gate.lock);
 }
 
-void yieldgate_leave(struct yieldgate_flow *f)
+void upload_control_shared_leave(struct upload_control_shared_flow *f)
 {
     pthread_mutex_lock(&gate.lock);
     upload_control_spend(&gate.yield, &f->turn, 0);
@@ -136,5 +139,5 @@ void yieldgate_leave(struct yieldgate_flow *f)
         gate.left_behind += f->sent - f->acked;
     }
     pthread_mutex_unlock(&gate.lock);
-    *f = (struct yieldgate_flow){0};
+    *f = (struct upload_control_shared_flow){0};
 }

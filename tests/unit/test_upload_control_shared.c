@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "engine/peers/peer/yieldgate.h"
+#include "engine/peers/peer/upload_control_shared.h"
 
 enum {
     LEAST_US = 20000,
@@ -20,22 +20,22 @@ enum {
  * and last had a short round trip. */
 static bool is_paced_beside(bool keeps_asking)
 {
-    struct yieldgate_flow busy = {.sent = UNACKED};
-    struct yieldgate_flow other = {
+    struct upload_control_shared_flow busy = {.sent = UNACKED};
+    struct upload_control_shared_flow other = {
         .turn.bytes = UPLOAD_CONTROL_BLOCK, .acked_ms = 1000, .held_ms = 1000};
     int64_t now, due;
 
-    yieldgate_enable(false);
-    yieldgate_enable(true);
+    upload_control_shared_enable(false);
+    upload_control_shared_enable(true);
     for (now = 1000; now < 3000; now += UPLOAD_CONTROL_SAMPLE_MS) {
         if (keeps_asking) {
             other.held_ms = now;
         }
-        yieldgate_spend(&busy, 100000);
-        yieldgate_observe(&busy, QUEUED_US, LEAST_US, UNACKED, now);
-        yieldgate_observe(&other, LEAST_US, LEAST_US, 0, now);
+        upload_control_shared_spend(&busy, 100000);
+        upload_control_shared_observe(&busy, QUEUED_US, LEAST_US, UNACKED, now);
+        upload_control_shared_observe(&other, LEAST_US, LEAST_US, 0, now);
     }
-    return yieldgate_allow(&busy, now, &due) != SIZE_MAX;
+    return upload_control_shared_allow(&busy, now, &due) != SIZE_MAX;
 }
 
 static void yieldgate_observe_forgets_an_abandoned_turn(void **state)

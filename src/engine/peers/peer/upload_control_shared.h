@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: MIT */
+/* upload_control_shared: the rule of policy/upload_control.h for all that this
+ * process sends beyond the local network: to members, to guests of a link, and
+ * as a relay.
+ *
+ * A process has one line, so it has one gate, behind a mutex. Each sender keeps
+ * its flow on its own thread.
+ */
+#ifndef P2P_ENGINE_UPLOAD_CONTROL_SHARED_H
+#define P2P_ENGINE_UPLOAD_CONTROL_SHARED_H
+
+#include "engine/peers/policy/upload_control.h"
+
+/* All zeros: it has sent nothing. */
+struct upload_control_shared_flow {
+    struct upload_control_turn turn;
+    uint64_t sent, acked; /* bytes */
+    int64_t acked_ms;     /* its round trip was last known to be fresh */
+    int64_t observed_ms;
+    int64_t held_ms;  /* it was last refused */
+    double return_ms; /* set by its owner; see struct upload_control_path */
+    bool is_carried;  /* set by its owner; see carried_add() */
+    uint64_t observed_sent; /* for those: `sent` at `observed_ms`, */
+    double rate;            /* and bytes a millisecond, lately */
+};
+
+void upload_control_shared_enable(bool is_on); /* it begins off */
+bool upload_control_shared_is_enabled(void);
+
+/* Whether traffic to "ip:port" takes the uplink. Asks the kernel. */
+bool upload_control_shared_applies(const char *address);
+
+/* As upload_control_allow(), upload_control_spend() and
+ * upload_control_is_holding(). */
+size_t upload_control_shared_allow(struct upload_control_shared_flow *f,
+                                   int64_t now_ms, int64_t *due_ms);
+void upload_control_shared_spend(struct upload_control_shared_flow *f,
+                                 size_t bytes);
+bool upload_control_shared_is_holding(int64_t now_ms);
+
+/* To be called while `f` has bytes under way, at each multiple of
+ * UPLOAD_CONTROL_SAMPLE_MS; further calls are ignored. A round trip of 0 is
+ * unknown. */
+void upload_control_shared_observe(struct upload_control_shared_flow *f,
+                                   uint32_t rtt_us, uint32_t least_us,
+                                   uint64_t unacked, int64_t now_ms);
+void upload_control_shared_leave(struct upload_control_shared_flow *f);
+
+#endif /* P2P_ENGINE_UPLOAD_CONTROL_SHARED_H */
