@@ -13,10 +13,10 @@
 #include "engine/local/store/storage.h"
 #include "engine/peers/policy/picker.h"
 #include "engine/peers/swarm/late.h"
-#include "engine/peers/swarm/leafask.h"
+#include "engine/peers/swarm/hash_requests.h"
 #include "engine/peers/swarm/loadmeter.h"
-#include "engine/peers/swarm/offer.h"
-#include "engine/peers/swarm/readers.h"
+#include "engine/peers/swarm/requestable.h"
+#include "engine/peers/swarm/stream_priority.h"
 #include "engine/peers/swarm/reuse.h"
 #include "engine/peers/swarm/room.h"
 #include "engine/peers/swarm/swarm_parts.h"
@@ -109,8 +109,9 @@ void fetch_hashes(struct swarm *s, struct member *m,
                   const struct peermsg_hash_request *r, const uint8_t *data,
                   uint32_t count)
 {
-    uint32_t piece =
-        s->picker != NULL ? leafask_take(s, m, r, data, count) : BITFIELD_NONE;
+    uint32_t piece = s->picker != NULL
+                         ? hash_requests_take(s, m, r, data, count)
+                         : BITFIELD_NONE;
 
     if (piece == BITFIELD_NONE) {
         return;
@@ -167,7 +168,7 @@ static void note_block(struct swarm *s, struct member *m, uint32_t bytes)
     swarm_count(m, SPEED_DOWN, bytes);
     throttle_came(m, bytes);
     pace_came(&m->pace, bytes, round_trip_ms(m, now), now);
-    offer_came(m, bytes);
+    requestable_came(m, bytes);
     if (!bitfield_is_full(peer_have(m->peer))) {
         s->passed_ms = now;
     }
@@ -182,7 +183,7 @@ void fetch_fill_origins(struct swarm *s)
 {
     s->others_changed++;
     for (uint32_t i = 0; i < s->slots; i++) {
-        if (s->members[i] != NULL && offer_is_spared(s, s->members[i])) {
+        if (s->members[i] != NULL && requestable_is_spared(s, s->members[i])) {
             fetch_fill(s, s->members[i]);
         }
     }
@@ -215,7 +216,7 @@ static void begin_pieces(struct swarm *s, struct member *m,
             s->wasted += intake_keep_only(s->intake, last, m->party);
         }
         if (!intake_knows_leaves(s->intake, last)) {
-            (void)leafask_send(s, m, last);
+            (void)hash_requests_send(s, m, last);
         } else if (!picker_are_leaves_known(s->picker, last)) {
             picker_set_leaves_known(s->picker, last);
         }
@@ -294,14 +295,14 @@ void fetch_fill(struct swarm *s, struct member *m)
     if (under_way + (step > 0 ? step : 1) > want) {
         return;
     }
-    offer = offer_of(s, m);
-    count = offer != NULL ? offer_allows(s, m, want - under_way) : 0;
+    offer = requestable_pieces(s, m);
+    count = offer != NULL ? requestable_allows(s, m, want - under_way) : 0;
     count = count > 0 ? throttle_may_ask(m, count) : 0;
     if (count == 0) {
         return;
     }
     offer = s->reuse != NULL ? reuse_mask(s, m, offer) : offer;
-    first = readers_pick(s, m, offer, blocks, count);
+    first = stream_priority_pick(s, m, offer, blocks, count);
     count = first + picker_pick(s->picker, m->slot, offer,
                                 (uint64_t)pace_rate(&m->pace), blocks + first,
                                 count - first);
@@ -315,7 +316,7 @@ void fetch_fill(struct swarm *s, struct member *m)
         bytes += blocks[i].length;
     }
     throttle_asked(m, bytes);
-    offer_asked(m, bytes);
+    requestable_asked(m, bytes);
     pace_ask(&m->pace, bytes, loop_now_ms(s->loop));
     begin_pieces(s, m, blocks, count);
     peer_request(m->peer, blocks, count);
@@ -395,7 +396,7 @@ void fetch_remove(struct swarm *s, struct member *m)
     if (s->picker == NULL) {
         return;
     }
-    leafask_forget(s, m);
+    hash_requests_forget(s, m);
     if (m->in_picker) {
         picker_remove_peer(s->picker, m->slot, peer_have(m->peer));
         m->in_picker = false;
@@ -508,7 +509,7 @@ static struct member *find_soonest(const struct swarm *s, uint32_t piece,
         struct member *m = s->members[i];
         double due;
 
-        if (m == NULL || m == but || !offer_is_able(s, m) ||
+        if (m == NULL || m == but || !requestable_is_able(s, m) ||
             peer_chokes_us(m->peer) ||
             !bitfield_test(peer_have(m->peer), piece)) {
             continue;
@@ -529,7 +530,7 @@ void fetch_reject(struct swarm *s, struct member *m,
 
     throttle_refused(m, b->length);
     pace_refused(&m->pace, b->length, loop_now_ms(s->loop));
-    offer_refused(m, b->length);
+    requestable_refused(m, b->length);
     if (s->picker == NULL) {
         return;
     }
@@ -919,7 +920,7 @@ void fetch_tick(struct swarm *s, int64_t now_ms)
     if (!is_loading(s)) {
         return;
     }
-    leafask_expire(s, now_ms);
+    hash_requests_expire(s, now_ms);
     late_tick(s, now_ms);
     s->others_changed++; /* rates and waiting times have */
     for (uint32_t i = 0; i < s->slots; i++) {

@@ -3,7 +3,7 @@
 
 #include "engine/peers/swarm/late.h"
 
-#include "engine/peers/swarm/offer.h"
+#include "engine/peers/swarm/requestable.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "net/timeout.h"
 #include "util/bitfield.h"
@@ -116,7 +116,7 @@ bool late_delays_end(const struct swarm *s, const struct member *m,
         if (is_free(o) && !picker_is_first_holder(s->picker, o->slot) &&
             pace_outruns(&o->pace, &m->pace, now_ms) &&
             bitfield_test(peer_have(o->peer), peer_first_requested(m->peer)) &&
-            (!offer_is_spared(s, o) || o->origin_use > ORIGIN_GAPS)) {
+            (!requestable_is_spared(s, o) || o->origin_use > ORIGIN_GAPS)) {
             return true;
         }
     }

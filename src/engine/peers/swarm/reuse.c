@@ -8,7 +8,7 @@
 #include "engine/local/store/content.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/store/zeros.h"
-#include "engine/peers/swarm/leafask.h"
+#include "engine/peers/swarm/hash_requests.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "util/bitfield.h"
 #include "util/mem.h"
@@ -128,7 +128,7 @@ void reuse_ask_leaves(struct swarm *s, struct member *m)
          i != BITFIELD_NONE && may_ask(s);
          i = bitfield_next_missing(r->scratch, have, i + 1)) {
         (void)intake_start(s->intake, i);
-        if (!leafask_send(s, m, i)) {
+        if (!hash_requests_send(s, m, i)) {
             return;
         }
     }

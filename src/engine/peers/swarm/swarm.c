@@ -22,7 +22,7 @@
 #include "engine/peers/swarm/loadmeter.h"
 #include "engine/peers/swarm/meet.h"
 #include "engine/peers/swarm/member.h"
-#include "engine/peers/swarm/readers.h"
+#include "engine/peers/swarm/stream_priority.h"
 #include "engine/peers/swarm/room.h"
 #include "engine/peers/swarm/spread.h"
 #include "engine/peers/swarm/swarm_dial.h"
@@ -198,7 +198,7 @@ void swarm_set_sequential(struct swarm *s, bool is_sequential)
 
 void swarm_read(struct swarm *s, const void *who, uint64_t from, uint64_t end)
 {
-    if (s->picker != NULL && readers_set(s, who, from, end)) {
+    if (s->picker != NULL && stream_priority_set(s, who, from, end)) {
         fetch_fill_all(s);
     }
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/peers/swarm/leafask.h"
+#include "engine/peers/swarm/hash_requests.h"
 
 #include <string.h>
 
@@ -34,7 +34,7 @@ static void drop_leaf_ask(struct swarm *s, size_t i)
     s->leaf_asks[i] = s->leaf_asks[s->leaf_count];
 }
 
-bool leafask_send(struct swarm *s, struct member *m, uint32_t piece)
+bool hash_requests_send(struct swarm *s, struct member *m, uint32_t piece)
 {
     uint32_t parts = hashes_request_count(s->m, piece);
 
@@ -63,9 +63,9 @@ bool leafask_send(struct swarm *s, struct member *m, uint32_t piece)
     return true;
 }
 
-uint32_t leafask_take(struct swarm *s, struct member *m,
-                      const struct peermsg_hash_request *r, const uint8_t *data,
-                      uint32_t count)
+uint32_t hash_requests_take(struct swarm *s, struct member *m,
+                            const struct peermsg_hash_request *r,
+                            const uint8_t *data, uint32_t count)
 {
     size_t i = 0;
     struct leaf_ask a;
@@ -93,7 +93,7 @@ uint32_t leafask_take(struct swarm *s, struct member *m,
                : BITFIELD_NONE;
 }
 
-void leafask_expire(struct swarm *s, int64_t now_ms)
+void hash_requests_expire(struct swarm *s, int64_t now_ms)
 {
     size_t i = 0;
 
@@ -107,7 +107,7 @@ void leafask_expire(struct swarm *s, int64_t now_ms)
     }
 }
 
-void leafask_forget(struct swarm *s, const struct member *m)
+void hash_requests_forget(struct swarm *s, const struct member *m)
 {
     size_t i = 0;
 

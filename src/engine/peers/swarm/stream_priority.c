@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/peers/swarm/readers.h"
+#include "engine/peers/swarm/stream_priority.h"
 
 #include <string.h>
 
@@ -60,7 +60,8 @@ static void withdraw_others(struct swarm *s)
 }
 
 /* Who has moved on goes last, or one who keeps up would starve the others. */
-bool readers_set(struct swarm *s, const void *who, uint64_t from, uint64_t end)
+bool stream_priority_set(struct swarm *s, const void *who, uint64_t from,
+                         uint64_t end)
 {
     uint64_t run = (uint64_t)per_run(s) * PICKER_BLOCK;
     struct swarm_reader old = {.from = UINT64_MAX};
@@ -123,9 +124,9 @@ static size_t pick_between(struct swarm *s, const struct member *m,
     return n;
 }
 
-size_t readers_pick(struct swarm *s, const struct member *m,
-                    const struct bitfield *offer, struct picker_block *out,
-                    size_t max)
+size_t stream_priority_pick(struct swarm *s, const struct member *m,
+                            const struct bitfield *offer,
+                            struct picker_block *out, size_t max)
 {
     bool has_more = intake_buffers(s->intake) <= BUFFERS_MAX;
     size_t n = 0;

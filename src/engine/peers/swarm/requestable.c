@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/peers/swarm/offer.h"
+#include "engine/peers/swarm/requestable.h"
 
 #include <sys/param.h>
 
@@ -17,17 +17,17 @@
 #include "wire/manifest.h"
 #include "util/log.h"
 
-bool offer_is_spared(const struct swarm *s, const struct member *m)
+bool requestable_is_spared(const struct swarm *s, const struct member *m)
 {
     return m->is_origin || (m->has_suggested && s->m->has_base &&
                             origin_is_minor(m->down.total, s->down.total));
 }
 
-bool offer_is_able(const struct swarm *s, const struct member *m)
+bool requestable_is_able(const struct swarm *s, const struct member *m)
 {
     int64_t now = loop_now_ms(s->loop);
 
-    return m->in_picker && !offer_is_spared(s, m) && !m->is_snubbed &&
+    return m->in_picker && !requestable_is_spared(s, m) && !m->is_snubbed &&
            !m->is_slow && now >= m->rest_until_ms &&
            (!peer_chokes_us(m->peer) || now - m->joined_ms < ORIGIN_WAIT_MS);
 }
@@ -95,7 +95,7 @@ static void look_at_others(struct swarm *s, const struct member *origin,
             continue;
         }
         out->are_connecting |= !m->in_picker;
-        if (offer_is_able(s, m)) {
+        if (requestable_is_able(s, m)) {
             add_other(m, out, now);
         }
     }
@@ -130,7 +130,7 @@ static void make_offer(const struct swarm *s, struct member *m)
     for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *o = s->members[i];
 
-        if (o != NULL && offer_is_able(s, o) && goes_before(o, m)) {
+        if (o != NULL && requestable_is_able(s, o) && goes_before(o, m)) {
             others[count++] = peer_have(o->peer);
         }
     }
@@ -186,7 +186,7 @@ static void renew_offer(struct swarm *s, struct member *m)
 {
     enum origin_use before = m->origin_use;
 
-    m->origin_use = offer_is_spared(s, m) ? decide(s, m) : ORIGIN_ALL;
+    m->origin_use = requestable_is_spared(s, m) ? decide(s, m) : ORIGIN_ALL;
     m->offer_at = s->others_changed;
     make_offer(s, m);
     if (m->origin_use < before && m->origin_use != ORIGIN_NOTHING) {
@@ -227,10 +227,10 @@ static bool takes_any_piece(const struct swarm *s)
                 BITFIELD_NONE);
 }
 
-const struct bitfield *offer_of(struct swarm *s, struct member *m)
+const struct bitfield *requestable_pieces(struct swarm *s, struct member *m)
 {
     picker_reserve(s->picker, m->slot, is_reserved(s, m) && takes_any_piece(s));
-    if (!offer_is_spared(s, m) && (s->member_count == 1 || m->is_far)) {
+    if (!requestable_is_spared(s, m) && (s->member_count == 1 || m->is_far)) {
         return peer_have(m->peer);
     }
     if (m->offer == NULL || m->offer_at != s->others_changed ||
@@ -240,10 +240,10 @@ const struct bitfield *offer_of(struct swarm *s, struct member *m)
     return m->origin_use == ORIGIN_NOTHING ? NULL : m->offer;
 }
 
-size_t offer_allows(const struct swarm *s, const struct member *m,
-                    size_t blocks)
+size_t requestable_allows(const struct swarm *s, const struct member *m,
+                          size_t blocks)
 {
-    if (m->origin_use != ORIGIN_PROBE || !offer_is_spared(s, m)) {
+    if (m->origin_use != ORIGIN_PROBE || !requestable_is_spared(s, m)) {
         return blocks;
     }
     return (size_t)MIN(blocks,
@@ -252,7 +252,7 @@ size_t offer_allows(const struct swarm *s, const struct member *m,
                            PICKER_BLOCK);
 }
 
-void offer_asked(struct member *m, uint64_t bytes)
+void requestable_asked(struct member *m, uint64_t bytes)
 {
     struct loadmeter_peer *c = m->meter.computer;
 
@@ -264,7 +264,7 @@ void offer_asked(struct member *m, uint64_t bytes)
     c->requested += (int64_t)bytes;
 }
 
-void offer_came(struct member *m, uint64_t bytes)
+void requestable_came(struct member *m, uint64_t bytes)
 {
     struct loadmeter_peer *c = m->meter.computer;
 
@@ -273,7 +273,7 @@ void offer_came(struct member *m, uint64_t bytes)
     origin_member_gave(&c->giving, bytes, loop_now_ms(m->swarm->loop));
 }
 
-void offer_refused(struct member *m, uint64_t bytes)
+void requestable_refused(struct member *m, uint64_t bytes)
 {
     struct loadmeter_peer *c = m->meter.computer;
 
