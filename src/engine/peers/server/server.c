@@ -17,7 +17,7 @@
 #include "engine/peers/member/endpoint.h"
 #include "engine/peers/member/membership.h"
 #include "engine/peers/server/doorway.h"
-#include "engine/peers/server/earlydata.h"
+#include "engine/peers/server/waiting_conn.h"
 #include "engine/peers/server/ferry.h"
 #include "engine/peers/server/letter.h"
 #include "engine/peers/server/mailbox.h"
@@ -50,8 +50,8 @@ struct shop;
 struct served {
     uint8_t hash[32];
     struct server *server;
-    struct content *content;   /* NULL: it is downloaded or opened on p2p-dl */
-    struct earlydata *waiting; /* not NULL: it is being opened */
+    struct content *content; /* NULL: it is downloaded or opened on p2p-dl */
+    struct waiting_conn *waiting; /* not NULL: it is being opened */
     size_t waiting_count;
     struct membership *membership;
     struct shop *shop; /* NULL: nobody is connected */
@@ -108,14 +108,14 @@ static void close_shop(struct served *v)
     swarm_stop(h->swarm);
 }
 
-static void end_waiting(struct served *v, earlydata_take_cb take)
+static void end_waiting(struct served *v, waiting_conn_take_cb take)
 {
-    struct earlydata *list = v->waiting;
+    struct waiting_conn *list = v->waiting;
 
     v->server->waiting -= v->waiting_count;
     v->waiting = NULL;
     v->waiting_count = 0;
-    earlydata_release(list, take, v->server);
+    waiting_conn_release(list, take, v->server);
 }
 
 static struct served *add_served(struct server *s, const uint8_t hash[32])
@@ -398,8 +398,8 @@ static void receive(struct server *s, const struct membership *trunk,
         timer_start(v->linger, timeout_ms(TIMEOUT_REQUEST));
         mailbox_send(s->to_dl, letter_new(LETTER_WANTED, hash));
     }
-    v->waiting = earlydata_hold(v->waiting, s->serve_loop, conn, trunk != NULL,
-                                handshake);
+    v->waiting = waiting_conn_hold(v->waiting, s->serve_loop, conn,
+                                   trunk != NULL, handshake);
     v->waiting_count++;
     s->waiting++;
 }

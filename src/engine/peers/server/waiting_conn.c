@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/peers/server/earlydata.h"
+#include "engine/peers/server/waiting_conn.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -13,18 +13,18 @@
 
 enum { READ_SIZE = 1024 };
 
-struct earlydata {
-    struct earlydata *next;
+struct waiting_conn {
+    struct waiting_conn *next;
     struct loop *loop;
     struct conn *inner; /* NULL: it has ended */
     struct conn *outer; /* gives `bytes` first; NULL while waiting */
     struct buf bytes;
     uint8_t handshake[PEERMSG_HANDSHAKE];
     bool is_channel;
-    bool is_kept; /* by earlydata_release(), also if `outer` is closed */
+    bool is_kept; /* by waiting_conn_release(), also if `outer` is closed */
 };
 
-static void discard(struct earlydata *e)
+static void discard(struct waiting_conn *e)
 {
     conn_free(e->inner);
     buf_close(&e->bytes);
@@ -33,7 +33,7 @@ static void discard(struct earlydata *e)
 
 static void on_readable(void *arg)
 {
-    struct earlydata *e = arg;
+    struct waiting_conn *e = arg;
     ssize_t n;
 
     if (e->outer != NULL) {
@@ -44,14 +44,14 @@ static void on_readable(void *arg)
                           READ_SIZE)) > 0) {
         buf_commit(&e->bytes, (size_t)n);
     }
-    if (buf_length(&e->bytes) > EARLYDATA_BYTES) {
+    if (buf_length(&e->bytes) > WAITING_CONN_BYTES) {
         conn_pause(e->inner);
     }
 }
 
 static void on_drained(void *arg)
 {
-    const struct earlydata *e = arg;
+    const struct waiting_conn *e = arg;
 
     if (e->outer != NULL) {
         conn_tell_drained(e->outer);
@@ -60,7 +60,7 @@ static void on_drained(void *arg)
 
 static void on_close(void *arg, int code, const char *why)
 {
-    struct earlydata *e = arg;
+    struct waiting_conn *e = arg;
 
     if (e->outer != NULL) {
         conn_tell_ended(e->outer, code, why);
@@ -72,7 +72,7 @@ static void on_close(void *arg, int code, const char *why)
 
 static ssize_t outer_read(void *arg, void *data, size_t size)
 {
-    struct earlydata *e = arg;
+    struct waiting_conn *e = arg;
     size_t kept = buf_length(&e->bytes);
 
     if (kept == 0) {
@@ -86,29 +86,29 @@ static ssize_t outer_read(void *arg, void *data, size_t size)
 
 static void outer_write(void *arg, const void *data, size_t size)
 {
-    conn_write(((struct earlydata *)arg)->inner, data, size);
+    conn_write(((struct waiting_conn *)arg)->inner, data, size);
 }
 
 static void outer_lend(void *arg, const void *data, size_t size,
                        void (*release)(void *owner), void *owner)
 {
-    conn_write_take(((struct earlydata *)arg)->inner, data, size, release,
+    conn_write_take(((struct waiting_conn *)arg)->inner, data, size, release,
                     owner);
 }
 
 static void outer_pause(void *arg, bool is_paused)
 {
-    (is_paused ? conn_pause : conn_resume)(((struct earlydata *)arg)->inner);
+    (is_paused ? conn_pause : conn_resume)(((struct waiting_conn *)arg)->inner);
 }
 
 static void outer_set_unsent(void *arg, unsigned bytes)
 {
-    conn_set_unsent(((struct earlydata *)arg)->inner, bytes);
+    conn_set_unsent(((struct waiting_conn *)arg)->inner, bytes);
 }
 
 static int64_t outer_measure(void *arg, enum conn_measure what)
 {
-    const struct conn *c = ((struct earlydata *)arg)->inner;
+    const struct conn *c = ((struct waiting_conn *)arg)->inner;
 
     switch (what) {
     case CONN_QUEUED:
@@ -127,7 +127,7 @@ static int64_t outer_measure(void *arg, enum conn_measure what)
 
 static void outer_close(void *arg, bool is_cut)
 {
-    struct earlydata *e = arg;
+    struct waiting_conn *e = arg;
 
     e->outer = NULL;
     if (is_cut) {
@@ -138,16 +138,17 @@ static void outer_close(void *arg, bool is_cut)
     }
 }
 
-struct earlydata *earlydata_hold(struct earlydata *next, struct loop *loop,
-                                 struct conn *conn, bool is_channel,
-                                 const uint8_t handshake[PEERMSG_HANDSHAKE])
+struct waiting_conn *
+waiting_conn_hold(struct waiting_conn *next, struct loop *loop,
+                  struct conn *conn, bool is_channel,
+                  const uint8_t handshake[PEERMSG_HANDSHAKE])
 {
     static const struct conn_ops ops = {.on_readable = on_readable,
                                         .on_drained = on_drained,
                                         .on_close = on_close};
-    struct earlydata *e = mem_alloc(sizeof *e);
+    struct waiting_conn *e = mem_alloc(sizeof *e);
 
-    *e = (struct earlydata){
+    *e = (struct waiting_conn){
         .next = next, .loop = loop, .inner = conn, .is_channel = is_channel};
     buf_init(&e->bytes, SIZE_MAX / 2); /* a paused trunk brings no frame */
     memcpy(e->handshake, handshake, sizeof e->handshake);
@@ -157,7 +158,7 @@ struct earlydata *earlydata_hold(struct earlydata *next, struct loop *loop,
     return e;
 }
 
-static void replay(struct earlydata *e, earlydata_take_cb take, void *arg)
+static void replay(struct waiting_conn *e, waiting_conn_take_cb take, void *arg)
 {
     static const struct conn_via via = {.read = outer_read,
                                         .write = outer_write,
@@ -180,11 +181,11 @@ static void replay(struct earlydata *e, earlydata_take_cb take, void *arg)
     e->is_kept = false;
 }
 
-void earlydata_release(struct earlydata *list, earlydata_take_cb take,
-                       void *arg)
+void waiting_conn_release(struct waiting_conn *list, waiting_conn_take_cb take,
+                          void *arg)
 {
     while (list != NULL) {
-        struct earlydata *e = list;
+        struct waiting_conn *e = list;
 
         list = e->next;
         if (take != NULL && e->inner != NULL && buf_length(&e->bytes) > 0) {
