@@ -13,8 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/session/dhtcalls.h"
-#include "engine/core/session/redial.h"
+#include "engine/core/session/dht_dialer.h"
+#include "engine/core/session/dht_redial.h"
 #include "engine/core/session/session.h"
 #include "engine/core/session/session_dht.h"
 #include "engine/local/profile/profile.h"
@@ -451,18 +451,18 @@ static void dial_name(void)
 /* A command each minute, for three days. */
 static void an_absent_tracker_is_called_rarely(void **state)
 {
-    struct dhtcalls *d;
+    struct dht_dialer *d;
     unsigned first_day = 0;
 
     (void)state;
     clock_freeze(0, 0);
-    d = dhtcalls_new(f.loop, f.profile, check, NULL);
-    dhtcalls_set(d, NULL, on_first_use, NULL);
-    dhtcalls_add(d, f.pin, NAME, false);
+    d = dht_dialer_new(f.loop, f.profile, check, NULL);
+    dht_dialer_set(d, NULL, on_first_use, NULL);
+    dht_dialer_add(d, f.pin, NAME, false);
     f.failure = TUNNEL_LAST_SEEN;
     for (int64_t ms = 0; ms < 3 * DAY_MS; ms += 60000) {
         clock_freeze(ms * 1000, RECORD_TIME + 3600 + ms / 1000);
-        dhtcalls_hurry(d, f.pin, false);
+        dht_dialer_hurry(d, f.pin, false);
         dial_name();
         assert_non_null(strstr(f.text, "last seen"));
         first_day = ms < DAY_MS ? f.calls : first_day;
@@ -472,30 +472,30 @@ static void an_absent_tracker_is_called_rarely(void **state)
     assert_in_range(f.calls - first_day, 2 * 48, 2 * 72);
 
     f.calls = 0;
-    dhtcalls_hurry(d, f.pin, true);
+    dht_dialer_hurry(d, f.pin, true);
     dial_name();
     assert_int_equal(f.calls, 1);
 
     f.failure = TUNNEL_NO_ANSWER;
-    dhtcalls_renew(d);
-    dhtcalls_hurry(d, f.pin, true);
+    dht_dialer_renew(d);
+    dht_dialer_hurry(d, f.pin, true);
     dial_name();
     assert_non_null(strstr(f.text, "did not answer"));
-    dhtcalls_free(d);
+    dht_dialer_free(d);
 }
 
 static void many_failing_names_cost_little_more_than_one(void **state)
 {
-    static const struct redial_pace pace = {1000, 1800000, 3};
+    static const struct dht_redial_pace pace = {1000, 1800000, 3};
 
     (void)state;
     for (unsigned names = 1; names <= 12; names++) {
-        struct redial r = {0};
+        struct dht_redial r = {0};
         unsigned calls = 0; /* on the second day */
 
         while (r.rest_until_ms < 2 * DAY_MS) {
             calls += r.rest_until_ms >= DAY_MS ? names : 0;
-            redial_rest(&r, &pace, names - 1, r.rest_until_ms);
+            dht_redial_rest(&r, &pace, names - 1, r.rest_until_ms);
         }
         assert_in_range(calls, 48 - names, 48 + names);
     }
@@ -503,15 +503,15 @@ static void many_failing_names_cost_little_more_than_one(void **state)
 
 static void an_outage_causes_no_long_rest(void **state)
 {
-    static const struct redial_pace pace = {1000, 1800000, 3};
+    static const struct dht_redial_pace pace = {1000, 1800000, 3};
     struct tunnel_result result = {.failure = TUNNEL_DHT_SILENT};
-    struct redial r = {0};
+    struct dht_redial r = {0};
 
     (void)state;
     for (int64_t now = 0; now < DAY_MS + 120000; now = r.rest_until_ms) {
         result.failure = now < DAY_MS ? TUNNEL_DHT_SILENT : TUNNEL_NO_RECORD;
-        redial_rest(&r, &pace, 0, now);
-        redial_limit_offline(&r, &result, now);
+        dht_redial_rest(&r, &pace, 0, now);
+        dht_redial_limit_offline(&r, &result, now);
         assert_in_range(r.rest_until_ms - now, 0, 45000);
     }
 }

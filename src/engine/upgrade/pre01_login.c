@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "engine/core/session/passform.h"
+#include "engine/core/session/password_normalize.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/login.h"
 #include "engine/core/state/task.h"
@@ -120,7 +120,7 @@ static void on_reached(void *arg, int code, const char *text, json_t *result)
     if (!task_resume(&f->task, 0, NULL)) {
         return;
     }
-    if (may_claim(f) && !passform_has_words(f->task.command->secret)) {
+    if (may_claim(f) && !password_has_words(f->task.command->secret)) {
         session_call_to(c->session, f->pin, "upgrade.claim",
                         json_pack("{s:s}", "user", f->task.command->user),
                         on_probed, f);

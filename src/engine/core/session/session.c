@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "crypto/random.h"
-#include "engine/core/session/absence.h"
-#include "engine/core/session/dhtcalls.h"
+#include "engine/core/session/tracker_offline_text.h"
+#include "engine/core/session/dht_dialer.h"
 #include "engine/core/session/session_internal.h"
 #include "engine/core/session/uplink_internal.h"
 #include "engine/local/profile/identity.h"
@@ -228,7 +228,7 @@ static void look_again(struct session *s)
         follow_cluster(s, s->list.places[i].uplink);
     }
     session_dht_look(s);
-    absence_update(&s->list);
+    tracker_offline_update(&s->list);
     s->ops->on_state(s->arg);
     greet(s);
     pass_calls(s);
@@ -757,7 +757,7 @@ void session_moved(struct session *s)
 {
     size_t i;
 
-    dhtcalls_renew(s->dht);
+    dht_dialer_renew(s->dht);
     for (i = 0; i < s->list.count; i++) {
         uplink_moved(s->list.places[i].uplink);
     }
@@ -794,7 +794,7 @@ struct session *session_new(const struct session_setup *setup)
     s->from = setup->from;
     s->call_ms =
         setup->call_ms > 0 ? setup->call_ms : timeout_ms(TIMEOUT_TRACKER);
-    s->dht = dhtcalls_new(s->loop, s->profile, on_waited, s);
+    s->dht = dht_dialer_new(s->loop, s->profile, on_waited, s);
     s->ping = timer_new(s->loop, on_ping, s);
     s->home = timer_new(s->loop, on_waited, s);
     s->patience = timer_new(s->loop, on_waited, s);
@@ -827,7 +827,7 @@ void session_start(struct session *s)
     for (i = 0; i < s->list.count; i++) {
         uplink_start(s->list.places[i].uplink);
     }
-    absence_update(&s->list);
+    tracker_offline_update(&s->list);
 }
 
 void session_stop(struct session *s)
@@ -864,7 +864,7 @@ void session_free(struct session *s)
     uplink_free(s->gate);
     uplink_free(s->lobby);
     uplink_free(s->guest);
-    dhtcalls_free(s->dht);
+    dht_dialer_free(s->dht);
     timer_free(s->tidy);
     timer_free(s->patience);
     timer_free(s->ping);

@@ -157,10 +157,12 @@ const char *session_address_at(const struct session *s, const char *pin);
 const char *session_host_at(const struct session *s, const char *pin);
 const char *session_pin_of(const struct session *s, const char *host);
 int64_t session_time(const struct session *s, const char *pin); /* its clock */
-/* Why it is away, as in absence.h; or NULL. Borrowed until the loop runs on. */
+/* Why it is away, as in tracker_offline_text.h; or NULL. Borrowed until the
+ * loop runs on. */
 const char *session_absence(const struct session *s, const char *pin);
 
-/* absence_seconds_at() and absence_summary(). The first allows a NULL `s`. */
+/* tracker_offline_seconds_at() and tracker_offline_summary(). The first allows
+ * a NULL `s`. */
 int64_t session_absent_seconds(const struct session *s, const char *pin);
 char *session_absence_summary(const struct session *s, const char *pin);
 /* Why it does not let the account in, or NULL. */

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "engine/core/session/dhtcalls.h"
+#include "engine/core/session/dht_dialer.h"
 #include "engine/core/session/session_internal.h"
 #include "engine/core/session/uplink_internal.h"
 #include "net/dial.h"
@@ -24,7 +24,7 @@ void session_dht_look(struct session *s)
 void session_dht_set(struct session *s, const char *setting,
                      void (*on_first_use)(void *arg), void *arg)
 {
-    dhtcalls_set(s->dht, setting, on_first_use, arg);
+    dht_dialer_set(s->dht, setting, on_first_use, arg);
 }
 
 static bool is_listed(const struct session *s, const char *pin)
@@ -47,10 +47,10 @@ bool session_dht_take(struct session *s, const struct contact *c)
         return false;
     }
     hex_encode(c->pin, sizeof c->pin, pin);
-    if (dhtcalls_add(s->dht, pin, c->host, c->has_half_pin)) {
+    if (dht_dialer_add(s->dht, pin, c->host, c->has_half_pin)) {
         if (is_listed(s, pin) && session_is_in_at(s, pin)) {
-            dhtcalls_add(s->dht, pin, c->host, true);
-            dhtcalls_keep(s->dht, pin);
+            dht_dialer_add(s->dht, pin, c->host, true);
+            dht_dialer_keep(s->dht, pin);
         }
         session_dht_look(s);
     }
@@ -68,7 +68,7 @@ char *session_dht_line(const struct session *s, const char *pin,
     if (pin == NULL || hex_decode(pin, whole, sizeof whole) < 0) {
         return NULL;
     }
-    name = name != NULL ? name : dhtcalls_name(s->dht, pin);
+    name = name != NULL ? name : dht_dialer_name(s->dht, pin);
     if (name == NULL) {
         return NULL;
     }
@@ -85,7 +85,7 @@ char *session_dht_line(const struct session *s, const char *pin,
 
 void session_dht_retire(struct session *s, const char *pin)
 {
-    dhtcalls_retire(s->dht, pin);
+    dht_dialer_retire(s->dht, pin);
 }
 
 bool session_dht_is_own(const struct session *s, const char *pin)
@@ -103,20 +103,20 @@ bool session_dht_is_own(const struct session *s, const char *pin)
 
 bool session_dht_take_first_use(struct session *s, const char *pin)
 {
-    return !session_dht_is_own(s, pin) && dhtcalls_take_first_use(s->dht);
+    return !session_dht_is_own(s, pin) && dht_dialer_take_first_use(s->dht);
 }
 
 void session_dht_add(struct session *s, const char *pin, const char *name)
 {
-    dhtcalls_add(s->dht, pin, name, true);
+    dht_dialer_add(s->dht, pin, name, true);
     session_dht_look(s);
 }
 
 bool session_dht_expect(struct session *s, const char *pin, const char *name)
 {
-    dhtcalls_add(s->dht, pin, name, true);
-    dhtcalls_renew(s->dht);
-    dhtcalls_hurry(s->dht, pin, false);
+    dht_dialer_add(s->dht, pin, name, true);
+    dht_dialer_renew(s->dht);
+    dht_dialer_hurry(s->dht, pin, false);
     for (size_t i = 0; i < s->list.count; i++) {
         struct uplink *u = s->list.places[i].uplink;
 
@@ -129,19 +129,19 @@ bool session_dht_expect(struct session *s, const char *pin, const char *name)
 
 void session_dht_keep(struct session *s, const char *pin)
 {
-    dhtcalls_keep(s->dht, pin);
+    dht_dialer_keep(s->dht, pin);
 }
 
 void session_dht_hurry(struct session *s, bool is_forced)
 {
     if (is_forced) {
-        dhtcalls_renew(s->dht);
+        dht_dialer_renew(s->dht);
     }
     for (size_t i = 0; i < s->list.count; i++) {
         const struct uplink *u = s->list.places[i].uplink;
 
         if (u->dht.has_failed) {
-            dhtcalls_hurry(s->dht, uplink_dht_pin(u), is_forced);
+            dht_dialer_hurry(s->dht, uplink_dht_pin(u), is_forced);
         }
     }
     session_dht_look(s);
@@ -149,23 +149,24 @@ void session_dht_hurry(struct session *s, bool is_forced)
 
 void session_dht_restart(struct session *s, const char *pin)
 {
-    dhtcalls_restart(s->dht, pin);
+    dht_dialer_restart(s->dht, pin);
     session_dht_look(s);
 }
 
 const char *session_dht_name(const struct session *s, const char *pin)
 {
-    return dhtcalls_is_retired(s->dht, pin) ? NULL : dhtcalls_name(s->dht, pin);
+    return dht_dialer_is_retired(s->dht, pin) ? NULL
+                                              : dht_dialer_name(s->dht, pin);
 }
 
 const char *session_dht_step(const struct session *s, const char *pin)
 {
-    return dhtcalls_step(s->dht, pin);
+    return dht_dialer_step(s->dht, pin);
 }
 
 const char *session_dht_failure(const struct session *s, const char *pin)
 {
-    return dhtcalls_failure(s->dht, pin);
+    return dht_dialer_failure(s->dht, pin);
 }
 
 const char *session_dht_name_at(const struct session *s, const char *far_end)
@@ -183,10 +184,11 @@ const char *session_dht_name_at(const struct session *s, const char *far_end)
 
 bool session_dht_is_allowed(const struct session *s, const char *pin)
 {
-    return dhtcalls_is_on(s->dht) && session_dht_name(s, pin) != NULL;
+    return dht_dialer_is_on(s->dht) && session_dht_name(s, pin) != NULL;
 }
 
 struct tunnel *session_dht_use_tunnel(struct session *s, const char *pin)
 {
-    return session_dht_is_allowed(s, pin) ? dhtcalls_use_tunnel(s->dht) : NULL;
+    return session_dht_is_allowed(s, pin) ? dht_dialer_use_tunnel(s->dht)
+                                          : NULL;
 }

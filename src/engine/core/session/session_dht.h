@@ -19,7 +19,7 @@
 struct session;
 struct tunnel;
 
-/* Before session_start(); as dhtcalls_set(). Without it no name is called. */
+/* Before session_start(); as dht_dialer_set(). Without it no name is called. */
 void session_dht_set(struct session *s, const char *setting,
                      void (*on_first_use)(void *arg), void *arg);
 
@@ -29,13 +29,13 @@ void session_dht_set(struct session *s, const char *setting,
 char *session_dht_line(const struct session *s, const char *pin,
                        const char *addresses, const char *name);
 
-/* As dhtcalls_retire(). */
+/* As dht_dialer_retire(). */
 void session_dht_retire(struct session *s, const char *pin);
 
 /* Does that tracker run on this computer? */
 bool session_dht_is_own(const struct session *s, const char *pin);
 
-/* As dhtcalls_take_first_use(), if that tracker is on another computer. */
+/* As dht_dialer_take_first_use(), if that tracker is on another computer. */
 bool session_dht_take_first_use(struct session *s, const char *pin);
 
 /* A line has this name. */
@@ -48,16 +48,16 @@ bool session_dht_expect(struct session *s, const char *pin, const char *name);
 /* Have the name at the next start, also without a login. */
 void session_dht_keep(struct session *s, const char *pin);
 
-/* Somebody wants the trackers now; as dhtcalls_hurry(). */
+/* Somebody wants the trackers now; as dht_dialer_hurry(). */
 void session_dht_hurry(struct session *s, bool is_forced);
 
-/* As dhtcalls_restart(). */
+/* As dht_dialer_restart(). */
 void session_dht_restart(struct session *s, const char *pin);
 
 /* That tracker's name; NULL if it has none, or a retired one. */
 const char *session_dht_name(const struct session *s, const char *pin);
 
-/* As in dhtcalls.h; each may be NULL. */
+/* As in dht_dialer.h; each may be NULL. */
 const char *session_dht_step(const struct session *s, const char *pin);
 const char *session_dht_failure(const struct session *s, const char *pin);
 
@@ -67,7 +67,7 @@ const char *session_dht_name_at(const struct session *s, const char *far_end);
 /* May the groups of this tracker use the DHT? It needs a name, and net.dht. */
 bool session_dht_is_allowed(const struct session *s, const char *pin);
 
-/* As dhtcalls_use_tunnel(); NULL if that is not allowed. Cancel its calls
+/* As dht_dialer_use_tunnel(); NULL if that is not allowed. Cancel its calls
  * before session_free(). */
 struct tunnel *session_dht_use_tunnel(struct session *s, const char *pin);
 

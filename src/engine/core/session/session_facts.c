@@ -2,7 +2,7 @@
 #include "config.h"
 
 #include "engine/core/session/session_internal.h"
-#include "engine/core/session/absence.h"
+#include "engine/core/session/tracker_offline_text.h"
 
 size_t session_count(const struct session *s)
 {
@@ -118,12 +118,12 @@ const char *session_refusal_at(const struct session *s, const char *pin)
 
 int64_t session_absent_seconds(const struct session *s, const char *pin)
 {
-    return s != NULL ? absence_seconds_at(&s->list, pin) : -1;
+    return s != NULL ? tracker_offline_seconds_at(&s->list, pin) : -1;
 }
 
 char *session_absence_summary(const struct session *s, const char *pin)
 {
-    return absence_summary(&s->list, pin);
+    return tracker_offline_summary(&s->list, pin);
 }
 
 const char *session_absence(const struct session *s, const char *pin)

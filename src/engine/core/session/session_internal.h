@@ -15,7 +15,7 @@ struct session {
     int64_t call_ms;
     const char *from;
     struct uplinks list;
-    struct dhtcalls *dht;
+    struct dht_dialer *dht;
     bool is_chosen; /* the primary was, by the user */
     bool is_started;
     bool is_stopped;

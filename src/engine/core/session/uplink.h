@@ -153,7 +153,7 @@ bool uplink_lacks(const struct uplink *u, enum ability ability);
 const char *uplink_version(const struct uplink *u); /* or NULL */
 const char *uplink_problem(const struct uplink *u); /* or NULL */
 int uplink_problem_code(const struct uplink *u);
-/* Of its tracker, by absence.h; each may be NULL. */
+/* Of its tracker, by tracker_offline_text.h; each may be NULL. */
 const char *uplink_absence(const struct uplink *u);
 const char *uplink_owner(const struct uplink *u);
 const char *uplink_refusal(const struct uplink *u); /* or NULL */

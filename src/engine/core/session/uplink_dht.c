@@ -10,7 +10,7 @@
 
 #include <unistd.h>
 
-#include "engine/core/session/dhtcalls.h"
+#include "engine/core/session/dht_dialer.h"
 #include "engine/core/session/uplinks.h"
 #include "net/conn.h"
 #include "net/dial.h"
@@ -57,7 +57,7 @@ static bool is_to_call(const struct uplink *u)
 
     return state != UPLINK_IDLE && state != UPLINK_ENDED &&
            state != UPLINK_GREETING && uplink_dht_caller(u) == u &&
-           dhtcalls_is_on(u->dht.calls);
+           dht_dialer_is_on(u->dht.calls);
 }
 
 void uplink_dht_look(struct uplink *u)
@@ -66,14 +66,14 @@ void uplink_dht_look(struct uplink *u)
     int64_t rest;
 
     if (d->calls != NULL && uplink_dht_pin(u)[0] != '\0') {
-        dhtcalls_add(d->calls, uplink_dht_pin(u), u->tracker.host, false);
+        dht_dialer_add(d->calls, uplink_dht_pin(u), u->tracker.host, false);
     }
     /* After a stream the next one waits for the uplink's own pause. */
     if (d->dial != NULL || !is_to_call(u) ||
         (d->is_used && u->state.now != UPLINK_DIALING)) {
         return;
     }
-    rest = dhtcalls_rest_ms(d->calls, uplink_dht_pin(u));
+    rest = dht_dialer_rest_ms(d->calls, uplink_dht_pin(u));
     if (d->has_failed) {
         timer_start(d->due, rest);
     } else if (!timer_is_running(d->due)) {
@@ -118,7 +118,7 @@ static void on_wait_over(void *arg)
     }
 }
 
-void uplink_dht_open(struct uplink *u, struct dhtcalls *calls,
+void uplink_dht_open(struct uplink *u, struct dht_dialer *calls,
                      const struct uplinks *list)
 {
     u->dht.calls = calls;
@@ -202,8 +202,8 @@ void uplink_dht_ready(struct uplink *u)
             uplink_dht_stop(l->places[i].uplink);
         }
     }
-    dhtcalls_reached(u->dht.calls, u->known);
+    dht_dialer_reached(u->dht.calls, u->known);
     if (u->logged_in) {
-        dhtcalls_keep(u->dht.calls, u->known);
+        dht_dialer_keep(u->dht.calls, u->known);
     }
 }

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "engine/core/session/dhtcalls.h"
+#include "engine/core/session/dht_dialer.h"
 #include "engine/core/session/uplinks.h"
 #include "engine/local/profile/profile.h"
 #include "net/conn.h"
@@ -189,7 +189,7 @@ const char *uplink_dht_pin(const struct uplink *u)
 bool uplink_dht_has_pin(const struct uplink *u, const char *pin)
 {
     return pin[0] != '\0' &&
-           strncmp(uplink_dht_pin(u), pin, DHTCALLS_PIN_DIGITS) == 0;
+           strncmp(uplink_dht_pin(u), pin, DHT_DIALER_PIN_DIGITS) == 0;
 }
 
 const char *uplink_dht_name(const struct uplink *u)
@@ -197,7 +197,7 @@ const char *uplink_dht_name(const struct uplink *u)
     const char *pin = uplink_dht_pin(u);
 
     return u->dht.calls != NULL && pin[0] != '\0'
-               ? dhtcalls_name(u->dht.calls, pin)
+               ? dht_dialer_name(u->dht.calls, pin)
                : NULL;
 }
 
@@ -210,7 +210,7 @@ const struct uplink *uplink_dht_caller(const struct uplink *u)
     const struct uplink *caller = u->key != NULL ? u : NULL;
 
     if (uplink_is_ready(u) || uplink_dht_name(u) == NULL ||
-        dhtcalls_is_retired(u->dht.calls, uplink_dht_pin(u))) {
+        dht_dialer_is_retired(u->dht.calls, uplink_dht_pin(u))) {
         return NULL;
     }
     for (size_t i = 0; i < l->count; i++) {
@@ -234,7 +234,7 @@ bool uplink_dht_may_answer(const struct uplink *u)
     const struct uplink *caller = uplink_dht_caller(u);
 
     return caller != NULL && !caller->dht.has_failed &&
-           dhtcalls_is_on(u->dht.calls);
+           dht_dialer_is_on(u->dht.calls);
 }
 
 bool uplink_dht_is_awaited(const struct uplink *u)
@@ -249,6 +249,6 @@ bool uplink_dht_is_awaited(const struct uplink *u)
 const char *uplink_dht_failure(const struct uplink *u)
 {
     return uplink_dht_caller(u) != NULL
-               ? dhtcalls_failure(u->dht.calls, uplink_dht_pin(u))
+               ? dht_dialer_failure(u->dht.calls, uplink_dht_pin(u))
                : NULL;
 }

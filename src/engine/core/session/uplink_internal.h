@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* uplink_internal: an uplink laid open to its own files: uplink.c acts,
  * uplink_timing.c says when, uplink_dht.c calls the tracker's name, and
- * uplink_facts.c and absence.c answer questions.
+ * uplink_facts.c and tracker_offline_text.c answer questions.
  */
 #ifndef P2P_ENGINE_UPLINK_INTERNAL_H
 #define P2P_ENGINE_UPLINK_INTERNAL_H
@@ -44,7 +44,7 @@ struct uplink_call {
 };
 TAILQ_HEAD(call_list, uplink_call);
 
-/* Of absence.c; the same in all uplinks with one pin. */
+/* Of tracker_offline_text.c; the same in all uplinks with one pin. */
 struct uplink_away {
     char pin[2 * CONTACT_PIN_SIZE + 1]; /* whose row was read, or "" */
     char owner[TEXT_NAME_MAX + 1];      /* or "" */
@@ -68,7 +68,7 @@ struct uplink_silence {
 };
 
 struct uplink_dht {
-    struct dhtcalls *calls;     /* NULL: it has no session, and calls no name */
+    struct dht_dialer *calls;   /* NULL: it has no session, and calls no name */
     const struct uplinks *list; /* of that session */
     struct timer *due;          /* runs until the name is dialled */
     struct timer *wait;         /* runs while commands wait for it */
@@ -138,7 +138,7 @@ void uplink_recall_pin(struct uplink *u);
 void uplink_remember_pin(struct uplink *u);
 
 /* Of uplink_dht.c; session_dht.h has the rules. */
-void uplink_dht_open(struct uplink *u, struct dhtcalls *calls,
+void uplink_dht_open(struct uplink *u, struct dht_dialer *calls,
                      const struct uplinks *list);
 void uplink_dht_start(struct uplink *u);
 void uplink_dht_look(struct uplink *u); /* see that the name gets dialled */

@@ -9,7 +9,7 @@
 
 #include "crypto/cert.h"
 #include "crypto/random.h"
-#include "engine/core/session/passform.h"
+#include "engine/core/session/password_normalize.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/login_seed.h"
@@ -37,8 +37,8 @@ static void login_free(void *arg)
     identity_free(l->next);
     json_decref(l->salts);
     free(l->user);
-    passform_close(&l->typed);
-    passform_close(&l->names);
+    password_forms_close(&l->typed);
+    password_forms_close(&l->names);
     mem_free_secret(l->fresh);
     mem_wipe(l, sizeof *l);
     free(l);
@@ -205,7 +205,7 @@ static void choose_source(struct login *l)
     }
     memcpy(l->source, best->pin, sizeof l->source);
     mem_set_string(&l->user, best->card.name);
-    passform_close(&l->names);
+    password_forms_close(&l->names);
     l->found = *best;
     go_on(l);
 }
@@ -864,9 +864,9 @@ static struct login *login_new(const struct command *command, const char *fresh,
     struct login *l = mem_calloc(1, sizeof *l);
 
     l->user = mem_strdup(command->user);
-    passform_list(command->secret, &l->typed);
-    passform_list(command->user, &l->names);
-    l->fresh = passform_usual(fresh);
+    password_forms_list(command->secret, &l->typed);
+    password_forms_list(command->user, &l->names);
+    l->fresh = password_normalize(fresh);
     l->request = command->request;
     l->bits = command->options;
     l->cb = cb;
@@ -969,7 +969,7 @@ void login_unlock(struct core *c, const char *password, login_unlock_cb cb,
                                        fetch,     check_own,     NULL};
     struct login *l = mem_calloc(1, sizeof *l);
 
-    passform_list(password, &l->typed);
+    password_forms_list(password, &l->typed);
     l->unlock_cb = cb;
     l->arg = arg;
     enqueue(c, l, steps);

@@ -5,7 +5,7 @@
 #ifndef P2P_ENGINE_LOGIN_SEED_H
 #define P2P_ENGINE_LOGIN_SEED_H
 
-#include "engine/core/session/passform.h"
+#include "engine/core/session/password_normalize.h"
 #include "engine/local/profile/identity.h"
 
 struct core;
@@ -25,10 +25,10 @@ struct login {
                       const struct key *master);
     void *arg;
     char *user;
-    struct passforms typed;
-    struct passforms names; /* of a typed user: the salt has its bytes */
-    size_t form, name_form; /* those that are tried */
-    char *fresh;            /* what the seed is put under */
+    struct password_forms typed;
+    struct password_forms names; /* of a typed user: the salt has its bytes */
+    size_t form, name_form;      /* those that are tried */
+    char *fresh;                 /* what the seed is put under */
     int64_t bits;
     bool may_enter;   /* when the name is taken */
     bool may_recover; /* from an escrow, when the tracker refuses five words */

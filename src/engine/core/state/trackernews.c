@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/session/absence.h"
+#include "engine/core/session/tracker_offline_text.h"
 #include "engine/core/session/session.h"
 #include "engine/core/session/session_dht.h"
 #include "engine/core/session/trackertext.h"
@@ -120,7 +120,7 @@ static void tell_loss(const struct trackernews *n, const struct uplink *u)
 
 static bool tell_advice(struct core *c, const struct uplink *u)
 {
-    char *advice = absence_advice(u);
+    char *advice = tracker_offline_advice(u);
 
     if (advice == NULL) {
         return false;

@@ -9,7 +9,7 @@
 #include <strings.h>
 
 #include "crypto/random.h"
-#include "engine/core/session/passform.h"
+#include "engine/core/session/password_normalize.h"
 #include "engine/core/session/session.h"
 #include "engine/core/session/trackertext.h"
 #include "engine/core/state/login.h"
@@ -221,7 +221,7 @@ static void on_done(void *arg, int code, const char *text, struct rows *fields)
     struct account_answer *a = arg;
 
     if (a->task.command->secret != NULL &&
-        passform_has_words(a->task.command->secret) &&
+        password_has_words(a->task.command->secret) &&
         trackertext_asks_upgrade(text)) {
         text = _("The tracker asks for a password from before version 0.1. "
                  "Your five words are none, and were not sent.");
@@ -287,7 +287,7 @@ static void enter(struct core *c, const struct command *command)
 
 static void login_with_note(struct core *c, const struct command *command)
 {
-    char *typed = passform_unpunctuated(command->secret), words[WORDS_SIZE];
+    char *typed = password_unpunctuated(command->secret), words[WORDS_SIZE];
     size_t size = strlen(typed);
 
     if (words_read(typed, words)) {

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "engine/core/session/absence.h"
+#include "engine/core/session/tracker_offline_text.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/task.h"
 #include "engine/front/recovery/namelist.h"
@@ -250,8 +250,8 @@ static int silent_days(const struct session *s, const char *pin)
         const struct uplink *u = session_uplink(s, n);
 
         if (text_equal(uplink_known_pin(u), pin) &&
-            (least < 0 || absence_seconds(u) < least)) {
-            least = absence_seconds(u);
+            (least < 0 || tracker_offline_seconds(u) < least)) {
+            least = tracker_offline_seconds(u);
         }
     }
     return (int)(least / DAY);

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "engine/core/session/redial.h"
+#include "engine/core/session/dht_redial.h"
 #include "engine/core/session/session.h"
 #include "engine/core/session/session_dht.h"
 #include "engine/core/state/core.h"
@@ -33,7 +33,7 @@ enum {
     HURRY_EVERY_S = 3 * 3600,
 };
 
-static const struct redial_pace pace = {
+static const struct dht_redial_pace pace = {
     .min_ms = 5000, .max_ms = 3600000, .share = 1};
 
 /* A member's name is never shown or resolved, so it is the whole secret. */
@@ -42,7 +42,7 @@ static const uint8_t no_pin[TUNNEL_HALF_PIN];
 struct dht_callee {
     struct trackerless_dht *owner;
     char key[PUBKEY_SIZE];
-    struct redial redial;
+    struct dht_redial redial;
     struct tunnel_call *call; /* or NULL */
     int64_t called_ms;
     int64_t talk_ms;         /* when the talk with it began; 0: there is none */
@@ -223,11 +223,12 @@ static void on_called(void *arg, const struct tunnel_result *result)
     t->call = NULL;
     t->is_asked |= result->failure != TUNNEL_DHT_SILENT &&
                    result->failure != TUNNEL_NO_HELPER;
-    redial_rest(&t->redial, &pace, count_other_failing(t), now_of(t->owner));
+    dht_redial_rest(&t->redial, &pace, count_other_failing(t),
+                    now_of(t->owner));
     if (result->failure == TUNNEL_OK) {
         t->owner->take_stream(l, result->fd, result->address, t->key);
     } else {
-        (void)redial_count(&t->redial, result);
+        (void)dht_redial_count(&t->redial, result);
     }
     timer_start(l->review, 0);
 }
@@ -244,12 +245,12 @@ static void call_if_due(struct dht_callee *t, const struct group *g,
     if (t->hurry != NULL &&
         t->redial.rest_until_ms - now_of(d) > HEAD_START_MS &&
         ratelimit_take(t->hurry, 1, now_of(d))) {
-        redial_hurry(&t->redial, wall);
+        dht_redial_hurry(&t->redial, wall);
     }
     if (t->call != NULL || waits_until(d, t->redial.rest_until_ms)) {
         return;
     }
-    tried = redial_newer_than(&t->redial, wall);
+    tried = dht_redial_newer_than(&t->redial, wall);
     t->called_ms = now_of(d);
     t->call = tunnel_call(tunnel_for(d, g), name, no_pin,
                           MAX(tried, wall - TUNNEL_FRESH_S), &caller, t);
@@ -280,7 +281,7 @@ static struct lan_line *find_talk(const struct lan *l,
 static void follow_talk(struct dht_callee *t, const struct lan_line *k)
 {
     if (t->talk_ms != 0 && now_of(t->owner) - t->talk_ms >= LAN_LASTING_MS) {
-        t->redial = (struct redial){0};
+        t->redial = (struct dht_redial){0};
     }
     t->talk_ms = k != NULL && k->neighbour != NULL ? k->begun_ms : 0;
     if (t->talk_ms != 0) {

@@ -12,7 +12,7 @@
 
 #include "crypto/sha256.h"
 #include "engine/core/diary/updatenews.h"
-#include "engine/core/session/absence.h"
+#include "engine/core/session/tracker_offline_text.h"
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -713,7 +713,7 @@ char *pending_store_awaits(const struct pending *o, const char *why)
         const struct uplink *u = session_uplink(s, i);
 
         if (u != NULL && text_equal(uplink_known_pin(u), r.pin)) {
-            advice = absence_advice(u);
+            advice = tracker_offline_advice(u);
         }
     }
     text = mem_printf(_("%s; the download is kept, and begins when the tracker "

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* redial: when and how a name in the DHT is called again after a failure.
+/* dht_redial: the backoff for dialling a DHT name again after a failure.
  *
  * A whole attempt costs about 160 kB, and behind a strict router one of the few
  * searches of an hour. So one record is tried only twice. Later attempts just
@@ -9,21 +9,21 @@
  * That is multiplied by the number of failing names, so that many cost as much
  * as one. No I/O, no clock.
  */
-#ifndef P2P_ENGINE_REDIAL_H
-#define P2P_ENGINE_REDIAL_H
+#ifndef P2P_ENGINE_DHT_REDIAL_H
+#define P2P_ENGINE_DHT_REDIAL_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
 struct tunnel_result;
 
-struct redial_pace {
+struct dht_redial_pace {
     int64_t min_ms, max_ms; /* of a rest, while only one name fails */
     int share;              /* the divisor of the time that it has failed */
 };
 
 /* All zero: nothing has failed. */
-struct redial {
+struct dht_redial {
     bool has_failed;
     bool was_offline; /* in the last attempt */
     int64_t failing_ms, rest_until_ms;
@@ -33,26 +33,27 @@ struct redial {
 };
 
 /* `others`: how many other names are failing. */
-void redial_rest(struct redial *r, const struct redial_pace *pace,
-                 unsigned others, int64_t now_ms);
+void dht_redial_rest(struct dht_redial *r, const struct dht_redial_pace *pace,
+                     unsigned others, int64_t now_ms);
 
 /* Count a failed attempt against its record. False if it only found that there
  * is no newer one, so that the earlier failure still holds. */
-bool redial_count(struct redial *r, const struct tunnel_result *result);
+bool dht_redial_count(struct dht_redial *r, const struct tunnel_result *result);
 
-/* After redial_rest(). An attempt that did not reach the DHT cost nobody
+/* After dht_redial_rest(). An attempt that did not reach the DHT cost nobody
  * anything, so its rest is short. Once one does, the rests begin anew. */
-void redial_limit_offline(struct redial *r, const struct tunnel_result *result,
-                          int64_t now_ms);
+void dht_redial_limit_offline(struct dht_redial *r,
+                              const struct tunnel_result *result,
+                              int64_t now_ms);
 
 /* The same record may work now: try it once more. */
-void redial_renew(struct redial *r);
+void dht_redial_renew(struct dht_redial *r);
 
 /* Somebody waits: end the rest, and renew a fresh record if it needs no search.
  */
-void redial_hurry(struct redial *r, int64_t wall);
+void dht_redial_hurry(struct dht_redial *r, int64_t wall);
 
 /* For tunnel_call(); `wall` is in seconds since 1970. */
-int64_t redial_newer_than(const struct redial *r, int64_t wall);
+int64_t dht_redial_newer_than(const struct dht_redial *r, int64_t wall);
 
-#endif /* P2P_ENGINE_REDIAL_H */
+#endif /* P2P_ENGINE_DHT_REDIAL_H */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/core/session/passform.h"
+#include "engine/core/session/password_normalize.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -55,7 +55,7 @@ static char *first_line(const char *given)
                        more != NULL ? (size_t)(more - given) : strlen(given));
 }
 
-char *passform_usual(const char *given)
+char *password_normalize(const char *given)
 {
     const char *end;
     char *line, *usual;
@@ -87,11 +87,11 @@ static size_t separator_length(const char *text)
     return ispunct((unsigned char)*text) || isspace((unsigned char)*text);
 }
 
-char *passform_unpunctuated(const char *given)
+char *password_unpunctuated(const char *given)
 {
     const char *more = strstr(given, COMMAND_ALL_LINES);
-    char *text =
-        passform_usual(more != NULL ? more + strlen(COMMAND_ALL_LINES) : given);
+    char *text = password_normalize(
+        more != NULL ? more + strlen(COMMAND_ALL_LINES) : given);
 
     for (char *at = text; *at != '\0'; at++) {
         memset(at, ' ', separator_length(at));
@@ -99,9 +99,9 @@ char *passform_unpunctuated(const char *given)
     return text;
 }
 
-bool passform_has_words(const char *given)
+bool password_has_words(const char *given)
 {
-    char *text = passform_unpunctuated(given), *rest = NULL;
+    char *text = password_unpunctuated(given), *rest = NULL;
     char probe[WORDS_SIZE + 1], words[WORDS_SIZE];
     const size_t size = strlen(text);
     int count = words_read(text, words) ? WORDS_COUNT : 0;
@@ -120,7 +120,7 @@ bool passform_has_words(const char *given)
 }
 
 /* Takes `form`. */
-static void add(struct passforms *p, char *form)
+static void add(struct password_forms *p, char *form)
 {
     bool is_new = p->count == 0 || strlen(form) <= PASSWORD_MAX;
 
@@ -135,9 +135,10 @@ static void add(struct passforms *p, char *form)
 }
 
 /* The five words, if only punctuation or line breaks hide them. */
-static void add_words(struct passforms *p, const char *given, const char *usual)
+static void add_words(struct password_forms *p, const char *given,
+                      const char *usual)
 {
-    char *text = passform_unpunctuated(given), words[WORDS_SIZE];
+    char *text = password_unpunctuated(given), words[WORDS_SIZE];
 
     if (!words_read(usual, words) && words_read(text, words)) {
         add(p, mem_strdup(words));
@@ -146,7 +147,7 @@ static void add_words(struct passforms *p, const char *given, const char *usual)
     mem_free_secret(text);
 }
 
-void passform_list(const char *given, struct passforms *out)
+void password_forms_list(const char *given, struct password_forms *out)
 {
     const char *end;
     char *line, *usual;
@@ -157,7 +158,7 @@ void passform_list(const char *given, struct passforms *out)
     }
     line = first_line(given);
     end = end_of_utf16(line);
-    usual = passform_usual(line);
+    usual = password_normalize(line);
     if (strcmp(line, given) != 0) { /* a tracker could guess a few of them */
         add_words(out, given, usual);
     }
@@ -170,7 +171,7 @@ void passform_list(const char *given, struct passforms *out)
     mem_free_secret(line);
 }
 
-void passform_close(struct passforms *p)
+void password_forms_close(struct password_forms *p)
 {
     while (p->count > 0) {
         mem_free_secret(p->forms[--p->count]);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/core/session/dhtcalls.h"
+#include "engine/core/session/dht_dialer.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,7 +9,7 @@
 #include <strings.h>
 #include <sys/queue.h>
 
-#include "engine/core/session/redial.h"
+#include "engine/core/session/dht_redial.h"
 #include "engine/local/index/jsonrow.h"
 #include "engine/local/profile/profile.h"
 #include "net/dial.h"
@@ -29,20 +29,20 @@
 
 struct callee {
     LIST_ENTRY(callee) link;
-    struct dhtcalls *calls;
-    char pin[DHTCALLS_PIN_DIGITS + 1];
-    char names[DHTCALLS_NAMES][TUNNEL_NAME_SIZE]; /* the first is dialled */
+    struct dht_dialer *calls;
+    char pin[DHT_DIALER_PIN_DIGITS + 1];
+    char names[DHT_DIALER_NAMES][TUNNEL_NAME_SIZE]; /* the first is dialled */
     size_t count;
     char stored[TUNNEL_NAME_SIZE]; /* in the profile, or "" */
     bool is_retired;
     const char *step;
     char failure[ERR_TEXT_MAX];    /* or "" */
     enum tunnel_failure explained; /* by `failure` */
-    struct redial redial;
+    struct dht_redial redial;
     struct ratelimit hurries;
 };
 
-struct dhtcall {
+struct dht_dial {
     struct callee *callee;
     char name[TUNNEL_NAME_SIZE];
     struct tunnel_call *call;
@@ -50,7 +50,7 @@ struct dhtcall {
     void *arg;
 };
 
-struct dhtcalls {
+struct dht_dialer {
     struct loop *loop;
     struct profile *profile;
     struct tunnel *tunnel; /* NULL: net.dht is off */
@@ -69,8 +69,8 @@ static void forget_failures(struct callee *t)
 {
     t->step = NULL;
     t->failure[0] = '\0';
-    t->redial = (struct redial){0};
-    ratelimit_init(&t->hurries, 1.0 / 3600, DHTCALLS_HURRIES,
+    t->redial = (struct dht_redial){0};
+    ratelimit_init(&t->hurries, 1.0 / 3600, DHT_DIALER_HURRIES,
                    loop_now_ms(t->calls->loop));
 }
 
@@ -90,13 +90,13 @@ static void load(struct callee *t)
     json_decref(row);
 }
 
-static struct callee *callee_of(struct dhtcalls *d, const char *pin)
+static struct callee *callee_of(struct dht_dialer *d, const char *pin)
 {
     struct callee *t;
 
     LIST_FOREACH(t, &d->callees, link)
     {
-        if (strncmp(t->pin, pin, DHTCALLS_PIN_DIGITS) == 0) {
+        if (strncmp(t->pin, pin, DHT_DIALER_PIN_DIGITS) == 0) {
             return t;
         }
     }
@@ -128,8 +128,8 @@ static void move_to_front(struct callee *t, size_t n)
     memcpy(t->names[0], name, sizeof name);
 }
 
-bool dhtcalls_add(struct dhtcalls *d, const char *pin, const char *name,
-                  bool is_first)
+bool dht_dialer_add(struct dht_dialer *d, const char *pin, const char *name,
+                    bool is_first)
 {
     struct callee *t = callee_of(d, pin);
     size_t n = find_name(t, name);
@@ -140,7 +140,7 @@ bool dhtcalls_add(struct dhtcalls *d, const char *pin, const char *name,
     }
     t->is_retired = false;
     if (is_new) {
-        t->count += t->count < DHTCALLS_NAMES;
+        t->count += t->count < DHT_DIALER_NAMES;
         n = t->count - 1;
         snprintf(t->names[n], sizeof t->names[n], "%s", name);
     }
@@ -151,14 +151,14 @@ bool dhtcalls_add(struct dhtcalls *d, const char *pin, const char *name,
     return is_new;
 }
 
-const char *dhtcalls_name(struct dhtcalls *d, const char *pin)
+const char *dht_dialer_name(struct dht_dialer *d, const char *pin)
 {
     const struct callee *t = callee_of(d, pin);
 
     return t->count > 0 ? t->names[0] : NULL;
 }
 
-void dhtcalls_keep(struct dhtcalls *d, const char *pin)
+void dht_dialer_keep(struct dht_dialer *d, const char *pin)
 {
     struct callee *t = callee_of(d, pin);
     char key[sizeof NAME_KEY + sizeof t->pin];
@@ -171,7 +171,7 @@ void dhtcalls_keep(struct dhtcalls *d, const char *pin)
     }
 }
 
-void dhtcalls_retire(struct dhtcalls *d, const char *pin)
+void dht_dialer_retire(struct dht_dialer *d, const char *pin)
 {
     struct callee *t = callee_of(d, pin);
     char key[sizeof NAME_KEY + sizeof t->pin];
@@ -185,7 +185,7 @@ void dhtcalls_retire(struct dhtcalls *d, const char *pin)
     }
 }
 
-bool dhtcalls_is_retired(struct dhtcalls *d, const char *pin)
+bool dht_dialer_is_retired(struct dht_dialer *d, const char *pin)
 {
     return callee_of(d, pin)->is_retired;
 }
@@ -244,12 +244,12 @@ static void explain(struct callee *t, const struct tunnel_result *result)
     }
 }
 
-const char *dhtcalls_step(struct dhtcalls *d, const char *pin)
+const char *dht_dialer_step(struct dht_dialer *d, const char *pin)
 {
     return callee_of(d, pin)->step;
 }
 
-const char *dhtcalls_failure(struct dhtcalls *d, const char *pin)
+const char *dht_dialer_failure(struct dht_dialer *d, const char *pin)
 {
     const struct callee *t = callee_of(d, pin);
 
@@ -266,7 +266,7 @@ const char *dhtcalls_failure(struct dhtcalls *d, const char *pin)
     return t->failure[0] != '\0' ? t->failure : NULL;
 }
 
-bool dhtcalls_seems_offline(struct dhtcalls *d, const char *pin)
+bool dht_dialer_seems_offline(struct dht_dialer *d, const char *pin)
 {
     const enum tunnel_failure f = callee_of(d, pin)->explained;
 
@@ -276,12 +276,12 @@ bool dhtcalls_seems_offline(struct dhtcalls *d, const char *pin)
 
 /* Rests. */
 
-void dhtcalls_reached(struct dhtcalls *d, const char *pin)
+void dht_dialer_reached(struct dht_dialer *d, const char *pin)
 {
     forget_failures(callee_of(d, pin));
 }
 
-int64_t dhtcalls_rest_ms(struct dhtcalls *d, const char *pin)
+int64_t dht_dialer_rest_ms(struct dht_dialer *d, const char *pin)
 {
     int64_t left =
         callee_of(d, pin)->redial.rest_until_ms - loop_now_ms(d->loop);
@@ -289,34 +289,34 @@ int64_t dhtcalls_rest_ms(struct dhtcalls *d, const char *pin)
     return left > 0 ? left : 0;
 }
 
-void dhtcalls_hurry(struct dhtcalls *d, const char *pin, bool is_forced)
+void dht_dialer_hurry(struct dht_dialer *d, const char *pin, bool is_forced)
 {
     struct callee *t = callee_of(d, pin);
 
-    if (dhtcalls_rest_ms(d, pin) > 0 &&
+    if (dht_dialer_rest_ms(d, pin) > 0 &&
         (is_forced || ratelimit_take(&t->hurries, 1, loop_now_ms(d->loop)))) {
-        redial_hurry(&t->redial, clock_wall());
+        dht_redial_hurry(&t->redial, clock_wall());
     }
 }
 
-void dhtcalls_restart(struct dhtcalls *d, const char *pin)
+void dht_dialer_restart(struct dht_dialer *d, const char *pin)
 {
-    callee_of(d, pin)->redial = (struct redial){0};
+    callee_of(d, pin)->redial = (struct dht_redial){0};
 }
 
-void dhtcalls_renew(struct dhtcalls *d)
+void dht_dialer_renew(struct dht_dialer *d)
 {
     struct callee *t;
 
     LIST_FOREACH(t, &d->callees, link)
     {
-        redial_renew(&t->redial);
+        dht_redial_renew(&t->redial);
     }
 }
 
 static void begin_rest(struct callee *t)
 {
-    static const struct redial_pace pace = {
+    static const struct dht_redial_pace pace = {
         .min_ms = 1000, .max_ms = 1800000, .share = 3};
     const struct callee *other;
     unsigned failing = 0;
@@ -325,7 +325,7 @@ static void begin_rest(struct callee *t)
     {
         failing += other != t && other->redial.has_failed && !other->is_retired;
     }
-    redial_rest(&t->redial, &pace, failing, loop_now_ms(t->calls->loop));
+    dht_redial_rest(&t->redial, &pace, failing, loop_now_ms(t->calls->loop));
 }
 
 static void take_failure(struct callee *t, const struct tunnel_result *result)
@@ -334,8 +334,8 @@ static void take_failure(struct callee *t, const struct tunnel_result *result)
                                       .last_seen = t->redial.record_time};
 
     begin_rest(t);
-    redial_limit_offline(&t->redial, result, loop_now_ms(t->calls->loop));
-    if (redial_count(&t->redial, result)) {
+    dht_redial_limit_offline(&t->redial, result, loop_now_ms(t->calls->loop));
+    if (dht_redial_count(&t->redial, result)) {
         explain(t, result);
     } else if (old.last_seen > 0 &&
                clock_wall() - old.last_seen > TUNNEL_FRESH_S) {
@@ -350,7 +350,7 @@ static void take_failure(struct callee *t, const struct tunnel_result *result)
 
 static void on_step(void *arg, enum tunnel_step step)
 {
-    const struct dhtcall *call = arg;
+    const struct dht_dial *call = arg;
     struct callee *t = call->callee;
 
     t->step = _(steps[step]);
@@ -360,14 +360,14 @@ static void on_step(void *arg, enum tunnel_step step)
 
 static void on_done(void *arg, const struct tunnel_result *result)
 {
-    struct dhtcall call = *(struct dhtcall *)arg;
+    struct dht_dial call = *(struct dht_dial *)arg;
     struct callee *t = call.callee;
 
     free(arg);
     t->step = NULL;
     if (result->failure == TUNNEL_OK) {
         t->failure[0] = '\0';
-        t->redial = (struct redial){0};
+        t->redial = (struct dht_redial){0};
         call.cb(call.arg, result->fd, "");
         return;
     }
@@ -380,12 +380,12 @@ static void on_done(void *arg, const struct tunnel_result *result)
             t->failure[0] != '\0' ? t->failure : _("no answer"));
 }
 
-bool dhtcalls_take_first_use(struct dhtcalls *d)
+bool dht_dialer_take_first_use(struct dht_dialer *d)
 {
     struct profiledb *db = profile_db(d->profile);
     json_t *row;
 
-    if (d->is_disclosed || !dhtcalls_is_on(d)) {
+    if (d->is_disclosed || !dht_dialer_is_on(d)) {
         return false;
     }
     d->is_disclosed = true;
@@ -398,20 +398,20 @@ bool dhtcalls_take_first_use(struct dhtcalls *d)
     return true;
 }
 
-static void tell_first_use(struct dhtcalls *d)
+static void tell_first_use(struct dht_dialer *d)
 {
-    if (dhtcalls_take_first_use(d)) {
+    if (dht_dialer_take_first_use(d)) {
         d->on_first_use(d->first_use_arg);
     }
 }
 
-struct tunnel *dhtcalls_use_tunnel(struct dhtcalls *d)
+struct tunnel *dht_dialer_use_tunnel(struct dht_dialer *d)
 {
     tell_first_use(d);
     return d->tunnel;
 }
 
-static struct callee *callee_named(const struct dhtcalls *d, const char *name)
+static struct callee *callee_named(const struct dht_dialer *d, const char *name)
 {
     struct callee *t;
 
@@ -428,10 +428,10 @@ static void *start_call(void *arg, const char *name, dial_done_cb cb,
                         void *cb_arg, struct err *e)
 {
     static const struct tunnel_caller caller = {on_step, on_done};
-    struct dhtcalls *d = arg;
+    struct dht_dialer *d = arg;
     struct callee *t = callee_named(d, name);
     uint8_t half[TUNNEL_HALF_PIN];
-    struct dhtcall *call;
+    struct dht_dial *call;
 
     if (t == NULL || hex_decode(t->pin, half, sizeof half) < 0) {
         err_set(e, P2P_ECONNECT,
@@ -439,8 +439,8 @@ static void *start_call(void *arg, const char *name, dial_done_cb cb,
                 name);
         return NULL;
     }
-    if (!dhtcalls_is_on(d) || dhtcalls_rest_ms(d, t->pin) > 0) {
-        const char *failure = dhtcalls_failure(d, t->pin);
+    if (!dht_dialer_is_on(d) || dht_dialer_rest_ms(d, t->pin) > 0) {
+        const char *failure = dht_dialer_failure(d, t->pin);
 
         err_set(e, P2P_ECONNECT, "%s",
                 failure != NULL ? failure : _("no answer"));
@@ -448,17 +448,17 @@ static void *start_call(void *arg, const char *name, dial_done_cb cb,
     }
     tell_first_use(d);
     call = mem_alloc(sizeof *call);
-    *call = (struct dhtcall){.callee = t, .cb = cb, .arg = cb_arg};
+    *call = (struct dht_dial){.callee = t, .cb = cb, .arg = cb_arg};
     memcpy(call->name, t->names[0], sizeof call->name);
-    call->call =
-        tunnel_call(d->tunnel, call->name, half,
-                    redial_newer_than(&t->redial, clock_wall()), &caller, call);
+    call->call = tunnel_call(d->tunnel, call->name, half,
+                             dht_redial_newer_than(&t->redial, clock_wall()),
+                             &caller, call);
     return call;
 }
 
 static void cancel_call(void *arg)
 {
-    struct dhtcall *call = arg;
+    struct dht_dial *call = arg;
 
     tunnel_cancel(call->call);
     free(call);
@@ -466,10 +466,10 @@ static void cancel_call(void *arg)
 
 /* Life. */
 
-struct dhtcalls *dhtcalls_new(struct loop *l, struct profile *p,
-                              void (*on_new_step)(void *arg), void *arg)
+struct dht_dialer *dht_dialer_new(struct loop *l, struct profile *p,
+                                  void (*on_new_step)(void *arg), void *arg)
 {
-    struct dhtcalls *d = mem_calloc(1, sizeof *d);
+    struct dht_dialer *d = mem_calloc(1, sizeof *d);
 
     d->loop = l;
     d->profile = p;
@@ -481,8 +481,8 @@ struct dhtcalls *dhtcalls_new(struct loop *l, struct profile *p,
     return d;
 }
 
-void dhtcalls_set(struct dhtcalls *d, const char *setting,
-                  void (*on_first_use)(void *arg), void *arg)
+void dht_dialer_set(struct dht_dialer *d, const char *setting,
+                    void (*on_first_use)(void *arg), void *arg)
 {
     d->on_first_use = on_first_use;
     d->first_use_arg = arg;
@@ -491,12 +491,12 @@ void dhtcalls_set(struct dhtcalls *d, const char *setting,
     }
 }
 
-bool dhtcalls_is_on(const struct dhtcalls *d)
+bool dht_dialer_is_on(const struct dht_dialer *d)
 {
     return d->tunnel != NULL && tunnel_is_supported();
 }
 
-void dhtcalls_free(struct dhtcalls *d)
+void dht_dialer_free(struct dht_dialer *d)
 {
     struct callee *t = LIST_FIRST(&d->callees), *next;
 

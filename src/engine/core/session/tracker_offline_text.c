@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/core/session/absence.h"
+#include "engine/core/session/tracker_offline_text.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -18,7 +18,7 @@
 #include "util/mem.h"
 #include "util/text.h"
 #include "util/units.h"
-#include "engine/core/session/dhtcalls.h"
+#include "engine/core/session/dht_dialer.h"
 
 #define ABSENCE_KEY "absence/%s"
 
@@ -196,7 +196,7 @@ static void update(struct uplink_away *a, const struct uplinks *l,
     }
 }
 
-void absence_update(const struct uplinks *l)
+void tracker_offline_update(const struct uplinks *l)
 {
     for (size_t i = 0; i < l->count; i++) {
         struct uplink *u = l->places[i].uplink;
@@ -223,33 +223,34 @@ void absence_update(const struct uplinks *l)
     }
 }
 
-int64_t absence_seconds(const struct uplink *u)
+int64_t tracker_offline_seconds(const struct uplink *u)
 {
     return uplink_problem(u) != NULL && u->absence.since != 0
                ? clock_wall() - u->absence.since
                : 0;
 }
 
-int64_t absence_seconds_at(const struct uplinks *l, const char *pin)
+int64_t tracker_offline_seconds_at(const struct uplinks *l, const char *pin)
 {
     const struct uplink *u = uplinks_serving(l, pin);
 
     return u != NULL && uplink_problem(u) != NULL && uplink_is_silent(u) &&
                    u->absence.since != 0
-               ? absence_seconds(u)
+               ? tracker_offline_seconds(u)
                : -1;
 }
 
-char *absence_summary(const struct uplinks *l, const char *pin)
+char *tracker_offline_summary(const struct uplinks *l, const char *pin)
 {
-    const struct uplink *u =
-        absence_seconds_at(l, pin) >= 0 ? uplinks_serving(l, pin) : NULL;
+    const struct uplink *u = tracker_offline_seconds_at(l, pin) >= 0
+                                 ? uplinks_serving(l, pin)
+                                 : NULL;
 
     if (u == NULL || uplink_owner(u) == NULL ||
         text_equal(uplink_owner(u), profile_user(u->profile)) ||
         !has_route(l, u) ||
         (uplink_dht_failure(u) != NULL &&
-         !dhtcalls_seems_offline(u->dht.calls, uplink_dht_pin(u)))) {
+         !dht_dialer_seems_offline(u->dht.calls, uplink_dht_pin(u)))) {
         return NULL;
     }
     return mem_printf(
@@ -261,7 +262,7 @@ char *absence_summary(const struct uplinks *l, const char *pin)
 }
 
 /* A name in the DHT follows every address. */
-char *absence_advice(const struct uplink *u)
+char *tracker_offline_advice(const struct uplink *u)
 {
     return u->absence.may_have_moved && uplink_dht_caller(u) == NULL
                ? mem_printf(_("If %s's computer is on, its address may have "

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/core/session/redial.h"
+#include "engine/core/session/dht_redial.h"
 
 #include <sys/param.h>
 
@@ -9,8 +9,8 @@
 
 enum { RECORD_TRIES = 2, OFFLINE_REST_MS = 45000 };
 
-void redial_rest(struct redial *r, const struct redial_pace *pace,
-                 unsigned others, int64_t now_ms)
+void dht_redial_rest(struct dht_redial *r, const struct dht_redial_pace *pace,
+                     unsigned others, int64_t now_ms)
 {
     int64_t growth;
 
@@ -23,14 +23,14 @@ void redial_rest(struct redial *r, const struct redial_pace *pace,
     r->rest_until_ms = now_ms + pace->min_ms + growth * (others + 1);
 }
 
-bool redial_count(struct redial *r, const struct tunnel_result *result)
+bool dht_redial_count(struct dht_redial *r, const struct tunnel_result *result)
 {
     if (result->failure == TUNNEL_NO_RECORD &&
         r->record_tries >= RECORD_TRIES) {
         return false;
     }
     if (result->failure != TUNNEL_NO_RECORD && result->last_seen == 0) {
-        redial_renew(r); /* the fault is on our side */
+        dht_redial_renew(r); /* the fault is on our side */
     } else if (result->last_seen == r->record_time) {
         r->record_tries++;
     } else {
@@ -40,8 +40,9 @@ bool redial_count(struct redial *r, const struct tunnel_result *result)
     return true;
 }
 
-void redial_limit_offline(struct redial *r, const struct tunnel_result *result,
-                          int64_t now_ms)
+void dht_redial_limit_offline(struct dht_redial *r,
+                              const struct tunnel_result *result,
+                              int64_t now_ms)
 {
     const bool is_offline = result->failure == TUNNEL_DHT_SILENT;
 
@@ -53,21 +54,21 @@ void redial_limit_offline(struct redial *r, const struct tunnel_result *result,
     r->was_offline = is_offline;
 }
 
-void redial_renew(struct redial *r)
+void dht_redial_renew(struct dht_redial *r)
 {
     r->record_tries = MIN(r->record_tries, RECORD_TRIES - 1);
 }
 
-void redial_hurry(struct redial *r, int64_t wall)
+void dht_redial_hurry(struct dht_redial *r, int64_t wall)
 {
     r->rest_until_ms = 0;
     if (!r->has_searched && wall - r->record_time <= TUNNEL_FRESH_S) {
-        redial_renew(r);
+        dht_redial_renew(r);
     }
 }
 
 /* A record from a clock that was ahead must not hide those that follow. */
-int64_t redial_newer_than(const struct redial *r, int64_t wall)
+int64_t dht_redial_newer_than(const struct dht_redial *r, int64_t wall)
 {
     if (r->record_tries < RECORD_TRIES) {
         return 0;
