@@ -13,7 +13,7 @@
 #include "engine/core/diary/download_hook.h"
 #include "engine/core/session/session.h"
 #include "engine/core/session/session_dht.h"
-#include "engine/core/state/saves.h"
+#include "engine/core/state/commit_wait.h"
 #include "engine/core/state/task.h"
 #include "engine/core/state/trackernews.h"
 #include "engine/engine_internal.h"
@@ -105,7 +105,7 @@ static void on_commands(void *arg)
             core_reply(&e->core, command->request, P2P_ECANCELED,
                        _("p2ptui is stopping"));
         } else {
-            saves_watch(&e->core, command->request);
+            commit_wait_watch(&e->core, command->request);
             handlers_run(&e->core, command);
         }
         command_free(command);
@@ -221,7 +221,7 @@ static void finish(struct engine *e)
     }
     timer_start(e->stopping, ENGINE_TELL_MS);
     timer_stop(e->drain);
-    saves_abandon(&e->core);
+    commit_wait_abandon(&e->core);
     core_reply(&e->core, e->quit_request, 0, NULL);
     core_post(&e->core, event_new(EVENT_STOPPED));
     e->is_finished = true;
@@ -291,7 +291,7 @@ static void start_stop(void *arg)
     weblinks_stop(&e->core);
     follows_stop(&e->core);
     pending_stop(&e->core);
-    saves_stop(&e->core, e->quit_request);
+    commit_wait_stop(&e->core, e->quit_request);
     timer_stop(e->core.tick);
     timer_stop(e->core.files_timer);
     end_lan(&e->core);
@@ -425,7 +425,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->on_ended = on_ended;
     STAILQ_INIT(&c->outbox);
     tasks_open(c);
-    saves_open(c);
+    commit_wait_open(c);
     make_peer_id(c->peer_id);
     c->reserve = setup->reserve > 0 ? setup->reserve : 1;
     e->user_id = mem_strdup(profile_user_id(c->profile));
@@ -523,7 +523,7 @@ static void free_state(struct engine *e)
     free(e->served_by);
     free(e->user_id);
     free(e->status_program);
-    saves_close(c);
+    commit_wait_close(c);
     c->pool = NULL; /* for the `clear` of tasks that are left */
     tasks_close(c);
     map_free(c->ended_reverts, free);

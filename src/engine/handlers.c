@@ -8,7 +8,7 @@
 #include "engine/core/diary/download_hook.h"
 #include "engine/core/session/session_dht.h"
 #include "engine/core/state/core.h"
-#include "engine/core/state/saves.h"
+#include "engine/core/state/commit_wait.h"
 #include "engine/core/state/task.h"
 #include "engine/front/changes/additionscmd.h"
 #include "engine/front/changes/backlog.h"
@@ -323,7 +323,7 @@ static void download_here(struct core *c, struct command placed)
 void handlers_run(struct core *c, const struct command *command)
 {
     if (has_trait(command, TRAIT_MUST_SAVE)) {
-        saves_require(c, command->request);
+        commit_wait_require(c, command->request);
     }
     tasks_admit(c, command->request, row_of(command)->needs);
     if (c->session != NULL && (row_of(command)->needs & TASK_LOGIN) != 0) {

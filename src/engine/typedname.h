@@ -25,7 +25,7 @@ enum command_trait {
     TRAIT_NEEDS_FILES = 1 << 9, /* the same, and a missing place is an error */
     TRAIT_VERSIONS = 1 << 10,   /* with --version it works on the history */
     TRAIT_ENDS_FETCH = 1 << 11, /* commands that fetch for the copy end */
-    TRAIT_MUST_SAVE = 1 << 12,  /* see saves_require() */
+    TRAIT_MUST_SAVE = 1 << 12,  /* see commit_wait_require() */
     /* It begins only when the disks of its paths answer. */
     TRAIT_AWAITS_DISK = 1 << 13,
 };

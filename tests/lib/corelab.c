@@ -18,7 +18,7 @@
 #include <string.h>
 
 #include "engine/core/session/session_dht.h"
-#include "engine/core/state/saves.h"
+#include "engine/core/state/commit_wait.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/lan/lan.h"
 #include "lib/sample.h"
@@ -444,7 +444,7 @@ void corelab_init(struct corelab *l)
     c->session = mem_calloc(1, sizeof *c->session);
     c->session->lab = l;
     assert_int_equal(profile_open(l->directory, &c->profile, NULL), 0);
-    saves_open(c);
+    commit_wait_open(c);
     hex_decode(CORELAB_PIN, pin, sizeof pin);
     assert_int_equal(signin(c->profile, "anna", pin), 0);
     c->state_dir = l->directory;
@@ -479,7 +479,7 @@ void corelab_close(struct corelab *l)
     index_free(c->index);
     timer_free(c->files_timer);
     timer_free(c->tick);
-    saves_close(c);
+    commit_wait_close(c);
     profile_close(c->profile);
     free(c->session);
     tasks_close(c);

@@ -23,7 +23,7 @@
 #include "engine/core/diary/diary.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/limits.h"
-#include "engine/core/state/saves.h"
+#include "engine/core/state/commit_wait.h"
 #include "engine/core/state/task.h"
 #include "engine/handlers.h"
 #include "engine/local/index/index.h"
@@ -128,7 +128,7 @@ static void start_engine(struct core *c)
     c->on_unsigned = ignore_group;
     STAILQ_INIT(&c->outbox);
     tasks_open(c);
-    saves_open(c);
+    commit_wait_open(c);
     c->tick = timer_new(c->loop, ignore_timer, NULL);
     c->files_timer = timer_new(c->loop, ignore_timer, NULL);
     c->patience = timer_new(c->loop, ignore_timer, NULL);
@@ -277,7 +277,7 @@ unsigned sim_send(struct command command)
                                    : "",
               command.only != NULL ? command.only : "",
               (unsigned long long)command.options);
-    saves_watch(&core, command.request);
+    commit_wait_watch(&core, command.request);
     handlers_run(&core, &command);
     free(command.path);
     free(command.at);

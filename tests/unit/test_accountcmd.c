@@ -10,7 +10,7 @@
 
 #include "engine/core/state/login.h"
 #include "engine/core/state/task.h"
-#include "engine/core/state/saves.h"
+#include "engine/core/state/commit_wait.h"
 #include "engine/front/command/accountcmd.h"
 #include "engine/front/computer/logout.h"
 #include "engine/local/disk/disk.h"
@@ -168,10 +168,10 @@ static void accountcmd_passwd_is_on_disk_first(void **state)
                                         .options = COMMAND_OPTION_KEEP_COPY});
     loop_run(lab.core.loop, NULL);
     corelab_assert_waits(&lab, 2);
-    saves_close(&lab.core);
+    commit_wait_close(&lab.core);
     profile_close(lab.core.profile);
     assert_int_equal(profile_open(lab.directory, &lab.core.profile, NULL), 0);
-    saves_open(&lab.core);
+    commit_wait_open(&lab.core);
     d = profile_deposit(lab.core.profile, CORELAB_PIN);
     assert_int_equal(d->card.number, 2);
     assert_true(d->is_due && d->password.is_there && deposit_has_spare(d));

@@ -124,7 +124,7 @@ struct core {
     struct download_hook *download_hook;
     struct newscmd *news;
     struct upkeep *upkeep;
-    struct saves *saves;
+    struct commit_wait *commit_wait;
     struct status *status;
     struct timer *status_timer; /* derives its list soon; may be NULL */
     LIST_HEAD(, publications) publications; /* under way, for each group */
@@ -159,7 +159,8 @@ struct core {
     unsigned asks; /* unfinished work that a stop waits for */
     /* Takes each answer (task.h). */
     void (*post_reply)(struct core *c, struct event *e);
-    /* True: it took the answer, and posts it later (saves.h). May be NULL. */
+    /* True: it took the answer, and posts it later (commit_wait.h). May be
+     * NULL. */
     bool (*hold_reply)(struct core *c, struct event *e);
     /* Something that was under way has ended: perhaps the engine can stop. */
     void (*on_ended)(struct core *c);

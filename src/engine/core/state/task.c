@@ -95,7 +95,7 @@ static void answer_detach(struct core *c, uint64_t request)
     core_reply(c, request, 0, NULL);
 }
 
-/* Every answer passes here, and a second time if saves.c has held it. */
+/* Every answer passes here, and a second time if commit_wait.c has held it. */
 static void post_reply(struct core *c, struct event *e)
 {
     struct task_entry *k = find(c, e->request);

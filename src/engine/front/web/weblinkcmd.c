@@ -8,7 +8,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "engine/core/state/saves.h"
+#include "engine/core/state/commit_wait.h"
 #include "engine/core/state/task.h"
 #include "engine/front/web/thumbchild.h"
 #include "engine/front/web/webhome.h"
@@ -548,7 +548,7 @@ void weblinkcmd_make(struct core *c, const struct command *command)
             command_has(command, COMMAND_OPTION_OWN_PHONE);
     }
     if (!m->link->is_for_player) {
-        saves_require(c, command->request);
+        commit_wait_require(c, command->request);
     }
     filelist_ask_known(c->files, command->group,
                        name != NULL && strchr(name, '/') == NULL ? name : NULL,
@@ -782,7 +782,7 @@ void weblinkcmd_end(struct core *c, const struct command *command)
     if (refuse(c, command)) {
         return;
     }
-    saves_require(c, command->request);
+    commit_wait_require(c, command->request);
     for (struct weblink *l = TAILQ_FIRST(&c->web->list); l != NULL; l = next) {
         next = TAILQ_NEXT(l, entry);
         if (meant(c, l, command) != NULL &&

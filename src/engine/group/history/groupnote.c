@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/saves.h"
+#include "engine/core/state/commit_wait.h"
 #include "engine/group/history/group_parts.h"
 #include "engine/group/history/groupdamage.h"
 #include "engine/local/index/jsonrow.h"
@@ -70,17 +70,17 @@ static void write_group(struct core *c, const char *id, void *save)
     struct err e = {0};
 
     if (g == NULL) {
-        saves_done(save, P2P_ECANCELED, NULL);
+        commit_wait_done(save, P2P_ECANCELED, NULL);
         return;
     }
-    if (saves_is_retry(save)) {
+    if (commit_wait_is_retry(save)) {
         g->saved = 0;
     }
     write_changes(g, &e);
     if (g->is_kept) {
-        groupfile_flush(c->port, g->dir, &e, saves_done, save);
+        groupfile_flush(c->port, g->dir, &e, commit_wait_done, save);
     } else { /* it has no directory yet */
-        saves_done(save, e.code, e.text);
+        commit_wait_done(save, e.code, e.text);
     }
 }
 
@@ -88,7 +88,7 @@ static void write_group(struct core *c, const char *id, void *save)
 void group_save(struct group *g)
 {
     write_changes(g, NULL);
-    saves_request(g->core, write_group, g->id);
+    commit_wait_request(g->core, write_group, g->id);
 }
 
 void group_save_notes(struct group *g)

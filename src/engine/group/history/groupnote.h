@@ -33,7 +33,7 @@ size_t group_count_notes(const struct group *g, const char *subject);
 /* For who has changed g->notes by hand. */
 void group_save_notes(struct group *g);
 
-/* Store what the profile lacks of history and notes (saves.h). */
+/* Store what the profile lacks of history and notes (commit_wait.h). */
 void group_save(struct group *g);
 
 /* Borrowed, until the group changes. NULL: the history or a note says that I am

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/saves.h"
+#include "engine/core/state/commit_wait.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
@@ -637,7 +637,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
         follow_rule_decline(c, group_roster(g)->group, by, name, false);
     }
     follow_rule_store(r);
-    saves_require(c, command->request);
+    commit_wait_require(c, command->request);
     show(r);
     if (r->all->has_seen_places) {
         follow_run_changes(r);
@@ -798,7 +798,7 @@ void follows_unfollow(struct core *c, const struct command *command)
             count++;
         }
     }
-    saves_require(c, command->request);
+    commit_wait_require(c, command->request);
     core_reply(c, command->request, count > 0 ? 0 : P2P_ENOENT,
                count > 0 ? NULL
                : follows_has_group(c, group_find(c, command->group))

@@ -262,7 +262,7 @@ struct choice_sum transfer_sum(const struct transfer *t);
 void transfer_fill_wish(const struct transfer *t, const struct item_record *r,
                         struct filejob_wish *w);
 
-/* Its record has changed: store it (saves.h). */
+/* Its record has changed: store it (commit_wait.h). */
 void transfer_remember(struct transfer *t);
 
 /* Let go of its content, which nothing may use any more. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/core/state/saves.h"
+#include "engine/core/state/commit_wait.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -19,8 +19,8 @@
 
 enum { SAVES_RETRY_MS = 2000 };
 
-struct saves_reply {
-    STAILQ_ENTRY(saves_reply) link;
+struct commit_wait_reply {
+    STAILQ_ENTRY(commit_wait_reply) link;
     uint64_t after;            /* changes before its command */
     uint64_t writes, failures; /* of files, before its command */
     struct event *event;
@@ -29,19 +29,19 @@ struct saves_reply {
 
 /* A write of a file. */
 struct save {
-    struct saves *all;
-    saves_writer write;
+    struct commit_wait *all;
+    commit_wait_writer write;
     LIST_ENTRY(save) link;
     bool is_retry;
     char name[];
 };
 
-struct saves {
+struct commit_wait {
     struct core *core;
     struct profiledb *db;
-    struct map *commands;            /* request -> struct saves_reply */
-    STAILQ_HEAD(, saves_reply) held; /* until the flush has ended */
-    STAILQ_HEAD(, saves_reply)
+    struct map *commands; /* request -> struct commit_wait_reply */
+    STAILQ_HEAD(, commit_wait_reply) held; /* until the flush has ended */
+    STAILQ_HEAD(, commit_wait_reply)
     early; /* until `running` is empty, and no flush */
     LIST_HEAD(, save) running;
     struct map *failed; /* name -> struct save */
@@ -54,7 +54,7 @@ struct saves {
     struct err flushed; /* the worker's, while it is flushing */
 };
 
-static void warn(struct saves *all, uint64_t request, const char *why)
+static void warn(struct commit_wait *all, uint64_t request, const char *why)
 {
     if (!all->is_told) {
         log_warn("profile", "%s", why);
@@ -66,9 +66,9 @@ static void warn(struct saves *all, uint64_t request, const char *why)
               why);
 }
 
-static void release_first(struct saves *all, int code, const char *why)
+static void release_first(struct commit_wait *all, int code, const char *why)
 {
-    struct saves_reply *r = STAILQ_FIRST(&all->held);
+    struct commit_wait_reply *r = STAILQ_FIRST(&all->held);
 
     STAILQ_REMOVE_HEAD(&all->held, link);
     if (code < 0) {
@@ -87,7 +87,7 @@ static void release_first(struct saves *all, int code, const char *why)
 }
 
 /* The engine's last answer. Jobs that are left mean a disk that hangs. */
-static void release_at_end(struct saves *all)
+static void release_at_end(struct commit_wait *all)
 {
     struct err e = {0};
 
@@ -98,18 +98,18 @@ static void release_at_end(struct saves *all)
     }
 }
 
-static void await_commit(struct saves *all);
+static void await_commit(struct commit_wait *all);
 
 static void flush_work(void *arg)
 {
-    struct saves *all = arg;
+    struct commit_wait *all = arg;
 
     all->flushed.code = profiledb_flush(all->db, &all->flushed);
 }
 
 static void flush_done(void *arg)
 {
-    struct saves *all = arg;
+    struct commit_wait *all = arg;
 
     while (!STAILQ_EMPTY(&all->held)) {
         release_first(all, all->flushed.code, all->flushed.text);
@@ -118,7 +118,7 @@ static void flush_done(void *arg)
     await_commit(all);
 }
 
-static void await_commit(struct saves *all)
+static void await_commit(struct commit_wait *all)
 {
     if (all->is_abandoned) {
         STAILQ_CONCAT(&all->held, &all->early);
@@ -138,8 +138,8 @@ static void await_commit(struct saves *all)
 
 static bool hold_reply(struct core *c, struct event *e)
 {
-    struct saves *all = c->saves;
-    struct saves_reply *r =
+    struct commit_wait *all = c->commit_wait;
+    struct commit_wait_reply *r =
         map_remove(all->commands, &e->request, sizeof e->request);
     uint64_t changes = profiledb_changes(all->db);
 
@@ -155,31 +155,33 @@ static bool hold_reply(struct core *c, struct event *e)
     return true;
 }
 
-static void watch(struct saves *all, uint64_t request, struct saves_reply since)
+static void watch(struct commit_wait *all, uint64_t request,
+                  struct commit_wait_reply since)
 {
     free(map_put(all->commands, &request, sizeof request,
                  mem_dup(&since, sizeof since)));
 }
 
-void saves_watch(struct core *c, uint64_t request)
+void commit_wait_watch(struct core *c, uint64_t request)
 {
-    struct saves *all = c->saves;
+    struct commit_wait *all = c->commit_wait;
 
     watch(all, request,
-          (struct saves_reply){.after = profiledb_changes(all->db),
-                               .writes = all->writes,
-                               .failures = all->failures});
+          (struct commit_wait_reply){.after = profiledb_changes(all->db),
+                                     .writes = all->writes,
+                                     .failures = all->failures});
 }
 
-void saves_require(struct core *c, uint64_t request)
+void commit_wait_require(struct core *c, uint64_t request)
 {
-    struct saves_reply *r =
-        map_get(c->saves->commands, &request, sizeof request);
+    struct commit_wait_reply *r =
+        map_get(c->commit_wait->commands, &request, sizeof request);
 
     r->is_strict = true;
 }
 
-static void start(struct saves *all, saves_writer write, const char *name)
+static void start(struct commit_wait *all, commit_wait_writer write,
+                  const char *name)
 {
     struct save *s = mem_calloc(1, sizeof *s + strlen(name) + 1);
 
@@ -193,7 +195,7 @@ static void start(struct saves *all, saves_writer write, const char *name)
 
 static void retry_all(void *arg)
 {
-    struct saves *all = arg;
+    struct commit_wait *all = arg;
     const struct save *s;
     size_t cursor = 0;
 
@@ -202,31 +204,33 @@ static void retry_all(void *arg)
     }
 }
 
-void saves_stop(struct core *c, uint64_t request)
+void commit_wait_stop(struct core *c, uint64_t request)
 {
-    watch(c->saves, request, (struct saves_reply){0});
-    retry_all(c->saves);
+    watch(c->commit_wait, request, (struct commit_wait_reply){0});
+    retry_all(c->commit_wait);
 }
 
-void saves_abandon(struct core *c)
+void commit_wait_abandon(struct core *c)
 {
-    c->saves->is_abandoned = true;
-    while (!STAILQ_EMPTY(&c->saves->held)) {
-        release_first(c->saves, P2P_ETIMEDOUT, _("the disk does not answer"));
+    c->commit_wait->is_abandoned = true;
+    while (!STAILQ_EMPTY(&c->commit_wait->held)) {
+        release_first(c->commit_wait, P2P_ETIMEDOUT,
+                      _("the disk does not answer"));
     }
-    await_commit(c->saves);
+    await_commit(c->commit_wait);
 }
 
-void saves_request(struct core *c, saves_writer write, const char *name)
+void commit_wait_request(struct core *c, commit_wait_writer write,
+                         const char *name)
 {
-    c->saves->writes++;
-    start(c->saves, write, name);
+    c->commit_wait->writes++;
+    start(c->commit_wait, write, name);
 }
 
-void saves_done(void *save, int code, const char *why)
+void commit_wait_done(void *save, int code, const char *why)
 {
     struct save *s = save;
-    struct saves *all = s->all;
+    struct commit_wait *all = s->all;
 
     LIST_REMOVE(s, link);
     if (code < 0 && code != P2P_ECANCELED) {
@@ -247,7 +251,7 @@ void saves_done(void *save, int code, const char *why)
     await_commit(all);
 }
 
-bool saves_is_retry(const void *save)
+bool commit_wait_is_retry(const void *save)
 {
     return ((const struct save *)save)->is_retry;
 }
@@ -255,7 +259,7 @@ bool saves_is_retry(const void *save)
 /* A held answer brings its own warning. */
 static void on_news(void *arg)
 {
-    struct saves *all = arg;
+    struct commit_wait *all = arg;
     char *damage = profiledb_take_damage(all->db);
     struct err e = {0};
 
@@ -279,9 +283,9 @@ static void wake_for_news(void *arg)
     wake_send(arg);
 }
 
-void saves_open(struct core *c)
+void commit_wait_open(struct core *c)
 {
-    struct saves *all = mem_calloc(1, sizeof *all);
+    struct commit_wait *all = mem_calloc(1, sizeof *all);
 
     all->core = c;
     all->db = profile_db(c->profile);
@@ -293,17 +297,17 @@ void saves_open(struct core *c)
     STAILQ_INIT(&all->early);
     profiledb_watch(all->db, wake_for_news, all->news);
     wake_send(all->news);
-    c->saves = all;
+    c->commit_wait = all;
     c->hold_reply = hold_reply;
 }
 
-void saves_close(struct core *c)
+void commit_wait_close(struct core *c)
 {
-    struct saves *all = c->saves;
+    struct commit_wait *all = c->commit_wait;
 
-    saves_abandon(c);
+    commit_wait_abandon(c);
     c->hold_reply = NULL;
-    c->saves = NULL;
+    c->commit_wait = NULL;
     profiledb_watch(all->db, NULL, NULL);
     wake_free(all->news);
     for (struct save *s = LIST_FIRST(&all->running), *next; s != NULL;
