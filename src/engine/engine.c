@@ -20,7 +20,7 @@
 #include "engine/front/changes/changes.h"
 #include "engine/front/command/grouplist.h"
 #include "engine/front/command/newscmd.h"
-#include "engine/front/command/restore.h"
+#include "engine/front/command/manifest_refetch.h"
 #include "engine/front/command/trackercmd.h"
 #include "engine/front/command/watch.h"
 #include "engine/front/computer/logout.h"
@@ -462,7 +462,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->mirrors = mirrors_new(c);
     changes_open(c);
     weblinks_open(c, &setup->links, weblinkcmd_resume);
-    e->restore = restore_new(c);
+    e->restore = manifest_refetch_new(c);
     e->news = trackernews_new(c, hostcmd_has_stopped);
     c->trackers = trackercmd_new(c, setup->trackers, setup->tracker_count);
     c->host = hostcmd_new(c);
@@ -565,7 +565,7 @@ static void close_core(struct engine *e)
     trackercmd_free(c->trackers);
     hostcmd_free(c->host);
     logout_free(c->logout);
-    restore_free(e->restore);
+    manifest_refetch_free(e->restore);
     trackernews_free(e->news);
     server_free(c->server);
     /* Then the workers: after a stop that took too long they may still use

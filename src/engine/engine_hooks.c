@@ -16,7 +16,7 @@
 #include "engine/front/command/grouplist.h"
 #include "engine/front/command/itemcmd.h"
 #include "engine/front/command/newscmd.h"
-#include "engine/front/command/restore.h"
+#include "engine/front/command/manifest_refetch.h"
 #include "engine/front/command/trackercmd.h"
 #include "engine/front/computer/logout.h"
 #include "engine/front/host/hostcmd.h"
@@ -294,7 +294,7 @@ static void on_group(struct core *c, struct group *g)
     hostcmd_tell_group(c->host, g);
     announce_moved(c->announce);
     lan_synced(c->lan, g);
-    restore_retry(((struct engine *)c)->restore);
+    manifest_refetch_retry(((struct engine *)c)->restore);
     groupescrow_sync(g);
     certify_members(c, g, NULL, NULL);
     filelist_follow(c->files, group_name(g));

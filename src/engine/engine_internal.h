@@ -24,7 +24,7 @@ struct engine {
     struct trackernews *news;
     struct location_monitor *places;
     unsigned check_days;
-    struct restore *restore;
+    struct manifest_refetch *restore;
     struct netwatch *netwatch;
     char *status_program;
     char *user_id;    /* of who is logged in, or NULL */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/front/command/restore.h"
+#include "engine/front/command/manifest_refetch.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -21,14 +21,14 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-struct restore {
+struct manifest_refetch {
     struct core *core;
     struct map *lost; /* key -> struct lost */
     struct timer *soon;
 };
 
 struct lost {
-    struct restore *all;
+    struct manifest_refetch *all;
     struct index_key key;
     bool is_asked;
     struct share *hashing; /* NULL until the one try; ended after that */
@@ -134,7 +134,7 @@ static void on_manifest(void *arg, int code, const char *text,
 
 static void ask_all(void *arg)
 {
-    struct restore *r = arg;
+    struct manifest_refetch *r = arg;
     struct listing listing;
     size_t cursor = 0;
     struct lost *l;
@@ -151,7 +151,7 @@ static void ask_all(void *arg)
     }
 }
 
-void restore_retry(struct restore *r)
+void manifest_refetch_retry(struct manifest_refetch *r)
 {
     if (map_count(r->lost) > 0) {
         timer_start(r->soon, 0);
@@ -160,7 +160,7 @@ void restore_retry(struct restore *r)
 
 static void on_row(void *arg, const struct index_row *row, bool is_removed)
 {
-    struct restore *r = arg;
+    struct manifest_refetch *r = arg;
 
     if (is_removed || !is_lost(row)) {
         return;
@@ -172,19 +172,20 @@ static void on_row(void *arg, const struct index_row *row, bool is_removed)
         l->key = row->key;
         map_put(r->lost, &l->key, sizeof l->key, l);
     }
-    restore_retry(r);
+    manifest_refetch_retry(r);
 }
 
-struct restore *restore_new(struct core *c)
+struct manifest_refetch *manifest_refetch_new(struct core *c)
 {
-    struct restore *r = mem_alloc(sizeof *r);
+    struct manifest_refetch *r = mem_alloc(sizeof *r);
 
-    *r = (struct restore){c, map_new(), timer_new(c->loop, ask_all, r)};
+    *r =
+        (struct manifest_refetch){c, map_new(), timer_new(c->loop, ask_all, r)};
     index_observe_copies(c->index, on_row, r);
     return r;
 }
 
-void restore_free(struct restore *r)
+void manifest_refetch_free(struct manifest_refetch *r)
 {
     index_unobserve(r->core->index, r);
     timer_free(r->soon);
