@@ -15,7 +15,7 @@
 #include "engine/core/state/login.h"
 #include "engine/core/state/task.h"
 #include "engine/front/computer/logout.h"
-#include "engine/front/recovery/reclaim.h"
+#include "engine/front/recovery/recovery_client.h"
 #include "engine/front/recovery/rescue.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/groupowner.h"
@@ -207,7 +207,7 @@ static void on_groups_found(void *arg)
     struct account_answer *a = arg;
 
     if (a->task.command->kind == COMMAND_LOGIN && a->reply != NULL) {
-        reclaim_groups(
+        recovery_client_groups(
             a->task.core, a->reply->request,
             text_equal(rows_value(&a->reply->rows, "opened_by"), "escrow"),
             on_synced, a);

@@ -25,7 +25,7 @@
 #include "engine/front/host/hostoffer.h"
 #include "engine/front/host/hostport.h"
 #include "engine/front/host/hostrestart.h"
-#include "engine/front/recovery/helper.h"
+#include "engine/front/recovery/recovery_server.h"
 #include "engine/group/history/act.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/groupplace.h"
@@ -306,7 +306,7 @@ static void serve_recovery(struct hostcmd *h)
 
     if (n != NULL) {
         hex_encode(n->local.pin, CONTACT_PIN_SIZE, h->pin);
-        helper_serve(h->core, h->pin);
+        recovery_server_serve(h->core, h->pin);
     }
 }
 
@@ -314,7 +314,7 @@ void hostcmd_recovery_push(struct hostcmd *h, const char *pin,
                            const char *method, json_t *params)
 {
     if (strcmp(pin, h->pin) == 0) {
-        helper_answer(h->core, pin, method, params);
+        recovery_server_answer(h->core, pin, method, params);
     }
 }
 
@@ -371,7 +371,7 @@ static void describe(struct hostjob *j)
     if (movecmd_can_bring_password(j->task.core, j->task.core->host->pin)) {
         core_add_field(&rows, "password_here", _("Your password"), "no");
     }
-    helper_describe(j->task.core, &rows);
+    recovery_server_describe(j->task.core, &rows);
     hostoffer_describe(j->task.core->host->offer, &rows);
     core_reply_rows(j->task.core, j->task.command->request, &rows);
     free(dir);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/front/recovery/reclaim.h"
+#include "engine/front/recovery/recovery_client.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,7 +9,7 @@
 
 #include "engine/core/session/entries.h"
 #include "engine/core/state/core.h"
-#include "engine/front/recovery/helper.h"
+#include "engine/front/recovery/recovery_server.h"
 #include "engine/front/recovery/rescue.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -24,7 +24,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-struct reclaim {
+struct recovery_client {
     struct core *core;
     uint64_t request;
     bool reviews_all;
@@ -38,7 +38,7 @@ struct reclaim {
     void *arg;
 };
 
-static void release(struct reclaim *r)
+static void release(struct recovery_client *r)
 {
     if (--r->open == 0) {
         r->cb(r->arg);
@@ -49,7 +49,7 @@ static void release(struct reclaim *r)
 
 static void on_polled(void *arg, int code, const char *text, struct group *g)
 {
-    struct reclaim *r = arg;
+    struct recovery_client *r = arg;
 
     (void)text;
     if (code == 0) {
@@ -61,7 +61,7 @@ static void on_polled(void *arg, int code, const char *text, struct group *g)
     release(r);
 }
 
-static void review(struct reclaim *r)
+static void review(struct recovery_client *r)
 {
     const struct group *g;
     size_t cursor = 0;
@@ -76,7 +76,7 @@ static void review(struct reclaim *r)
 }
 
 /* A helper that is known by a name counts as far away. */
-static void take_address(const struct reclaim *r, struct group *g,
+static void take_address(const struct recovery_client *r, struct group *g,
                          const char *user_id, const char *address)
 {
     char text[CONTACT_HOST_MAX + 16];
@@ -92,7 +92,7 @@ static void take_address(const struct reclaim *r, struct group *g,
     }
 }
 
-static void take_addresses(const struct reclaim *r, struct group *g,
+static void take_addresses(const struct recovery_client *r, struct group *g,
                            json_t *result)
 {
     const struct roster *roster = group_roster(g);
@@ -100,7 +100,7 @@ static void take_addresses(const struct reclaim *r, struct group *g,
     char text[CONTACT_HOST_MAX + 16];
     struct contact at = r->helper;
 
-    for (uint32_t i = 0; json_object_size(peers) <= HELPER_PEERS_MAX &&
+    for (uint32_t i = 0; json_object_size(peers) <= RECOVERY_SERVER_PEERS_MAX &&
                          i < roster->member_count;
          i++) {
         const char *id = roster->members[i].card.id;
@@ -120,7 +120,7 @@ static void take_addresses(const struct reclaim *r, struct group *g,
 }
 
 /* As from a tracker, only a history with my consent in it is kept. */
-static int adopt(struct reclaim *r, json_t *result)
+static int adopt(struct recovery_client *r, json_t *result)
 {
     struct core *c = r->core;
     const struct roster *roster = r->history->roster;
@@ -134,8 +134,8 @@ static int adopt(struct reclaim *r, json_t *result)
         return P2P_ECANCELED;
     }
     if (helper == NULL ||
-        !helper_has_signed(helper->card.key, r->pin, roster->head,
-                           lanmsg_text(result, "signature")) ||
+        !recovery_server_has_signed(helper->card.key, r->pin, roster->head,
+                                    lanmsg_text(result, "signature")) ||
         strcmp(pin, r->pin) == 0 || roster->is_deleted ||
         !lines_is_hex(pin, SESSION_PIN_SIZE - 1) ||
         roster_find(roster, profile_user_id(c->profile)) == NULL) {
@@ -155,7 +155,8 @@ static int adopt(struct reclaim *r, json_t *result)
     return 0;
 }
 
-static void complain(const struct reclaim *r, int code, const char *text)
+static void complain(const struct recovery_client *r, int code,
+                     const char *text)
 {
     if (code != 0 && code != P2P_ECANCELED) {
         core_notice(r->core, NOTICE_WARNING, NULL, NULL,
@@ -167,17 +168,17 @@ static void complain(const struct reclaim *r, int code, const char *text)
 static int take_page(void *arg, uint32_t from, struct entry **entries,
                      size_t count, struct err *e)
 {
-    const struct reclaim *r = arg;
+    const struct recovery_client *r = arg;
 
     (void)from;
     return entries_append(r->history, entries, count, e);
 }
 
-static void read_next(struct reclaim *r);
+static void read_next(struct recovery_client *r);
 
 static void on_read(void *arg, int code, const char *text, json_t *result)
 {
-    struct reclaim *r = arg;
+    struct recovery_client *r = arg;
 
     complain(r, code != 0 ? code : adopt(r, result), text);
     history_free(r->history);
@@ -185,7 +186,7 @@ static void on_read(void *arg, int code, const char *text, json_t *result)
     read_next(r);
 }
 
-static void read_next(struct reclaim *r)
+static void read_next(struct recovery_client *r)
 {
     struct core *c = r->core;
     const char *id;
@@ -193,7 +194,7 @@ static void read_next(struct reclaim *r)
     do {
         id = json_string_value(json_array_get(r->ids, r->next++));
     } while (group_find_id(c, id) != NULL);
-    if (id == NULL || r->next > HELPER_GROUPS_MAX || c->is_stopping) {
+    if (id == NULL || r->next > RECOVERY_SERVER_GROUPS_MAX || c->is_stopping) {
         review(r);
         return;
     }
@@ -211,21 +212,21 @@ static void read_next(struct reclaim *r)
 
 static void on_listed(void *arg, int code, const char *text, json_t *result)
 {
-    struct reclaim *r = arg;
+    struct recovery_client *r = arg;
 
     complain(r, code == P2P_ENOENT ? 0 : code, text); /* no helper is there */
     r->ids = json_incref(json_object_get(result, "groups"));
     read_next(r);
 }
 
-void reclaim_groups(struct core *c, uint64_t request, bool reviews_all,
-                    void (*cb)(void *arg), void *arg)
+void recovery_client_groups(struct core *c, uint64_t request, bool reviews_all,
+                            void (*cb)(void *arg), void *arg)
 {
     const struct uplink *u =
         c->session != NULL && !c->is_stopping
             ? session_uplink(c->session, session_primary(c->session))
             : NULL;
-    struct reclaim *r;
+    struct recovery_client *r;
 
     if (u == NULL || !uplink_is_logged_in(u) ||
         (!reviews_all &&
@@ -234,13 +235,13 @@ void reclaim_groups(struct core *c, uint64_t request, bool reviews_all,
         return;
     }
     r = mem_alloc(sizeof *r);
-    *r = (struct reclaim){.core = c,
-                          .request = request,
-                          .reviews_all = reviews_all,
-                          .helper = *uplink_contact(u),
-                          .open = 1,
-                          .cb = cb,
-                          .arg = arg};
+    *r = (struct recovery_client){.core = c,
+                                  .request = request,
+                                  .reviews_all = reviews_all,
+                                  .helper = *uplink_contact(u),
+                                  .open = 1,
+                                  .cb = cb,
+                                  .arg = arg};
     snprintf(r->pin, sizeof r->pin, "%s", uplink_known_pin(u));
     session_call_to(c->session, r->pin, "recovery.groups", NULL, on_listed, r);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/front/recovery/helper.h"
+#include "engine/front/recovery/recovery_server.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -33,7 +33,7 @@ static void on_sent(void *arg, int code, const char *text, json_t *result)
     (void)result;
 }
 
-void helper_serve(struct core *c, const char *pin)
+void recovery_server_serve(struct core *c, const char *pin)
 {
     if (c->session != NULL && !route_lacks(c, pin, ABILITY_RECOVERY)) {
         session_call_all(c->session, pin, "recovery.serve", json_object(),
@@ -124,7 +124,7 @@ static json_t *find_escrow(const struct core *c, json_t *params)
     return json_pack("{s:o,s:s*}", "salts", salts, "escrow", proven);
 }
 
-void helper_describe(struct core *c, struct rows *rows)
+void recovery_server_describe(struct core *c, struct rows *rows)
 {
     struct namelist names = {.text = NULL};
     const struct group *g;
@@ -169,7 +169,7 @@ static json_t *list_groups(const struct core *c, json_t *params)
     const struct group *g;
     size_t cursor = 0;
 
-    while (json_array_size(ids) < HELPER_GROUPS_MAX &&
+    while (json_array_size(ids) < RECOVERY_SERVER_GROUPS_MAX &&
            (g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         if (stranded_admin(c, g, params) != NULL) {
             json_array_append_new(ids, json_string(group_id(g)));
@@ -183,8 +183,8 @@ static char *statement(const char *pin, const char *head)
     return mem_printf("p2p helper 1\n%s\n%s\n", pin, head);
 }
 
-bool helper_has_signed(const char *key, const char *pin, const char *head,
-                       const char *signature)
+bool recovery_server_has_signed(const char *key, const char *pin,
+                                const char *head, const char *signature)
 {
     char *text = statement(pin, head);
     bool has = pubkey_check(key, text, strlen(text), signature);
@@ -198,8 +198,8 @@ static void add_addresses(const struct group *g, bool are_open, json_t *peers)
     const struct roster *r = group_roster(g);
     struct addressbook_entry e;
 
-    for (uint32_t i = 0;
-         i < r->member_count && json_object_size(peers) < HELPER_PEERS_MAX;
+    for (uint32_t i = 0; i < r->member_count &&
+                         json_object_size(peers) < RECOVERY_SERVER_PEERS_MAX;
          i++) {
         const char *id = r->members[i].card.id;
 
@@ -256,8 +256,8 @@ static json_t *page_of_history(struct core *c, const char *pin, json_t *params)
     return page;
 }
 
-void helper_answer(struct core *c, const char *pin, const char *method,
-                   json_t *params)
+void recovery_server_answer(struct core *c, const char *pin, const char *method,
+                            json_t *params)
 {
     if (strcmp(method, "recovery.groups") == 0) {
         reply(c, pin, params, list_groups(c, params));
