@@ -16,7 +16,7 @@
 #include "engine/front/web/webroute.h"
 #include "engine/front/web/websource.h"
 #include "engine/front/web/webthumb.h"
-#include "engine/front/web/webvalve.h"
+#include "engine/front/web/web_ratelimit.h"
 #include "engine/front/web/webviewer.h"
 #include "engine/front/web/webzip.h"
 #include "http/httpd.h"
@@ -86,7 +86,7 @@ struct webbody {
 
     const struct webroute_item *item; /* of the source */
     struct websource *source;
-    struct webvalve_user limit;
+    struct web_ratelimit_user limit;
 
     bool is_scaling; /* the file goes to `thumb`, not to the guest */
     struct webthumb *thumb;
@@ -106,7 +106,7 @@ struct webbodies {
     struct webbodies_setup setup;
     struct webrenewal_host renewals;
     LIST_HEAD(, webbody) bodies;
-    struct webvalves *valves;
+    struct web_ratelimits *valves;
 };
 
 static void pump(void *arg);
@@ -121,7 +121,7 @@ static bool asks_for(const struct webbody *b, const char *query)
 
 static void close_item(struct webbody *b)
 {
-    webvalve_leave(&b->limit);
+    web_ratelimit_leave(&b->limit);
     webthumb_free(b->thumb);
     websource_close(b->source);
     b->thumb = NULL;
@@ -140,7 +140,7 @@ static void end_renewed(struct webbody *b)
 static void free_body(struct webbody *b)
 {
     close_item(b);
-    webvalve_end(&b->limit);
+    web_ratelimit_end(&b->limit);
     webrenewal_cancel(b->renewal);
     end_renewed(b);
     if (b->is_answered) {
@@ -239,8 +239,8 @@ static void open_item(struct webbody *b, size_t span, const struct webpath *p)
 
         close_item(b);
         b->item = item;
-        webvalve_join(b->all->valves, &b->limit, b->route->group,
-                      &item->listing);
+        web_ratelimit_join(b->all->valves, &b->limit, b->route->group,
+                           &item->listing);
         b->source = websource_open(
             b->all->setup.sources,
             &(struct websource_setup){.group = b->route->group,
@@ -329,7 +329,7 @@ static int read_piece(struct webbody *b, void *data, size_t size)
 /* As websource_read(). */
 static int send_piece(struct webbody *b)
 {
-    size_t size = webvalve_allow(&b->limit);
+    size_t size = web_ratelimit_allow(&b->limit);
     void *data;
     int got;
 
@@ -343,7 +343,7 @@ static int send_piece(struct webbody *b)
         return got;
     }
     size = (size_t)got;
-    webvalve_spend(&b->limit, size);
+    web_ratelimit_spend(&b->limit, size);
     b->left -= size;
     if (b->zip != NULL) {
         void *blocks = zip_content(b->zip, data, &size);
@@ -876,7 +876,7 @@ void webbody_answer(struct webbodies *all, struct webroute *r)
     }
     b->is_answered = true;
     b->limit.is_near = r->item_count > 0 && all->setup.is_direct &&
-                       webvalves_is_near(all->valves, r->address);
+                       web_ratelimits_is_near(all->valves, r->address);
     if (b->x == NULL) {
         free_body(b);
     } else if (r->outcome == WEBROUTE_NO_LINK || atomic_load(&r->is_cut)) {
@@ -970,7 +970,7 @@ void webbodies_check(struct webbodies *all, struct budget *budget)
             check_body(b);
         }
     }
-    webvalves_set_budget(all->valves, budget);
+    web_ratelimits_set_budget(all->valves, budget);
 }
 
 struct webbodies *webbodies_new(const struct webbodies_setup *setup)
@@ -980,7 +980,7 @@ struct webbodies *webbodies_new(const struct webbodies_setup *setup)
     *all =
         (struct webbodies){.setup = *setup,
                            .renewals = {setup->loop, setup->send, setup->arg},
-                           .valves = webvalves_new(setup->loop, SPEED_UP)};
+                           .valves = web_ratelimits_new(setup->loop, SPEED_UP)};
     return all;
 }
 
@@ -991,6 +991,6 @@ void webbodies_free(struct webbodies *all)
         next = LIST_NEXT(b, link);
         free_body(b);
     }
-    webvalves_free(all->valves);
+    web_ratelimits_free(all->valves);
     free(all);
 }

@@ -10,7 +10,7 @@
 #include "engine/front/web/webinbox.h"
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/webroute.h"
-#include "engine/front/web/webvalve.h"
+#include "engine/front/web/web_ratelimit.h"
 #include "engine/local/disk/disk.h"
 #include "engine/peers/policy/budget.h"
 #include "http/httpd.h"
@@ -40,7 +40,7 @@ struct webupload {
     bool is_routed, is_working;
     struct webinbox *inbox; /* NULL until it is admitted */
     struct webinbox_call call;
-    struct webvalve_user valve;
+    struct web_ratelimit_user valve;
 };
 
 struct webuploads {
@@ -48,7 +48,7 @@ struct webuploads {
     LIST_HEAD(, webupload) list;
     unsigned admitted;
     struct disk_port *port;
-    struct webvalves *valves;
+    struct web_ratelimits *valves;
 };
 
 static void submit(struct webupload *u, enum webinbox_step step);
@@ -72,7 +72,7 @@ static void detach(struct webupload *u)
 {
     LIST_REMOVE(u, link);
     u->all->admitted -= u->inbox != NULL;
-    webvalve_leave(&u->valve);
+    web_ratelimit_leave(&u->valve);
 }
 
 static void release(struct webupload *u)
@@ -220,7 +220,7 @@ static void say_result(struct webupload *u)
 static void pump(void *arg)
 {
     struct webupload *u = arg;
-    size_t size = webvalve_allow(&u->valve);
+    size_t size = web_ratelimit_allow(&u->valve);
     ssize_t got;
 
     if (size == 0) {
@@ -228,7 +228,7 @@ static void pump(void *arg)
     }
     got = httpd_read(u->x, u->call.data, size, pump);
     if (got > 0) {
-        webvalve_spend(&u->valve, (size_t)got);
+        web_ratelimit_spend(&u->valve, (size_t)got);
         atomic_fetch_add(&u->route->received, (uint64_t)got);
         u->call.size = (size_t)got;
         submit(u, WEBINBOX_WRITE);
@@ -268,7 +268,7 @@ static void on_done(void *arg)
 static void submit(struct webupload *u, enum webinbox_step step)
 {
     if (step == WEBINBOX_END) {
-        webvalve_leave(&u->valve);
+        web_ratelimit_leave(&u->valve);
     }
     u->call.step = step;
     u->is_working = true;
@@ -290,14 +290,15 @@ static void admit(struct webupload *u)
     u->inbox = webinbox_ref(u->route->upload.inbox);
     u->call.top = mem_strdup(u->route->upload.top);
     if (kind == UPLOADREQ_PUT || kind == UPLOADREQ_PATCH) {
-        u->call.data = mem_alloc(WEBVALVE_PORTION);
+        u->call.data = mem_alloc(WEB_RATELIMIT_PORTION);
     } else if (*u->request->upload_metadata != '\0') {
         u->call.metadata = mem_strdup(u->request->upload_metadata);
     }
-    u->valve.is_near = u->all->setup.is_direct &&
-                       webvalves_is_near(u->all->valves, u->route->address);
-    webvalve_join(u->all->valves, &u->valve, u->route->group,
-                  &u->route->upload.item);
+    u->valve.is_near =
+        u->all->setup.is_direct &&
+        web_ratelimits_is_near(u->all->valves, u->route->address);
+    web_ratelimit_join(u->all->valves, &u->valve, u->route->group,
+                       &u->route->upload.item);
     submit(u, WEBINBOX_BEGIN);
 }
 
@@ -393,7 +394,7 @@ void webupload_request(struct webuploads *all, struct httpd_exchange *x,
 
 void webuploads_check(struct webuploads *all, struct budget *b)
 {
-    webvalves_set_budget(all->valves, b != NULL ? budget_ref(b) : NULL);
+    web_ratelimits_set_budget(all->valves, b != NULL ? budget_ref(b) : NULL);
     for (struct webupload *u = LIST_FIRST(&all->list); u != NULL;
          u = LIST_NEXT(u, link)) {
         if (u->is_routed && u->x != NULL && atomic_load(&u->route->is_cut)) {
@@ -408,7 +409,8 @@ struct webuploads *webuploads_new(const struct webuploads_setup *setup)
     struct webuploads *all = mem_alloc(sizeof *all);
 
     *all = (struct webuploads){.setup = *setup,
-                               .valves = webvalves_new(setup->loop, SPEED_DOWN),
+                               .valves =
+                                   web_ratelimits_new(setup->loop, SPEED_DOWN),
                                .port = disk_port_new(setup->disk, setup->loop)};
     return all;
 }
@@ -425,6 +427,6 @@ void webuploads_free(struct webuploads *all)
         }
     }
     disk_port_free(all->port);
-    webvalves_free(all->valves);
+    web_ratelimits_free(all->valves);
     free(all);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/front/web/webvalve.h"
+#include "engine/front/web/web_ratelimit.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -15,29 +15,29 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-struct webvalves {
+struct web_ratelimits {
     struct loop *loop;
     enum speed_direction direction;
     struct budget *budget;
     struct map *by_item;
 };
 
-struct webvalve {
-    struct webvalves *all;
+struct web_ratelimit {
+    struct web_ratelimits *all;
     const struct listing *item;
     char *group;
     struct valve valve;
     struct timer *timer;
-    TAILQ_HEAD(, webvalve_user) waiting;
+    TAILQ_HEAD(, web_ratelimit_user) waiting;
     unsigned users;
 };
 
-static bool is_held(const struct webvalves *all)
+static bool is_held(const struct web_ratelimits *all)
 {
     return all->direction == SPEED_UP && all->budget->holds_uploads;
 }
 
-static void open_valve(struct webvalve *s)
+static void open_valve(struct web_ratelimit *s)
 {
     if (s->all->budget != NULL) {
         valve_init(&s->valve, s->all->budget, s->all->direction, s->group,
@@ -46,15 +46,16 @@ static void open_valve(struct webvalve *s)
 }
 
 /* Bytes that may go now. If none, the timer or a new budget will bring some. */
-static size_t allowance(struct webvalve *s)
+static size_t allowance(struct web_ratelimit *s)
 {
     int64_t now = loop_now_ms(s->all->loop);
     size_t blocks;
 
     if (s->all->budget == NULL || is_held(s->all)) {
-        return s->all->budget == NULL ? WEBVALVE_PORTION : 0;
+        return s->all->budget == NULL ? WEB_RATELIMIT_PORTION : 0;
     }
-    blocks = valve_allow(&s->valve, "", WEBVALVE_PORTION / BUDGET_BLOCK, now);
+    blocks =
+        valve_allow(&s->valve, "", WEB_RATELIMIT_PORTION / BUDGET_BLOCK, now);
     if (blocks == 0) {
         int64_t wait = valve_due_ms(&s->valve) - now;
 
@@ -63,7 +64,7 @@ static size_t allowance(struct webvalve *s)
     return blocks * (size_t)s->valve.block;
 }
 
-static void release(struct webvalve *s)
+static void release(struct web_ratelimit *s)
 {
     if (s != NULL && --s->users == 0) {
         map_remove(s->all->by_item, (const void *)&s->item, sizeof(void *));
@@ -74,7 +75,7 @@ static void release(struct webvalve *s)
     }
 }
 
-static void dequeue(struct webvalve_user *u)
+static void dequeue(struct web_ratelimit_user *u)
 {
     if (u->is_queued) {
         TAILQ_REMOVE(&u->valve->waiting, u, turn);
@@ -84,8 +85,8 @@ static void dequeue(struct webvalve_user *u)
 
 static void on_portion(void *arg)
 {
-    struct webvalve *s = arg;
-    struct webvalve_user *u;
+    struct web_ratelimit *s = arg;
+    struct web_ratelimit_user *u;
 
     s->users++;
     valve_collect(&s->valve, loop_now_ms(s->all->loop));
@@ -96,18 +97,20 @@ static void on_portion(void *arg)
     release(s);
 }
 
-void webvalve_join(struct webvalves *all, struct webvalve_user *u,
-                   const char *group, const struct listing *item)
+void web_ratelimit_join(struct web_ratelimits *all,
+                        struct web_ratelimit_user *u, const char *group,
+                        const struct listing *item)
 {
-    struct webvalve *s =
+    struct web_ratelimit *s =
         map_get(all->by_item, (const void *)&item, sizeof(void *));
 
     if (s == NULL) {
         s = mem_alloc(sizeof *s);
-        *s = (struct webvalve){.all = all,
-                               .item = item,
-                               .group = mem_strdup(group),
-                               .timer = timer_new(all->loop, on_portion, s)};
+        *s = (struct web_ratelimit){.all = all,
+                                    .item = item,
+                                    .group = mem_strdup(group),
+                                    .timer =
+                                        timer_new(all->loop, on_portion, s)};
         TAILQ_INIT(&s->waiting);
         open_valve(s);
         map_put(all->by_item, (const void *)&s->item, sizeof(void *), s);
@@ -116,14 +119,14 @@ void webvalve_join(struct webvalves *all, struct webvalve_user *u,
     u->valve = s;
 }
 
-void webvalve_leave(struct webvalve_user *u)
+void web_ratelimit_leave(struct web_ratelimit_user *u)
 {
     dequeue(u);
     release(u->valve);
     u->valve = NULL;
 }
 
-static bool is_exempt(const struct webvalve_user *u)
+static bool is_exempt(const struct web_ratelimit_user *u)
 {
     const struct budget *budget = u->valve->all->budget;
 
@@ -133,19 +136,19 @@ static bool is_exempt(const struct webvalve_user *u)
 
 static struct gate_facts measure(void *arg)
 {
-    const struct webvalve_user *u = arg;
+    const struct web_ratelimit_user *u = arg;
 
     return httpd_measure(u->paced);
 }
 
 static void on_paced_turn(void *arg)
 {
-    const struct webvalve_user *u = arg;
+    const struct web_ratelimit_user *u = arg;
 
     u->on_turn(u->arg);
 }
 
-static size_t pace(struct webvalve_user *u, size_t size)
+static size_t pace(struct web_ratelimit_user *u, size_t size)
 {
     size_t allowed;
 
@@ -160,16 +163,16 @@ static size_t pace(struct webvalve_user *u, size_t size)
     return allowed < size ? allowed : size;
 }
 
-void webvalve_end(struct webvalve_user *u)
+void web_ratelimit_end(struct web_ratelimit_user *u)
 {
     if (u->pacing != NULL) {
         upload_control_conn_gate.close(u->pacing);
     }
 }
 
-size_t webvalve_allow(struct webvalve_user *u)
+size_t web_ratelimit_allow(struct web_ratelimit_user *u)
 {
-    size_t size = is_exempt(u) ? WEBVALVE_PORTION : allowance(u->valve);
+    size_t size = is_exempt(u) ? WEB_RATELIMIT_PORTION : allowance(u->valve);
 
     if (size == 0) {
         TAILQ_INSERT_TAIL(&u->valve->waiting, u, turn);
@@ -179,7 +182,7 @@ size_t webvalve_allow(struct webvalve_user *u)
     return pace(u, size);
 }
 
-void webvalve_spend(const struct webvalve_user *u, size_t bytes)
+void web_ratelimit_spend(const struct web_ratelimit_user *u, size_t bytes)
 {
     if (u->pacing != NULL) {
         upload_control_conn_gate.spend(u->pacing, bytes);
@@ -190,7 +193,7 @@ void webvalve_spend(const struct webvalve_user *u, size_t bytes)
     }
 }
 
-bool webvalves_is_near(const struct webvalves *all, const char *host)
+bool web_ratelimits_is_near(const struct web_ratelimits *all, const char *host)
 {
     char *address =
         mem_printf(strchr(host, ':') != NULL ? "[%s]:1" : "%s:1", host);
@@ -201,11 +204,12 @@ bool webvalves_is_near(const struct webvalves *all, const char *host)
     return is_it;
 }
 
-void webvalves_set_budget(struct webvalves *all, struct budget *budget)
+void web_ratelimits_set_budget(struct web_ratelimits *all,
+                               struct budget *budget)
 {
     struct budget *before = all->budget;
     size_t cursor = 0;
-    struct webvalve *s;
+    struct web_ratelimit *s;
 
     all->budget = budget;
     while (budget != before &&
@@ -217,16 +221,17 @@ void webvalves_set_budget(struct webvalves *all, struct budget *budget)
     budget_unref(before);
 }
 
-struct webvalves *webvalves_new(struct loop *loop, enum speed_direction d)
+struct web_ratelimits *web_ratelimits_new(struct loop *loop,
+                                          enum speed_direction d)
 {
-    struct webvalves *all = mem_alloc(sizeof *all);
+    struct web_ratelimits *all = mem_alloc(sizeof *all);
 
-    *all =
-        (struct webvalves){.loop = loop, .direction = d, .by_item = map_new()};
+    *all = (struct web_ratelimits){
+        .loop = loop, .direction = d, .by_item = map_new()};
     return all;
 }
 
-void webvalves_free(struct webvalves *all)
+void web_ratelimits_free(struct web_ratelimits *all)
 {
     budget_unref(all->budget);
     map_free(all->by_item, NULL);
