@@ -17,7 +17,7 @@
 #include "engine/group/catalog/visit.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
-#include "engine/group/list/listround.h"
+#include "engine/group/list/catalog_sync.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/transfer/filelist.h"
@@ -662,7 +662,7 @@ static void on_tour_is_slow(void *arg)
         }
     }
     t->since_ms = loop_now_ms(c->loop);
-    timer_start(t->patience, LISTROUND_SILENT_MS);
+    timer_start(t->patience, CATALOG_SYNC_SILENT_MS);
 }
 
 static void ask_lists(struct core *c, const struct command *command)
@@ -678,7 +678,7 @@ static void ask_lists(struct core *c, const struct command *command)
     t = mem_alloc(sizeof *t);
     *t = (struct news_tour){a, timer_new(c->loop, on_tour_is_slow, t),
                             loop_now_ms(c->loop)};
-    timer_start(t->patience, LISTROUND_SILENT_MS);
+    timer_start(t->patience, CATALOG_SYNC_SILENT_MS);
     group_sync_all(c, on_toured, t);
 }
 

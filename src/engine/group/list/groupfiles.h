@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* groupfiles: the catalog that goes with a group's name: loaded when first
  * needed, stored as it changes, and filled by neighbours while the tracker is
- * away. Shared by listround.c and filelist.c only.
+ * away. Shared by catalog_sync.c and filelist.c only.
  */
 #ifndef P2P_ENGINE_GROUPFILES_H
 #define P2P_ENGINE_GROUPFILES_H
@@ -27,7 +27,7 @@ struct groupfiles_neighbours {
      * repeated as long as that lasts; false when none are called. */
     bool (*seek_early)(void *arg, const struct group *g);
     bool (*knows_any)(const struct group *g); /* who can be called */
-    /* Are calls under way that take longer than LISTROUND_SEEK_MS? With
+    /* Are calls under way that take longer than CATALOG_SYNC_SEEK_MS? With
      * `has_stored`: are they worth a wait although a stored list would do? */
     bool (*expects_any)(void *arg, const struct group *g, bool has_stored);
     bool (*has_any)(void *arg, const struct group *g);

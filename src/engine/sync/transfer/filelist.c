@@ -13,7 +13,7 @@
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/group/list/groupfiles.h"
-#include "engine/group/list/listround.h"
+#include "engine/group/list/catalog_sync.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/serials.h"
@@ -36,7 +36,7 @@ enum {
 /* Of one name of a group; it stays until the end. */
 struct group_list {
     struct groupfiles files;
-    struct listround *round;
+    struct catalog_sync *round;
     struct map *news; /* hash -> itself: shared, and not told yet */
     int64_t news_ms;  /* since when */
     struct timer *quiet;
@@ -119,7 +119,7 @@ static void on_quiet(void *arg)
 {
     struct group_list *s = arg;
 
-    if (listround_is_checking(s->round)) {
+    if (catalog_sync_is_checking(s->round)) {
         timer_start(s->quiet, FILELIST_QUIET_MS);
         return;
     }
@@ -166,7 +166,7 @@ static void on_gathered(void *arg)
 
     if (groupfiles_must_wait(&s->files)) {
         timer_start(s->gathering, FILELIST_GATHER_MS);
-    } else if (!listround_turn_to_neighbours(s->round) &&
+    } else if (!catalog_sync_turn_to_neighbours(s->round) &&
                (s->files.core->is_watched || map_count(s->news) > 0 ||
                 s->files.is_nearby || groupfiles_has_neighbours(&s->files))) {
         groupfiles_take_offers(&s->files);
@@ -186,7 +186,7 @@ static struct group_list *list_of(struct filelist *f, const char *group)
         groupfiles_init(&s->files, f->core, group, &f->lan);
         s->files.loaded = timer_new(f->core->loop, on_loaded, s);
         s->notices = json_array();
-        s->round = listround_new(&s->files);
+        s->round = catalog_sync_new(&s->files);
         s->news = map_new();
         s->quiet = timer_new(f->core->loop, on_quiet, s);
         s->fresh = json_object();
@@ -206,7 +206,7 @@ static void list_free(void *value)
 {
     struct group_list *s = value;
 
-    listround_free(s->round);
+    catalog_sync_free(s->round);
     groupfiles_close(&s->files);
     timer_free(s->files.loaded);
     json_decref(s->notices);
@@ -236,7 +236,7 @@ void filelist_free(struct filelist *f)
         return;
     }
     while ((s = map_next(f->groups, &cursor, NULL, NULL)) != NULL) {
-        listround_cancel(s->round);
+        catalog_sync_cancel(s->round);
     }
     map_free(f->groups, list_free);
     free(f);
@@ -271,22 +271,24 @@ void filelist_delete_lost(struct filelist *f)
 void filelist_ask(struct filelist *f, const char *group, const char *name,
                   filelist_cb cb, void *arg)
 {
-    listround_ask(list_of(f, group)->round,
-                  text_equal(name, FILELIST_HELD) ? LISTROUND_ENGINE
-                                                  : LISTROUND_FRESH,
-                  name, cb, arg);
+    catalog_sync_ask(list_of(f, group)->round,
+                     text_equal(name, FILELIST_HELD) ? CATALOG_SYNC_ENGINE
+                                                     : CATALOG_SYNC_FRESH,
+                     name, cb, arg);
 }
 
 void filelist_ask_known(struct filelist *f, const char *group, const char *name,
                         filelist_cb cb, void *arg)
 {
-    listround_ask(list_of(f, group)->round, LISTROUND_KNOWN, name, cb, arg);
+    catalog_sync_ask(list_of(f, group)->round, CATALOG_SYNC_KNOWN, name, cb,
+                     arg);
 }
 
 void filelist_ask_stored(struct filelist *f, const char *group,
                          const char *name, filelist_cb cb, void *arg)
 {
-    listround_ask(list_of(f, group)->round, LISTROUND_STORED, name, cb, arg);
+    catalog_sync_ask(list_of(f, group)->round, CATALOG_SYNC_STORED, name, cb,
+                     arg);
 }
 
 void filelist_forget(struct filelist *f, const void *arg)
@@ -295,7 +297,7 @@ void filelist_forget(struct filelist *f, const void *arg)
     size_t cursor = 0;
 
     while ((s = map_next(f->groups, &cursor, NULL, NULL)) != NULL) {
-        listround_forget(s->round, arg);
+        catalog_sync_forget(s->round, arg);
     }
 }
 
@@ -493,10 +495,10 @@ static void take_notice(struct group_list *s, const char *method,
                      json_string_value(json_object_get(params, "hash")));
         groupfiles_save(&s->files);
     }
-    listround_check(s->round);
+    catalog_sync_check(s->round);
     if (is_watched(s) && s->files.has_gap) {
         refresh(f, group);
-    } else if (listround_is_idle(s->round) && !is_watched(s) && is_counts) {
+    } else if (catalog_sync_is_idle(s->round) && !is_watched(s) && is_counts) {
         filelist_ask(f, group, FILELIST_HELD, NULL, NULL); /* ends the watch */
     }
 }
@@ -537,7 +539,7 @@ static void on_loaded(void *arg)
         filelist_follow(s->files.core->files, s->files.group);
         groupfiles_tell(&s->files);
     }
-    listround_resume(s->round);
+    catalog_sync_resume(s->round);
 }
 
 /* ---- Neighbours --------------------------------------------------------- */
@@ -550,7 +552,7 @@ void filelist_set_neighbours(struct filelist *f,
 
     f->lan = (struct groupfiles_lan){ops, arg};
     while ((s = map_next(f->groups, &cursor, NULL, NULL)) != NULL) {
-        listround_stop_seeking(s->round);
+        catalog_sync_stop_seeking(s->round);
     }
 }
 
@@ -856,7 +858,7 @@ void filelist_fill(struct filelist *f, const char *group, bool always,
             fill_row(s, file, rows_add(rows));
         }
     }
-    if (always || !listround_is_checking(s->round)) {
+    if (always || !catalog_sync_is_checking(s->round)) {
         tell_doubts(s, always);
     }
 }
@@ -875,7 +877,7 @@ static void show(struct group_list *s)
         files->is_shown = true;
         core_touch_file(files->core, files->group, NULL);
     }
-    if (!listround_is_checking(s->round)) {
+    if (!catalog_sync_is_checking(s->round)) {
         tell_doubts(s, false);
     }
 }
@@ -915,15 +917,15 @@ static void refresh(struct filelist *f, const char *group)
     }
     has_list = groupfiles_has_list(&s->files);
     if (has_list && !s->files.is_confirmed) {
-        listround_ask(s->round, LISTROUND_STORED, NULL, on_stored, s);
+        catalog_sync_ask(s->round, CATALOG_SYNC_STORED, NULL, on_stored, s);
     }
     if (groupfiles_has_neighbours(&s->files)) {
         filelist_hear(f, group, NULL);
     }
-    if (s->files.catalog != NULL && !listround_has_waiting(s->round, s) &&
+    if (s->files.catalog != NULL && !catalog_sync_has_waiting(s->round, s) &&
         (route_is_open(f->core, group) ||
          (has_list && is_watched(s) && !s->has_told_old))) {
-        listround_ask(s->round, LISTROUND_SCREEN, NULL, on_refreshed, s);
+        catalog_sync_ask(s->round, CATALOG_SYNC_SCREEN, NULL, on_refreshed, s);
     }
 }
 
@@ -942,7 +944,7 @@ void filelist_doubt(struct filelist *f)
     while ((s = map_next(f->groups, &cursor, NULL, NULL)) != NULL) {
         s->files.has_gap = true;
         if (route_is_open(f->core, s->files.group)) {
-            listround_stop_seeking(s->round);
+            catalog_sync_stop_seeking(s->round);
         }
     }
 }
@@ -968,7 +970,7 @@ void filelist_show(struct filelist *f)
 
         show(s);
         if (s->files.head.time == 0 && !s->files.is_nearby &&
-            listround_is_idle(s->round)) {
+            catalog_sync_is_idle(s->round)) {
             refresh(f, group);
         }
     }

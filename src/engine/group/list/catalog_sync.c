@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/group/list/listround.h"
+#include "engine/group/list/catalog_sync.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -62,14 +62,14 @@ static const struct state_rule round_rules[] = {
 
 struct ask {
     STAILQ_ENTRY(ask) link;
-    enum listround_need need;
+    enum catalog_sync_need need;
     char *name;
-    listround_cb cb; /* NULL: forgotten */
+    catalog_sync_cb cb; /* NULL: forgotten */
     void *arg;
 };
 STAILQ_HEAD(asks, ask);
 
-struct listround {
+struct catalog_sync {
     struct groupfiles *files;
     struct core *core;
     struct state round;
@@ -95,22 +95,22 @@ struct listround {
 };
 
 struct check_job {
-    struct listround *round; /* the loop's */
+    struct catalog_sync *round; /* the loop's */
     size_t count;
-    struct listing listings[LISTROUND_BATCH];
-    bool is_signed[LISTROUND_BATCH];
+    struct listing listings[CATALOG_SYNC_BATCH];
+    bool is_signed[CATALOG_SYNC_BATCH];
 };
 
-static void begin_round(struct listround *r);
+static void begin_round(struct catalog_sync *r);
 
 /* ---- Answers ------------------------------------------------------------ */
 
 static bool is_for_held(const struct ask *a)
 {
-    return a->name != NULL && strcmp(a->name, LISTROUND_HELD) == 0;
+    return a->name != NULL && strcmp(a->name, CATALOG_SYNC_HELD) == 0;
 }
 
-static void answer_first(struct listround *r, struct asks *asks, int code,
+static void answer_first(struct catalog_sync *r, struct asks *asks, int code,
                          const char *text)
 {
     struct groupfiles *s = r->files;
@@ -137,7 +137,7 @@ static void answer_first(struct listround *r, struct asks *asks, int code,
     free(a);
 }
 
-static void answer_all(struct listround *r, struct asks *asks, int code,
+static void answer_all(struct catalog_sync *r, struct asks *asks, int code,
                        const char *text)
 {
     while (!STAILQ_EMPTY(asks)) {
@@ -145,7 +145,7 @@ static void answer_all(struct listround *r, struct asks *asks, int code,
     }
 }
 
-static void want(struct listround *r, const struct ask *a)
+static void want(struct catalog_sync *r, const struct ask *a)
 {
     struct groupfiles *s = r->files;
     const struct index_row *row;
@@ -165,10 +165,10 @@ static void want(struct listround *r, const struct ask *a)
 
 static bool may_be_old(const struct ask *a)
 {
-    return a->need == LISTROUND_KNOWN || a->need == LISTROUND_SCREEN;
+    return a->need == CATALOG_SYNC_KNOWN || a->need == CATALOG_SYNC_SCREEN;
 }
 
-static void take_patient(struct listround *r, struct asks *from)
+static void take_patient(struct catalog_sync *r, struct asks *from)
 {
     struct asks rest = STAILQ_HEAD_INITIALIZER(rest);
     struct ask *a;
@@ -186,7 +186,7 @@ static void take_patient(struct listround *r, struct asks *from)
     STAILQ_CONCAT(from, &rest);
 }
 
-static bool expects_members(const struct listround *r, bool has_stored)
+static bool expects_members(const struct catalog_sync *r, bool has_stored)
 {
     const struct groupfiles_lan *lan = r->files->lan;
     const struct group *g = groupfiles_away(r->files);
@@ -194,14 +194,14 @@ static bool expects_members(const struct listround *r, bool has_stored)
     return g != NULL && lan->ops->expects_any(lan->arg, g, has_stored);
 }
 
-static bool has_waited_enough(const struct listround *r)
+static bool has_waited_enough(const struct catalog_sync *r)
 {
     if (r->is_for_command && expects_members(r, true)) {
         return false;
     }
     if (r->round.now == ROUND_SEEKING) {
         return !route_is_open(r->core, r->files->group) &&
-               r->quiet_ms >= (r->has_sought ? 0 : LISTROUND_GLANCE_MS);
+               r->quiet_ms >= (r->has_sought ? 0 : CATALOG_SYNC_GLANCE_MS);
     }
     return r->round.now != ROUND_IDLE && r->round.now != ROUND_CHECKING &&
            r->quiet_ms >= r->silent_ms &&
@@ -209,12 +209,12 @@ static bool has_waited_enough(const struct listround *r)
 }
 
 /* The round goes on, for those who need the tracker. */
-static void stop_waiting(struct listround *r)
+static void stop_waiting(struct catalog_sync *r)
 {
     take_patient(r, &r->present);
     take_patient(r, &r->later);
     if (!STAILQ_EMPTY(&r->stored)) {
-        listround_check(r);
+        catalog_sync_check(r);
     }
 }
 
@@ -222,14 +222,14 @@ static bool has_command(const struct asks *asks)
 {
     const struct ask *a = STAILQ_FIRST(asks);
 
-    while (a != NULL && a->need < LISTROUND_FRESH) {
+    while (a != NULL && a->need < CATALOG_SYNC_FRESH) {
         a = STAILQ_NEXT(a, link);
     }
     return a != NULL;
 }
 
 /* So the waits for the tracker and for members run side by side. */
-static bool seek_early(const struct listround *r)
+static bool seek_early(const struct catalog_sync *r)
 {
     const struct groupfiles_lan *lan = r->files->lan;
     const struct group *g = group_find(r->core, r->files->group);
@@ -241,7 +241,7 @@ static bool seek_early(const struct listround *r)
 
 static void on_tick(void *arg)
 {
-    struct listround *r = arg;
+    struct catalog_sync *r = arg;
     int64_t heard_ms = route_heard_ms(r->core, r->files->group);
 
     r->quiet_ms = heard_ms == r->heard_ms ? r->quiet_ms + TICK_MS : 0;
@@ -256,15 +256,15 @@ static void on_tick(void *arg)
 }
 
 /* Members stand in only once the tracker is given up, and know who holds. */
-static void start_ticking(struct listround *r)
+static void start_ticking(struct catalog_sync *r)
 {
     const struct groupfiles_neighbours *ops = r->files->lan->ops;
     const struct group *g = group_find(r->core, r->files->group);
 
     r->was_away = groupfiles_away(r->files) != NULL;
-    r->silent_ms = LISTROUND_SILENT_MS;
+    r->silent_ms = CATALOG_SYNC_SILENT_MS;
     if (ops != NULL && g != NULL && !r->was_away && ops->knows_any(g)) {
-        r->silent_ms += LISTROUND_SEEK_MS;
+        r->silent_ms += CATALOG_SYNC_SEEK_MS;
     }
     r->heard_ms = route_heard_ms(r->core, r->files->group);
     r->quiet_ms = r->sought_ms = 0;
@@ -273,7 +273,7 @@ static void start_ticking(struct listround *r)
 
 /* ---- A round ------------------------------------------------------------ */
 
-static void end_round(struct listround *r, int code, const char *text)
+static void end_round(struct catalog_sync *r, int code, const char *text)
 {
     timer_stop(r->ticking);
     r->has_yielded = false;
@@ -286,12 +286,13 @@ static void end_round(struct listround *r, int code, const char *text)
     }
     state_move(&r->round, ROUND_IDLE);
     if (!STAILQ_EMPTY(&r->stored)) {
-        listround_check(r);
+        catalog_sync_check(r);
     }
     begin_round(r);
 }
 
-static bool is_about_copy_here(const struct listround *r, const struct ask *a)
+static bool is_about_copy_here(const struct catalog_sync *r,
+                               const struct ask *a)
 {
     const struct index_row *row = NULL;
 
@@ -306,12 +307,12 @@ static bool is_about_copy_here(const struct listround *r, const struct ask *a)
 }
 
 /* Has a question no answer without members? */
-static bool needs_members(const struct listround *r)
+static bool needs_members(const struct catalog_sync *r)
 {
     const struct ask *a = STAILQ_FIRST(&r->present);
 
     while (a != NULL &&
-           (a->need < LISTROUND_FRESH || is_about_copy_here(r, a))) {
+           (a->need < CATALOG_SYNC_FRESH || is_about_copy_here(r, a))) {
         a = STAILQ_NEXT(a, link);
     }
     return a != NULL;
@@ -319,13 +320,13 @@ static bool needs_members(const struct listround *r)
 
 /* Members were called all the while that the tracker was silent. Only a
  * question that needs them waits for them once more. */
-static bool has_sought_meanwhile(const struct listround *r)
+static bool has_sought_meanwhile(const struct catalog_sync *r)
 {
     return !needs_members(r) && r->was_away &&
-           r->quiet_ms >= LISTROUND_SILENT_MS;
+           r->quiet_ms >= CATALOG_SYNC_SILENT_MS;
 }
 
-static int64_t seeking_ms(const struct listround *r)
+static int64_t seeking_ms(const struct catalog_sync *r)
 {
     if (groupfiles_has_neighbours(r->files)) {
         return GATHER_MS;
@@ -334,12 +335,12 @@ static int64_t seeking_ms(const struct listround *r)
         return 0;
     }
     if (r->has_sought || r->away.code == P2P_ENOMAJORITY) {
-        return LISTROUND_GLANCE_MS;
+        return CATALOG_SYNC_GLANCE_MS;
     }
-    return MAX(LISTROUND_SEEK_MS - r->sought_ms, LISTROUND_GLANCE_MS);
+    return MAX(CATALOG_SYNC_SEEK_MS - r->sought_ms, CATALOG_SYNC_GLANCE_MS);
 }
 
-static void seek(struct listround *r, int code, const char *text)
+static void seek(struct catalog_sync *r, int code, const char *text)
 {
     err_set(&r->away, code, "%s", text != NULL ? text : _(err_text(code)));
     state_move(&r->round, ROUND_SEEKING);
@@ -351,7 +352,7 @@ static void seek(struct listround *r, int code, const char *text)
 }
 
 /* The group; or NULL, and the round has ended or waits for neighbours. */
-static struct group *go_on(struct listround *r, int code, const char *text)
+static struct group *go_on(struct catalog_sync *r, int code, const char *text)
 {
     struct group *g = NULL;
 
@@ -380,7 +381,7 @@ static void check_work(void *arg)
 static void check_done(void *arg)
 {
     struct check_job *j = arg;
-    struct listround *r = j->round;
+    struct catalog_sync *r = j->round;
     struct groupfiles *s = r->files;
 
     r->is_checking = false;
@@ -391,17 +392,17 @@ static void check_done(void *arg)
         groupfiles_save(s);
     }
     free(j);
-    listround_check(r);
+    catalog_sync_check(r);
 }
 
-static bool start_job(struct listround *r)
+static bool start_job(struct catalog_sync *r)
 {
     struct catalog *k = r->core->is_stopping ? NULL : r->files->catalog;
     struct check_job *j = mem_alloc(sizeof *j);
 
     j->round = r;
     j->count =
-        k != NULL ? catalog_take_wanted(k, j->listings, LISTROUND_BATCH) : 0;
+        k != NULL ? catalog_take_wanted(k, j->listings, CATALOG_SYNC_BATCH) : 0;
     if (j->count == 0) {
         free(j);
         return false;
@@ -415,7 +416,7 @@ static bool start_job(struct listround *r)
     return true;
 }
 
-void listround_check(struct listround *r)
+void catalog_sync_check(struct catalog_sync *r)
 {
     groupfiles_tell(r->files);
     if (r->is_checking || start_job(r)) {
@@ -433,7 +434,7 @@ void listround_check(struct listround *r)
     }
 }
 
-static void begin_checking(struct listround *r)
+static void begin_checking(struct catalog_sync *r)
 {
     const struct ask *a;
 
@@ -448,11 +449,11 @@ static void begin_checking(struct listround *r)
     }
     state_move(&r->round, ROUND_CHECKING);
     r->is_unanswered = true;
-    listround_check(r);
+    catalog_sync_check(r);
 }
 
 /* Its questions go first in the next one. */
-static void put_off_round(struct listround *r)
+static void put_off_round(struct catalog_sync *r)
 {
     state_move(&r->round, ROUND_IDLE);
     STAILQ_CONCAT(&r->present, &r->later);
@@ -461,7 +462,7 @@ static void put_off_round(struct listround *r)
 
 static void end_seeking(void *arg)
 {
-    struct listround *r = arg;
+    struct catalog_sync *r = arg;
 
     timer_stop(r->seeking);
     r->has_sought = true;
@@ -484,7 +485,8 @@ static void end_seeking(void *arg)
 
 /* When the tracker's history is another, a false or a stale one, its files are
  * judged by the one that is known here. */
-static struct group *after_sync(struct listround *r, int code, const char *text)
+static struct group *after_sync(struct catalog_sync *r, int code,
+                                const char *text)
 {
     bool goes_on = (code == P2P_EVERIFY || code == P2P_ENOMAJORITY) &&
                    group_find(r->core, r->files->group) != NULL;
@@ -500,7 +502,7 @@ static void on_caught_up(void *arg, int code, const char *text, struct group *g)
     }
 }
 
-static void end_list(struct listround *r, struct group *g)
+static void end_list(struct catalog_sync *r, struct group *g)
 {
     struct groupfiles *s = r->files;
     const bool is_read_only = route_is_read_only(r->core, s->group);
@@ -550,7 +552,7 @@ static bool omit_withdrawn(const struct groupfiles *s, json_t *items)
 
 /* A difference that breaks off leaves the old revision: taking it again from
  * there is right. The pages of a whole list leave none until the last. */
-static void take_page(struct listround *r, json_t *page, bool is_last)
+static void take_page(struct catalog_sync *r, json_t *page, bool is_last)
 {
     struct groupfiles *s = r->files;
     json_t *removed = json_object_get(page, "removed");
@@ -585,14 +587,14 @@ static bool is_for_engine(const struct asks *asks)
 {
     const struct ask *a = STAILQ_FIRST(asks);
 
-    while (a != NULL && a->need == LISTROUND_ENGINE) {
+    while (a != NULL && a->need == CATALOG_SYNC_ENGINE) {
         a = STAILQ_NEXT(a, link);
     }
     return a == NULL;
 }
 
 /* A login makes all rows due. */
-static size_t count_unannounced(const struct listround *r)
+static size_t count_unannounced(const struct catalog_sync *r)
 {
     const bool is_open = route_is_open(r->core, r->files->group);
     const struct index_row *row;
@@ -604,11 +606,11 @@ static size_t count_unannounced(const struct listround *r)
     return count;
 }
 
-static void ask_page(struct listround *r, const char *cursor);
+static void ask_page(struct catalog_sync *r, const char *cursor);
 
 static void on_page(void *arg, int code, const char *text, json_t *page)
 {
-    struct listround *r = arg;
+    struct catalog_sync *r = arg;
     struct group *g = go_on(r, code, text);
     const char *next = json_string_value(json_object_get(page, "next"));
 
@@ -619,7 +621,7 @@ static void on_page(void *arg, int code, const char *text, json_t *page)
         r->has_yielded = true;
         r->unannounced = 0;
         put_off_round(r);
-        timer_start(r->yielding, LISTROUND_YIELD_MS);
+        timer_start(r->yielding, CATALOG_SYNC_YIELD_MS);
     } else if (++r->pages > PAGES_MAX) {
         end_round(r, P2P_EPROTO, _("the tracker's list of files does not end"));
     } else if (r->base != r->files->catalog_number) {
@@ -636,7 +638,7 @@ static void on_page(void *arg, int code, const char *text, json_t *page)
 }
 
 /* A tracker of 0.1 ignores the limit, and sends one page. */
-static void ask_page(struct listround *r, const char *cursor)
+static void ask_page(struct catalog_sync *r, const char *cursor)
 {
     const struct groupfiles *s = r->files;
     json_t *params = json_pack("{s:s,s:b,s:i,s:s*}", "group", s->group, "watch",
@@ -659,7 +661,7 @@ static void ask_page(struct listround *r, const char *cursor)
 
 static void on_synced(void *arg, int code, const char *text, struct group *g)
 {
-    struct listround *r = arg;
+    struct catalog_sync *r = arg;
 
     (void)g;
     if (after_sync(r, code, text) != NULL) {
@@ -673,7 +675,7 @@ static void on_synced(void *arg, int code, const char *text, struct group *g)
  * screen and upkeep ask after each sync, so they must not cause one. */
 static void on_group(void *arg, int code, const char *text, struct group *g)
 {
-    struct listround *r = arg;
+    struct catalog_sync *r = arg;
 
     if (code == 0 && groupfiles_has_neighbours(r->files)) {
         session_retry(r->core->session);
@@ -685,7 +687,7 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
     }
 }
 
-static void begin_round(struct listround *r)
+static void begin_round(struct catalog_sync *r)
 {
     if (r->round.now != ROUND_IDLE || STAILQ_EMPTY(&r->later) ||
         groupfiles_must_wait(r->files)) {
@@ -700,7 +702,7 @@ static void begin_round(struct listround *r)
 
 /* ---- Questions ---------------------------------------------------------- */
 
-static void take_early(struct listround *r)
+static void take_early(struct catalog_sync *r)
 {
     struct ask *a;
 
@@ -710,7 +712,7 @@ static void take_early(struct listround *r)
             STAILQ_REMOVE_HEAD(&r->early, link);
             want(r, a);
             STAILQ_INSERT_TAIL(&r->stored, a, link);
-            listround_check(r);
+            catalog_sync_check(r);
         } else {
             answer_first(r, &r->early, P2P_ENOTRACKER,
                          route_absence(r->files->core, r->files->group));
@@ -718,7 +720,7 @@ static void take_early(struct listround *r)
     }
 }
 
-void listround_resume(struct listround *r)
+void catalog_sync_resume(struct catalog_sync *r)
 {
     take_early(r);
     begin_round(r);
@@ -728,22 +730,22 @@ void listround_resume(struct listround *r)
  * be fetched and stored, and all again with the next list. */
 static void on_yielded(void *arg)
 {
-    struct listround *r = arg;
+    struct catalog_sync *r = arg;
     const size_t before = r->unannounced;
     const unsigned patience =
-        route_is_open(r->core, r->files->group) ? LISTROUND_STALLS : 1;
+        route_is_open(r->core, r->files->group) ? CATALOG_SYNC_STALLS : 1;
 
     r->unannounced = count_unannounced(r);
     r->stalls = before == 0 || r->unannounced < before ? 0 : r->stalls + 1;
     if (r->unannounced > 0 && r->stalls < patience) {
-        timer_start(r->yielding, LISTROUND_YIELD_MS);
+        timer_start(r->yielding, CATALOG_SYNC_YIELD_MS);
     } else {
         begin_round(r);
     }
 }
 
-void listround_ask(struct listround *r, enum listround_need need,
-                   const char *name, listround_cb cb, void *arg)
+void catalog_sync_ask(struct catalog_sync *r, enum catalog_sync_need need,
+                      const char *name, catalog_sync_cb cb, void *arg)
 {
     struct ask *a = mem_alloc(sizeof *a);
     struct asks refused = STAILQ_HEAD_INITIALIZER(refused);
@@ -756,16 +758,16 @@ void listround_ask(struct listround *r, enum listround_need need,
     if (r->core->is_stopping) {
         STAILQ_INSERT_TAIL(&refused, a, link);
         answer_all(r, &refused, P2P_ECANCELED, _("p2ptui is stopping"));
-    } else if (need != LISTROUND_STORED) {
+    } else if (need != CATALOG_SYNC_STORED) {
         STAILQ_INSERT_TAIL(&r->later, a, link);
         if (may_be_old(a) && has_waited_enough(r)) {
             stop_waiting(r);
         }
-        if (need != LISTROUND_ENGINE ||
+        if (need != CATALOG_SYNC_ENGINE ||
             !(groupfiles_is_slow(r->files) || r->has_yielded)) {
             begin_round(r);
         } else if (!timer_is_running(r->yielding)) {
-            timer_start(r->yielding, LISTROUND_YIELD_MS);
+            timer_start(r->yielding, CATALOG_SYNC_YIELD_MS);
         }
     } else {
         STAILQ_INSERT_TAIL(&r->early, a, link);
@@ -773,7 +775,7 @@ void listround_ask(struct listround *r, enum listround_need need,
     }
 }
 
-void listround_forget(struct listround *r, const void *arg)
+void catalog_sync_forget(struct catalog_sync *r, const void *arg)
 {
     struct asks *const all[] = {&r->present, &r->later, &r->stored, &r->early};
     struct ask *a;
@@ -786,7 +788,7 @@ void listround_forget(struct listround *r, const void *arg)
     }
 }
 
-bool listround_has_waiting(const struct listround *r, const void *arg)
+bool catalog_sync_has_waiting(const struct catalog_sync *r, const void *arg)
 {
     const struct ask *a = STAILQ_FIRST(&r->later);
 
@@ -796,21 +798,21 @@ bool listround_has_waiting(const struct listround *r, const void *arg)
     return a != NULL;
 }
 
-bool listround_is_idle(const struct listround *r)
+bool catalog_sync_is_idle(const struct catalog_sync *r)
 {
     return r->round.now == ROUND_IDLE;
 }
 
-bool listround_is_checking(const struct listround *r)
+bool catalog_sync_is_checking(const struct catalog_sync *r)
 {
     return r->is_checking;
 }
 
-bool listround_turn_to_neighbours(struct listround *r)
+bool catalog_sync_turn_to_neighbours(struct catalog_sync *r)
 {
     if (route_is_read_only(r->core, r->files->group)) {
         r->has_sought = true;
-        listround_stop_seeking(r);
+        catalog_sync_stop_seeking(r);
         groupfiles_take_offers(r->files);
         return true;
     }
@@ -825,7 +827,7 @@ bool listround_turn_to_neighbours(struct listround *r)
     return true;
 }
 
-void listround_stop_seeking(struct listround *r)
+void catalog_sync_stop_seeking(struct catalog_sync *r)
 {
     if (r->round.now == ROUND_SEEKING) {
         timer_start(r->seeking, 0);
@@ -834,9 +836,9 @@ void listround_stop_seeking(struct listround *r)
 
 /* ---- Life --------------------------------------------------------------- */
 
-struct listround *listround_new(struct groupfiles *s)
+struct catalog_sync *catalog_sync_new(struct groupfiles *s)
 {
-    struct listround *r = mem_calloc(1, sizeof *r);
+    struct catalog_sync *r = mem_calloc(1, sizeof *r);
 
     r->files = s;
     r->core = s->core;
@@ -851,7 +853,7 @@ struct listround *listround_new(struct groupfiles *s)
     return r;
 }
 
-void listround_cancel(struct listround *r)
+void catalog_sync_cancel(struct catalog_sync *r)
 {
     answer_all(r, &r->early, P2P_ECANCELED, _("canceled"));
     answer_all(r, &r->stored, P2P_ECANCELED, _("canceled"));
@@ -859,7 +861,7 @@ void listround_cancel(struct listround *r)
     answer_all(r, &r->later, P2P_ECANCELED, _("canceled"));
 }
 
-void listround_free(struct listround *r)
+void catalog_sync_free(struct catalog_sync *r)
 {
     timer_free(r->seeking);
     timer_free(r->ticking);
