@@ -19,7 +19,7 @@
 #include "engine/local/index/index.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirrors.h"
-#include "engine/sync/mirror/recovery.h"
+#include "engine/sync/mirror/share_resume.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/location/location_row.h"
 #include "engine/sync/share/sharecmd.h"
@@ -160,7 +160,7 @@ struct watches *watches_new(struct core *c)
 UNUSED_PART(watches_free, watches)
 UNUSED_PART(watches_load, watches)
 UNUSED_PART(watches_wake, watches)
-UNUSED_PART(recovery_run, mirrors)
+UNUSED_PART(share_resume_run, mirrors)
 
 void watches_group_lost(struct watches *all, const char *group)
 {

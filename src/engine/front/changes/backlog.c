@@ -23,7 +23,7 @@
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirror.h"
 #include "engine/sync/mirror/mirrors_parts.h"
-#include "engine/sync/mirror/survey.h"
+#include "engine/sync/mirror/stat_compare.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/share/sharing.h"
@@ -250,13 +250,13 @@ static void compare_work(void *flush)
     struct carry *item = carry_load(f->db, f->row, NULL);
     struct leftout skipped = {0};
     struct rows rows;
-    struct survey_job s = {.cancel = &f->task.is_stopped,
-                           .downloads = f->downloads,
-                           .rows = &rows,
-                           .left_out = &skipped};
+    struct stat_compare_job s = {.cancel = &f->task.is_stopped,
+                                 .downloads = f->downloads,
+                                 .rows = &rows,
+                                 .left_out = &skipped};
 
     rows_init(&rows, ROWS_CHANGES);
-    if (item == NULL || survey_run(&s, item, &(struct err){0}) < 0) {
+    if (item == NULL || stat_compare_run(&s, item, &(struct err){0}) < 0) {
         name_path(f, f->place, NULL, LEFTOUT_UNREADABLE);
     } else if (skipped.totals[LEFTOUT_IGNORED] > 0) {
         check_inherited(f, item->record);

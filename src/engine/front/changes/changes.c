@@ -20,7 +20,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/update/diff.h"
 #include "engine/sync/mirror/mirrors_parts.h"
-#include "engine/sync/mirror/survey.h"
+#include "engine/sync/mirror/stat_compare.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/location/location_row.h"
@@ -97,13 +97,13 @@ void changes_add_difference(struct rows *rows, enum change_source source,
         enum diff_kind kind = is_file ? d->new_files[i].kind : d->new_extras[x];
 
         if (kind != DIFF_SAME) {
-            survey_add_row(rows, source, kinds[kind],
-                           is_file ? new->files[i].true_path
-                                   : new->extras[x].true_path,
-                           kind == DIFF_MOVED
-                               ? old->files[d->new_files[i].content].true_path
-                               : NULL,
-                           is_file ? new->files[i].size : 0);
+            stat_compare_add_row(
+                rows, source, kinds[kind],
+                is_file ? new->files[i].true_path : new->extras[x].true_path,
+                kind == DIFF_MOVED
+                    ? old->files[d->new_files[i].content].true_path
+                    : NULL,
+                is_file ? new->files[i].size : 0);
         }
     }
     for (size_t i = 0; i < old->file_count + old->extra_count; i++) {
@@ -112,10 +112,10 @@ void changes_add_difference(struct rows *rows, enum change_source source,
 
         if ((is_file ? d->old_files[i].kind : d->old_extras[x]) ==
             DIFF_REMOVED) {
-            survey_add_row(rows, source, CHANGE_REMOVED,
-                           is_file ? old->files[i].true_path
-                                   : old->extras[x].true_path,
-                           NULL, is_file ? old->files[i].size : 0);
+            stat_compare_add_row(rows, source, CHANGE_REMOVED,
+                                 is_file ? old->files[i].true_path
+                                         : old->extras[x].true_path,
+                                 NULL, is_file ? old->files[i].size : 0);
         }
     }
     diff_free(d);
@@ -125,15 +125,15 @@ static void question_work(void *question)
 {
     struct changes_query *q = question;
     struct carry *item = carry_load(q->db, q->row, NULL);
-    struct survey_job s = {.cancel = &q->task.is_stopped,
-                           .downloads = q->downloads,
-                           .rows = &q->rows};
+    struct stat_compare_job s = {.cancel = &q->task.is_stopped,
+                                 .downloads = q->downloads,
+                                 .rows = &q->rows};
 
     if (item == NULL) {
         (void)err_set(&q->err, P2P_ENOENT,
                       _("no complete version of %s is on this computer"),
                       q->task.command->name);
-    } else if (survey_run(&s, item, &q->err) == 0 && q->newest != NULL) {
+    } else if (stat_compare_run(&s, item, &q->err) == 0 && q->newest != NULL) {
         changes_add_difference(&q->rows, CHANGE_IN_NEWEST,
                                item->record->manifest, q->newest);
     }
@@ -218,7 +218,7 @@ struct original {
     struct index_key row;
     char *path; /* of a single file, else NULL */
     struct storage_stamp stamp;
-    struct survey_job survey;
+    struct stat_compare_job survey;
     struct additions_scan additions; /* of a copy, which has `db` */
 };
 
@@ -283,7 +283,7 @@ static void count_work(void *count)
             (void)additions_scan(&o->additions, &(struct err){0});
         } else if (item != NULL) {
             o->survey.downloads = n->downloads;
-            (void)survey_run(&o->survey, item, &(struct err){0});
+            (void)stat_compare_run(&o->survey, item, &(struct err){0});
         } else if (o->path != NULL && stat(o->path, &status) == 0) {
             storage_make_stamp(&status, &now);
             o->survey.counts[CHANGE_CHANGED] |=

@@ -22,7 +22,7 @@
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
 #include "engine/local/update/versionfiles.h"
-#include "engine/sync/mirror/survey.h"
+#include "engine/sync/mirror/stat_compare.h"
 #include "util/bitfield.h"
 #include "util/fd.h"
 #include "util/hex.h"
@@ -221,9 +221,10 @@ static void place_file(struct takejob *j, int dir, size_t file)
 static bool has_other_changes(struct takejob *j)
 {
     struct carry *folder = carry_load(j->db, j->folder, NULL);
-    struct survey_job s = {.cancel = j->is_canceled, .downloads = j->downloads};
+    struct stat_compare_job s = {.cancel = j->is_canceled,
+                                 .downloads = j->downloads};
     const bool has = folder == NULL ||
-                     survey_run(&s, folder, &(struct err){0}) < 0 ||
+                     stat_compare_run(&s, folder, &(struct err){0}) < 0 ||
                      s.counts[CHANGE_NEW] > j->taken ||
                      s.counts[CHANGE_CHANGED] + s.counts[CHANGE_RENAMED] +
                              s.counts[CHANGE_REMOVED] >

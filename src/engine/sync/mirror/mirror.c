@@ -20,7 +20,7 @@
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/place.h"
 #include "engine/sync/mirror/mirror_parts.h"
-#include "engine/sync/mirror/mirror_plan.h"
+#include "engine/sync/mirror/serve_diff.h"
 #include "engine/sync/mirror/mirror_work.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
@@ -262,8 +262,8 @@ static void turn_on(struct mirror *s)
         .port = s->core->port,
         .top = s->directory,
         .state_dir = s->core->state_dir,
-        .on_scan = mirror_plan_on_scan,
-        .on_failure = mirror_plan_on_failure,
+        .on_scan = serve_diff_on_scan,
+        .on_failure = serve_diff_on_failure,
         .list_published = list_published,
         .ignore_db = profile_db(s->core->profile),
         .is_new = place_served_get(s->disks, "")->identity == 0,
@@ -361,7 +361,7 @@ struct mirror *mirror_new(const struct mirror_setup *setup)
     s->retry = timer_new(s->core->loop, on_retry, s);
     s->release = timer_new(s->core->loop, mirror_work_on_release, s);
     s->trim = timer_new(s->core->loop, on_trim, s);
-    s->plan.timer = timer_new(s->core->loop, mirror_plan_on_timer, s);
+    s->plan.timer = timer_new(s->core->loop, serve_diff_on_timer, s);
     return s;
 }
 

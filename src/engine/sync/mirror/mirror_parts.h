@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* mirror_parts: what a mirror is made of; for mirror*.c alone.
  *
- * mirror.c turns it on and off, mirror_plan.c compares a scan with the index,
+ * mirror.c turns it on and off, serve_diff.c compares a scan with the index,
  * and mirror_work.c carries out the steps. They call each other in this order.
  */
 #ifndef P2P_ENGINE_MIRROR_PARTS_H

@@ -18,7 +18,7 @@
 #include "engine/sync/mirror/mirrorlist.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
-#include "engine/sync/mirror/recovery.h"
+#include "engine/sync/mirror/share_resume.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/location/location_row.h"
@@ -174,7 +174,7 @@ void mirrors_load_new(struct mirrors *v)
 
 void mirrors_load(struct mirrors *v)
 {
-    recovery_run(v);
+    share_resume_run(v);
     mirrors_load_new(v);
     watches_load(v->watches);
 }
@@ -329,7 +329,7 @@ void mirrors_setting(struct mirrors *v, const struct command *command)
 void mirrors_session_ready(struct mirrors *v)
 {
     watches_wake(v->watches);
-    recovery_run(v);
+    share_resume_run(v);
     for (size_t i = v->count; i > 0; i--) {
         mirror_wake(v->all[i - 1]); /* it may be gone afterwards */
     }

@@ -7,7 +7,7 @@
  *   ON --logout--> OFF;  any --unserve--> gone
  *
  * ON: each change is scanned (treewatch.c) and compared with the index
- * (mirror_plan.c), and the steps are worked off (mirror_work.c). A file that is
+ * (serve_diff.c), and the steps are worked off (mirror_work.c). A file that is
  * open for writing waits until it is closed. A directory that is missing, or on
  * another mount (mirrordisks.c), is away: nothing of it is withdrawn.
  */

@@ -25,7 +25,8 @@ struct mirrors {
     struct treewatch_hub *hub;
     struct watches *watches;
     struct changes *changes;
-    struct map *recovered; /* a set: the hashes that recovery.c has taken up */
+    struct map
+        *recovered; /* a set: the hashes that share_resume.c has taken up */
 };
 
 #endif /* P2P_ENGINE_MIRRORS_PARTS_H */

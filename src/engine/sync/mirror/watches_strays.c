@@ -7,7 +7,7 @@
 
 #include "engine/local/disk/disk.h"
 #include "engine/local/scan/carry.h"
-#include "engine/sync/mirror/survey.h"
+#include "engine/sync/mirror/stat_compare.h"
 #include "engine/sync/mirror/watches_parts.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_version.h"
@@ -28,10 +28,10 @@ static void scan(void *count)
 {
     struct stray_count *n = count;
     struct carry *item = carry_load(n->db, n->row, NULL);
-    struct survey_job s = {.cancel = &n->is_canceled,
-                           .downloads = n->downloads};
+    struct stat_compare_job s = {.cancel = &n->is_canceled,
+                                 .downloads = n->downloads};
 
-    if (item != NULL && survey_run(&s, item, &(struct err){0}) == 0) {
+    if (item != NULL && stat_compare_run(&s, item, &(struct err){0}) == 0) {
         n->files = s.counts[CHANGE_NEW] + s.counts[CHANGE_RENAMED];
     }
     carry_free(item);

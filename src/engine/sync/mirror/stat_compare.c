@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/mirror/survey.h"
+#include "engine/sync/mirror/stat_compare.h"
 
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -20,9 +20,9 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-void survey_add_row(struct rows *rows, enum change_source source,
-                    enum change_kind kind, const char *path, const char *from,
-                    uint64_t size)
+void stat_compare_add_row(struct rows *rows, enum change_source source,
+                          enum change_kind kind, const char *path,
+                          const char *from, uint64_t size)
 {
     struct row_change *row = rows_add(rows);
 
@@ -33,17 +33,18 @@ void survey_add_row(struct rows *rows, enum change_source source,
                                .size = size};
 }
 
-static void add(struct survey_job *s, enum change_kind kind, const char *path,
-                const char *from, uint64_t size)
+static void add(struct stat_compare_job *s, enum change_kind kind,
+                const char *path, const char *from, uint64_t size)
 {
     s->counts[kind]++;
     if (s->rows != NULL) {
-        survey_add_row(s->rows, CHANGE_ON_DISK, kind, path, from, size);
+        stat_compare_add_row(s->rows, CHANGE_ON_DISK, kind, path, from, size);
     }
 }
 
-static bool has_old_content(const struct survey_job *s, struct storage *storage,
-                            const struct manifest *m, uint32_t file)
+static bool has_old_content(const struct stat_compare_job *s,
+                            struct storage *storage, const struct manifest *m,
+                            uint32_t file)
 {
     const struct manifest_file *f = &m->files[file];
     uint8_t(*leaves)[32] =
@@ -61,7 +62,7 @@ static bool has_old_content(const struct survey_job *s, struct storage *storage,
     return matches;
 }
 
-static bool is_same(const struct survey_job *s, struct storage *storage,
+static bool is_same(const struct stat_compare_job *s, struct storage *storage,
                     const struct item_record *r, const struct tree_file *f,
                     uint32_t file)
 {
@@ -86,7 +87,7 @@ static bool has_other_mode(const struct item_record *r, const struct tree *t,
 }
 
 /* `met` gets the numbers of the item's files that were found, plus 1. */
-static void compare_files(struct survey_job *s, const struct carry *c,
+static void compare_files(struct stat_compare_job *s, const struct carry *c,
                           const struct tree *t, struct bitfield *met)
 {
     const struct item_record *r = c->record;
@@ -121,7 +122,7 @@ static void compare_files(struct survey_job *s, const struct carry *c,
     }
 }
 
-static void compare_extras(struct survey_job *s, const struct carry *c,
+static void compare_extras(struct stat_compare_job *s, const struct carry *c,
                            const struct tree *t)
 {
     const struct item_record *r = c->record;
@@ -150,7 +151,8 @@ static void compare_extras(struct survey_job *s, const struct carry *c,
     map_free(found, NULL);
 }
 
-int survey_run(struct survey_job *s, const struct carry *item, struct err *e)
+int stat_compare_run(struct stat_compare_job *s, const struct carry *item,
+                     struct err *e)
 {
     const struct item_record *r = item->record;
     const struct manifest *m = r->manifest;

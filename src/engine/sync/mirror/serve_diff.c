@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/mirror/mirror_plan.h"
+#include "engine/sync/mirror/serve_diff.h"
 
 #include <limits.h>
 #include <stdlib.h>
@@ -456,7 +456,7 @@ static void release_gone(struct mirror *s)
     }
 }
 
-void mirror_plan_on_timer(void *mirror)
+void serve_diff_on_timer(void *mirror)
 {
     struct mirror *s = mirror;
 
@@ -500,7 +500,7 @@ static void tell_unwatched(struct mirror *s, const struct dirscan *found)
     }
 }
 
-void mirror_plan_on_scan(void *mirror, struct dirscan *found)
+void serve_diff_on_scan(void *mirror, struct dirscan *found)
 {
     struct mirror *s = mirror;
     bool is_whole = found->paths == NULL;
@@ -528,10 +528,10 @@ void mirror_plan_on_scan(void *mirror, struct dirscan *found)
         compare_paths(s);
         s->plan.has_seen_rows = true;
     }
-    mirror_plan_on_timer(s);
+    serve_diff_on_timer(s);
 }
 
-void mirror_plan_on_failure(void *mirror, const struct err *e)
+void serve_diff_on_failure(void *mirror, const struct err *e)
 {
     struct mirror *s = mirror;
     struct index_row *row;

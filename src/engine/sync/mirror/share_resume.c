@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/mirror/recovery.h"
+#include "engine/sync/mirror/share_resume.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -24,7 +24,7 @@
 #include "util/text.h"
 #include "wire/manifest.h"
 
-struct recovery {
+struct share_resume {
     struct core *core;
     char *group, *path;
     struct listing listing;
@@ -33,7 +33,7 @@ struct recovery {
 /* Has no later share taken its place? A watch publishes by itself. */
 static bool is_wanted(void *arg)
 {
-    const struct recovery *r = arg;
+    const struct share_resume *r = arg;
     const struct index_row *old =
         sharing_find_own(r->core, r->group, r->listing.name, NULL);
 
@@ -47,7 +47,7 @@ static bool is_wanted(void *arg)
 /* Files that have changed since are not published unasked. */
 static void on_end(void *arg, int code, const char *text)
 {
-    struct recovery *r = arg;
+    struct share_resume *r = arg;
 
     (void)text;
     if (!r->core->is_stopping && mirrorplan_is_transient(code)) {
@@ -66,7 +66,7 @@ static void on_end(void *arg, int code, const char *text)
 static void on_manifest(void *arg, int code, const char *text,
                         struct manifest *m)
 {
-    struct recovery *r = arg;
+    struct share_resume *r = arg;
 
     if (code != 0 || r->core->is_stopping ||
         sharecmd_order(r->core, &(struct sharecmd_order){.group = r->group,
@@ -85,7 +85,7 @@ static void on_manifest(void *arg, int code, const char *text,
 static void on_catalog(void *arg, int code, const char *text,
                        const struct catalog *k)
 {
-    struct recovery *r = arg;
+    struct share_resume *r = arg;
     const struct catalog_file *f =
         code == 0 ? catalog_get(k, r->listing.hash) : NULL;
 
@@ -107,15 +107,15 @@ static void on_note(void *arg, const struct listing *l, const char *path)
 
     if (!sharing_settle_note(v->core, l, path) && g != NULL &&
         map_put_text(v->recovered, l->hash, v) == NULL) {
-        struct recovery r = {v->core, mem_strdup(group_name(g)),
-                             mem_strdup(path), *l};
+        struct share_resume r = {v->core, mem_strdup(group_name(g)),
+                                 mem_strdup(path), *l};
 
         filelist_ask(v->core->files, r.group, l->name, on_catalog,
                      mem_dup(&r, sizeof r));
     }
 }
 
-void recovery_run(struct mirrors *v)
+void share_resume_run(struct mirrors *v)
 {
     sharing_each_note(v->core, on_note, v);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* survey: compare the files of an item with its record. Workers. */
-#ifndef P2P_ENGINE_SURVEY_H
-#define P2P_ENGINE_SURVEY_H
+/* stat_compare: finds an item's changed files by their metadata. Workers. */
+#ifndef P2P_ENGINE_STAT_COMPARE_H
+#define P2P_ENGINE_STAT_COMPARE_H
 
 #include <stdatomic.h>
 #include <stdint.h>
@@ -12,7 +12,7 @@ struct carry;
 struct err;
 struct leftout;
 
-struct survey_job {
+struct stat_compare_job {
     const atomic_bool *cancel;
     const char *downloads; /* sharing_list_downloads(); or NULL */
     /* Gets a row for each change, and then a file of the old size is hashed.
@@ -22,11 +22,12 @@ struct survey_job {
     uint32_t counts[CHANGE_REMOVED + 1];
 };
 
-int survey_run(struct survey_job *s, const struct carry *item, struct err *e);
+int stat_compare_run(struct stat_compare_job *s, const struct carry *item,
+                     struct err *e);
 
 /* `from` may be NULL. */
-void survey_add_row(struct rows *rows, enum change_source source,
-                    enum change_kind kind, const char *path, const char *from,
-                    uint64_t size);
+void stat_compare_add_row(struct rows *rows, enum change_source source,
+                          enum change_kind kind, const char *path,
+                          const char *from, uint64_t size);
 
-#endif /* P2P_ENGINE_SURVEY_H */
+#endif /* P2P_ENGINE_STAT_COMPARE_H */
