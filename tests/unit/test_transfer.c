@@ -27,9 +27,9 @@
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
-#include "engine/sync/transfer/transfer_away.h"
+#include "engine/sync/transfer/transfer_unavailable.h"
 #include "engine/sync/transfer/transfer_choice.h"
-#include "engine/sync/transfer/transfer_decay.h"
+#include "engine/sync/transfer/transfer_bitrot.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -166,14 +166,14 @@ filejob_verify_start(struct disk_port *port, struct content *content,
     return (struct filejob_verify *)&f;
 }
 
-void transfer_decay_record(struct transfer *t, int code, const char *why,
-                           struct bitfield *good, transfer_decay_cb then)
+void transfer_bitrot_record(struct transfer *t, int code, const char *why,
+                            struct bitfield *good, transfer_bitrot_cb then)
 {
     then(t, code, why, good);
 }
 
-bool transfer_decay_has(const struct transfer *t, uint32_t file,
-                        const struct storage_stamp *stamp)
+bool transfer_bitrot_has(const struct transfer *t, uint32_t file,
+                         const struct storage_stamp *stamp)
 {
     (void)t;
     (void)file;
@@ -181,13 +181,13 @@ bool transfer_decay_has(const struct transfer *t, uint32_t file,
     return false;
 }
 
-bool transfer_decay_has_any(const struct transfer *t)
+bool transfer_bitrot_has_any(const struct transfer *t)
 {
     (void)t;
     return false;
 }
 
-char *transfer_decay_text(const struct transfer *t, bool is_repaired)
+char *transfer_bitrot_text(const struct transfer *t, bool is_repaired)
 {
     (void)t;
     (void)is_repaired;

@@ -26,7 +26,7 @@
 #include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/filelist.h"
-#include "engine/sync/transfer/transfer_away.h"
+#include "engine/sync/transfer/transfer_unavailable.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "msgq/status.h"

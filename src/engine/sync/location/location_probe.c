@@ -19,7 +19,7 @@
 #include "engine/local/store/storage.h"
 #include "engine/sync/location/location_row.h"
 #include "engine/sync/transfer/transfer.h"
-#include "engine/sync/transfer/transfer_away.h"
+#include "engine/sync/transfer/transfer_unavailable.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/bitfield.h"

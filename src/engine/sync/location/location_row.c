@@ -20,8 +20,8 @@
 #include "engine/local/store/itemrow.h"
 #include "engine/local/store/removal.h"
 #include "engine/sync/transfer/transfer.h"
-#include "engine/sync/transfer/transfer_away.h"
-#include "engine/sync/transfer/transfer_further.h"
+#include "engine/sync/transfer/transfer_unavailable.h"
+#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/bitfield.h"
@@ -294,7 +294,7 @@ void location_row_join(struct core *c, struct index_row *row)
         return;
     }
     if (stale->role == INDEX_MAIN && index_get(c->index, kept->hash) == NULL) {
-        transfer_further_set_role(c, kept, INDEX_MAIN);
+        transfer_secondary_set_role(c, kept, INDEX_MAIN);
         location_row_set_running(c, kept,
                                  !stale->is_paused || stale->is_retired);
     }

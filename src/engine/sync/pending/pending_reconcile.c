@@ -28,7 +28,7 @@
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_ask.h"
 #include "engine/sync/transfer/transfer_choice.h"
-#include "engine/sync/transfer/transfer_further.h"
+#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_update.h"
@@ -626,7 +626,7 @@ static void update(struct pending *o, const struct index_row *older,
     if (elsewhere == NULL) {
         fetch(o, older, ready);
     } else if (is_checked(o, older, ready)) {
-        transfer_further_set_role(o->all->core, elsewhere, INDEX_FURTHER);
+        transfer_secondary_set_role(o->all->core, elsewhere, INDEX_FURTHER);
         timer_start(o->all->soon, 0);
     }
 }
@@ -691,7 +691,7 @@ static void copy(struct pending *o, const struct pending_facts *f,
     if (f->held->is_original && older != NULL && !older->is_original &&
         pending_is_at_target(o, older)) {
         if (!transfer_is_going(older->transfer) && !is_locked(o, older)) {
-            transfer_further_set_role(o->all->core, older, INDEX_FURTHER);
+            transfer_secondary_set_role(o->all->core, older, INDEX_FURTHER);
             timer_start(o->all->soon, 0);
         }
         return;
@@ -780,7 +780,7 @@ static void decide(struct pending *o, struct index_row *row,
     if (is_further) {
         const bool returns =
             facts.listed != NULL &&
-            transfer_further_may_return(o->all->core, row, facts.listed);
+            transfer_secondary_may_return(o->all->core, row, facts.listed);
 
         o->attempt->claim = returns ? ITEM_CLAIM_ALWAYS : ITEM_CLAIM_NONE;
     }

@@ -16,7 +16,7 @@
 #include "engine/sync/pending/pending_reconcile.h"
 #include "engine/sync/pending/pending_search.h"
 #include "engine/sync/transfer/filelist.h"
-#include "engine/sync/transfer/transfer_further.h"
+#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
@@ -308,7 +308,7 @@ bool pending_run_take_end(struct pending *o, const struct index_row *row,
     /* A former main copy that needed no update gets its role back. */
     if (code == 0 && !o->attempt->is_new && row->role == INDEX_FURTHER &&
         o->attempt->claim == ITEM_CLAIM_ALWAYS) {
-        transfer_further_promote(row->transfer);
+        transfer_secondary_promote(row->transfer);
     }
     if (code == 0 && row->role == INDEX_FURTHER) {
         struct listing l;

@@ -25,7 +25,7 @@
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/transfer_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
-#include "engine/sync/transfer/transfer_further.h"
+#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_internal.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_queue.h"
@@ -40,7 +40,7 @@
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "engine/sync/transfer/transfer_away.h"
+#include "engine/sync/transfer/transfer_unavailable.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
@@ -79,7 +79,7 @@ static void complete(struct transfer *t)
     t->record->good =
         t->is_damaged ? choice_copy(content_verified(t->content)) : NULL;
     transfer_store_stamps(t);
-    transfer_further_completed(t);
+    transfer_secondary_completed(t);
     if (g != NULL && t->row->role == INDEX_MAIN &&
         listing_state(&t->record->listing, group_roster(g)) != LISTING_COUNTS) {
         t->core->on_unsigned(t->core, t->record->group);
@@ -134,7 +134,7 @@ static void fail_fill(struct transfer *t, const struct err *e)
         }
         transfer_give_up(t);
     } else if (!is_told) {
-        transfer_away_look(t);
+        transfer_unavailable_look(t);
     } else {
         transfer_touch(t);
     }
@@ -151,7 +151,7 @@ static void on_filled(struct transfer *t, const struct err *e)
 
 void transfer_fill(struct transfer *t)
 {
-    transfer_further_fill(t, on_filled);
+    transfer_secondary_fill(t, on_filled);
 }
 
 static void on_complete(void *arg)
@@ -191,7 +191,7 @@ static void on_parked(void *arg, int code, const char *why)
                     "%s: %s", t->record->name, text);
     } else {
         t->failure = code;
-        transfer_away_look(t);
+        transfer_unavailable_look(t);
     }
     free(text);
 }
@@ -322,7 +322,7 @@ static void serve(struct transfer *t)
         transfer_describe_damage(t, text, sizeof text);
     }
     transfer_move(t, STAGE_SHARING, t->is_damaged ? text : NULL);
-    transfer_away_watch(t);
+    transfer_unavailable_watch(t);
     if (!is_known) { /* else it was announced from its row */
         transfer_announce(t, t->is_damaged || transfer_is_partial(t)
                                  ? "started"
@@ -420,7 +420,7 @@ static void open_files(struct transfer *t, enum filejob_origin origin,
     if (!t->record->complete) {
         transfer_choice_open(t, on_opened);
     } else if (t->row->role == INDEX_FURTHER) {
-        transfer_further_identify(t, open_identified);
+        transfer_secondary_identify(t, open_identified);
     } else {
         open_complete(t, origin, leaves_path);
     }
@@ -500,7 +500,7 @@ static void fail(struct transfer *t, const struct filejob_opened *result)
         open_files(t, FILEJOB_DISK, NULL);
         return;
     }
-    transfer_away_mark(t, result->place, code, why);
+    transfer_unavailable_mark(t, result->place, code, why);
     store_changes(t);
     transfer_touch(t);
 }
@@ -541,7 +541,7 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
     }
     if (result->record != NULL) {
         take_record(t, result->record);
-        transfer_further_check_claim(t);
+        transfer_secondary_check_claim(t);
     }
     t->is_reopening = false;
     t->row->is_away = t->row->is_away_told = false;
@@ -559,7 +559,7 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
     transfer_choice_opened(t, result);
     forget_earlier(t);
     if (result->record != NULL) {
-        transfer_further_opened(t);
+        transfer_secondary_opened(t);
     }
     if (transfer_is_going(t)) {
         transfer_touch(t);

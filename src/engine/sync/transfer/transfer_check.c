@@ -20,7 +20,7 @@
 #include "engine/local/store/storage.h"
 #include "engine/local/update/planfile.h"
 #include "engine/peers/server/server.h"
-#include "engine/sync/transfer/transfer_decay.h"
+#include "engine/sync/transfer/transfer_bitrot.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_wait.h"
@@ -31,7 +31,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "engine/sync/transfer/transfer_away.h"
+#include "engine/sync/transfer/transfer_unavailable.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/text.h"
 
@@ -47,7 +47,7 @@ void transfer_describe_damage(const struct transfer *t, char *out, size_t size)
 {
     struct choice_sum sum = transfer_sum(t);
     char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
-    char *decay = transfer_decay_text(t, false);
+    char *decay = transfer_bitrot_text(t, false);
 
     if (t->unreadable != NULL || decay != NULL) {
         snprintf(out, size, "%s",
@@ -79,7 +79,7 @@ void transfer_refuse_damaged(struct transfer *t, struct waiting *w)
                : t->row->role == INDEX_MAIN ? P2P_EVERIFY
                                             : P2P_EEXIST;
     char *why = t->unreadable != NULL ? mem_strdup(t->unreadable)
-                                      : transfer_decay_text(t, false);
+                                      : transfer_bitrot_text(t, false);
 
     if (why == NULL) {
         why = transfer_why_mismatch(t);
@@ -282,7 +282,7 @@ static void conclude(struct transfer *t, int code, const char *why,
         if (absent == NULL || bad > 0) {
             tell_checked(t, bad);
         }
-        if (code == 0 && transfer_decay_has_any(t)) {
+        if (code == 0 && transfer_bitrot_has_any(t)) {
             (void)transfer_waiter_add(t, GOAL_REPAIR, 0);
         }
     }
@@ -386,7 +386,7 @@ static void on_hashed(void *arg, int code, const char *why,
 
     t->verify = NULL;
     if (!bitfield_is_full(good)) {
-        transfer_decay_record(t, code, why, good, on_decay_recorded);
+        transfer_bitrot_record(t, code, why, good, on_decay_recorded);
     } else {
         finish_check(t, code, why, good);
     }
@@ -445,7 +445,7 @@ static void on_looked(void *arg, int code, const char *why,
         transfer_move(t, STAGE_FAILED, why);
         transfer_refuse_waiters(t, GOAL_VERDICT, code, why);
         transfer_refuse_waiters(t, GOAL_COMPLETE, code, why);
-        transfer_away_look(t);
+        transfer_unavailable_look(t);
     } else {
         take_stamps(t, stamps);
         transfer_move(t, STAGE_HASHING, NULL);

@@ -19,7 +19,7 @@
 #include "engine/peers/server/server.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/transfer.h"
-#include "engine/sync/transfer/transfer_away.h"
+#include "engine/sync/transfer/transfer_unavailable.h"
 #include "engine/sync/transfer/transfer_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_internal.h"

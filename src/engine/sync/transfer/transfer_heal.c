@@ -10,7 +10,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
 #include "engine/sync/transfer/transfer_check.h"
-#include "engine/sync/transfer/transfer_decay.h"
+#include "engine/sync/transfer/transfer_bitrot.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -69,7 +69,7 @@ static bool repairs_itself(const struct transfer *t)
 static void tell_decay(struct transfer *t)
 {
     const struct item_record *r = t->record;
-    char *text = transfer_decay_text(t, repairs_itself(t));
+    char *text = transfer_bitrot_text(t, repairs_itself(t));
 
     if (text != NULL) {
         core_notice(t->core, r->is_original ? NOTICE_ERROR : NOTICE_WARNING,
@@ -87,7 +87,7 @@ static void repair_decay(struct transfer *t)
 
     for (uint32_t i = 0; i < r->manifest->file_count; i++) {
         if (!choice_is_whole(&r->manifest->files[i], r->good) &&
-            !transfer_decay_has(t, i, &r->stamps[i])) {
+            !transfer_bitrot_has(t, i, &r->stamps[i])) {
             r->stamps[i] = (struct storage_stamp){0};
         }
     }
@@ -122,12 +122,13 @@ void transfer_heal(struct transfer *t)
     } else if (w->request == 0) { /* the check has found decay */
         (void)transfer_waiter_take(w);
         tell_decay(t);
-        if (repairs_itself(t) && t->more == NULL && transfer_decay_has_any(t)) {
+        if (repairs_itself(t) && t->more == NULL &&
+            transfer_bitrot_has_any(t)) {
             repair_decay(t);
         }
     } else if (!transfer_is_at_original(t)) {
         repair_download(t, w);
-    } else if (transfer_decay_has_any(t)) {
+    } else if (transfer_bitrot_has_any(t)) {
         t->repair_original(t->core, t->hash, transfer_waiter_take(w));
     } else {
         char *text = transfer_missing_advise_revert(

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* transfer_heal: what follows a check that found damage. A repair that the user
  * asks for replaces every file of a download that does not fit. Without that,
- * and in an original, only decay is repaired (transfer_decay.h).
+ * and in an original, only decay is repaired (transfer_bitrot.h).
  */
 #ifndef P2P_ENGINE_TRANSFER_HEAL_H
 #define P2P_ENGINE_TRANSFER_HEAL_H

@@ -171,7 +171,7 @@ struct transfer {
     struct choice_tally *sum; /* of a folder whose files are open */
     unsigned renewals;        /* since an update last ended */
 
-    /* transfer_further.c */
+    /* transfer_secondary.c */
     uint32_t to_fill; /* the next piece; BITFIELD_NONE: none */
 
     /* transfer_check.c */

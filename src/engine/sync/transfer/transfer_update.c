@@ -15,7 +15,7 @@
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrow.h"
 #include "engine/sync/transfer/transfer.h"
-#include "engine/sync/transfer/transfer_away.h"
+#include "engine/sync/transfer/transfer_unavailable.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_internal.h"
 #include "engine/sync/transfer/transfer_pool.h"

@@ -19,7 +19,7 @@
 #include "engine/peers/policy/pace.h"
 #include "engine/peers/server/server.h"
 #include "engine/peers/swarm/swarm.h"
-#include "engine/sync/transfer/transfer_decay.h"
+#include "engine/sync/transfer/transfer_bitrot.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_why.h"
@@ -445,7 +445,7 @@ static void fill_names(const struct transfer *t,
 
     if (t->is_damaged && t->unreadable == NULL && !transfer_is_checking(t)) {
         row->changed = transfer_missing_lines(t);
-        row->has_decayed = transfer_decay_has_any(t);
+        row->has_decayed = transfer_bitrot_has_any(t);
     }
     if (transfer_is_in(t, STAGE_LOADING) && transfer_why_is_alone(loaded) &&
         row->files_here > 0) {

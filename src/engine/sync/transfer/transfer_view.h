@@ -41,7 +41,7 @@ struct transfer *transfer_active(const struct core *c, const uint8_t hash[32]);
 
 /* Were its files not to be opened? Then only removing it helps. */
 const struct index_row *transfer_row(const struct transfer *t);
-bool transfer_is_filling(const struct transfer *t); /* transfer_further.h */
+bool transfer_is_filling(const struct transfer *t); /* transfer_secondary.h */
 bool transfer_has_swarm(const struct transfer *t);
 bool transfer_is_lost(const struct transfer *t);
 bool transfer_is_forbidden(const struct transfer *t); /* lost, by permissions */

@@ -36,7 +36,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
-#include "engine/sync/transfer/transfer_decay.h"
+#include "engine/sync/transfer/transfer_bitrot.h"
 #include "util/text.h"
 #include "util/units.h"
 
@@ -314,7 +314,7 @@ void transfer_refuse_changed(struct waiting *w)
 
 void transfer_refuse_unfit(struct transfer *t, uint64_t request)
 {
-    char *decay = transfer_decay_text(t, false);
+    char *decay = transfer_bitrot_text(t, false);
     char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
     char *text = mem_printf(
         "%s%s%s", names != NULL ? names : "", names != NULL ? ": " : "",

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_further: the steps of a transfer that are about its item's other
- * copies, and the changes of their roles.
- */
-#ifndef P2P_ENGINE_TRANSFER_FURTHER_H
-#define P2P_ENGINE_TRANSFER_FURTHER_H
+/* transfer_secondary: the steps of a transfer that concern other local copies
+ * of its item, and their promotion and demotion. */
+#ifndef P2P_ENGINE_TRANSFER_SECONDARY_H
+#define P2P_ENGINE_TRANSFER_SECONDARY_H
 
 #include "engine/local/index/indexrow.h"
 
@@ -12,33 +11,33 @@ struct err;
 struct transfer;
 
 /* Store the role of a row. An unfinished copy that loses it is paused. */
-void transfer_further_set_role(struct core *c, struct index_row *row,
-                               enum index_role role);
+void transfer_secondary_set_role(struct core *c, struct index_row *row,
+                                 enum index_role role);
 
 /* Whether this further copy of the item of `l` was its main copy once, and the
  * item has no main copy now, or one that was deleted. */
-bool transfer_further_may_return(struct core *c, const struct index_row *row,
-                                 const struct listing *l);
+bool transfer_secondary_may_return(struct core *c, const struct index_row *row,
+                                   const struct listing *l);
 
 /* A new copy stays a further one if the main copy was removed while it opened:
  * a pending download may be making that one again. Call this before
  * transfer_choice_opened(), which forgets a main copy that was moved. */
-void transfer_further_check_claim(struct transfer *t);
+void transfer_secondary_check_claim(struct transfer *t);
 
 /* Make it the main copy, in place of any other download. */
-void transfer_further_promote(struct transfer *t);
+void transfer_secondary_promote(struct transfer *t);
 
 /* Before a complete one is opened: give it the version that lies there. */
-void transfer_further_identify(struct transfer *t,
-                               void (*then)(struct transfer *t));
+void transfer_secondary_identify(struct transfer *t,
+                                 void (*then)(struct transfer *t));
 
 /* A download of any role is open, or has just become complete. */
-void transfer_further_opened(struct transfer *t);
-void transfer_further_completed(struct transfer *t);
+void transfer_secondary_opened(struct transfer *t);
+void transfer_secondary_completed(struct transfer *t);
 
 /* Take some pieces from the other copies. `on_end` runs if it has failed, or
  * with NULL if all its files have their names now. */
 typedef void (*transfer_filled_cb)(struct transfer *t, const struct err *e);
-void transfer_further_fill(struct transfer *t, transfer_filled_cb on_end);
+void transfer_secondary_fill(struct transfer *t, transfer_filled_cb on_end);
 
-#endif /* P2P_ENGINE_TRANSFER_FURTHER_H */
+#endif /* P2P_ENGINE_TRANSFER_SECONDARY_H */

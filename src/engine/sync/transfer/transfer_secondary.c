@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/transfer/transfer_further.h"
+#include "engine/sync/transfer/transfer_secondary.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -53,8 +53,8 @@ static struct demotion_key demotion_key(const struct index_row *row)
     return key;
 }
 
-bool transfer_further_may_return(struct core *c, const struct index_row *row,
-                                 const struct listing *l)
+bool transfer_secondary_may_return(struct core *c, const struct index_row *row,
+                                   const struct listing *l)
 {
     struct profiledb *db = profile_db(c->profile);
     const struct demotion_key key = demotion_key(row);
@@ -67,8 +67,8 @@ bool transfer_further_may_return(struct core *c, const struct index_row *row,
              place_is_missing(db, rival->directory, rival->file_name, NULL)));
 }
 
-void transfer_further_set_role(struct core *c, struct index_row *row,
-                               enum index_role role)
+void transfer_secondary_set_role(struct core *c, struct index_row *row,
+                                 enum index_role role)
 {
     const bool is_demoted = row->role == INDEX_MAIN && role == INDEX_FURTHER;
     const bool is_paused = row->state == INDEX_INCOMPLETE;
@@ -113,8 +113,8 @@ static void take_over(struct transfer *t, struct index_row *earlier)
     if (kept_choice(db, t->row->copy) == KEEP_UNSET) {
         kept_set_choice(db, t->row->copy, kept_choice(db, earlier->copy));
     }
-    transfer_further_set_role(t->core, earlier, INDEX_FURTHER);
-    transfer_further_set_role(t->core, t->row, INDEX_MAIN);
+    transfer_secondary_set_role(t->core, earlier, INDEX_FURTHER);
+    transfer_secondary_set_role(t->core, t->row, INDEX_MAIN);
     core_notice(t->core, NOTICE_INFO, r->group, r->name, "%s: %s", r->name,
                 text);
     STAILQ_FOREACH(w, &t->waiters[GOAL_COMPLETE], link)
@@ -141,14 +141,14 @@ static struct index_row *find_other_main(const struct transfer *t)
     return row;
 }
 
-void transfer_further_check_claim(struct transfer *t)
+void transfer_secondary_check_claim(struct transfer *t)
 {
     if (t->record->claim == ITEM_CLAIM_VACANT && find_other_main(t) == NULL) {
         t->record->role = INDEX_FURTHER;
     }
 }
 
-void transfer_further_promote(struct transfer *t)
+void transfer_secondary_promote(struct transfer *t)
 {
     struct index_row *earlier;
 
@@ -156,7 +156,7 @@ void transfer_further_promote(struct transfer *t)
         take_over(t, earlier);
     }
     if (index_get(t->core->index, t->hash) == NULL) {
-        transfer_further_set_role(t->core, t->row, INDEX_MAIN);
+        transfer_secondary_set_role(t->core, t->row, INDEX_MAIN);
     }
 }
 
@@ -173,7 +173,7 @@ static bool has_twin(const struct transfer *t, enum index_role lowest)
     return row != NULL;
 }
 
-void transfer_further_opened(struct transfer *t)
+void transfer_secondary_opened(struct transfer *t)
 {
     struct item_record *r = t->record;
     struct index_row *rival = index_get(t->core->index, t->hash);
@@ -183,7 +183,7 @@ void transfer_further_opened(struct transfer *t)
     if (claim == ITEM_CLAIM_ALWAYS && rival != NULL) {
         take_over(t, rival);
     } else if (claim != ITEM_CLAIM_NONE) { /* one may have come meanwhile */
-        transfer_further_set_role(
+        transfer_secondary_set_role(
             t->core, t->row,
             rival == NULL &&
                     (claim == ITEM_CLAIM_ALWAYS || r->role == INDEX_MAIN)
@@ -191,10 +191,10 @@ void transfer_further_opened(struct transfer *t)
                 : INDEX_FURTHER);
     } else if (t->row->role == INDEX_MAIN && !r->is_original &&
                has_twin(t, INDEX_MAIN)) { /* two commands at once */
-        transfer_further_set_role(t->core, t->row, INDEX_FURTHER);
+        transfer_secondary_set_role(t->core, t->row, INDEX_FURTHER);
     }
     if (claim != ITEM_CLAIM_NONE && t->row->role == INDEX_MAIN) {
-        transfer_further_promote(t);
+        transfer_secondary_promote(t);
     }
     t->to_fill = t->row->role == INDEX_FURTHER &&
                          (has_twin(t, INDEX_FURTHER) || r->mode == ITEM_REPAIR)
@@ -211,7 +211,7 @@ void transfer_further_opened(struct transfer *t)
 }
 
 /* Other downloads of its version look for their sources again. */
-void transfer_further_completed(struct transfer *t)
+void transfer_secondary_completed(struct transfer *t)
 {
     struct index_row *row = NULL;
 
@@ -296,8 +296,8 @@ static void identify_done(void *arg)
     identify_drop(k);
 }
 
-void transfer_further_identify(struct transfer *t,
-                               void (*then)(struct transfer *t))
+void transfer_secondary_identify(struct transfer *t,
+                                 void (*then)(struct transfer *t))
 {
     const struct identification k = {t, profile_db(t->core->profile),
                                      item_record_copy(t->record), NULL, then};
@@ -391,7 +391,7 @@ static void fill_done(void *arg)
     fill_drop(f);
 }
 
-void transfer_further_fill(struct transfer *t, transfer_filled_cb on_end)
+void transfer_secondary_fill(struct transfer *t, transfer_filled_cb on_end)
 {
     const struct filling f = {
         .transfer = t,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/transfer/transfer_away.h"
+#include "engine/sync/transfer/transfer_unavailable.h"
 
 #include <stdlib.h>
 
@@ -22,8 +22,8 @@ enum {
     RECHECK_CHECK_DOUBLINGS = 11, /* and after checks that were in vain */
 };
 
-void transfer_away_mark(struct transfer *t, enum place_state state, int code,
-                        const char *why)
+void transfer_unavailable_mark(struct transfer *t, enum place_state state,
+                               int code, const char *why)
 {
     t->failure = code;
     t->is_emptied = state == PLACE_HERE && code == P2P_ENOENT &&
@@ -57,7 +57,7 @@ bool transfer_go_away(struct transfer *t, enum place_state state,
 
     if (is_closed) {
         t->comes_back = false;
-        transfer_away_mark(t, state, P2P_ENOENT, text);
+        transfer_unavailable_mark(t, state, P2P_ENOENT, text);
         transfer_touch(t);
     }
     free(text);
@@ -96,7 +96,7 @@ static void explain_failure(struct transfer *t, enum place_state state,
         return;
     }
     if (transfer_check_is_due(t)) {
-        transfer_away_watch(t);
+        transfer_unavailable_watch(t);
     } else if (close_if_files_gone(t)) {
         transfer_come_back(t);
     } else {
@@ -117,7 +117,7 @@ static void on_place(void *arg, enum place_state state, const char *why)
     transfer_touch(t);
 }
 
-void transfer_away_look(struct transfer *t)
+void transfer_unavailable_look(struct transfer *t)
 {
     t->jobs++;
     filejob_look(t->core->port, t->content, t->record, on_place, t);
@@ -200,7 +200,7 @@ static void on_recheck_timer(void *arg)
     }
 }
 
-void transfer_away_watch(struct transfer *t)
+void transfer_unavailable_watch(struct transfer *t)
 {
     struct transfer_recheck *r = &t->recheck;
 

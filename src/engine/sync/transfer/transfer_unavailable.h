@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_away: a transfer whose place or files go missing, and come back. */
-#ifndef P2P_ENGINE_TRANSFER_AWAY_H
-#define P2P_ENGINE_TRANSFER_AWAY_H
+/* transfer_unavailable: handles a transfer's files vanishing and returning. */
+#ifndef P2P_ENGINE_TRANSFER_UNAVAILABLE_H
+#define P2P_ENGINE_TRANSFER_UNAVAILABLE_H
 
 #include "engine/local/store/place.h"
 
@@ -22,13 +22,13 @@ struct item_record *transfer_close(struct transfer *t);
 void transfer_come_back(struct transfer *t);
 
 /* Its files are closed, or could not be opened. */
-void transfer_away_mark(struct transfer *t, enum place_state state, int code,
-                        const char *why);
+void transfer_unavailable_mark(struct transfer *t, enum place_state state,
+                               int code, const char *why);
 
 /* After a failure, which may only mean that its disk was unplugged. */
-void transfer_away_look(struct transfer *t);
+void transfer_unavailable_look(struct transfer *t);
 
 /* While files are changed or gone, look now and then whether one is back. */
-void transfer_away_watch(struct transfer *t);
+void transfer_unavailable_watch(struct transfer *t);
 
-#endif /* P2P_ENGINE_TRANSFER_AWAY_H */
+#endif /* P2P_ENGINE_TRANSFER_UNAVAILABLE_H */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/transfer/transfer_decay.h"
+#include "engine/sync/transfer/transfer_bitrot.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -21,20 +21,20 @@
 #include "util/intl.h"
 #include "util/mem.h"
 
-struct decay_job {
+struct bitrot_job {
     struct transfer *transfer; /* the loop's */
     struct content *content;
     struct storage_stamp *stamps; /* under which the files were hashed */
     struct bitfield *good;
     struct bitfield *untouched; /* files that were whole under that stamp */
     struct err err;             /* of the check */
-    transfer_decay_cb then;
+    transfer_bitrot_cb then;
 };
 
 /* ---- On a worker -------------------------------------------------------- */
 
 /* Only the bad pieces are read; a failure gives the good root. */
-static void find_root(const struct decay_job *j, const struct manifest_file *f,
+static void find_root(const struct bitrot_job *j, const struct manifest_file *f,
                       merkle_hash root)
 {
     const struct manifest *m = content_manifest(j->content);
@@ -70,7 +70,7 @@ static void find_root(const struct decay_job *j, const struct manifest_file *f,
     free(pieces);
 }
 
-static bool is_suspect(const struct decay_job *j, uint32_t file)
+static bool is_suspect(const struct bitrot_job *j, uint32_t file)
 {
     const struct manifest_file *f = &content_manifest(j->content)->files[file];
 
@@ -80,7 +80,7 @@ static bool is_suspect(const struct decay_job *j, uint32_t file)
             decay_has_any(content_db(j->content), f->root));
 }
 
-static void judge(const struct decay_job *j, uint32_t file,
+static void judge(const struct bitrot_job *j, uint32_t file,
                   const merkle_hash root)
 {
     const uint8_t *good = content_manifest(j->content)->files[file].root;
@@ -102,7 +102,7 @@ static void judge(const struct decay_job *j, uint32_t file,
 /* A file that was written to while it was hashed has not decayed. */
 static void record_work(void *arg)
 {
-    const struct decay_job *j = arg;
+    const struct bitrot_job *j = arg;
     const struct manifest *m = content_manifest(j->content);
     struct bitfield *suspects = bitfield_new((uint32_t)m->file_count);
     merkle_hash *roots = mem_calloc(m->file_count, sizeof *roots);
@@ -133,7 +133,7 @@ static void record_work(void *arg)
 
 static void job_free(void *arg)
 {
-    struct decay_job *j = arg;
+    struct bitrot_job *j = arg;
 
     content_unref(j->content);
     bitfield_free(j->untouched);
@@ -144,7 +144,7 @@ static void job_free(void *arg)
 
 static void record_done(void *arg)
 {
-    struct decay_job *j = arg;
+    struct bitrot_job *j = arg;
     struct bitfield *good = j->good;
 
     j->good = NULL;
@@ -153,17 +153,17 @@ static void record_done(void *arg)
     job_free(j);
 }
 
-void transfer_decay_record(struct transfer *t, int code, const char *why,
-                           struct bitfield *good, transfer_decay_cb then)
+void transfer_bitrot_record(struct transfer *t, int code, const char *why,
+                            struct bitfield *good, transfer_bitrot_cb then)
 {
     const struct item_record *r = t->record;
     /* Without a ctime it may be an edit. An original is then held back all the
      * same, but a download would lose the edit to its repair. */
     enum storage_likeness enough =
         r->is_original ? STAMP_ASSUMED : STAMP_PROVEN;
-    struct decay_job *j = mem_alloc(sizeof *j);
+    struct bitrot_job *j = mem_alloc(sizeof *j);
 
-    *j = (struct decay_job){
+    *j = (struct bitrot_job){
         .transfer = t,
         .content = content_ref(t->content),
         .stamps = storage_expected(content_storage(t->content)),
@@ -191,8 +191,8 @@ void transfer_decay_record(struct transfer *t, int code, const char *why,
                                                   .class = DISK_BULK});
 }
 
-bool transfer_decay_has(const struct transfer *t, uint32_t file,
-                        const struct storage_stamp *stamp)
+bool transfer_bitrot_has(const struct transfer *t, uint32_t file,
+                         const struct storage_stamp *stamp)
 {
     const struct item_record *r = t->record;
     const struct manifest_file *f = &r->manifest->files[file];
@@ -212,7 +212,7 @@ static uint32_t count_decayed(const struct transfer *t, uint32_t *first)
 
     for (uint32_t i = 0; stamps != NULL && i < t->record->manifest->file_count;
          i++) {
-        if (transfer_decay_has(t, i, &stamps[i]) && count++ == 0) {
+        if (transfer_bitrot_has(t, i, &stamps[i]) && count++ == 0) {
             *first = i;
         }
     }
@@ -220,14 +220,14 @@ static uint32_t count_decayed(const struct transfer *t, uint32_t *first)
     return count;
 }
 
-bool transfer_decay_has_any(const struct transfer *t)
+bool transfer_bitrot_has_any(const struct transfer *t)
 {
     uint32_t first;
 
     return count_decayed(t, &first) > 0;
 }
 
-char *transfer_decay_text(const struct transfer *t, bool is_repaired)
+char *transfer_bitrot_text(const struct transfer *t, bool is_repaired)
 {
     const struct item_record *r = t->record;
     uint32_t first = 0, count = count_decayed(t, &first);
