@@ -4,7 +4,7 @@
 #include "engine/upgrade/oldbitrot.h"
 
 #include "engine/core/state/core.h"
-#include "engine/local/index/decay.h"
+#include "engine/local/index/bitrot.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
@@ -37,7 +37,7 @@ static bool record_files(struct profiledb *db, const struct item_record *r)
             s->ctime_ns != 0 &&
             s->ctime_ns / NS_PER_S + CLOCK_SLACK_S <
                 (int64_t)r->listing.serial) {
-            decay_note_file(db, f->root, INDEX_STAMP_OF(s), true);
+            bitrot_note_file(db, f->root, INDEX_STAMP_OF(s), true);
             has_any = true;
         }
     }

@@ -14,7 +14,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/index/decay.h"
+#include "engine/local/index/bitrot.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/content.h"
@@ -54,7 +54,7 @@ static bool is_decayed(const struct repairjob *j)
     const struct storage_stamp *stamp = &r->stamps[j->file];
 
     return !choice_is_whole(file_of(j), r->good) &&
-           decay_has_file(j->db, file_of(j)->root, INDEX_STAMP_OF(stamp));
+           bitrot_has_file(j->db, file_of(j)->root, INDEX_STAMP_OF(stamp));
 }
 
 static char *staged_path(const struct repairjob *j)

@@ -14,7 +14,7 @@
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/index/decay.h"
+#include "engine/local/index/bitrot.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
@@ -473,8 +473,8 @@ void carry_skip_decayed(const struct carry *c, struct tree *t, size_t file)
     uint32_t at = source_at(c, t, file);
 
     if (at > 0 && stamp->ctime_ns != 0 &&
-        decay_has_file(c->db, c->record->manifest->files[at - 1].root,
-                       INDEX_STAMP_OF(stamp))) {
+        bitrot_has_file(c->db, c->record->manifest->files[at - 1].root,
+                        INDEX_STAMP_OF(stamp))) {
         (void)keep_old_entry(t, file, at);
     }
 }
@@ -497,8 +497,8 @@ bool carry_keep_decayed(const struct carry *c, struct tree *t, size_t file,
         if (memcmp(old->root, root, sizeof old->root) == 0) {
             return true; /* it is published as it is already */
         }
-        if (decay_has_root(c->db, old->root, root)) {
-            decay_note_file(c->db, old->root, INDEX_STAMP_OF(stamp), true);
+        if (bitrot_has_root(c->db, old->root, root)) {
+            bitrot_note_file(c->db, old->root, INDEX_STAMP_OF(stamp), true);
             return keep_old_entry(t, file, source_of(c, old));
         }
     }

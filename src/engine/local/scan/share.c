@@ -29,7 +29,7 @@
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
 #include "engine/local/disk/disk.h"
-#include "engine/local/index/decay.h"
+#include "engine/local/index/bitrot.h"
 #include "engine/local/scan/carry.h"
 #include "engine/local/scan/family.h"
 #include "engine/local/scan/hidden_names.h"
@@ -326,7 +326,7 @@ static void plan_decay(struct share *s)
 {
     const struct item_record *r = s->known != NULL ? s->known->record : NULL;
 
-    s->has_findings = s->db != NULL && decay_has_any(s->db, NULL);
+    s->has_findings = s->db != NULL && bitrot_has_any(s->db, NULL);
     s->is_next = r != NULL && strcmp(item_name(s), r->manifest->true_name) == 0;
     if (s->is_next && s->accepts_decay) {
         char *place =
@@ -716,11 +716,11 @@ static void hold_decayed(struct share *s)
         }
         merkle_file_root((const merkle_hash *)s->hashes + f->first_piece,
                          f->piece_count, f->stamp.size, s->piece_length, root);
-        if (!decay_is_bad(s->db, root)) {
+        if (!bitrot_is_bad(s->db, root)) {
             continue;
         }
         if (s->accepts_decay) {
-            decay_accept(s->db, root);
+            bitrot_accept(s->db, root);
         } else if (!(s->is_next && carry_keep_decayed(s->known, t, i, root)) &&
                    tree_fail(t, i, LEFTOUT_DECAYED, -1, &(struct err){0}) < 0) {
             tree_leave_out(t, f->path, LEFTOUT_DECAYED);

@@ -91,7 +91,7 @@ struct share_setup {
     enum lastignore_mode ignore_mode;
     bool keeps_litter;
     bool refuses_secrets;          /* as hidden_names_check() does */
-    bool accepts_decay;            /* as a change (index/decay.h) */
+    bool accepts_decay;            /* as a change (index/bitrot.h) */
     bool is_for_old_tracker;       /* refuse what tree_check_old() does */
     const struct manifest *model;  /* no rule leaves its paths out; or NULL */
     const struct manifest *parsed; /* likely that of find_base; or NULL */

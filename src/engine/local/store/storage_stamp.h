@@ -20,7 +20,7 @@ struct storage_stamp {
     uint64_t inode, device;
 };
 
-/* The argument for index/decay.h. */
+/* The argument for index/bitrot.h. */
 #define INDEX_STAMP_OF(s)                                            \
     (&(struct index_stamp){(s)->mtime_ns, (s)->ctime_ns, (s)->inode, \
                            (s)->device})

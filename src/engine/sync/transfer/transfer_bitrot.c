@@ -11,7 +11,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/sidecar.h"
-#include "engine/local/index/decay.h"
+#include "engine/local/index/bitrot.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
@@ -77,7 +77,7 @@ static bool is_suspect(const struct bitrot_job *j, uint32_t file)
     return j->stamps[file].size == f->size && !choice_is_whole(f, j->good) &&
            !sidecar_is_mapped(f->path) &&
            (bitfield_test(j->untouched, file) ||
-            decay_has_any(content_db(j->content), f->root));
+            bitrot_has_any(content_db(j->content), f->root));
 }
 
 static void judge(const struct bitrot_job *j, uint32_t file,
@@ -86,16 +86,16 @@ static void judge(const struct bitrot_job *j, uint32_t file,
     const uint8_t *good = content_manifest(j->content)->files[file].root;
     const struct index_stamp *stamp = INDEX_STAMP_OF(&j->stamps[file]);
     struct profiledb *db = content_db(j->content);
-    bool is_decayed = bitfield_test(j->untouched, file) ||
-                      decay_has_root(db, good, root) ||
-                      (stamp->ctime_ns != 0 && decay_has_file(db, good, stamp));
+    bool is_decayed =
+        bitfield_test(j->untouched, file) || bitrot_has_root(db, good, root) ||
+        (stamp->ctime_ns != 0 && bitrot_has_file(db, good, stamp));
     bool has_root = memcmp(root, good, sizeof(merkle_hash)) != 0;
 
     if (has_root || j->err.code == 0) { /* else it may only be unreadable */
-        decay_note_file(db, good, stamp, is_decayed);
+        bitrot_note_file(db, good, stamp, is_decayed);
     }
     if (is_decayed && has_root) {
-        decay_note_root(db, good, root);
+        bitrot_note_root(db, good, root);
     }
 }
 
@@ -199,8 +199,8 @@ bool transfer_bitrot_has(const struct transfer *t, uint32_t file,
 
     return r->good != NULL && stamp->size == f->size &&
            !choice_is_whole(f, r->good) &&
-           decay_has_file(content_db(t->content), f->root,
-                          INDEX_STAMP_OF(stamp));
+           bitrot_has_file(content_db(t->content), f->root,
+                           INDEX_STAMP_OF(stamp));
 }
 
 static uint32_t count_decayed(const struct transfer *t, uint32_t *first)

@@ -3,7 +3,7 @@
  * INODE/CTIME/MTIME" and "decay bad BAD". */
 #include "config.h"
 
-#include "engine/local/index/decay.h"
+#include "engine/local/index/bitrot.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -69,37 +69,37 @@ static bool has(struct profiledb *db, char *key)
     return rv == 0;
 }
 
-void decay_note_root(struct profiledb *db, const uint8_t good[32],
-                     const uint8_t bad[32])
+void bitrot_note_root(struct profiledb *db, const uint8_t good[32],
+                      const uint8_t bad[32])
 {
     put(db, root_key(good, bad), true);
     put(db, bad_key(bad), true);
 }
 
-bool decay_is_bad(struct profiledb *db, const uint8_t root[32])
+bool bitrot_is_bad(struct profiledb *db, const uint8_t root[32])
 {
     return has(db, bad_key(root));
 }
 
-void decay_accept(struct profiledb *db, const uint8_t root[32])
+void bitrot_accept(struct profiledb *db, const uint8_t root[32])
 {
     put(db, bad_key(root), false);
 }
 
-bool decay_has_root(struct profiledb *db, const uint8_t good[32],
-                    const uint8_t bad[32])
+bool bitrot_has_root(struct profiledb *db, const uint8_t good[32],
+                     const uint8_t bad[32])
 {
     return has(db, root_key(good, bad));
 }
 
-void decay_note_file(struct profiledb *db, const uint8_t good[32],
-                     const struct index_stamp *file, bool is_decayed)
+void bitrot_note_file(struct profiledb *db, const uint8_t good[32],
+                      const struct index_stamp *file, bool is_decayed)
 {
     put(db, file_key(good, file), is_decayed);
 }
 
-bool decay_has_file(struct profiledb *db, const uint8_t good[32],
-                    const struct index_stamp *file)
+bool bitrot_has_file(struct profiledb *db, const uint8_t good[32],
+                     const struct index_stamp *file)
 {
     return has(db, file_key(good, file));
 }
@@ -110,7 +110,7 @@ static void on_finding(void *has_any, const struct profiledb_row *row)
     *(bool *)has_any = true;
 }
 
-bool decay_has_any(struct profiledb *db, const uint8_t good[32])
+bool bitrot_has_any(struct profiledb *db, const uint8_t good[32])
 {
     char *prefix = good != NULL ? key_of(good, "") : mem_strdup("decay ");
     bool has_any = false;
