@@ -17,7 +17,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/scan/carry.h"
+#include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/sync/follow/follows.h"
@@ -247,7 +247,7 @@ static void check_inherited(struct flush *f, const struct item_record *r)
 static void compare_work(void *flush)
 {
     struct flush *f = flush;
-    struct carry *item = carry_load(f->db, f->row, NULL);
+    struct hash_reuse *item = hash_reuse_load(f->db, f->row, NULL);
     struct leftout skipped = {0};
     struct rows rows;
     struct stat_compare_job s = {.cancel = &f->task.is_stopped,
@@ -270,7 +270,7 @@ static void compare_work(void *flush)
         }
     }
     rows_close(&rows);
-    carry_free(item);
+    hash_reuse_free(item);
 }
 
 static void compare_done(void *flush)

@@ -16,7 +16,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/scan/carry.h"
+#include "engine/local/scan/hash_reuse.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/diff.h"
 #include "engine/sync/mirror/mirrors_parts.h"
@@ -124,7 +124,7 @@ void changes_add_difference(struct rows *rows, enum change_source source,
 static void question_work(void *question)
 {
     struct changes_query *q = question;
-    struct carry *item = carry_load(q->db, q->row, NULL);
+    struct hash_reuse *item = hash_reuse_load(q->db, q->row, NULL);
     struct stat_compare_job s = {.cancel = &q->task.is_stopped,
                                  .downloads = q->downloads,
                                  .rows = &q->rows};
@@ -137,7 +137,7 @@ static void question_work(void *question)
         changes_add_difference(&q->rows, CHANGE_IN_NEWEST,
                                item->record->manifest, q->newest);
     }
-    carry_free(item);
+    hash_reuse_free(item);
 }
 
 static void on_newest(void *arg, int code, const char *text, struct manifest *m)
@@ -272,9 +272,9 @@ static void count_work(void *count)
 
     for (size_t i = 0; i < n->size && !atomic_load(&n->is_canceled); i++) {
         struct original *o = &n->originals[i];
-        struct carry *item = o->path == NULL && o->additions.db == NULL
-                                 ? carry_load(n->db, o->row, NULL)
-                                 : NULL;
+        struct hash_reuse *item = o->path == NULL && o->additions.db == NULL
+                                      ? hash_reuse_load(n->db, o->row, NULL)
+                                      : NULL;
         struct storage_stamp now;
         struct stat status;
 
@@ -289,7 +289,7 @@ static void count_work(void *count)
             o->survey.counts[CHANGE_CHANGED] |=
                 now.size != o->stamp.size || now.mtime_ns != o->stamp.mtime_ns;
         }
-        carry_free(item);
+        hash_reuse_free(item);
     }
 }
 

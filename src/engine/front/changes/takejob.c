@@ -13,7 +13,7 @@
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/scan/carry.h"
+#include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/downloads.h"
 #include "engine/local/scan/lastignore.h"
 #include "engine/local/store/item.h"
@@ -128,9 +128,9 @@ static void choose_files(struct takejob *j, const struct manifest *folder,
 
 void takejob_choose(struct takejob *j)
 {
-    struct carry *folder = carry_load(j->db, j->folder, NULL);
-    struct carry *held =
-        carry_load(j->db, item_key(j->record), j->record->manifest);
+    struct hash_reuse *folder = hash_reuse_load(j->db, j->folder, NULL);
+    struct hash_reuse *held =
+        hash_reuse_load(j->db, item_key(j->record), j->record->manifest);
     struct exclusion x = {0};
 
     j->files = versionfiles_open(
@@ -155,8 +155,8 @@ void takejob_choose(struct takejob *j)
         (void)ignore_files_check(x.nested, &j->err);
     }
     exclusion_close(&x);
-    carry_free(folder);
-    carry_free(held);
+    hash_reuse_free(folder);
+    hash_reuse_free(held);
 }
 
 /* 0 also when it lies there already; else an errno. */
@@ -220,7 +220,7 @@ static void place_file(struct takejob *j, int dir, size_t file)
 /* The user may have gone on working during the download. */
 static bool has_other_changes(struct takejob *j)
 {
-    struct carry *folder = carry_load(j->db, j->folder, NULL);
+    struct hash_reuse *folder = hash_reuse_load(j->db, j->folder, NULL);
     struct stat_compare_job s = {.cancel = j->is_canceled,
                                  .downloads = j->downloads};
     const bool has = folder == NULL ||
@@ -230,7 +230,7 @@ static bool has_other_changes(struct takejob *j)
                              s.counts[CHANGE_REMOVED] >
                          0;
 
-    carry_free(folder);
+    hash_reuse_free(folder);
     return has;
 }
 

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/local/scan/carry.h"
+#include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/tree.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -78,12 +78,13 @@ char *hidden_names_list(const struct manifest *m, unsigned others)
     return l.text;
 }
 
-char *hidden_names_new_secrets(const struct tree *t, const struct carry *base)
+char *hidden_names_new_secrets(const struct tree *t,
+                               const struct hash_reuse *base)
 {
     struct hidden_list l = {.seen = map_new()};
 
     for (size_t i = 0; t->hidden > 0 && i < t->count; i++) {
-        if (base == NULL || !carry_has(base, t->files[i].path)) {
+        if (base == NULL || !hash_reuse_has(base, t->files[i].path)) {
             add_path(&l, t->files[i].path);
         }
     }
@@ -91,7 +92,7 @@ char *hidden_names_new_secrets(const struct tree *t, const struct carry *base)
     return l.text;
 }
 
-int hidden_names_check(const struct tree *t, const struct carry *base,
+int hidden_names_check(const struct tree *t, const struct hash_reuse *base,
                        struct err *e)
 {
     char *names = hidden_names_new_secrets(t, base);

@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-struct carry;
+struct hash_reuse;
 struct err;
 struct manifest;
 struct tree;
@@ -23,12 +23,13 @@ bool hidden_names_is_secret(const char *path);
 char *hidden_names_list(const struct manifest *m, unsigned others);
 
 /* The well-known secrets with files that `base` (or NULL) does not have. */
-char *hidden_names_new_secrets(const struct tree *t, const struct carry *base);
+char *hidden_names_new_secrets(const struct tree *t,
+                               const struct hash_reuse *base);
 
 /* Fails with this internal code if there are any, or if a new item is itself a
  * secret. `e` gets the text of the question to ask. */
 enum { HIDDEN_NAMES_ESECRETS = -200 };
-int hidden_names_check(const struct tree *t, const struct carry *base,
+int hidden_names_check(const struct tree *t, const struct hash_reuse *base,
                        struct err *e);
 
 #endif /* P2P_ENGINE_HIDDEN_NAMES_H */

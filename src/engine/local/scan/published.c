@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "engine/local/disk/layout.h"
-#include "engine/local/scan/carry.h"
+#include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/itemrecord.h"
 #include "util/buf.h"
@@ -20,14 +20,15 @@ enum { DATE_STEP_S = 2 /* of FAT */ };
 
 /* ---- Modes and dates ---------------------------------------------------- */
 
-static void restore_attributes(const struct carry *base, struct tree *t)
+static void restore_attributes(const struct hash_reuse *base, struct tree *t)
 {
     const struct manifest_file *files = base->record->manifest->files;
 
     for (struct tree_file *f = t->files; f < t->files + t->count; f++) {
-        uint32_t n = f->source > 0 ? f->source : carry_at(base, t, f->path);
+        uint32_t n =
+            f->source > 0 ? f->source : hash_reuse_at(base, t, f->path);
 
-        n = n > 0 ? n : carry_guess_renamed(base, &f->stamp);
+        n = n > 0 ? n : hash_reuse_guess_renamed(base, &f->stamp);
         f->is_executable = n > 0 && files[n - 1].is_executable;
         if (n > 0 && files[n - 1].has_mtime &&
             files[n - 1].mtime > f->mtime - DATE_STEP_S &&
@@ -40,7 +41,7 @@ static void restore_attributes(const struct carry *base, struct tree *t)
 /* ---- Links and directories ---------------------------------------------- */
 
 /* The user cannot have changed a link that was never made. */
-static bool restore_links(const struct carry *base, struct tree *t)
+static bool restore_links(const struct hash_reuse *base, struct tree *t)
 {
     const struct item_record *r = base->record;
     const size_t before = t->extra_count;
@@ -48,14 +49,14 @@ static bool restore_links(const struct carry *base, struct tree *t)
     for (size_t i = 0;
          layout_omits_links(r->layout) && i < r->manifest->extra_count; i++) {
         if (r->manifest->extras[i].target != NULL) {
-            carry_add_extra(base, t, i);
+            hash_reuse_add_extra(base, t, i);
         }
     }
     return t->extra_count > before;
 }
 
 /* Litter keeps no deleted directory alive. The one above may be empty then. */
-static bool drop_littered(const struct carry *base, struct tree *t)
+static bool drop_littered(const struct hash_reuse *base, struct tree *t)
 {
     bool has_changed = false;
     size_t kept = 0;
@@ -63,7 +64,7 @@ static bool drop_littered(const struct carry *base, struct tree *t)
     for (struct tree_extra *x = t->extras; x < t->extras + t->extra_count;
          x++) {
         while (x->has_litter && x->path[0] != '\0' &&
-               !carry_has(base, x->path)) {
+               !hash_reuse_has(base, x->path)) {
             char *slash = strrchr(x->path, '/');
 
             *(slash != NULL ? slash : x->path) = '\0';
@@ -83,7 +84,7 @@ static bool drop_littered(const struct carry *base, struct tree *t)
 /* ---- Names -------------------------------------------------------------- */
 
 struct renaming {
-    const struct carry *base;
+    const struct hash_reuse *base;
     struct map *by_path; /* local path -> the true name of its last component */
     struct map *by_name; /* the same by local name, for what was moved */
     struct map *taken;   /* a set: the paths on disk */
@@ -129,7 +130,7 @@ static const char *find_true_name(const struct renaming *n, const char *path,
         map_get(n->by_name, path + start, end - start) != NULL) {
         char *local = mem_strndup(path, end);
 
-        name = carry_has(n->base, local)
+        name = hash_reuse_has(n->base, local)
                    ? NULL
                    : map_get(n->by_name, path + start, end - start);
         free(local);
@@ -185,7 +186,7 @@ static void rename_entries(const struct renaming *n, struct tree *t)
     }
 }
 
-static bool restore_names(const struct carry *base, struct tree *t,
+static bool restore_names(const struct hash_reuse *base, struct tree *t,
                           struct map *local)
 {
     const struct item_record *r = base->record;
@@ -203,7 +204,7 @@ static bool restore_names(const struct carry *base, struct tree *t,
     return map_count(local) > 0;
 }
 
-int published_restore(const struct carry *base, struct tree *t,
+int published_restore(const struct hash_reuse *base, struct tree *t,
                       struct map *local, struct err *e)
 {
     bool has_changed;
@@ -229,7 +230,7 @@ static void collect_local(struct map *names, const struct map *local,
     standin_collect(names, path, on_disk != NULL ? on_disk : true_path);
 }
 
-struct item_layout *published_layout(const struct carry *base,
+struct item_layout *published_layout(const struct hash_reuse *base,
                                      const struct tree *t,
                                      const struct manifest *m,
                                      const struct map *local)

@@ -6,7 +6,7 @@
 #ifndef P2P_ENGINE_PUBLISHED_H
 #define P2P_ENGINE_PUBLISHED_H
 
-struct carry;
+struct hash_reuse;
 struct err;
 struct item_layout;
 struct manifest;
@@ -15,11 +15,11 @@ struct tree;
 
 /* The last step before the manifest: the tree's paths may no longer be those on
  * disk. `local` maps each one that is not to that on disk, for free(). */
-int published_restore(const struct carry *base, struct tree *t,
+int published_restore(const struct hash_reuse *base, struct tree *t,
                       struct map *local, struct err *e);
 
 /* Where the entries of `m`, the manifest of that tree, lie. */
-struct item_layout *published_layout(const struct carry *base,
+struct item_layout *published_layout(const struct hash_reuse *base,
                                      const struct tree *t,
                                      const struct manifest *m,
                                      const struct map *local);

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/local/scan/carry.h"
+#include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/item.h"
 #include "util/bitfield.h"
@@ -18,7 +18,7 @@
 enum { CHANGES_MAX = 10000 /* more count as all, which bounds the memory */ };
 
 struct rescan {
-    const struct carry *base;
+    const struct hash_reuse *base;
     struct map *changed, *above, *skipped; /* sets of paths */
     struct bitfield *files;                /* of the base, below `skipped` */
     struct leftout left_out;               /* by a rule, in the last scan */
@@ -112,13 +112,14 @@ static int64_t mtime_of(const struct storage_stamp *s)
 }
 
 /* Without a ctime it may lie on NFS, where others' changes give no event. */
-static bool is_current(const struct carry *base, uint32_t file)
+static bool is_current(const struct hash_reuse *base, uint32_t file)
 {
     const struct item_record *r = base->record;
     const struct manifest_file *f = &r->manifest->files[file];
     const struct storage_stamp *s = &r->stamps[file];
 
-    return s->inode != 0 && s->ctime_ns != 0 && carry_is_intact(base, file) &&
+    return s->inode != 0 && s->ctime_ns != 0 &&
+           hash_reuse_is_intact(base, file) &&
            (!f->has_mtime || f->mtime == mtime_of(s)) &&
            strcmp(layout_file(r->layout, r->manifest, file), f->true_path) == 0;
 }
@@ -176,7 +177,7 @@ static bool fill(const struct rescan *r, struct tree *t)
 
     for (uint32_t i = 0; r->files != NULL && i < m->file_count; i++) {
         if (bitfield_test(r->files, i)) {
-            struct tree_file *f = carry_add_file(r->base, t, i);
+            struct tree_file *f = hash_reuse_add_file(r->base, t, i);
 
             f->mtime = mtime_of(&f->stamp); /* the base may have no dates */
             note_hidden(r, hidden, f->path);
@@ -184,7 +185,7 @@ static bool fill(const struct rescan *r, struct tree *t)
     }
     for (size_t i = 0; i < m->extra_count; i++) {
         if (tree_is_below(r->skipped, m->extras[i].true_path)) {
-            carry_add_extra(r->base, t, i);
+            hash_reuse_add_extra(r->base, t, i);
             note_hidden(r, hidden, m->extras[i].true_path);
         }
     }
@@ -201,7 +202,7 @@ static bool fill(const struct rescan *r, struct tree *t)
 }
 
 /* A missing file may just have moved into a directory that was skipped. */
-bool rescan_run(struct rescan *r, const struct carry *base, struct tree *t,
+bool rescan_run(struct rescan *r, const struct hash_reuse *base, struct tree *t,
                 const struct tree_setup *setup)
 {
     struct tree_setup partial = *setup;
@@ -214,7 +215,7 @@ bool rescan_run(struct rescan *r, const struct carry *base, struct tree *t,
         tree_scan(t, &partial, &(struct err){0}) < 0) {
         return false;
     }
-    if (carry_misses_files(base, t)) {
+    if (hash_reuse_misses_files(base, t)) {
         tree_close(t);
         return false;
     }

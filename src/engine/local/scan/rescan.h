@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-struct carry;
+struct hash_reuse;
 struct leftout;
 struct rescan;
 struct tree;
@@ -28,7 +28,7 @@ void rescan_add_left_out(struct rescan *r, const struct leftout *l);
 
 /* tree_scan() for those directories; once. False, with `t` closed, when it
  * takes a whole scan. */
-bool rescan_run(struct rescan *r, const struct carry *base, struct tree *t,
+bool rescan_run(struct rescan *r, const struct hash_reuse *base, struct tree *t,
                 const struct tree_setup *setup);
 
 #endif /* P2P_ENGINE_RESCAN_H */

@@ -30,8 +30,8 @@
 #include "crypto/sha256.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/bitrot.h"
-#include "engine/local/scan/carry.h"
-#include "engine/local/scan/family.h"
+#include "engine/local/scan/hash_reuse.h"
+#include "engine/local/scan/sidecar_set.h"
 #include "engine/local/scan/hidden_names.h"
 #include "engine/local/scan/published.h"
 #include "engine/local/scan/tree.h"
@@ -79,9 +79,9 @@ struct share {
     struct profiledb *db;
     struct index_key known_item;
     bool has_known, is_base, is_all_known;
-    bool is_next;        /* the result has the name of the known item */
-    bool has_findings;   /* of decay, anywhere in the profile */
-    struct carry *known; /* or NULL */
+    bool is_next;             /* the result has the name of the known item */
+    bool has_findings;        /* of decay, anywhere in the profile */
+    struct hash_reuse *known; /* or NULL */
     struct manifest *parent;
     char *computer, *continues;
     struct map *recent;
@@ -124,7 +124,7 @@ static void share_unref(struct share *s)
     manifest_free(s->manifest);
     manifest_free(s->model);
     manifest_free(s->parsed);
-    carry_free(s->known);
+    hash_reuse_free(s->known);
     map_free(s->local, free);
     map_free(s->recent, NULL);
     rescan_free(s->rescan);
@@ -237,13 +237,13 @@ static enum leftout_cause filter(void *arg, const char *path,
     const char *slash = strrchr(path, '/');
 
     if (s->is_private(slash != NULL ? slash + 1 : path) &&
-        !carry_has(s->known, path) &&
-        !carry_has_moved(s->known, s->path, path)) {
+        !hash_reuse_has(s->known, path) &&
+        !hash_reuse_has_moved(s->known, s->path, path)) {
         return LEFTOUT_TEMPORARY;
     }
     return map_get_text(s->recent, path) != NULL ||
                    (stamp != NULL &&
-                    carry_is_fresh(s->known, stamp, SHARE_QUIET_MS))
+                    hash_reuse_is_fresh(s->known, stamp, SHARE_QUIET_MS))
                ? LEFTOUT_CHANGED
                : LEFTOUT_NONE;
 }
@@ -262,7 +262,7 @@ static bool is_in_base(void *arg, const char *path)
 {
     const struct share *s = arg;
 
-    return s->is_base && s->known != NULL && carry_has(s->known, path);
+    return s->is_base && s->known != NULL && hash_reuse_has(s->known, path);
 }
 
 static void scan_work(void *arg)
@@ -292,8 +292,8 @@ static void scan_work(void *arg)
 
     s->has_scanned = true;
     if (s->recent != NULL && !is_again &&
-        (!s->is_base ||
-         (s->known = carry_load(s->db, s->known_item, s->parsed)) == NULL)) {
+        (!s->is_base || (s->known = hash_reuse_load(s->db, s->known_item,
+                                                    s->parsed)) == NULL)) {
         (void)err_set(&c->err, P2P_ENOENT,
                       _("its last version is not here; share it again"));
         return;
@@ -355,8 +355,9 @@ static void plan_work(void *arg)
     bool is_stale = false;
 
     if (s->has_known && s->known == NULL) {
-        s->known = carry_load(s->db, s->known_item, s->parsed);
-        is_stale = has_base(s) && carry_may_keep(s->known, &s->tree.left_out);
+        s->known = hash_reuse_load(s->db, s->known_item, s->parsed);
+        is_stale =
+            has_base(s) && hash_reuse_may_keep(s->known, &s->tree.left_out);
     }
     is_stale |= s->ignore_mode != LASTIGNORE_LOOK &&
                 s->ops->recover_patterns(&(struct share_scan){
@@ -374,7 +375,7 @@ static void plan_work(void *arg)
     }
     if (s->piece_length == 0) {
         s->piece_length =
-            has_base(s) && !carry_is_outgrown(s->known, s->tree.size)
+            has_base(s) && !hash_reuse_is_outgrown(s->known, s->tree.size)
                 ? s->known->record->manifest->piece_length
                 : manifest_choose_piece_length(s->tree.size);
     }
@@ -385,13 +386,13 @@ static void plan_work(void *arg)
         return;
     }
     s->is_all_known =
-        has_known_pieces(s) && carry_match(s->known, &s->tree) &&
+        has_known_pieces(s) && hash_reuse_match(s->known, &s->tree) &&
         s->known->record->manifest->piece_length == s->piece_length;
     plan_decay(s);
     for (size_t i = 0; i < s->tree.count; i++) {
         if (s->tree.files[i].source == 0 && s->has_findings && s->is_next &&
             !s->accepts_decay) {
-            carry_skip_decayed(s->known, &s->tree, i);
+            hash_reuse_skip_decayed(s->known, &s->tree, i);
         }
         c->bytes +=
             s->tree.files[i].source > 0 ? s->tree.files[i].stamp.size : 0;
@@ -641,7 +642,7 @@ static void fill_source(const struct share *s, const char *name,
             memcpy(files[i].root, old->root, sizeof old->root);
         }
         if (old != NULL && count > 1 && count < old->piece_count) {
-            layers[i] = carry_layer(s->known, old, s->piece_length);
+            layers[i] = hash_reuse_layer(s->known, old, s->piece_length);
             files[i].layer = layers[i];
         }
     }
@@ -721,7 +722,8 @@ static void hold_decayed(struct share *s)
         }
         if (s->accepts_decay) {
             bitrot_accept(s->db, root);
-        } else if (!(s->is_next && carry_keep_decayed(s->known, t, i, root)) &&
+        } else if (!(s->is_next &&
+                     hash_reuse_keep_decayed(s->known, t, i, root)) &&
                    tree_fail(t, i, LEFTOUT_DECAYED, -1, &(struct err){0}) < 0) {
             tree_leave_out(t, f->path, LEFTOUT_DECAYED);
         }
@@ -730,12 +732,12 @@ static void hold_decayed(struct share *s)
 
 static int keep_entries(struct share *s, struct err *e)
 {
-    int rv =
-        family_hold(&s->tree, has_base(s) ? s->known->record->manifest : NULL,
-                    s->recent, e);
+    int rv = sidecar_set_hold(&s->tree,
+                              has_base(s) ? s->known->record->manifest : NULL,
+                              s->recent, e);
 
     if (rv == 0 && has_base(s)) {
-        rv = carry_keep(s->known, &s->tree, s->only ? NULL : s->recent, e);
+        rv = hash_reuse_keep(s->known, &s->tree, s->only ? NULL : s->recent, e);
     }
     for (size_t i = 0; i < s->tree.count && rv == 0; i++) {
         if (s->tree.files[i].source > 0 && !has_known_pieces(s)) {
@@ -761,7 +763,7 @@ static void finish_work(void *arg)
     hold_decayed(s);
     if (tree_finish(&s->tree, &c->err) == 0 && keep_entries(s, &c->err) == 0) {
         if (has_base(s) && s->is_all_known && s->parent == NULL &&
-            carry_is_same(s->known, &s->tree)) {
+            hash_reuse_is_same(s->known, &s->tree)) {
             s->manifest = manifest_ref(s->known->record->manifest);
         } else {
             build_manifest(s, &c->err);
@@ -795,7 +797,7 @@ static void hand_over(struct share *s)
                         published_layout(s->known, &s->tree, m, s->local));
     }
     if (s->tree.left_out.totals[LEFTOUT_DECAYED] > 0 && s->is_next) {
-        s->ops->on_decay(s->arg, carry_find_good(s->known, &s->tree, m));
+        s->ops->on_decay(s->arg, hash_reuse_find_good(s->known, &s->tree, m));
     }
     if (s->is_all_known) {
         s->ops->on_all_known(s->arg);

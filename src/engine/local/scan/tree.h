@@ -29,7 +29,8 @@ struct tree_file {
     bool is_executable;
     atomic_int failure;                /* enum leftout_cause */
     uint32_t first_piece, piece_count; /* the user's */
-    uint32_t source; /* carry.h: the file that has its hashes, plus 1; or 0 */
+    uint32_t
+        source; /* hash_reuse.h: the file that has its hashes, plus 1; or 0 */
     bool is_decayed; /* its content no longer has them */
 };
 

@@ -13,7 +13,7 @@
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/disk/staging.h"
-#include "engine/local/scan/carry.h"
+#include "engine/local/scan/hash_reuse.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/place.h"
@@ -251,7 +251,7 @@ bool revert_has_vanished(const struct item_record *old)
     }
     beneath_cache_close(&cache);
     fd_close(dir);
-    return vanished > CARRY_VANISHED_MIN &&
+    return vanished > HASH_REUSE_VANISHED_MIN &&
            vanished > old->manifest->file_count / 2;
 }
 

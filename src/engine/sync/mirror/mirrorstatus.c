@@ -8,7 +8,7 @@
 #include "engine/core/diary/updatenews.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/exclusion.h"
-#include "engine/local/scan/carry.h"
+#include "engine/local/scan/hash_reuse.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/masschange.h"
 #include "engine/sync/mirror/mirror.h"
@@ -194,7 +194,7 @@ static bool is_emptied(const struct item_watch *w, const struct index_row *row)
 {
     return w->failure == P2P_EINVAL && w->is_directory && !w->is_away &&
            w->block == BLOCK_NONE && row != NULL &&
-           row->files <= CARRY_VANISHED_MIN;
+           row->files <= HASH_REUSE_VANISHED_MIN;
 }
 
 static void add_stall(const struct item_watch *w, const struct index_row *row,

@@ -8,7 +8,7 @@
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/scan/carry.h"
+#include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
@@ -87,8 +87,9 @@ static bool has_other_mode(const struct item_record *r, const struct tree *t,
 }
 
 /* `met` gets the numbers of the item's files that were found, plus 1. */
-static void compare_files(struct stat_compare_job *s, const struct carry *c,
-                          const struct tree *t, struct bitfield *met)
+static void compare_files(struct stat_compare_job *s,
+                          const struct hash_reuse *c, const struct tree *t,
+                          struct bitfield *met)
 {
     const struct item_record *r = c->record;
     struct storage *storage = NULL;
@@ -98,7 +99,7 @@ static void compare_files(struct stat_compare_job *s, const struct carry *c,
     }
     for (size_t i = 0; i < t->count; i++) {
         const struct tree_file *f = &t->files[i];
-        uint32_t at = carry_at(c, t, f->path);
+        uint32_t at = hash_reuse_at(c, t, f->path);
 
         (void)bitfield_set(met, at);
         if (at > 0 && (has_other_mode(r, t, f, at - 1) ||
@@ -110,10 +111,10 @@ static void compare_files(struct stat_compare_job *s, const struct carry *c,
     for (size_t i = 0; i < t->count; i++) {
         const struct tree_file *f = &t->files[i];
         uint32_t source =
-            f->source > 0 ? f->source : carry_guess_renamed(c, &f->stamp);
+            f->source > 0 ? f->source : hash_reuse_guess_renamed(c, &f->stamp);
         bool has_moved = source > 0 && !bitfield_test(met, source);
 
-        if (carry_at(c, t, f->path) == 0) {
+        if (hash_reuse_at(c, t, f->path) == 0) {
             add(s, has_moved ? CHANGE_RENAMED : CHANGE_NEW, f->path,
                 has_moved ? r->manifest->files[source - 1].true_path : NULL,
                 f->stamp.size);
@@ -122,8 +123,8 @@ static void compare_files(struct stat_compare_job *s, const struct carry *c,
     }
 }
 
-static void compare_extras(struct stat_compare_job *s, const struct carry *c,
-                           const struct tree *t)
+static void compare_extras(struct stat_compare_job *s,
+                           const struct hash_reuse *c, const struct tree *t)
 {
     const struct item_record *r = c->record;
     struct map *found = map_new();
@@ -131,7 +132,7 @@ static void compare_extras(struct stat_compare_job *s, const struct carry *c,
 
     for (size_t i = 0; i < t->extra_count; i++) {
         (void)map_put_text(found, t->extras[i].path, &t->extras[i]);
-        if (!t->extras[i].has_litter && !carry_has(c, t->extras[i].path)) {
+        if (!t->extras[i].has_litter && !hash_reuse_has(c, t->extras[i].path)) {
             add(s, CHANGE_NEW, t->extras[i].path, NULL, 0);
         }
     }
@@ -151,7 +152,7 @@ static void compare_extras(struct stat_compare_job *s, const struct carry *c,
     map_free(found, NULL);
 }
 
-int stat_compare_run(struct stat_compare_job *s, const struct carry *item,
+int stat_compare_run(struct stat_compare_job *s, const struct hash_reuse *item,
                      struct err *e)
 {
     const struct item_record *r = item->record;
@@ -181,7 +182,7 @@ int stat_compare_run(struct stat_compare_job *s, const struct carry *item,
         return rv;
     }
     met = bitfield_new((uint32_t)m->file_count + 1);
-    (void)carry_match(item, &t);
+    (void)hash_reuse_match(item, &t);
     compare_files(s, item, &t, met);
     for (uint32_t i = 0; i < m->file_count; i++) {
         const struct manifest_file *f = &m->files[i];

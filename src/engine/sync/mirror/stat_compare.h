@@ -8,7 +8,7 @@
 
 #include "msgq/rows.h"
 
-struct carry;
+struct hash_reuse;
 struct err;
 struct leftout;
 
@@ -22,7 +22,7 @@ struct stat_compare_job {
     uint32_t counts[CHANGE_REMOVED + 1];
 };
 
-int stat_compare_run(struct stat_compare_job *s, const struct carry *item,
+int stat_compare_run(struct stat_compare_job *s, const struct hash_reuse *item,
                      struct err *e);
 
 /* `from` may be NULL. */

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/local/disk/disk.h"
-#include "engine/local/scan/carry.h"
+#include "engine/local/scan/hash_reuse.h"
 #include "engine/sync/mirror/stat_compare.h"
 #include "engine/sync/mirror/watches_parts.h"
 #include "engine/sync/share/sharing.h"
@@ -27,14 +27,14 @@ struct stray_count {
 static void scan(void *count)
 {
     struct stray_count *n = count;
-    struct carry *item = carry_load(n->db, n->row, NULL);
+    struct hash_reuse *item = hash_reuse_load(n->db, n->row, NULL);
     struct stat_compare_job s = {.cancel = &n->is_canceled,
                                  .downloads = n->downloads};
 
     if (item != NULL && stat_compare_run(&s, item, &(struct err){0}) == 0) {
         n->files = s.counts[CHANGE_NEW] + s.counts[CHANGE_RENAMED];
     }
-    carry_free(item);
+    hash_reuse_free(item);
 }
 
 static void finish(void *count)

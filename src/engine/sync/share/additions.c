@@ -15,7 +15,7 @@
 #include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/scan/carry.h"
+#include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
@@ -65,10 +65,10 @@ struct index_row *additions_find_copy(struct core *c, const char *group,
 
 struct selector {
     struct additions_scan *scan;
-    struct carry *copy, *shared; /* the latter may be NULL */
-    struct map *sizes, *roots;   /* sets, of the folder's files */
-    struct map *placed;          /* a set: paths of an abandoned update */
-    struct map *kept;            /* the list of kept.h */
+    struct hash_reuse *copy, *shared; /* the latter may be NULL */
+    struct map *sizes, *roots;        /* sets, of the folder's files */
+    struct map *placed;               /* a set: paths of an abandoned update */
+    struct map *kept;                 /* the list of kept.h */
     struct tree tree;
 };
 
@@ -86,7 +86,7 @@ static enum leftout_cause filter(void *arg, const char *path,
 
 static bool is_published(void *shared, const char *path)
 {
-    return shared != NULL && carry_has(shared, path);
+    return shared != NULL && hash_reuse_has(shared, path);
 }
 
 static int fill_sets(struct selector *x, struct err *e)
@@ -140,13 +140,13 @@ static bool is_duplicate(const struct selector *x, const struct tree_file *f)
 static void select_file(const struct selector *x, const struct tree_file *f)
 {
     const bool is_shared =
-        x->shared != NULL &&
-        (carry_has(x->shared, f->path) || carry_find(x->shared, &f->stamp) > 0);
+        x->shared != NULL && (hash_reuse_has(x->shared, f->path) ||
+                              hash_reuse_find(x->shared, &f->stamp) > 0);
 
-    if (carry_has(x->copy, f->path) ||
+    if (hash_reuse_has(x->copy, f->path) ||
         map_get_text(x->placed, f->path) != NULL ||
         map_get_text(x->kept, f->path) != NULL ||
-        carry_guess_renamed(x->copy, &f->stamp) > 0 ||
+        hash_reuse_guess_renamed(x->copy, &f->stamp) > 0 ||
         (!is_shared && strstr(f->path, " (" PLAN_KEPT_WORD " ") != NULL &&
          !provenance_is_own(x->scan->db, &f->stamp)) ||
         provenance_is_edit(x->scan->db, x->copy->record, f->path) ||
@@ -171,7 +171,7 @@ static bool is_copy(const struct selector *x)
          memcmp(found.item, own.item, MARK_ITEM) == 0;
     for (size_t i = 0; !is && i < x->tree.count; i++) {
         const struct tree_file *f = &x->tree.files[i];
-        const uint32_t at = carry_at(x->copy, &x->tree, f->path);
+        const uint32_t at = hash_reuse_at(x->copy, &x->tree, f->path);
 
         is = at > 0 && f->stamp.size > 0 &&
              f->stamp.size == r->manifest->files[at - 1].size &&
@@ -208,7 +208,7 @@ static int select_files(struct selector *x, struct err *e)
     if (x->shared != NULL && x->scan->paths != NULL) {
         const struct manifest *m = x->shared->record->manifest;
 
-        (void)carry_match(x->shared, &x->tree);
+        (void)hash_reuse_match(x->shared, &x->tree);
         for (size_t i = 0; i < m->file_count;
              i++) { /* unreadable is not gone */
             if (tree_is_below(x->tree.held, m->files[i].true_path)) {
@@ -227,9 +227,9 @@ static int select_files(struct selector *x, struct err *e)
 int additions_scan(struct additions_scan *s, struct err *e)
 {
     struct selector x = {.scan = s,
-                         .copy = carry_load(s->db, s->copy, NULL),
+                         .copy = hash_reuse_load(s->db, s->copy, NULL),
                          .shared = item_exists(s->db, s->shared)
-                                       ? carry_load(s->db, s->shared, NULL)
+                                       ? hash_reuse_load(s->db, s->shared, NULL)
                                        : NULL,
                          .sizes = map_new(),
                          .roots = map_new(),
@@ -247,7 +247,7 @@ int additions_scan(struct additions_scan *s, struct err *e)
     map_free(x.roots, NULL);
     map_free(x.placed, NULL);
     map_free(x.kept, free);
-    carry_free(x.copy);
-    carry_free(x.shared);
+    hash_reuse_free(x.copy);
+    hash_reuse_free(x.shared);
     return rv;
 }

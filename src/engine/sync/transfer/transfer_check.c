@@ -13,7 +13,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/scan/carry.h"
+#include "engine/local/scan/hash_reuse.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/filejob.h"
 #include "engine/local/store/item.h"
@@ -180,7 +180,7 @@ static void note_gone(struct transfer *t)
     struct storage_stamp *now = storage_expected(s);
 
     if (now != NULL) {
-        carry_note_gone(t->record, now);
+        hash_reuse_note_gone(t->record, now);
         storage_expect(s, now);
     }
     free(now);
@@ -415,7 +415,7 @@ static void take_stamps(struct transfer *t, struct storage_stamp *stamps)
 {
     struct storage *s = content_storage(t->content);
     struct storage_stamp *before = storage_expected(s);
-    /* A file that is gone has no device; see carry_note_gone(). */
+    /* A file that is gone has no device; see hash_reuse_note_gone(). */
     bool is_remounted =
         before != NULL &&
         (before->inode != stamps->inode ||

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/local/scan/family.h"
+#include "engine/local/scan/sidecar_set.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -101,8 +101,8 @@ static struct map *find_families(const struct tree *t,
     return families;
 }
 
-int family_hold(struct tree *t, const struct manifest *base,
-                const struct map *recent, struct err *e)
+int sidecar_set_hold(struct tree *t, const struct manifest *base,
+                     const struct map *recent, struct err *e)
 {
     struct map *families;
     bool has_dropped = false;

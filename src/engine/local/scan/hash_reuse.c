@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/local/scan/carry.h"
+#include "engine/local/scan/hash_reuse.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -47,7 +47,7 @@ static uint64_t inode_of(const struct storage_stamp *s)
 }
 
 /* Not a map, which would allocate for each file of each version. */
-static uint32_t *find_slot(const struct carry *c, uint64_t inode)
+static uint32_t *find_slot(const struct hash_reuse *c, uint64_t inode)
 {
     const size_t slots = 2 * c->record->manifest->file_count + 1;
     size_t at = (size_t)((inode * UINT64_C(0x9e3779b97f4a7c15)) >> 32) % slots;
@@ -59,8 +59,8 @@ static uint32_t *find_slot(const struct carry *c, uint64_t inode)
     return &c->inodes[at];
 }
 
-struct carry *carry_load(struct profiledb *db, struct index_key key,
-                         const struct manifest *parsed)
+struct hash_reuse *hash_reuse_load(struct profiledb *db, struct index_key key,
+                                   const struct manifest *parsed)
 {
     struct item_record *r = NULL;
     struct err e = {0};
@@ -68,14 +68,14 @@ struct carry *carry_load(struct profiledb *db, struct index_key key,
         parsed != NULL && memcmp(parsed->hash, key.hash, MANIFEST_HASH) == 0
             ? item_load_with(db, key, parsed, &r, &e)
             : item_load(db, key, &r, &e);
-    struct carry *c;
+    struct hash_reuse *c;
 
     if (rv < 0 || r->stamps == NULL) {
         item_record_free(r);
         return NULL;
     }
     c = mem_alloc(sizeof *c);
-    *c = (struct carry){
+    *c = (struct hash_reuse){
         db,
         r,
         map_new(),
@@ -94,7 +94,7 @@ struct carry *carry_load(struct profiledb *db, struct index_key key,
 }
 
 /* A tree that has changed little is compared in order, without the map. */
-static const struct map *paths_of(const struct carry *c)
+static const struct map *paths_of(const struct hash_reuse *c)
 {
     const struct item_record *r = c->record;
     const bool is_due = map_count(c->paths) == 0;
@@ -106,7 +106,7 @@ static const struct map *paths_of(const struct carry *c)
     return c->paths;
 }
 
-void carry_free(struct carry *c)
+void hash_reuse_free(struct hash_reuse *c)
 {
     if (c != NULL) {
         map_free(c->paths, NULL);
@@ -118,12 +118,13 @@ void carry_free(struct carry *c)
     }
 }
 
-static uint32_t source_of(const struct carry *c, const struct manifest_file *f)
+static uint32_t source_of(const struct hash_reuse *c,
+                          const struct manifest_file *f)
 {
     return f != NULL ? (uint32_t)(f - c->record->manifest->files) + 1 : 0;
 }
 
-bool carry_has(const struct carry *c, const char *path)
+bool hash_reuse_has(const struct hash_reuse *c, const char *path)
 {
     return map_get_text(paths_of(c), path) != NULL ||
            map_get_text(c->others, path) != NULL;
@@ -140,7 +141,7 @@ static bool has_litter(const struct manifest *m)
 }
 
 /* The list may be cut, and has odd bytes as %XX. */
-bool carry_may_keep(const struct carry *c, const struct leftout *l)
+bool hash_reuse_may_keep(const struct hash_reuse *c, const struct leftout *l)
 {
     const bool is_nested = ignore_files_is_nested_on();
     uint32_t others = l->totals[LEFTOUT_DOWNLOAD] +
@@ -151,13 +152,14 @@ bool carry_may_keep(const struct carry *c, const struct leftout *l)
 
         others -= (x->cause == LEFTOUT_DOWNLOAD ||
                    (is_nested && x->cause == LEFTOUT_IGNORED)) &&
-                  strchr(x->path, '%') == NULL && !carry_has(c, x->path);
+                  strchr(x->path, '%') == NULL && !hash_reuse_has(c, x->path);
     }
     return others > 0 || l->totals[LEFTOUT_KEPT] > 0 ||
            (l->totals[LEFTOUT_LITTER] > 0 && has_litter(c->record->manifest));
 }
 
-uint32_t carry_at(const struct carry *c, const struct tree *t, const char *path)
+uint32_t hash_reuse_at(const struct hash_reuse *c, const struct tree *t,
+                       const char *path)
 {
     if (!t->is_directory || !c->record->manifest->is_directory) {
         return t->is_directory == c->record->manifest->is_directory;
@@ -188,7 +190,8 @@ static const struct manifest_file *find_near(const struct manifest *m,
     return f;
 }
 
-static uint32_t source_at(const struct carry *c, const struct tree *t, size_t i)
+static uint32_t source_at(const struct hash_reuse *c, const struct tree *t,
+                          size_t i)
 {
     const struct manifest *m = c->record->manifest;
 
@@ -205,10 +208,11 @@ static uint32_t source_at(const struct carry *c, const struct tree *t, size_t i)
                    strcmp(layout_file(c->record->layout, m, i),
                           t->files[i].path) == 0
                ? (uint32_t)i + 1
-               : carry_at(c, t, t->files[i].path);
+               : hash_reuse_at(c, t, t->files[i].path);
 }
 
-uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp)
+uint32_t hash_reuse_find(const struct hash_reuse *c,
+                         const struct storage_stamp *stamp)
 {
     uint32_t n = *find_slot(c, stamp->inode);
     const struct storage_stamp *s = n > 0 ? &c->record->stamps[n - 1] : NULL;
@@ -220,12 +224,12 @@ uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp)
 }
 
 /* A file that was only renamed is as quiet as its content. */
-bool carry_is_fresh(const struct carry *c, const struct storage_stamp *stamp,
-                    int64_t quiet_ms)
+bool hash_reuse_is_fresh(const struct hash_reuse *c,
+                         const struct storage_stamp *stamp, int64_t quiet_ms)
 {
     int64_t age_ms = clock_wall_ms() - stamp->ctime_ns / 1000000;
 
-    return age_ms >= 0 && age_ms < quiet_ms && carry_find(c, stamp) == 0;
+    return age_ms >= 0 && age_ms < quiet_ms && hash_reuse_find(c, stamp) == 0;
 }
 
 /* A check stores the stamps of changed files, too. */
@@ -237,12 +241,13 @@ static bool is_intact(const struct item_record *r, uint32_t file)
            (r->good == NULL || choice_is_whole(f, r->good));
 }
 
-bool carry_is_intact(const struct carry *c, uint32_t file)
+bool hash_reuse_is_intact(const struct hash_reuse *c, uint32_t file)
 {
     return is_intact(c->record, file);
 }
 
-void carry_note_gone(const struct item_record *r, struct storage_stamp *now)
+void hash_reuse_note_gone(const struct item_record *r,
+                          struct storage_stamp *now)
 {
     for (uint32_t i = 0; r->stamps != NULL && i < r->manifest->file_count;
          i++) {
@@ -256,11 +261,11 @@ void carry_note_gone(const struct item_record *r, struct storage_stamp *now)
     }
 }
 
-uint32_t carry_guess_renamed(const struct carry *c,
-                             const struct storage_stamp *stamp)
+uint32_t hash_reuse_guess_renamed(const struct hash_reuse *c,
+                                  const struct storage_stamp *stamp)
 {
     const struct item_record *r = c->record;
-    uint32_t n = carry_find(c, stamp);
+    uint32_t n = hash_reuse_find(c, stamp);
 
     if (n > 0 && is_gone(&r->stamps[n - 1])) {
         return r->stamps[n - 1].ctime_ns != 0 &&
@@ -285,8 +290,8 @@ static bool is_proven(const struct item_record *r, uint32_t file,
 }
 
 /* A rename changes the ctime of a file, but not of those in a directory. */
-static bool has_moved_file(const struct carry *c, const struct stat *status,
-                           const char *tail)
+static bool has_moved_file(const struct hash_reuse *c,
+                           const struct stat *status, const char *tail)
 {
     const struct item_record *r = c->record;
     struct storage_stamp stamp;
@@ -294,7 +299,7 @@ static bool has_moved_file(const struct carry *c, const struct stat *status,
     uint32_t n;
 
     storage_make_stamp(status, &stamp);
-    n = carry_find(c, &stamp);
+    n = hash_reuse_find(c, &stamp);
     if (n == 0 || !is_proven(r, n - 1, &stamp)) {
         return false;
     }
@@ -303,7 +308,7 @@ static bool has_moved_file(const struct carry *c, const struct stat *status,
            strcmp(was + strlen(was) - strlen(tail), tail) == 0;
 }
 
-static bool has_moved(const struct carry *c, const char *path, size_t tail,
+static bool has_moved(const struct hash_reuse *c, const char *path, size_t tail,
                       unsigned *samples)
 {
     const struct dirent *entry;
@@ -335,7 +340,8 @@ static bool has_moved(const struct carry *c, const char *path, size_t tail,
     return has;
 }
 
-bool carry_has_moved(const struct carry *c, const char *top, const char *path)
+bool hash_reuse_has_moved(const struct hash_reuse *c, const char *top,
+                          const char *path)
 {
     char *full = mem_join(top, path);
     unsigned samples = 0;
@@ -346,7 +352,7 @@ bool carry_has_moved(const struct carry *c, const char *top, const char *path)
     return has;
 }
 
-static uint32_t find_source(const struct carry *c, const struct tree *t,
+static uint32_t find_source(const struct hash_reuse *c, const struct tree *t,
                             struct tree_file *f, bool has_inodes)
 {
     const struct item_record *r = c->record;
@@ -359,7 +365,7 @@ static uint32_t find_source(const struct carry *c, const struct tree *t,
             (has_inodes ? STAMP_PROVEN : STAMP_ASSUMED)) {
         return at;
     }
-    moved = has_inodes ? carry_find(c, &f->stamp) : 0;
+    moved = has_inodes ? hash_reuse_find(c, &f->stamp) : 0;
     return moved > 0 && is_proven(r, moved - 1, &f->stamp) ? moved : 0;
 }
 
@@ -386,7 +392,7 @@ static bool has_stable_inode(const struct tree *t, const struct tree_file *f)
     return has;
 }
 
-bool carry_match(const struct carry *c, struct tree *t)
+bool hash_reuse_match(const struct hash_reuse *c, struct tree *t)
 {
     const struct manifest *m = c->record->manifest;
     bool has_inodes = guard_works(t->path);
@@ -412,7 +418,7 @@ bool carry_match(const struct carry *c, struct tree *t)
     return is_all;
 }
 
-bool carry_is_same(const struct carry *c, const struct tree *t)
+bool hash_reuse_is_same(const struct hash_reuse *c, const struct tree *t)
 {
     const struct manifest *m = c->record->manifest;
     bool is_same = m->is_directory && m->file_count == t->count &&
@@ -434,7 +440,7 @@ bool carry_is_same(const struct carry *c, const struct tree *t)
 }
 
 /* Only at a doubling of the size: a user may have chosen more pieces. */
-bool carry_is_outgrown(const struct carry *c, uint64_t size)
+bool hash_reuse_is_outgrown(const struct hash_reuse *c, uint64_t size)
 {
     const struct manifest *m = c->record->manifest;
 
@@ -442,8 +448,8 @@ bool carry_is_outgrown(const struct carry *c, uint64_t size)
            size > merkle_width(m->size + 1);
 }
 
-uint8_t *carry_layer(const struct carry *c, const struct manifest_file *f,
-                     uint32_t length)
+uint8_t *hash_reuse_layer(const struct hash_reuse *c,
+                          const struct manifest_file *f, uint32_t length)
 {
     uint32_t was = c->record->manifest->piece_length;
     uint32_t count = (f->piece_count - 1) / (length / was) + 1;
@@ -467,7 +473,8 @@ static bool keep_old_entry(struct tree *t, size_t file, uint32_t source)
     return true;
 }
 
-void carry_skip_decayed(const struct carry *c, struct tree *t, size_t file)
+void hash_reuse_skip_decayed(const struct hash_reuse *c, struct tree *t,
+                             size_t file)
 {
     const struct storage_stamp *stamp = &t->files[file].stamp;
     uint32_t at = source_at(c, t, file);
@@ -479,8 +486,8 @@ void carry_skip_decayed(const struct carry *c, struct tree *t, size_t file)
     }
 }
 
-bool carry_keep_decayed(const struct carry *c, struct tree *t, size_t file,
-                        const uint8_t root[32])
+bool hash_reuse_keep_decayed(const struct hash_reuse *c, struct tree *t,
+                             size_t file, const uint8_t root[32])
 {
     const struct manifest *m = c->record->manifest;
     const struct storage_stamp *stamp = &t->files[file].stamp;
@@ -506,8 +513,9 @@ bool carry_keep_decayed(const struct carry *c, struct tree *t, size_t file,
 }
 
 /* The verdict of the last check holds if that saw the same bad content. */
-struct bitfield *carry_find_good(const struct carry *c, const struct tree *t,
-                                 const struct manifest *m)
+struct bitfield *hash_reuse_find_good(const struct hash_reuse *c,
+                                      const struct tree *t,
+                                      const struct manifest *m)
 {
     const struct item_record *r = c->record;
     struct bitfield *good = bitfield_new(m->piece_count);
@@ -535,7 +543,7 @@ struct bitfield *carry_find_good(const struct carry *c, const struct tree *t,
 /* ---- Entries that are not in the tree ------------------------------------ */
 
 struct absence {
-    const struct carry *carry;
+    const struct hash_reuse *carry;
     struct tree *tree;
     const struct map *recent;
     char *directory;          /* the last one whose mounts were looked at */
@@ -606,7 +614,7 @@ static void keep_if_moved(struct absence *a, const char *path,
         !exclusion_is_ignored(&a->exclusion, old->true_path, false) &&
         !exclusion_is_ignored(&a->exclusion, path, false) &&
         has_content(a, n - 1, path, &now)) {
-        struct tree_file *f = carry_add_file(a->carry, a->tree, n - 1);
+        struct tree_file *f = hash_reuse_add_file(a->carry, a->tree, n - 1);
 
         f->stamp = now;
         tree_leave_out(a->tree, f->path, LEFTOUT_MOVED);
@@ -676,8 +684,8 @@ static bool must_stay(struct absence *a, const char *path)
     return tree_is_below(a->recent, path);
 }
 
-struct tree_file *carry_add_file(const struct carry *c, struct tree *t,
-                                 uint32_t file)
+struct tree_file *hash_reuse_add_file(const struct hash_reuse *c,
+                                      struct tree *t, uint32_t file)
 {
     const struct item_record *r = c->record;
     const struct manifest_file *old = &r->manifest->files[file];
@@ -696,7 +704,8 @@ struct tree_file *carry_add_file(const struct carry *c, struct tree *t,
     return f;
 }
 
-void carry_add_extra(const struct carry *c, struct tree *t, size_t extra)
+void hash_reuse_add_extra(const struct hash_reuse *c, struct tree *t,
+                          size_t extra)
 {
     const struct item_record *r = c->record;
 
@@ -705,7 +714,7 @@ void carry_add_extra(const struct carry *c, struct tree *t, size_t extra)
 }
 
 /* By the number of a file plus 1; bit 0 is set. */
-static struct bitfield *find_present(const struct carry *c,
+static struct bitfield *find_present(const struct hash_reuse *c,
                                      const struct tree *t)
 {
     struct bitfield *here =
@@ -718,7 +727,7 @@ static struct bitfield *find_present(const struct carry *c,
     return here;
 }
 
-bool carry_misses_files(const struct carry *c, const struct tree *t)
+bool hash_reuse_misses_files(const struct hash_reuse *c, const struct tree *t)
 {
     const struct manifest *m = c->record->manifest;
     struct bitfield *here = find_present(c, t);
@@ -734,13 +743,13 @@ bool carry_misses_files(const struct carry *c, const struct tree *t)
 
 static void keep_files(struct absence *a)
 {
-    const struct carry *c = a->carry;
+    const struct hash_reuse *c = a->carry;
     const struct manifest *m = c->record->manifest;
     struct bitfield *here = find_present(c, a->tree);
     struct bitfield *moved = bitfield_new((uint32_t)m->file_count + 1);
 
     for (size_t i = 0; i < a->tree->count && !bitfield_is_full(here); i++) {
-        (void)bitfield_set(moved, carry_find(c, &a->tree->files[i].stamp));
+        (void)bitfield_set(moved, hash_reuse_find(c, &a->tree->files[i].stamp));
     }
     for (uint32_t i = 0; i < m->file_count; i++) {
         const char *path = layout_file(c->record->layout, m, i);
@@ -749,7 +758,7 @@ static void keep_files(struct absence *a)
             continue;
         }
         if (must_stay(a, path)) {
-            (void)carry_add_file(c, a->tree, i);
+            (void)hash_reuse_add_file(c, a->tree, i);
         } else if (!bitfield_test(moved, i + 1)) {
             (void)bitfield_set(a->missing, i + 1);
         }
@@ -762,8 +771,8 @@ static void keep_files(struct absence *a)
     bitfield_free(moved);
 }
 
-int carry_keep(const struct carry *c, struct tree *t, const struct map *recent,
-               struct err *e)
+int hash_reuse_keep(const struct hash_reuse *c, struct tree *t,
+                    const struct map *recent, struct err *e)
 {
     const struct manifest *m = c->record->manifest;
     struct absence a = {.carry = c, .tree = t, .recent = recent};
@@ -776,7 +785,7 @@ int carry_keep(const struct carry *c, struct tree *t, const struct map *recent,
     keep_files(&a);
     for (size_t i = 0; i < m->extra_count; i++) {
         if (must_stay(&a, layout_extra(c->record->layout, m, i))) {
-            carry_add_extra(c, t, i);
+            hash_reuse_add_extra(c, t, i);
         }
     }
     bitfield_free(a.missing);
@@ -784,7 +793,7 @@ int carry_keep(const struct carry *c, struct tree *t, const struct map *recent,
     if (a.going > FLAPPING_MAX) {
         return err_set(e, P2P_EVERIFY, _("files are being deleted"));
     }
-    if (recent != NULL && a.vanished > CARRY_VANISHED_MIN &&
+    if (recent != NULL && a.vanished > HASH_REUSE_VANISHED_MIN &&
         a.vanished > m->file_count / 2) {
         return err_set(e, P2P_ERANGE,
                        _("it stopped when %u of its %zu files had vanished; "
