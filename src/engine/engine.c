@@ -42,7 +42,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/sweep.h"
-#include "engine/local/update/siblings.h"
+#include "engine/local/update/dedup_sources.h"
 #include "engine/peers/server/server.h"
 #include "engine/peers/swarm/swarm.h"
 #include "engine/peers/trunk/dialer.h"
@@ -416,7 +416,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->is_dir_named = setup->is_dir_named;
     c->groups = map_new();
     c->index = index_new();
-    c->siblings = siblings_new(c->index, dedup_access_is_allowed, c);
+    c->dedup_sources = dedup_sources_new(c->index, dedup_access_is_allowed, c);
     transfer_pool_open(c);
     c->shares = map_new();
     c->ended_reverts = map_new();
@@ -528,7 +528,7 @@ static void free_state(struct engine *e)
     tasks_close(c);
     map_free(c->ended_reverts, free);
     drop_outbox(c);
-    siblings_free(c->siblings);
+    dedup_sources_free(c->dedup_sources);
     index_free(c->index);
     loop_free(c->loop);
     profile_close(c->profile);

@@ -28,7 +28,7 @@
 #include "engine/handlers.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/update/siblings.h"
+#include "engine/local/update/dedup_sources.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/pending/pending.h"
@@ -120,7 +120,7 @@ static void start_engine(struct core *c)
     c->session = (struct session *)(void *)c; /* only tested against NULL */
     c->groups = map_new();
     c->index = index_new();
-    c->siblings = siblings_new(c->index, dedup_access_is_allowed, c);
+    c->dedup_sources = dedup_sources_new(c->index, dedup_access_is_allowed, c);
     transfer_pool_open(c);
     c->shares = map_new();
     c->ended_reverts = map_new();

@@ -12,7 +12,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrow.h"
-#include "engine/local/update/takenin.h"
+#include "engine/local/update/merged_additions.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -148,7 +148,7 @@ static void convert_row(void *rekeying, const struct index_row *row)
     if (additions_is_row(row)) {
         char *path = mem_join(row->directory, row->file_name);
 
-        takenin_note(k->db, path, key);
+        merged_additions_note(k->db, path, key);
         free(path);
     }
     if (row->needs_details && !row->is_original) {

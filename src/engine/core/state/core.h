@@ -117,7 +117,7 @@ struct core {
     struct manifest *last_look; /* kept for a walk through its folders */
     struct past *oldversion;
     struct undo *undo;
-    struct siblings *siblings;
+    struct dedup_sources *dedup_sources;
     struct weblinks *web;
     bool hosts, can_undo, is_double_nat; /* as in struct event_session */
     struct diary *diary;

@@ -105,7 +105,7 @@ struct index_row {
     bool is_polled : 1;        /* places.c: it could not get a watch */
     bool yields : 1;           /* stalled; lets another copy be active */
     bool is_replaced : 1;      /* location/replaced.h */
-    bool is_sibling : 1;       /* update/siblings.c knows it */
+    bool is_sibling : 1;       /* update/dedup_sources.c knows it */
     bool is_taken_down : 1;    /* withdrawn, and not from this computer */
 };
 

@@ -29,7 +29,7 @@
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
 #include "engine/local/store/provenance.h"
-#include "engine/local/update/takenin.h"
+#include "engine/local/update/merged_additions.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -196,8 +196,9 @@ static void load_held(struct planner *p)
     const struct manifest *m = r->manifest;
     struct unpack u = {buf_head(&p->done), buf_length(&p->done), false};
     struct planfile *own;
-    const size_t own_count = takenin_find(
-        &(struct takenin_update){p->t->db, r, p->t->new}, &p->home, &own);
+    const size_t own_count = merged_additions_find(
+        &(struct merged_additions_update){p->t->db, r, p->t->new}, &p->home,
+        &own);
     size_t count = m->file_count + m->extra_count + own_count;
     struct plan_step s;
 

@@ -4,7 +4,7 @@
  *
  *   a file with the same root in one of the given copies
  *   one in the item's trash
- *   one in another item of the group (siblings.h)
+ *   one in another item of the group (dedup_sources.h)
  *   the file at its path in a plain NAME.part, as another program leaves it
  *   the file that it replaces
  */

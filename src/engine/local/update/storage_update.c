@@ -30,7 +30,7 @@
 #include "engine/local/update/plan.h"
 #include "engine/local/update/sources.h"
 #include "engine/local/update/storage_update_internal.h"
-#include "engine/local/update/takenin.h"
+#include "engine/local/update/merged_additions.h"
 #include "engine/local/update/versions.h"
 #include "util/bitfield.h"
 #include "util/err.h"
@@ -376,7 +376,7 @@ static int find_base(struct opener *o)
     if (rv == 0 && o->base != NULL &&
         !(o->r->is_original && o->r->mode == ITEM_FOLLOW)) {
         o->r->is_adopted = o->base->is_adopted ||
-                           takenin_is_possible(o->db, o->r) ||
+                           merged_additions_is_possible(o->db, o->r) ||
                            (o->w->previous == NULL && !o->is_found);
     }
     if (o->r->claim == ITEM_CLAIM_VACANT && !o->has_main) {

@@ -11,9 +11,9 @@
 struct index_row;
 struct item_record;
 
-/* A siblings_judge. True if both items are of one group and signed by their
- * authors, `row` is listed now or has the same author as `wanted`, and the user
- * has not stopped or paused `row`. */
+/* A dedup_sources_judge. True if both items are of one group and signed by
+ * their authors, `row` is listed now or has the same author as `wanted`, and
+ * the user has not stopped or paused `row`. */
 bool dedup_access_is_allowed(void *core, const struct index_row *row,
                              const struct item_record *wanted);
 

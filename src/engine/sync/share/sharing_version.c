@@ -18,7 +18,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/provenance.h"
-#include "engine/local/update/takenin.h"
+#include "engine/local/update/merged_additions.h"
 #include "engine/local/update/versions.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/pending/original.h"
@@ -348,7 +348,7 @@ static struct index_key key_of(const struct sharecmd *s)
 void sharing_save_alias(const struct sharecmd *s)
 {
     if (s->only != NULL) { /* the path alone still means the whole folder */
-        takenin_note(profile_db(s->core->profile), s->path, key_of(s));
+        merged_additions_note(profile_db(s->core->profile), s->path, key_of(s));
         return;
     }
     /* An order with a model finishes a command. */

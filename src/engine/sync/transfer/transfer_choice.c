@@ -14,7 +14,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/storage.h"
-#include "engine/local/update/siblings.h"
+#include "engine/local/update/dedup_sources.h"
 #include "engine/local/update/storage_update.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_names.h"
@@ -190,9 +190,9 @@ static void open_as(struct transfer *t, struct item_record *next,
     next->role = (enum index_role)t->row->role;
     transfer_fill_wish(t, next, &w);
     t->jobs++;
-    siblings_open_download(t->core->siblings, t->core->port,
-                           profile_db(t->core->profile), next, &w, on_opened,
-                           t);
+    dedup_sources_open_download(t->core->dedup_sources, t->core->port,
+                                profile_db(t->core->profile), next, &w,
+                                on_opened, t);
 }
 
 void transfer_choice_open(struct transfer *t, filejob_opened_cb on_opened)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/local/update/takenin.h"
+#include "engine/local/update/merged_additions.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -18,7 +18,8 @@
 
 #define KEY "additions %s" /* in the table meta */
 
-void takenin_note(struct profiledb *db, const char *path, struct index_key row)
+void merged_additions_note(struct profiledb *db, const char *path,
+                           struct index_key row)
 {
     char *key = mem_printf(KEY, path);
 
@@ -46,13 +47,14 @@ static bool load(struct profiledb *db, const struct item_record *copy,
     return exists;
 }
 
-bool takenin_is_possible(struct profiledb *db, const struct item_record *copy)
+bool merged_additions_is_possible(struct profiledb *db,
+                                  const struct item_record *copy)
 {
     return load(db, copy, NULL);
 }
 
 /* Root -> struct manifest_file, of the wanted files that lie nowhere yet. */
-static struct map *find_arrivals(const struct takenin_update *t,
+static struct map *find_arrivals(const struct merged_additions_update *t,
                                  const struct manifest *own)
 {
     const struct manifest *m = t->new->manifest;
@@ -77,8 +79,8 @@ static struct map *find_arrivals(const struct takenin_update *t,
     return roots;
 }
 
-size_t takenin_find(const struct takenin_update *t, const struct plan_top *home,
-                    struct planfile **out)
+size_t merged_additions_find(const struct merged_additions_update *t,
+                             const struct plan_top *home, struct planfile **out)
 {
     struct item_record *own = NULL;
     struct map *roots;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/local/update/siblings.h"
+#include "engine/local/update/dedup_sources.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -29,29 +29,29 @@ enum {
 };
 
 /* A row that is not read yet, by size; or a file of one, by root. */
-struct sibling {
-    struct sibling *next;
+struct dedup_source {
+    struct dedup_source *next;
     uint64_t key;
     struct index_key row;
     char path[]; /* "" or "/...", behind the row's file name */
 };
 
-struct siblings {
+struct dedup_sources {
     struct index *index;
-    siblings_judge judge;
+    dedup_sources_judge judge;
     void *arg;
-    struct sibling **buckets; /* NULL until a download needs them */
+    struct dedup_source **buckets; /* NULL until a download needs them */
     uint64_t secret[2], credit;
     size_t count, stale; /* entries; at most so many are of removed rows */
     unsigned searches;   /* under way */
 };
 
-struct sibling_search {
-    struct siblings *s;
+struct dedup_search {
+    struct dedup_sources *s;
     uint64_t secret[2]; /* of the group */
     const struct manifest_file **files;
     size_t file_count;
-    struct sibling *unread, *read;
+    struct dedup_source *unread, *read;
     struct disk_port *port;
     struct profiledb *db;
     struct item_record *record;
@@ -62,7 +62,7 @@ struct sibling_search {
 
 /* ---- The table ---------------------------------------------------------- */
 
-static void group_secret(const struct siblings *s, const char *group_id,
+static void group_secret(const struct dedup_sources *s, const char *group_id,
                          uint64_t out[2])
 {
     out[0] = siphash(s->secret, (const uint8_t *)group_id, strlen(group_id));
@@ -79,11 +79,11 @@ static uint64_t cost_of(const struct index_row *row)
     return ITEM_COST + (uint64_t)row->files + row->piece_count / 8;
 }
 
-static void push(struct sibling **list, uint64_t key, struct index_key row,
+static void push(struct dedup_source **list, uint64_t key, struct index_key row,
                  const char *path)
 {
     const size_t size = strlen(path) + 1;
-    struct sibling *n = mem_alloc(sizeof *n + size);
+    struct dedup_source *n = mem_alloc(sizeof *n + size);
 
     n->next = *list;
     n->key = key;
@@ -92,24 +92,24 @@ static void push(struct sibling **list, uint64_t key, struct index_key row,
     *list = n;
 }
 
-static void move_first(struct sibling **from, struct sibling **to)
+static void move_first(struct dedup_source **from, struct dedup_source **to)
 {
-    struct sibling *n = *from;
+    struct dedup_source *n = *from;
 
     *from = n->next;
     n->next = *to;
     *to = n;
 }
 
-static void free_list(struct sibling *n)
+static void free_list(struct dedup_source *n)
 {
-    for (struct sibling *next; n != NULL; n = next) {
+    for (struct dedup_source *next; n != NULL; n = next) {
         next = n->next;
         free(n);
     }
 }
 
-static void clear(struct siblings *s)
+static void clear(struct dedup_sources *s)
 {
     for (size_t i = 0; s->buckets != NULL && i < BUCKETS; i++) {
         free_list(s->buckets[i]);
@@ -125,7 +125,7 @@ static bool is_useful(const struct index_row *row)
     return row->state >= INDEX_COMPLETE && row->size > MANIFEST_BLOCK;
 }
 
-static void add_row(struct siblings *s, struct index_row *row)
+static void add_row(struct dedup_sources *s, struct index_row *row)
 {
     uint64_t secret[2], key;
 
@@ -140,7 +140,7 @@ static void add_row(struct siblings *s, struct index_row *row)
 
 static void on_row(void *siblings, const struct index_row *row, bool is_removed)
 {
-    struct siblings *s = siblings;
+    struct dedup_sources *s = siblings;
 
     if (is_removed && row->is_sibling) {
         s->stale += 1 + (size_t)row->files;
@@ -150,7 +150,7 @@ static void on_row(void *siblings, const struct index_row *row, bool is_removed)
 }
 
 /* Anew when half of it may be stale. */
-static void prepare(struct siblings *s)
+static void prepare(struct dedup_sources *s)
 {
     struct index_row *row;
     size_t cursor = 0;
@@ -159,7 +159,7 @@ static void prepare(struct siblings *s)
         clear(s);
     }
     if (s->buckets == NULL) {
-        s->buckets = mem_calloc(BUCKETS, sizeof(struct sibling *));
+        s->buckets = mem_calloc(BUCKETS, sizeof(struct dedup_source *));
         while ((row = index_next(s->index, NULL, &cursor)) != NULL) {
             row->is_sibling = false;
             on_row(s, row, false);
@@ -168,15 +168,16 @@ static void prepare(struct siblings *s)
     }
 }
 
-struct siblings *siblings_new(struct index *x, siblings_judge judge, void *arg)
+struct dedup_sources *dedup_sources_new(struct index *x,
+                                        dedup_sources_judge judge, void *arg)
 {
-    struct siblings s = {x, judge, arg, .credit = FIRST_CREDIT};
+    struct dedup_sources s = {x, judge, arg, .credit = FIRST_CREDIT};
 
     siphash_secret(s.secret);
     return mem_dup(&s, sizeof s);
 }
 
-void siblings_free(struct siblings *s)
+void dedup_sources_free(struct dedup_sources *s)
 {
     if (s != NULL) {
         clear(s);
@@ -187,7 +188,7 @@ void siblings_free(struct siblings *s)
 /* ---- A search ----------------------------------------------------------- */
 
 /* An update looks only for what its previous version lacks. */
-static void choose_files(struct sibling_search *k)
+static void choose_files(struct dedup_search *k)
 {
     const struct item_record *r = k->record, *old = k->wish.previous;
     struct diff *d =
@@ -209,11 +210,11 @@ static void choose_files(struct sibling_search *k)
     diff_free(d);
 }
 
-static void take_unread(struct sibling_search *k, uint64_t size)
+static void take_unread(struct dedup_search *k, uint64_t size)
 {
-    struct siblings *s = k->s;
+    struct dedup_sources *s = k->s;
     const uint64_t key = size_key(k->secret, size);
-    struct sibling **at = &s->buckets[key % BUCKETS];
+    struct dedup_source **at = &s->buckets[key % BUCKETS];
 
     while (*at != NULL) {
         const struct index_row *row =
@@ -236,9 +237,9 @@ static void take_unread(struct sibling_search *k, uint64_t size)
 
 static void read_work(void *search)
 {
-    struct sibling_search *k = search;
+    struct dedup_search *k = search;
 
-    for (const struct sibling *n = k->unread; n != NULL; n = n->next) {
+    for (const struct dedup_source *n = k->unread; n != NULL; n = n->next) {
         struct item_record *r;
 
         if (disk_is_ending() || item_load(k->db, n->row, &r, NULL) < 0) {
@@ -258,14 +259,14 @@ static void read_work(void *search)
 }
 
 /* `judged` keeps the rows that have passed. */
-static void find_file(struct sibling_search *k, const struct manifest_file *f,
+static void find_file(struct dedup_search *k, const struct manifest_file *f,
                       struct map *judged)
 {
-    const struct siblings *s = k->s;
+    const struct dedup_sources *s = k->s;
     const uint64_t key = siphash(k->secret, f->root, sizeof f->root);
     int tries = TRIES;
 
-    for (const struct sibling *n = s->buckets[key % BUCKETS];
+    for (const struct dedup_source *n = s->buckets[key % BUCKETS];
          n != NULL && tries > 0; n = n->next) {
         struct index_row *row =
             n->key == key ? index_get(s->index, n->row.hash) : NULL;
@@ -284,7 +285,7 @@ static void find_file(struct sibling_search *k, const struct manifest_file *f,
     }
 }
 
-static void search_free(struct sibling_search *k)
+static void search_free(struct dedup_search *k)
 {
     free_list(k->unread);
     free_list(k->read);
@@ -294,7 +295,7 @@ static void search_free(struct sibling_search *k)
 
 static void search_drop(void *search)
 {
-    struct sibling_search *k = search;
+    struct dedup_search *k = search;
 
     item_record_free(k->record);
     filejob_wish_close(&k->wish);
@@ -303,7 +304,7 @@ static void search_drop(void *search)
 
 static void search_done(void *search)
 {
-    struct sibling_search *k = search;
+    struct dedup_search *k = search;
     struct map *judged = map_new();
 
     k->s->searches--;
@@ -320,20 +321,21 @@ static void search_done(void *search)
     search_free(k);
 }
 
-void siblings_open_download(struct siblings *s, struct disk_port *port,
-                            struct profiledb *db, struct item_record *r,
-                            const struct filejob_wish *w, filejob_opened_cb cb,
-                            void *arg)
+void dedup_sources_open_download(struct dedup_sources *s,
+                                 struct disk_port *port, struct profiledb *db,
+                                 struct item_record *r,
+                                 const struct filejob_wish *w,
+                                 filejob_opened_cb cb, void *arg)
 {
-    struct sibling_search *k;
+    struct dedup_search *k;
 
     if (s == NULL || r->manifest->size <= MANIFEST_BLOCK) {
         filejob_open_download(port, db, r, w, storage_update_open, cb, arg);
         return;
     }
     k = mem_alloc(sizeof *k);
-    *k = (struct sibling_search){
-        s, .port = port, .db = db, .record = r, .wish = *w, cb, arg};
+    *k = (struct dedup_search){s,          .port = port, .db = db, .record = r,
+                               .wish = *w, cb,           arg};
     choose_files(k);
     if (k->file_count > 0) {
         prepare(s);
