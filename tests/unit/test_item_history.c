@@ -293,10 +293,10 @@ static void find_by_hash_and_time(void **state)
 static bool stays_open(const struct made *old, const struct made *v,
                        const struct bitfield *chosen)
 {
-    struct massrow row;
+    struct masschange_row row;
     bool was_open;
 
-    massrow_load(db, &v->listing, &row);
+    masschange_store_load(db, &v->listing, &row);
     was_open = row.is_open;
     row.item.serial = v->listing.serial;
     row.is_open = row.may_be_work = true;
@@ -304,10 +304,10 @@ static bool stays_open(const struct made *old, const struct made *v,
     row.until = NOON + DAY;
     memcpy(row.held.hash, old->manifest->hash, MANIFEST_HASH);
     row.verdict.way_back = row.held;
-    assert_true(massrow_save(db, &row, was_open));
+    assert_true(masschange_store_save(db, &row, was_open));
     masschange_review(db, (struct signed_manifest){&v->listing, v->manifest},
                       home, NULL, chosen);
-    massrow_load(db, &v->listing, &row);
+    masschange_store_load(db, &v->listing, &row);
     return row.is_open;
 }
 

@@ -51,11 +51,11 @@ static void warn_if_most(struct core *c, const struct updatenews *n)
 {
     struct mass_verdict verdict = n->preview;
     struct mass_loss loss = masschange_loss(&n->changes);
-    struct massrow row;
+    struct masschange_row row;
     struct event *e;
     char *name, *back;
 
-    massrow_load(profile_db(c->profile), n->listing, &row);
+    masschange_store_load(profile_db(c->profile), n->listing, &row);
     if (row.item.serial == n->listing->serial) {
         verdict = row.verdict;
     }
@@ -111,9 +111,9 @@ void updatenews_check_backup(struct core *c, uint64_t request,
     struct profiledb *db = profile_db(c->profile);
     const struct mass_loss *loss;
     struct version good;
-    struct massrow row;
+    struct masschange_row row;
 
-    massrow_load(db, l, &row);
+    masschange_store_load(db, l, &row);
     loss = row.is_open ? &row.held : &row.noted;
     if ((row.is_open ||
          (row.noted_until > clock_wall() && masschange_is_most(*loss))) &&

@@ -330,7 +330,8 @@ static bool is_additions(const struct index_row *row)
 }
 
 /* Until an update has replaced the restored files again. */
-static bool is_restored(const struct index_row *row, const struct massrow *mass)
+static bool is_restored(const struct index_row *row,
+                        const struct masschange_row *mass)
 {
     return row->state == INDEX_INCOMPLETE && row->serial == mass->restored;
 }
@@ -341,7 +342,7 @@ static bool has_no_way_back(struct core *c, const struct index_row *row)
 }
 
 static char *advise_on_mass_change(struct core *c, const struct index_row *row,
-                                   const struct massrow *mass)
+                                   const struct masschange_row *mass)
 {
     char date[UNITS_TEXT] = "?";
     struct version good;
@@ -390,7 +391,7 @@ static char *way_back(struct core *c, const struct index_row *row,
 
 /* The mass change of recent files may be everyday work. */
 static char *advise_on_note(struct core *c, const struct index_row *row,
-                            const struct massrow *mass)
+                            const struct masschange_row *mass)
 {
     char date[UNITS_TEXT];
 
@@ -405,7 +406,8 @@ static char *advise_on_note(struct core *c, const struct index_row *row,
 }
 
 /* A few changed files may be work, which shows when they have been read. */
-static bool is_alarming(const struct index_row *row, const struct massrow *mass)
+static bool is_alarming(const struct index_row *row,
+                        const struct masschange_row *mass)
 {
     return mass->is_open &&
            !(mass->may_be_work &&
@@ -414,7 +416,7 @@ static bool is_alarming(const struct index_row *row, const struct massrow *mass)
 }
 
 static char *describe_mass_change(struct core *c, const struct index_row *row,
-                                  const struct massrow *mass)
+                                  const struct masschange_row *mass)
 {
     const struct mass_loss *loss = mass->is_open ? &mass->held : &mass->noted;
     const bool is_exact = row->is_original && original_is_mine(c, row) &&
@@ -456,7 +458,7 @@ static char *describe_mass_change(struct core *c, const struct index_row *row,
 }
 
 static void add_changed_items(const struct mass_search *w,
-                              const struct massrow *mass)
+                              const struct masschange_row *mass)
 {
     const struct group *g = group_find_id(w->core, mass->item.group);
     const struct roster_member *author =
@@ -481,7 +483,7 @@ static void add_changed_items(const struct mass_search *w,
 
 /* One that is open is a problem, and any other a note. */
 static void add_changed_folder(const struct mass_search *w,
-                               const struct massrow *mass)
+                               const struct masschange_row *mass)
 {
     struct core *c = w->core;
     const struct index_row *row =
@@ -513,7 +515,7 @@ static void add_changed_folder(const struct mass_search *w,
     free(key);
 }
 
-static void add_mass_change(void *walk, const struct massrow *mass)
+static void add_mass_change(void *walk, const struct masschange_row *mass)
 {
     const struct mass_search *w = walk;
 
@@ -526,7 +528,7 @@ static void add_mass_change(void *walk, const struct massrow *mass)
         add_changed_folder(w, mass);
     }
     if (w->dismissed != NULL && status_find(w->list, w->dismissed) != NULL) {
-        massrow_answer(profile_db(w->core->profile), &mass->item);
+        masschange_store_answer(profile_db(w->core->profile), &mass->item);
         rows_close(w->list);
         rows_init(w->list, ROWS_STATUS);
     }
@@ -534,8 +536,10 @@ static void add_mass_change(void *walk, const struct massrow *mass)
 
 static void add_mass_changes(struct mass_search w)
 {
-    massrow_each_open(profile_db(w.core->profile), add_mass_change, &w);
-    massrow_each_noted(profile_db(w.core->profile), add_mass_change, &w);
+    masschange_store_each_open(profile_db(w.core->profile), add_mass_change,
+                               &w);
+    masschange_store_each_noted(profile_db(w.core->profile), add_mass_change,
+                                &w);
 }
 
 void statuscause_dismiss(struct core *c, const char *id)

@@ -14,7 +14,7 @@
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/massrow.h"
+#include "engine/local/store/masschange_store.h"
 #include "engine/sync/follow/follow_status.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/oldversion/continuation.h"
@@ -266,14 +266,14 @@ static enum lag judge_original(struct core *c, const struct index_row *row)
 /* `revert --local` pauses the update, and that entry says so. */
 static bool has_mass_change(struct core *c, const struct index_row *row)
 {
-    struct massrow mass;
+    struct masschange_row mass;
     struct listing l;
 
     indexrow_listing(row, &l);
     if (!row->is_directory) {
         return false;
     }
-    massrow_load(profile_db(c->profile), &l, &mass);
+    masschange_store_load(profile_db(c->profile), &l, &mass);
     return mass.is_open ||
            (mass.noted_until > clock_wall() && mass.restored == row->serial);
 }

@@ -18,7 +18,7 @@
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
-#include "engine/local/store/massrow.h"
+#include "engine/local/store/masschange_store.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/checkout.h"
 #include "engine/local/update/storage_update.h"
@@ -226,7 +226,8 @@ static void put_back(struct versionjob *j, const struct item_record *base)
     }
     if (j->err.code == 0) {
         task_commit(&j->task, NULL);
-        massrow_note_restored(j->db, &j->copy->listing, j->version->hash);
+        masschange_store_note_restored(j->db, &j->copy->listing,
+                                       j->version->hash);
         tell(j, &k, notice);
     }
     bitfield_free(k.missing);

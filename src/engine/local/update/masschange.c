@@ -33,7 +33,7 @@ struct mass_judge {
     struct profiledb *db;
     const struct manifest *old;
     struct signed_manifest new;
-    struct massrow row;
+    struct masschange_row row;
     struct mass_loss step; /* from `old` */
     uint32_t same;         /* files of `new` that `old` has */
     bool is_received;      /* `new` was published on another computer */
@@ -166,7 +166,7 @@ static struct mass_look find_way_back(struct mass_judge *j,
 
 /* An earlier note stays unless more is lost now, since the later way back may
  * be damaged already. */
-static void note_if_worse(struct massrow *row, struct mass_loss loss)
+static void note_if_worse(struct masschange_row *row, struct mass_loss loss)
 {
     if (row->noted_until <= clock_wall() || loss.lost > row->noted.lost) {
         row->noted = loss;
@@ -177,7 +177,7 @@ static void note_if_worse(struct massrow *row, struct mass_loss loss)
 
 static void judge_day(struct mass_judge *j, const struct mass_loss *told)
 {
-    struct massrow *row = &j->row;
+    struct masschange_row *row = &j->row;
     struct mass_window w = find_window(j);
     struct mass_look best = {
         .loss = {.lost = (uint32_t)w.sum, .all = w.fewest}};
@@ -214,7 +214,7 @@ static void judge_day(struct mass_judge *j, const struct mass_loss *told)
 /* False when its way back has expired, which closes it. */
 static bool judge_open(struct mass_judge *j)
 {
-    struct massrow *row = &j->row;
+    struct masschange_row *row = &j->row;
     struct mass_look look;
     struct manifest *m;
     uint32_t lost;
@@ -250,7 +250,7 @@ static bool judge_open(struct mass_judge *j)
  * has brought `come` files. */
 static bool is_note_repaired(struct mass_judge *j, uint32_t come)
 {
-    struct massrow *row = &j->row;
+    struct masschange_row *row = &j->row;
     struct diff_counts counts;
     struct manifest *m;
     struct diff *d;
@@ -278,7 +278,7 @@ static bool is_note_repaired(struct mass_judge *j, uint32_t come)
 
 static void judge_note(struct mass_judge *j, uint32_t come)
 {
-    struct massrow *row = &j->row;
+    struct masschange_row *row = &j->row;
     const bool is_noted = row->noted_until > clock_wall();
 
     if (row->is_open || (is_noted && is_note_repaired(j, come))) {
@@ -288,7 +288,7 @@ static void judge_note(struct mass_judge *j, uint32_t come)
     }
 }
 
-static void add_to_tally(struct massrow *row, const struct manifest *old,
+static void add_to_tally(struct masschange_row *row, const struct manifest *old,
                          uint64_t serial, uint32_t lost)
 {
     if (row->tally.lost == 0 || serial > row->tally_since + DAY_S) {
@@ -303,7 +303,7 @@ static void add_to_tally(struct massrow *row, const struct manifest *old,
  * sum only says when to compare. */
 static void judge_tally(struct mass_judge *j, uint32_t lost)
 {
-    struct massrow *row = &j->row;
+    struct masschange_row *row = &j->row;
     struct manifest *m = NULL;
 
     if (row->is_open || row->verdict.is_mass || row->verdict.is_repair) {
@@ -335,7 +335,7 @@ static void judge_tally(struct mass_judge *j, uint32_t lost)
 /* False when the row need not be stored. */
 static bool judge(struct mass_judge *j)
 {
-    struct massrow *row = &j->row;
+    struct masschange_row *row = &j->row;
     struct diff_counts counts;
     struct mass_loss told;
     struct version known;
@@ -346,7 +346,7 @@ static bool judge(struct mass_judge *j)
     if (!j->old->is_directory || !j->new.manifest->is_directory) {
         return false;
     }
-    massrow_load(j->db, j->new.listing, row);
+    masschange_store_load(j->db, j->new.listing, row);
     j->was_open = row->is_open;
     is_known =
         versions_get(j->db, j->new.listing, j->new.manifest->hash, &known) == 0;
@@ -406,9 +406,9 @@ void masschange_judge(struct profiledb *db, const struct manifest *old,
 
         is_done = !judge(&j);
         if (j.row.is_open && j.way_back != NULL) {
-            massrow_save_roots(db, new.listing, j.way_back);
+            masschange_store_save_roots(db, new.listing, j.way_back);
         }
-        is_done = is_done || massrow_save(db, &j.row, j.was_open);
+        is_done = is_done || masschange_store_save(db, &j.row, j.was_open);
         manifest_free(j.way_back);
     }
 }
@@ -418,7 +418,7 @@ void masschange_count_file(struct profiledb *db, const struct manifest *old,
 {
     static pthread_mutex_t counting = PTHREAD_MUTEX_INITIALIZER;
     struct listing author = *new.listing;
-    struct massrow row;
+    struct masschange_row row;
 
     if (old->is_directory || new.manifest->is_directory ||
         !is_old(old->files, new.listing) ||
@@ -430,13 +430,13 @@ void masschange_count_file(struct profiledb *db, const struct manifest *old,
     }
     author.name[0] = '\0';
     pthread_mutex_lock(&counting);
-    massrow_load(db, &author, &row);
+    masschange_store_load(db, &author, &row);
     row.item.serial = author.serial;
     add_to_tally(&row, old, author.serial, 1);
     if (row.tally.lost >= MASSCHANGE_MANY) {
         note_if_worse(&row, row.tally);
     }
-    (void)massrow_save(db, &row, false);
+    (void)masschange_store_save(db, &row, false);
     pthread_mutex_unlock(&counting);
 }
 
@@ -537,10 +537,10 @@ void masschange_review(struct profiledb *db, struct signed_manifest new,
 {
     struct manifest *old = NULL;
     const uint8_t *way_back;
-    struct massrow row;
+    struct masschange_row row;
     bool was_open;
 
-    massrow_load(db, new.listing, &row);
+    masschange_store_load(db, new.listing, &row);
     if (!row.may_be_work || row.item.serial > new.listing->serial) {
         return;
     }
@@ -554,6 +554,6 @@ void masschange_review(struct profiledb *db, struct signed_manifest new,
         row.is_open = false; /* `until` still holds the way back */
         row.noted_until = 0;
     }
-    (void)massrow_save(db, &row, was_open);
+    (void)masschange_store_save(db, &row, was_open);
     manifest_free(old);
 }

@@ -24,7 +24,7 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/itemrecord.h"
-#include "engine/local/store/massrow.h"
+#include "engine/local/store/masschange_store.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/planfile.h"
 #include "engine/local/update/trash.h"
@@ -231,7 +231,7 @@ bool trash_roots_mark_held(struct profiledb *db, const struct bin *b,
 {
     struct trash_roots *roots = trash_roots_load(db, b);
     struct listing item = {0};
-    struct massrow mass = {0};
+    struct masschange_row mass = {0};
     struct map *held = NULL;
     bool has_any = false;
 
@@ -239,11 +239,11 @@ bool trash_roots_mark_held(struct profiledb *db, const struct bin *b,
         (void)snprintf(item.group, sizeof item.group, "%s", roots->group_id);
         (void)snprintf(item.by, sizeof item.by, "%s", roots->by);
         (void)snprintf(item.name, sizeof item.name, "%s", b->name);
-        massrow_load(db, &item, &mass);
+        masschange_store_load(db, &item, &mass);
     }
     if (mass.until > trash_clock_agreed()) {
         held = map_get(cache, mass.held.hash, sizeof mass.held.hash);
-        held = held != NULL ? held : massrow_load_roots(db, &item);
+        held = held != NULL ? held : masschange_store_load_roots(db, &item);
         (void)map_put(cache, mass.held.hash, sizeof mass.held.hash, held);
     }
     for (size_t i = first; held != NULL && i < rows->count; i++) {
@@ -252,7 +252,7 @@ bool trash_roots_mark_held(struct profiledb *db, const struct bin *b,
             map_get_text(roots->notes, row->place + strlen(b->place) + 1);
 
         if (note != NULL && row->until != 0 && row->until < mass.until &&
-            map_get(held, note->file.root, MASSROW_ROOT) != NULL) {
+            map_get(held, note->file.root, MASSCHANGE_STORE_ROOT) != NULL) {
             row->until = mass.until;
             has_any = true;
         }

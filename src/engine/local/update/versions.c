@@ -21,7 +21,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
-#include "engine/local/store/massrow.h"
+#include "engine/local/store/masschange_store.h"
 #include "engine/local/update/trash.h"
 #include "engine/local/update/trash_internal.h"
 #include "engine/local/update/versionfiles.h"
@@ -545,9 +545,9 @@ static bool is_expired(const struct version *v)
 
 static bool is_way_back(struct profiledb *db, const struct version *v)
 {
-    struct massrow row;
+    struct masschange_row row;
 
-    massrow_load(db, &v->listing, &row);
+    masschange_store_load(db, &v->listing, &row);
     return row.until > trash_clock_agreed() && is_hash(row.held.hash, v->hash);
 }
 
@@ -620,6 +620,6 @@ void versions_expire(struct profiledb *db)
         (void)trash_clock_stamp(db);
         (void)profiledb_each(db, PROFILEDB_COPIES, &kind, 1, expire_row, &x);
         map_free(x.done, NULL);
-        massrow_expire(db, trash_clock_agreed() - GRACE_MS / 1000);
+        masschange_store_expire(db, trash_clock_agreed() - GRACE_MS / 1000);
     }
 }

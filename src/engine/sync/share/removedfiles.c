@@ -165,9 +165,9 @@ static bool is_mass_change(struct profiledb *db, const struct diff *d,
                            const struct listing *item)
 {
     const struct diff_counts n = diff_count(d);
-    struct massrow row;
+    struct masschange_row row;
 
-    massrow_load(db, item, &row);
+    masschange_store_load(db, item, &row);
     return row.item.serial == item->serial &&
            (row.verdict.is_mass ||
             (row.verdict.is_repair && masschange_is_most(masschange_loss(&n)) &&

@@ -391,9 +391,9 @@ static bool is_next_version(const struct sharecmd *s)
 
 static void note_damage(struct profiledb *db, const struct listing *l)
 {
-    struct massrow row;
+    struct masschange_row row;
 
-    massrow_load(db, l, &row);
+    masschange_store_load(db, l, &row);
     if (row.item.serial == l->serial && row.verdict.is_mass) {
         provenance_set_damage(db, l, PROVENANCE_DAMAGED,
                               row.verdict.way_back.hash);

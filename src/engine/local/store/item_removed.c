@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* item_aside: the records of removed items; declared in item.h. */
+/* item_removed: the records of removed items; declared in item.h. */
 #include "config.h"
 
 #include "engine/local/store/item.h"

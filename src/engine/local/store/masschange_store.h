@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* massrow: what is stored about the mass changes of a folder (masschange.h).
- * `item` is the listing of any of its versions. Any thread. */
-#ifndef P2P_ENGINE_MASSROW_H
-#define P2P_ENGINE_MASSROW_H
+/* masschange_store: stores the mass changes detected in a folder
+ * (masschange.h). `item` is the listing of any of its versions. Any thread. */
+#ifndef P2P_ENGINE_MASSCHANGE_STORE_H
+#define P2P_ENGINE_MASSCHANGE_STORE_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -26,7 +26,7 @@ struct mass_verdict {
     struct mass_loss way_back;
 };
 
-struct massrow {
+struct masschange_row {
     struct listing item; /* group, by and name; and the serial judged last */
     struct mass_verdict verdict; /* of that version */
     uint64_t floor;              /* the serial before which no version counts */
@@ -51,34 +51,40 @@ struct massrow {
 };
 
 /* Without a row, `out` is an empty one for `item`. */
-void massrow_load(struct profiledb *db, const struct listing *item,
-                  struct massrow *out);
+void masschange_store_load(struct profiledb *db, const struct listing *item,
+                           struct masschange_row *out);
 
 /* False, with nothing stored, when `is_open` has changed since it was loaded.
  */
-bool massrow_save(struct profiledb *db, const struct massrow *row,
-                  bool was_open);
+bool masschange_store_save(struct profiledb *db,
+                           const struct masschange_row *row, bool was_open);
 
-typedef void (*massrow_cb)(void *arg, const struct massrow *row);
-void massrow_each_open(struct profiledb *db, massrow_cb found, void *arg);
-void massrow_each_noted(struct profiledb *db, massrow_cb found, void *arg);
+typedef void (*masschange_store_cb)(void *arg,
+                                    const struct masschange_row *row);
+void masschange_store_each_open(struct profiledb *db, masschange_store_cb found,
+                                void *arg);
+void masschange_store_each_noted(struct profiledb *db,
+                                 masschange_store_cb found, void *arg);
 
 /* The user has seen the mass change, so the next one counts from here. A held
  * version stays for a week more. */
-void massrow_answer(struct profiledb *db, const struct listing *item);
+void masschange_store_answer(struct profiledb *db, const struct listing *item);
 
 /* The download of the version `item` has got the files of version `hash`. */
-void massrow_note_restored(struct profiledb *db, const struct listing *item,
-                           const uint8_t hash[32]);
+void masschange_store_note_restored(struct profiledb *db,
+                                    const struct listing *item,
+                                    const uint8_t hash[32]);
 
-/* The roots of the held version, as a set of MASSROW_ROOT bytes each. */
-enum { MASSROW_ROOT = 8 };
-void massrow_save_roots(struct profiledb *db, const struct listing *item,
-                        const struct manifest *m);
-struct map *massrow_load_roots(struct profiledb *db,
-                               const struct listing *item);
+/* The roots of the held version, as a set of MASSCHANGE_STORE_ROOT bytes each.
+ */
+enum { MASSCHANGE_STORE_ROOT = 8 };
+void masschange_store_save_roots(struct profiledb *db,
+                                 const struct listing *item,
+                                 const struct manifest *m);
+struct map *masschange_store_load_roots(struct profiledb *db,
+                                        const struct listing *item);
 
 /* Delete the rows that have had no use since `before`. */
-void massrow_expire(struct profiledb *db, int64_t before);
+void masschange_store_expire(struct profiledb *db, int64_t before);
 
-#endif /* P2P_ENGINE_MASSROW_H */
+#endif /* P2P_ENGINE_MASSCHANGE_STORE_H */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/local/store/massrow.h"
+#include "engine/local/store/masschange_store.h"
 
 #include <pthread.h>
 #include <stdio.h>
@@ -66,9 +66,9 @@ static void unpack_name(struct unpack *u, char *out, size_t size)
     (void)snprintf(out, size, "%s", text != NULL ? text : "");
 }
 
-static struct massrow parse(struct unpack u)
+static struct masschange_row parse(struct unpack u)
 {
-    struct massrow row = {0};
+    struct masschange_row row = {0};
 
     unpack_name(&u, row.item.group, sizeof row.item.group);
     unpack_name(&u, row.item.by, sizeof row.item.by);
@@ -96,8 +96,8 @@ static struct massrow parse(struct unpack u)
     return row;
 }
 
-void massrow_load(struct profiledb *db, const struct listing *item,
-                  struct massrow *out)
+void masschange_store_load(struct profiledb *db, const struct listing *item,
+                           struct masschange_row *out)
 {
     uint8_t *value = NULL;
     size_t size;
@@ -106,7 +106,7 @@ void massrow_load(struct profiledb *db, const struct listing *item,
                       &value, &size) == 0) {
         *out = parse((struct unpack){value, size, false});
     } else {
-        *out = (struct massrow){.item = *item};
+        *out = (struct masschange_row){.item = *item};
         out->item.serial = 0;
     }
     free(value);
@@ -114,7 +114,7 @@ void massrow_load(struct profiledb *db, const struct listing *item,
 
 /* NULL deletes it. */
 static void put(struct profiledb_batch *batch, uint8_t kind,
-                const struct massrow *row, const struct buf *value)
+                const struct masschange_row *row, const struct buf *value)
 {
     const struct mass_key key = key_of(kind, &row->item);
 
@@ -127,7 +127,7 @@ static void put(struct profiledb_batch *batch, uint8_t kind,
 }
 
 /* An open or noted row is stored twice, so that their lists read no others. */
-static void save(struct profiledb *db, const struct massrow *row)
+static void save(struct profiledb *db, const struct masschange_row *row)
 {
     struct profiledb_batch *batch = profiledb_batch_new();
     struct buf b;
@@ -163,13 +163,13 @@ static void save(struct profiledb *db, const struct massrow *row)
     buf_close(&b);
 }
 
-bool massrow_save(struct profiledb *db, const struct massrow *row,
-                  bool was_open)
+bool masschange_store_save(struct profiledb *db,
+                           const struct masschange_row *row, bool was_open)
 {
-    struct massrow stored;
+    struct masschange_row stored;
 
     pthread_mutex_lock(&writing);
-    massrow_load(db, &row->item, &stored);
+    masschange_store_load(db, &row->item, &stored);
     if (stored.is_open == was_open) {
         save(db, row);
     }
@@ -178,7 +178,7 @@ bool massrow_save(struct profiledb *db, const struct massrow *row,
 }
 
 struct mass_walk {
-    massrow_cb found;
+    masschange_store_cb found;
     void *arg;
 };
 
@@ -187,7 +187,7 @@ static void visit(void *walk, const struct profiledb_row *stored)
     const struct mass_walk *w = walk;
 
     if (!stored->is_damaged && stored->key_size == KEY) {
-        const struct massrow row =
+        const struct masschange_row row =
             parse((struct unpack){stored->value, stored->size, false});
 
         w->found(w->arg, &row);
@@ -199,22 +199,24 @@ static void each(struct profiledb *db, uint8_t kind, struct mass_walk w)
     (void)profiledb_each(db, PROFILEDB_COPIES, &kind, 1, visit, &w);
 }
 
-void massrow_each_open(struct profiledb *db, massrow_cb found, void *arg)
+void masschange_store_each_open(struct profiledb *db, masschange_store_cb found,
+                                void *arg)
 {
     each(db, OPEN, (struct mass_walk){found, arg});
 }
 
-void massrow_each_noted(struct profiledb *db, massrow_cb found, void *arg)
+void masschange_store_each_noted(struct profiledb *db,
+                                 masschange_store_cb found, void *arg)
 {
     each(db, NOTED, (struct mass_walk){found, arg});
 }
 
-void massrow_answer(struct profiledb *db, const struct listing *item)
+void masschange_store_answer(struct profiledb *db, const struct listing *item)
 {
-    struct massrow row;
+    struct masschange_row row;
 
     pthread_mutex_lock(&writing);
-    massrow_load(db, item, &row);
+    masschange_store_load(db, item, &row);
     if (row.is_open || row.noted_until != 0) {
         row.until = row.is_open ? clock_wall() + ANSWERED_S : row.until;
         row.is_open = false;
@@ -226,13 +228,14 @@ void massrow_answer(struct profiledb *db, const struct listing *item)
     pthread_mutex_unlock(&writing);
 }
 
-void massrow_note_restored(struct profiledb *db, const struct listing *item,
-                           const uint8_t hash[32])
+void masschange_store_note_restored(struct profiledb *db,
+                                    const struct listing *item,
+                                    const uint8_t hash[32])
 {
-    struct massrow row;
+    struct masschange_row row;
 
     pthread_mutex_lock(&writing);
-    massrow_load(db, item, &row);
+    masschange_store_load(db, item, &row);
     if (row.is_open || row.noted_until != 0) {
         const struct mass_loss *loss = row.is_open ? &row.held : &row.noted;
 
@@ -243,21 +246,23 @@ void massrow_note_restored(struct profiledb *db, const struct listing *item,
     pthread_mutex_unlock(&writing);
 }
 
-void massrow_save_roots(struct profiledb *db, const struct listing *item,
-                        const struct manifest *m)
+void masschange_store_save_roots(struct profiledb *db,
+                                 const struct listing *item,
+                                 const struct manifest *m)
 {
-    uint8_t(*roots)[MASSROW_ROOT] =
+    uint8_t(*roots)[MASSCHANGE_STORE_ROOT] =
         mem_calloc(m->file_count + 1, sizeof *roots);
 
     for (size_t i = 0; i < m->file_count; i++) {
-        memcpy(roots[i], m->files[i].root, MASSROW_ROOT);
+        memcpy(roots[i], m->files[i].root, MASSCHANGE_STORE_ROOT);
     }
     profiledb_put(db, PROFILEDB_COPIES, key_of(ROOTS, item).bytes, KEY, roots,
                   m->file_count * sizeof *roots);
     free(roots);
 }
 
-struct map *massrow_load_roots(struct profiledb *db, const struct listing *item)
+struct map *masschange_store_load_roots(struct profiledb *db,
+                                        const struct listing *item)
 {
     struct map *roots = map_new();
     uint8_t *value = NULL;
@@ -265,9 +270,9 @@ struct map *massrow_load_roots(struct profiledb *db, const struct listing *item)
 
     (void)profiledb_get(db, PROFILEDB_COPIES, key_of(ROOTS, item).bytes, KEY,
                         &value, &size);
-    for (size_t at = 0; value != NULL && at + MASSROW_ROOT <= size;
-         at += MASSROW_ROOT) {
-        (void)map_put(roots, value + at, MASSROW_ROOT, roots);
+    for (size_t at = 0; value != NULL && at + MASSCHANGE_STORE_ROOT <= size;
+         at += MASSCHANGE_STORE_ROOT) {
+        (void)map_put(roots, value + at, MASSCHANGE_STORE_ROOT, roots);
     }
     free(value);
     return roots;
@@ -278,7 +283,7 @@ struct mass_expiry {
     int64_t before;
 };
 
-static void expire(void *expiry, const struct massrow *row)
+static void expire(void *expiry, const struct masschange_row *row)
 {
     const struct mass_expiry *x = expiry;
 
@@ -290,7 +295,7 @@ static void expire(void *expiry, const struct massrow *row)
     }
 }
 
-void massrow_expire(struct profiledb *db, int64_t before)
+void masschange_store_expire(struct profiledb *db, int64_t before)
 {
     each(db, ROW,
          (struct mass_walk){expire, &(struct mass_expiry){db, before}});
