@@ -10,7 +10,7 @@
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/diskping.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/place.h"
@@ -91,7 +91,7 @@ static const struct index_row *find_copy(const struct operands *o,
         if (found == NULL) {
             found = row;
         } else if (rival != NULL &&
-                   memcmp(found->copy, row->copy, MARK_ITEM) != 0) {
+                   memcmp(found->copy, row->copy, XATTR_TAG_ITEM) != 0) {
             *rival = row;
         }
     }

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "engine/local/disk/mounts.h"
-#include "engine/local/disk/probe.h"
+#include "engine/local/disk/fs_names.h"
 #include "sim/sim.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -47,19 +47,19 @@ struct probe {
     struct map *names; /* a set, folded */
 };
 
-struct probe *probe_new(const char *directory)
+struct probe *fs_names_new(const char *directory)
 {
     (void)directory;
     return mem_dup(&(struct probe){map_new()}, sizeof(struct probe));
 }
 
-void probe_free(struct probe *p)
+void fs_names_free(struct probe *p)
 {
     map_free(p->names, NULL);
     free(p);
 }
 
-int probe_reserve(struct probe *p, const char *name)
+int fs_names_reserve(struct probe *p, const char *name)
 {
     char *folded = text_fold(name);
     const bool is_free =
@@ -69,13 +69,13 @@ int probe_reserve(struct probe *p, const char *name)
     return is_free || !disks_is_fat();
 }
 
-void probe_release(struct probe *p)
+void fs_names_release(struct probe *p)
 {
     map_free(p->names, NULL);
     p->names = map_new();
 }
 
-int probe_links(struct probe *p)
+int fs_names_links(struct probe *p)
 {
     (void)p;
     return !disks_is_fat();

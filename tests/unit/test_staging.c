@@ -17,7 +17,7 @@
 #include <cmocka.h>
 
 #include "../lib/sample.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/staging.h"
 #include "util/hex.h"
 
@@ -158,55 +158,55 @@ static void staging_lock_of_another_process(void **unused)
 
 static void mark_read_what_was_written(void **unused)
 {
-    struct mark m, found;
+    struct xattr_tag m, found;
 
     (void)unused;
-    if (!mark_is_possible(dir, "file")) {
+    if (!xattr_tag_is_possible(dir, "file")) {
         print_message("skipped: the disk has no extended attributes\n");
         skip();
     }
     memset(&m, 7, sizeof m);
     found = m;
-    assert_false(mark_read(dir, "file", &found));
-    assert_memory_equal(&found, &(struct mark){0}, sizeof found);
-    mark_item("club", "ann", "song", m.item);
-    mark_item("club", "bob", "song", found.item);
-    assert_memory_not_equal(m.item, found.item, MARK_ITEM);
-    mark_write(dir, "file", &m);
-    assert_true(mark_read(dir, "file", &found));
+    assert_false(xattr_tag_read(dir, "file", &found));
+    assert_memory_equal(&found, &(struct xattr_tag){0}, sizeof found);
+    xattr_tag_item("club", "ann", "song", m.item);
+    xattr_tag_item("club", "bob", "song", found.item);
+    assert_memory_not_equal(m.item, found.item, XATTR_TAG_ITEM);
+    xattr_tag_write(dir, "file", &m);
+    assert_true(xattr_tag_read(dir, "file", &found));
     assert_memory_equal(&found, &m, sizeof m);
     assert_int_equal(symlinkat("file", dir, "link"), 0);
-    assert_false(mark_read(dir, "link", &found));
-    assert_false(mark_read(dir, "missing", &found));
+    assert_false(xattr_tag_read(dir, "link", &found));
+    assert_false(xattr_tag_read(dir, "missing", &found));
 }
 
-static bool read_raw(const void *value, size_t size, struct mark *out)
+static bool read_raw(const void *value, size_t size, struct xattr_tag *out)
 {
     const int fd = openat(dir, "file", O_RDONLY);
 
     assert_int_equal(fsetxattr(fd, "user.p2ptui.item", value, size, 0), 0);
     close(fd);
-    return mark_read(dir, "file", out);
+    return xattr_tag_read(dir, "file", out);
 }
 
 static void mark_read_of_older_releases(void **unused)
 {
-    struct mark old = {0}, found;
-    char hex[2 * MARK_VERSION + 1];
+    struct xattr_tag old = {0}, found;
+    char hex[2 * XATTR_TAG_VERSION + 1];
 
     (void)unused;
-    if (!mark_is_possible(dir, "file")) {
+    if (!xattr_tag_is_possible(dir, "file")) {
         print_message("skipped: the disk has no extended attributes\n");
         skip();
     }
-    memset(old.version, 0xa7, MARK_VERSION);
-    hex_encode(old.version, MARK_VERSION, hex);
+    memset(old.version, 0xa7, XATTR_TAG_VERSION);
+    hex_encode(old.version, XATTR_TAG_VERSION, hex);
     assert_true(read_raw(hex, sizeof hex - 1, &found)); /* 0.1 */
     assert_memory_equal(&found, &old, sizeof old);
-    assert_true(read_raw(old.version, MARK_VERSION, &found)); /* 0.2 */
+    assert_true(read_raw(old.version, XATTR_TAG_VERSION, &found)); /* 0.2 */
     assert_memory_equal(&found, &old, sizeof old);
     /* With one byte more it was unfinished, which is no version. */
-    assert_false(read_raw(&old, MARK_VERSION + 1, &found));
+    assert_false(read_raw(&old, XATTR_TAG_VERSION + 1, &found));
     assert_false(read_raw(hex, sizeof hex, &found));
     hex[sizeof hex - 2] = 'x';
     assert_false(read_raw(hex, sizeof hex - 1, &found));

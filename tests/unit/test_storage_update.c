@@ -17,7 +17,7 @@
 
 #include "../lib/sample.h"
 #include "engine/local/disk/guard.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/filejob.h"
 #include "engine/local/store/item.h"
@@ -329,7 +329,7 @@ static void base_find_by_the_mark(void **unused)
     (void)unused;
     want_folder(1, "top");
     download();
-    if (!mark_is_possible(dir, "top")) {
+    if (!xattr_tag_is_possible(dir, "top")) {
         print_message("skipped: the disk has no extended attributes\n");
         skip();
     }
@@ -353,7 +353,7 @@ static void base_find_after_half_an_update(void **unused)
     (void)unused;
     want_folder(1, "top");
     download();
-    if (!mark_is_possible(dir, "top")) {
+    if (!xattr_tag_is_possible(dir, "top")) {
         print_message("skipped: the disk has no extended attributes\n");
         skip();
     }

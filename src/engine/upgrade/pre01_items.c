@@ -25,7 +25,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/guard.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
@@ -257,7 +257,7 @@ static int carry_part(const struct carrying *k, const char *journal,
     char *to = item_file(profiledb_dir(k->db), r->copy, "journal");
     int dir = open(r->directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
     struct stat status;
-    struct mark mark;
+    struct xattr_tag mark;
     int rv = 0;
 
     free(r->staging);
@@ -269,9 +269,9 @@ static int carry_part(const struct carrying *k, const char *journal,
                 err_set_errno(e, dir < 0 ? ENOENT : errno,
                               _("cannot open %s/%s"), r->directory, r->staging);
         }
-    } else if (mark_read(dir, r->staging, &mark) &&
-               memcmp(mark.version, old->hash, MARK_VERSION) != 0 &&
-               memcmp(mark.version, m->hash, MARK_VERSION) != 0) {
+    } else if (xattr_tag_read(dir, r->staging, &mark) &&
+               memcmp(mark.version, old->hash, XATTR_TAG_VERSION) != 0 &&
+               memcmp(mark.version, m->hash, XATTR_TAG_VERSION) != 0) {
         rv = err_set(e, P2P_EEXIST, _("%s/%s exists already"), r->directory,
                      r->staging);
     } else {

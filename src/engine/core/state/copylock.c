@@ -10,7 +10,7 @@
 
 #include "engine/core/state/task.h"
 #include "engine/local/disk/copyowner.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "net/loop.h"
 #include "util/mem.h"
 #include "util/log.h"
@@ -29,12 +29,12 @@ static bool overlaps(const struct copylock *l, const uint8_t *copy,
                      unsigned scope)
 {
     const unsigned both = l->scope & scope;
-    const size_t size = both == COPYLOCK_FILES ? INDEX_HASH : MARK_ITEM;
+    const size_t size = both == COPYLOCK_FILES ? INDEX_HASH : XATTR_TAG_ITEM;
 
     /* A key is the item's, and then the place's. */
     if ((both & PLACE_SCOPES) != 0) {
-        return memcmp(l->copy + MARK_ITEM, copy + MARK_ITEM,
-                      INDEX_HASH - MARK_ITEM) == 0;
+        return memcmp(l->copy + XATTR_TAG_ITEM, copy + XATTR_TAG_ITEM,
+                      INDEX_HASH - XATTR_TAG_ITEM) == 0;
     }
     return both != 0 && memcmp(l->copy, copy, size) == 0;
 }

@@ -15,7 +15,7 @@
 #include "engine/front/version/versionplace.h"
 #include "engine/front/version/versionrevert.h"
 #include "engine/group/catalog/catalog.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/provenance.h"
@@ -286,7 +286,7 @@ static int reserve_staging(struct versionjob *j)
     const struct copylock_target target = {item, j->item.name,
                                            COPYLOCK_STAGING};
 
-    mark_item(j->item.group, j->item.by, j->item.name, item);
+    xattr_tag_item(j->item.group, j->item.by, j->item.name, item);
     if (copylock_try(transfer_pool_locks(j->task.core), &j->staging, target)) {
         return 0;
     }

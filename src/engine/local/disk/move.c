@@ -15,7 +15,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/exclusion.h"
-#include "engine/local/disk/writer.h"
+#include "engine/local/disk/open_writers.h"
 #include "util/fd.h"
 
 enum { COPY_STEP = 64 << 10, FUSE_TYPE = 0x65735546 };
@@ -148,7 +148,7 @@ static int delete_unchanged(struct move_path old, const struct stat *before)
         return errno == ENOENT ? 0 : -1;
     }
     if (now.st_ino != before->st_ino || !is_unchanged(before, &now) ||
-        writer_is_active(old.dir, old.path)) {
+        open_writers_is_active(old.dir, old.path)) {
         errno = EBUSY;
         return -1;
     }

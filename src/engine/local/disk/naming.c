@@ -10,7 +10,7 @@
 #include <strings.h>
 
 #include "engine/local/disk/layout.h"
-#include "engine/local/disk/probe.h"
+#include "engine/local/disk/fs_names.h"
 #include "engine/local/disk/staging.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -400,27 +400,27 @@ int naming_choose(const struct manifest *m, const char *name,
 
 static int reserve_on_disk(void *arg, const char *name)
 {
-    return probe_reserve(arg, name);
+    return fs_names_reserve(arg, name);
 }
 
 static void release_on_disk(void *arg)
 {
-    probe_release(arg);
+    fs_names_release(arg);
 }
 
 static int disk_has_links(void *arg)
 {
-    return probe_links(arg);
+    return fs_names_links(arg);
 }
 
 int naming_choose_in(const struct manifest *m, const char *directory,
                      const char *name, struct item_layout **out, struct err *e)
 {
     struct naming_disk disk = {reserve_on_disk, release_on_disk, disk_has_links,
-                               probe_new(directory)};
+                               fs_names_new(directory)};
     int rv = naming_choose(m, name, &disk, out);
 
-    probe_free(disk.arg);
+    fs_names_free(disk.arg);
     if (rv == P2P_EINVAL) {
         return err_set(e, rv,
                        _("the file system of %s refuses every name that was "

@@ -16,7 +16,7 @@ struct err;
 struct item_layout;
 struct manifest;
 
-/* What the disk takes: the functions of probe.h. */
+/* What the disk takes: the functions of fs_names.h. */
 struct naming_disk {
     int (*reserve)(void *arg, const char *name);
     void (*release)(void *arg);

@@ -13,7 +13,7 @@
 #include <sys/queue.h>
 #include <sys/stat.h>
 
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/mounts.h"
 #include "util/fd.h"
 #include "util/hex.h"
@@ -48,10 +48,10 @@ static char *with_tail(const char *name, const char *tail)
 char *staging_name(const char *name, const char *group_id, const char *by,
                    const char *item)
 {
-    uint8_t digest[MARK_ITEM];
+    uint8_t digest[XATTR_TAG_ITEM];
     char tail[TAIL + 1] = ".";
 
-    mark_item(group_id, by, item, digest);
+    xattr_tag_item(group_id, by, item, digest);
     hex_encode(digest, DIGITS / 2, tail + 1);
     memcpy(tail + 1 + DIGITS, SUFFIX, sizeof SUFFIX);
     return with_tail(name, tail);

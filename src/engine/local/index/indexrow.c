@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "crypto/sha256.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/pack.h"
 #include "trust/listing.h"
 #include "util/buf.h"
@@ -252,9 +252,9 @@ void indexrow_copy_key(const struct index_row *row, uint8_t out[INDEX_HASH])
     char *path = mem_join(row->directory, row->file_name);
     uint8_t digest[SHA256_SIZE];
 
-    mark_item(row->group_id, row->by, row->name, out);
+    xattr_tag_item(row->group_id, row->by, row->name, out);
     sha256_digest(path, strlen(path), digest);
-    memcpy(out + MARK_ITEM, digest, INDEX_HASH - MARK_ITEM);
+    memcpy(out + XATTR_TAG_ITEM, digest, INDEX_HASH - XATTR_TAG_ITEM);
     free(path);
 }
 

@@ -117,7 +117,7 @@ bool indexrow_is_stopped(const struct index_row *row);
 
 bool index_key_equal(const struct index_key *a, const struct index_key *b);
 
-/* Compute `row->copy`: mark_item(), followed by a digest of the path. */
+/* Compute `row->copy`: xattr_tag_item(), followed by a digest of the path. */
 void indexrow_copy_key(const struct index_row *row, uint8_t out[INDEX_HASH]);
 
 /* The bytes that are stored under the key `row->copy`; free(). */

@@ -12,7 +12,7 @@
 
 #include "crypto/sha256.h"
 #include "engine/local/disk/beneath.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
@@ -24,7 +24,7 @@
 #include "util/mem.h"
 
 enum record { CHOICE = 'i', TOTALS = 'j', LIST = 'k' };
-enum { KEY = 1 + INDEX_HASH, PLACE = INDEX_HASH - MARK_ITEM };
+enum { KEY = 1 + INDEX_HASH, PLACE = INDEX_HASH - XATTR_TAG_ITEM };
 
 /* The caller frees `*value`, which `u` reads. It is empty after an error. */
 static int get(struct profiledb *db, const uint8_t *copy, enum record record,
@@ -199,7 +199,7 @@ static void index_copy(void *copies, const struct profiledb_row *row)
     const uint8_t *copy = row->key + 1;
 
     if (row->key_size == KEY) {
-        free(map_put(copies, copy + MARK_ITEM, PLACE,
+        free(map_put(copies, copy + XATTR_TAG_ITEM, PLACE,
                      mem_dup(copy, INDEX_HASH)));
         free(map_put(copies, &t.inode, sizeof t.inode,
                      mem_dup(copy, INDEX_HASH)));
@@ -213,15 +213,15 @@ static const uint8_t *find_copy(const struct map *copies, int fd,
     uint8_t digest[SHA256_SIZE];
     const uint8_t *copy = NULL;
     struct stat status;
-    struct mark mark;
+    struct xattr_tag mark;
 
     if (fstat(fd, &status) == 0) {
         const uint64_t inode = status.st_ino;
 
         copy = map_get(copies, &inode, sizeof inode);
     }
-    if (copy != NULL && mark_read(fd, ".", &mark) &&
-        memcmp(mark.item, copy, MARK_ITEM) == 0) {
+    if (copy != NULL && xattr_tag_read(fd, ".", &mark) &&
+        memcmp(mark.item, copy, XATTR_TAG_ITEM) == 0) {
         return copy;
     }
     sha256_digest(path, strlen(path), digest);

@@ -11,7 +11,7 @@
 
 #include "crypto/sha256.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/index/kept.h"
@@ -793,7 +793,7 @@ static struct version_search search(struct profiledb *db, struct index_key *key)
     const struct index_key item = *key;
     struct version_search v = {.key = key};
 
-    (void)profiledb_each(db, PROFILEDB_ITEMS, item.copy, MARK_ITEM,
+    (void)profiledb_each(db, PROFILEDB_ITEMS, item.copy, XATTR_TAG_ITEM,
                          match_version, &v);
     return v;
 }

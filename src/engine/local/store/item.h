@@ -86,7 +86,7 @@ void item_forget(struct profiledb *db, struct index_key key);
 bool item_exists(struct profiledb *db, struct index_key key);
 
 /* Has a copy this version? The first bytes of key->copy name the item
- * (mark_item()); the others are set. */
+ * (xattr_tag_item()); the others are set. */
 bool item_find_version(struct profiledb *db, struct index_key *key);
 bool item_has_main(struct profiledb *db, struct index_key key); /* the same */
 

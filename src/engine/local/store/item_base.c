@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
@@ -37,10 +37,10 @@ void item_copy_key(const struct item_record *r, uint8_t out[ITEM_COPY_KEY])
     indexrow_copy_key(&row, out);
 }
 
-void item_mark(const struct item_record *r, struct mark *out)
+void item_mark(const struct item_record *r, struct xattr_tag *out)
 {
     memcpy(out->version, r->manifest->hash, sizeof out->version);
-    mark_item(r->listing.group, r->listing.by, r->name, out->item);
+    xattr_tag_item(r->listing.group, r->listing.by, r->name, out->item);
 }
 
 static int load(struct profiledb *db, const uint8_t key[ITEM_COPY_KEY],
@@ -99,9 +99,10 @@ void item_base_each(struct profiledb *db, const struct item_record *r,
     if (r->directory != NULL) {
         item_copy_key(r, key + 1);
     } else {
-        mark_item(r->listing.group, r->listing.by, r->name, key + 1);
+        xattr_tag_item(r->listing.group, r->listing.by, r->name, key + 1);
     }
-    (void)profiledb_each(db, PROFILEDB_COPIES, key, 1 + MARK_ITEM, visit, &w);
+    (void)profiledb_each(db, PROFILEDB_COPIES, key, 1 + XATTR_TAG_ITEM, visit,
+                         &w);
 }
 
 void item_base_each_of_all(struct profiledb *db, item_base_cb found, void *arg)
@@ -129,9 +130,9 @@ void item_each_further(struct profiledb *db, const struct item_record *r,
                        item_base_cb found, void *arg)
 {
     struct base_walk w = {db, NULL, found, arg};
-    uint8_t item[MARK_ITEM];
+    uint8_t item[XATTR_TAG_ITEM];
 
-    mark_item(r->listing.group, r->listing.by, r->name, item);
+    xattr_tag_item(r->listing.group, r->listing.by, r->name, item);
     (void)profiledb_each(db, PROFILEDB_ITEMS, item, sizeof item, visit_further,
                          &w);
 }
@@ -161,10 +162,10 @@ static void match_version(void *match, const struct profiledb_row *row)
 bool item_base_find(struct profiledb *db, const struct listing *item,
                     const uint8_t hash[32], uint8_t copy[ITEM_COPY_KEY])
 {
-    uint8_t prefix[1 + MARK_ITEM] = {SINCE};
+    uint8_t prefix[1 + XATTR_TAG_ITEM] = {SINCE};
     struct base_match m = {.hash = hash};
 
-    mark_item(item->group, item->by, item->name, prefix + 1);
+    xattr_tag_item(item->group, item->by, item->name, prefix + 1);
     (void)profiledb_each(db, PROFILEDB_COPIES, prefix, sizeof prefix,
                          match_version, &m);
     memcpy(copy, m.copy, ITEM_COPY_KEY);

@@ -18,14 +18,14 @@ struct err;
 struct index_row;
 struct item_record;
 struct listing;
-struct mark;
+struct xattr_tag;
 struct profiledb;
 
 enum { ITEM_COPY_KEY = 32, ITEM_PLAN = 'p', ITEM_PLAN_DONE = 'd' };
 
 void item_copy_key(const struct item_record *r, uint8_t out[ITEM_COPY_KEY]);
 
-void item_mark(const struct item_record *r, struct mark *out);
+void item_mark(const struct item_record *r, struct xattr_tag *out);
 
 /* P2P_ENOENT when the copy has none. `out` may be NULL. */
 int item_base_load(struct profiledb *db, const uint8_t copy[ITEM_COPY_KEY],

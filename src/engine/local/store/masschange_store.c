@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "util/buf.h"
@@ -19,7 +19,7 @@
 
 /* Each is the first byte of keys in the table `copies`. */
 enum { NOTED = 'l', ROW = 'm', OPEN = 'n', ROOTS = 'o' };
-enum { KEY = 1 + MARK_ITEM, ANSWERED_S = 7 * 86400 };
+enum { KEY = 1 + XATTR_TAG_ITEM, ANSWERED_S = 7 * 86400 };
 
 static pthread_mutex_t writing = PTHREAD_MUTEX_INITIALIZER;
 
@@ -31,7 +31,7 @@ static struct mass_key key_of(uint8_t kind, const struct listing *item)
 {
     struct mass_key k = {{kind}};
 
-    mark_item(item->group, item->by, item->name, k.bytes + 1);
+    xattr_tag_item(item->group, item->by, item->name, k.bytes + 1);
     return k;
 }
 

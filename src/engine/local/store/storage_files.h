@@ -23,7 +23,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 
 struct bitfield;
 struct err;
@@ -66,7 +66,7 @@ struct storage {
     atomic_bool is_complete;
     bool was_begun; /* its staging was there before */
     struct staging_lock *staging_lock;
-    struct mark mark; /* for when it is finished */
+    struct xattr_tag mark; /* for when it is finished */
 
     /* NULL in one that is complete from the start. */
     struct bitfield *chosen;  /* files; also NULL for all */

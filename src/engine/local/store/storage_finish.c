@@ -492,7 +492,7 @@ static int give_name(struct storage *s, struct err *e)
     if (!atomic_load(&s->is_complete)) { /* or only the last sync failed */
         int dir = storage_open_directory(s, NULL);
 
-        mark_write(dir, s->part, &s->mark); /* before the stamps' ctime */
+        xattr_tag_write(dir, s->part, &s->mark); /* before the stamps' ctime */
         fd_close(dir);
         rv = complete_files(s, e);
         rv = rv == 0 ? tell_bad(s, e) : rv;

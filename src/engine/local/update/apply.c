@@ -14,9 +14,9 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/sidecar.h"
-#include "engine/local/disk/writer.h"
+#include "engine/local/disk/open_writers.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/scan/unchanged.h"
@@ -535,7 +535,8 @@ static bool moves_early(const struct planner *p, const struct node *w)
     struct stat status;
 
     return w->old == NULL &&
-           writer_find(p->home.fd, w->from->f.path) == WRITER_EXISTS &&
+           open_writers_find(p->home.fd, w->from->f.path) ==
+               OPEN_WRITERS_EXISTS &&
            beneath_stat(p->home.fd, w->f.path, &status) < 0 && errno == ENOENT;
 }
 
@@ -640,7 +641,8 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
             planfile_pack(first, &s);
         } else {
             if (state == PLANFILE_OTHER ||
-                (h->to == NULL && writer_is_active(p->home.fd, h->f.path))) {
+                (h->to == NULL &&
+                 open_writers_is_active(p->home.fd, h->f.path))) {
                 s.file = 0;
                 p->stay++;
                 provenance_note_edit(p->t->db, p->t->old, h->f.path);
@@ -941,15 +943,15 @@ int apply_update(const struct apply_task *t, const struct storage_stamp *built,
     /* An original gets no mark, but one from its time as a download stays true.
      */
     if (rv == 0 && t->new->manifest->is_directory &&
-        (!t->new->is_original ||
-         mark_read(p.home.fd, t->new->file_name, &(struct mark){0}))) {
-        struct mark mark;
+        (!t->new->is_original || xattr_tag_read(p.home.fd, t->new->file_name,
+                                                &(struct xattr_tag){0}))) {
+        struct xattr_tag mark;
 
         item_mark(t->new, &mark);
         if (bitfield_count(out->missing) > 0) { /* it is no version yet */
             memset(mark.version, 0, sizeof mark.version);
         }
-        mark_write(p.home.fd, t->new->file_name, &mark);
+        xattr_tag_write(p.home.fd, t->new->file_name, &mark);
     }
     if (rv == 0 && bitfield_count(out->missing) == 0) {
         clean_up(&p);

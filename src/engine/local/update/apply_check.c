@@ -10,7 +10,7 @@
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/exclusion.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/treewalk.h"
 #include "engine/local/scan/lastignore.h"
 #include "engine/local/store/choice.h"
@@ -55,14 +55,14 @@ int apply_examine(struct planner *p, const struct planfile *f,
 
 static bool has_mark(const struct planner *p)
 {
-    struct mark found, own;
+    struct xattr_tag found, own;
 
     item_mark(p->t->old, &own);
-    return mark_read(p->home.fd, p->t->old->file_name, &found) &&
-           (memcmp(found.item, own.item, MARK_ITEM) == 0 ||
-            memcmp(found.version, own.version, MARK_VERSION) == 0 ||
-            memcmp(found.version, p->t->new->manifest->hash, MARK_VERSION) ==
-                0);
+    return xattr_tag_read(p->home.fd, p->t->old->file_name, &found) &&
+           (memcmp(found.item, own.item, XATTR_TAG_ITEM) == 0 ||
+            memcmp(found.version, own.version, XATTR_TAG_VERSION) == 0 ||
+            memcmp(found.version, p->t->new->manifest->hash,
+                   XATTR_TAG_VERSION) == 0);
 }
 
 /* `held` is only the ancestor of an original. */

@@ -12,7 +12,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/sidecar.h"
-#include "engine/local/disk/writer.h"
+#include "engine/local/disk/open_writers.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/update/plan.h"
@@ -121,7 +121,7 @@ static void settle_members(struct planner *p, struct database_file *all)
         return;
     }
     /* A reader would apply the new version's journal to the old database. */
-    if (writer_find(p->home.fd, all->path) == WRITER_EXISTS &&
+    if (open_writers_find(p->home.fd, all->path) == OPEN_WRITERS_EXISTS &&
         (gets_journal || !sidecar_is_standalone(p->home.fd, all->path) ||
          !fits(p, all, all->held))) {
         mem_set_string(&p->busy, all->path);

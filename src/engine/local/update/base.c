@@ -11,7 +11,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/naming.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
@@ -235,9 +235,10 @@ static bool find_files(const struct base_search *s, bool is_marked,
 
 /* ---- By its mark -------------------------------------------------------- */
 
-static bool is_version(const struct mark *mark, const struct item_record *r)
+static bool is_version(const struct xattr_tag *mark,
+                       const struct item_record *r)
 {
-    return memcmp(mark->version, r->manifest->hash, MARK_VERSION) == 0;
+    return memcmp(mark->version, r->manifest->hash, XATTR_TAG_VERSION) == 0;
 }
 
 /* Only its content says that it is still that. */
@@ -273,7 +274,7 @@ static void choose_present(struct item_record *base, int dir)
 }
 
 static const struct item_record *find_marked(const struct base_search *s,
-                                             const struct mark *mark)
+                                             const struct xattr_tag *mark)
 {
     for (size_t i = 0; i < s->known_count; i++) {
         if (s->known[i]->complete && is_version(mark, s->known[i])) {
@@ -284,7 +285,7 @@ static const struct item_record *find_marked(const struct base_search *s,
 }
 
 static struct item_record *load_marked(const struct base_search *s,
-                                       const struct mark *mark)
+                                       const struct xattr_tag *mark)
 {
     struct version v;
     struct item_record *past =
@@ -324,20 +325,21 @@ int base_find(const struct base_search *s, struct item_record **out,
     const struct item_record *r = s->wanted, *marked;
     struct item_record *past = NULL;
     struct findings found = {0};
-    struct mark mark, own;
+    struct xattr_tag mark, own;
 
     item_mark(r, &own);
-    (void)mark_read(s->dir, r->file_name, &mark);
+    (void)xattr_tag_read(s->dir, r->file_name, &mark);
     if (r->entry == ITEM_ENTER_COPY &&
-        memcmp(&mark, &mark_of_checkout, sizeof mark) == 0) {
+        memcmp(&mark, &xattr_tag_of_checkout, sizeof mark) == 0) {
         return refuse(r, e);
     }
     marked = find_marked(s, &mark);
     if (marked == NULL) {
         marked = past = load_marked(s, &mark);
     }
-    *is_ours = marked != NULL ||
-               (s->replaces_any && memcmp(mark.item, own.item, MARK_ITEM) == 0);
+    *is_ours =
+        marked != NULL ||
+        (s->replaces_any && memcmp(mark.item, own.item, XATTR_TAG_ITEM) == 0);
     found.paths = map_new();
     buf_init(&found.steps, PACK_MAX);
     *out = NULL;
@@ -504,15 +506,15 @@ struct item_record *base_identify(struct profiledb *db,
         .is_by_author = true, /* as all of the history */
         .takes_newer = true};
     struct item_record *found = NULL;
-    struct mark mark, own;
+    struct xattr_tag mark, own;
     struct version v;
 
     item_mark(hint, &own);
     if (s.dir < 0 || !place_exists(hint->directory, hint->file_name) ||
         plan_was_begun(db, hint)) {
         found = NULL;
-    } else if (!mark_read(s.dir, hint->file_name, &mark) ||
-               memcmp(mark.item, own.item, MARK_ITEM) != 0) {
+    } else if (!xattr_tag_read(s.dir, hint->file_name, &mark) ||
+               memcmp(mark.item, own.item, XATTR_TAG_ITEM) != 0) {
         found = find_best(&s);
     } else if (!is_version(&mark, hint) &&
                versions_get(db, &hint->listing, mark.version, &v) == 0) {

@@ -145,7 +145,7 @@ int checkout_run(struct checkout *k, struct err *e)
     s->sources = mem_calloc(s->m->file_count, sizeof *s->sources);
     s->may_clone = true;
     s->omits_extras = !bitfield_is_full(r->chosen);
-    s->mark = mark_of_checkout;
+    s->mark = xattr_tag_of_checkout;
     dir = storage_open_directory(s, e);
     rv = dir < 0 ? dir : stage(k, s, dir, e);
     rv = rv < 0 ? rv : fill(k, s, dir, e);

@@ -20,7 +20,7 @@
 #include "engine/local/disk/keylock.h"
 #include "engine/local/disk/move.h"
 #include "engine/local/disk/sidecar.h"
-#include "engine/local/disk/writer.h"
+#include "engine/local/disk/open_writers.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
@@ -92,7 +92,7 @@ static bool exists(struct move_path at)
 
 static bool is_in_use(struct move_path at)
 {
-    return writer_is_active(at.dir, at.path);
+    return open_writers_is_active(at.dir, at.path);
 }
 
 static int remove_directory(struct move_path at)
@@ -173,7 +173,7 @@ static int keep_as(struct execution *r, const char *path, const char *kept)
     const struct move_path from = at_home(r, path), to = at_home(r, kept);
 
     if (sidecar_has_database(from.dir, from.path) &&
-        writer_find(from.dir, from.path) == WRITER_EXISTS) {
+        open_writers_find(from.dir, from.path) == OPEN_WRITERS_EXISTS) {
         errno = EBUSY;
         return -1;
     }

@@ -14,7 +14,7 @@
 #include "engine/local/disk/extras.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/disk/probe.h"
+#include "engine/local/disk/fs_names.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/itemrecord.h"
@@ -204,12 +204,13 @@ int planfile_examine(const struct plan_top *top, const char *path,
 /* The layout of an old download does not say that its disk refused links. */
 static bool should_have_links(const struct item_record *r)
 {
-    struct probe *p = probe_new(r->directory);
-    const bool should = (r->chosen == NULL || bitfield_is_full(r->chosen)) &&
-                        !layout_omits_links(r->layout) &&
-                        (guard_is_native(r->directory) || probe_links(p) > 0);
+    struct fs_names *p = fs_names_new(r->directory);
+    const bool should =
+        (r->chosen == NULL || bitfield_is_full(r->chosen)) &&
+        !layout_omits_links(r->layout) &&
+        (guard_is_native(r->directory) || fs_names_links(p) > 0);
 
-    probe_free(p);
+    fs_names_free(p);
     return should;
 }
 

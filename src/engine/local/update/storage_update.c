@@ -10,7 +10,7 @@
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/naming.h"
 #include "engine/local/disk/staging.h"
@@ -258,15 +258,15 @@ static bool is_sure_of(const struct opener *o, const struct item_record *base)
 /* As when two disks take turns, or an older backup was put back. */
 static bool is_other_version(const struct opener *o)
 {
-    static const uint8_t unfinished[MARK_VERSION];
-    struct mark found, own;
+    static const uint8_t unfinished[XATTR_TAG_VERSION];
+    struct xattr_tag found, own;
 
     item_mark(o->base, &own);
     return o->base->complete && !o->base->is_original &&
-           mark_read(o->dir, o->r->file_name, &found) &&
-           memcmp(found.item, own.item, MARK_ITEM) == 0 &&
-           memcmp(found.version, own.version, MARK_VERSION) != 0 &&
-           memcmp(found.version, unfinished, MARK_VERSION) != 0 &&
+           xattr_tag_read(o->dir, o->r->file_name, &found) &&
+           memcmp(found.item, own.item, XATTR_TAG_ITEM) == 0 &&
+           memcmp(found.version, own.version, XATTR_TAG_VERSION) != 0 &&
+           memcmp(found.version, unfinished, XATTR_TAG_VERSION) != 0 &&
            (!has_row(o) ||
             (o->w->previous->complete && o->base->manifest->is_directory)) &&
            !plan_was_begun(o->db, o->base);

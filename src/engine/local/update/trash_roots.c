@@ -18,7 +18,7 @@
 #include "crypto/sha256.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/exclusion.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/index/pack.h"
@@ -477,7 +477,7 @@ void trash_roots_set_until(struct profiledb *db, const struct bin *b,
 /* The key of its item, and the name that the copy had; free(). NULL: not known.
  */
 static char *find_old_name(const struct trash_roots *roots, const struct bin *b,
-                           uint8_t item[MARK_ITEM])
+                           uint8_t item[XATTR_TAG_ITEM])
 {
     size_t cursor = 0;
     const struct trash_note *any = map_next(roots->notes, &cursor, NULL, NULL);
@@ -485,7 +485,7 @@ static char *find_old_name(const struct trash_roots *roots, const struct bin *b,
     if (any == NULL) {
         return NULL;
     }
-    mark_item(roots->group_id, roots->by, b->name, item);
+    xattr_tag_item(roots->group_id, roots->by, b->name, item);
     return mem_strndup(any->file.path, strcspn(any->file.path, "/"));
 }
 
@@ -594,7 +594,7 @@ static bool rename_top(const char *place, const char *from, const char *to)
 bool trash_roots_follow_copy(struct profiledb *db, struct bin *b)
 {
     struct trash_roots *roots = trash_roots_load(db, b);
-    uint8_t item[MARK_ITEM];
+    uint8_t item[XATTR_TAG_ITEM];
     char *name = find_old_name(roots, b, item);
     struct copy_search s = {b, name, .is_here = access(b->place, F_OK) == 0};
     bool has_moved =

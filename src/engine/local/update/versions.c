@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* In the table copies, after mark_item() and the hash:
+/* In the table copies, after xattr_tag_item() and the hash:
  *
  *   'v'  the entry (versionrow.h)
  *   'w'  the whole manifest; or the patch, and behind it the contents that only
@@ -16,7 +16,7 @@
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
 #include "engine/local/disk/disk.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/item.h"
@@ -37,7 +37,7 @@
 enum {
     ENTRY = 'v',
     BODY = 'w',
-    PREFIX = 1 + MARK_ITEM,
+    PREFIX = 1 + XATTR_TAG_ITEM,
     KEY = PREFIX + MANIFEST_HASH,
     GRACE_MS = 86400 * 1000, /* to name the files that have expired */
 };
@@ -54,7 +54,7 @@ static struct version_key key_of(uint8_t kind, const struct listing *item,
 {
     struct version_key k = {{kind}};
 
-    mark_item(item->group, item->by, item->name, k.bytes + 1);
+    xattr_tag_item(item->group, item->by, item->name, k.bytes + 1);
     memcpy(k.bytes + PREFIX, hash, MANIFEST_HASH);
     return k;
 }
@@ -94,7 +94,7 @@ static bool find_row(struct profiledb *db, const struct listing *item,
                      const uint8_t hash[MANIFEST_HASH], struct index_key *out)
 {
     memcpy(out->hash, hash, MANIFEST_HASH);
-    mark_item(item->group, item->by, item->name, out->copy);
+    xattr_tag_item(item->group, item->by, item->name, out->copy);
     return item_find_version(db, out);
 }
 

@@ -10,7 +10,7 @@
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/disk.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
@@ -163,7 +163,7 @@ static void lock_place(struct pending_follow *p, struct copylock *lock,
                                            COPYLOCK_FILES | COPYLOCK_MAIN};
 
     memcpy(copy, p->handover->copy, INDEX_HASH);
-    mark_item(l->group, l->by, l->name, copy);
+    xattr_tag_item(l->group, l->by, l->name, copy);
     copylock_await(transfer_pool_locks(p->task.core), lock, target, &p->task,
                    next);
 }

@@ -16,7 +16,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/naming.h"
 #include "engine/local/index/profiledb.h"
@@ -160,13 +160,13 @@ static int refuse(const char *path, struct err *e)
 static int claim(struct profiledb *db, const struct follow_place *p,
                  const char *path, const char *served, struct err *e)
 {
-    static const struct mark own = {.version = "follow"};
+    static const struct xattr_tag own = {.version = "follow"};
     const char *name = strrchr(path, '/') + 1;
     char *parent = mem_strndup(path, (size_t)(name - path));
     const int dir = open(parent, O_PATH | O_CLOEXEC);
-    struct mark found;
-    const bool is_marked = mark_read(dir, name, &found);
-    const bool takes_row = !is_marked && !mark_is_possible(dir, name);
+    struct xattr_tag found;
+    const bool is_marked = xattr_tag_read(dir, name, &found);
+    const bool takes_row = !is_marked && !xattr_tag_is_possible(dir, name);
     const bool is_ours =
         takes_row ? has_value(db, mem_printf("dir %s", path), p->by, false)
                   : memcmp(&found, &own, sizeof own) == 0;
@@ -182,7 +182,7 @@ static int claim(struct profiledb *db, const struct follow_place *p,
     if (!is_ours && rv == 0 && takes_row) {
         (void)has_value(db, mem_printf("dir %s", path), p->by, true);
     } else if (!is_ours && rv == 0) {
-        mark_write(dir, name, &own);
+        xattr_tag_write(dir, name, &own);
     }
     fd_close(dir);
     free(parent);

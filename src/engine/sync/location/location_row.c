@@ -10,7 +10,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
@@ -265,7 +265,7 @@ bool location_row_move(struct core *c, struct index_row *row,
 /* Links are resolved only on disks that have answered a worker. */
 static bool is_duplicate(const struct index_row *a, const struct index_row *b)
 {
-    return a != b && memcmp(a->copy, b->copy, MARK_ITEM) == 0 &&
+    return a != b && memcmp(a->copy, b->copy, XATTR_TAG_ITEM) == 0 &&
            a->state != INDEX_INCOMPLETE && b->state != INDEX_INCOMPLETE &&
            !transfer_is_going(a->transfer) && !transfer_is_going(b->transfer) &&
            strcmp(a->file_name, b->file_name) == 0 &&

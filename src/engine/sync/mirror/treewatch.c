@@ -16,7 +16,7 @@
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/sidecar.h"
-#include "engine/local/disk/writer.h"
+#include "engine/local/disk/open_writers.h"
 #include "engine/local/scan/share.h"
 #include "engine/sync/mirror/dirscan.h"
 #include "net/loop.h"
@@ -465,11 +465,11 @@ static void keep_closed(struct treewatch_job *n)
 
     while (map_next(n->closed, &cursor, &key, &size) != NULL) {
         char *path = mem_strndup(key, size);
-        const enum writer_state writer = writer_find(top, path);
+        const enum open_writers_state writer = open_writers_find(top, path);
 
-        if (writer == WRITER_EXISTS ||
-            (writer == WRITER_UNKNOWN && !seems_closed(top, path))) {
-            n->has_unknown_writer |= writer == WRITER_UNKNOWN;
+        if (writer == OPEN_WRITERS_EXISTS ||
+            (writer == OPEN_WRITERS_UNKNOWN && !seems_closed(top, path))) {
+            n->has_unknown_writer |= writer == OPEN_WRITERS_UNKNOWN;
             (void)map_remove_text(n->closed, path);
         }
         free(path);

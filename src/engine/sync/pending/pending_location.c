@@ -19,7 +19,7 @@
 #include "util/mem.h"
 #include "util/standin.h"
 #include "util/text.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "util/fd.h"
 #include "wire/manifest.h"
 
@@ -202,12 +202,12 @@ static bool has_mark(const struct pending *o, const char *path)
         o->request != 0
             ? open(path, O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)
             : -1;
-    uint8_t item[MARK_ITEM];
-    struct mark found;
-    const bool is_marked = dir >= 0 && mark_read(dir, ".", &found);
+    uint8_t item[XATTR_TAG_ITEM];
+    struct xattr_tag found;
+    const bool is_marked = dir >= 0 && xattr_tag_read(dir, ".", &found);
 
     fd_close(dir);
-    mark_item(o->group_id, o->by, o->name, item);
+    xattr_tag_item(o->group_id, o->by, o->name, item);
     return is_marked && memcmp(found.item, item, sizeof item) == 0;
 }
 

@@ -10,7 +10,7 @@
 #include "engine/core/state/core.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/exclusion.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
@@ -163,12 +163,12 @@ static void select_file(const struct selector *x, const struct tree_file *f)
 static bool is_copy(const struct selector *x)
 {
     const struct item_record *r = x->copy->record;
-    struct mark found, own;
+    struct xattr_tag found, own;
     bool is;
 
     item_mark(r, &own);
-    is = mark_read(x->tree.dir, ".", &found) &&
-         memcmp(found.item, own.item, MARK_ITEM) == 0;
+    is = xattr_tag_read(x->tree.dir, ".", &found) &&
+         memcmp(found.item, own.item, XATTR_TAG_ITEM) == 0;
     for (size_t i = 0; !is && i < x->tree.count; i++) {
         const struct tree_file *f = &x->tree.files[i];
         const uint32_t at = hash_reuse_at(x->copy, &x->tree, f->path);

@@ -11,7 +11,7 @@
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/disk.h"
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
@@ -760,7 +760,7 @@ static bool yield(void *core, const struct copylock *l)
         if (memcmp(row->copy, l->copy, INDEX_HASH) == 0) {
             is_busy = is_at_work(c, l, row);
         } else if ((l->scope & COPYLOCK_MAIN) != 0 &&
-                   memcmp(row->copy, l->copy, MARK_ITEM) == 0) {
+                   memcmp(row->copy, l->copy, XATTR_TAG_ITEM) == 0) {
             is_busy = may_change_main(row->transfer);
         }
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/local/disk/probe.h"
+#include "engine/local/disk/fs_names.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -16,7 +16,7 @@
 #include "util/fd.h"
 #include "util/mem.h"
 
-struct probe {
+struct fs_names {
     const char *directory;
     char *path; /* of the trials; NULL: not tried yet */
     int dir;    /* -1: it could not be made */
@@ -26,16 +26,16 @@ struct probe {
     size_t count, capacity;
 };
 
-struct probe *probe_new(const char *directory)
+struct fs_names *fs_names_new(const char *directory)
 {
-    struct probe *p = mem_calloc(1, sizeof *p);
+    struct fs_names *p = mem_calloc(1, sizeof *p);
 
     p->directory = directory;
     p->dir = -1;
     return p;
 }
 
-void probe_release(struct probe *p)
+void fs_names_release(struct fs_names *p)
 {
     while (p->count > 0) {
         char *name = p->reserved[--p->count];
@@ -45,9 +45,9 @@ void probe_release(struct probe *p)
     }
 }
 
-void probe_free(struct probe *p)
+void fs_names_free(struct fs_names *p)
 {
-    probe_release(p);
+    fs_names_release(p);
     if (p->dir >= 0) {
         close(p->dir);
         (void)rmdir(p->path);
@@ -67,14 +67,14 @@ static int refusal_or_failure(int number)
                : 0;
 }
 
-static bool exists(const struct probe *p, const char *name)
+static bool exists(const struct fs_names *p, const char *name)
 {
     struct stat status;
 
     return fstatat(p->dir, name, &status, AT_SYMLINK_NOFOLLOW) == 0;
 }
 
-static int create(struct probe *p, const char *name)
+static int create(struct fs_names *p, const char *name)
 {
     int fd =
         openat(p->dir, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
@@ -92,7 +92,7 @@ static int create(struct probe *p, const char *name)
 }
 
 /* vfat and Windows accept a last dot or blank, and drop it. */
-static int try_name(struct probe *p, const char *name)
+static int try_name(struct fs_names *p, const char *name)
 {
     size_t length = strlen(name);
     char *bare;
@@ -115,7 +115,7 @@ static int try_name(struct probe *p, const char *name)
 }
 
 /* Most file systems take any bytes. A few trials spare them all others. */
-static bool takes_all(struct probe *p)
+static bool takes_all(struct fs_names *p)
 {
     static const char *const names[] = {
         "\xff:?*\"<>|\\", "CON", "con", "a.", "b ", "\xc3\xa9", "e\xcc\x81"};
@@ -125,11 +125,11 @@ static bool takes_all(struct probe *p)
     for (size_t i = 0; i < sizeof names / sizeof names[0] && result; i++) {
         result = try_name(p, names[i]) > 0;
     }
-    probe_release(p);
+    fs_names_release(p);
     return result;
 }
 
-static int begin(struct probe *p)
+static int begin(struct fs_names *p)
 {
     if (p->path != NULL) {
         return p->code;
@@ -147,14 +147,14 @@ static int begin(struct probe *p)
     return p->code;
 }
 
-int probe_reserve(struct probe *p, const char *name)
+int fs_names_reserve(struct fs_names *p, const char *name)
 {
     int rv = begin(p);
 
     return rv < 0 ? rv : p->takes_all ? 1 : try_name(p, name);
 }
 
-int probe_links(struct probe *p)
+int fs_names_links(struct fs_names *p)
 {
     int rv = begin(p);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/local/disk/mark.h"
+#include "engine/local/disk/xattr_tag.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -18,18 +18,18 @@
 /* Its 48 bytes fit into an inode of ext4. Release 0.2 wrote only the version,
  * and 0.1 that in hex. */
 #define ATTRIBUTE "user.p2ptui.item"
-enum { HEX_LENGTH = 2 * MARK_VERSION };
+enum { HEX_LENGTH = 2 * XATTR_TAG_VERSION };
 
-const struct mark mark_of_checkout = {"checkout", "checkout"};
+const struct xattr_tag xattr_tag_of_checkout = {"checkout", "checkout"};
 
-void mark_item(const char *group_id, const char *by, const char *name,
-               uint8_t out[MARK_ITEM])
+void xattr_tag_item(const char *group_id, const char *by, const char *name,
+                    uint8_t out[XATTR_TAG_ITEM])
 {
     char *key = mem_printf("%s/%s/%s", group_id, by, name);
     uint8_t digest[SHA256_SIZE];
 
     sha256_digest(key, strlen(key), digest);
-    memcpy(out, digest, MARK_ITEM);
+    memcpy(out, digest, XATTR_TAG_ITEM);
     free(key);
 }
 
@@ -38,23 +38,23 @@ static int open_top(int dir, const char *name)
     return beneath_open(dir, name, O_RDONLY | O_NONBLOCK | O_NOCTTY, 0);
 }
 
-bool mark_read(int dir, const char *name, struct mark *out)
+bool xattr_tag_read(int dir, const char *name, struct xattr_tag *out)
 {
     char value[HEX_LENGTH + 1] = "";
     int fd = open_top(dir, name);
     ssize_t length = fd < 0 ? -1 : fgetxattr(fd, ATTRIBUTE, value, HEX_LENGTH);
 
     fd_close(fd);
-    *out = (struct mark){0};
-    if (length == MARK_VERSION || length == sizeof *out) {
+    *out = (struct xattr_tag){0};
+    if (length == XATTR_TAG_VERSION || length == sizeof *out) {
         memcpy(out, value, (size_t)length);
         return true;
     }
     return length == HEX_LENGTH &&
-           hex_decode(value, out->version, MARK_VERSION) >= 0;
+           hex_decode(value, out->version, XATTR_TAG_VERSION) >= 0;
 }
 
-void mark_write(int dir, const char *name, const struct mark *m)
+void xattr_tag_write(int dir, const char *name, const struct xattr_tag *m)
 {
     int fd = open_top(dir, name);
 
@@ -65,7 +65,7 @@ void mark_write(int dir, const char *name, const struct mark *m)
 }
 
 /* Replacing an attribute that is not there fails on any disk, but says why. */
-bool mark_is_possible(int dir, const char *name)
+bool xattr_tag_is_possible(int dir, const char *name)
 {
     int fd = open_top(dir, name);
     bool result =
