@@ -10,7 +10,7 @@
 
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 
 enum { PATH_END = 100 /* bytes that a sentence keeps of each end of a path */ };
 
@@ -64,8 +64,8 @@ void leftout_add(struct leftout *l, const char *path, enum leftout_cause cause)
         l->room = l->room * 2 + 8;
         l->entries = mem_resize(l->entries, l->room, sizeof *l->entries);
     }
-    l->entries[l->count] =
-        (struct leftout_entry){cause, standin_printable(path, strlen(path))};
+    l->entries[l->count] = (struct leftout_entry){
+        cause, name_escape_printable(path, strlen(path))};
     l->bytes[cause] += strlen(l->entries[l->count++].path);
 }
 

@@ -17,7 +17,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 
 /* One character, and its length; 0 at the end. */
@@ -544,7 +544,7 @@ bool spelling_outline(const char *text, char *out, size_t size)
 
 char *spelling_name_key(const char *standin)
 {
-    char *name = standin_decode(standin);
+    char *name = name_escape_decode(standin);
     char *key = spelling_key(name);
 
     free(name);
@@ -559,7 +559,8 @@ char *spelling_shown(const char *standin)
 
     while (rest != NULL) {
         const char *part = strsep(&rest, "/");
-        char *decoded = is_on_disk ? mem_strdup(part) : standin_decode(part);
+        char *decoded =
+            is_on_disk ? mem_strdup(part) : name_escape_decode(part);
 
         to = stpcpy(stpcpy(to, decoded), rest != NULL ? "/" : "");
         free(decoded);
@@ -606,9 +607,9 @@ void spelling_search_init(struct spelling_search *s, const char *typed)
         .typed = mem_strdup(typed),
         .composed = composed,
         .keys = {spelling_name_key(typed), spelling_key(unquoted)}};
-    for (size_t i = 0; i < 3 && standin_is_file_name(typed, strlen(typed));
+    for (size_t i = 0; i < 3 && name_escape_is_file_name(typed, strlen(typed));
          i++) {
-        s->hashed[i] = standin_hashed(forms[i]);
+        s->hashed[i] = name_escape_hashed(forms[i]);
     }
     free(decomposed);
     free(unquoted);
@@ -657,7 +658,7 @@ static enum spelling_fit fit_of_standin(const struct spelling_search *s,
             return i == 0 ? SPELLING_TRUE_NAME : SPELLING_SAME_NFC;
         }
     }
-    decoded = standin_decode(name);
+    decoded = name_escape_decode(name);
     fit = fit_of_true(s, decoded);
     free(decoded);
     return fit;

@@ -78,7 +78,7 @@ char *spelling_loose_key(const char *text);
  * is not UTF-8 or the outline may not fit; `size` is at least 64. */
 bool spelling_outline(const char *text, char *out, size_t size);
 
-/* The key of the true name behind a stand-in (standin.h). */
+/* The key of the true name behind a stand-in (name_escape.h). */
 char *spelling_name_key(const char *standin);
 
 /* The true name behind a stand-in or a relative path of them, in UTF-8. It

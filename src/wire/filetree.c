@@ -91,7 +91,7 @@ static bool put_component(struct filetree_path *p, size_t depth,
 }
 
 /* NULL unless the name that ends the path is a stand-in. The table lies behind
- * the tree, so it is read only for a name that may be one (standin.h). */
+ * the tree, so it is read only for a name that may be one (name_escape.h). */
 static const char *true_name(struct filetree *t)
 {
     if (strpbrk(t->path.text + t->path.starts[t->depth], "%~") == NULL) {

@@ -11,7 +11,7 @@
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "wire/bencode.h"
 #include "wire/ignore.h"
@@ -75,8 +75,8 @@ static const char *quote(const void *text, size_t length, char out[QUOTE_MAX])
 static bool is_allowed(const struct manifest *m, const uint8_t *name,
                        size_t length)
 {
-    return m->is_foreign ? standin_is_file_name((const char *)name, length)
-                         : standin_is_portable((const char *)name, length);
+    return m->is_foreign ? name_escape_is_file_name((const char *)name, length)
+                         : name_escape_is_portable((const char *)name, length);
 }
 
 /* Append a zeroed file to the manifest. */

@@ -4,9 +4,9 @@
  *
  * The info bytes are kept and hashed exactly as published. The file tree holds
  * only portable names, no two of which differ only in case. Any other name has
- * a stand-in there (util/standin.h), and "p2p names" maps its stand-in path to
- * the true name; the key of the item's own name is empty. Hybrid (v1) items are
- * refused.
+ * a stand-in there (util/name_escape.h), and "p2p names" maps its stand-in path
+ * to the true name; the key of the item's own name is empty. Hybrid (v1) items
+ * are refused.
  *
  * "p2p base" is the hash of the version before. "p2p path" is where a served
  * file lies below its directory; it must lead to the item's name.

@@ -11,7 +11,7 @@
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "wire/bencode.h"
 #include "wire/manifest.h"
 
@@ -43,7 +43,7 @@ static bool read_name(struct map *names, const char *item,
         const char *slash = strrchr(path, '/');
         const char *last = slash != NULL ? slash + 1 : path;
 
-        is_valid = standin_matches(*path == '\0' ? item : last, name);
+        is_valid = name_escape_matches(*path == '\0' ? item : last, name);
     }
     if (is_valid) {
         map_put_text(names, path, name); /* bencode has no key twice */
@@ -108,7 +108,7 @@ char *manifest_names_target(const struct map *names, char *target)
 
 char *manifest_served_name(const char *path, bool is_second)
 {
-    char *hashed = is_second ? standin_hashed(path) : NULL;
+    char *hashed = is_second ? name_escape_hashed(path) : NULL;
     const char *from = is_second ? hashed : path;
     char *name = mem_alloc(2 * strlen(from) + 1);
     char *to = name;
@@ -141,7 +141,7 @@ static bool is_served_path(const char *path, const char *true_name)
     for (size_t at = 0, end = 0, depth = 0; at == 0 || path[end] != '\0';
          at = end + 1) {
         end = at + strcspn(path + at, "/");
-        if (path[at] == '.' || !standin_is_file_name(path + at, end - at) ||
+        if (path[at] == '.' || !name_escape_is_file_name(path + at, end - at) ||
             depth++ > MANIFEST_DEPTH_MAX) {
             return false;
         }
@@ -298,8 +298,8 @@ void manifest_names_write(struct buf *b, const struct manifest_source *s)
         map_put_text(names, "", mem_strdup(s->true_name));
     }
     for (size_t i = 0; s->is_directory && i < s->file_count; i++) {
-        standin_collect(names, s->files[i].path, s->files[i].true_path);
-        standin_collect(names, s->files[i].link, s->files[i].true_link);
+        name_escape_collect(names, s->files[i].path, s->files[i].true_path);
+        name_escape_collect(names, s->files[i].link, s->files[i].true_link);
     }
     if (s->parent != NULL && s->parent->has_base) {
         put_ancestors(b, s->parent);

@@ -10,7 +10,7 @@
 #include "util/hex.h"
 #include "util/mem.h"
 #include "util/spelling.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "wire/httpreq.h"
 
@@ -40,7 +40,7 @@ static char *without_invisible(const char *bytes)
     char *name = spelling_utf8(bytes);
     size_t length = strlen(name), kept = 0;
 
-    if (!standin_is_harmless(name)) {
+    if (!name_escape_is_harmless(name)) {
         return name;
     }
     for (size_t at = 0; at < length;) {
@@ -62,7 +62,7 @@ static bool set_name(char *out, size_t most, const char *bytes)
     char *name = without_invisible(bytes);
     size_t length = strlen(name);
     bool is_fit =
-        length <= most && *name != '.' && standin_is_portable(name, length);
+        length <= most && *name != '.' && name_escape_is_portable(name, length);
 
     if (is_fit) {
         memcpy(out, name, length + 1);

@@ -31,7 +31,7 @@ struct uploadreq {
         UPLOADREQ_PATCH,  /* id, offset; the length is the body's, if known */
     } kind;
     char id[UPLOADREQ_ID_SIZE];
-    /* Portable names of files (standin.h) without a leading dot. */
+    /* Portable names of files (name_escape.h) without a leading dot. */
     char name[UPLOADREQ_NAME_MAX + 1], guest[UPLOADREQ_GUEST_MAX + 1];
     uint64_t length, offset;
 };

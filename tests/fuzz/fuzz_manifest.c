@@ -12,7 +12,7 @@
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "wire/filetree.h"
 #include "wire/manifest.h"
@@ -70,9 +70,9 @@ static void check_true_path(const char *path, const char *true_path)
         char *name = mem_strndup(path, strcspn(path, "/"));
         char *true_name = mem_strndup(true_path, strcspn(true_path, "/"));
 
-        REQUIRE(standin_is_file_name(true_name, strlen(true_name)));
+        REQUIRE(name_escape_is_file_name(true_name, strlen(true_name)));
         REQUIRE(strcmp(name, true_name) == 0 ||
-                standin_matches(name, true_name));
+                name_escape_matches(name, true_name));
         path += strlen(name);
         true_path += strlen(true_name);
         free(name);

@@ -14,7 +14,7 @@
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
@@ -49,11 +49,11 @@ static void standin_name_known_forms(void **state)
 
     (void)state;
     for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
-        assert_taken(standin_name(forms[i][0]), forms[i][1]);
-        assert_taken(standin_decode(forms[i][1]), forms[i][0]);
+        assert_taken(name_escape_name(forms[i][0]), forms[i][1]);
+        assert_taken(name_escape_decode(forms[i][1]), forms[i][0]);
     }
-    assert_taken(standin_hashed("readme.txt"), "readme~5cf9006777.txt");
-    assert_taken(standin_hashed(".profile"), ".profile~ef2722cf53");
+    assert_taken(name_escape_hashed("readme.txt"), "readme~5cf9006777.txt");
+    assert_taken(name_escape_hashed(".profile"), ".profile~ef2722cf53");
 }
 
 static void standin_name_long(void **state)
@@ -66,7 +66,7 @@ static void standin_name_long(void **state)
         text_encode(0x8a9e, name + 3 * i);
     }
     memcpy(name + sizeof name - 4, ".7z", 4);
-    standin = standin_name(name);
+    standin = name_escape_name(name);
     assert_memory_equal(standin, name, 225);
     assert_string_equal(standin + 225, "~ea26078952.7z");
     free(standin);
@@ -75,11 +75,12 @@ static void standin_name_long(void **state)
 static void standin_is_harmless_kinds(void **state)
 {
     (void)state;
-    assert_true(standin_is_harmless("\xe2\x80\x8d\xe2\x80\x8f\xfc\x85\\. "));
-    assert_false(standin_is_harmless("Icon\r"));
-    assert_false(standin_is_harmless("a\xc2\x9b"));
-    assert_false(
-        standin_is_harmless((const char[]){'a', '\xe2', '\x80', '\xae', 0}));
+    assert_true(
+        name_escape_is_harmless("\xe2\x80\x8d\xe2\x80\x8f\xfc\x85\\. "));
+    assert_false(name_escape_is_harmless("Icon\r"));
+    assert_false(name_escape_is_harmless("a\xc2\x9b"));
+    assert_false(name_escape_is_harmless(
+        (const char[]){'a', '\xe2', '\x80', '\xae', 0}));
 }
 
 /* The first `entries` of `paths` are empty files; the rest are links' targets.
@@ -98,7 +99,7 @@ static struct manifest *build(const char *const *paths, size_t entries,
     struct manifest *m = NULL;
     struct err e = {0};
 
-    standin_paths(paths, entries, count, standins);
+    name_escape_paths(paths, entries, count, standins);
     for (size_t i = 0; i < count; i++) {
         const char *path = standins[i] != NULL ? standins[i] : paths[i];
 
@@ -136,8 +137,8 @@ static char *make_name(uint32_t *seed)
     uint32_t count = kind == 0 ? 100 + next_random(seed) % 150 : 1 + kind % 3;
     char *name = mem_strdup("");
 
-    for (uint32_t i = 0; i < count || !standin_is_file_name(name, strlen(name));
-         i++) {
+    for (uint32_t i = 0;
+         i < count || !name_escape_is_file_name(name, strlen(name)); i++) {
         char byte[2] = {(char)(0x30 + next_random(seed) % 0xd0), '\0'};
         char *longer = mem_printf(
             "%s%s", name,
@@ -161,7 +162,7 @@ static size_t make_tree(uint32_t seed, char *paths[NAMES_MAX])
         char *path =
             next_random(&seed) % 4 == 0 && count > 0 &&
                     strchr(paths[count - 1], '/') == NULL
-                ? standin_hashed(paths[count - 1])
+                ? name_escape_hashed(paths[count - 1])
                 : mem_printf("%s%s",
                              (const char *[]){"", "", "d/", "D/",
                                               "d\\/"}[next_random(&seed) % 5],
@@ -312,7 +313,7 @@ static void manifest_build_dates(void **state)
 static struct manifest *build_served(const char *true_name, const char *path,
                                      const uint8_t *base)
 {
-    char *name = standin_name(true_name);
+    char *name = name_escape_name(true_name);
     struct manifest_source_file file = {0};
     struct manifest_source source = {.name = name,
                                      .true_name = true_name,

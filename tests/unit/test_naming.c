@@ -21,7 +21,7 @@
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
@@ -103,7 +103,7 @@ static struct manifest *build(const char *name, char *const *files,
                               size_t count)
 {
     struct manifest_source_file entries[ENTRIES_MAX + 1] = {0};
-    char *standin = standin_name(name), *standins[ENTRIES_MAX];
+    char *standin = name_escape_name(name), *standins[ENTRIES_MAX];
     struct manifest_source source = {.name = standin,
                                      .true_name = name,
                                      .is_directory = true,
@@ -115,7 +115,7 @@ static struct manifest *build(const char *name, char *const *files,
     struct err e = {0};
 
     memcpy(paths, files, count * sizeof *paths);
-    standin_paths(paths, count, count, standins);
+    name_escape_paths(paths, count, count, standins);
     for (size_t i = 0; i < count; i++) {
         entries[i].path = standins[i] != NULL ? standins[i] : paths[i];
         entries[i].true_path = paths[i];
@@ -193,11 +193,11 @@ static void check_name(const struct model *d, const char *name,
                        const char *true_name)
 {
     assert_true(layout_is_name(name));
-    assert_true(standin_is_harmless(name));
+    assert_true(name_escape_is_harmless(name));
     assert_true(can_hold(d, name));
     assert_true(name[0] != '.' || true_name[0] == '.');
     if (!d->is_windows && !d->folds && can_hold(d, true_name) &&
-        d->name_max == 255 && standin_is_harmless(true_name)) {
+        d->name_max == 255 && name_escape_is_harmless(true_name)) {
         assert_string_equal(name, true_name);
     }
 }

@@ -19,7 +19,7 @@
 #include "util/err.h"
 #include "util/mem.h"
 #include "util/speed.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "util/units.h"
 
@@ -152,7 +152,7 @@ static void an_address_may_be_pasted(void **state)
 
 static enum spelling_fit fit(const char *typed, const char *true_name)
 {
-    char *standin = standin_name(true_name);
+    char *standin = name_escape_name(true_name);
     struct spelling_search s;
     enum spelling_fit got;
 

@@ -18,7 +18,7 @@
 #include "util/mem.h"
 #include "util/speed.h"
 #include "util/spelling.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "util/units.h"
 
@@ -263,7 +263,7 @@ static void add_only(struct command *c, const char *word, bool is_literal)
     char *before = c->only, *standin = NULL;
 
     if (strchr(word, '\n') != NULL && is_literal) {
-        standin_paths(&word, 1, 1, &standin);
+        name_escape_paths(&word, 1, 1, &standin);
         word = standin != NULL ? standin : word;
     }
     c->only =

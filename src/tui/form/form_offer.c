@@ -16,7 +16,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 
 enum { OFFER_OTHER = FORM_BROWSE + 1 };
@@ -114,7 +114,7 @@ void form_offer_orphan(struct ui *ui, const struct row_transfer *t)
 {
     struct command *c = command_new(COMMAND_UPLOAD_FILE, 0);
     char *path = wording_path(t->path);
-    char *listed = standin_name(pathname_base(t->path));
+    char *listed = name_escape_name(pathname_base(t->path));
 
     c->group = mem_strdup(t->group);
     c->path = mem_strdup(t->path);

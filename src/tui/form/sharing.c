@@ -12,7 +12,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 
 static void item_close(struct sharing_item *item)
@@ -295,7 +295,7 @@ static void note_name(struct sharing_item *item, const struct rows *answer)
     const char *name = pathname_base(item->path);
 
     if (known != NULL && strcmp(known, name) != 0 &&
-        !standin_matches(known, name)) {
+        !name_escape_matches(known, name)) {
         mem_set_string(&item->as, known);
     }
 }

@@ -36,7 +36,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 
 enum { ROUND_MS = 100 /* between two calls of a flush */ };
@@ -126,7 +126,7 @@ void backlog_fill_row(struct core *c, const struct catalog_file *f,
 /* Paths in a struct leftout are printable. */
 static bool is_below(const struct map *set, const char *path)
 {
-    char *printable = standin_printable(path, strlen(path));
+    char *printable = name_escape_printable(path, strlen(path));
     bool is = tree_is_below(set, printable);
 
     free(printable);
@@ -211,7 +211,7 @@ static void name_path(struct flush *f, const char *top, const char *path,
                       enum leftout_cause cause)
 {
     char *full = path != NULL ? mem_join(top, path) : mem_strdup(top);
-    char *printable = standin_printable(full, strlen(full));
+    char *printable = name_escape_printable(full, strlen(full));
 
     if (!tree_is_below(f->named, printable)) {
         leftout_add(&f->left_out, full, cause);

@@ -14,7 +14,7 @@
 #include "util/hex.h"
 #include "util/mem.h"
 #include "util/spelling.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
@@ -69,8 +69,8 @@ char *webpath_readable(const struct manifest *m, const char *path, size_t from,
                      ? webpath_readable(m, path, from + length + 1, to)
                      : NULL;
     bool is_fit =
-        standin_is_portable(shown, strlen(shown)) &&
-        standin_is_harmless(shown) &&
+        name_escape_is_portable(shown, strlen(shown)) &&
+        name_escape_is_harmless(shown) &&
         (m == NULL || choice_find(m, twin, strlen(twin), &first) == 0);
     char *out = mem_printf("%s%s%s", is_fit ? shown : name,
                            rest != NULL ? "/" : "", rest != NULL ? rest : "");
@@ -134,7 +134,7 @@ static char *name_for_windows(const char *name)
     }
     if (to - out > WINDOWS_NAME_MAX) {
         to = out;
-        out = standin_hashed(to);
+        out = name_escape_hashed(to);
         free(to);
     }
     return out;

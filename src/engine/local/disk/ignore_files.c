@@ -18,7 +18,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/textfile.h"
 #include "wire/ignore.h"
 
@@ -269,7 +269,7 @@ enum nested_verdict ignore_files_match(struct ignore_files *n, const char *path,
     }
     if (n->since <= 0) {
         if (n->names == NULL && strcmp(slash + 1, IGNORE_FILE) == 0) {
-            n->names = standin_printable(path, strlen(path));
+            n->names = name_escape_printable(path, strlen(path));
         }
         return NESTED_NO_MATCH;
     }
@@ -291,7 +291,8 @@ int ignore_files_check(const struct ignore_files *n, struct err *e)
 void ignore_files_note_published(struct ignore_files *n, const char *path)
 {
     if (n->count++ < NAMED_MAX) {
-        char *before = n->names, *name = standin_printable(path, strlen(path));
+        char *before = n->names,
+             *name = name_escape_printable(path, strlen(path));
 
         n->names = before != NULL ? mem_printf("%s, %s", before, name)
                                   : mem_strdup(name);

@@ -17,7 +17,7 @@
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
@@ -37,7 +37,7 @@ bool layout_is_name(const char *name)
 {
     size_t length = strlen(name);
 
-    return length <= NAME_MAX && standin_is_file_name(name, length);
+    return length <= NAME_MAX && name_escape_is_file_name(name, length);
 }
 
 char *layout_path(const struct item_layout *l, const char *path)
@@ -136,11 +136,12 @@ struct item_layout *layout_original(const struct manifest *m)
     }
     names = map_new();
     for (size_t i = 0; i < m->file_count; i++) {
-        standin_collect(names, m->files[i].path, m->files[i].true_path);
+        name_escape_collect(names, m->files[i].path, m->files[i].true_path);
     }
     for (size_t i = 0; i < m->extra_count; i++) {
-        standin_collect(names, m->extras[i].path, m->extras[i].true_path);
-        standin_collect(names, m->extras[i].target, m->extras[i].true_target);
+        name_escape_collect(names, m->extras[i].path, m->extras[i].true_path);
+        name_escape_collect(names, m->extras[i].target,
+                            m->extras[i].true_target);
     }
     return layout_new(m, names, false);
 }

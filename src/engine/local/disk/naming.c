@@ -16,7 +16,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "wire/manifest.h"
 
 enum { FORM_TRUE, FORM_STANDIN, FORM_ESCAPED, FORM_HASHED, FORM_SHORT };
@@ -138,14 +138,15 @@ static char *make_form(const struct naming_node *n, int form)
 
     switch (form) {
     case FORM_TRUE:
-        return n->is_own || standin_is_harmless(n->name) ? mem_strdup(n->name)
-                                                         : NULL;
+        return n->is_own || name_escape_is_harmless(n->name)
+                   ? mem_strdup(n->name)
+                   : NULL;
     case FORM_STANDIN:
         return mem_strdup(n->standin);
     case FORM_ESCAPED:
         return escape(n->standin);
     case FORM_HASHED:
-        hashed = standin_hashed(n->name);
+        hashed = name_escape_hashed(n->name);
         name = escape(hashed);
         free(hashed);
         return name;
@@ -323,7 +324,7 @@ static void visit_paths(struct naming *all, const struct manifest *m,
 
 const char *naming_usual(const struct manifest *m)
 {
-    return standin_is_harmless(m->true_name) ? m->true_name : m->name;
+    return name_escape_is_harmless(m->true_name) ? m->true_name : m->name;
 }
 
 static void add_own_name(struct naming *all, const struct manifest *m)

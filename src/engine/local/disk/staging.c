@@ -18,7 +18,7 @@
 #include "util/fd.h"
 #include "util/hex.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 
 #define SUFFIX ".part"
 enum { DIGITS = 8, TAIL = 1 + DIGITS + sizeof SUFFIX - 1 };
@@ -37,8 +37,9 @@ static LIST_HEAD(, staging_lock) locks;
 
 static char *with_tail(const char *name, const char *tail)
 {
-    char *shorter =
-        strlen(name) + strlen(tail) > NAME_MAX ? standin_hashed(name) : NULL;
+    char *shorter = strlen(name) + strlen(tail) > NAME_MAX
+                        ? name_escape_hashed(name)
+                        : NULL;
     char *result = mem_printf("%s%s", shorter != NULL ? shorter : name, tail);
 
     free(shorter);

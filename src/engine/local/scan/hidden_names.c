@@ -12,7 +12,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 
 struct hidden_list {
     struct map *seen; /* a set of names */
@@ -29,7 +29,7 @@ static bool is_secret(const char *name)
 
 static void add_name(struct hidden_list *l, const char *start, size_t length)
 {
-    char *name = standin_printable(start, length), *before = l->text;
+    char *name = name_escape_printable(start, length), *before = l->text;
     const bool is_first = is_secret(name);
 
     if ((is_first || l->room > 0) && map_put_text(l->seen, name, l) == NULL) {

@@ -13,7 +13,7 @@
 #include "util/buf.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "wire/manifest.h"
 
 enum { DATE_STEP_S = 2 /* of FAT */ };
@@ -99,14 +99,14 @@ static void collect_substitutes(struct renaming *n, const struct item_record *r)
     char *name;
 
     for (size_t i = 0; i < m->file_count; i++) {
-        standin_collect(n->by_path, layout_file(r->layout, m, i),
-                        m->files[i].true_path);
+        name_escape_collect(n->by_path, layout_file(r->layout, m, i),
+                            m->files[i].true_path);
     }
     for (size_t i = 0; i < m->extra_count; i++) {
-        standin_collect(n->by_path, layout_extra(r->layout, m, i),
-                        m->extras[i].true_path);
-        standin_collect(n->by_path, layout_target(r->layout, m, i),
-                        m->extras[i].true_target);
+        name_escape_collect(n->by_path, layout_extra(r->layout, m, i),
+                            m->extras[i].true_path);
+        name_escape_collect(n->by_path, layout_target(r->layout, m, i),
+                            m->extras[i].true_target);
     }
     while ((name = map_next(n->by_path, &cursor, &path, &size)) != NULL) {
         const char *slash = memrchr(path, '/', size);
@@ -227,7 +227,7 @@ static void collect_local(struct map *names, const struct map *local,
     const char *on_disk =
         true_path != NULL ? map_get_text(local, true_path) : NULL;
 
-    standin_collect(names, path, on_disk != NULL ? on_disk : true_path);
+    name_escape_collect(names, path, on_disk != NULL ? on_disk : true_path);
 }
 
 struct item_layout *published_layout(const struct hash_reuse *base,

@@ -47,7 +47,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/piece.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "engine/local/scan/rescan.h"
 #include "wire/manifest.h"
 
@@ -608,7 +608,7 @@ static void tell_apart(struct tree *t, const char *name)
     if (t->is_directory && t->count == 1 && t->extra_count == 0 &&
         strcmp(or_else(f->standin, f->path), name) == 0) {
         free(f->standin);
-        f->standin = standin_hashed(f->path);
+        f->standin = name_escape_hashed(f->path);
     }
 }
 
@@ -669,7 +669,7 @@ static const char *served_path(const struct share *s)
 
 static void build_manifest(struct share *s, struct err *e)
 {
-    char *name = standin_name(item_name(s));
+    char *name = name_escape_name(item_name(s));
     uint8_t **layers = mem_calloc(s->tree.count, sizeof *layers);
     const struct manifest *parent = s->parent != NULL ? s->parent
                                     : has_base(s) ? s->known->record->manifest

@@ -23,7 +23,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "util/units.h"
 #include "wire/manifest.h"
@@ -258,7 +258,7 @@ static int scan_link(struct tree_scan *s, int parent, const char *name,
     for (const char *at = target; *at != '\0'; at += *at == '/') {
         size_t part = strcspn(at, "/");
 
-        s->needs_standins |= !standin_is_portable(at, part);
+        s->needs_standins |= !name_escape_is_portable(at, part);
         at += part;
     }
     return add_extra(s, path, target, e);
@@ -308,7 +308,7 @@ static void note_name(struct tree_scan *s, struct map *names, const char *name)
     if (!s->needs_standins) {
         char *folded = text_fold(name);
 
-        s->needs_standins = !standin_is_portable(name, strlen(name)) ||
+        s->needs_standins = !name_escape_is_portable(name, strlen(name)) ||
                             map_put_text(names, folded, &present) != NULL;
         free(folded);
     }
@@ -412,7 +412,7 @@ static void give_standins(struct tree *t)
             paths[count++] = t->extras[i].target;
         }
     }
-    standin_paths(paths, entries, count, standins);
+    name_escape_paths(paths, entries, count, standins);
     for (size_t i = 0; i < t->count; i++) {
         free(t->files[i].standin);
         t->files[i].standin = standins[i];

@@ -12,7 +12,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "wire/ignore.h"
 #include "wire/manifest.h"
@@ -82,7 +82,7 @@ char *choice_shown(const struct manifest_file *f, size_t from, size_t to)
     for (size_t length; from < to; from += length + 1) {
         char *name = true_component(f, from), *before = shown;
         bool is_text =
-            standin_is_harmless(name) && text_is_utf8(name, strlen(name));
+            name_escape_is_harmless(name) && text_is_utf8(name, strlen(name));
 
         length = strcspn(f->path + from, "/");
         shown = mem_printf(

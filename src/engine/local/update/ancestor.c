@@ -14,7 +14,7 @@
 #include "util/bitfield.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "wire/manifest.h"
 
 static struct manifest *load_common(struct profiledb *db,
@@ -54,14 +54,15 @@ static struct item_layout *find_names(const struct manifest *m,
     for (size_t i = 0; m->is_directory && i < m->file_count; i++) {
         const uint32_t k = d->new_files[i].at_path;
 
-        standin_collect(names, m->files[i].path,
-                        k != DIFF_NONE
-                            ? layout_file(held->layout, held->manifest, k)
-                            : m->files[i].true_path);
+        name_escape_collect(names, m->files[i].path,
+                            k != DIFF_NONE
+                                ? layout_file(held->layout, held->manifest, k)
+                                : m->files[i].true_path);
     }
     for (size_t i = 0; i < m->extra_count; i++) {
-        standin_collect(names, m->extras[i].path, m->extras[i].true_path);
-        standin_collect(names, m->extras[i].target, m->extras[i].true_target);
+        name_escape_collect(names, m->extras[i].path, m->extras[i].true_path);
+        name_escape_collect(names, m->extras[i].target,
+                            m->extras[i].true_target);
     }
     return layout_new(m, names, layout_omits_links(held->layout));
 }

@@ -14,7 +14,7 @@
 #include "engine/local/index/index.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "wire/manifest.h"
 
 struct follow_known {
@@ -138,7 +138,7 @@ static bool is_served(const struct search *s, const char *path, uint64_t size)
 
     for (int is_second = 0; is_second < 2 && !result; is_second++) {
         char *true_name = manifest_served_name(served, is_second);
-        char *name = standin_name(true_name);
+        char *name = name_escape_name(true_name);
 
         result = has(s->known->served, served_key(s->by, size, name));
         free(name);

@@ -29,7 +29,7 @@
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
@@ -336,10 +336,10 @@ static char *first_component(const char *path)
 {
     char *name = mem_strndup(path, strcspn(path, "/")), *safe;
 
-    if (standin_is_harmless(name)) {
+    if (name_escape_is_harmless(name)) {
         return name;
     }
-    safe = standin_name(name);
+    safe = name_escape_name(name);
     free(name);
     return safe;
 }

@@ -9,13 +9,13 @@
 
 #include "engine/local/disk/mounts.h"
 #include "util/err.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "wire/manifest.h"
 
 char *mirrorplan_listed_name(const char *path, bool is_second)
 {
     char *name = manifest_served_name(path, is_second);
-    char *standin = standin_name(name);
+    char *standin = name_escape_name(name);
 
     free(name);
     return standin;

@@ -28,7 +28,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 
 /* ---- The list ---------------------------------------------------------- */
@@ -158,8 +158,9 @@ static void on_stored(void *arg, const struct mirrorlist_entry *entry)
 static void on_damaged(void *arg, const struct mirrorlist_entry *entry)
 {
     const struct mirrors *v = arg;
-    char *group = standin_printable(entry->group, strlen(entry->group));
-    char *path = standin_printable(entry->directory, strlen(entry->directory));
+    char *group = name_escape_printable(entry->group, strlen(entry->group));
+    char *path =
+        name_escape_printable(entry->directory, strlen(entry->directory));
 
     updatenews_end_sharing(v->core, group, path,
                            _("its record is damaged; serve it again"));

@@ -27,7 +27,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 
 /* ---- Files that are left out --------------------------------------------- */
@@ -54,7 +54,7 @@ static void count_left_out(struct left_out_count *n, const void *path,
     if (n->count++ == 0 || cause < n->first.cause) {
         free(n->first.path);
         n->first =
-            (struct leftout_entry){cause, standin_printable(path, length)};
+            (struct leftout_entry){cause, name_escape_printable(path, length)};
     }
 }
 

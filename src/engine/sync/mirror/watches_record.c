@@ -17,7 +17,7 @@
 #include "trust/listing.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 
 void watches_record_save(const struct item_watch *w)
 {
@@ -62,7 +62,7 @@ void watches_record_report_damage(struct core *c,
 {
     const char *why = _("the record of a watch is damaged; repeat "
                         "'share --watch'");
-    char *key = standin_printable((const char *)row->key, row->key_size);
+    char *key = name_escape_printable((const char *)row->key, row->key_size);
     char *group = strchr(key, '/'), *name = strrchr(key, '/');
 
     profiledb_report(profile_db(c->profile), "%s", why);

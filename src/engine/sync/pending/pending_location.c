@@ -17,7 +17,7 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "engine/local/disk/xattr_tag.h"
 #include "util/fd.h"
@@ -137,7 +137,7 @@ static bool is_copy(const struct pending *o, const char *directory,
 
 static bool has_asked_name(const struct index_row *row, const char *file_name)
 {
-    char *listed = file_name != NULL ? standin_name(file_name) : NULL;
+    char *listed = file_name != NULL ? name_escape_name(file_name) : NULL;
     const bool has = listed == NULL || strcmp(listed, row->name) == 0
                          ? row->has_own_name
                          : strcmp(file_name, row->file_name) == 0;

@@ -44,7 +44,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
@@ -849,7 +849,7 @@ void sharecmd_fill_rows(const struct core *c, struct rows *rows)
         row = rows_add(rows);
         row->group = mem_strdup(s->group);
         row->name = mem_strdup(s->name);
-        row->item_name = standin_name(sharing_name(s));
+        row->item_name = name_escape_name(sharing_name(s));
         row->path = mem_strdup(s->path);
         row->state = s->phase;
         row->is_main = true;

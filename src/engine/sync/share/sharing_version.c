@@ -34,7 +34,7 @@
 #include "util/hex.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 
 enum { SERIAL_AHEAD_S = 86400 };
@@ -69,7 +69,7 @@ bool sharing_is_at(const struct core *c, const struct index_row *row)
 struct index_row *sharing_find_behind(struct core *c, const char *group,
                                       const char *name, const char *path)
 {
-    char *listed = standin_name(name);
+    char *listed = name_escape_name(name);
     struct index_row *row = NULL;
 
     while ((row = index_named(c->index, listed, row)) != NULL) {
@@ -133,7 +133,7 @@ const char *sharing_find_continued(const struct sharecmd *s)
     if (f != NULL && continuation_is_gone(c, s->group, f->by)) {
         return f->by;
     }
-    listed = standin_name(sharing_name(s));
+    listed = name_escape_name(sharing_name(s));
     do {
         row = index_named(c->index, listed, row);
     } while (row != NULL && !is_orphan_at(c, row, s->group, s->path));
@@ -144,7 +144,7 @@ const char *sharing_find_continued(const struct sharecmd *s)
 struct index_row *sharing_find_own(struct core *c, const char *group,
                                    const char *name, const char *path)
 {
-    char *listed = standin_name(name);
+    char *listed = name_escape_name(name);
     struct index_row *row = NULL, *best = NULL;
 
     while ((row = index_named(c->index, listed, row)) != NULL) {

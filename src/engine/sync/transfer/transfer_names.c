@@ -20,7 +20,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
-#include "util/standin.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
@@ -40,7 +40,7 @@ struct differences {
 
 static void put_path(struct buf *out, const char *path, size_t length)
 {
-    char *text = standin_printable(path, length);
+    char *text = name_escape_printable(path, length);
 
     (void)buf_append_text(out, text);
     free(text);
@@ -255,7 +255,7 @@ char *transfer_names_fill_row(const struct transfer *t,
     name = strrchr(storage_path(s), '/') + 1;
     if (is_renamed(m, storage_layout(s), name)) {
         row->renamed_from =
-            standin_printable(m->true_name, strlen(m->true_name));
+            name_escape_printable(m->true_name, strlen(m->true_name));
     }
     fill_lists(m, storage_layout(s), t->record->chosen, row);
     row->undated = (uint32_t)storage_undated(s);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "util/standin.h"
+#include "util/name_escape.h"
 
 #include <inttypes.h>
 #include <stdint.h>
@@ -19,7 +19,7 @@ enum {
     EXTENSION_MAX = 32, /* bytes with the dot; a longer end is no extension */
 };
 
-bool standin_is_portable(const char *name, size_t length)
+bool name_escape_is_portable(const char *name, size_t length)
 {
     return text_is_component(name, length) &&
            memchr(name, '\\', length) == NULL && name[length - 1] != '.' &&
@@ -69,7 +69,7 @@ static uint64_t hash_name(const char *name)
            ((UINT64_C(1) << 4 * HASH_DIGITS) - 1);
 }
 
-char *standin_hashed(const char *name)
+char *name_escape_hashed(const char *name)
 {
     const char *end = name + strlen(name);
     const char *dot = strrchr(name, '.');
@@ -86,43 +86,43 @@ char *standin_hashed(const char *name)
                       extension);
 }
 
-char *standin_name(const char *name)
+char *name_escape_name(const char *name)
 {
     size_t length = strlen(name);
     char escaped[TEXT_COMPONENT_MAX + 1];
 
-    if (standin_is_portable(name, length)) {
+    if (name_escape_is_portable(name, length)) {
         return mem_strdup(name);
     }
     return escape(name, length, escaped, TEXT_COMPONENT_MAX) == length
                ? mem_strdup(escaped)
-               : standin_hashed(name);
+               : name_escape_hashed(name);
 }
 
-bool standin_is_file_name(const char *name, size_t length)
+bool name_escape_is_file_name(const char *name, size_t length)
 {
     return (length > 2 || memcmp(name, "..", length) != 0) &&
            memchr(name, '/', length) == NULL &&
            memchr(name, '\0', length) == NULL;
 }
 
-bool standin_matches(const char *standin, const char *name)
+bool name_escape_matches(const char *standin, const char *name)
 {
     char *usual, *hashed;
     bool matches;
 
-    if (!standin_is_file_name(name, strlen(name))) {
+    if (!name_escape_is_file_name(name, strlen(name))) {
         return false;
     }
-    usual = standin_name(name);
-    hashed = standin_hashed(name);
+    usual = name_escape_name(name);
+    hashed = name_escape_hashed(name);
     matches = strcmp(standin, usual) == 0 || strcmp(standin, hashed) == 0;
     free(usual);
     free(hashed);
     return matches;
 }
 
-char *standin_decode(const char *standin)
+char *name_escape_decode(const char *standin)
 {
     char *name = mem_strdup(standin);
     char *to = name;
@@ -142,13 +142,13 @@ char *standin_decode(const char *standin)
     }
     *to = '\0';
     /* "a%20b.txt" from the web is nobody's stand-in. */
-    if (!standin_matches(standin, name)) {
+    if (!name_escape_matches(standin, name)) {
         mem_set_string(&name, standin);
     }
     return name;
 }
 
-bool standin_is_harmless(const char *name)
+bool name_escape_is_harmless(const char *name)
 {
     size_t length = strlen(name);
 
@@ -166,7 +166,7 @@ bool standin_is_harmless(const char *name)
     return true;
 }
 
-char *standin_printable(const char *path, size_t length)
+char *name_escape_printable(const char *path, size_t length)
 {
     char *escaped = mem_alloc(3 * length + 1);
     char *to = escaped;
@@ -189,7 +189,8 @@ char *standin_printable(const char *path, size_t length)
 
 /* ---- A tree ------------------------------------------------------------- */
 
-void standin_collect(struct map *names, const char *path, const char *true_path)
+void name_escape_collect(struct map *names, const char *path,
+                         const char *true_path)
 {
     const char *name = path;
 
@@ -210,7 +211,7 @@ void standin_collect(struct map *names, const char *path, const char *true_path)
 }
 
 /* A file or directory. */
-struct standin_node {
+struct name_escape_node {
     const char *path; /* its true path is the first `length` bytes */
     size_t length;
     char *name;    /* true */
@@ -218,14 +219,15 @@ struct standin_node {
     bool is_hashed;
 };
 
-struct standin_tree {
+struct name_escape_tree {
     struct map *by_path;   /* true path -> node, owned */
     struct map *by_folded; /* true directory and folded stand-in -> node */
 };
 
 /* Which of two twins keeps its form? The order of meeting them must not count:
  * every holder of the same files has to arrive at the same manifest. */
-static bool precedes(const struct standin_node *a, const struct standin_node *b)
+static bool precedes(const struct name_escape_node *a,
+                     const struct name_escape_node *b)
 {
     bool a_is_true = strcmp(a->name, a->standin) == 0;
     bool b_is_true = strcmp(b->name, b->standin) == 0;
@@ -237,13 +239,13 @@ static bool precedes(const struct standin_node *a, const struct standin_node *b)
 }
 
 /* Enter a node in its directory; a twin that has to yield is hashed. */
-static void place(struct standin_tree *t, struct standin_node *n)
+static void place(struct name_escape_tree *t, struct name_escape_node *n)
 {
     while (n != NULL) {
         char *folded = text_fold(n->standin);
         char *key = mem_printf("%.*s%s", (int)(n->length - strlen(n->name)),
                                n->path, folded);
-        struct standin_node *twin = map_get_text(t->by_folded, key);
+        struct name_escape_node *twin = map_get_text(t->by_folded, key);
 
         if (twin == NULL || precedes(n, twin)) {
             map_put_text(t->by_folded, key, n);
@@ -255,15 +257,15 @@ static void place(struct standin_tree *t, struct standin_node *n)
             return; /* equal hashes: the manifest refuses these */
         }
         free(n->standin);
-        n->standin = standin_hashed(n->name);
+        n->standin = name_escape_hashed(n->name);
         n->is_hashed = true;
     }
 }
 
-static void add_path(struct standin_tree *t, const char *path)
+static void add_path(struct name_escape_tree *t, const char *path)
 {
     for (size_t at = 0, end = 0; path[end] != '\0'; at = end + 1) {
-        struct standin_node *n;
+        struct name_escape_node *n;
 
         end = at + strcspn(path + at, "/");
         if (map_get(t->by_path, path, end) != NULL) {
@@ -273,7 +275,7 @@ static void add_path(struct standin_tree *t, const char *path)
         n->path = path;
         n->length = end;
         n->name = mem_strndup(path + at, end - at);
-        n->standin = standin_name(n->name);
+        n->standin = name_escape_name(n->name);
         map_put(t->by_path, path, end, n);
         place(t, n);
     }
@@ -281,25 +283,25 @@ static void add_path(struct standin_tree *t, const char *path)
 
 /* A name that only a link mentions has no place in its directory. The hashed
  * form keeps it apart from those that have. */
-static char *find_standin(const struct standin_tree *t, const char *path,
+static char *find_standin(const struct name_escape_tree *t, const char *path,
                           size_t at, size_t end)
 {
-    const struct standin_node *n = map_get(t->by_path, path, end);
+    const struct name_escape_node *n = map_get(t->by_path, path, end);
     char *name, *hashed;
 
     if (n != NULL) {
         return mem_strdup(n->standin);
     }
     name = mem_strndup(path + at, end - at);
-    if (standin_is_portable(name, end - at)) {
+    if (name_escape_is_portable(name, end - at)) {
         return name;
     }
-    hashed = standin_hashed(name);
+    hashed = name_escape_hashed(name);
     free(name);
     return hashed;
 }
 
-static char *map_path(const struct standin_tree *t, const char *path)
+static char *map_path(const struct name_escape_tree *t, const char *path)
 {
     char *mapped = NULL;
 
@@ -323,11 +325,11 @@ static char *map_path(const struct standin_tree *t, const char *path)
     return mapped;
 }
 
-void standin_paths(const char *const *paths, size_t entries, size_t count,
-                   char **out)
+void name_escape_paths(const char *const *paths, size_t entries, size_t count,
+                       char **out)
 {
-    struct standin_tree t = {map_new(), map_new()};
-    struct standin_node *n;
+    struct name_escape_tree t = {map_new(), map_new()};
+    struct name_escape_node *n;
     size_t cursor = 0;
 
     for (size_t i = 0; i < entries; i++) {
