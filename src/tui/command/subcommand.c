@@ -358,7 +358,8 @@ static int settle_paths(struct lineparse *line, const struct rows *groups,
     return c->group == NULL ? ask_for_group(groups, e) : 0;
 }
 
-/* Commands that withdraw or delete need the group; `copies` has reread.h. */
+/* Commands that withdraw or delete need the group; `copies` has
+ * subcommand_retry.h. */
 static bool may_find_group(const struct subcommand *s,
                            const struct rows *groups)
 {
@@ -446,7 +447,8 @@ int subcommand_settle(struct subcommand *s, const struct rows *groups,
     }
     if (c != NULL && only == NULL && groups->kind == ROWS_GROUPS &&
         !subcommand_is_listed(groups, c->group)) {
-        s->may_lack_group = false; /* reread.h may take the word for an item */
+        s->may_lack_group =
+            false; /* subcommand_retry.h may take the word for an item */
     }
     lineparse_close(&s->line);
     return lineparse_words(s->words, s->count, only, &s->line, e) < 0

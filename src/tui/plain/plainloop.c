@@ -20,7 +20,7 @@
 #include "tui/plain/namesakes.h"
 #include "tui/plain/plainstatus.h"
 #include "tui/plain/prose.h"
-#include "tui/plain/reread.h"
+#include "tui/plain/subcommand_retry.h"
 #include "tui/setting/launch.h"
 #include "tui/setting/options.h"
 #include "tui/setting/profile_defaults.h"
@@ -510,8 +510,9 @@ static bool reread(struct plain *p, struct event *e)
 {
     if (e->code == 0 || !p->is_typed_in_shell || p->subcommand == NULL ||
         p->leaving ||
-        !reread_refused(p->subcommand, e, &p->out,
-                        p->setup->options->download_dir, p->signals)) {
+        !subcommand_retry_refused(p->subcommand, e, &p->out,
+                                  p->setup->options->download_dir,
+                                  p->signals)) {
         return false;
     }
     forget_typed(p);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "tui/plain/reread.h"
+#include "tui/plain/subcommand_retry.h"
 
 #include <poll.h>
 #include <stdlib.h>
@@ -164,8 +164,9 @@ static void refuse_as_group(const struct subcommand *s, struct event *reply)
     free(text);
 }
 
-bool reread_refused(struct subcommand *s, struct event *reply,
-                    struct plainwrite *out, const char *directory, int signals)
+bool subcommand_retry_refused(struct subcommand *s, struct event *reply,
+                              struct plainwrite *out, const char *directory,
+                              int signals)
 {
     const enum command_kind kind = s->line.command->kind;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* reread: the second reading of a subcommand that the engine has refused.
+/* subcommand_retry: retries a refused subcommand with reinterpreted arguments.
  *
  *   ls WORD            WORD is no group, so it may be a folder
  *   copies WORD        WORD is no group, so it may be an item
@@ -9,8 +9,8 @@
  *
  * So a command that works as it stands keeps its meaning and its speed.
  */
-#ifndef P2P_TUI_REREAD_H
-#define P2P_TUI_REREAD_H
+#ifndef P2P_TUI_SUBCOMMAND_RETRY_H
+#define P2P_TUI_SUBCOMMAND_RETRY_H
 
 #include <stdbool.h>
 
@@ -21,7 +21,8 @@ struct subcommand;
 /* Returns true if the command in `s` has changed, and is to be sent again.
  * Otherwise `reply` stands, perhaps in other words. `directory` is where
  * downloads go. Input on `signals` ends a question, and is left there. */
-bool reread_refused(struct subcommand *s, struct event *reply,
-                    struct plainwrite *out, const char *directory, int signals);
+bool subcommand_retry_refused(struct subcommand *s, struct event *reply,
+                              struct plainwrite *out, const char *directory,
+                              int signals);
 
-#endif /* P2P_TUI_REREAD_H */
+#endif /* P2P_TUI_SUBCOMMAND_RETRY_H */
