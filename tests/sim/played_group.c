@@ -352,14 +352,14 @@ void session_forget(struct session *s, const void *arg)
 
 /* ---- Earlier versions, which no other computer keeps -------------------- */
 
-struct pastpoll {
+struct oldversion_poll {
     void (*on_done)(void *arg); /* NULL once it is called or unwanted */
     void *arg;
     void (*on_list)(void *arg,
                     const struct oldversion_poll_answer *a); /* or NULL */
 };
 
-static void list_first_version(const struct pastpoll *p)
+static void list_first_version(const struct oldversion_poll *p)
 {
     static const struct endpoint holder;
     json_t *list = json_pack("{s:[o]}", "versions",
@@ -377,8 +377,8 @@ static void list_first_version(const struct pastpoll *p)
 
 static void end_poll(void *poll)
 {
-    struct pastpoll *p = poll;
-    const struct pastpoll ended = *p;
+    struct oldversion_poll *p = poll;
+    const struct oldversion_poll ended = *p;
 
     p->on_done = NULL;
     if (ended.on_done != NULL) {
@@ -391,12 +391,12 @@ static void end_poll(void *poll)
     }
 }
 
-struct pastpoll *
+struct oldversion_poll *
 oldversion_poll_start(const struct oldversion_poll_setup *setup)
 {
-    struct pastpoll *p = mem_alloc(sizeof *p);
+    struct oldversion_poll *p = mem_alloc(sizeof *p);
 
-    *p = (struct pastpoll){setup->on_done, setup->arg, NULL};
+    *p = (struct oldversion_poll){setup->on_done, setup->arg, NULL};
     if (world->has_past_holder && setup->query.kind == OLDVERSION_MSG_LIST) {
         p->on_list = setup->on_answer;
     }
@@ -404,7 +404,7 @@ oldversion_poll_start(const struct oldversion_poll_setup *setup)
     return p;
 }
 
-void oldversion_poll_free(struct pastpoll *p)
+void oldversion_poll_free(struct oldversion_poll *p)
 {
     if (p != NULL && p->on_done != NULL) {
         p->on_done = NULL; /* end_poll() is still to come */
@@ -499,7 +499,7 @@ ALWAYS(struct membership *group_membership(const struct group *g),
        world->sends_all ? (struct membership *)(void *)&family : NULL)
 ALWAYS(const char *membership_own_user_id(const struct membership *m),
        profile_user_id(family.core->profile))
-ALWAYS(struct pastpoll *oldversion_poll_relist(
+ALWAYS(struct oldversion_poll *oldversion_poll_relist(
            struct core *c, const char *group, const char *name,
            void (*on_done)(void *arg), void *arg),
        NULL)

@@ -4,7 +4,7 @@
  *
  * The rows of my originals get the counts before "list_files" answers, and from
  * time to time while a screen shows their group. A folder without a watch also
- * gets them after each of its checks (places.h).
+ * gets them after each of its checks (location_monitor.h).
  */
 #ifndef P2P_ENGINE_CHANGES_H
 #define P2P_ENGINE_CHANGES_H

@@ -101,12 +101,12 @@ struct index_row {
     bool is_up_to_date : 1;    /* and nothing hinders that watch */
     bool shares_additions : 1; /* as last reported to a screen */
     bool was_here : 1;         /* its place was seen since the start */
-    bool is_quiet : 1;         /* places.c: an event will tell of a change */
-    bool is_polled : 1;        /* places.c: it could not get a watch */
-    bool yields : 1;           /* stalled; lets another copy be active */
-    bool is_replaced : 1;      /* location/replaced.h */
-    bool is_sibling : 1;       /* update/dedup_sources.c knows it */
-    bool is_taken_down : 1;    /* withdrawn, and not from this computer */
+    bool is_quiet : 1;  /* location_monitor.c: an event will tell of a change */
+    bool is_polled : 1; /* location_monitor.c: it could not get a watch */
+    bool yields : 1;    /* stalled; lets another copy be active */
+    bool is_replaced : 1;   /* location/replaced.h */
+    bool is_sibling : 1;    /* update/dedup_sources.c knows it */
+    bool is_taken_down : 1; /* withdrawn, and not from this computer */
 };
 
 /* The path of the copy, for --at in an advised command; free(). */

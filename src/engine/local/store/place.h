@@ -18,7 +18,7 @@ enum place_state {
     PLACE_HERE,
     PLACE_MISSING,   /* deleted, moved, or not to be reached */
     PLACE_UNMOUNTED, /* its disk is not mounted, or does not answer */
-    PLACE_PARTLY,    /* a folder that lacks files; only from places.h */
+    PLACE_PARTLY, /* a folder that lacks files; only from location_monitor.h */
 };
 
 /* Is DIRECTORY/NAME there, or the `staging` (NULL: none) of an unfinished one?
