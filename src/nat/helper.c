@@ -50,7 +50,7 @@ static enum tunnel_cause diagnose_silence(const struct helper *h)
         return TUNNEL_CAUSE_FEW_NODES;
     }
     return h->send_error != 0 ? TUNNEL_CAUSE_NOT_SENT
-                              : bootstrap_diagnose(h->firstnodes);
+                              : bootstrap_diagnose(h->bootstrap);
 }
 
 struct meet_now helper_now(const struct helper *h)
@@ -82,7 +82,7 @@ void helper_renew(struct helper *h)
         log_trace("meet", "taking new sockets");
         h->has_sent = endpoint_renew(h->endpoint) < 0;
     }
-    bootstrap_resolve(h->firstnodes); /* the last try may have had no DNS */
+    bootstrap_resolve(h->bootstrap); /* the last try may have had no DNS */
     helper_look_around(h);
 }
 

@@ -21,7 +21,7 @@ struct helper {
     struct loop *loop;
     struct udp_endpoint *endpoint;
     struct dht *dht;
-    struct bootstrap *firstnodes;
+    struct bootstrap *bootstrap;
     struct timer *timer;
     struct path_addresses own_ip6;
     bool has_sent;          /* to the DHT, from the present sockets */

@@ -126,7 +126,7 @@ static void add_stored_nodes(struct helper *h, const struct tunnel_nodes *nodes)
         memcpy(node.ip, nodes->list[i].ip, sizeof node.ip);
         dht_add_first_node(h->dht, &node, DHT_STORED);
     }
-    bootstrap_resolve(h->firstnodes);
+    bootstrap_resolve(h->bootstrap);
 }
 
 static void on_message(void *arg)
@@ -175,8 +175,8 @@ static int serve(struct helper *h, const char *setting)
     h->loop = loop_new();
     h->timer = timer_new(h->loop, run, h);
     h->dht = dht_new(&hooks);
-    h->firstnodes = bootstrap_new(h->loop, h->dht, setting, on_first_node, h);
-    if (h->firstnodes == NULL ||
+    h->bootstrap = bootstrap_new(h->loop, h->dht, setting, on_first_node, h);
+    if (h->bootstrap == NULL ||
         endpoint_new(h->loop, on_packet, h, &h->endpoint) < 0 ||
         readable_new(h->loop, STDIN_FILENO, on_message, h, &input) < 0) {
         return EXIT_FAILURE;

@@ -33,9 +33,10 @@ static struct core core;
 static struct group lab;
 static struct lan hub = {.core = &core, .id = "hub"};
 static struct talk talks[LINES] = {{{true}}, {{true}}, {{false}}};
-static struct lan_line lines[LINES] = {{.key = "0", .other.id = "sender"},
-                                       {.key = "1", .other.id = "member"},
-                                       {.key = "2", .other.id = "outsider"}};
+static struct trackerless_conn lines[LINES] = {
+    {.key = "0", .other.id = "sender"},
+    {.key = "1", .other.id = "member"},
+    {.key = "2", .other.id = "outsider"}};
 static const struct membership_user users[] = {{.id = "ann"}, {.id = "ben"}};
 static bool is_second_hop, is_answering;
 
@@ -101,7 +102,8 @@ const struct lanmsg_forwarded *neighbour_forwarded(const struct neighbour *n,
     return NULL;
 }
 
-struct lan_line *trackerless_hub_find(const struct lan *l, uint64_t ticket)
+struct trackerless_conn *trackerless_hub_find(const struct lan *l,
+                                              uint64_t ticket)
 {
     (void)l;
     return ticket < LINES ? &lines[ticket] : NULL;

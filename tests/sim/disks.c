@@ -43,23 +43,23 @@ bool disks_is_idle(void)
 
 /* ---- The played disk ----------------------------------------------------- */
 
-struct probe {
+struct fs_names {
     struct map *names; /* a set, folded */
 };
 
-struct probe *fs_names_new(const char *directory)
+struct fs_names *fs_names_new(const char *directory)
 {
     (void)directory;
-    return mem_dup(&(struct probe){map_new()}, sizeof(struct probe));
+    return mem_dup(&(struct fs_names){map_new()}, sizeof(struct fs_names));
 }
 
-void fs_names_free(struct probe *p)
+void fs_names_free(struct fs_names *p)
 {
     map_free(p->names, NULL);
     free(p);
 }
 
-int fs_names_reserve(struct probe *p, const char *name)
+int fs_names_reserve(struct fs_names *p, const char *name)
 {
     char *folded = text_fold(name);
     const bool is_free =
@@ -69,13 +69,13 @@ int fs_names_reserve(struct probe *p, const char *name)
     return is_free || !disks_is_fat();
 }
 
-void fs_names_release(struct probe *p)
+void fs_names_release(struct fs_names *p)
 {
     map_free(p->names, NULL);
     p->names = map_new();
 }
 
-int fs_names_links(struct probe *p)
+int fs_names_links(struct fs_names *p)
 {
     (void)p;
     return !disks_is_fat();

@@ -96,7 +96,7 @@ static const struct {
      PENDING_UPDATE},
 };
 
-static void order_decide_table(void **state)
+static void pending_decide_table(void **state)
 {
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -108,7 +108,7 @@ static void order_decide_table(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(order_decide_table)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(pending_decide_table)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -149,6 +149,6 @@ int main(void)
         cmocka_unit_test(a_group_made_for_another_gets_none),
     };
 
-    return cmocka_run_group_tests_name("engine/firstgroups", tests, set_up,
+    return cmocka_run_group_tests_name("engine/pre01_groups", tests, set_up,
                                        tear_down);
 }

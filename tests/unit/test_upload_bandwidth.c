@@ -261,5 +261,6 @@ int main(void)
         cmocka_unit_test(capacity_use_of_line_or_limit),
     };
 
-    return cmocka_run_group_tests_name("engine/capacity", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("engine/upload_bandwidth", tests, NULL,
+                                       NULL);
 }

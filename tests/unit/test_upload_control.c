@@ -291,5 +291,6 @@ int main(void)
         cmocka_unit_test(yield_follows_a_line_that_is_much_slower),
     };
 
-    return cmocka_run_group_tests_name("engine/yield", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("engine/upload_control", tests, NULL,
+                                       NULL);
 }

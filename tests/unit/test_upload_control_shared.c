@@ -38,7 +38,7 @@ static bool is_paced_beside(bool keeps_asking)
     return upload_control_shared_allow(&busy, now, &due) != SIZE_MAX;
 }
 
-static void yieldgate_observe_forgets_an_abandoned_turn(void **state)
+static void observe_forgets_an_abandoned_turn(void **state)
 {
     (void)state;
     assert_false(is_paced_beside(true));
@@ -48,8 +48,9 @@ static void yieldgate_observe_forgets_an_abandoned_turn(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(yieldgate_observe_forgets_an_abandoned_turn),
+        cmocka_unit_test(observe_forgets_an_abandoned_turn),
     };
 
-    return cmocka_run_group_tests_name("engine/yieldgate", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("engine/upload_control_shared", tests,
+                                       NULL, NULL);
 }

@@ -25,7 +25,7 @@ struct pre01_login {
     int noted; /* by pre01_groups_note_claim() */
 };
 
-static const struct task_type firstlogin_task = {
+static const struct task_type pre01_login_task = {
     .size = sizeof(struct pre01_login)};
 
 static void end(struct pre01_login *f, int code, const char *text)
@@ -141,7 +141,7 @@ void pre01_login_run(struct core *c, const struct command *command)
         accountcmd_login(c, command);
         return;
     }
-    f = task_new(c, command, &firstlogin_task);
+    f = task_new(c, command, &pre01_login_task);
     session_call(c->session, "server.ping", NULL, on_reached, f);
 }
 

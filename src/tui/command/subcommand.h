@@ -26,8 +26,7 @@ struct subcommand {
     bool may_lack_group;
     struct rows all_groups; /* if it runs for each of them; else empty */
     size_t next_group;
-    struct err no_group; /* why WORD was no group, while subcommand_retry.h
-                            tries again */
+    struct err no_group; /* why WORD was no group (subcommand_retry.h) */
     char *no_group_word; /* that WORD, as it was typed */
     bool needs_engine;   /* what it begins is of no use once that has ended */
 };

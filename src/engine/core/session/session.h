@@ -157,8 +157,7 @@ const char *session_address_at(const struct session *s, const char *pin);
 const char *session_host_at(const struct session *s, const char *pin);
 const char *session_pin_of(const struct session *s, const char *host);
 int64_t session_time(const struct session *s, const char *pin); /* its clock */
-/* Why it is away, as in tracker_offline_text.h; or NULL. Borrowed until the
- * loop runs on. */
+/* From tracker_offline_text.h; or NULL. Borrowed until the loop runs on. */
 const char *session_absence(const struct session *s, const char *pin);
 
 /* tracker_offline_seconds_at() and tracker_offline_summary(). The first allows

@@ -85,7 +85,7 @@ static void on_dialed(void *arg, int fd, const char *why)
 {
     struct uplink *u = arg;
 
-    (void)why; /* dhtcalls keeps it */
+    (void)why; /* dht_dialer keeps it */
     u->dht.dial = NULL;
     if (fd < 0) {
         u->dht.has_failed = true;

@@ -80,8 +80,7 @@ struct core_front {
 
 /* What the floors below pending/pending.h need of it. */
 struct core_pending {
-    /* The state of a pending download; `row`, unless NULL, gets its cause and
-     * reason. */
+    /* Returns its state; `row`, unless NULL, gets its cause and reason. */
     enum transfer_state (*fill)(const struct pending *o,
                                 struct row_transfer *row);
     /* What it has waited for at `row` is true, or has failed. True: it goes on,
@@ -115,7 +114,7 @@ struct core {
     struct logout *logout;
     struct lan *lan;            /* NULL while the engine stops */
     struct manifest *last_look; /* kept for a walk through its folders */
-    struct past *oldversion;
+    struct oldversion *oldversion;
     struct undo *undo;
     struct dedup_sources *dedup_sources;
     struct weblinks *web;
@@ -159,8 +158,7 @@ struct core {
     unsigned asks; /* unfinished work that a stop waits for */
     /* Takes each answer (task.h). */
     void (*post_reply)(struct core *c, struct event *e);
-    /* True: it took the answer, and posts it later (commit_wait.h). May be
-     * NULL. */
+    /* True: commit_wait.h took the answer, and posts it later. May be NULL. */
     bool (*hold_reply)(struct core *c, struct event *e);
     /* Something that was under way has ended: perhaps the engine can stop. */
     void (*on_ended)(struct core *c);

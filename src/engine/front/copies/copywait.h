@@ -31,8 +31,7 @@ typedef bool (*copywait_ahead_fn)(struct core *c, const struct index_row *row);
 void copywait_run(struct core *c, const struct command *command,
                   copywait_ahead_fn is_ahead);
 
-/* Have c->lan bring the two notices from members, too; see trackerless_copy.h.
- */
+/* Receive the two notices from members too (trackerless_copy.h). */
 void copywait_listen(struct core *c);
 
 /* The two notices. */

@@ -6,8 +6,7 @@
 #include <stdbool.h>
 
 enum open_writers_state {
-    OPEN_WRITERS_UNKNOWN, /* another user's file, a remote one, or none at all
-                           */
+    OPEN_WRITERS_UNKNOWN, /* another user's file, a remote or missing one */
     OPEN_WRITERS_NONE,
     OPEN_WRITERS_EXISTS,
 };

@@ -86,8 +86,7 @@ void hash_reuse_note_gone(const struct item_record *r,
  * item's files and no others, each with the stamp that is stored. */
 bool hash_reuse_match(const struct hash_reuse *c, struct tree *t);
 
-/* After hash_reuse_keep(): would its manifest have the entries of the item's?
- */
+/* After hash_reuse_keep(): whether the tree has the item's entries. */
 bool hash_reuse_is_same(const struct hash_reuse *c, const struct tree *t);
 
 /* Does a version of `size` bytes need longer pieces? */

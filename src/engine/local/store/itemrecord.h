@@ -43,8 +43,7 @@ struct item_record {
     char publisher[CARD_NAME_SIZE]; /* who signed that */
     bool is_withdrawn;              /* from its group, while we were away */
     bool is_served;  /* of a directory, which gives it again; not kept */
-    bool is_ordered; /* by a pending download that no command waits for; not
-                        kept */
+    bool is_ordered; /* queued, with no command waiting; not kept */
     enum index_role
         role; /* these two begin a row, which then alone says them */
     bool is_paused, is_retired; /* of its row, when it was read */

@@ -75,8 +75,7 @@ void masschange_store_note_restored(struct profiledb *db,
                                     const struct listing *item,
                                     const uint8_t hash[32]);
 
-/* The roots of the held version, as a set of MASSCHANGE_STORE_ROOT bytes each.
- */
+/* The held version's roots, as a set of MASSCHANGE_STORE_ROOT bytes each. */
 enum { MASSCHANGE_STORE_ROOT = 8 };
 void masschange_store_save_roots(struct profiledb *db,
                                  const struct listing *item,

@@ -2,10 +2,10 @@
 /* swarm_parts: what a swarm is made of; for the files that make it up alone.
  * Calls go down: swarm (life), swarm_peers (whom the tracker names) and
  * swarm_view (numbers) > member (connections) > meet (who introduces whom) >
- * swarm_dial (whom to call) > fetch (what to ask whom) > reuse > leafask, room,
- * late > offer, readers, busy, heads > choke (whom we give something) > spread,
- * throttle > loadmeter > this. The other way go the calls of struct
- * swarm_above.
+ * swarm_dial (whom to call) > fetch (what to ask whom) > reuse > hash_requests,
+ * room, late > requestable, stream_priority, busy, heads > choke (whom we give
+ * something) > spread, throttle > loadmeter > this. The other way go the calls
+ * of struct swarm_above.
  */
 #ifndef P2P_ENGINE_SWARM_PARTS_H
 #define P2P_ENGINE_SWARM_PARTS_H

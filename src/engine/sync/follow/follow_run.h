@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* follow_run: from changes of catalogs and rows to downloads.
  *
- *   changed item -> follow_decide() -> download -> its manifest -> hidden
- * names,
- *   --max, follow_place_prepare() -> transfer -> the download's end
+ *   changed item -> follow_decide() -> pending download -> its manifest ->
+ *   hidden names, --max, follow_place_prepare() -> transfer -> result
  *
  * A catalog is walked once for each rule; after that only changes are seen.
  */

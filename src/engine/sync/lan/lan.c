@@ -63,7 +63,7 @@ static void on_found(void *arg, const char *key, const char *host,
                      uint16_t port)
 {
     struct lan *l = arg;
-    struct lan_line *k;
+    struct trackerless_conn *k;
 
     TAILQ_FOREACH(k, &l->lines, link)
     {
@@ -99,7 +99,7 @@ void lan_opened(struct lan *l, int fd, const struct opening *o)
 
 void lan_set_router(struct lan *l, const struct portmap_state *router)
 {
-    struct lan_line *k;
+    struct trackerless_conn *k;
 
     if (l == NULL || memcmp(&l->router, router, sizeof *router) == 0) {
         return;
@@ -218,9 +218,10 @@ static unsigned follow_members(struct lan *l)
 {
     struct keyring before = l->ring;
     unsigned added = keyring_update(&l->ring, l->core);
-    struct lan_line *next;
+    struct trackerless_conn *next;
 
-    for (struct lan_line *k = TAILQ_FIRST(&l->lines); k != NULL; k = next) {
+    for (struct trackerless_conn *k = TAILQ_FIRST(&l->lines); k != NULL;
+         k = next) {
         next = TAILQ_NEXT(k, link);
         if (strcmp(before.own, l->ring.own) != 0 ||
             (k->key[0] != '\0' &&
@@ -291,7 +292,8 @@ bool lan_is_online(const struct lan *l, const struct group *g,
 {
     const struct membership *m = group_membership(g);
 
-    for (const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+    for (const struct trackerless_conn *k = l != NULL ? TAILQ_FIRST(&l->lines)
+                                                      : NULL;
          k != NULL && m != NULL; k = TAILQ_NEXT(k, link)) {
         const struct membership_user *u =
             k->neighbour != NULL ? membership_find(m, k->key) : NULL;
@@ -307,7 +309,8 @@ bool lan_is_online(const struct lan *l, const struct group *g,
 
 void lan_tell_relay(const struct lan *l)
 {
-    for (const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+    for (const struct trackerless_conn *k = l != NULL ? TAILQ_FIRST(&l->lines)
+                                                      : NULL;
          k != NULL; k = TAILQ_NEXT(k, link)) {
         if (k->neighbour != NULL && k->ping_ms > 0) {
             talk_notify(k->other.talk, "lan.relay", NULL);
@@ -429,7 +432,7 @@ static bool has_any(void *arg, const struct group *g)
 static void list(void *arg, const struct group *g, struct catalog *files)
 {
     const struct lan *l = arg;
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
     const struct index_row *row;
     struct catalog_offer own;
     size_t cursor = 0;
@@ -453,7 +456,7 @@ static void list(void *arg, const struct group *g, struct catalog *files)
 void lan_item_changed(struct lan *l, const uint8_t hash[32])
 {
     const struct index_row *row;
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
 
     if (l == NULL) {
         return;
@@ -475,7 +478,7 @@ void lan_item_changed(struct lan *l, const uint8_t hash[32])
 size_t lan_locate(const struct lan *l, const uint8_t hash[32],
                   struct endpoint *out, size_t max)
 {
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
     char hex[2 * 32 + 1];
     size_t count = 0;
 
@@ -496,7 +499,8 @@ size_t lan_locate(const struct lan *l, const uint8_t hash[32],
 size_t lan_members(const struct lan *l, const struct group *g,
                    struct endpoint *out, size_t max)
 {
-    const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+    const struct trackerless_conn *k =
+        l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
     size_t count = 0;
 
     for (; k != NULL && count < max; k = TAILQ_NEXT(k, link)) {
@@ -516,7 +520,7 @@ size_t lan_members(const struct lan *l, const struct group *g,
 
 uint64_t lan_next_holder(const struct lan *l, const char *hash, uint64_t after)
 {
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
 
     if (l == NULL) {
         return 0;

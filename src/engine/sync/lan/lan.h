@@ -2,15 +2,17 @@
 /* lan: while the tracker of a group is away, its members stand in for it: those
  * in one LAN all with each other, the others through a few who can be called.
  *
- *   lan.c          what the engine sees, and when beacons are sent
- *   trackerless_dial.c     whom to call beyond the LAN (addressbook.c)
- *   trackerless_dht.c      the same behind closed routers (membernames.c)
- *   trackerless_poll.c     asking all members before a decision
- *   trackerless_conn.c     one talk with each computer
- *   trackerless_hub.c      what is passed on between two talks
- * (trackerless_udp.c) trackerless_copy.c     who has a whole copy neighbour.c
- * what is said in one (lanmsg.c) talk.c         the connection discovery.c
- * beacons keyring.c      the secrets by which both know a member
+ *   lan.c               what the engine sees, and when beacons are sent
+ *   trackerless_dial.c  whom to call beyond the LAN (addressbook.c)
+ *   trackerless_dht.c   the same behind closed routers (membernames.c)
+ *   trackerless_poll.c  asking all members before a decision
+ *   trackerless_conn.c  one talk with each computer
+ *   trackerless_hub.c   what is passed on between two talks (trackerless_udp.c)
+ *   trackerless_copy.c  who has a whole copy
+ *   neighbour.c         what is said in one (lanmsg.c)
+ *   talk.c              the connection
+ *   discovery.c         beacons
+ *   keyring.c           the secrets by which both know a member
  *
  * Everywhere `l` may be NULL: the engine stops.
  */

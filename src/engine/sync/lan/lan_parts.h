@@ -33,8 +33,8 @@ struct lan_target {
 
 /* One talk. It gets a key by the proof or the beacon, an id by "lan.hello", and
  * a neighbour when it is clear that it is the only one with that computer. */
-struct lan_line {
-    TAILQ_ENTRY(lan_line) link;
+struct trackerless_conn {
+    TAILQ_ENTRY(trackerless_conn) link;
     struct lan *lan;
     char key[PUBKEY_SIZE];
     char host[ADDRESS_TEXT_MAX];
@@ -67,7 +67,7 @@ struct lan {
     struct portmap_state router;
     char id[ENDPOINT_ID];
     struct keyring ring;
-    TAILQ_HEAD(, lan_line) lines; /* the oldest first */
+    TAILQ_HEAD(, trackerless_conn) lines; /* the oldest first */
     uint64_t tickets;
     size_t files;
     unsigned away;                     /* groups whose tracker is */

@@ -18,7 +18,7 @@ struct catalog;
 struct catalog_offer;
 struct group;
 struct index_row;
-struct lan_line;
+struct trackerless_conn;
 struct lanmsg_forwarded;
 struct listing;
 struct neighbour;
@@ -33,14 +33,14 @@ enum {
 /* What needs the other talks. `hash` is in hex. */
 struct neighbour_ops {
     /* He offers this file, in another way, or not any more. */
-    void (*on_offer)(struct lan_line *k, const struct listing *l);
+    void (*on_offer)(struct trackerless_conn *k, const struct listing *l);
     /* He is known in a group from now on, or has lost or found its tracker. */
-    void (*on_state)(struct lan_line *k, const struct group *g);
+    void (*on_state)(struct trackerless_conn *k, const struct group *g);
     /* Who else holds it; false: nobody of whom he is to hear. */
-    bool (*forward)(struct lan_line *k, const char *hash,
+    bool (*forward)(struct trackerless_conn *k, const char *hash,
                     struct lanmsg_forwarded *out);
     /* Has a neighbour shown this very listing? */
-    bool (*is_checked)(struct lan_line *k, const struct listing *l);
+    bool (*is_checked)(struct trackerless_conn *k, const struct listing *l);
 };
 
 struct neighbour_setup {
@@ -52,7 +52,7 @@ struct neighbour_setup {
     char address[ENDPOINT_ADDRESS]; /* where he gives pieces */
     struct gossip_way way;
     const struct neighbour_ops *ops;
-    struct lan_line *line;
+    struct trackerless_conn *line;
 };
 
 struct neighbour *neighbour_new(const struct neighbour_setup *setup);

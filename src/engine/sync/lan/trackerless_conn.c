@@ -39,7 +39,7 @@ enum {
     WISHES_BURST = 64,
 };
 
-void trackerless_conn_free(struct lan_line *k)
+void trackerless_conn_free(struct trackerless_conn *k)
 {
     TAILQ_REMOVE(&k->lan->lines, k, link);
     neighbour_free(k->neighbour);
@@ -53,7 +53,7 @@ void trackerless_conn_free(struct lan_line *k)
 /* Those with this key; "" counts the guests, NULL all others. */
 static unsigned count_lines(const struct lan *l, const char *key)
 {
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
     unsigned count = 0;
 
     TAILQ_FOREACH(k, &l->lines, link)
@@ -72,7 +72,8 @@ static bool has_room(const struct lan *l, const char *key)
 static void send_history(struct core *c, const struct gossip_way *way,
                          const struct peermsg_history *h)
 {
-    const struct lan_line *k = trackerless_hub_find(c->lan, way->ticket);
+    const struct trackerless_conn *k =
+        trackerless_hub_find(c->lan, way->ticket);
     char id[ENTRY_HASH_SIZE];
 
     hex_encode(way->item, sizeof way->item, id);
@@ -83,7 +84,7 @@ static void send_history(struct core *c, const struct gossip_way *way,
 
 /* ---- Signs of life ------------------------------------------------------ */
 
-void trackerless_conn_probe(struct lan_line *k)
+void trackerless_conn_probe(struct trackerless_conn *k)
 {
     if (k->neighbour != NULL && k->ping_ms > 0) {
         talk_notify(k->other.talk, "lan.alive", NULL);
@@ -94,7 +95,7 @@ void trackerless_conn_probe(struct lan_line *k)
  */
 static void on_ping(void *arg)
 {
-    struct lan_line *k = arg;
+    struct trackerless_conn *k = arg;
 
     if (k->ping_ms == 0 && k->lan->away > 0) {
         talk_notify(k->other.talk, "lan.ping", NULL);
@@ -119,7 +120,7 @@ static int64_t clamp_ping(int64_t ms)
 
 static void on_open(void *arg, const char *key)
 {
-    struct lan_line *k = arg;
+    struct trackerless_conn *k = arg;
     const struct lan *l = k->lan;
 
     if (k->port != 0 || has_room(l, key)) {
@@ -136,9 +137,9 @@ static void on_open(void *arg, const char *key)
     }
 }
 
-static struct lan_line *find_twin(const struct lan_line *of)
+static struct trackerless_conn *find_twin(const struct trackerless_conn *of)
 {
-    struct lan_line *k;
+    struct trackerless_conn *k;
 
     TAILQ_FOREACH(k, &of->lan->lines, link)
     {
@@ -158,9 +159,9 @@ static void show_change(struct core *c)
     }
 }
 
-static void welcome(struct lan_line *k)
+static void welcome(struct trackerless_conn *k)
 {
-    struct lan_line *twin = find_twin(k);
+    struct trackerless_conn *twin = find_twin(k);
 
     if (twin != NULL) {
         trackerless_conn_free(twin);
@@ -179,9 +180,9 @@ static void welcome(struct lan_line *k)
 
 /* Beacons lead to new calls all the time. Who calls our port again has lost the
  * old talk. */
-static bool is_needless(const struct lan_line *k)
+static bool is_needless(const struct trackerless_conn *k)
 {
-    const struct lan_line *twin = find_twin(k);
+    const struct trackerless_conn *twin = find_twin(k);
 
     return twin != NULL && (k->is_by_beacon || k->port != 0 ||
                             k->begun_ms - twin->begun_ms < CROSSING_MS);
@@ -199,7 +200,7 @@ static json_t *read_computer(json_t *hello)
 
 /* Both call, and in both families. Who has the lower id chooses one talk by
  * going on there. */
-static bool hear_hello(struct lan_line *k, json_t *params)
+static bool hear_hello(struct trackerless_conn *k, json_t *params)
 {
     const char *id = lanmsg_text(params, "id");
     int64_t port = core_json_integer(params, "port");
@@ -235,7 +236,7 @@ static bool hear_hello(struct lan_line *k, json_t *params)
 /* ---- Messages ----------------------------------------------------------- */
 
 /* Once in a talk, since it costs a call for each download. */
-static void hear_relay(struct lan_line *k)
+static void hear_relay(struct trackerless_conn *k)
 {
     size_t cursor = 0;
     struct transfer *t;
@@ -249,7 +250,7 @@ static void hear_relay(struct lan_line *k)
 
 static bool on_notice(void *arg, const char *method, json_t *params)
 {
-    struct lan_line *k = arg;
+    struct trackerless_conn *k = arg;
 
     if (k->other.id[0] == '\0') {
         return strcmp(method, "lan.hello") == 0 && hear_hello(k, params);
@@ -270,7 +271,7 @@ static bool on_notice(void *arg, const char *method, json_t *params)
 
 static bool on_request(void *arg, const char *method, json_t *params)
 {
-    struct lan_line *k = arg;
+    struct trackerless_conn *k = arg;
 
     if (k->neighbour == NULL) {
         talk_reply(k->other.talk, P2P_ENOENT, NULL);
@@ -282,7 +283,7 @@ static bool on_request(void *arg, const char *method, json_t *params)
 
 static void on_room(void *arg)
 {
-    struct lan_line *k = arg;
+    struct trackerless_conn *k = arg;
 
     if (k->neighbour != NULL) {
         neighbour_go_on(k->neighbour);
@@ -310,7 +311,7 @@ static void on_item_open(void *arg)
 }
 
 /* They compare histories only on a connection for an item. */
-static void call_about_items(const struct lan_line *k)
+static void call_about_items(const struct trackerless_conn *k)
 {
     struct trackerless_old_call q = {.core = k->lan->core, .to.count = 1};
     struct contact where = {.port = k->port};
@@ -338,7 +339,7 @@ static void call_about_items(const struct lan_line *k)
 /* ---- Life --------------------------------------------------------------- */
 
 /* A hub that has no use for us ends each talk soon: then the pauses grow. */
-static void call_again(const struct lan_line *k)
+static void call_again(const struct trackerless_conn *k)
 {
     struct lan *l = k->lan;
 
@@ -350,7 +351,7 @@ static void call_again(const struct lan_line *k)
 
 static void on_close(void *arg)
 {
-    struct lan_line *k = arg;
+    struct trackerless_conn *k = arg;
     struct lan *l = k->lan;
 
     if (k->neighbour != NULL && k->is_by_beacon) {
@@ -369,15 +370,15 @@ static void on_close(void *arg)
     timer_start(l->review, 0);
 }
 
-static struct lan_line *line_new(struct lan *l, const char *host,
-                                 bool is_by_beacon)
+static struct trackerless_conn *line_new(struct lan *l, const char *host,
+                                         bool is_by_beacon)
 {
     static const struct talk_ops ops = {.on_open = on_open,
                                         .on_notice = on_notice,
                                         .on_request = on_request,
                                         .on_room = on_room,
                                         .on_close = on_close};
-    struct lan_line *k = mem_calloc(1, sizeof *k);
+    struct trackerless_conn *k = mem_calloc(1, sizeof *k);
 
     k->lan = l;
     k->is_by_beacon = is_by_beacon;
@@ -399,11 +400,11 @@ static struct lan_line *line_new(struct lan *l, const char *host,
     return k;
 }
 
-struct lan_line *trackerless_conn_dial(struct lan *l, const char *key,
-                                       const char *host, uint16_t port,
-                                       struct lan_target *target)
+struct trackerless_conn *trackerless_conn_dial(struct lan *l, const char *key,
+                                               const char *host, uint16_t port,
+                                               struct lan_target *target)
 {
-    struct lan_line *k;
+    struct trackerless_conn *k;
 
     if (!has_room(l, key)) {
         return NULL;
@@ -418,7 +419,7 @@ struct lan_line *trackerless_conn_dial(struct lan *l, const char *key,
 
 static void make_room_for_guest(struct lan *l)
 {
-    struct lan_line *oldest = TAILQ_FIRST(&l->lines);
+    struct trackerless_conn *oldest = TAILQ_FIRST(&l->lines);
 
     while (oldest != NULL && oldest->key[0] != '\0') {
         oldest = TAILQ_NEXT(oldest, link);
@@ -438,7 +439,7 @@ void trackerless_conn_accept(struct lan *l, int fd, const char *host,
 void trackerless_conn_take_stream(struct lan *l, int fd, const char *address,
                                   const char *called)
 {
-    struct lan_line *k;
+    struct trackerless_conn *k;
     struct contact at;
 
     if (contact_parse(address, &at, NULL) < 0 ||

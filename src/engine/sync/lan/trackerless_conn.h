@@ -18,9 +18,9 @@ enum {
 
 /* Call the holder of `key`: at the port of his beacon, or with a `target` at
  * that for pieces. NULL when there is no room. */
-struct lan_line *trackerless_conn_dial(struct lan *l, const char *key,
-                                       const char *host, uint16_t port,
-                                       struct lan_target *target);
+struct trackerless_conn *trackerless_conn_dial(struct lan *l, const char *key,
+                                               const char *host, uint16_t port,
+                                               struct lan_target *target);
 
 /* Somebody has called; `fd` is taken. */
 void trackerless_conn_accept(struct lan *l, int fd, const char *host,
@@ -32,7 +32,7 @@ void trackerless_conn_take_stream(struct lan *l, int fd, const char *address,
                                   const char *called);
 
 /* Make a talk that has died without a word end soon. */
-void trackerless_conn_probe(struct lan_line *k);
-void trackerless_conn_free(struct lan_line *k);
+void trackerless_conn_probe(struct trackerless_conn *k);
+void trackerless_conn_free(struct trackerless_conn *k);
 
 #endif /* P2P_ENGINE_TRACKERLESS_CONN_H */

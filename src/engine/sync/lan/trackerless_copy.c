@@ -25,17 +25,18 @@ void trackerless_copy_set_ops(struct lan *l,
     l->copy_ops = ops;
 }
 
-static bool is_in(const struct lan_line *k, const struct group *g)
+static bool is_in(const struct trackerless_conn *k, const struct group *g)
 {
     return k->neighbour != NULL && neighbour_is_in(k->neighbour, g);
 }
 
-static const char *user_of(const struct lan_line *k, const struct group *g)
+static const char *user_of(const struct trackerless_conn *k,
+                           const struct group *g)
 {
     return membership_find(group_membership(g), k->key)->id;
 }
 
-static bool has_all(const struct lan_line *k, const char *hash)
+static bool has_all(const struct trackerless_conn *k, const char *hash)
 {
     const struct catalog_offer *o = neighbour_offer(k->neighbour, hash);
 
@@ -43,7 +44,7 @@ static bool has_all(const struct lan_line *k, const char *hash)
 }
 
 /* Adds who is at the other end. */
-static json_t *describe(const struct lan_line *k, const struct group *g,
+static json_t *describe(const struct trackerless_conn *k, const struct group *g,
                         json_t *copy)
 {
     json_object_update(copy, k->computer);
@@ -80,7 +81,8 @@ static bool has_confirmed(json_t *params, const char *user_id,
 void trackerless_copy_ask(const struct lan *l, const struct group *g,
                           json_t *params)
 {
-    for (const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+    for (const struct trackerless_conn *k = l != NULL ? TAILQ_FIRST(&l->lines)
+                                                      : NULL;
          k != NULL; k = TAILQ_NEXT(k, link)) {
         if (is_in(k, g) &&
             neighbour_has(k->neighbour, lanmsg_text(params, "hash"))) {
@@ -95,7 +97,7 @@ void trackerless_copy_ask(const struct lan *l, const struct group *g,
 
 void trackerless_copy_confirm(const struct lan *l, json_t *question)
 {
-    const struct lan_line *k =
+    const struct trackerless_conn *k =
         trackerless_hub_find(l, (uint64_t)core_json_integer(question, "talk"));
 
     if (k != NULL) {
@@ -103,14 +105,14 @@ void trackerless_copy_confirm(const struct lan *l, json_t *question)
     }
 }
 
-static void hear_question(const struct lan_line *from, const struct group *g,
-                          json_t *params)
+static void hear_question(const struct trackerless_conn *from,
+                          const struct group *g, json_t *params)
 {
     struct core *c = from->lan->core;
     const char *hash = lanmsg_text(params, "hash");
     const struct index_row *own = index_active_hex(c->index, hash);
     const bool is_first_hand = json_object_get(params, "known") != NULL;
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
 
     TAILQ_FOREACH(k, &from->lan->lines, link)
     {
@@ -134,15 +136,15 @@ static void hear_question(const struct lan_line *from, const struct group *g,
 }
 
 /* Only a hub's has "user_id", and goes no further. */
-static void hear_answer(const struct lan_line *from, const struct group *g,
-                        json_t *params)
+static void hear_answer(const struct trackerless_conn *from,
+                        const struct group *g, json_t *params)
 {
     const struct lan *l = from->lan;
     const char *waiter = lanmsg_text(params, "waiter");
     const bool is_first_hand = json_object_get(params, "user_id") == NULL;
     json_t *answer =
         is_first_hand ? describe(from, g, pack(params)) : json_incref(params);
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
 
     TAILQ_FOREACH(k, &l->lines, link)
     {
@@ -156,7 +158,7 @@ static void hear_answer(const struct lan_line *from, const struct group *g,
     json_decref(answer);
 }
 
-void trackerless_copy_hear(struct lan_line *k, const char *method,
+void trackerless_copy_hear(struct trackerless_conn *k, const char *method,
                            json_t *params)
 {
     struct core *c = k->lan->core;
@@ -174,7 +176,7 @@ void trackerless_copy_hear(struct lan_line *k, const char *method,
 }
 
 /* By the id of each run: several hubs may name one computer. */
-static void add_holders(const struct lan_line *k, const struct group *g,
+static void add_holders(const struct trackerless_conn *k, const struct group *g,
                         const char *hash, json_t *by_id)
 {
     const struct lanmsg_forwarded *f = neighbour_forwarded(k->neighbour, hash);
@@ -198,7 +200,8 @@ json_t *trackerless_copy_list(const struct lan *l, const struct group *g,
     json_t *by_id = json_object(), *copies = json_array(), *one;
     const char *id;
 
-    for (const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+    for (const struct trackerless_conn *k = l != NULL ? TAILQ_FIRST(&l->lines)
+                                                      : NULL;
          k != NULL; k = TAILQ_NEXT(k, link)) {
         if (is_in(k, g)) {
             add_holders(k, g, hash, by_id);

@@ -15,7 +15,7 @@
 struct core;
 struct group;
 struct lan;
-struct lan_line;
+struct trackerless_conn;
 
 /* The parameters are those of the tracker's copy.asked and copy.confirmed. A
  * question also has "talk", and goes back to trackerless_copy_confirm(). */
@@ -35,7 +35,7 @@ void trackerless_copy_confirm(const struct lan *l, json_t *question);
 json_t *trackerless_copy_list(const struct lan *l, const struct group *g,
                               const char *hash);
 
-void trackerless_copy_hear(struct lan_line *k, const char *method,
+void trackerless_copy_hear(struct trackerless_conn *k, const char *method,
                            json_t *params);
 
 #endif /* P2P_ENGINE_TRACKERLESS_COPY_H */

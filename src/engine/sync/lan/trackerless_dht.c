@@ -257,10 +257,10 @@ static void call_if_due(struct dht_callee *t, const struct group *g,
 }
 
 /* By any route. Before its greeting, a stream may be any of his computers. */
-static struct lan_line *find_talk(const struct lan *l,
-                                  const struct membername *m)
+static struct trackerless_conn *find_talk(const struct lan *l,
+                                          const struct membername *m)
 {
-    struct lan_line *k, *greeting = NULL;
+    struct trackerless_conn *k, *greeting = NULL;
 
     TAILQ_FOREACH(k, &l->lines, link)
     {
@@ -278,7 +278,7 @@ static struct lan_line *find_talk(const struct lan *l,
 }
 
 /* `k` is the talk with it, or NULL. One that has lasted ends its failures. */
-static void follow_talk(struct dht_callee *t, const struct lan_line *k)
+static void follow_talk(struct dht_callee *t, const struct trackerless_conn *k)
 {
     if (t->talk_ms != 0 && now_of(t->owner) - t->talk_ms >= LAN_LASTING_MS) {
         t->redial = (struct dht_redial){0};
@@ -338,8 +338,8 @@ static void follow_tracker(const struct trackerless_dht *d,
     s->had_tracker = true;
 }
 
-static bool is_greeting(struct trackerless_dht *d, const struct lan_line *k,
-                        const struct group *g)
+static bool is_greeting(struct trackerless_dht *d,
+                        const struct trackerless_conn *k, const struct group *g)
 {
     return (k->neighbour == NULL || !neighbour_is_synced(k->neighbour, g)) &&
            waits_until(d, k->begun_ms + LAN_LASTING_MS);
@@ -357,7 +357,7 @@ static void call_members(struct trackerless_dht *d, const struct group *g,
 
     for (size_t i = 0; i < count; i++) {
         struct dht_callee *t = callee_of(d, &names[i]);
-        struct lan_line *k = find_talk(d->lan, &names[i]);
+        struct trackerless_conn *k = find_talk(d->lan, &names[i]);
 
         follow_talk(t, k);
         if (k != NULL) {

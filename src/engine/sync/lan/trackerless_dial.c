@@ -58,10 +58,11 @@ static struct lan_target *target_of(struct lan *l, const char *key,
 }
 
 /* The call there, or a talk with the computer that is there. */
-static struct lan_line *line_to(const struct lan *l, const char *key,
-                                const char *address, const struct lan_target *t)
+static struct trackerless_conn *line_to(const struct lan *l, const char *key,
+                                        const char *address,
+                                        const struct lan_target *t)
 {
-    struct lan_line *k;
+    struct trackerless_conn *k;
 
     TAILQ_FOREACH(k, &l->lines, link)
     {
@@ -76,11 +77,11 @@ static struct lan_line *line_to(const struct lan *l, const char *key,
 }
 
 /* NULL: it has failed in this round, or is this computer. */
-static struct lan_line *reach(struct lan *l, const char *key,
-                              const char *address)
+static struct trackerless_conn *reach(struct lan *l, const char *key,
+                                      const char *address)
 {
     struct lan_target *t = target_of(l, key, address);
-    struct lan_line *k = line_to(l, key, address, t);
+    struct trackerless_conn *k = line_to(l, key, address, t);
     struct contact at;
 
     if (k != NULL || t->round == l->round || strcmp(t->id, l->id) == 0 ||
@@ -94,7 +95,7 @@ static struct lan_line *reach(struct lan *l, const char *key,
     return trackerless_conn_dial(l, key, at.host, at.port, t);
 }
 
-static bool is_promising(const struct lan_line *k)
+static bool is_promising(const struct trackerless_conn *k)
 {
     return talk_is_connected(k->other.talk) ||
            now_of(k->lan) - k->begun_ms < TRACKERLESS_HEAD_START_MS;
@@ -107,7 +108,7 @@ static bool call_member(struct lan *l, const struct card *who,
     bool is_there = false;
 
     for (size_t i = 0; i < at->count; i++) {
-        struct lan_line *k = reach(l, who->key, at->addresses[i]);
+        struct trackerless_conn *k = reach(l, who->key, at->addresses[i]);
 
         if (k != NULL) {
             k->is_wanted |= is_kept;
@@ -240,7 +241,7 @@ void trackerless_dial_hold(struct lan *l)
  */
 static bool has_asked_all(const struct lan *l, const struct group *g)
 {
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
     bool has_any = false;
 
     TAILQ_FOREACH(k, &l->lines, link)
@@ -282,7 +283,7 @@ static void review_hold(struct lan *l)
 /* ---- All groups --------------------------------------------------------- */
 
 /* An older program ends the talk by silence. */
-static bool is_needed(const struct lan_line *k)
+static bool is_needed(const struct trackerless_conn *k)
 {
     const struct group *g;
     size_t cursor = 0;
@@ -301,7 +302,7 @@ static bool is_needed(const struct lan_line *k)
     return false;
 }
 
-static void note_current(const struct lan_line *k)
+static void note_current(const struct trackerless_conn *k)
 {
     struct group *g;
     size_t cursor = 0;
@@ -318,9 +319,10 @@ static void note_current(const struct lan_line *k)
 static int64_t end_needless(struct lan *l)
 {
     int64_t wait = -1;
-    struct lan_line *next;
+    struct trackerless_conn *next;
 
-    for (struct lan_line *k = TAILQ_FIRST(&l->lines); k != NULL; k = next) {
+    for (struct trackerless_conn *k = TAILQ_FIRST(&l->lines); k != NULL;
+         k = next) {
         int64_t age = now_of(l) - k->begun_ms;
         int64_t left = k->target != NULL && age < TRACKERLESS_HEAD_START_MS
                            ? TRACKERLESS_HEAD_START_MS - age
@@ -342,7 +344,7 @@ static void on_review(void *arg)
 {
     struct lan *l = arg;
     const struct group *g;
-    struct lan_line *k;
+    struct trackerless_conn *k;
     size_t cursor = 0;
     bool has_work = false;
     int64_t wait;
@@ -378,9 +380,10 @@ static void on_review(void *arg)
 
 static void forget_targets(struct lan *l)
 {
-    struct lan_line *next;
+    struct trackerless_conn *next;
 
-    for (struct lan_line *k = TAILQ_FIRST(&l->lines); k != NULL; k = next) {
+    for (struct trackerless_conn *k = TAILQ_FIRST(&l->lines); k != NULL;
+         k = next) {
         next = TAILQ_NEXT(k, link);
         if (k->target != NULL) {
             trackerless_conn_free(k);
@@ -424,7 +427,7 @@ void trackerless_dial_synced(struct lan *l, const struct group *g)
 
 void trackerless_dial_hurry(struct lan *l)
 {
-    struct lan_line *k;
+    struct trackerless_conn *k;
 
     if (l->away == 0 || now_of(l) < l->hurried_ms) {
         return;

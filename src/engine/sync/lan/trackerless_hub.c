@@ -33,9 +33,10 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-struct lan_line *trackerless_hub_find(const struct lan *l, uint64_t ticket)
+struct trackerless_conn *trackerless_hub_find(const struct lan *l,
+                                              uint64_t ticket)
 {
-    struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+    struct trackerless_conn *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
 
     while (k != NULL && k->other.way.ticket != ticket) {
         k = TAILQ_NEXT(k, link);
@@ -46,7 +47,7 @@ struct lan_line *trackerless_hub_find(const struct lan *l, uint64_t ticket)
 bool trackerless_hub_has_talk(void *lan, const struct group *g)
 {
     const struct lan *l = lan;
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
 
     TAILQ_FOREACH(k, &l->lines, link)
     {
@@ -58,13 +59,15 @@ bool trackerless_hub_has_talk(void *lan, const struct group *g)
 }
 
 /* NULL unless he is a member of `g`, which may be NULL. */
-static const char *user_in(const struct lan_line *k, const struct group *g)
+static const char *user_in(const struct trackerless_conn *k,
+                           const struct group *g)
 {
     return neighbour_user_in(k->neighbour, g);
 }
 
 /* Two in our LAN talk with each other. */
-static bool are_joined(const struct lan_line *a, const struct lan_line *b)
+static bool are_joined(const struct trackerless_conn *a,
+                       const struct trackerless_conn *b)
 {
     return a != b && a->neighbour != NULL && b->neighbour != NULL &&
            !(a->is_by_beacon && b->is_by_beacon);
@@ -73,9 +76,9 @@ static bool are_joined(const struct lan_line *a, const struct lan_line *b)
 /* ---- Files -------------------------------------------------------------- */
 
 /* What `from` holds, if `to` misses its tracker; or NULL. */
-static const struct catalog_offer *offer_for(const struct lan_line *to,
-                                             const struct lan_line *from,
-                                             const char *hash)
+static const struct catalog_offer *
+offer_for(const struct trackerless_conn *to,
+          const struct trackerless_conn *from, const char *hash)
 {
     const struct catalog_offer *o =
         are_joined(to, from) ? neighbour_offer(from->neighbour, hash) : NULL;
@@ -90,7 +93,8 @@ static const struct catalog_offer *offer_for(const struct lan_line *to,
 }
 
 /* Of too many, one with all of the file is among those who are named. */
-static void add_holder(struct lanmsg_forwarded *f, const struct lan_line *k,
+static void add_holder(struct lanmsg_forwarded *f,
+                       const struct trackerless_conn *k,
                        const struct catalog_offer *o)
 {
     const struct group *g = group_find_id(k->lan->core, o->listing.group);
@@ -115,11 +119,11 @@ static bool counts(struct core *c, const struct listing *l)
 
 /* Anybody can sign a listing that claims a later history, so that one yields.
  */
-static bool forward(struct lan_line *to, const char *hash,
+static bool forward(struct trackerless_conn *to, const char *hash,
                     struct lanmsg_forwarded *out)
 {
     struct core *c = to->lan->core;
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
 
     *out = (struct lanmsg_forwarded){.count = 0};
     TAILQ_FOREACH(k, &to->lan->lines, link)
@@ -139,10 +143,10 @@ static bool forward(struct lan_line *to, const char *hash,
 }
 
 /* Nobody learns that something moves in a group that he is not in. */
-static void on_offer(struct lan_line *from, const struct listing *l)
+static void on_offer(struct trackerless_conn *from, const struct listing *l)
 {
     const struct group *g = group_find_id(from->lan->core, l->group);
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
 
     TAILQ_FOREACH(k, &from->lan->lines, link)
     {
@@ -152,9 +156,9 @@ static void on_offer(struct lan_line *from, const struct listing *l)
     }
 }
 
-static bool is_checked(struct lan_line *of, const struct listing *l)
+static bool is_checked(struct trackerless_conn *of, const struct listing *l)
 {
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
 
     TAILQ_FOREACH(k, &of->lan->lines, link)
     {
@@ -177,7 +181,8 @@ struct trackerless_proxy {
 
 static void answer_asker(struct trackerless_proxy *p, int code, json_t *result)
 {
-    const struct lan_line *k = trackerless_hub_find(p->core->lan, p->asker);
+    const struct trackerless_conn *k =
+        trackerless_hub_find(p->core->lan, p->asker);
 
     if (k != NULL && p->asker != 0) {
         talk_reply(k->other.talk, code, json_incref(result));
@@ -202,12 +207,13 @@ static void on_proxied(void *arg, int code, const char *text, json_t *result)
 }
 
 /* Each item.get goes to the next holder: the last one may have lied. */
-static bool proxy(struct lan_line *asker, const char *method, json_t *params)
+static bool proxy(struct trackerless_conn *asker, const char *method,
+                  json_t *params)
 {
     struct core *c = asker->lan->core;
     const char *hash = lanmsg_text(params, "hash");
     const struct index_row *own = index_active_hex(c->index, hash);
-    const struct lan_line *k, *holders[LAN_TALKS];
+    const struct trackerless_conn *k, *holders[LAN_TALKS];
     struct trackerless_proxy *p;
     size_t count = 0;
 
@@ -240,7 +246,7 @@ static bool proxy(struct lan_line *asker, const char *method, json_t *params)
 
 /* We sign only a host that we know to be ours, or he could make others call
  * anybody in our name. */
-void trackerless_hub_tell_address(struct lan_line *k)
+void trackerless_hub_tell_address(struct trackerless_conn *k)
 {
     const struct lan *l = k->lan;
     struct contact at = {.port = l->port};
@@ -268,7 +274,7 @@ void trackerless_hub_tell_address(struct lan_line *k)
                              is_ours ? profile_key(l->core->profile) : NULL));
 }
 
-static bool may_pass(const char *address, const struct lan_line *k)
+static bool may_pass(const char *address, const struct trackerless_conn *k)
 {
     struct peermsg_address a, there;
 
@@ -277,7 +283,8 @@ static bool may_pass(const char *address, const struct lan_line *k)
            introduce_may_pass(&a, &there);
 }
 
-static void pass_address(const struct lan_line *of, const struct lan_line *to,
+static void pass_address(const struct trackerless_conn *of,
+                         const struct trackerless_conn *to,
                          const struct group *g)
 {
     if (of->address != NULL && are_joined(of, to) && user_in(of, g) != NULL &&
@@ -296,12 +303,12 @@ static bool is_at(const char *address, const char *host)
 
 /* A member names only the host that he talks from; another's needs that one's
  * recent signature. */
-static void take_address(struct lan_line *k, const struct lanmsg_address *a,
-                         json_t *params)
+static void take_address(struct trackerless_conn *k,
+                         const struct lanmsg_address *a, json_t *params)
 {
     struct core *c = k->lan->core;
     bool is_own = a->signer[0] == '\0' || strcmp(a->signer, k->key) == 0;
-    const struct lan_line *to;
+    const struct trackerless_conn *to;
     struct group *g;
     size_t cursor = 0;
 
@@ -334,7 +341,8 @@ static void take_address(struct lan_line *k, const struct lanmsg_address *a,
 }
 
 /* Members seldom call a name that has failed, but it may be a better hub. */
-static void pass_arrival(const struct lan_line *of, const struct lan_line *to,
+static void pass_arrival(const struct trackerless_conn *of,
+                         const struct trackerless_conn *to,
                          const struct group *g)
 {
     if (to->is_over_udp && neighbour_is_away(to->neighbour, g)) {
@@ -343,11 +351,11 @@ static void pass_arrival(const struct lan_line *of, const struct lan_line *to,
     }
 }
 
-static void on_state(struct lan_line *to, const struct group *g)
+static void on_state(struct trackerless_conn *to, const struct group *g)
 {
     struct lan *l = to->lan;
     int64_t now = loop_now_ms(l->core->loop);
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
 
     if (neighbour_is_away(to->neighbour, g)) {
         TAILQ_FOREACH(k, &l->lines, link)
@@ -381,10 +389,10 @@ const struct neighbour_ops *trackerless_hub_ops(void)
 
 /* ---- Introductions ------------------------------------------------------ */
 
-static struct lan_line *find_giver(const struct lan *l, const struct group *g,
-                                   json_t *wish)
+static struct trackerless_conn *find_giver(const struct lan *l,
+                                           const struct group *g, json_t *wish)
 {
-    struct lan_line *k;
+    struct trackerless_conn *k;
 
     TAILQ_FOREACH(k, &l->lines, link)
     {
@@ -401,7 +409,7 @@ static struct lan_line *find_giver(const struct lan *l, const struct group *g,
 static int introduce(struct lan *l, const struct group *g, const char *asker,
                      const char *method, json_t *wish)
 {
-    const struct lan_line *giver =
+    const struct trackerless_conn *giver =
         asker != NULL ? find_giver(l, g, wish) : NULL;
     json_t *notice;
     int rv;
@@ -430,12 +438,12 @@ static bool is_wish(const char *method)
            strcmp(method, "reach.relay") == 0;
 }
 
-static bool may_wish(struct lan_line *k)
+static bool may_wish(struct trackerless_conn *k)
 {
     return ratelimit_take(&k->wishes, 1, loop_now_ms(k->lan->core->loop));
 }
 
-bool trackerless_hub_answer(struct lan_line *k, const char *method,
+bool trackerless_hub_answer(struct trackerless_conn *k, const char *method,
                             json_t *params)
 {
     const struct group *g =
@@ -462,7 +470,7 @@ bool trackerless_hub_answer(struct lan_line *k, const char *method,
     return true;
 }
 
-static void describe(const struct lan_line *k, const struct group *g,
+static void describe(const struct trackerless_conn *k, const struct group *g,
                      struct reach_hub *out)
 {
     memcpy(out->user_id, user_in(k, g), sizeof out->user_id);
@@ -472,7 +480,7 @@ static void describe(const struct lan_line *k, const struct group *g,
                  : k->other.address);
 }
 
-bool trackerless_hub_hear(struct lan_line *k, const char *method,
+bool trackerless_hub_hear(struct trackerless_conn *k, const char *method,
                           json_t *params)
 {
     struct group *g =
@@ -510,7 +518,7 @@ static int ask_self(void *arg, const struct group *g, json_t *wish,
                     struct reach_hub *out)
 {
     struct lan *l = arg;
-    const struct lan_line *giver = find_giver(l, g, wish);
+    const struct trackerless_conn *giver = find_giver(l, g, wish);
     struct contact self = {.port = l->port};
     bool is_everywhere = ipscope_text(l->host) == IPSCOPE_NONE;
 
@@ -530,7 +538,7 @@ static bool ask(void *arg, const struct group *g, size_t n, const char *method,
                 void *cb_arg)
 {
     const struct lan *l = arg;
-    const struct lan_line *k, *giver = find_giver(l, g, wish);
+    const struct trackerless_conn *k, *giver = find_giver(l, g, wish);
 
     TAILQ_FOREACH(k, &l->lines, link)
     {
@@ -547,7 +555,7 @@ static bool ask(void *arg, const struct group *g, size_t n, const char *method,
 static void forget(void *arg, const void *cb_arg)
 {
     const struct lan *l = arg;
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
 
     TAILQ_FOREACH(k, &l->lines, link)
     {

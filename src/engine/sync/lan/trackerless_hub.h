@@ -21,20 +21,21 @@ const struct reach_hubs *
 trackerless_hub_for_reach(void); /* its `arg` is the lan */
 
 /* NULL when that talk has ended, or `l` is NULL. */
-struct lan_line *trackerless_hub_find(const struct lan *l, uint64_t ticket);
+struct trackerless_conn *trackerless_hub_find(const struct lan *l,
+                                              uint64_t ticket);
 
 /* With a member of `g` who has told what he holds. */
 bool trackerless_hub_has_talk(void *lan, const struct group *g);
 
 /* False ends the talk. */
-bool trackerless_hub_hear(struct lan_line *k, const char *method,
+bool trackerless_hub_hear(struct trackerless_conn *k, const char *method,
                           json_t *params);
 
 /* False when the request is not for a hub. */
-bool trackerless_hub_answer(struct lan_line *k, const char *method,
+bool trackerless_hub_answer(struct trackerless_conn *k, const char *method,
                             json_t *params);
 
 /* Tell him where we can be called, if we know and that is due. */
-void trackerless_hub_tell_address(struct lan_line *k);
+void trackerless_hub_tell_address(struct trackerless_conn *k);
 
 #endif /* P2P_ENGINE_TRACKERLESS_HUB_H */

@@ -56,7 +56,7 @@ bool trackerless_isolation_review(struct lan *l)
 {
     const int64_t now = loop_now_ms(l->core->loop);
     bool is_isolated = l->has_called, is_early = false;
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
 
     TAILQ_FOREACH(k, &l->lines, link)
     {

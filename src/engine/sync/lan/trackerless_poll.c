@@ -26,21 +26,22 @@ struct trackerless_poll {
     void *arg;
 };
 
-static bool is_synced(const struct lan_line *k, const struct group *g)
+static bool is_synced(const struct trackerless_conn *k, const struct group *g)
 {
     return k->neighbour != NULL && neighbour_is_synced(k->neighbour, g);
 }
 
-static bool is_current(const struct lan_line *k, const struct group *g)
+static bool is_current(const struct trackerless_conn *k, const struct group *g)
 {
     return k->neighbour != NULL && neighbour_is_current(k->neighbour, g);
 }
 
 static bool
 has_line(const struct lan *l, const struct group *g, const char *key,
-         bool (*fits)(const struct lan_line *, const struct group *))
+         bool (*fits)(const struct trackerless_conn *, const struct group *))
 {
-    const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+    const struct trackerless_conn *k =
+        l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
 
     while (k != NULL && (strcmp(k->key, key) != 0 || !fits(k, g))) {
         k = TAILQ_NEXT(k, link);
@@ -77,7 +78,7 @@ static void call_members(struct lan *l, const struct group *g)
 /* Until the next look, the keyring may lack members. */
 static bool has_heard_all(const struct lan *l, const struct group *g)
 {
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
 
     TAILQ_FOREACH(k, &l->lines, link)
     {

@@ -16,17 +16,17 @@
 
 enum { NOTICE_MAX = 1024 /* bytes that a hub passes on */ };
 
-static bool leads_to(const struct lan_line *k, const struct group *g,
+static bool leads_to(const struct trackerless_conn *k, const struct group *g,
                      const char *user_id, const char *id)
 {
     return text_equal(neighbour_user_in(k->neighbour, g), user_id) &&
            strcmp(k->other.id, id) == 0;
 }
 
-static const struct lan_line *
+static const struct trackerless_conn *
 find_receiver(const struct lan *l, const struct group *g, json_t *notice)
 {
-    const struct lan_line *k = TAILQ_FIRST(&l->lines);
+    const struct trackerless_conn *k = TAILQ_FIRST(&l->lines);
 
     while (k != NULL && !leads_to(k, g, lanmsg_text(notice, "to_user_id"),
                                   lanmsg_text(notice, "to_id"))) {
@@ -46,7 +46,7 @@ bool trackerless_udp_pass(void *lan, const struct group *g, json_t *wish)
         "to_user_id", lanmsg_text(wish, "user_id"), "to_id",
         lanmsg_text(wish, "id"), "ticket", lanmsg_text(wish, "ticket"), "proof",
         lanmsg_text(wish, "proof"), "udp", lanmsg_text(wish, "udp"));
-    const struct lan_line *k, *receiver = find_receiver(l, g, notice);
+    const struct trackerless_conn *k, *receiver = find_receiver(l, g, notice);
     bool is_sent = false;
 
     TAILQ_FOREACH(k, &l->lines, link)
@@ -65,7 +65,7 @@ bool trackerless_udp_is_informed(void *lan, const struct group *g,
                                  const char *asker)
 {
     const struct lan *l = lan;
-    const struct lan_line *k;
+    const struct trackerless_conn *k;
 
     TAILQ_FOREACH(k, &l->lines, link)
     {
@@ -79,11 +79,11 @@ bool trackerless_udp_is_informed(void *lan, const struct group *g,
     return !trackerless_dht_is_calling(l->dht, g);
 }
 
-void trackerless_udp_hear(const struct lan_line *k, struct group *g,
+void trackerless_udp_hear(const struct trackerless_conn *k, struct group *g,
                           json_t *params)
 {
     const struct lan *l = k->lan;
-    const struct lan_line *receiver = find_receiver(l, g, params);
+    const struct trackerless_conn *receiver = find_receiver(l, g, params);
 
     if (strcmp(lanmsg_text(params, "to_id"), l->id) == 0) {
         reach_udp_push(l->core->reach, g, params);

@@ -12,7 +12,7 @@ bool trackerless_udp_is_informed(void *lan, const struct group *g,
                                  const char *asker);
 
 /* The notification reach.udp, from a member of `g`. */
-void trackerless_udp_hear(const struct lan_line *k, struct group *g,
+void trackerless_udp_hear(const struct trackerless_conn *k, struct group *g,
                           json_t *params);
 
 #endif /* P2P_ENGINE_TRACKERLESS_UDP_H */

@@ -18,9 +18,9 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-struct past *oldversion_new(struct core *c, oldversion_relist_fn relist)
+struct oldversion *oldversion_new(struct core *c, oldversion_relist_fn relist)
 {
-    struct past *p = mem_calloc(1, sizeof *p);
+    struct oldversion *p = mem_calloc(1, sizeof *p);
 
     p->core = c;
     p->relist = relist;
@@ -30,7 +30,7 @@ struct past *oldversion_new(struct core *c, oldversion_relist_fn relist)
     return p;
 }
 
-void oldversion_stop(struct past *p)
+void oldversion_stop(struct oldversion *p)
 {
     if (p != NULL) {
         oldversion_seek_free(p->seek);
@@ -40,7 +40,7 @@ void oldversion_stop(struct past *p)
     }
 }
 
-void oldversion_free(struct past *p)
+void oldversion_free(struct oldversion *p)
 {
     if (p != NULL) {
         map_free(p->services, free);
@@ -49,7 +49,7 @@ void oldversion_free(struct past *p)
     }
 }
 
-static void listen_in(struct past *p, const struct group *g)
+static void listen_in(struct oldversion *p, const struct group *g)
 {
     uint8_t hash[MANIFEST_HASH];
 
@@ -61,7 +61,7 @@ static void listen_in(struct past *p, const struct group *g)
     }
 }
 
-void oldversion_listen(struct past *p)
+void oldversion_listen(struct oldversion *p)
 {
     const struct group *g;
     size_t cursor = 0;
@@ -71,13 +71,13 @@ void oldversion_listen(struct past *p)
     }
 }
 
-void oldversion_set_membership(struct past *p, struct membership *m)
+void oldversion_set_membership(struct oldversion *p, struct membership *m)
 {
     listen_in(p, group_find(p->core, membership_group(m)));
     oldversion_seed_set_membership(p, m);
 }
 
-bool oldversion_incoming(struct past *p, const uint8_t hash[32],
+bool oldversion_incoming(struct oldversion *p, const uint8_t hash[32],
                          struct conn *parcel, const uint8_t handshake[68])
 {
     const char *id = map_get(p->services, hash, MANIFEST_HASH);
@@ -90,7 +90,7 @@ bool oldversion_incoming(struct past *p, const uint8_t hash[32],
     return true;
 }
 
-void oldversion_seek(struct past *p, const uint8_t hash[32])
+void oldversion_seek(struct oldversion *p, const uint8_t hash[32])
 {
     if (p->seek != NULL) {
         oldversion_seek_add(p->seek, hash);

@@ -8,7 +8,7 @@
 struct group;
 struct oldversion_msg_query;
 
-struct past {
+struct oldversion {
     struct core *core;
     void (*relist)(struct core *c, const struct group *g,
                    const struct oldversion_msg_query *q,

@@ -31,7 +31,7 @@
 enum { LOOK_MS = 1000 };
 
 struct oldversion_seed {
-    struct past *past;
+    struct oldversion *past;
     char group[ENTRY_HASH_SIZE];
     struct oldversion_msg_query query;
     struct content *content;
@@ -144,7 +144,7 @@ static bool has_same_sources(const struct content *a, const struct content *b)
 
 /* An update moves files to the trash, so a seed stays only while somebody uses
  * it and its files lie where `now` has found them. */
-static bool is_in_use(struct past *p, const uint8_t *hash,
+static bool is_in_use(struct oldversion *p, const uint8_t *hash,
                       const struct content *now)
 {
     struct oldversion_seed *s = map_get(p->seeds, hash, MANIFEST_HASH);
@@ -157,7 +157,7 @@ static bool is_in_use(struct past *p, const uint8_t *hash,
     return s != NULL;
 }
 
-bool oldversion_seed_start(struct past *p, const struct group *g,
+bool oldversion_seed_start(struct oldversion *p, const struct group *g,
                            const struct oldversion_msg_query *q,
                            struct content *content)
 {
@@ -202,7 +202,7 @@ bool oldversion_seed_start(struct past *p, const struct group *g,
     return true;
 }
 
-const struct manifest *oldversion_seed_manifest(const struct past *p,
+const struct manifest *oldversion_seed_manifest(const struct oldversion *p,
                                                 const uint8_t hash[32])
 {
     const struct oldversion_seed *s = map_get(p->seeds, hash, MANIFEST_HASH);
@@ -210,7 +210,7 @@ const struct manifest *oldversion_seed_manifest(const struct past *p,
     return s != NULL ? content_manifest(s->content) : NULL;
 }
 
-bool oldversion_seed_incoming(struct past *p, const uint8_t hash[32],
+bool oldversion_seed_incoming(struct oldversion *p, const uint8_t hash[32],
                               struct conn *parcel, const uint8_t handshake[68])
 {
     struct oldversion_seed *s = map_get(p->seeds, hash, MANIFEST_HASH);
@@ -238,7 +238,7 @@ bool oldversion_seed_incoming(struct past *p, const uint8_t hash[32],
     return true;
 }
 
-void oldversion_seed_set_membership(struct past *p, struct membership *m)
+void oldversion_seed_set_membership(struct oldversion *p, struct membership *m)
 {
     const struct oldversion_seed *s;
     size_t cursor = 0;
@@ -250,7 +250,7 @@ void oldversion_seed_set_membership(struct past *p, struct membership *m)
     }
 }
 
-void oldversion_seed_stop_all(struct past *p)
+void oldversion_seed_stop_all(struct oldversion *p)
 {
     struct oldversion_seed *s;
     size_t cursor = 0;

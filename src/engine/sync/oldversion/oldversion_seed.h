@@ -13,7 +13,7 @@ struct content;
 struct group;
 struct manifest;
 struct membership;
-struct past;
+struct oldversion;
 struct oldversion_msg_query;
 
 enum {
@@ -24,18 +24,18 @@ enum {
 /* Serve `content`, which gets a reference. Its scratch directory is deleted
  * when the swarm ends, or at once if none is started, as with `g` NULL. False
  * when the version is not served. */
-bool oldversion_seed_start(struct past *p, const struct group *g,
+bool oldversion_seed_start(struct oldversion *p, const struct group *g,
                            const struct oldversion_msg_query *q,
                            struct content *content);
 
 /* The manifest of a version that is being served; or NULL. */
-const struct manifest *oldversion_seed_manifest(const struct past *p,
+const struct manifest *oldversion_seed_manifest(const struct oldversion *p,
                                                 const uint8_t hash[32]);
 
 /* False, and `parcel` is not taken, when there is no such swarm. */
-bool oldversion_seed_incoming(struct past *p, const uint8_t hash[32],
+bool oldversion_seed_incoming(struct oldversion *p, const uint8_t hash[32],
                               struct conn *parcel, const uint8_t handshake[68]);
-void oldversion_seed_set_membership(struct past *p, struct membership *m);
-void oldversion_seed_stop_all(struct past *p);
+void oldversion_seed_set_membership(struct oldversion *p, struct membership *m);
+void oldversion_seed_stop_all(struct oldversion *p);
 
 #endif /* P2P_ENGINE_OLDVERSION_SEED_H */

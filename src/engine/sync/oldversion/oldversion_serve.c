@@ -29,7 +29,7 @@
 
 struct oldversion_request {
     LIST_ENTRY(oldversion_request) link;
-    struct past *past;
+    struct oldversion *past;
     char group[ENTRY_HASH_SIZE], key[PUBKEY_SIZE];
     struct conn *conn; /* NULL: it has ended */
     struct timer *deadline;
@@ -264,7 +264,7 @@ static void on_close(void *request, int code, const char *why)
     end(request);
 }
 
-static unsigned count_requests(const struct past *p, const char *key)
+static unsigned count_requests(const struct oldversion *p, const char *key)
 {
     const struct oldversion_request *r;
     unsigned count = 0;
@@ -276,7 +276,7 @@ static unsigned count_requests(const struct past *p, const char *key)
     return count;
 }
 
-void oldversion_serve_incoming(struct past *p, const struct group *g,
+void oldversion_serve_incoming(struct oldversion *p, const struct group *g,
                                struct conn *parcel)
 {
     static const struct conn_ops ops = {.on_readable = on_readable,
@@ -304,7 +304,7 @@ void oldversion_serve_incoming(struct past *p, const struct group *g,
     conn_write(parcel, "", 1);
 }
 
-void oldversion_serve_stop_all(struct past *p)
+void oldversion_serve_stop_all(struct oldversion *p)
 {
     for (struct oldversion_request *r = LIST_FIRST(&p->requests), *next;
          r != NULL; r = next) {

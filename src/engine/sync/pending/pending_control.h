@@ -20,11 +20,11 @@ void pending_control_note_copy(struct core *c, const struct index_row *copy);
 /* Before a cancel: the download is to rest if `request` has set it going. */
 void pending_control_interrupt(struct core *c, uint64_t request);
 
-/* Forgets the downloads that have failed; returns their number. */
+/* Forgets the pending downloads that have failed; returns their number. */
 unsigned pending_control_clear(struct core *c);
 
-/* True when the command names a download, and is answered. One for all
- * downloads is applied to the downloads, and is left to its handler. */
+/* True when the command names a pending download, and is answered. A command
+ * for all downloads is applied to the pending ones, and left to its handler. */
 bool pending_control_run(struct core *c, const struct command *command);
 
 #endif /* P2P_ENGINE_PENDING_CONTROL_H */

@@ -12,9 +12,9 @@ struct transfer;
 
 bool pending_is_at_target(const struct pending *o, const struct index_row *row);
 
-/* The row of another version of its item where the download wants that: the
+/* The row of another version of its item where `o` wants that: the
  * newest there, and a download rather than an original, except in a turn. NULL
- * when there is none, or a pinned download is for an older one. */
+ * when there is none, or `o` is pinned to an older one. */
 struct index_row *pending_older(const struct pending *o);
 
 /* May the version and manifest of its attempt change `older`? 0, or a code with

@@ -32,8 +32,7 @@ enum {
     RETRY_PER_MS = 10, /* held downloads that make the pause 1 ms longer */
 };
 
-/* ---- What holds a download back -------------------------------------------
- */
+/* ---- What holds a download back ---------------------------------------- */
 
 static void count_stalled(struct pending_set *all, const char *by)
 {

@@ -32,8 +32,7 @@ struct transfer;
 struct waiting {
     STAILQ_ENTRY(waiting) link;
     struct transfer *transfer;
-    uint64_t
-        request; /* 0: a pending download, or the engine itself, wants it */
+    uint64_t request; /* 0: a pending download or the engine wants it */
     enum transfer_goal goal;
     enum transfer_scope scope;
     bool was_complete; /* when it came */
