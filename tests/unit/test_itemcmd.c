@@ -143,10 +143,11 @@ bool follows_has_any(const struct core *c)
     return false;
 }
 
-static struct pending *hold_order(const char *name, enum pending_cause cause)
+static struct pending_item *hold_order(const char *name,
+                                       enum pending_cause cause)
 {
-    struct pending *o = pending_store_new(pending_store_of(&lab.core), "club",
-                                          name, lab.directory);
+    struct pending_item *o = pending_store_new(pending_store_of(&lab.core),
+                                               "club", name, lab.directory);
 
     assert_true(pending_store_hold(o, cause, "why"));
     return o;

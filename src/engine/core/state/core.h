@@ -41,7 +41,7 @@ struct group;
 struct trackers;
 struct hostcmd;
 struct lan;
-struct pending;
+struct pending_item;
 struct undo;
 struct upkeep;
 struct weblinks;
@@ -81,12 +81,12 @@ struct core_front {
 /* What the floors below pending/pending.h need of it. */
 struct core_pending {
     /* Returns its state; `row`, unless NULL, gets its cause and reason. */
-    enum transfer_state (*fill)(const struct pending *o,
+    enum transfer_state (*fill)(const struct pending_item *o,
                                 struct row_transfer *row);
     /* What it has waited for at `row` is true, or has failed. True: it goes on,
      * and its command is not answered yet. */
-    bool (*take_end)(struct pending *o, const struct index_row *row, int code,
-                     const char *why);
+    bool (*take_end)(struct pending_item *o, const struct index_row *row,
+                     int code, const char *why);
     /* A copy is about to get this row. */
     void (*note_copy)(struct core *c, const struct index_row *row);
     /* newer_note() */

@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 struct listing;
-struct pending;
+struct pending_item;
 struct transfer;
 
 enum { INDEX_HASH = 32 /* bytes */ };
@@ -80,7 +80,7 @@ struct index_row {
     /* Its author has listed the same content again since the download. */
     bool is_shared_anew : 1;
 
-    struct pending *order; /* set until the download has begun */
+    struct pending_item *order; /* set until the download has begun */
 
     /* Not stored, and kept by index_put(). */
     struct transfer *transfer; /* index_set_transfer(); NULL: idle or ordered */

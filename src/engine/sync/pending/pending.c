@@ -54,10 +54,11 @@ bool pending_refuse_keep(struct core *c, const struct command *command)
     return true;
 }
 
-static struct pending *order_of(struct core *c, const struct pending_request *w)
+static struct pending_item *order_of(struct core *c,
+                                     const struct pending_request *w)
 {
-    struct pending *o = pending_store_new(pending_store_of(c), w->group,
-                                          w->words, w->directory);
+    struct pending_item *o = pending_store_new(pending_store_of(c), w->group,
+                                               w->words, w->directory);
 
     o->file_name = mem_strdup(w->file_name);
     o->only = mem_strdup(w->only);
@@ -79,7 +80,7 @@ static struct pending *order_of(struct core *c, const struct pending_request *w)
 void pending_start(struct core *c, const struct pending_request *w,
                    uint64_t request)
 {
-    struct pending *o = order_of(c, w);
+    struct pending_item *o = order_of(c, w);
 
     o->request = request;
     pending_run_begin(o);
@@ -89,7 +90,7 @@ void pending_start_known(struct core *c, const struct pending_request *w,
                          const struct listing *l, const char *publisher,
                          struct manifest *m, uint64_t request)
 {
-    struct pending *o = order_of(c, w);
+    struct pending_item *o = order_of(c, w);
 
     o->request = request;
     o->is_pinned = true;
@@ -99,7 +100,7 @@ void pending_start_known(struct core *c, const struct pending_request *w,
 int pending_enqueue(struct core *c, const struct pending_request *w,
                     const struct catalog_file *f, struct err *e)
 {
-    struct pending *o = order_of(c, w);
+    struct pending_item *o = order_of(c, w);
     struct listing l = catalog_listing(f);
 
     o->is_unlisted = f->is_nearby;
@@ -130,7 +131,7 @@ void *pending_follower_arg(const struct core *c)
 
 void pending_cancel_followed(struct core *c, const uint8_t hash[32])
 {
-    struct pending *o = NULL;
+    struct pending_item *o = NULL;
 
     do {
         o = pending_store_next(pending_store_of(c), hash, o);
@@ -155,7 +156,7 @@ void pending_retry(struct core *c)
     }
 }
 
-static void end(struct pending *o, int code, const char *why)
+static void end(struct pending_item *o, int code, const char *why)
 {
     if (o->request == 0) {
         pending_store_tally(o, code, why);
@@ -164,7 +165,7 @@ static void end(struct pending *o, int code, const char *why)
     pending_store_drop(o);
 }
 
-static void withdraw(struct pending *o)
+static void withdraw(struct pending_item *o)
 {
     if (!pending_run_withdrawn(o)) {
         end(o, P2P_ENOENT, _("it was withdrawn from its group"));
@@ -175,7 +176,7 @@ static void withdraw(struct pending *o)
 void pending_unpublished(struct core *c, const uint8_t hash[32])
 {
     struct pending_set *all = pending_store_of(c);
-    struct pending *o, *next = pending_store_next(all, hash, NULL);
+    struct pending_item *o, *next = pending_store_next(all, hash, NULL);
 
     while ((o = next) != NULL) {
         next = pending_store_next(all, hash, o);
@@ -195,7 +196,7 @@ void pending_group_lost(struct core *c, const char *group)
     struct pending_set *all = pending_store_of(c);
 
     for (int list = 0; list < PENDING_LISTS; list++) {
-        struct pending *o, *next = TAILQ_FIRST(&all->lists[list]);
+        struct pending_item *o, *next = TAILQ_FIRST(&all->lists[list]);
 
         while (list != PENDING_RUNNING && (o = next) != NULL) {
             next = TAILQ_NEXT(o, link);
@@ -209,7 +210,7 @@ void pending_group_lost(struct core *c, const char *group)
 void pending_user_changed(struct core *c)
 {
     struct pending_set *all = pending_store_of(c);
-    struct pending *o;
+    struct pending_item *o;
     unsigned count = 0;
 
     for (int list = 0; list < PENDING_ASIDE; list++) {
@@ -315,7 +316,7 @@ void pending_load(struct core *c)
 void pending_stop(struct core *c)
 {
     struct pending_set *all = pending_store_of(c);
-    struct pending *o;
+    struct pending_item *o;
 
     pending_window_tell(all);
     while ((o = TAILQ_FIRST(&all->lists[PENDING_STARTING])) != NULL) {
@@ -335,7 +336,7 @@ void pending_close(struct core *c)
     struct pending_set *all = pending_store_of(c);
 
     for (int list = 0; list < PENDING_LISTS; list++) {
-        struct pending *o, *next = TAILQ_FIRST(&all->lists[list]);
+        struct pending_item *o, *next = TAILQ_FIRST(&all->lists[list]);
 
         while ((o = next) != NULL) {
             next = TAILQ_NEXT(o, link);

@@ -18,7 +18,7 @@
 
 enum { REFUSAL_MS = 10000 /* after which a full target is tried again */ };
 
-struct pending_attempt *pending_attempt_await(struct pending *o,
+struct pending_attempt *pending_attempt_await(struct pending_item *o,
                                               bool asks_tracker)
 {
     o->attempt->is_busy = true;
@@ -26,9 +26,9 @@ struct pending_attempt *pending_attempt_await(struct pending *o,
     return o->attempt;
 }
 
-struct pending *pending_attempt_resume(struct pending_attempt *a)
+struct pending_item *pending_attempt_resume(struct pending_attempt *a)
 {
-    struct pending *o = a->order;
+    struct pending_item *o = a->order;
 
     a->is_busy = a->asks_tracker = false;
     if (o == NULL) {
@@ -39,7 +39,8 @@ struct pending *pending_attempt_resume(struct pending_attempt *a)
     return o;
 }
 
-void pending_attempt_set_error(struct pending *o, int code, const char *text)
+void pending_attempt_set_error(struct pending_item *o, int code,
+                               const char *text)
 {
     char out[ERR_TEXT_MAX];
     const char *why = core_explain(code, text, out);
@@ -48,7 +49,7 @@ void pending_attempt_set_error(struct pending *o, int code, const char *text)
             why != NULL ? why : _(err_text(code)));
 }
 
-void pending_attempt_release(struct pending *o, int code, const char *text)
+void pending_attempt_release(struct pending_item *o, int code, const char *text)
 {
     uint64_t request = o->request;
 
@@ -56,7 +57,7 @@ void pending_attempt_release(struct pending *o, int code, const char *text)
     core_reply(o->all->core, request, code, text);
 }
 
-bool pending_attempt_has_group(struct pending *o)
+bool pending_attempt_has_group(struct pending_item *o)
 {
     struct core *c = o->all->core;
     const struct group *g = o->group != NULL ? group_find(c, o->group) : NULL;
@@ -71,7 +72,7 @@ bool pending_attempt_has_group(struct pending *o)
     return o->group != NULL ? g != NULL : map_count(c->groups) > 0;
 }
 
-enum pending_cause pending_attempt_disk_cause(const struct pending *o)
+enum pending_cause pending_attempt_disk_cause(const struct pending_item *o)
 {
     const struct pending_target *t = o->target;
 
@@ -89,7 +90,7 @@ enum pending_cause pending_attempt_disk_cause(const struct pending *o)
                : PENDING_NO_CAUSE;
 }
 
-void pending_attempt_refuse(struct pending *o)
+void pending_attempt_refuse(struct pending_item *o)
 {
     struct err e = o->attempt->err;
 
@@ -106,7 +107,7 @@ void pending_attempt_refuse(struct pending *o)
     pending_store_drop(o);
 }
 
-static char *kept_text(const struct pending *o, const char *why)
+static char *kept_text(const struct pending_item *o, const char *why)
 {
     const struct index_row *row = pending_store_row(o);
     char *place = indexrow_place_word(row);
@@ -123,7 +124,7 @@ static char *kept_text(const struct pending *o, const char *why)
     return text;
 }
 
-void pending_attempt_defer(struct pending *o, enum pending_cause cause)
+void pending_attempt_defer(struct pending_item *o, enum pending_cause cause)
 {
     struct err e = o->attempt->err;
     struct event *reply;
@@ -155,7 +156,7 @@ bool pending_attempt_is_tracker_away(int code)
            code == P2P_EPIN || code == P2P_ETLS;
 }
 
-void pending_attempt_give_up(struct pending *o)
+void pending_attempt_give_up(struct pending_item *o)
 {
     int code = o->attempt->err.code;
     bool has_group = pending_attempt_has_group(o);
@@ -172,7 +173,7 @@ void pending_attempt_give_up(struct pending *o)
     }
 }
 
-void pending_attempt_fail(struct pending *o, int code, const char *text)
+void pending_attempt_fail(struct pending_item *o, int code, const char *text)
 {
     pending_attempt_set_error(o, code, text);
     pending_attempt_give_up(o);
@@ -180,7 +181,7 @@ void pending_attempt_fail(struct pending *o, int code, const char *text)
 
 static void cancel(void *order)
 {
-    struct pending *o = order;
+    struct pending_item *o = order;
     struct core *c = o->all->core;
     bool is_kept = pending_attempt_has_group(o) && pending_store_keep(o, NULL);
     struct event *e = event_new(EVENT_REPLY);
@@ -202,12 +203,12 @@ static void cancel(void *order)
     core_post(c, e);
 }
 
-void pending_attempt_own(struct pending *o)
+void pending_attempt_own(struct pending_item *o)
 {
     task_own(o->all->core, o->request, cancel, o);
 }
 
-void pending_attempt_hand_over(struct pending *o)
+void pending_attempt_hand_over(struct pending_item *o)
 {
     task_disown(o->all->core, o->request, o);
     pending_store_hide(o);
@@ -217,7 +218,7 @@ void pending_attempt_hand_over(struct pending *o)
     o->attempt->begun_ms = loop_now_ms(o->all->core->loop);
 }
 
-struct index_row *pending_attempt_held(const struct pending *o)
+struct index_row *pending_attempt_held(const struct pending_item *o)
 {
     return index_get(o->all->core->index, o->hash);
 }

@@ -17,7 +17,8 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 
-typedef void pending_action(struct pending *o, const struct command *command);
+typedef void pending_action(struct pending_item *o,
+                            const struct command *command);
 
 static bool is_called(const struct index_row *row, const char *group,
                       const char *words)
@@ -84,7 +85,7 @@ void pending_control_note_copy(struct core *c, const struct index_row *copy)
     indexrow_listing(copy, &l);
     while (pending_store_of(c)->stored > 0 &&
            (row = index_named_copy(c->index, copy->name, row)) != NULL) {
-        struct pending *o = row->order;
+        struct pending_item *o = row->order;
         const bool is_fulfilled =
             memcmp(row->hash, copy->hash, INDEX_HASH) == 0;
 
@@ -109,7 +110,7 @@ void pending_control_note_copy(struct core *c, const struct index_row *copy)
 
 /* ---- Changes ------------------------------------------------------------ */
 
-static void pause_order(struct pending *o, const struct command *command)
+static void pause_order(struct pending_item *o, const struct command *command)
 {
     (void)command;
     if (o->list != PENDING_ASIDE) {
@@ -117,7 +118,7 @@ static void pause_order(struct pending *o, const struct command *command)
     }
 }
 
-static void resume_order(struct pending *o, const struct command *command)
+static void resume_order(struct pending_item *o, const struct command *command)
 {
     (void)command;
     if (o->list == PENDING_ASIDE) {
@@ -126,14 +127,15 @@ static void resume_order(struct pending *o, const struct command *command)
     }
 }
 
-static void set_sequential(struct pending *o, const struct command *command)
+static void set_sequential(struct pending_item *o,
+                           const struct command *command)
 {
     o->is_sequential = !command_has(command, COMMAND_OPTION_OFF);
     (void)pending_store_keep(o, NULL);
 }
 
 /* A stored download may stand for an earlier command too, so it is kept. */
-static void interrupt(struct pending *o)
+static void interrupt(struct pending_item *o)
 {
     if (o->list == PENDING_RUNNING) {
         const struct pending_attempt *a = o->attempt;
@@ -151,7 +153,7 @@ static void interrupt(struct pending *o)
 
 void pending_control_interrupt(struct core *c, uint64_t request)
 {
-    struct pending *o;
+    struct pending_item *o;
 
     for (int list = 0; list < PENDING_LISTS && request != 0; list++) {
         TAILQ_FOREACH(o, &pending_store_of(c)->lists[list], link)
@@ -166,7 +168,7 @@ void pending_control_interrupt(struct core *c, uint64_t request)
 
 unsigned pending_control_clear(struct core *c)
 {
-    struct pending *o,
+    struct pending_item *o,
         *next = TAILQ_FIRST(&pending_store_of(c)->lists[PENDING_ASIDE]);
     unsigned count = 0;
 
@@ -182,10 +184,10 @@ unsigned pending_control_clear(struct core *c)
 
 /* Its number in its list. It and those before it get ranks below all others,
  * so that no more than these are stored anew. */
-static uint32_t move_up(struct pending *o, uint64_t place)
+static uint32_t move_up(struct pending_item *o, uint64_t place)
 {
     struct pending_queue *list = &o->all->lists[o->list];
-    struct pending *at;
+    struct pending_item *at;
     uint32_t number = 1;
 
     TAILQ_REMOVE(list, o, link);
@@ -212,7 +214,7 @@ static uint32_t move_up(struct pending *o, uint64_t place)
 }
 
 /* Places at the front belong to transfers: it has to become one. */
-static void queue_order(struct pending *o, const struct command *command)
+static void queue_order(struct pending_item *o, const struct command *command)
 {
     uint64_t place = (uint64_t)command->number;
     bool is_front = place <= PENDING_WINDOW_LARGE;
@@ -243,13 +245,13 @@ static void queue_order(struct pending *o, const struct command *command)
 
 /* ---- Answers ------------------------------------------------------------ */
 
-static void fill_rows(const struct pending *o, struct rows *rows)
+static void fill_rows(const struct pending_item *o, struct rows *rows)
 {
     rows_init(rows, ROWS_TRANSFERS);
     transfer_row_fill(o->all->core, pending_store_row(o), rows_add(rows));
 }
 
-static void reply_row(struct pending *o, const struct command *command)
+static void reply_row(struct pending_item *o, const struct command *command)
 {
     struct rows rows;
 
@@ -257,7 +259,7 @@ static void reply_row(struct pending *o, const struct command *command)
     core_reply_rows(o->all->core, command->request, &rows);
 }
 
-static void reply_why(struct pending *o, const struct command *command)
+static void reply_why(struct pending_item *o, const struct command *command)
 {
     struct rows rows, fields;
 
@@ -269,7 +271,8 @@ static void reply_why(struct pending *o, const struct command *command)
     rows_close(&rows);
 }
 
-static void reply_no_peers(struct pending *o, const struct command *command)
+static void reply_no_peers(struct pending_item *o,
+                           const struct command *command)
 {
     struct rows rows;
 
@@ -277,13 +280,14 @@ static void reply_no_peers(struct pending *o, const struct command *command)
     core_reply_rows(o->all->core, command->request, &rows);
 }
 
-static void reply_not_begun(struct pending *o, const struct command *command)
+static void reply_not_begun(struct pending_item *o,
+                            const struct command *command)
 {
     core_reply(o->all->core, command->request, P2P_EBUSY,
                _("its download has not begun; 'why' says what it waits for"));
 }
 
-static void remove_order(struct pending *o, const struct command *command)
+static void remove_order(struct pending_item *o, const struct command *command)
 {
     struct core *c = o->all->core;
     char *name = spelling_shown(o->name);
@@ -320,8 +324,9 @@ static const struct {
 static void change_all(struct pending_set *all, const struct command *command)
 {
     for (int list = 0; list < PENDING_LISTS; list++) {
-        struct pending *last = TAILQ_LAST(&all->lists[list], pending_queue);
-        struct pending *o, *next = TAILQ_FIRST(&all->lists[list]);
+        struct pending_item *last =
+            TAILQ_LAST(&all->lists[list], pending_queue);
+        struct pending_item *o, *next = TAILQ_FIRST(&all->lists[list]);
 
         while ((o = next) != NULL) {
             next = o != last ? TAILQ_NEXT(o, link) : NULL;
@@ -339,7 +344,7 @@ bool pending_control_run(struct core *c, const struct command *command)
     pending_action *answer = actions[command->kind].answer;
     struct index_row *row = NULL;
     struct err e = {0};
-    struct pending *o;
+    struct pending_item *o;
 
     if (command->name == NULL && change != NULL &&
         command->kind != COMMAND_STOP_SHARE) {

@@ -97,13 +97,14 @@ bool pending_hidden_needs_consent(const struct manifest *m)
 
 /* An update of a copy in another directory counts as one with a destination,
  * unless that copy's hidden names came without consent. */
-static bool has_consent(const struct pending *o, const struct index_row *older)
+static bool has_consent(const struct pending_item *o,
+                        const struct index_row *older)
 {
     return o->takes_hidden || (!o->is_usual && !o->is_followed &&
                                (older == NULL || !older->lacks_consent));
 }
 
-bool pending_hidden_are_unasked(const struct pending *o,
+bool pending_hidden_are_unasked(const struct pending_item *o,
                                 const struct index_row *older)
 {
     const struct manifest *m = o->attempt->manifest;
@@ -112,7 +113,8 @@ bool pending_hidden_are_unasked(const struct pending *o,
            !pending_hidden_needs_consent(m);
 }
 
-bool pending_hidden_refuse(struct pending *o, const struct index_row *older)
+bool pending_hidden_refuse(struct pending_item *o,
+                           const struct index_row *older)
 {
     struct err *e = &o->attempt->err;
     char *names = !o->is_followed && !has_consent(o, older)

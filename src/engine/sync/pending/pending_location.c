@@ -24,7 +24,7 @@
 #include "wire/manifest.h"
 
 /* What belongs to another item, or lies in an original, is not written to. */
-enum item_entry pending_location_entry(const struct pending *o,
+enum item_entry pending_location_entry(const struct pending_item *o,
                                        const char *directory,
                                        const char *file_name)
 {
@@ -59,7 +59,7 @@ static char *with_tag(const char *name, bool is_directory, const char *tag)
 
 /* Beside a namesake it is tagged with its publisher, or with its group if the
  * author does not tell them apart. */
-char *pending_location_new_name(const struct pending *o,
+char *pending_location_new_name(const struct pending_item *o,
                                 const struct manifest *m)
 {
     struct index *x = o->all->core->index;
@@ -89,7 +89,7 @@ char *pending_location_new_name(const struct pending *o,
 
 /* The name that is asked for; NULL when any will do. Beside a namesake, or on a
  * disk that refuses its name, the item has another one, and needs no copy. */
-const char *pending_location_name(const struct pending *o,
+const char *pending_location_name(const struct pending_item *o,
                                   const struct transfer *t)
 {
     const char *usual = naming_usual(transfer_manifest(t));
@@ -105,7 +105,7 @@ const char *pending_location_name(const struct pending *o,
 }
 
 /* Is a copy of its item remembered at the place that it names? */
-bool pending_location_has_copy(const struct pending *o,
+bool pending_location_has_copy(const struct pending_item *o,
                                const struct index_row *held,
                                const char *file_name)
 {
@@ -119,7 +119,7 @@ bool pending_location_has_copy(const struct pending *o,
 }
 
 /* Does the profile know a copy of the item there? */
-static bool is_copy(const struct pending *o, const char *directory,
+static bool is_copy(const struct pending_item *o, const char *directory,
                     const char *file_name)
 {
     const struct index_row there = {.group_id = o->group_id,
@@ -164,7 +164,7 @@ struct index_row *pending_location_secondary(struct index *x,
     return newest;
 }
 
-static void set_target(struct pending *o, const char *directory)
+static void set_target(struct pending_item *o, const char *directory)
 {
     struct pending_target *target =
         pending_target_get(&o->all->targets, directory);
@@ -174,7 +174,7 @@ static void set_target(struct pending *o, const char *directory)
 }
 
 /* A place that has a row is that copy, through whichever path it is named. */
-static void respell_target(struct pending *o)
+static void respell_target(struct pending_item *o)
 {
     const struct index_row *row = NULL, *found = NULL;
 
@@ -196,7 +196,7 @@ static void respell_target(struct pending *o)
 }
 
 /* On the loop, so only for a command, which has just examined that place. */
-static bool has_mark(const struct pending *o, const char *path)
+static bool has_mark(const struct pending_item *o, const char *path)
 {
     const int dir =
         o->request != 0
@@ -211,7 +211,7 @@ static bool has_mark(const struct pending *o, const char *path)
     return is_marked && memcmp(found.item, item, sizeof item) == 0;
 }
 
-static void step_out_of_copy(struct pending *o)
+static void step_out_of_copy(struct pending_item *o)
 {
     const char *path = o->target->directory, *slash = strrchr(path, '/');
     char *above;
@@ -227,7 +227,7 @@ static void step_out_of_copy(struct pending *o)
     free(above);
 }
 
-void pending_location_fix_target(struct pending *o, bool is_folder)
+void pending_location_fix_target(struct pending_item *o, bool is_folder)
 {
     if (!o->is_usual && o->file_name == NULL && is_folder) {
         step_out_of_copy(o);

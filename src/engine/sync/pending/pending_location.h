@@ -10,25 +10,25 @@
 struct index;
 struct index_row;
 struct listing;
-struct pending;
+struct pending_item;
 struct transfer;
 
-enum item_entry pending_location_entry(const struct pending *o,
+enum item_entry pending_location_entry(const struct pending_item *o,
                                        const char *directory,
                                        const char *file_name);
 
 /* The name there: of a new download (free()), and of an item that is here. */
-char *pending_location_new_name(const struct pending *o,
+char *pending_location_new_name(const struct pending_item *o,
                                 const struct manifest *m);
-const char *pending_location_name(const struct pending *o,
+const char *pending_location_name(const struct pending_item *o,
                                   const struct transfer *t);
 
-bool pending_location_has_copy(const struct pending *o,
+bool pending_location_has_copy(const struct pending_item *o,
                                const struct index_row *held,
                                const char *file_name);
 
 /* A target that is a copy of the folder means that, not a place inside it. */
-void pending_location_fix_target(struct pending *o, bool is_folder);
+void pending_location_fix_target(struct pending_item *o, bool is_folder);
 
 /* The further copy of the item of `l` at a place, or NULL. The item's own name,
  * or NULL, also means a stand-in for it. */

@@ -18,7 +18,7 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-static struct index_row *next_version(const struct pending *o,
+static struct index_row *next_version(const struct pending_item *o,
                                       const struct index_row *row)
 {
     return o->by != NULL ? index_version(o->all->core->index, o->group_id,
@@ -26,24 +26,25 @@ static struct index_row *next_version(const struct pending *o,
                          : NULL;
 }
 
-bool pending_is_at_target(const struct pending *o, const struct index_row *row)
+bool pending_is_at_target(const struct pending_item *o,
+                          const struct index_row *row)
 {
     return strcmp(row->directory, o->target->directory) == 0 &&
            (o->file_name == NULL || strcmp(row->file_name, o->file_name) == 0);
 }
 
-bool pending_is_turn(const struct pending *o, const struct index_row *row)
+bool pending_is_turn(const struct pending_item *o, const struct index_row *row)
 {
     return o->updates_original && original_is_mine(o->all->core, row) &&
            !row->is_away && row->serial < o->serial;
 }
 
-static int preference(const struct pending *o, const struct index_row *row)
+static int preference(const struct pending_item *o, const struct index_row *row)
 {
     return pending_is_turn(o, row) ? 2 : !row->is_original;
 }
 
-struct index_row *pending_older(const struct pending *o)
+struct index_row *pending_older(const struct pending_item *o)
 {
     struct index_row *row = NULL, *best = NULL;
 
@@ -62,7 +63,7 @@ struct index_row *pending_older(const struct pending *o)
                                                                        : NULL;
 }
 
-static int refuse_other_signer(struct pending *o, const struct group *g)
+static int refuse_other_signer(struct pending_item *o, const struct group *g)
 {
     struct pending_attempt *a = o->attempt;
     struct core *c = o->all->core;
@@ -85,7 +86,7 @@ static int refuse_other_signer(struct pending *o, const struct group *g)
     return P2P_EVERIFY;
 }
 
-int pending_older_check(struct pending *o, const struct transfer *older,
+int pending_older_check(struct pending_item *o, const struct transfer *older,
                         const struct group *g)
 {
     struct pending_attempt *a = o->attempt;

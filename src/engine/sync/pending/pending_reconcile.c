@@ -49,7 +49,7 @@ enum {
 /* ---- Abandoned downloads ------------------------------------------------ */
 
 /* An unfinished main copy that this download may overrule, or NULL. */
-static struct index_row *find_unfinished(const struct pending *o)
+static struct index_row *find_unfinished(const struct pending_item *o)
 {
     struct index_row *row =
         o->is_interactive && o->attempt->is_listed
@@ -65,7 +65,8 @@ static struct index_row *find_unfinished(const struct pending *o)
 }
 
 /* If a subcommand has had to start the engine, nothing was running before. */
-static bool is_abandoned(const struct pending *o, const struct index_row *row)
+static bool is_abandoned(const struct pending_item *o,
+                         const struct index_row *row)
 {
     return row != NULL && row == find_unfinished(o) && row->transfer != NULL &&
            transfer_choice_is_abandoned(
@@ -74,7 +75,7 @@ static bool is_abandoned(const struct pending *o, const struct index_row *row)
                                   !core_is_of_screen(o->all->core, o->request));
 }
 
-static void replace_selection(const struct pending *o,
+static void replace_selection(const struct pending_item *o,
                               const struct index_row *row,
                               const struct bitfield *files)
 {
@@ -91,7 +92,7 @@ static void replace_selection(const struct pending *o,
 
 /* A named destination takes the role of an abandoned main copy. Returns false
  * until that copy is open, since only then can it be judged. */
-static bool replace_destination(struct pending *o)
+static bool replace_destination(struct pending_item *o)
 {
     struct index_row *row = find_unfinished(o);
 
@@ -114,7 +115,7 @@ static bool replace_destination(struct pending *o)
 /* ---- Downloading -------------------------------------------------------- */
 
 /* The choice of an earlier download is added, if it is right. NULL: all. */
-static struct bitfield *choose_files(struct pending *o)
+static struct bitfield *choose_files(struct pending_item *o)
 {
     const struct manifest *m = o->attempt->manifest;
     struct bitfield *files = NULL, *both;
@@ -133,7 +134,7 @@ static struct bitfield *choose_files(struct pending *o)
 }
 
 /* The row at its place is gone or of no use; or the main copy is gone. */
-static void forget(struct pending *o, struct index_row *row)
+static void forget(struct pending_item *o, struct index_row *row)
 {
     struct pending_attempt *a = o->attempt;
 
@@ -161,7 +162,7 @@ static void forget(struct pending *o, struct index_row *row)
 }
 
 /* False when a further copy lies there, which comes first. */
-static bool choose_place(struct pending *o, const struct index_row *older)
+static bool choose_place(struct pending_item *o, const struct index_row *older)
 {
     struct pending_attempt *a = o->attempt;
     struct index_row *there;
@@ -191,8 +192,8 @@ static bool choose_place(struct pending *o, const struct index_row *older)
 }
 
 /* A named place has the main copy only if the item has no other. */
-static void choose_role(const struct pending *o, const struct index_row *older,
-                        struct item_record *r)
+static void choose_role(const struct pending_item *o,
+                        const struct index_row *older, struct item_record *r)
 {
     const struct pending_attempt *a = o->attempt;
 
@@ -213,7 +214,7 @@ static void choose_role(const struct pending *o, const struct index_row *older,
 
 /* A new main copy has at least the files of the changed one that it replaces.
  */
-static void inherit_choice(const struct pending *o, struct item_record *r)
+static void inherit_choice(const struct pending_item *o, struct item_record *r)
 {
     const struct index_row *held = pending_attempt_held(o);
 
@@ -232,7 +233,7 @@ static void inherit_choice(const struct pending *o, struct item_record *r)
 
 /* A share makes the user's own download an original, with the files as they
  * are. */
-static bool is_locked(const struct pending *o, const struct index_row *row)
+static bool is_locked(const struct pending_item *o, const struct index_row *row)
 {
     const struct core *c = o->all->core;
     unsigned scope = COPYLOCK_FILES;
@@ -244,7 +245,7 @@ static bool is_locked(const struct pending *o, const struct index_row *row)
 }
 
 /* Whether a command has the chosen place, or a role that this copy may get. */
-static bool is_place_locked(const struct pending *o,
+static bool is_place_locked(const struct pending_item *o,
                             const struct index_row *older)
 {
     const struct pending_attempt *a = o->attempt;
@@ -271,7 +272,7 @@ static bool is_place_locked(const struct pending *o,
 
 /* Store --keep or --no-keep for a new copy. Without either, an earlier --keep
  * at this place lasts if that copy was only forgotten, or left kept files. */
-static void choose_keeping(const struct pending *o, struct item_record *r)
+static void choose_keeping(const struct pending_item *o, struct item_record *r)
 {
     struct profiledb *db = profile_db(o->all->core->profile);
 
@@ -283,7 +284,7 @@ static void choose_keeping(const struct pending *o, struct item_record *r)
     }
 }
 
-static void adopt(struct pending *o, const struct index_row *older)
+static void adopt(struct pending_item *o, const struct index_row *older)
 {
     struct pending_attempt *a = o->attempt;
     struct core *c = o->all->core;
@@ -341,7 +342,7 @@ static void adopt(struct pending *o, const struct index_row *older)
     core_stir(c);
 }
 
-static int check_manifest(const struct pending *o, const struct group *g)
+static int check_manifest(const struct pending_item *o, const struct group *g)
 {
     const struct manifest *m = o->attempt->manifest;
     struct index *x = o->all->core->index;
@@ -358,7 +359,7 @@ static int check_manifest(const struct pending *o, const struct group *g)
 static void on_admitted(void *arg, const struct err *e, const char *directory,
                         const char *file_name)
 {
-    struct pending *o = pending_attempt_resume(arg);
+    struct pending_item *o = pending_attempt_resume(arg);
 
     if (o == NULL || e == NULL) {
         return;
@@ -373,7 +374,7 @@ static void on_admitted(void *arg, const struct err *e, const char *directory,
     }
 }
 
-static void ask_follower(struct pending *o)
+static void ask_follower(struct pending_item *o)
 {
     const struct pending_request w = {.directory = o->target->directory,
                                       .file_name = o->file_name};
@@ -385,7 +386,7 @@ static void ask_follower(struct pending *o)
 
 static void on_group(void *arg, int code, const char *text, struct group *g)
 {
-    struct pending *o = pending_attempt_resume(arg);
+    struct pending_item *o = pending_attempt_resume(arg);
 
     if (o != NULL && code != 0) {
         pending_attempt_fail(o, code, text);
@@ -404,7 +405,7 @@ static void on_manifest(void *arg, int code, const char *text,
 }
 
 /* A command on a full disk gets a transfer all the same, which waits. */
-static bool is_target_ready(struct pending *o)
+static bool is_target_ready(struct pending_item *o)
 {
     enum pending_cause cause;
 
@@ -427,7 +428,7 @@ static bool is_target_ready(struct pending *o)
 
 /* The main copy, if a further one is to get the version that it has. Then
  * neither the tracker nor the group is needed. */
-static struct index_row *find_source(const struct pending *o)
+static struct index_row *find_source(const struct pending_item *o)
 {
     struct index_row *row = pending_attempt_held(o);
 
@@ -439,7 +440,7 @@ static struct index_row *find_source(const struct pending *o)
 
 /* Has it a manifest that it may download? `older` is the version at the place,
  * or NULL. Otherwise it is asked for, or the download ends. */
-static bool is_checked(struct pending *o, const struct index_row *older,
+static bool is_checked(struct pending_item *o, const struct index_row *older,
                        const struct group *ready)
 {
     struct pending_attempt *a = o->attempt;
@@ -477,7 +478,7 @@ static bool is_checked(struct pending *o, const struct index_row *older,
     return false;
 }
 
-static void fetch(struct pending *o, const struct index_row *older,
+static void fetch(struct pending_item *o, const struct index_row *older,
                   const struct group *ready)
 {
     const bool is_local = find_source(o) != NULL;
@@ -498,7 +499,7 @@ static void fetch(struct pending *o, const struct index_row *older,
 
 /* The main row that it is about. While no list is confirmed, the version that
  * is here counts. */
-static struct index_row *find_main(const struct pending *o)
+static struct index_row *find_main(const struct pending_item *o)
 {
     const struct pending_attempt *a = o->attempt;
     struct index_row *row = a->is_listed ? pending_attempt_held(o) : NULL;
@@ -524,7 +525,7 @@ static struct index_row *find_main(const struct pending *o)
 }
 
 /* From now on it wants the version of `row`. */
-static void take_version(struct pending *o, const struct index_row *row)
+static void take_version(struct pending_item *o, const struct index_row *row)
 {
     struct pending_attempt *a = o->attempt;
 
@@ -543,7 +544,7 @@ static void take_version(struct pending *o, const struct index_row *row)
 }
 
 /* The row that decides: the one at its place, or else the main copy's. */
-static struct index_row *find_row(struct pending *o)
+static struct index_row *find_row(struct pending_item *o)
 {
     struct index_row *row = find_main(o), *further;
     struct listing l = o->attempt->listing;
@@ -574,7 +575,7 @@ static struct index_row *find_row(struct pending *o)
 }
 
 /* An update without --only keeps its choice. */
-static void wait_for(struct pending *o, const struct index_row *row)
+static void wait_for(struct pending_item *o, const struct index_row *row)
 {
     struct pending_attempt *a = o->attempt;
     struct transfer *t = row->transfer;
@@ -607,7 +608,7 @@ static void wait_for(struct pending *o, const struct index_row *row)
 }
 
 /* A version has one main copy, so one elsewhere becomes a further copy. */
-static void update(struct pending *o, const struct index_row *older,
+static void update(struct pending_item *o, const struct index_row *older,
                    const struct group *ready)
 {
     struct index_row *elsewhere =
@@ -631,7 +632,8 @@ static void update(struct pending *o, const struct index_row *older,
     }
 }
 
-static void explain_refusal(struct pending *o, const struct pending_facts *f)
+static void explain_refusal(struct pending_item *o,
+                            const struct pending_facts *f)
 {
     if (f->is_forbidden) {
         pending_attempt_set_error(o, P2P_EACCES,
@@ -656,7 +658,7 @@ static void explain_refusal(struct pending *o, const struct pending_facts *f)
 
 /* A command that is refused forgets nothing. One that has to wait for the
  * tracker needs the row. */
-static void replace(struct pending *o, struct index_row *row,
+static void replace(struct pending_item *o, struct index_row *row,
                     const struct group *ready)
 {
     struct pending_attempt *a = o->attempt;
@@ -674,7 +676,7 @@ static void replace(struct pending *o, struct index_row *row,
     }
 }
 
-static void copy(struct pending *o, const struct pending_facts *f,
+static void copy(struct pending_item *o, const struct pending_facts *f,
                  enum item_claim claim, const struct group *ready)
 {
     const struct transfer *t = f->held->transfer;
@@ -704,7 +706,7 @@ static void copy(struct pending *o, const struct pending_facts *f,
     fetch(o, NULL, ready);
 }
 
-static void miss_disk(struct pending *o, const struct index_row *further)
+static void miss_disk(struct pending_item *o, const struct index_row *further)
 {
     char *why;
 
@@ -721,7 +723,7 @@ static void miss_disk(struct pending *o, const struct index_row *further)
 }
 
 /* The same as choose_keeping() for a copy that exists. False if refused. */
-static bool change_keeping(struct pending *o, const struct index_row *row)
+static bool change_keeping(struct pending_item *o, const struct index_row *row)
 {
     if (o->keep == KEEP_ON && row->is_original) {
         pending_attempt_fail(
@@ -735,7 +737,7 @@ static bool change_keeping(struct pending *o, const struct index_row *row)
     return true;
 }
 
-static void decide(struct pending *o, struct index_row *row,
+static void decide(struct pending_item *o, struct index_row *row,
                    enum place_state place, const struct group *ready)
 {
     struct transfer *t =
@@ -828,7 +830,7 @@ static void decide(struct pending *o, struct index_row *row,
 
 static void on_looked(void *arg, enum place_state place, const char *why)
 {
-    struct pending *o = pending_attempt_resume(arg);
+    struct pending_item *o = pending_attempt_resume(arg);
     const struct index_row *row;
 
     (void)why;
@@ -853,7 +855,7 @@ static void on_lineage(void *arg, int code, const char *text,
                        struct manifest *m)
 {
     struct pending_attempt *a = arg;
-    struct pending *o;
+    struct pending_item *o;
 
     a->manifest = m;
     o = pending_attempt_resume(a);
@@ -875,7 +877,7 @@ static void on_lineage(void *arg, int code, const char *text,
 }
 
 /* Serials alone do not tell: upkeep.c gives an old copy the new listing. */
-static bool has_copy_since_listing(const struct pending *o)
+static bool has_copy_since_listing(const struct pending_item *o)
 {
     const struct listing *l = &o->attempt->listing;
     const struct index_row *row = NULL;
@@ -889,7 +891,7 @@ static bool has_copy_since_listing(const struct pending *o)
     return false;
 }
 
-void pending_reconcile(struct pending *o, const struct group *ready)
+void pending_reconcile(struct pending_item *o, const struct group *ready)
 {
     struct pending_attempt *a = o->attempt;
     struct index_row *row;

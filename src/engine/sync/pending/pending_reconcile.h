@@ -6,10 +6,10 @@
 #define P2P_ENGINE_PENDING_RECONCILE_H
 
 struct group;
-struct pending;
+struct pending_item;
 
 /* `ready` is its group, if that has just said so. While it has to wait for a
  * row, nothing happens. It may free the download. */
-void pending_reconcile(struct pending *o, const struct group *ready);
+void pending_reconcile(struct pending_item *o, const struct group *ready);
 
 #endif /* P2P_ENGINE_PENDING_RECONCILE_H */

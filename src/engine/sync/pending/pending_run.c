@@ -30,7 +30,7 @@ enum { SUCCESSOR_MS = 3000 /* from a withdrawal to the next version */ };
 
 /* ---- The file list ------------------------------------------------------ */
 
-static const struct catalog_file *choose(const struct pending *o,
+static const struct catalog_file *choose(const struct pending_item *o,
                                          const struct catalog *k, struct err *e)
 {
     const struct catalog_file *f;
@@ -51,7 +51,7 @@ static const struct catalog_file *choose(const struct pending *o,
     return NULL;
 }
 
-static void set_version(struct pending *o, const struct listing *l,
+static void set_version(struct pending_item *o, const struct listing *l,
                         const char *publisher, bool is_folder)
 {
     struct pending_attempt *a = o->attempt;
@@ -66,7 +66,7 @@ static void set_version(struct pending *o, const struct listing *l,
 }
 
 /* Words that name no item may be FOLDER/INSIDE, which means --only. */
-static bool take_inside(struct pending *o, const struct catalog *k)
+static bool take_inside(struct pending_item *o, const struct catalog *k)
 {
     const size_t length = o->by == NULL && o->only == NULL
                               ? catalog_folder_length(k, o->name)
@@ -82,9 +82,10 @@ static bool take_inside(struct pending *o, const struct catalog *k)
     return length > 0;
 }
 
-static void ask_list(struct pending *o);
+static void ask_list(struct pending_item *o);
 
-static void take_list(struct pending *o, const struct catalog *k, struct err *e)
+static void take_list(struct pending_item *o, const struct catalog *k,
+                      struct err *e)
 {
     const struct catalog_file *f = k != NULL ? choose(o, k, e) : NULL;
 
@@ -112,7 +113,7 @@ static void take_list(struct pending *o, const struct catalog *k, struct err *e)
 static void on_stored_list(void *arg, int code, const char *text,
                            const struct catalog *k)
 {
-    struct pending *o = pending_attempt_resume(arg);
+    struct pending_item *o = pending_attempt_resume(arg);
 
     (void)code;
     (void)text;
@@ -124,7 +125,7 @@ static void on_stored_list(void *arg, int code, const char *text,
 static void on_list(void *arg, int code, const char *text,
                     const struct catalog *k)
 {
-    struct pending *o = pending_attempt_resume(arg);
+    struct pending_item *o = pending_attempt_resume(arg);
 
     if (o == NULL) {
         return;
@@ -145,7 +146,7 @@ static void on_list(void *arg, int code, const char *text,
 }
 
 /* A command gets the newest list; a batch shares the one that is kept. */
-static void ask_list(struct pending *o)
+static void ask_list(struct pending_item *o)
 {
     struct filelist *files = o->all->core->files;
 
@@ -162,7 +163,7 @@ static void ask_list(struct pending *o)
 
 static void on_found(void *arg, int code, const char *text, const char *group)
 {
-    struct pending *o = pending_attempt_resume(arg);
+    struct pending_item *o = pending_attempt_resume(arg);
 
     if (o != NULL && code != 0) {
         pending_attempt_fail(o, code, text);
@@ -172,7 +173,7 @@ static void on_found(void *arg, int code, const char *text, const char *group)
     }
 }
 
-static void begin_attempt(struct pending *o)
+static void begin_attempt(struct pending_item *o)
 {
     pending_store_move(o, PENDING_STARTING);
     o->attempt = mem_calloc(1, sizeof *o->attempt);
@@ -185,7 +186,7 @@ static void begin_attempt(struct pending *o)
     timer_start(o->all->soon, 0);
 }
 
-void pending_run_begin(struct pending *o)
+void pending_run_begin(struct pending_item *o)
 {
     begin_attempt(o);
     if (o->all->core->session == NULL) {
@@ -199,7 +200,7 @@ void pending_run_begin(struct pending *o)
     }
 }
 
-void pending_run_known(struct pending *o, const struct listing *l,
+void pending_run_known(struct pending_item *o, const struct listing *l,
                        const char *publisher, struct manifest *m)
 {
     begin_attempt(o);
@@ -210,7 +211,7 @@ void pending_run_known(struct pending *o, const struct listing *l,
 
 /* ---- A withdrawal, which a new version may follow ------------------------ */
 
-static void await_successor(struct pending *o)
+static void await_successor(struct pending_item *o)
 {
     const struct catalog *k = filelist_loaded(o->all->core->files, o->group);
     const struct catalog_file *f = k != NULL ? catalog_named(k, o->name) : NULL;
@@ -231,7 +232,7 @@ static void await_successor(struct pending *o)
     }
 }
 
-bool pending_run_withdrawn(struct pending *o)
+bool pending_run_withdrawn(struct pending_item *o)
 {
     if (o->is_pinned || o->is_followed || o->by == NULL ||
         o->cause == PENDING_FAILED) {
@@ -243,7 +244,7 @@ bool pending_run_withdrawn(struct pending *o)
     return true;
 }
 
-static bool take_withdrawal(struct pending *o, const struct index_row *row)
+static bool take_withdrawal(struct pending_item *o, const struct index_row *row)
 {
     if (row->wish == INDEX_THIS_VERSION || transfer_is_going(row->transfer)) {
         return false;
@@ -254,7 +255,7 @@ static bool take_withdrawal(struct pending *o, const struct index_row *row)
 /* ---- With the transfer -------------------------------------------------- */
 
 /* The row of a transfer that could not be opened is gone by now. */
-static void after_failure(struct pending *o)
+static void after_failure(struct pending_item *o)
 {
     const struct err *e = &o->attempt->err;
 
@@ -269,7 +270,7 @@ static void after_failure(struct pending *o)
 }
 
 /* The copy may lie anywhere, and a script sees no notices. */
-static void say_where(const struct pending *o)
+static void say_where(const struct pending_item *o)
 {
     char *name = spelling_shown(o->name);
     char *where = mem_printf(_("%s is up to date: %s/%s"), name,
@@ -280,7 +281,7 @@ static void say_where(const struct pending *o)
     free(name);
 }
 
-static void grow_window(const struct pending *o)
+static void grow_window(const struct pending_item *o)
 {
     if (o->author != NULL && o->size <= TRANSFER_QUEUE_SMALL &&
         !o->attempt->is_late) {
@@ -288,7 +289,7 @@ static void grow_window(const struct pending *o)
     }
 }
 
-bool pending_run_take_end(struct pending *o, const struct index_row *row,
+bool pending_run_take_end(struct pending_item *o, const struct index_row *row,
                           int code, const char *why)
 {
     const bool has_command = o->request != 0;
@@ -336,7 +337,7 @@ bool pending_run_take_end(struct pending *o, const struct index_row *row,
     return true;
 }
 
-void pending_run_continue(struct pending *o)
+void pending_run_continue(struct pending_item *o)
 {
     if (o->attempt == NULL || o->attempt->is_busy) {
         return;

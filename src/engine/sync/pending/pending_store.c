@@ -64,10 +64,10 @@ static char *copy_unless_empty(const char *text)
 
 /* ---- In memory ---------------------------------------------------------- */
 
-static struct pending *allocate(struct pending_set *all, const char *name,
-                                const char *directory)
+static struct pending_item *allocate(struct pending_set *all, const char *name,
+                                     const char *directory)
 {
-    struct pending *o = mem_calloc(1, sizeof *o);
+    struct pending_item *o = mem_calloc(1, sizeof *o);
 
     o->all = all;
     o->name = mem_strdup(name);
@@ -77,10 +77,11 @@ static struct pending *allocate(struct pending_set *all, const char *name,
     return o;
 }
 
-struct pending *pending_store_new(struct pending_set *all, const char *group,
-                                  const char *words, const char *directory)
+struct pending_item *pending_store_new(struct pending_set *all,
+                                       const char *group, const char *words,
+                                       const char *directory)
 {
-    struct pending *o = allocate(all, words, directory);
+    struct pending_item *o = allocate(all, words, directory);
     char *key = mem_printf("%s/%s", or_empty(group), words);
 
     o->group = mem_strdup(group);
@@ -100,7 +101,7 @@ void pending_store_free_attempt(struct pending_attempt *a)
     free(a);
 }
 
-static void end_attempt(struct pending *o)
+static void end_attempt(struct pending_item *o)
 {
     if (o->attempt != NULL && o->attempt->is_busy) {
         o->attempt->order = NULL;
@@ -110,7 +111,7 @@ static void end_attempt(struct pending *o)
     o->attempt = NULL;
 }
 
-static struct pending_author *author_of(const struct pending *o)
+static struct pending_author *author_of(const struct pending_item *o)
 {
     struct pending_author *a = map_get_text(o->all->authors, or_empty(o->by));
 
@@ -124,7 +125,7 @@ static struct pending_author *author_of(const struct pending *o)
     return a;
 }
 
-static void leave_list(struct pending *o)
+static void leave_list(struct pending_item *o)
 {
     TAILQ_REMOVE(&o->all->lists[o->list], o, link);
     if (o->list < PENDING_STARTING) {
@@ -132,7 +133,7 @@ static void leave_list(struct pending *o)
     }
 }
 
-void pending_store_move(struct pending *o, enum pending_list list)
+void pending_store_move(struct pending_item *o, enum pending_list list)
 {
     leave_list(o);
     o->list = list;
@@ -146,7 +147,7 @@ void pending_store_move(struct pending *o, enum pending_list list)
     }
 }
 
-void pending_store_make_ready(struct pending *o)
+void pending_store_make_ready(struct pending_item *o)
 {
     const struct index_row *row = pending_store_row(o);
 
@@ -159,7 +160,7 @@ void pending_store_make_ready(struct pending *o)
     mem_set_string(&o->detail, NULL);
 }
 
-void pending_store_free(struct pending *o)
+void pending_store_free(struct pending_item *o)
 {
     leave_list(o);
     pending_target_unref(o->target);
@@ -177,7 +178,7 @@ void pending_store_free(struct pending *o)
 
 /* ---- Rows --------------------------------------------------------------- */
 
-struct index_row *pending_store_row(const struct pending *o)
+struct index_row *pending_store_row(const struct pending_item *o)
 {
     struct index_row *row = NULL;
 
@@ -187,9 +188,9 @@ struct index_row *pending_store_row(const struct pending *o)
     return row;
 }
 
-struct pending *pending_store_next(const struct pending_set *all,
-                                   const uint8_t hash[INDEX_HASH],
-                                   const struct pending *after)
+struct pending_item *pending_store_next(const struct pending_set *all,
+                                        const uint8_t hash[INDEX_HASH],
+                                        const struct pending_item *after)
 {
     const struct index_row *row =
         after != NULL ? pending_store_row(after) : NULL;
@@ -200,14 +201,14 @@ struct pending *pending_store_next(const struct pending_set *all,
     return row != NULL ? row->order : NULL;
 }
 
-bool pending_store_is_paused(const struct pending *o)
+bool pending_store_is_paused(const struct pending_item *o)
 {
     const struct index_row *row = pending_store_row(o);
 
     return row != NULL && row->is_paused;
 }
 
-void pending_store_hide(struct pending *o)
+void pending_store_hide(struct pending_item *o)
 {
     struct index_row *row = pending_store_row(o);
 
@@ -218,7 +219,7 @@ void pending_store_hide(struct pending *o)
 
 /* Until the main copy has begun, or while that is away, any place that is named
  * is the main copy's. */
-static enum index_role role_of(const struct pending *o,
+static enum index_role role_of(const struct pending_item *o,
                                const struct index_row *own)
 {
     const struct index_row *row;
@@ -235,7 +236,7 @@ static enum index_role role_of(const struct pending *o,
                : INDEX_MAIN;
 }
 
-static struct index_row row_of(const struct pending *o)
+static struct index_row row_of(const struct pending_item *o)
 {
     struct index_row row = {
         .group = or_empty(o->group),
@@ -267,7 +268,7 @@ static struct index_row row_of(const struct pending *o)
     return row;
 }
 
-static void show(struct pending *o, struct index_row *row)
+static void show(struct pending_item *o, struct index_row *row)
 {
     const struct group *g =
         o->by != NULL ? group_find(o->all->core, o->group) : NULL;
@@ -283,7 +284,7 @@ static void show(struct pending *o, struct index_row *row)
     o->row = row->key;
 }
 
-static void store(const struct pending *o, const struct index_row *row)
+static void store(const struct pending_item *o, const struct index_row *row)
 {
     unsigned flags = (o->is_usual ? STORED_USUAL : 0) |
                      (o->adopts ? STORED_ADOPTS : 0) |
@@ -311,8 +312,8 @@ static void store(const struct pending *o, const struct index_row *row)
 }
 
 /* The other download that has a row for the copy `key`, or NULL. */
-static struct pending *find_at(const struct pending *o,
-                               const struct index_key *key)
+static struct pending_item *find_at(const struct pending_item *o,
+                                    const struct index_key *key)
 {
     const struct index_row *row = NULL;
 
@@ -324,7 +325,7 @@ static struct pending *find_at(const struct pending *o,
     return row != NULL ? row->order : NULL;
 }
 
-static void unstore(struct pending *o)
+static void unstore(struct pending_item *o)
 {
     if (o->is_stored && find_at(o, &o->row) == NULL) {
         profiledb_delete(db_of(o->all), PROFILEDB_ORDERS, o->row.copy,
@@ -335,7 +336,7 @@ static void unstore(struct pending *o)
     o->is_stored = false;
 }
 
-static void tell_follower(struct pending *o, int code, const char *why)
+static void tell_follower(struct pending_item *o, int code, const char *why)
 {
     if (o->is_followed && o->all->follower != NULL) {
         o->all->follower->on_end(o->all->follower_arg, o->hash, code, why);
@@ -343,17 +344,17 @@ static void tell_follower(struct pending *o, int code, const char *why)
     o->is_followed = false;
 }
 
-void pending_store_drop(struct pending *o)
+void pending_store_drop(struct pending_item *o)
 {
     tell_follower(o, P2P_ECANCELED, NULL);
     unstore(o);
     pending_store_free(o);
 }
 
-struct pending *pending_store_twin(const struct pending *o)
+struct pending_item *pending_store_twin(const struct pending_item *o)
 {
     const struct index_row row = row_of(o);
-    struct pending *twin = NULL;
+    struct pending_item *twin = NULL;
 
     do {
         twin = pending_store_next(o->all, o->hash, twin);
@@ -363,9 +364,9 @@ struct pending *pending_store_twin(const struct pending *o)
     return twin != NULL ? twin : find_at(o, &row.key);
 }
 
-void pending_store_inherit_place(struct pending *o)
+void pending_store_inherit_place(struct pending_item *o)
 {
-    const struct pending *twin = pending_store_twin(o);
+    const struct pending_item *twin = pending_store_twin(o);
 
     if (twin != NULL && twin->cause != PENDING_FAILED && o->is_usual &&
         !twin->is_followed) {
@@ -381,7 +382,7 @@ void pending_store_inherit_place(struct pending *o)
 }
 
 /* As with a download under way, choices add up. */
-static void inherit(struct pending *o, const struct pending *twin)
+static void inherit(struct pending_item *o, const struct pending_item *twin)
 {
     char *only = o->only != NULL && twin->only != NULL
                      ? mem_printf("%s\n%s", twin->only, o->only)
@@ -394,7 +395,8 @@ static void inherit(struct pending *o, const struct pending *twin)
     pending_store_inherit_place(o);
 }
 
-static void tell_replaced(const struct pending *o, const struct pending *twin)
+static void tell_replaced(const struct pending_item *o,
+                          const struct pending_item *twin)
 {
     const struct index_row now = row_of(o), before = row_of(twin);
 
@@ -407,9 +409,9 @@ static void tell_replaced(const struct pending *o, const struct pending *twin)
     }
 }
 
-static void replace_twin(struct pending *o)
+static void replace_twin(struct pending_item *o)
 {
-    struct pending *twin = pending_store_twin(o);
+    struct pending_item *twin = pending_store_twin(o);
 
     if (twin == NULL) {
         return;
@@ -440,7 +442,7 @@ static void replace_twin(struct pending *o)
     }
 }
 
-static void keep(struct pending *o, struct index_row *row)
+static void keep(struct pending_item *o, struct index_row *row)
 {
     if (!index_key_equal(&row->key, &o->row)) {
         unstore(o);
@@ -451,7 +453,7 @@ static void keep(struct pending *o, struct index_row *row)
     show(o, row);
 }
 
-bool pending_store_keep(struct pending *o, struct err *e)
+bool pending_store_keep(struct pending_item *o, struct err *e)
 {
     struct index *x = o->all->core->index;
     const struct index_row *there = index_wanted(x, o->hash);
@@ -468,7 +470,7 @@ bool pending_store_keep(struct pending *o, struct err *e)
     return true;
 }
 
-void pending_store_set_paused(struct pending *o, bool is_paused)
+void pending_store_set_paused(struct pending_item *o, bool is_paused)
 {
     struct index_row row = row_of(o);
 
@@ -482,7 +484,7 @@ void pending_store_set_paused(struct pending *o, bool is_paused)
     keep(o, &row);
 }
 
-bool pending_store_hold(struct pending *o, enum pending_cause cause,
+bool pending_store_hold(struct pending_item *o, enum pending_cause cause,
                         const char *detail)
 {
     const struct index_row *row = pending_store_row(o);
@@ -498,7 +500,7 @@ bool pending_store_hold(struct pending *o, enum pending_cause cause,
     return true;
 }
 
-void pending_store_bind(struct pending *o, const struct listing *l)
+void pending_store_bind(struct pending_item *o, const struct listing *l)
 {
     uint8_t hash[INDEX_HASH];
     bool was_stored = o->is_stored;
@@ -531,7 +533,7 @@ static void restore(struct pending_set *all, struct stored_pending *s)
 {
     struct index_row *row = &s->row;
     char *directory = mem_strdup(row->directory);
-    struct pending *o;
+    struct pending_item *o;
 
     (void)place_resolve_parents(&directory); /* as oldpaths.h does */
     o = allocate(all, s->words != NULL ? s->words : row->name, directory);
@@ -606,14 +608,14 @@ static void on_stored(void *arg, const struct profiledb_row *r)
 
 static int compare_ranks(const void *left, const void *right)
 {
-    uint32_t a = (*(struct pending *const *)left)->rank;
-    uint32_t b = (*(struct pending *const *)right)->rank;
+    uint32_t a = (*(struct pending_item *const *)left)->rank;
+    uint32_t b = (*(struct pending_item *const *)right)->rank;
 
     return (a > b) - (a < b);
 }
 
 /* Up to release 0.3 the key was the hash. */
-static void enter_list(struct pending *o)
+static void enter_list(struct pending_item *o)
 {
     struct index_row row = row_of(o);
 
@@ -632,18 +634,18 @@ static void enter_list(struct pending *o)
 
 void pending_store_load(struct pending_set *all)
 {
-    struct pending **sorted, *o;
+    struct pending_item **sorted, *o;
     size_t count = 0;
 
     (void)profiledb_each(db_of(all), PROFILEDB_ORDERS, "", 0, on_stored, all);
-    sorted = mem_calloc(all->stored + 1, sizeof(struct pending *));
+    sorted = mem_calloc(all->stored + 1, sizeof(struct pending_item *));
     TAILQ_FOREACH(o, &all->lists[PENDING_STARTING], link)
     {
         if (o->is_stored) {
             sorted[count++] = o;
         }
     }
-    qsort(sorted, count, sizeof(struct pending *), compare_ranks);
+    qsort(sorted, count, sizeof(struct pending_item *), compare_ranks);
     for (size_t i = 0; i < count; i++) {
         enter_list(sorted[i]);
     }
@@ -652,7 +654,7 @@ void pending_store_load(struct pending_set *all)
 
 /* ---- As people see it --------------------------------------------------- */
 
-void pending_store_tally(struct pending *o, int code, const char *why)
+void pending_store_tally(struct pending_item *o, int code, const char *why)
 {
     struct pending_tally *y = code == 0 ? &o->all->done : &o->all->failed;
 
@@ -702,7 +704,7 @@ static const struct {
     [PENDING_FAILED] = {TRANSFER_FAILED, "failed", NULL},
 };
 
-char *pending_store_awaits(const struct pending *o, const char *why)
+char *pending_store_awaits(const struct pending_item *o, const char *why)
 {
     const struct session *s = o->all->core->session;
     struct route r = route_of(o->all->core, o->group);
@@ -724,7 +726,7 @@ char *pending_store_awaits(const struct pending *o, const char *why)
     return text;
 }
 
-enum transfer_state pending_store_fill(const struct pending *o,
+enum transfer_state pending_store_fill(const struct pending_item *o,
                                        struct row_transfer *row)
 {
     if (pending_store_is_paused(o)) {

@@ -52,7 +52,7 @@ struct pending_look {
 
 /* What only a starting or running download needs. */
 struct pending_attempt {
-    struct pending *order; /* NULL: given up; its callback frees it */
+    struct pending_item *order; /* NULL: given up; its callback frees it */
     int64_t begun_ms;
     int64_t requested_ms; /* when it was first seen to wait for blocks, or 0 */
     enum { PENDING_HAS_WISH, PENDING_HAS_TRANSFER, PENDING_HAS_WITHDRAWAL } has;
@@ -78,10 +78,10 @@ struct pending_attempt {
     struct err err; /* of the file list; later the transfer's answer */
 };
 
-struct pending {
-    TAILQ_ENTRY(pending) link;
-    TAILQ_ENTRY(pending) author_link; /* while it is ready */
-    struct pending_author *author;    /* NULL until it has been ready */
+struct pending_item {
+    TAILQ_ENTRY(pending_item) link;
+    TAILQ_ENTRY(pending_item) author_link; /* while it is ready */
+    struct pending_author *author;         /* NULL until it has been ready */
     struct pending_set *all;
     enum pending_list list;
     /* Until the name is resolved: a digest of group and words, after zeros. */
@@ -115,7 +115,7 @@ struct pending {
     bool is_stored;    /* in profile.db, unless it is followed */
 };
 
-TAILQ_HEAD(pending_queue, pending);
+TAILQ_HEAD(pending_queue, pending_item);
 
 /* The downloads for one member's items. Each author has a window, so that a
  * slow one holds back no other. */
@@ -150,53 +150,54 @@ struct pending_set {
 struct pending_set *pending_store_of(const struct core *c);
 
 /* In PENDING_STARTING, and not stored. */
-struct pending *pending_store_new(struct pending_set *all, const char *group,
-                                  const char *words, const char *directory);
-void pending_store_move(struct pending *o, enum pending_list list);
-void pending_store_make_ready(struct pending *o);
+struct pending_item *pending_store_new(struct pending_set *all,
+                                       const char *group, const char *words,
+                                       const char *directory);
+void pending_store_move(struct pending_item *o, enum pending_list list);
+void pending_store_make_ready(struct pending_item *o);
 
 /* Give it a version; a stored download changes its row. */
-void pending_store_bind(struct pending *o, const struct listing *l);
+void pending_store_bind(struct pending_item *o, const struct listing *l);
 
 /* The download that has a row for the same copy, or NULL. */
-struct pending *pending_store_twin(const struct pending *o);
+struct pending_item *pending_store_twin(const struct pending_item *o);
 
 /* Without a place of its own it takes its twin's. */
-void pending_store_inherit_place(struct pending *o);
+void pending_store_inherit_place(struct pending_item *o);
 
 /* Store it and show its row, in place of its twin. False when the item is on
  * this computer, or the index is full (`e`, NULL allowed, says so then). */
-bool pending_store_keep(struct pending *o, struct err *e);
+bool pending_store_keep(struct pending_item *o, struct err *e);
 
 /* To PENDING_HELD or PENDING_ASIDE, and pending_store_keep(). */
-bool pending_store_hold(struct pending *o, enum pending_cause cause,
+bool pending_store_hold(struct pending_item *o, enum pending_cause cause,
                         const char *detail);
 
-bool pending_store_is_paused(const struct pending *o);
-void pending_store_set_paused(struct pending *o, bool is_paused);
+bool pending_store_is_paused(const struct pending_item *o);
+void pending_store_set_paused(struct pending_item *o, bool is_paused);
 
 /* The next download for this version that has a row; begin with NULL. */
-struct pending *pending_store_next(const struct pending_set *all,
-                                   const uint8_t hash[INDEX_HASH],
-                                   const struct pending *after);
+struct pending_item *pending_store_next(const struct pending_set *all,
+                                        const uint8_t hash[INDEX_HASH],
+                                        const struct pending_item *after);
 
 /* Its row, until that has a record; or NULL. */
-struct index_row *pending_store_row(const struct pending *o);
-void pending_store_hide(struct pending *o);
+struct index_row *pending_store_row(const struct pending_item *o);
+void pending_store_hide(struct pending_item *o);
 
 /* End it for good; or only in memory. */
-void pending_store_drop(struct pending *o);
-void pending_store_free(struct pending *o);
+void pending_store_drop(struct pending_item *o);
+void pending_store_free(struct pending_item *o);
 void pending_store_free_attempt(struct pending_attempt *a);
 
 /* Count it for the next notice, or tell its follower; `code` is 0 when the file
  * is here. */
-void pending_store_tally(struct pending *o, int code, const char *why);
+void pending_store_tally(struct pending_item *o, int code, const char *why);
 
 void pending_store_load(struct pending_set *all);
 /* `why` a download waits for the tracker, and what comes next; to be freed. */
-char *pending_store_awaits(const struct pending *o, const char *why);
-enum transfer_state pending_store_fill(const struct pending *o,
+char *pending_store_awaits(const struct pending_item *o, const char *why);
+enum transfer_state pending_store_fill(const struct pending_item *o,
                                        struct row_transfer *row);
 
 #endif /* P2P_ENGINE_PENDING_STORE_H */

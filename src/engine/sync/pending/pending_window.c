@@ -47,7 +47,7 @@ static void count_stalled(struct pending_set *all, const char *by)
 
 /* Only a transfer judges room (swarm/room.c); larger downloads wait behind it.
  */
-static void note_no_room(const struct pending *o)
+static void note_no_room(const struct pending_item *o)
 {
     if (o->target->too_large == 0 || o->size < o->target->too_large) {
         o->target->too_large = o->size;
@@ -71,7 +71,7 @@ static void note_requests(struct pending_attempt *a, const struct transfer *t,
 static void look_at_running(struct pending_set *all, int64_t now)
 {
     struct pending_target *target;
-    struct pending *o;
+    struct pending_item *o;
     size_t cursor = 0;
 
     while ((target = map_next(all->targets.by_directory, &cursor, NULL,
@@ -105,7 +105,7 @@ static void look_at_running(struct pending_set *all, int64_t now)
     }
 }
 
-static bool has_source(const struct pending *o, const char *hex)
+static bool has_source(const struct pending_item *o, const char *hex)
 {
     struct core *c = o->all->core;
 
@@ -121,7 +121,8 @@ static bool has_source(const struct pending *o, const char *hex)
                      filelist_has_neighbours(c->files, o->group);
 }
 
-static enum pending_cause holder_cause(const struct pending *o, const char *hex)
+static enum pending_cause holder_cause(const struct pending_item *o,
+                                       const char *hex)
 {
     const size_t *stalled =
         o->by != NULL ? map_get_text(o->all->stalled, o->by) : NULL;
@@ -141,7 +142,7 @@ static enum pending_cause holder_cause(const struct pending *o, const char *hex)
 }
 
 /* As far as it is known without asking anybody. */
-static enum pending_cause cause_of(struct pending *o)
+static enum pending_cause cause_of(struct pending_item *o)
 {
     char hex[2 * INDEX_HASH + 1];
     enum pending_cause cause;
@@ -161,7 +162,7 @@ static enum pending_cause cause_of(struct pending *o)
 }
 
 /* Ask what may end the cause, once for each group. */
-static void refresh(const struct pending *o, struct map *asked)
+static void refresh(const struct pending_item *o, struct map *asked)
 {
     struct core *c = o->all->core;
 
@@ -182,7 +183,7 @@ static void refresh(const struct pending *o, struct map *asked)
 void pending_window_on_retry(void *orders)
 {
     struct pending_set *all = orders;
-    struct pending *o, *next = TAILQ_FIRST(&all->lists[PENDING_HELD]);
+    struct pending_item *o, *next = TAILQ_FIRST(&all->lists[PENDING_HELD]);
     struct map *asked;
 
     if (all->core->is_stopping) {
@@ -210,12 +211,12 @@ void pending_window_on_retry(void *orders)
 
 /* ---- The window --------------------------------------------------------- */
 
-static enum pending_list window_of(const struct pending *o)
+static enum pending_list window_of(const struct pending_item *o)
 {
     return o->size > TRANSFER_QUEUE_SMALL ? PENDING_LARGE : PENDING_SMALL;
 }
 
-static void count_for_author(const struct pending *o)
+static void count_for_author(const struct pending_item *o)
 {
     struct itemwindow_use *use = &o->author->use;
 
@@ -233,7 +234,7 @@ static void count_for_author(const struct pending *o)
 static void count_active(struct pending_set *all, size_t out[PENDING_WINDOWS])
 {
     struct pending_author *a;
-    const struct pending *o;
+    const struct pending_item *o;
     size_t cursor = 0;
 
     while ((a = map_next(all->authors, &cursor, NULL, NULL)) != NULL) {
@@ -255,7 +256,7 @@ static void count_active(struct pending_set *all, size_t out[PENDING_WINDOWS])
 }
 
 /* Begin a ready download. False if it is held instead. */
-static bool admit(struct pending *o)
+static bool admit(struct pending_item *o)
 {
     enum pending_cause cause = cause_of(o);
 
@@ -276,10 +277,10 @@ static bool has_quarter_free(uint64_t active, uint64_t size)
 
 /* Each computer takes tiny followed items in another sequence, so that members
  * have something to give each other. A sequence that the user chose stays. */
-static struct pending *next_small(const struct pending_author *a)
+static struct pending_item *next_small(const struct pending_author *a)
 {
-    struct pending *choices[PENDING_WINDOW_SMALL];
-    struct pending *o = TAILQ_FIRST(&a->ready[PENDING_SMALL]);
+    struct pending_item *choices[PENDING_WINDOW_SMALL];
+    struct pending_item *o = TAILQ_FIRST(&a->ready[PENDING_SMALL]);
     uint64_t key[2];
     size_t count = 0;
 
@@ -300,7 +301,7 @@ static struct pending *next_small(const struct pending_author *a)
 /* Begin at most `room` small orders of one author; returns how many. */
 static size_t fill_author(struct pending_author *a, size_t room)
 {
-    struct pending *o;
+    struct pending_item *o;
     size_t begun = 0;
 
     if (a->active[PENDING_SMALL] == 0 &&
@@ -337,7 +338,7 @@ static void fill_large(struct pending_set *all, size_t active, size_t size)
 {
     const bool is_due = has_quarter_free(active, size);
     struct pending_author *a;
-    struct pending *o;
+    struct pending_item *o;
     size_t cursor = 0;
 
     while (is_due && active < size &&
@@ -360,7 +361,7 @@ static void fill_large(struct pending_set *all, size_t active, size_t size)
 static void reconcile_starting(struct pending_set *all)
 {
     struct pending_queue *list = &all->lists[PENDING_STARTING];
-    struct pending *o;
+    struct pending_item *o;
     size_t left = 0;
 
     TAILQ_FOREACH(o, list, link)
@@ -415,7 +416,7 @@ void pending_window_on_soon(void *orders)
  * its twin. */
 static bool keep_slow(struct pending_set *all, int64_t now)
 {
-    struct pending *o;
+    struct pending_item *o;
 
     TAILQ_FOREACH(o, &all->lists[PENDING_STARTING], link)
     {

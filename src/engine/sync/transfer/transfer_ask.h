@@ -6,7 +6,7 @@
 #include <stdint.h>
 
 struct bitfield;
-struct pending;
+struct pending_item;
 struct transfer;
 
 /* What a command waits for. A repair passes through all but the first. */
@@ -25,7 +25,8 @@ enum transfer_scope { SCOPE_NONE, SCOPE_CHANGED, SCOPE_ALL, SCOPE_REPAIR };
 typedef void (*transfer_reply_fn)(struct transfer *t, uint64_t request);
 
 struct transfer_ask {
-    struct pending *order;  /* waits beside the command, or alone; or NULL */
+    struct pending_item
+        *order;             /* waits beside the command, or alone; or NULL */
     struct bitfield *files; /* NULL: whatever is chosen, and changed or not */
 };
 

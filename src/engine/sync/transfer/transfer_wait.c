@@ -179,7 +179,7 @@ uint64_t transfer_waiter_end(struct waiting *w, int code, const char *why)
 {
     struct transfer *t = w->transfer;
     struct core *c = t->core;
-    struct pending *o = w->ask.order;
+    struct pending_item *o = w->ask.order;
     const bool pauses = w->pauses;
     const uint64_t request = transfer_waiter_take(w);
 
