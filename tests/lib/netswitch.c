@@ -6,10 +6,13 @@
  *
  *     add PORT    makes a TAP device, to be moved into a network namespace
  *     set PORT up=KBIT/S down=KBIT/S delay=MS jitter=MS loss=% disorder=%
- *              queue=KIB cable=0|1
+ *              queue=KIB cable=0|1 fifo=0|1
+ *     poll US     serves the ports only at this interval, which saves CPU time
+ *     exact       delivers each frame on time, which costs CPU time
  *
  * "up" is what the host behind the port sends. A packet crosses the sender's
- * cable, then the receiver's; each takes its delay and its loss.
+ * cable, then the receiver's; each takes its delay and its loss. With fifo=1,
+ * jitter and a falling delay reorder nothing; only "disorder" does.
  */
 #include "config.h"
 
@@ -46,12 +49,14 @@ enum {
 struct lane {
     double bytes_per_us; /* 0: no limit */
     int64_t busy_us;     /* until then it sends what it has */
+    int64_t last_due_us; /* of the last frame that kept its order */
 };
 
 struct port {
     char name[IFNAMSIZ];
     int fd;
     bool is_cut;
+    bool is_fifo;
     struct lane up;
     struct lane down;
     double queue; /* bytes; 0: QUEUE_MS of the rate */
@@ -78,6 +83,8 @@ static struct frame **heap;
 static size_t heap_count;
 static size_t heap_room;
 static uint64_t frames_made;
+static int64_t tick_us = TICK_US;
+static int64_t poll_us; /* 0: each frame wakes the switch */
 static uint64_t dice = 88172645463325252ULL;
 
 static struct {
@@ -171,8 +178,13 @@ static bool enter(struct port *p, struct lane *l, struct frame *f,
         sent_us = begin + (int64_t)(f->size / l->bytes_per_us);
         l->busy_us = sent_us;
     }
-    /* Some overtake the others on the way. */
-    f->due_us = sent_us + (roll() < p->disorder ? 0 : p->delay_us + jitter);
+    f->due_us = sent_us + p->delay_us + jitter;
+    if (roll() < p->disorder) {
+        f->due_us = sent_us; /* it overtakes the others */
+    } else if (p->is_fifo) {
+        f->due_us = MAX(f->due_us, l->last_due_us);
+        l->last_due_us = f->due_us;
+    }
     f->number = frames_made++;
     return true;
 }
@@ -236,7 +248,8 @@ static void take_frame(uint32_t from, const uint8_t *data, uint32_t size)
 
     memcpy(places[source].mac, data + 6, 6);
     places[source].port = (int)from;
-    if (!enter(p, &p->up, &own, clock_now_us())) {
+    /* Polling costs half an interval on the way in, and half on the way out. */
+    if (!enter(p, &p->up, &own, clock_now_us() - poll_us)) {
         return;
     }
     if ((data[0] & 1) == 0 && places[target].port >= 0 &&
@@ -285,6 +298,8 @@ static bool set_value(struct port *p, const char *key, double value)
         p->queue = value * 1024;
     } else if (strcmp(key, "cable") == 0) {
         p->is_cut = value == 0;
+    } else if (strcmp(key, "fifo") == 0) {
+        p->is_fifo = value != 0;
     } else {
         return false;
     }
@@ -362,6 +377,12 @@ static void obey(int epoll, char *line)
         add_port(epoll, name);
     } else if (strcmp(verb, "set") == 0 && p != NULL) {
         set_port(p, rest);
+    } else if (strcmp(verb, "exact") == 0) {
+        tick_us = 1;
+        puts("ok");
+    } else if (strcmp(verb, "poll") == 0 && name != NULL) {
+        poll_us = strtol(name, NULL, 10);
+        puts("ok");
     } else {
         puts("error: no such order or port");
     }
@@ -373,7 +394,7 @@ static void obey(int epoll, char *line)
 static void set_timer(int timer)
 {
     static int64_t last;
-    int64_t due = heap_count > 0 ? roundup(heap[0]->due_us, TICK_US) : 0;
+    int64_t due = heap_count > 0 ? roundup(heap[0]->due_us, tick_us) : 0;
     struct itimerspec when = {0};
 
     if (due != last) {
@@ -390,7 +411,7 @@ static void run(int epoll, int timer)
     char line[LINE];
 
     for (;;) {
-        int n = epoll_wait(epoll, events, 64, -1);
+        int n = epoll_wait(epoll, events, 64, poll_us > 0 ? 0 : -1);
 
         for (int i = 0; i < n; i++) {
             uint64_t ticks;
@@ -407,7 +428,11 @@ static void run(int epoll, int timer)
             }
         }
         deliver_due();
-        set_timer(timer);
+        if (poll_us > 0) {
+            (void)usleep((useconds_t)(poll_us - clock_now_us() % poll_us));
+        } else {
+            set_timer(timer);
+        }
     }
 }
 

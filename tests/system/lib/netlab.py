@@ -12,7 +12,7 @@ Addresses are 11.78.0.0/24 and 2001:db8::/64 on the internet, 192.168.N.0/24 and
 2001:db8:N::/64 behind router N: they exist only in here. Needs root, "ip", "nft"
 and /dev/net/tun; without them the test is skipped. tests/lib/netswitch.c says
 what a cable can be told (`up`, `down`, `delay`, `jitter`, `loss`, `disorder`,
-`queue`, `cable`).
+`queue`, `cable`, `fifo`).
 """
 import ctypes
 import os
