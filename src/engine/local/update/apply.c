@@ -630,8 +630,8 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
         }
         state =
             planfile_examine(&p->home, h->f.path, &h->f, STAMP_ASSUMED, &now);
-        s.file = h->to == NULL && is_file(&h->f) && state == PLANFILE_FITS &&
-                 !apply_is_revert(p);
+        s.is_reported = h->to == NULL && is_file(&h->f) &&
+                        state == PLANFILE_FITS && !apply_is_revert(p);
         if (h->to != NULL && h->to->moves_early) {
             planfile_pack(&p->early, &s); /* for its directories */
         } else if ((h->to != NULL && h->to->old != NULL &&
@@ -643,7 +643,7 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
             if (state == PLANFILE_OTHER ||
                 (h->to == NULL &&
                  open_writers_is_active(p->home.fd, h->f.path))) {
-                s.file = 0;
+                s.is_reported = false;
                 p->stay++;
                 provenance_note_edit(p->t->db, p->t->old, h->f.path);
             }
@@ -770,7 +770,7 @@ static int take_results(struct planner *p)
         if (s.new.path != NULL && buf_length(&p->done) - u.left > earlier) {
             put_in_place(p, s.file, &s.new.stamp);
         }
-        p->out->removed += s.action == PLAN_REMOVE && s.file != 0;
+        p->out->removed += s.is_reported;
         planfile_pack(&p->steps, &s);
     }
     if (first != NULL) {

@@ -126,7 +126,8 @@ void planfile_pack(struct buf *out, const struct plan_step *s)
     pack_file(out, &s->old);
     pack_file(out, &s->new);
     pack_text(out, s->from);
-    pack_number(out, s->file);
+    /* The stored format has one slot for both, as a removal has no file. */
+    pack_number(out, s->action == PLAN_REMOVE ? s->is_reported : s->file);
     pack_number(out, s->stays);
     pack_number(out, s->sets_date);
     pack_number(out, s->sets_mode);
@@ -140,6 +141,7 @@ bool planfile_unpack(struct unpack *u, struct plan_step *s)
     unpack_file(u, &s->new);
     s->from = unpack_text(u);
     s->file = (uint32_t)unpack_number(u);
+    s->is_reported = s->action == PLAN_REMOVE && s->file != 0;
     s->stays = (uint32_t)unpack_number(u);
     s->sets_date = unpack_number(u) != 0;
     s->sets_mode = unpack_number(u) != 0;

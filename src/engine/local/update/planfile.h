@@ -48,11 +48,11 @@ struct plan_step {
     enum plan_action action;
     struct planfile old, new;
     const char *from; /* absolute if PLAN_PLACE takes it from an older trash */
-    /* Of the new manifest. For PLAN_REMOVE 1 if the user is to be told. */
-    uint32_t file;
-    uint32_t stays; /* bytes of old.path: directories that are still needed */
+    uint32_t file;    /* of the new manifest */
+    uint32_t stays;   /* bytes of old.path: directories that are still needed */
     bool sets_date, sets_mode;
     bool replaces_any; /* also a file that is not `old` any more */
+    bool is_reported;  /* PLAN_REMOVE: the user is told of this removal */
 };
 
 void planfile_pack(struct buf *out, const struct plan_step *s);
