@@ -26,6 +26,7 @@
 #include "engine/peers/trunk/dialer.h"
 #include "engine/sync/share/upkeep.h"
 #include "trust/roster.h"
+#include "util/commalist.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -84,25 +85,21 @@ static void warn_of_away_items(struct core *c, uint64_t request)
 static char *name_groups(struct core *c)
 {
     const struct card *own = profile_card(c->profile);
-    char *names = mem_strdup(_("none"));
+    char *names = NULL;
     size_t cursor = 0, count = 0;
     const struct group *g;
 
     while (own != NULL && count <= ACCOUNT_GROUPS_NAMED &&
            (g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         if (group_me(g) != NULL && group_me(g)->card.number >= own->number) {
-            char *title = groupowner_title(c, g), *before = names;
+            char *title = groupowner_title(c, g);
 
-            names =
-                ++count == 1
-                    ? mem_strdup(title)
-                    : mem_printf("%s, %s", before,
-                                 count > ACCOUNT_GROUPS_NAMED ? "..." : title);
-            free(before);
+            commalist_add(&names,
+                          ++count > ACCOUNT_GROUPS_NAMED ? "..." : title);
             free(title);
         }
     }
-    return names;
+    return names != NULL ? names : mem_strdup(_("none"));
 }
 
 /* Trackers do not know of each other, so this computer may have missed one.

@@ -13,6 +13,7 @@
 
 #include "engine/local/disk/beneath.h"
 #include "msgq/status.h"
+#include "util/commalist.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -291,12 +292,9 @@ int ignore_files_check(const struct ignore_files *n, struct err *e)
 void ignore_files_note_published(struct ignore_files *n, const char *path)
 {
     if (n->count++ < NAMED_MAX) {
-        char *before = n->names,
-             *name = name_escape_printable(path, strlen(path));
+        char *name = name_escape_printable(path, strlen(path));
 
-        n->names = before != NULL ? mem_printf("%s, %s", before, name)
-                                  : mem_strdup(name);
-        free(before);
+        commalist_add(&n->names, name);
         free(name);
     }
 }

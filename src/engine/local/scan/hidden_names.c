@@ -8,6 +8,7 @@
 
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/tree.h"
+#include "util/commalist.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -29,18 +30,17 @@ static bool is_secret(const char *name)
 
 static void add_name(struct hidden_list *l, const char *start, size_t length)
 {
-    char *name = name_escape_printable(start, length), *before = l->text;
+    char *name = name_escape_printable(start, length);
     const bool is_first = is_secret(name);
 
     if ((is_first || l->room > 0) && map_put_text(l->seen, name, l) == NULL) {
         l->room -= !is_first;
-        if (before == NULL) {
-            l->text = mem_strdup(name);
+        if (is_first && l->text != NULL) {
+            commalist_add(&name, l->text);
+            mem_set_string(&l->text, name);
         } else {
-            l->text = is_first ? mem_printf("%s, %s", name, before)
-                               : mem_printf("%s, %s", before, name);
+            commalist_add(&l->text, name);
         }
-        free(before);
     }
     free(name);
 }

@@ -9,6 +9,7 @@
 #include "engine/core/state/core.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/sync/pending/pending_attempt.h"
+#include "util/commalist.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -76,11 +77,7 @@ static char *list_names(const struct manifest *m)
         note_path(&h, m->extras[i].path, m->extras[i].target != NULL);
     }
     for (size_t i = 0; i < h.count; i++) {
-        char *before = list;
-
-        list = mem_printf("%s%s%s", i > 0 ? before : "", i > 0 ? ", " : "",
-                          i < NAMES_SHOWN ? h.paths[i] : "...");
-        free(before);
+        commalist_add(&list, i < NAMES_SHOWN ? h.paths[i] : "...");
         free(h.paths[i]);
     }
     return list;
