@@ -201,7 +201,6 @@ static void browser_marks_in_order(void **state)
     assert_string_equal(marks[0]->path,
                         "/home/alice/Public/release-1.0.tar.zst");
     assert_string_equal(marks[1]->path, "/home/alice/Public/holiday.mkv");
-    assert_int_equal(b->mark_bytes, marks[0]->size + marks[1]->size);
     free(marks);
     browser_key(b, KEY_ARROW_LEFT); /* marks stay in other directories */
     press("G ");
@@ -209,7 +208,7 @@ static void browser_marks_in_order(void **state)
     press("g ");
     assert_int_equal(map_count(b->marks), 3); /* never ".." */
     press("u");
-    assert_int_equal(b->mark_bytes, 0);
+    assert_int_equal(map_count(b->marks), 0);
     press("**");
     assert_int_equal(map_count(b->marks), 0);
     press("*");

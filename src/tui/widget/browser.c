@@ -321,16 +321,7 @@ static void mark(struct browser *b, char *path, const struct browser_entry *e)
     m->size = e->size;
     m->is_directory = e->is_directory;
     m->order = b->next_order++;
-    b->mark_bytes += m->size;
     map_put_text(b->marks, path, m);
-}
-
-static void unmark(struct browser *b, const char *path)
-{
-    struct browser_mark *m = map_remove_text(b->marks, path);
-
-    b->mark_bytes -= m->size;
-    free_mark(m);
 }
 
 static bool may_be_marked(const struct browser *b,
@@ -349,7 +340,7 @@ static void toggle_mark(struct browser *b)
     }
     path = browser_entry_path(b);
     if (browser_is_marked(b, path)) {
-        unmark(b, path);
+        free_mark(map_remove_text(b->marks, path));
         free(path);
     } else {
         mark(b, path, e);
@@ -360,7 +351,6 @@ static void unmark_all(struct browser *b)
 {
     map_free(b->marks, free_mark);
     b->marks = map_new();
-    b->mark_bytes = 0;
 }
 
 /* All that is shown here. */

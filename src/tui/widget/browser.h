@@ -75,7 +75,7 @@ struct browser {
     bool hidden;       /* names that begin with a dot are shown */
     char *problem;     /* owned; why the directory cannot be read, or NULL */
     struct map *marks; /* path -> struct browser_mark */
-    uint64_t mark_bytes, next_order;
+    uint64_t next_order;
     bool finding, found;
     bool just_marked; /* by the last key, which also moved the cursor */
     struct edit find;
