@@ -4,15 +4,15 @@
 admin can use the five words, which open his escrow."""
 import re
 
-from clientlib import Lab, run, wait_for
+from clientlib import Lab, check, run, wait_for
 from shelllib import Shell
 
 
 def main() -> None:
     with Lab() as old, Lab() as new:
-        def login(name: str, secret: str, status: int) -> None:
-            Shell(new, name + secret.replace(' ', '-')).expect(
-                status, *new.tracker_options(), '-c', 'login %s "%s"' % (name, secret))
+        def login(name: str, secret: str, status: int) -> str:
+            return Shell(new, name + secret.replace(' ', '-')).expect(
+                status, *new.tracker_options(), '-c', 'login %s "%s"' % (name, secret)).stderr
 
         members = {name: old.client(name) for name in ('owner', 'admin', 'member')}
         words = {name: one.do('register %s "password of %s"' % (name, name))['spare']
@@ -27,8 +27,11 @@ def main() -> None:
             wait_for(lambda: 'new account ' + name in new.tracker.log(), name + ' to follow')
         old.tracker.stop()
         login('owner', 'password of owner', 0)
-        login('member', 'password of member', 4)
-        login('member', words['member'], 4)
+        check('Try the five words' in login('member', 'password of member', 4),
+              'the refusal of a password suggests the words, and promises nothing')
+        said = login('member', words['member'], 4)
+        check("run 'passwd'" in said and 'five words' not in said,
+              'the refusal of the words names the remedy')
         members['member'].do('passwd "%s" "a second password"' % words['member'])
         login('member', 'a second password', 0)
         answer = members['member'].do('passwd "a second password" "a third password" --stolen')

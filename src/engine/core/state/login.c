@@ -232,12 +232,17 @@ static bool has_outer_blank(const char *password)
                           strchr(" \t", password[length - 1]) != NULL);
 }
 
-static void refuse_password(struct login *l)
+/* A tracker that a group has moved to knows an ordinary member's key, but can
+ * check neither the password nor the five words. */
+static void refuse_words(struct login *l, const char *cause)
 {
-    proceed(l, P2P_EAUTH,
-            _("Name or password is wrong. The five words on your recovery note "
-              "work here, too; their capitals, spaces and punctuation do not "
-              "matter."));
+    struct err e = {0};
+
+    err_set(&e, P2P_EAUTH,
+            _("%s If your group has moved, first run 'passwd' on a logged-in "
+              "computer."),
+            cause);
+    proceed(l, e.code, e.text);
 }
 
 static void recover(struct login *l);
@@ -265,7 +270,10 @@ static void on_fetched(void *arg, int code, const char *text, json_t *result)
                 _("Name or password is wrong. The password begins or ends "
                   "with a blank, which counts."));
     } else if (code == P2P_EAUTH) {
-        refuse_password(l);
+        proceed(
+            l, code,
+            _("Name or password is wrong. Try the five words on your recovery "
+              "note; their capitals, spaces and punctuation do not matter."));
     } else if (code == P2P_ENOTRACKER && l->found.spare.is_there &&
                is_source_gone(l)) {
         proceed(l, P2P_EAUTH,
@@ -743,7 +751,7 @@ static void on_escrow(void *arg, int code, const char *text, json_t *result)
         l->salts = json_copy(json_object_get(result, "salts"));
     }
     if (code == P2P_ENOENT) {
-        refuse_password(l);
+        refuse_words(l, _("Name or password is wrong."));
     } else if (code == P2P_ENOTSUP) {
         proceed(l, P2P_EAUTH,
                 _("This tracker has no account with that name and password. It "
@@ -761,10 +769,10 @@ static void on_escrow(void *arg, int code, const char *text, json_t *result)
                 _("Name or password is wrong. These are not the five words of "
                   "your newest recovery note."));
     } else {
-        proceed(l, P2P_EAUTH,
-                _("No account here has this name and these words. If your own "
-                  "tracker is still on, log in there. Else a member can help, "
-                  "if p2ptui runs there and 'host' names you."));
+        refuse_words(
+            l, _("No account here has this name and these words. If your own "
+                 "tracker is still on, log in there. Else a member can help, "
+                 "if p2ptui runs there and 'host' names you."));
     }
 }
 
