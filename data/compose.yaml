@@ -15,7 +15,7 @@ services:
     command:
       - --headless
       - --setup # each of these runs until it has succeeded once
-      - --command=join ${INVITATION:?set it to the invitation's line in .env} box
+      - --command=join ${INVITATION:?set it to the invitation in .env} box
       - --command=follow --hidden
       - --command=host start
     healthcheck:

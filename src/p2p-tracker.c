@@ -93,49 +93,48 @@ static int show_help(void)
            PROGRAM, PROGRAM, PROGRAM);
     printf(_("   or: %s COMMAND [OPTION]... [ARGUMENT]...\n"), PROGRAM);
     fputs(
-        _("Keep the accounts, groups and lists of files of p2ptui users.\n"
-          "\n"
+        _("Keep the accounts, groups and file lists of p2ptui users.\n\n"
           "Without arguments it listens on port 16666 of all addresses.\n"
-          "TRACKERS_FILE has a tracker a line; ID is the line of this one,\n"
-          "from 1.\n"
-          "\n"
+          "TRACKERS_FILE lists one tracker per line; ID is this one's line "
+          "number,\n"
+          "counted from 1.\n\n"
           "      --data-dir DIR         state and keys (default: "
           "$STATE_DIRECTORY, else\n"
-          "                               "
-          "$XDG_STATE_HOME/p2p-tracker)\n"
+          "                               $XDG_STATE_HOME/p2p-tracker)\n"
           "      --listen [ADDR:]PORT   where clients connect; port 0 takes a "
           "free one\n"
           "      --http [ADDR:]PORT|off metrics and health (default: "
           "127.0.0.1:16667)\n"
-          "      --relay RATE           carry up to RATE bytes a second (2M) "
+          "      --relay RATE           relay up to RATE bytes/s, such as 2M, "
           "for members\n"
-          "                               whose routers keep them apart "
+          "                               who cannot connect directly "
           "(default: 0)\n"
           "      --config FILE          configuration file\n"
-          "      --sandbox              give up all files of the user outside "
-          "DIR\n"
-          "      --fingerprint          print the pin of this tracker and "
-          "exit\n"
+          "      --sandbox              drop access to the user's files "
+          "outside DIR\n"
+          "      --fingerprint          print the certificate's pin and exit\n"
           "      --help                 show this help and exit\n"
           "      --version              show the version and exit\n"),
         stdout);
-    fputs(_("\nCommands for a tracker of your own:\n  start        run it in "
-            "the background, also after logout, and print its line\n  stop     "
-            "    end it\n  restart      end it and run it again\n  line        "
-            " print the line to give to its users\n  backup DIR   copy its "
-            "data and keys, also while it runs\n"),
+    fputs(_("\nCommands to run a tracker:\n"
+            "  start        run it in the background, even after logout; "
+            "print its address\n"
+            "  stop         stop it\n"
+            "  restart      stop it and start it again\n"
+            "  line         print the tracker address that users need\n"
+            "  backup DIR   copy its data and keys, also while it runs\n"),
           stdout);
     fputs(
-        _("  restore DIR  fill an empty directory of data from such a copy\n"
-          "\n"
-          "Three trackers, of which any one may fail:\n"
+        _("  restore DIR  restore such a copy into an empty data directory\n\n"
+          "A cluster of three trackers survives the failure of one:\n"
           "  new-cluster HOST:PORT...   print the TRACKERS_FILE for all of "
           "them\n"
-          "A further one starts with the line of add-member as its argument.\n"
-          "      --quiet                start without waiting for the line\n"
+          "Start an additional member with the output of add-member as its "
+          "argument.\n"
+          "      --quiet                start without waiting for the address\n"
           "      --yes                  promote without asking\n"),
         stdout);
-    puts(_("\nCOMMAND is for the tracker that runs on the same data:"));
+    puts(_("\nCommands for the running tracker with the same data directory:"));
     operate_help(stdout);
     package_print_links();
     return close_output();
@@ -890,7 +889,7 @@ static int prepare_local_member(struct tracker_options *o, struct err *e)
             ? localcluster_prepare(&o->setup.charter, state_dir, wants_third,
                                    &o->data_dir, e)
             : err_set(e, P2P_EINVAL, "%s",
-                      _("the key of the cluster needs a place; set HOME"));
+                      _("the cluster key needs a directory; set HOME"));
 
     free(state_dir);
     return rv;

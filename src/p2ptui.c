@@ -164,8 +164,9 @@ static int add_line(struct options *o, const char *text, struct err *e)
     struct invitation line;
 
     if (invitation_find(text, &line, NULL) < 0) {
-        return err_set(e, P2P_EUSAGE, "%s",
-                       _("This line is not complete. Copy it again."));
+        return err_set(
+            e, P2P_EUSAGE, "%s",
+            _("This tracker address is not complete. Copy it again."));
     }
     for (int i = 0;
          i < line.tracker_count && o->tracker_count < CONTACT_LIST_MAX; i++) {
@@ -867,7 +868,7 @@ static int check_account(const struct options *o, struct subcommand *s,
                        ? "p2ptui host start; "
                        : "",
                    c->kind == COMMAND_JOIN
-                       ? "p2ptui join LINE USER"
+                       ? "p2ptui join INVITATION USER"
                        : "p2ptui register USER; p2ptui create_group GROUP; "
                          "p2ptui share PATH GROUP; p2ptui invite GROUP");
 }
@@ -944,15 +945,15 @@ int main(int argc, char **argv)
     } else if (options.mode == OPTIONS_PRINT_CONFIG) {
         options_print_config(&options);
     } else if (options.demo != NULL && options.mode != OPTIONS_SCREEN) {
-        e.code = err_set(&e, P2P_EUSAGE, "%s",
-                         _("--demo plays on the full screen; it needs a "
-                           "terminal and no -c"));
+        e.code = err_set(
+            &e, P2P_EUSAGE, "%s",
+            _("--demo plays in the TUI; it needs a terminal and no -c"));
         status = complain(&options, &e);
     } else if (options.invitation != NULL &&
                (options.json || options.mode > OPTIONS_PLAIN)) {
-        e.code = err_set(
-            &e, P2P_EUSAGE, "%s",
-            _("a script uses an invitation with 'p2ptui join LINE USER'"));
+        e.code = err_set(&e, P2P_EUSAGE, "%s",
+                         _("a script uses an invitation with 'p2ptui join "
+                           "INVITATION USER'"));
         status = complain(&options, &e);
     } else if (options.in_background && options.command_count + sub.count > 0) {
         e.code = err_set(
@@ -960,9 +961,9 @@ int main(int argc, char **argv)
             _("--background takes no -c; give the commands afterwards"));
         status = complain(&options, &e);
     } else if (options.record != NULL && options.mode != OPTIONS_SCREEN) {
-        e.code = err_set(&e, P2P_EUSAGE, "%s",
-                         _("--record saves what the full screen is told; it "
-                           "needs a terminal and no -c"));
+        e.code = err_set(
+            &e, P2P_EUSAGE, "%s",
+            _("--record records a TUI session; it needs a terminal and no -c"));
         status = complain(&options, &e);
     } else {
         status = run_front_end(&options, sub.count > 0 ? &sub : NULL);

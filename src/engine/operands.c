@@ -156,7 +156,7 @@ static void on_listed(void *task, int code, const char *text,
     } else if (row != NULL && row->role != INDEX_MAIN &&
                (o->traits & TRAIT_MAIN_ONLY) != 0) {
         err_set(&e, P2P_ENOENT,
-                _("%s is a further copy of %s; this command acts only on the "
+                _("%s is a secondary copy of %s; this command acts only on the "
                   "main copy"),
                 command->name, row->name);
     } else if (row != NULL) {

@@ -20,8 +20,9 @@ static const struct {
     [LEFTOUT_NONE] = {"unknown", N_("cause unknown")},
     [LEFTOUT_PERMISSION] = {"no_permission", N_("no permission to read it")},
     [LEFTOUT_UNREADABLE] = {"unreadable", N_("it cannot be read")},
-    [LEFTOUT_DECAYED] = {"decayed", N_("it has decayed on disk; use 'verify "
-                                       "--repair', or a member's copy")},
+    [LEFTOUT_DECAYED] =
+        {"decayed",
+         N_("it has bit rot; use 'verify --repair', or a member's copy")},
     [LEFTOUT_CHANGED] = {"changed", N_("it changed while it was hashed")},
     [LEFTOUT_VANISHED] = {"vanished", N_("it was removed meanwhile")},
     [LEFTOUT_TOO_DEEP] = {"too_deep",

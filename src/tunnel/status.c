@@ -45,8 +45,8 @@ const char *tunnel_cause_text(enum tunnel_cause cause)
                "connections back (no hairpin NAT). Host outside WSL2, a "
                "virtual machine or a second router, or try another network"),
         [TUNNEL_CAUSE_DUPLICATE] =
-            N_("Another computer has lately published your tracker's DHT name, "
-               "so members may be split between the two"),
+            N_("Another computer has recently published your tracker's DHT "
+               "name, so members may be split between the two"),
     };
 
     return texts[cause];

@@ -13,8 +13,8 @@ bool tunnel_is_supported(void)
 
 const char *tunnel_version_note(void)
 {
-    return _("Note: built without ngtcp2, so a tracker behind a closed router "
-             "is out of reach.\n"
-             "To add it, run './quickstart build --with-ngtcp2' in the "
-             "source.\n");
+    return _(
+        "Note: built without ngtcp2, so a tracker behind NAT needs port "
+        "forwarding.\n"
+        "To add it, run './quickstart build --with-ngtcp2' in the source.\n");
 }

@@ -409,7 +409,7 @@ int contact_parse_list(const char *text, const char *name, struct contact *out,
     }
     if (count == 0) {
         return err_set(e, P2P_EINVAL,
-                       _("%s names no tracker; write HOST:PORT, one a line"),
+                       _("%s names no tracker; write HOST:PORT, one per line"),
                        name);
     }
     return count;

@@ -106,7 +106,7 @@ const char *package_bug_report(void)
 
     return address[0] != '\0'
                ? address
-               : _("the issue tracker of the place where you got p2ptui");
+               : _("the issue tracker of the site where you got p2ptui");
 }
 
 const char *package_download_page(void)

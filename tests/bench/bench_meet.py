@@ -118,7 +118,7 @@ def pairs(net: Internet, chosen: Sequence[Sequence[str]] = ()) -> None:
                    sum(not error for _, error in results.values()), len(results))
     if hopeless:
         goals.judge('the time to tell two strict routers why', hopeless[0], 'at most 45',
-                    hopeless[0] <= 45 and 'both strict' in (hopeless[1] or ''))
+                    hopeless[0] <= 45 and 'symmetric NAT' in (hopeless[1] or ''))
 
 
 def aria2(dht: Dht, address: str, folder: str) -> list[str]:

@@ -35,7 +35,7 @@ def main():
              'Name of the group:', 'holiday films',
              r'First file or folder \[later\]:', '~/Norway.mkv',
              r'Your name \[alice\]:', '', r'Your password \[generated: .*:', '',
-             r'Meet at \[this computer\]:', address)
+             r'Tracker \[this computer\]:', address)
 
         maria = plain(stage, 'maria', last_line(alice))
         talk(maria, r'They share 1 file.\nYour name \[maria\]:', '',

@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The screen tells a founder who hands over and leaves that the group still meets at hers."""
+"""The screen tells a founder who hands over and leaves that the group still uses hers."""
 from screenlib import Stage, clientlib, require_tmux
 from clientlib import HomeLab
 from steps import give_password, press_until_gone
 
-ADVICE = r'still\s+meets', r"'host[\s│]+start'", 'lab@ann'
+ADVICE = r'still\s+uses', r"'host[\s│]+start'", 'lab@ann'
 
 
 def main() -> None:

@@ -74,7 +74,7 @@ def main():
         client.stop()
         screen = Screen(lab, client)
         try:
-            wait_for(lambda: screen.pump(0.1) and b'all here' in screen.output,
+            wait_for(lambda: screen.pump(0.1) and b'complete' in screen.output,
                      'the file on the screen')
             while screen.pump(SETTLE):
                 pass

@@ -56,7 +56,7 @@ def tracker_off(lab: Lab, anna: Client, bob: Client, screen: Screen) -> None:
     check('nobody' not in text, 'without a tracker nobody is said to be offline')
     screen.keys('d')
     text = screen.wait(steps.row('bass', 'waiting'), 'x Remove')
-    check('Online with all of it: 0' not in text, 'nor in the facts of a download')
+    check('Complete copies online: 0' not in text, 'nor in the facts of a download')
     choose(screen, 'song')
     os.unlink(os.path.join(bob.home, SONGS[0]))
     screen.keys('*', 'd')

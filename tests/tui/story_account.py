@@ -75,7 +75,7 @@ def wait_for_holder(stage, alice):
     carol = stage.screen('carol', options=(line,))
     carol.wait('Join, download', steps.WORDS)
     carol.keys('BTab', 'BTab', 'C-u', 'songs', 'Enter')
-    carol.wait('The download starts when alice or another holder is online')
+    carol.wait('The download starts when alice or another seeder is online')
     alice.start()
     carol.wait(steps.row('song.ogg', steps.HERE))
     folder = os.path.join(os.path.realpath(carol.home), 'songs')

@@ -76,7 +76,7 @@ def founder(town, stage, carol, bob):
     new.keys('C-u', town.words.replace(' ', ', '), 'Enter')
     print(new.wait('Members +alice, carol, bob', r'Last change +20', r"\(o\) carol's computer"))
     print(helper.wait('key has fetched lab'))
-    helper.leave_dialog('Copy the line')
+    helper.leave_dialog('Copy the address')
     helper.keys('5')
     helper.wait('Copied.*the message for your friend')
     new.keys('Enter')

@@ -46,8 +46,8 @@ def hand_over(screen, ida, gus):
     command(screen, 'transfer_group friends@ida gus')
     screen.wait('over to gus')
     steps.press_until_gone(screen, 'y', 'over to gus')
-    screen.wait(r'still\s+meets')
-    screen.leave_dialog(r'still\s+meets')
+    screen.wait(r'still\s+uses')
+    screen.leave_dialog(r'still\s+uses')
     wait_for(lambda: {row['owner'] for row in ida.do('mygroups')} == {'gus'}, 'the handover')
 
 

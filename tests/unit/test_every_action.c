@@ -708,7 +708,7 @@ static const struct {
     {"--role=ROLE", "--role reader"},
     {"--uses=N", "--uses 5"},
     {"--for=TIME", "--for=30d"},
-    {"LINE", FIXTURE_LINE},
+    {"INVITATION", FIXTURE_LINE},
     {"ON_OR_OFF", "off"},
     {"WORD", "tugad"},
     {"NUMBERS", FIXTURE_NUMBERS},

@@ -339,7 +339,7 @@ static void file_of_no_bytes_is_all_here(void **state)
     stage_type(&s, ":info empty");
     stage_key(&s, KEY_RETURN);
     assert_int_equal(screen_ui(s.screen)->view_id, VIEW_DETAIL);
-    assert_true(stage_shows(&s, "✓ all here"));
+    assert_true(stage_shows(&s, "✓ complete"));
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, enter, leave)

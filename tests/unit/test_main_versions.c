@@ -234,7 +234,7 @@ static void all_here_agrees_with_the_row(void **state)
     e->rows.transfers->size = --e->rows.transfers->have;
     stage_post(&s, e);
     assert_true(stage_shows(&s, "99%"));
-    assert_false(stage_shows(&s, "all here"));
+    assert_false(stage_shows(&s, "✓ complete"));
     stage_close(&s);
 }
 
@@ -255,8 +255,8 @@ static void a_decayed_original_is_repaired(void **state)
     e->rows.transfers->has_decayed = true;
     stage_post(&s, e);
     press_on(&s, "thesis", 'v');
-    assert_true(stage_shows(&s, "decayed"));
-    assert_false(stage_shows(&s, "all here"));
+    assert_true(stage_shows(&s, "bit rot"));
+    assert_false(stage_shows(&s, "✓ complete"));
     c = stage_take(&s, COMMAND_VERIFY);
     assert_int_equal(c->options, COMMAND_OPTION_REPAIR);
     command_free(c);
@@ -349,7 +349,7 @@ static void a_backlog_shows_with_its_reason(void **state)
     stage_post(&s, e);
     main_state_choose_file(screen_ui(s.screen), "photos");
     assert_true(stage_shows(&s, "stalled"));
-    assert_true(stage_shows(&s, "held back"));
+    assert_true(stage_shows(&s, "postponed"));
     assert_true(stage_shows(&s, "is on another disk"));
     main_state_choose_file(screen_ui(s.screen), "thesis");
     assert_true(stage_shows(&s, "use: app.log"));

@@ -285,8 +285,7 @@ static void piecemap_describes_the_cursor(void **state)
     assert_string_equal(text, "Piece 0: verified");
     piecemap_key(&m, KEY_GO_END);
     piecemap_describe(&m, &e->pieces, text, sizeof(text));
-    assert_string_equal(text,
-                        "Piece 19: missing, nobody here holds what is missing");
+    assert_string_equal(text, "Piece 19: missing, no peer has what is missing");
     piecemap_key(&m, 'h');
     piecemap_describe(&m, &e->pieces, text, sizeof(text));
     assert_string_equal(text, "Piece 18: missing, 18 is being checked");

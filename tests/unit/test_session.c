@@ -308,7 +308,7 @@ static void session_start_certificate_has_changed(void **state)
     run(f, is_answered);
     assert_int_equal(f->answers[0].code, P2P_EPIN);
     assert_non_null(strstr(f->answers[0].text, "not the one you know"));
-    assert_non_null(strstr(f->answers[0].text, "tracker add LINE"));
+    assert_non_null(strstr(f->answers[0].text, "tracker add TRACKER"));
     assert_int_equal(f->one.accepted, 1);
     assert_int_equal(f->one.seen_count, 0);
     assert_int_equal(f->new_pins, 0);

@@ -342,12 +342,12 @@ static void each_failure_names_its_step(void **state)
 {
     static const char *const words[TUNNEL_FAILURES] = {
         [TUNNEL_UNSUPPORTED] = "without ngtcp2",
-        [TUNNEL_NO_HELPER] = "The process that calls it",
+        [TUNNEL_NO_HELPER] = "The process that connects to it",
         [TUNNEL_DHT_SILENT] = "does not answer here",
         [TUNNEL_NO_RECORD] = "No record",
         [TUNNEL_LAST_SEEN] = "last seen in the DHT on",
-        [TUNNEL_BOTH_STRICT] = "both strict",
-        [TUNNEL_NO_ANSWER] = "did not answer the call",
+        [TUNNEL_BOTH_STRICT] = "symmetric NAT",
+        [TUNNEL_NO_ANSWER] = "did not answer the connection",
     };
 
     (void)state;

@@ -213,7 +213,7 @@ static void short_list_leaves_rows_to_the_band(void **state)
     free(stage_draw(&s, 120, 36));
     screen_tick(s.screen, s.now_ms += 60000);
     assert_true(stage_shows_at(&s, 120, 36, "● bob  ● carol"));
-    assert_true(stage_shows_at(&s, 120, 36, "not here"));
+    assert_true(stage_shows_at(&s, 120, 36, "not downloaded"));
 }
 
 /* Not before the text changes, and not much later. */

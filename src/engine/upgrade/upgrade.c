@@ -402,7 +402,7 @@ void upgrade_finish(struct core *c)
     if (place_exists(c->state_dir, KEPT)) {
         core_notice(c, NOTICE_WARNING, NULL, NULL,
                     _("Some records of an older version could not be upgraded. "
-                      "Share or download again, at its old place, what "
+                      "Share or download again, at its old path, what "
                       "'downloads' lacks; then delete %s/%s"),
                     c->state_dir, KEPT);
     }

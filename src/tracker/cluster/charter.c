@@ -109,9 +109,8 @@ int charter_read_line(const char *line, struct charter *out, struct err *e)
         free(address);
     }
     if (rv < 0 || end == NULL || out->count < 2) {
-        return err_set(
-            e, P2P_EINVAL,
-            _("this is not all of the line that add-member printed"));
+        return err_set(e, P2P_EINVAL,
+                       _("this is not the complete output of add-member"));
     }
     out->secret = mem_strndup(end + 1, strcspn(end + 1, blanks));
     return 0;

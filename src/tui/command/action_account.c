@@ -274,11 +274,10 @@ static void ask_to_quit(struct ui *ui, dialog_button_cb *on_button)
     if (copies != NULL) {
         add_line(d, copies);
     }
-    d->after =
-        ui_runs_on(ui)
-            ? _("The key q closes the screen and keeps everything running.")
-            : _("To keep sharing after you close the terminal, run "
-                "p2ptui --background.");
+    d->after = ui_runs_on(ui)
+                   ? _("The key q closes the TUI and keeps everything running.")
+                   : _("To keep sharing after you close the terminal, run "
+                       "p2ptui --background.");
     d->on_button = on_button;
     confirm_open(ui, d, _("Quit"), _("Stay"));
 }
@@ -320,14 +319,14 @@ static const struct action rows[] = {
      .done = N_("Account %s is created, and you are logged in"),
      .failed = N_("Cannot create the account %s")},
     {"account.join", ACTION_MENU_ACCOUNT, N_("Use an invitation..."), NULL, NULL,
-     "join", NULL, "LINE [USER]",
-     N_("join the group that a friend has invited you to"),
+     "join", NULL, "INVITATION [USER]",
+     N_("join a group with an invitation"),
      ACTION_ANYWHERE, COMMAND_JOIN, .offline = true,
      .roles = 1 << GROUP_NONE | 1 << GROUP_REJECTED, .form = paste_invitation,
      .ask = ask_to_join},
     {"account.note", ACTION_MENU_ACCOUNT, N_("Recovery note"), "w", NULL,
      "note", NULL, "[WORD]",
-     N_("show the recovery note; typing its fourth word deletes the copy here"),
+     N_("show the recovery note; typing its fourth word deletes the stored copy"),
      ACTION_ANYWHERE, COMMAND_NOTE, .offline = true,
      .why_not = why_not_note, .show = show_note},
     {"account.concern", ACTION_MENU_NONE, N_("What to do"), "!", NULL,
@@ -337,7 +336,7 @@ static const struct action rows[] = {
      .act = advise},
     {"account.password", ACTION_MENU_ACCOUNT, N_("Change password..."), NULL, NULL,
      "passwd", NULL, "[PASSWORD] [NEW_PASSWORD] [--stolen]",
-     N_("change your password; other logins of yours end"),
+     N_("change your password, and log out your other computers"),
      ACTION_ANYWHERE, COMMAND_PASSWD, .form = change_password,
      .answer = show_changed},
     {"account.stolen", ACTION_MENU_ACCOUNT, N_("A computer is gone..."), NULL, NULL,
@@ -346,7 +345,7 @@ static const struct action rows[] = {
      ACTION_ANYWHERE, COMMAND_PASSWD, .form = lock_out},
     {"account.folders", ACTION_MENU_ACCOUNT, N_("Restore my folders"), NULL, NULL,
      NULL, NULL, "",
-     N_("get the folders of a lost computer of yours from the members"),
+     N_("restore a lost computer's folders from other members"),
      ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_log_out,
      .act = page_folders_requested},
     {"account.help_back", ACTION_MENU_ACCOUNT, N_("Help somebody back in"), NULL, NULL,
@@ -380,15 +379,15 @@ static const struct action rows[] = {
      .done = N_("You are logged out")},
     {"screen.suspend", ACTION_MENU_ACCOUNT, N_("To the shell"), "^Z", NULL,
      "suspend", NULL, "",
-     N_("stop the screen and go to the shell; 'fg' comes back"),
+     N_("suspend the TUI and go to the shell; 'fg' resumes it"),
      ACTION_ANYWHERE, ACTION_LOCAL, .wish = UI_SUSPEND},
     {"account.autostart", ACTION_MENU_ACCOUNT, N_("Autostart..."), NULL, NULL,
      "autostart", NULL, "[ON_OR_OFF]",
      N_("whether p2ptui starts with this computer: on or off"),
      ACTION_ANYWHERE, ACTION_LOCAL, .run = autostart},
-    {"screen.quit", ACTION_MENU_ACCOUNT, N_("Close the screen"), "q F10", NULL,
+    {"screen.quit", ACTION_MENU_ACCOUNT, N_("Close the TUI"), "q F10", NULL,
      "exit", NULL, "",
-     N_("end this screen or script; background transfers continue"),
+     N_("close the TUI or end the script; background transfers continue"),
      ACTION_ANYWHERE, ACTION_LOCAL, .act = leave},
     {"screen.quit_all", ACTION_MENU_ACCOUNT, N_("Quit"), NULL, NULL,
      "quit", NULL, "",

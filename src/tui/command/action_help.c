@@ -42,7 +42,7 @@ static const struct action rows[] = {
      ACTION_ANYWHERE, ACTION_LOCAL, .run = explain},
     {"help.signs", ACTION_MENU_HELP, N_("Signs and colours"), NULL, NULL,
      NULL, NULL, "",
-     N_("explain the signs, letters and colours of the screen"),
+     N_("explain the TUI's symbols, letters and colours"),
      ACTION_ANYWHERE, ACTION_LOCAL, .run = show_help, .value = HELP_SIGNS},
     {"help.wizard", ACTION_MENU_HELP, N_("First steps again"), NULL, NULL,
      "wizard", NULL, "",

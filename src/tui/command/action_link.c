@@ -60,7 +60,7 @@ static const struct action rows[] = {
     {"link.make", ACTION_MENU_FILE, N_("Browser link..."), "B", N_("Link"),
      "link", NULL,
      "GROUP [FILE] [--for=TIME] [--local] [--qr] [--home] [--upload[=SIZE]]",
-     N_("make a link by which a browser or player gets a file, folder or group"),
+     N_("make a browser link to a file, folder or group"),
      ACTION_IN_GROUPS | ACTION_IN_FILES, COMMAND_LINK, .group_in_use = true,
      .or_group = true, .why_not = why_not_link, .form = ask_for_link,
      .answer = page_link_made},
@@ -70,11 +70,11 @@ static const struct action rows[] = {
      ACTION_ANYWHERE, ACTION_LOCAL, .run = ask_for_folder},
     {"link.list", ACTION_MENU_FILE, N_("Links"), NULL, NULL,
      "links", NULL, "",
-     N_("list your links, with who fetched how much, and when"),
+     N_("list your links, with their visitors and traffic"),
      ACTION_ANYWHERE, COMMAND_LINKS, .answer = form_links},
     {"link.end", ACTION_MENU_NONE, N_("End link"), NULL, NULL,
      "unlink", NULL, "GROUP [ID]",
-     N_("end a link, or all links of the group"),
+     N_("revoke a link, or all links of the group"),
      ACTION_ANYWHERE, COMMAND_UNLINK, .done = N_("The link has ended")},
 };
 /* clang-format on */

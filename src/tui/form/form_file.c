@@ -253,5 +253,5 @@ static void on_answer(struct ui *ui, struct ui_request *r, struct event *e)
     w->commands[0]->options = r->again->options;
     ask_where(ui, w,
               _("It holds hidden files, whose names begin with a dot. Programs "
-                "may read them as settings: is this the right place?"));
+                "may read them as settings: is this the right folder?"));
 }

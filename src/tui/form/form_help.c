@@ -55,7 +55,7 @@ static void choose_text(struct ui *ui, const struct selection *at)
                    item.file != NULL ? item.file->hash
                    : t != NULL       ? t->hash
                                      : NULL);
-        add_choice(d, list, _("Place"), t != NULL ? t->path : NULL);
+        add_choice(d, list, _("Location"), t != NULL ? t->path : NULL);
     }
     dialog_add_button(d, FORM_SEND, _("Copy"), 0);
     dialog_add_button(d, FORM_CLOSE, _("Cancel"), 0);

@@ -136,8 +136,8 @@ void leaving_begin(struct ui *ui)
     d = dialog_new(_("p2ptui keeps running"), NULL);
     dialog_set_data(d, mark, free);
     dialog_add_text(
-        d, _("It downloads and shares without a screen. That uses about 10 MiB "
-             "of memory, and your network during transfers."));
+        d, _("It downloads and shares in the background. That uses about 10 "
+             "MiB of memory, and your network during transfers."));
     only_here = version_only_here(&ui->model, NULL);
     if (only_here != NULL) { /* one of the buttons ends it */
         dialog_add_text(d, only_here);

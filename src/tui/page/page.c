@@ -202,7 +202,7 @@ void page_complain(struct page *p, const struct event *e)
         /* That sentence is for the command line. */
         page_say(p, NOTICE_ERROR, "%s",
                  _("This is not the tracker you know. Ask its operator for its "
-                   "new line."));
+                   "new address."));
     } else if (e->code == P2P_EAUTH) {
         page_set(p, "present", ""); /* what is typed next must not add to it */
         page_focus(p, "present");

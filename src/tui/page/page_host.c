@@ -44,8 +44,8 @@ static const struct page_line ask_lines[] = {
     {.kind = PAGE_TEXT, N_("*Let a friend host {group}*")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("One home whose router lets calls in is enough. The group meets there, "
-        "and stays yours; your friend becomes a member."),
+     N_("One friend with a reachable computer is enough. The group uses the "
+        "tracker there, and stays yours; your friend becomes a member."),
      .flags = PAGE_EXTRA},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
@@ -54,7 +54,7 @@ static const struct page_line ask_lines[] = {
      .keys = "*1*",
      .when = "line !uncopied"},
     {.kind = PAGE_TEXT,
-     N_("This terminal cannot copy. Press l, select the line, and send it "
+     N_("This terminal cannot copy. Press l, select the text, and send it "
         "where you usually write to each other."),
      .keys = "*1*",
      .when = "line uncopied"},
@@ -78,7 +78,7 @@ static const struct page_line ask_lines[] = {
     {.kind = PAGE_SAYS,
      N_("You need not wait here: the reply says what to do.")},
     {.kind = PAGE_KEYS, N_("Enter Move  Esc Later"), .when = "reply"},
-    {.kind = PAGE_KEYS, N_("l Line alone  c QR code  Esc Later")},
+    {.kind = PAGE_KEYS, N_("l Text only  c QR code  Esc Later")},
     {.kind = PAGE_END},
 };
 

@@ -204,7 +204,7 @@ static const struct page_line invite_lines[] = {
      N_("Copied for a friend there; if that failed, press l."),
      .when = "line !uncopied advice"},
     {.kind = PAGE_TEXT,
-     N_("This terminal cannot copy. Press l, select the line, and send it "
+     N_("This terminal cannot copy. Press l, select the text, and send it "
         "where you usually write to each other."),
      .when = "line uncopied"},
     {.kind = PAGE_TEXT,
@@ -249,16 +249,16 @@ static const struct page_line invite_lines[] = {
     {.kind = PAGE_SAYS,
      N_("The invitation is not stored: send it before you leave this page.")},
     {.kind = PAGE_KEYS,
-     N_("Enter Done  y Copy line  l Line alone  x Take back"),
+     N_("Enter Done  y Copy  l Text only  x Take back"),
      .when = "typing"},
     {.kind = PAGE_KEYS,
-     N_("Enter Done  y Copy line  l Line alone  n Next friend  x Take back")},
+     N_("Enter Done  y Copy  l Text only  n Next friend  x Take back")},
     {.kind = PAGE_HELP,
      N_("Whoever has the invitation can join, so send it only to your "
         "friend.\n\nFew terminals tell whether copying worked. If nothing is "
-        "pasted: l shows the line alone, for the mouse, and c the QR code, for "
-        "a phone.\n\nn makes another invitation; this one stays valid. x takes "
-        "it back.")},
+        "pasted: l shows only the invitation, for the mouse, and c the QR "
+        "code, for a phone.\n\nn makes another invitation; this one stays "
+        "valid. x takes it back.")},
     {.kind = PAGE_END},
 };
 
@@ -294,8 +294,9 @@ static bool line_key(struct page *p, int key)
     switch (key) {
     case 'y':
         ui_copy(p->ui, page_get(p, "line"));
-        page_say(p, NOTICE_INFO, "%s",
-                 _("The line alone is copied, if the terminal allows that."));
+        page_say(
+            p, NOTICE_INFO, "%s",
+            _("The invitation alone is copied, if the terminal allows that."));
         return true;
     case 'l':
     case 'c':

@@ -332,7 +332,7 @@ static const struct page_line hosting_lines[] = {
         "message to the friend who asked."),
      .when = "!uncopied"},
     {.kind = PAGE_TEXT,
-     N_("This terminal cannot copy. Press l, select the line, and send it "
+     N_("This terminal cannot copy. Press l, select the text, and send it "
         "where you usually write to each other."),
      .when = "uncopied"},
     {.kind = PAGE_BLANK},
@@ -342,7 +342,7 @@ static const struct page_line hosting_lines[] = {
      N_("Leave this computer on. When your friend has pasted the reply, the "
         "group appears here, and you can join it.")},
     {.kind = PAGE_TEXT, "~{dht_news}~", .when = "dht_news"},
-    {.kind = PAGE_KEYS, N_("l Line alone  c QR code  Esc Later")},
+    {.kind = PAGE_KEYS, N_("l Text only  c QR code  Esc Later")},
     {.kind = PAGE_END},
 };
 
@@ -399,8 +399,8 @@ static const struct page_line request_lines[] = {
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
      N_("~p2ptui asks your router to open a port. Members who cannot connect "
-        "directly use up to 1 MiB/s of your line. The menu Network stops the "
-        "tracker.~")},
+        "directly use up to 1 MiB/s of your bandwidth. The menu Network stops "
+        "the tracker.~")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT, N_("Host it"), .keys = "^F2^", .key = KEY_F1 + 1},
     {.kind = PAGE_SAYS, N_("Agree only if you know who sent this.")},
@@ -556,10 +556,10 @@ static const struct page_line first_lines[] = {
     {.kind = PAGE_KEYS,
      N_("s Start  l Log in  d Look around  {up}{down} Choose")},
     {.kind = PAGE_HELP,
-     N_("An invitation is a message with a long line that begins with p2p: in "
-        "it. Copy all of the message, and paste it here: with Ctrl+Shift+V, "
-        "Shift+Insert, or the menu of your terminal.\n\nEsc leads to the "
-        "menus.")},
+     N_("An invitation is a message with a long code that begins with "
+        "\"p2p:\". Copy all of the message, and paste it here: with "
+        "Ctrl+Shift+V, Shift+Insert, or the menu of your terminal.\n\nEsc "
+        "leads to the menus.")},
     {.kind = PAGE_END},
 };
 

@@ -89,7 +89,7 @@ static const struct page_line made_lines[] = {
      N_("Copied, if the terminal allows it; else press l."),
      .when = "!uncopied"},
     {.kind = PAGE_TEXT,
-     N_("This terminal cannot copy. Press l, select the line, and send it "
+     N_("This terminal cannot copy. Press l, select the text, and send it "
         "where you usually write to each other."),
      .when = "uncopied"},
     {.kind = PAGE_BLANK},
@@ -104,7 +104,7 @@ static const struct page_line made_lines[] = {
     {.kind = PAGE_TEXT, N_("Read the message"), .keys = "*m*", .key = 'm'},
     {.kind = PAGE_TEXT, N_("Copy a curl command"), .keys = "*u*", .key = 'u'},
     {.kind = PAGE_TEXT,
-     N_("Copy the link for home"),
+     N_("Copy the LAN link"),
      .keys = "*h*",
      .key = 'h',
      .when = "home_url"},

@@ -50,7 +50,7 @@ static const struct page_line asked_lines[] = {
      .when = "!owner"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("{owner} decides. To prove that it is you, send {owner} these five "
+     N_("{owner} decides. To prove that it is you, send {owner} these safety "
         "numbers by phone or in your usual chat:"),
      .when = "owner"},
     {.kind = PAGE_TEXT,
@@ -165,8 +165,8 @@ static const struct page_line compare_lines[] = {
     {.kind = PAGE_BLANK},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("Anybody can use the name {user}. To be sure, call or message "
-        "{user}, and ask for the five numbers on their screen:")},
+     N_("Anybody can use the name {user}. To be sure, call or message {user}, "
+        "and ask for the safety numbers on their screen:")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_FIELD,
      "~~ `{good}`^{bad}^~{open} {verdict}~",
@@ -315,7 +315,7 @@ static void compare(struct page *p)
     struct verdict v = judge(p);
 
     if (v.digits != ALL_DIGITS || has_words(p)) {
-        page_say(p, NOTICE_ASK, "%s", _("Type the five numbers."));
+        page_say(p, NOTICE_ASK, "%s", _("Type the five safety numbers."));
     } else if (v.wrong == 1) {
         page_say(p, NOTICE_WARNING, "%s", _(differs[v.right]));
     } else if (v.wrong > 1 && page_has(p, "asks")) {

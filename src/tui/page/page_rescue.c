@@ -42,7 +42,7 @@ static const struct page_line rescue_lines[] = {
     {.kind = PAGE_BLANK},
     {.kind = PAGE_RADIO,
      N_("this computer       ~friends can join while it is on~"),
-     N_("Meet at"),
+     N_("Tracker"),
      .name = "here",
      .when = "members"},
     {.kind = PAGE_RADIO,
@@ -141,13 +141,11 @@ static void on_hosting(struct page *p, const struct event *e)
         move_to(p, page_get(p, "line"));
     } else {
         page_set_flag(p, "warned", true);
-        page_say(
-            p, NOTICE_WARNING, "%s",
-            is_by_name
-                ? _("Members need p2ptui 0.6, and meet you through the public "
-                    "DHT. Enter moves it.")
-                : _("Members outside your network cannot call you. Enter moves "
-                    "it anyway."));
+        page_say(p, NOTICE_WARNING, "%s",
+                 is_by_name ? _("Members need p2ptui 0.6, and find you through "
+                                "the public DHT. Enter moves it.")
+                            : _("Members outside your network cannot reach "
+                                "you. Enter moves it anyway."));
     }
 }
 
@@ -161,7 +159,7 @@ static void move(struct page *p)
         move_to(p, page_get(p, "its_line"));
     } else if (page_needs(
                    p, "address",
-                   _("Type the name of the tracker, or paste its line."))) {
+                   _("Type the name of the tracker, or paste its address."))) {
         move_to(p, page_get(p, "address"));
     }
 }
@@ -199,7 +197,7 @@ static const struct page_line help_lines[] = {
         "words."),
      .when = "!line"},
     {.kind = PAGE_TEXT,
-     N_("Send your friend the line below, and leave p2ptui running. Your "
+     N_("Send your friend the address below, and leave p2ptui running. Your "
         "friend starts p2ptui and chooses \"I have a recovery note\"."),
      .when = "line"},
     {.kind = PAGE_BLANK},
@@ -209,12 +207,12 @@ static const struct page_line help_lines[] = {
      .when = "state !can_help"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("^The line works only in your own network. From elsewhere, another "
+     N_("^The address works only in your own network. From elsewhere, another "
         "member has to help.^"),
      .when = "line near"},
     {.kind = PAGE_TEXT, "~{dht_news}~", .when = "line dht_news"},
     {.kind = PAGE_KEYS,
-     N_("y Copy the line  l Show it alone  Esc Back"),
+     N_("y Copy the address  l Show it alone  Esc Back"),
      .when = "line"},
     {.kind = PAGE_KEYS, N_("Enter Start my tracker  Esc Back")},
     {.kind = PAGE_END},
@@ -228,8 +226,9 @@ static bool help_key(struct page *p, int key)
     if (key == 'y') {
         ui_copy(p->ui, page_get(p, "line"));
         p->ui->copy_name = _("the message for your friend");
-        page_say(p, NOTICE_INFO, "%s",
-                 _("The line alone is copied, if the terminal allows that."));
+        page_say(
+            p, NOTICE_INFO, "%s",
+            _("The invitation alone is copied, if the terminal allows that."));
     } else if (key == 'l') {
         page_show_alone(p, false);
     }

@@ -86,7 +86,7 @@ static bool is_at_tracker(struct page *p)
     const char *address = page_get(p, "address");
 
     if (!page_needs(p, "address",
-                    _("Type the name of the tracker, or paste its line."))) {
+                    _("Type the name of the tracker, or paste its address."))) {
         return false;
     }
     if (strcmp(address, page_get(p, "host")) == 0 ||
@@ -127,7 +127,7 @@ static const struct page_line start_lines[] = {
     {.kind = PAGE_BLANK},
     {.kind = PAGE_RADIO,
      N_("this computer       ~friends can join while it is on~"),
-     N_("Meet at"),
+     N_("Tracker"),
      .name = "here"},
     {.kind = PAGE_RADIO,
      N_("a tracker I know"),
@@ -279,7 +279,7 @@ static const struct page_line register_lines[] = {
      .when = "lost"},
     {.kind = PAGE_BLANK, .when = "lost"},
     {.kind = PAGE_FIELD,
-     N_("~where your groups meet~"),
+     N_("~it hosts your groups~"),
      N_("Tracker"),
      .name = "address",
      .width = 32},
@@ -345,7 +345,7 @@ static const struct page_line login_lines[] = {
      .when = "old"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_FIELD,
-     N_("~where your groups meet~"),
+     N_("~it hosts your groups~"),
      N_("Tracker"),
      .name = "address",
      .width = 32},
@@ -635,10 +635,10 @@ static const struct page_line recover_lines[] = {
     {.kind = PAGE_TEXT,
      N_("Is the tracker on your note gone, too? Ask a member of your group to "
         "choose \"Help somebody back in\" in the menu Account, and to send you "
-        "the line. That works for owners and admins.")},
+        "the tracker address. That works for owners and admins.")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_FIELD,
-     N_("~or the member's line~"),
+     N_("~or the member's tracker~"),
      N_("Tracker"),
      .name = "address",
      .width = 32},

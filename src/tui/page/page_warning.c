@@ -77,7 +77,7 @@ static const struct page_line tracker_lines[] = {
     {.kind = PAGE_TEXT, "{notice}"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("Ask its operator for its new line, and paste it here.")},
+     N_("Ask its operator for its new address, and paste it here.")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_FIELD,
      .empty = N_("  ~Ctrl+Shift+V pastes in most terminals~"),
@@ -86,7 +86,7 @@ static const struct page_line tracker_lines[] = {
     {.kind = PAGE_BLANK, .when = "locked"},
     PAGE_UNLOCK_LINE,
     {.kind = PAGE_KEYS, N_("Enter Wait"), .when = "!line"},
-    {.kind = PAGE_KEYS, N_("Enter Accept the new line  Esc Wait")},
+    {.kind = PAGE_KEYS, N_("Enter Accept the new address  Esc Wait")},
     {.kind = PAGE_END},
 };
 
@@ -140,7 +140,7 @@ static void take_line(struct page *p)
         page_close(p);
     } else if (!argument_is_invitation(page_get(p, "line"))) {
         page_say(p, NOTICE_ERROR, "%s",
-                 _("This line is not complete. Copy it again."));
+                 _("This tracker address is not complete. Copy it again."));
     } else {
         struct command *c = command_new(COMMAND_TRACKER_ADD, 0);
 
@@ -265,9 +265,9 @@ static const struct page_line relay_lines[] = {
     {.kind = PAGE_TEXT, "*{notice}*"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("You cannot read the data, but it uses your line in both directions. "
-        "Your answer holds for all your groups; the setting net.relay changes "
-        "it.")},
+     N_("You cannot read the data, but it uses your bandwidth in both "
+        "directions. Your answer holds for all your groups; the setting "
+        "net.relay changes it.")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT, N_("Yes, relay"), .keys = "^y^", .key = 'y'},
     {.kind = PAGE_TEXT,
@@ -294,8 +294,9 @@ static const struct page_line move_lines[] = {
     {.kind = PAGE_TEXT, N_("^Move {group} to {user}'s computer?^")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("Its tracker runs on a laptop. While that is off, nobody can join, and "
-        "members may not find each other. {user}'s computer is always on.")},
+     N_("Its tracker runs on a laptop. While that is offline, nobody can join, "
+        "and members may not find each other. {user}'s computer is always "
+        "on.")},
     {.kind = PAGE_BLANK, .when = "early"},
     {.kind = PAGE_TEXT,
      N_("First ask {user} to choose \"Start my tracker\" in the menu Network, "

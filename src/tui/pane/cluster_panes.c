@@ -350,7 +350,7 @@ static const char *hold_text(const struct ui *ui, const struct row_tracker *t,
     case HOLD_REFUSED:
         break;
     }
-    snprintf(out, CLUSTER_TEXT, _("%s calls in 10 min"),
+    snprintf(out, CLUSTER_TEXT, _("%s requests in 10 min"),
              cluster_count(t, TRACKER_REFUSED, a));
     return _("Refused");
 }

@@ -126,7 +126,7 @@ static void describe_copies(const struct event_pieces *p, char *out,
         sum += p->copies[i];
         least = p->copies[i] < least ? p->copies[i] : least;
     }
-    snprintf(out, size, _("spare copies %.1f of each on average, least %u"),
+    snprintf(out, size, _("other copies %.1f of each on average, least %u"),
              (double)sum / p->piece_count, least);
 }
 
@@ -325,7 +325,7 @@ static void draw_no_peers(const struct ui *ui, struct canvas *c)
                  loading && main_item_state(item) == TRANSFER_PAUSED
                      ? _("Nobody is connected while it is paused.")
                  : loading ? _("Nobody is connected. It continues "
-                               "automatically when a holder comes online.")
+                               "automatically when a seeder comes online.")
                            : _("Nobody is connected for this file."));
 }
 

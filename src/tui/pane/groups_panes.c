@@ -197,7 +197,7 @@ static void draw_files(const struct ui *ui, struct canvas *c, int x, int y,
     x += draw_format(c, x, y, c->width - x, ROLE_TEXT, _("%u, %s"),
                      version_group_files(g), units_size(g->bytes, size));
     if (here > 0 && c->width >= GROUPS_LIST_WIDE) {
-        draw_format(c, x, y, c->width - x, ROLE_TEXT, _(", %u complete here"),
+        draw_format(c, x, y, c->width - x, ROLE_TEXT, _(", %u downloaded"),
                     here);
     }
 }
@@ -481,7 +481,7 @@ static void draw_no_requests(struct ui *ui, struct canvas *c)
         break;
     case GROUP_PENDING:
         text = _("You asked to join. The owner decides, and you are told.\n\n"
-                 "Enter on the group shows your five numbers\n"
+                 "Enter on the group shows your safety numbers\n"
                  "L takes the request back");
         break;
     case GROUP_REJECTED:

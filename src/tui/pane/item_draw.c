@@ -43,11 +43,11 @@ void item_draw_about(const struct ui *ui, const struct main_item *item,
         y++;
     }
     if (f != NULL && !item_has_unknown_holders(ui, item)) {
-        draw_format(c, 1, y++, room, ROLE_TEXT, _("Online with all of it: %u"),
+        draw_format(c, 1, y++, room, ROLE_TEXT, _("Complete copies online: %u"),
                     f->seeders);
         if (f->leechers > 0) {
             draw_format(c, 1, y++, room, ROLE_TEXT,
-                        _("Online with a part of it: %u"), f->leechers);
+                        _("Partial copies online: %u"), f->leechers);
         }
     }
     if (state == TRANSFER_NONE) {

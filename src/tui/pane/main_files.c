@@ -349,7 +349,7 @@ static void say_copies(const struct ui *ui, const struct row_file *f,
     if (all > 0 && is_heard(ui)) {
         phrase_add(p, role, ngettext("%u copy", "%u copies", all), all);
         if (f->copies_off > 0) {
-            phrase_add(p, role, _(", %u off"), f->copies_off);
+            phrase_add(p, role, _(", %u offline"), f->copies_off);
         }
     } else if (all > 0) {
         phrase_add(p, role, "%u%s", all, warns ? "!" : " ");

@@ -232,7 +232,7 @@ void main_holders_draw(const struct ui *ui, const struct phrase *summary,
     }
     if (item->file != NULL && item->file->leechers > 0) {
         draw_format(c, 1, y++, c->width - 1, ROLE_FRAME,
-                    _("Online with a part of it: %u"), item->file->leechers);
+                    _("Partial copies online: %u"), item->file->leechers);
     }
     y += c->height - y > HOLDERS_NEWS;
     below = canvas_inside(c, 0, y, c->width, c->height - y);

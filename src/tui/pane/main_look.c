@@ -118,7 +118,7 @@ static const char *say_why_nothing(const struct ui *ui, char *out, size_t size)
     }
     return row != NULL && main_item_state(row) != TRANSFER_NONE
                ? _("It is not complete yet. Enter shows its beginning.")
-               : _("It is not here. Enter gets its beginning, d all of it.");
+               : _("Not downloaded. Enter gets its beginning, d all of it.");
 }
 
 /* "HEIC picture, 2.1 MiB", and what can be done with it. */
@@ -226,7 +226,7 @@ void main_look_about(const struct ui *ui, struct canvas *c)
     }
     if (item != NULL && item->transfer != NULL &&
         item->transfer->path != NULL) {
-        put_fact(c, &y, _("Here"), wording_path(item->transfer->path));
+        put_fact(c, &y, _("Location"), wording_path(item->transfer->path));
     }
     if (f != NULL && f->hash != NULL) {
         put_fact(c, &y, _("Pieces"),

@@ -105,7 +105,7 @@ static void draw_change(const struct ui *ui, const struct row_lately *l,
     struct phrase p = {0};
 
     if (l->kind == LATELY_DONE) {
-        phrase_add(&p, ROLE_FRAME, "%s", _("it arrived here"));
+        phrase_add(&p, ROLE_FRAME, "%s", _("you downloaded it"));
     } else if (l->kind == LATELY_TOOK) {
         phrase_add(&p, ROLE_FRAME, _("%s downloaded from you"), user);
     } else if (l->kind == LATELY_SHARED) {

@@ -39,7 +39,7 @@ static void say_done(const struct ui *ui, const struct main_item *item,
     }
 
     if (version_has_update(item)) {
-        phrase_add(p, ROLE_FRAME, "%s", _("old version here"));
+        phrase_add(p, ROLE_FRAME, "%s", _("outdated copy"));
         return;
     }
     if (t != NULL && t->is_partial ? !main_transfer_has_all(t)
@@ -49,10 +49,10 @@ static void say_done(const struct ui *ui, const struct main_item *item,
     }
     phrase_sign(p, ROLE_HAVE, GLYPH_DONE);
     if (t != NULL && t->is_partial) {
-        phrase_add(p, ROLE_FRAME, _(" %u of %u files here"), t->files_here,
+        phrase_add(p, ROLE_FRAME, _(" %u of %u files done"), t->files_here,
                    t->files);
     } else {
-        phrase_add(p, ROLE_FRAME, "%s", _(" all here"));
+        phrase_add(p, ROLE_FRAME, "%s", _(" complete"));
     }
 }
 
@@ -208,7 +208,7 @@ void main_pieces_summary(const struct ui *ui, bool in_full, struct phrase *out)
         }
     } else if (main_item_state(item) == TRANSFER_NONE) {
         phrase_sign(out, ROLE_FRAME, GLYPH_NONE);
-        phrase_add(out, ROLE_FRAME, "%s", _(" not here"));
+        phrase_add(out, ROLE_FRAME, "%s", _(" not downloaded"));
     } else {
         say_progress(item, in_full, out);
     }

@@ -444,7 +444,7 @@ static bool ask_tracker(struct guide_talk *t)
 {
     say(_("Friends find each other at a tracker, which can run on this "
           "computer."));
-    return ask(t, _("Meet at"), _("this computer"), &t->tracker);
+    return ask(t, _("Tracker"), _("this computer"), &t->tracker);
 }
 
 /* A mistyped address is forgotten at the end: the only tracker cannot be. */
@@ -791,8 +791,8 @@ struct event *guide_run(const struct guide *g, const char *line)
     struct guide_talk t = {.guide = g};
 
     if (spelling_is(line, "demo")) {
-        say(_("The demo needs the full screen: start p2ptui without "
-              "--plain, and press d."));
+        say(_("The demo needs the TUI: start p2ptui without --plain, and press "
+              "d."));
         return NULL;
     }
     propose(&t);

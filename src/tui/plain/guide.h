@@ -30,7 +30,7 @@ bool guide_knows(const char *line);
  * NULL. */
 struct event *guide_run(const struct guide *g, const char *line);
 
-/* The same for the subcommands "share" and "join LINE" of a new profile,
+/* The same for the subcommands "share" and "join" of a new profile,
  * with one question for all. It also finishes a set-up that has failed.
  * Returns the answer. */
 struct event *guide_begin(const struct guide *g, const struct lineparse *line);

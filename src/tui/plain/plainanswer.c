@@ -153,7 +153,7 @@ static char *describe_copies(const struct row_file *f)
 {
     const unsigned all = f->copies + f->copies_off;
     char *count = mem_printf(ngettext("%u copy", "%u copies", all), all);
-    char *off = mem_printf(_(", %u off"), (unsigned)f->copies_off);
+    char *off = mem_printf(_(", %u offline"), (unsigned)f->copies_off);
     char *text = mem_printf("%s%s", count, f->copies_off > 0 ? off : "");
 
     free(off);
@@ -248,7 +248,7 @@ static const char *found_state(const struct row_file *f)
         return _("on this computer");
     }
     if (f->files_here > 0 && f->state == TRANSFER_SHARING) {
-        return _("partly here");
+        return _("partly downloaded");
     }
     return wording_state(f->state, f->seeders);
 }
@@ -423,8 +423,8 @@ static void word_copies(struct answer *a)
                   name_holders(copies + i, end - i, false));
     }
     SAY(a, "%s\n",
-        list.count > 0 ? _("These have a whole copy:")
-                       : _("Nobody has a whole copy."));
+        list.count > 0 ? _("These have a complete copy:")
+                       : _("Nobody has a complete copy."));
     put_list(a, &list);
 }
 

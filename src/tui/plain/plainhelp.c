@@ -23,31 +23,31 @@ struct summary {
 };
 
 static const struct summary first_commands[] = {
-    {"share PATH... GROUP", N_("share files or a folder, where they are")},
+    {"share PATH... GROUP", N_("share files or a folder, without copying")},
     {"invite GROUP", N_("make an invitation")},
-    {"join LINE", N_("accept an invitation")},
+    {"join INVITATION", N_("accept an invitation")},
     {"ls GROUP", N_("see what is shared")},
     {"get GROUP FILE... [TO]", N_("download it once")},
     {"follow GROUP", N_("get all files and their changes")},
     {"link GROUP FILE", N_("make a link for a browser")},
-    {"status", N_("see whether all is well")},
-    {"copies GROUP, wait GROUP FILE", N_("see who has copies, wait for them")},
+    {"status", N_("check for problems")},
+    {"copies GROUP, wait GROUP FILE", N_("list copies, or wait for them")},
     {"versions GROUP FILE", N_("see its earlier versions")},
     {"revert GROUP FILE VERSION", N_("go back to one of them")},
-    {"trash, restore PATH", N_("see what updates replaced, bring it back")},
+    {"trash, restore PATH", N_("list replaced files, or restore one")},
     {"unpublish GROUP FILE", N_("take it off the list; all copies stay")},
     {"leave GROUP", N_("leave the group; your files stay")},
-    {"quit", N_("end the transfers in the background")},
+    {"quit", N_("stop the background transfers")},
     {NULL, NULL},
 };
 
 static const struct summary ways_to_stop[] = {
-    {"unfollow", N_("get no more changes; your copy stays")},
+    {"unfollow", N_("stop auto-download; your copy stays")},
     {"unwatch, unserve",
-     N_("publish no more changes of an item, of a directory")},
-    {"unshare", N_("upload it no more; it stays in the group's list")},
+     N_("stop publishing changes to an item or a served directory")},
+    {"unshare", N_("stop uploading it; it stays in the group's list")},
     {"forget, remove",
-     N_("drop it here: forget keeps a download, remove deletes it")},
+     N_("drop it locally: forget keeps a download, remove deletes it")},
     {"unpublish", N_("take it off the group's list; all copies stay")},
     {NULL, NULL},
 };
@@ -71,7 +71,7 @@ static void add_summaries(struct buf *b, const char *title,
 
 void plainhelp_overview(struct buf *b)
 {
-    add_summaries(b, _("Commands to begin with, as in 'p2ptui share photos':"),
+    add_summaries(b, _("Common commands, as in 'p2ptui share photos':"),
                   first_commands);
 }
 
@@ -127,8 +127,7 @@ static void help_one(const struct plainhelp *h, struct buf *b,
     }
     add_options(b, a);
     buf_printf(b, "\n%s\n    %s%s%s\n",
-               h->needs_screen(a) ? _("Only on the full screen:")
-                                  : _("Example:"),
+               h->needs_screen(a) ? _("Only in the TUI:") : _("Example:"),
                h->needs_screen(a) ? ":" : "p2ptui ", name, example);
     free(example);
 }
@@ -166,7 +165,7 @@ static void help_all(const struct plainhelp *h, struct buf *b)
     for (menu = ACTION_MENU_ACCOUNT; menu < ACTION_MENU_COUNT; menu++) {
         help_menu(h, b, menu);
     }
-    buf_append_text(b, _("Only on the full screen:"));
+    buf_append_text(b, _("Only in the TUI:"));
     for (size_t i = 0, named = 0; i < action_count(); i++) {
         const struct action *a = action_at(i);
 
@@ -217,10 +216,11 @@ struct event *plainhelp_run(const struct plainhelp *h, const char *word,
     } else {
         plainhelp_overview(b);
         buf_append_text(
-            b, _("If you are in only one group, you may leave GROUP out.\n"
-                 "    p2ptui COMMAND --help   its options and an example\n"
-                 "    p2ptui help all         all commands\n"
-                 "    p2ptui                  the full screen\n"));
+            b,
+            _("If you are in only one group, you may leave GROUP out.\n"
+              "    p2ptui COMMAND --help   its options and an example\n"
+              "    p2ptui help all         all commands\n"
+              "    p2ptui                  the TUI (full-screen interface)\n"));
     }
     return e;
 }

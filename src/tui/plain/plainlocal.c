@@ -211,5 +211,5 @@ void plainlocal_run(struct plain *p, const struct lineparse *line)
         return;
     }
     plainloop_fail(p, line->action->command, P2P_EUSAGE,
-                   _("this command needs the full screen"));
+                   _("this command needs the TUI"));
 }

@@ -781,7 +781,7 @@ void plainloop_wait_once(struct plain *p)
         return;
     }
     if (ready == 0 && may_explain) {
-        plainwrite_step(&p->out, _("Calling the tracker"));
+        plainwrite_step(&p->out, _("Connecting to the tracker"));
     }
     if (fds[0].revents != 0) {
         on_signal(p, p->waiting != 0);

@@ -242,7 +242,7 @@ static void put_report(struct buf *out, const struct row_transfer *row)
         buf_printf(out, _("Left out in all: %u\n"),
                    (unsigned)row->left_out_count);
     } else if (row->left_out_count > 0) {
-        buf_printf(out, _("Left out in all: %u (litter: %u)\n"),
+        buf_printf(out, _("Left out in all: %u (junk: %u)\n"),
                    (unsigned)row->left_out_count, (unsigned)row->litter);
     }
     if (row->first_hidden != NULL && prose_columns(1) > 0) {
@@ -675,9 +675,9 @@ const char *plainout_hint(int code)
         return _("try again");
     case P2P_EEXIST:
     case P2P_EOCCUPIED:
-        return _("choose another name or place");
+        return _("choose another name or path");
     case P2P_EROFS:
-        return _("choose another place, or mount it writable");
+        return _("choose another path, or mount it writable");
     default:
         return NULL;
     }
@@ -867,8 +867,9 @@ const char *plainout_advice(const char *warning)
          N_(" 'set net.relay 1024' says yes, for all your groups; 'set "
             "net.relay 0' says no.")},
         {"tracker_gone",
-         N_(" If the tracker is gone for good, 'move_group GROUP LINE' moves "
-            "the group; 'host start' gives a line, here or at a member's.")},
+         N_(" If the tracker is gone for good, 'move_group GROUP TRACKER' "
+            "moves the group; 'host start' prints a tracker address, on your "
+            "computer or a member's.")},
         {"better_host",
          N_(" With your own name instead, it stays where it is.")},
         {"password_changed",

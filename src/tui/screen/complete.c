@@ -207,7 +207,7 @@ static void add_kind(struct complete *k, const struct ui *ui, const char *name,
                      const char *before, const char *prefix)
 {
     /* "join" takes a group as well. */
-    if (strcmp(name, "GROUP") == 0 || strcmp(name, "LINE") == 0) {
+    if (strcmp(name, "GROUP") == 0 || strcmp(name, "INVITATION") == 0) {
         add_groups(k, ui, prefix);
     } else if (strcmp(name, "USER") == 0) {
         add_users(k, ui, before, prefix);

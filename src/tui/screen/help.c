@@ -57,12 +57,12 @@ static const struct {
     enum glyph signs[HELP_SIGNS_MOST];
 } signs[] = {
     {N_("Grid"),
-     N_("colour or initial: who sent it; %s here, faint or %s partly, grey or "
-        "%s missing, %s nobody has it, ! was bad"),
+     N_("colour or initial: who sent it; %s complete, faint or %s partial, "
+        "grey or %s missing, %s nobody has it, ! was bad"),
      {GLYPH_BLOCK, GLYPH_MEDIUM, GLYPH_NONE, GLYPH_UNAVAILABLE}},
     {N_("File"),
-     N_("%s new, %s here, %s not here, %s downloading, %s uploading, ! needs "
-        "you"),
+     N_("%s new, %s downloaded, %s not downloaded, %s downloading, %s "
+        "uploading, ! needs you"),
      {GLYPH_LIT, GLYPH_DONE, GLYPH_NONE, GLYPH_DOWN, GLYPH_UP}},
     {N_("Lists"),
      N_("%s chosen, + marked, %s auto-download, %s auto-share; copies: 1! only "

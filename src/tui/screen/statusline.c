@@ -231,7 +231,7 @@ static bool first_file_waits(const struct ui *ui, char *out, size_t size)
     /* Nobody knows which of the absent have loaded it. */
     snprintf(out, size,
              g->members > 2
-                 ? _("The download starts when %s or another holder is online.")
+                 ? _("The download starts when %s or another seeder is online.")
                  : _("The download starts as soon as %s is online."),
              f->publisher);
     return true;

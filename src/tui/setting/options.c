@@ -56,16 +56,16 @@ static const struct option_entry {
 } entries[] = {
     {'t', "tracker", "HOST:PORT[,sha256:HEX]",
      N_("a tracker, with its pin if known; repeatable")},
-    {OPT_TRACKERS, "trackers", "FILE", N_("trackers from FILE, one a line")},
+    {OPT_TRACKERS, "trackers", "FILE", N_("trackers from FILE, one per line")},
     {'l', "listen", "[ADDR:]PORT",
      N_("port for other members (default: a free one)")},
-    {'p', "profile", "NAME", N_("one of several identities on this computer")},
+    {'p', "profile", "NAME", N_("use a separate profile and account")},
     {OPT_STATE_DIR, "state-dir", "DIR",
      N_("keep keys, login and transfers in DIR")},
     {OPT_CONFIG, "config", "FILE", N_("read FILE instead of the usual files")},
     {OPT_NO_CONFIG, "no-config", NULL, N_("read no configuration file")},
     {OPT_SET, "set", "KEY=VALUE",
-     N_("a setting for this run; --print-config lists them")},
+     N_("override a setting; --print-config lists them")},
     {OPT_PRINT_CONFIG, "print-config", NULL,
      N_("print all settings, and where each comes from, and exit")},
     {OPT_DOWNLOAD_DIR, "download-dir", "DIR",
@@ -74,24 +74,24 @@ static const struct option_entry {
      N_("run COMMAND and exit; repeatable, in order")},
     {OPT_SETUP, "setup", NULL,
      N_("skip each -c that has succeeded with --setup before")},
-    {OPT_PLAIN, "plain", NULL, N_("commands line by line from standard input")},
+    {OPT_PLAIN, "plain", NULL, N_("read commands from standard input")},
     {OPT_HEADLESS, "headless", NULL,
-     N_("no screen: run the -c commands, then serve until SIGTERM")},
+     N_("no TUI: run the -c commands, then serve until SIGTERM")},
     {OPT_BACKGROUND, "background", NULL,
      N_("serve in the background, unless it runs already")},
     {OPT_JSON, "json", NULL, N_("print one JSON object for each command")},
     {OPT_TIMEOUT, "timeout", "SECONDS",
-     N_("give up a command that takes longer; exit status 7")},
+     N_("abort a command that takes longer; exit status 7")},
     {OPT_PASSWORD_FILE, "password-file", "FILE",
-     N_("the password is the first line of FILE")},
+     N_("read the password from the first line of FILE")},
     {OPT_COLOR, "color", "WHEN",
      N_("auto, always, never, 8, 16 or 256 colours")},
     {OPT_CHARS, "chars", "SET", N_("auto, full, basic or ascii characters")},
-    {OPT_NO_MOUSE, "no-mouse", NULL, N_("leave the mouse to the terminal")},
+    {OPT_NO_MOUSE, "no-mouse", NULL, N_("disable mouse support")},
     {OPT_DEMO, "demo", "FILE",
-     N_("play a recording on the screen; nothing is sent")},
+     N_("play a recording in the TUI; nothing is sent")},
     {OPT_RECORD, "record", "FILE",
-     N_("save what the screen is told in FILE, for --demo")},
+     N_("record the TUI session in FILE, for --demo")},
     {'q', "quiet", NULL, N_("no progress and no notices")},
     {'v', "verbose", NULL, N_("log more")},
     {OPT_VERSION, "version", NULL, N_("print the version and exit")},
@@ -150,13 +150,11 @@ void options_help(struct buf *out, const struct buf *overview)
         put_help_entry(out, &entries[i]);
     }
     buf_append_text(
-        out, _("\nThe first page says how to begin. All commands: "
-               "p2ptui help all; more: man p2ptui.\n"
-               "Exit status: 0 done, 1 the command failed, 2 usage, 3 no "
-               "tracker reachable,\n"
-               "4 not authorised, 5 no such user, group or file, 6 "
-               "verification or disk\n"
-               "failure, 7 timed out.\n"));
+        out,
+        _("\nWithout a command, the TUI opens. See also 'p2ptui help all' and "
+          "'man p2ptui'.\nExit status: 0 done, 1 the command failed, 2 usage, "
+          "3 no tracker reachable,\n4 not authorised, 5 no such user, group or "
+          "file, 6 verification or disk\nfailure, 7 timed out.\n"));
 }
 
 void options_print_config(const struct options *o)

@@ -192,13 +192,11 @@ static int check_dht(const char *text, struct err *e)
         text += strlen(node);
         free(node);
     } while (is_valid && *text++ == ',');
-    return is_valid
-               ? 0
-               : err_set(
-                     e, P2P_EUSAGE,
-                     _("net.dht is on, off, always, or up to %d nodes such as "
-                       "HOST:PORT,HOST:PORT"),
-                     SETTING_DHT_NODES_MAX);
+    return is_valid ? 0
+                    : err_set(e, P2P_EUSAGE,
+                              _("net.dht is on, off, always, or up to %d "
+                                "bootstrap nodes such as HOST:PORT,HOST:PORT"),
+                              SETTING_DHT_NODES_MAX);
 }
 
 static bool is_printable(const char *text)

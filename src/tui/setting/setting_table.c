@@ -173,7 +173,7 @@ static const struct setting table[SETTING_COUNT] = {
         N_("Downloads leave this much free, and pause otherwise. On a small disk: a twentieth of it."),
         NULL, SECTION_DOWNLOADS, SETTING_NUMBER, 0, 1048576, false},
     [SETTING_CHECK_DAYS] = {
-        "download.check-days", NULL, "30", N_("Check for decay"), N_("days between checks"),
+        "download.check-days", NULL, "30", N_("Check for bit rot"), N_("days between checks"),
         N_("Files are read again, and damaged downloads are restored. 0 is never."),
         NULL, SECTION_DOWNLOADS, SETTING_NUMBER, 0, 3650, false},
     [SETTING_ASK_REMOVE] = {
@@ -207,8 +207,8 @@ static const struct setting table[SETTING_COUNT] = {
         N_("Off: limits do not apply to members in your own network or on this computer."),
         NULL, SECTION_LIMITS, SETTING_BOOL, 0, 0, true},
     [SETTING_YIELD] = {
-        "net.yield", NULL, "on", N_("Uploads hold back"), "",
-        N_("Slows uploads while they would delay calls and browsing in your home."),
+        "net.yield", NULL, "on", N_("Throttle uploads"), "",
+        N_("Slows uploads when they add latency, so that video calls stay smooth."),
         NULL, SECTION_LIMITS, SETTING_BOOL, 0, 0, true},
     [SETTING_AT_ONCE] = {
         "limit.downloads", NULL, "4", N_("Downloads at once"), "",
@@ -233,7 +233,7 @@ static const struct setting table[SETTING_COUNT] = {
         N_("Relays data between members whose routers prevent a connection. You cannot read it."),
         NULL, SECTION_NETWORK, SETTING_NUMBER, 0, 10485760, true},
     [SETTING_LAN] = {
-        "lan.discovery", NULL, "on", N_("Find neighbours"), N_("without a tracker"),
+        "lan.discovery", NULL, "on", N_("LAN discovery"), N_("without a tracker"),
         N_("While a tracker is down, members in your network still see and download your files."),
         NULL, SECTION_NETWORK, SETTING_BOOL, 0, 0, false},
     [SETTING_DHT] = {
@@ -274,7 +274,7 @@ static const struct setting table[SETTING_COUNT] = {
     /* ---- Sharing ---- */
     [SETTING_RUN_ON] = {
         "share.run-on", NULL, "on", N_("Keep running after q"), "",
-        N_("Downloads and sharing continue when the screen is closed, until the command quit."),
+        N_("Downloads and sharing continue when the TUI is closed, until the command quit."),
         NULL, SECTION_SHARING, SETTING_BOOL, 0, 0, false},
     [SETTING_ASK_STOP] = {
         "share.ask-stop", NULL, "on", N_("Ask before stopping"), "",
@@ -308,7 +308,7 @@ static const struct setting table[SETTING_COUNT] = {
         NULL, SECTION_NOTICES, SETTING_NUMBER, 2, 60, true},
     [SETTING_STATUS_COMMAND] = {
         "status.command", NULL, "", N_("Alert program"), N_("gets the text as $1"),
-        N_("A program that is started when a problem comes or goes, also while no screen is open."),
+        N_("A program that is started when a problem comes or goes, also while the TUI is closed."),
         NULL, SECTION_NOTICES, SETTING_TEXT, 0, 0, true},
     [SETTING_TITLE] = {
         "notice.title", NULL, "auto", N_("Window title"), "",

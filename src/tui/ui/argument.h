@@ -8,7 +8,7 @@
  *   PATH TO DIRECTORY   path (made absolute; "~/" is the home directory)
  *   PASSWORD NEW_PASSWORD  secret, secret2
  *   MESSAGE REASON ROLE TEXT COMMAND VALUE THEME PICTURE   text
- *   LINE WORD NUMBERS ID   text
+ *   INVITATION WORD NUMBERS ID   text
  *   INSIDE              only, of download_file and revert; else text
  *   DATA NEW_PATH       text (made absolute)
  *   PIECE PIECE_SIZE N  number

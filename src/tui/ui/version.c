@@ -128,7 +128,7 @@ const char *version_summary(const struct main_item *item, bool is_brief,
     const struct row_file *f = item != NULL ? item->file : NULL;
 
     if (item != NULL && item->transfer != NULL && item->transfer->has_decayed) {
-        snprintf(out, size, "%s", _("decayed"));
+        snprintf(out, size, "%s", _("bit rot"));
         return out;
     }
     if (f == NULL || (f->cause == NULL && f->held_back == NULL)) {
@@ -137,7 +137,7 @@ const char *version_summary(const struct main_item *item, bool is_brief,
     snprintf(out, size, "%s",
              version_is_behind(f) ? _("behind")
              : f->cause != NULL   ? _("stalled")
-                                  : _("held back"));
+                                  : _("postponed"));
     return out;
 }
 

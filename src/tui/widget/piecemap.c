@@ -467,7 +467,7 @@ void piecemap_describe(const struct piecemap *m, const struct event_pieces *p,
     told = say_pieces(&s, p, &span, m->style.people);
     giver = people_of_source(m->style.people, span.giver);
     if (told == 0 && span.copies == 0) {
-        say(&s, "%s", _(", nobody here holds what is missing"));
+        say(&s, "%s", _(", no peer has what is missing"));
     } else if (told == 0 && span.copies > 0) {
         say(&s, _(", rarest held by %d"), span.copies);
     } else if (told == 0 && span.giver == EVENT_REUSED) {

@@ -126,7 +126,7 @@ def options(shell):
     if shell.as_user:
         os.chown(empty, NOBODY, NOBODY)
     shell.wrong('no tracker in a file', 2, 'usage', '--trackers', empty,
-                '-c', 'whoami', says='HOST:PORT, one a line', tracker=False)
+                '-c', 'whoami', says='HOST:PORT, one per line', tracker=False)
     shell.wrong('no password in a file', 2, 'usage', '--password-file', empty,
                 '-c', 'login wanda', says='empty', password=None,
                 profile='fresh')
@@ -150,7 +150,7 @@ def lines(shell):
     shell.wrong('bad UTF-8', 2, 'usage', b'-c', b'create_group a\xffb', says='UTF-8')
     shell.wrong('bad number', 2, 'usage', '-c', 'locate lab data.bin x')
     offered, _, others = shell.run('help', 'all').stdout.decode().partition(
-        'Only on the full screen:')
+        'Only in the TUI:')
     if '  redraw ' in offered or 'redraw' not in others or '  use ' not in offered:
         raise Failure('help does not offer just what works without the screen')
     first, stops, rest = (part.split('\n')[1:] for part in offered.split('\n\n'))
@@ -180,7 +180,7 @@ def trackers(shell):
                 says='--tracker', tracker=False, profile='fresh')
     shell.wrong('wrong pin', 3, 'wrong_pin', '-t',
                 '127.0.0.1:%d,sha256:%s' % (shell.port, '00' * 32), '-c',
-                'login wanda', says='its new line', tracker=False, profile='fresh')
+                'login wanda', says='its new address', tracker=False, profile='fresh')
 
 
 def accounts(shell):

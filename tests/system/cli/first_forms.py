@@ -16,7 +16,7 @@ TOP = Path(os.environ.get('srcdir', '.'))
 # What the words in capitals stand for. A form with any other one fails the test.
 VALUES = {'PATH...': ['photos', '*.jpg', 'photos notes.txt'], 'GROUP': ['lab', ''],
           'FILE...': ['photos', 'photos notes.txt'], '[TO]': ['', 'copies/'],
-          'LINE': ['INVITATION']}
+          'INVITATION': ['INVITATION']}
 
 
 def shown_forms() -> list[str]:

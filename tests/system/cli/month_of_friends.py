@@ -163,7 +163,7 @@ class Month:
         left = ana.type('p2ptui leave friends@ana').says('who hosts no other "friends"')
         check(handed.commands == left.commands, 'both answers give the same advice')
         line = cleo.type(left.take('host start')).field('Its line')
-        ben.type(left.take('move_group').replace('LINE', line), {'Move "friends@ana"': ENTER})
+        ben.type(left.take('move_group').replace('TRACKER', line), {'Move "friends@ana"': ENTER})
         cleo.type('p2ptui move_group choir ' + line, {'Move "choir"': ENTER})
 
         dan.type('p2ptui --background')

@@ -23,7 +23,7 @@ def is_nested_on(shell: Shell) -> bool:
 def secret_itself(lab: Lab) -> None:
     ida = Shell(lab, 'ida')
     top = fill(lab.path('keys'), {'.ssh/key': 1, '.netrc': 2, '.aws/config': 3, '.envoy': 4})
-    said = interact(ida, 'share', top + '/.ssh', Share='c', Meet=lab.tracker_options()[1])
+    said = interact(ida, 'share', top + '/.ssh', Share='c', Tracker=lab.tracker_options()[1])
     check('.ssh may hold keys' in said.partition('[Enter: yes')[0] and '.p2pignore' not in said,
           'the question names a folder that is itself a secret')
     said += ' ' + interact(ida, 'share', top + '/.netrc')
@@ -41,7 +41,7 @@ def main() -> None:
             ['.a', '.b', '.c', '.d', '.ssh/key', 'code/.env', '.aws/key', 'album/private'], 1))
         Path(top, '.p2pignore').write_text('.aws\n')
         Path(top, 'album/.p2pignore').write_text('private\n')
-        said = interact(ann, 'share', top, Share='c', Meet=lab.tracker_options()[1])
+        said = interact(ann, 'share', top, Share='c', Tracker=lab.tracker_options()[1])
         before, _, after = said.partition('[Enter: yes')
         check('.env, .ssh' in before and '.aws' not in before, 'the question names the secrets')
         check('(8 files, 19 B)' in after and '.env, .ssh, .a, .b, .c.' in after

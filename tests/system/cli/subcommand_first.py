@@ -65,7 +65,7 @@ def with_wrong_answers(erik: Shell, tracker: str) -> None:
     nowhere = '127.0.0.1:%d' % reserve_port()
     said = on_terminal(erik, 'share', ALBUM, status=-signal.SIGINT, **{
         'Share': 'c', 'group [friends': 'x' * 65, 'of the group [friends': 'lab',
-        'password': 'short', 'Meet': nowhere, 'this computer': tracker, 'lab2': '\x03'})
+        'password': 'short', 'Tracker': nowhere, 'this computer': tracker, 'lab2': '\x03'})
     for complaint in 'A name is', 'A password has', 'cannot be reached', 'There is a lab':
         check(complaint in said, 'an answer is refused when it is given: ' + complaint)
     check([row['address'] for row in erik.do('trackers')] == [tracker], 'no wrong address is kept')
@@ -130,7 +130,7 @@ def without_questions(carol: Shell, dora: Shell) -> None:
     address = carol.do('host')['tracker']
     said = on_terminal(dora, '-t', address, 'share', '.', status=4)
     check('register' in said and 'host start' not in said, 'a named tracker gets no questions')
-    follow_advice(dora, dora.expect(4, 'join', line).stderr, LINE=line, USER='dora')
+    follow_advice(dora, dora.expect(4, 'join', line).stderr, INVITATION=line, USER='dora')
     dora.do('get', ALBUM)
     check(Path(dora.home, ALBUM, 'beach.jpg').exists(), 'the printed commands work')
 

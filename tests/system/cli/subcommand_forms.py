@@ -160,7 +160,7 @@ def play(lab: Lab, is_subcommand: bool) -> list:
         shell.program += ['--set', 'share.run-on=off']
     known = {'tracker': lab.tracker_options()[1]}
     steps = STORY.splitlines()
-    screen = shells['dora'].expect(0, '-c', 'help').stdout.split('Only on the full screen: ')[1]
+    screen = shells['dora'].expect(0, '-c', 'help').stdout.split('Only in the TUI: ')[1]
     steps += ['dora 2 ' + name for name in screen.strip().split(', ')]
     seen = []
     try:

@@ -40,8 +40,8 @@ def missing_author(ann: Shell, eve: Shell) -> None:
     status, waiting = converse(eve.program + ['get', 'my album'], eve.home, eve.environment,
                                {'2 of 3': come_back_later}, ending=rb'is online\.')
     print(waiting)
-    check(status == 0 and 'my album: 2 of 3 files are here. The rest (new.jpg) comes when ann is '
-          'online.' in waiting, 'get says what it awaits')
+    check(status == 0 and 'my album: 2 of 3 files are downloaded. The rest (new.jpg) comes when '
+          'ann is online.' in waiting, 'get says what it awaits')
     check(waiting.count('2 of 3') == 1, 'and says it once')
 
 
@@ -75,7 +75,7 @@ def small_answers(ann: Shell, bob: Shell) -> None:
     for name in 'public', 'secret', '.p2pignore':
         Path(ann.home, 'notes', name).write_text('secret\n')
     shared = said(ann, 'share', 'notes')
-    check(shared.count('secret') == 1 and 'litter' not in shared, 'what is ignored is named once')
+    check(shared.count('secret') == 1 and '(junk' not in shared, 'what is ignored is named once')
 
 
 def taking_back(ann: Shell, bob: Shell) -> None:
@@ -103,8 +103,8 @@ def check_silent(done: 'subprocess.CompletedProcess[str]') -> None:
 
 def leaving(lab: HomeLab, ann: Shell, bob: Shell, eve: Shell) -> None:
     check_silent(ann.expect(0, 'transfer_group', 'club', 'eve'))
-    check('still meets' not in said(eve, 'transfer_group', 'club', 'ann'), 'eve hosts nothing')
-    way = r"still meets at the tracker on this computer\. To move it, a member .*? " \
+    check('still uses' not in said(eve, 'transfer_group', 'club', 'ann'), 'eve hosts nothing')
+    way = r"still uses the tracker on this computer\. To move it, a member .*? " \
           r"runs '(.*?)'\. Then the owner runs '(.*?)'"
     check(re.search(way, said(ann, 'transfer_group', 'club', 'bob')), 'handing over tells of it')
     advice = re.search(way, said(ann, 'leave', 'club'))
@@ -116,10 +116,11 @@ def leaving(lab: HomeLab, ann: Shell, bob: Shell, eve: Shell) -> None:
     line = re.findall(r'p2p:\S+', started)[0]
     address = line[len('p2p:'):].partition('/')[0]
     check('uses the tracker %s now' % address
-          in said(bob, *advice[2].replace('LINE', line).split()), "the members' address is named")
+          in said(bob, *advice[2].replace('TRACKER', line).split()),
+          "the members' address is named")
     wait_for(lambda: address in eve.run('--json', 'list_groups').stdout, 'eve to follow the move')
     lab.operate(ann, 'stop')
-    check('still meets' not in said(eve, 'leave', 'club'), "the group works without ann's tracker")
+    check('still uses' not in said(eve, 'leave', 'club'), "the group works without ann's tracker")
 
 
 def removing_oneself(lab: Lab, owner: Client) -> None:
@@ -174,7 +175,7 @@ def author_has_left(lab: Lab, owner: Client, gil: Shell) -> None:
     author.do('leave_group lab')
     wait_for(lambda: any((row['name'], row['publisher']) == ('my album', 'cleo')
                          for row in gil.do('ls')), 'cleo to sign it')
-    advice = said(gil, 'get', 'my album', status=6).partition('another place: p2ptui ')[2]
+    advice = said(gil, 'get', 'my album', status=6).partition('another path: p2ptui ')[2]
     said(gil, *shlex.split(advice))
     check(Path(gil.home, 'from-cleo', 'my album', 'new.jpg').exists()
           and not Path(gil.home, 'my album', 'new.jpg').exists(), 'the advice makes a second copy')

@@ -167,6 +167,7 @@ def arguments(head: str, usage: List[str]) -> Iterator[str]:
     for word in set(usage) - set(places):
         yield '%s option %s' % (head, word[1:-1])
     for number, word in enumerate(places, 1):
+        word = word.replace('INVITATION', 'LINE')  # the placeholder's name up to 0.6
         yield '%s argument %d %s' % (head, number, re.sub(r'^\[(.*)\]$', r'\1', word))
     for count in range(sum(word[0] != '[' for word in places), len(places) + 1):
         yield '%s takes %d' % (head, count)
@@ -183,7 +184,7 @@ def subcommand(client: List[str], name: str) -> Iterator[str]:
 
 def commands(client: List[str]) -> Iterator[str]:
     names = list(json.loads(execute(client + ['--json', '-c', 'help']).stdout)['result'])
-    for more in re.findall(r'Only on the full screen: (.*)',
+    for more in re.findall(r'Only (?:in the TUI|on the full screen): (.*)',
                            execute(client + ['-c', 'help']).stdout):
         names += more.split(', ')
     text = execute(client + ['--plain'], ''.join('help %s\n' % name for name in names)).stdout

@@ -82,7 +82,7 @@ def shared_again(top: str, anna: Client, bob: Client, decay: Decayer) -> None:
     anna.start()
     check(share(anna, top) == [('renamed', 'decayed')], 'also with another ctime and name')
     row = anna.transfer('album')
-    check(row['decayed'] and 'decayed' in row['reason'] and row['have'] < row['size'],
+    check(row['decayed'] and 'bit rot' in row['reason'] and row['have'] < row['size'],
           'the row knows it')
     bob.do('download_file club album')
     check(tree(bob.home + '/album') == dict(tree(top), renamed=good),
@@ -131,7 +131,7 @@ def watched(top: str, anna: Client, bob: Client, decay: Decayer) -> None:
     subprocess.run(['chmod', '-R', 'g+w', top], check=True)
     fill(top, {'new': 10})
     wait_listed(bob, 'watched', 'new')
-    wait_for(lambda: 'rots (it has decayed' in anna.log(), 'the watch to name it')
+    wait_for(lambda: 'rots (it has bit rot' in anna.log(), 'the watch to name it')
     bob.do('download_file club watched')
     check(sha256(bob.home + '/watched/rots') == good, 'a watch keeps the good entry')
     check(repair(anna, 'watched')['ok'], 'the repair')
@@ -173,7 +173,7 @@ def single_file_and_moved_folder(top: str, anna: Client, bob: Client, decay: Dec
     for item, name in ('film', 'film'), ('trip', 'old/trip/rots'):
         decay(top + '/' + name)
         anna.refused('verify club ' + item, 'verify')
-    check('has decayed' in anna.refused('upload_file %s/film club' % top, 'io'), 'a single file')
+    check('has bit rot' in anna.refused('upload_file %s/film club' % top, 'io'), 'a single file')
     shutil.copytree(top + '/old', top + '/new')
     shutil.rmtree(top + '/old')
     check(share(anna, top + '/new/trip') == [('rots', 'decayed')], 'a folder in a new place')
@@ -203,7 +203,7 @@ def anywhere(top: str, anna: Client, bob: Client, decay: Decayer) -> None:
     check(sha256(bob.home + '/one/sub/rots') == good, 'and the good copy stays')
 
     os.rename(top + '/dir/2019', top + '/dir/2020')
-    wait_for(lambda: '2020/p is not shared: it has decayed' in anna.log(), 'a served file')
+    wait_for(lambda: '2020/p is not shared: it has bit rot' in anna.log(), 'a served file')
     for path in '2020/p', 'kept/q':
         shared, = anna.do('upload_file %s/dir/%s club --replace' % (top, path))
         row, = bob.do('download_file club ' + path.replace('/', '--'))
@@ -220,7 +220,7 @@ def without_ctimes(top: str, anna: Client, bob: Client) -> None:
     bob.do('download_file club stick')
     good = sha256(top + '/rots')
     edit_unseen(top + '/rots')
-    check('decayed' in anna.refused('verify club stick', 'verify'), 'exFAT: it counts as decay')
+    check('bit rot' in anna.refused('verify club stick', 'verify'), 'exFAT: it counts as decay')
     check(share(anna, top) == [('rots', 'decayed')], 'is held back')
     check(repair(anna, 'stick')['ok'], 'the repair')
     check(sha256(top + '/rots') == good and len(os.listdir(top)) == 2, 'and is repaired')
@@ -245,7 +245,7 @@ def found_by_release_0_2(lab: Lab, anna: Client) -> None:
         old.stop()
         old.build = None
         old.start()
-        wait_for(lambda: 'decayed' in (old.transfer('year')['reason'] or ''), 'the upgrade')
+        wait_for(lambda: 'bit rot' in (old.transfer('year')['reason'] or ''), 'the upgrade')
         os.chmod(top + '/rots', 0o600)
         check(share(old, top) == [('rots', 'decayed')], 'decay that 0.2 found stays known')
         check('1 changed' in old.log(), 'and an edit that it found is published')

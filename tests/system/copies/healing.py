@@ -176,7 +176,7 @@ def rule_10_decay(lab: Lab, alice: Client) -> None:
     os.symlink(top + '/rots', lab.path('dora.rot'))
     erin.do('stop_share club letters')
     restart_decaying(lab, dora, 31)
-    wait_for(lambda: 'has decayed' in dora.log(), 'the background check')
+    wait_for(lambda: 'has bit rot' in dora.log(), 'the background check')
     wait_for(lambda: os.path.exists(Staging(top)), 'the repair to begin')
     dora.stop()
     dora.start()
@@ -192,7 +192,7 @@ def rule_10_decay(lab: Lab, alice: Client) -> None:
     os.symlink(source + '/rots', lab.path('erin.rot'))
     inode = os.stat(source + '/rots').st_ino
     erin.refused('verify club letters', 'verify')
-    wait_for(lambda: 'has decayed' in erin.log(), 'the owner of an original to be told')
+    wait_for(lambda: 'has bit rot' in erin.log(), 'the owner of an original to be told')
     check(erin.transfer('letters')['have'] == 200, 'the decayed file is not offered')
     check(os.stat(source + '/rots').st_ino == inode, 'and not replaced')
 

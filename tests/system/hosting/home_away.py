@@ -13,8 +13,8 @@ from samplelib import preload
 AWAY = r"the tracker on alice's computer has not answered since [^;]*\d\d:\d\d"
 NEXT = ('; the download is kept, and begins when the tracker or a member who has the file '
         'can be reached')
-ADVICE = ("If alice's computer is on, its address may have changed: ask for the line that "
-          "'host' shows there, and type 'tracker add LINE'")
+ADVICE = ("If alice's computer is on, its address may have changed: ask for the tracker address "
+          "that 'host' shows there, and type 'tracker add TRACKER'")
 
 
 def end(client):

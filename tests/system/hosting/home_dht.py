@@ -56,7 +56,7 @@ def on_terminal(client, line, answer=''):
         client.prefix + [os.path.abspath(BUILD) + '/p2ptui', '--config', client.lab.config,
                          '--state-dir', client.state, *line.split()],
         client.home, dict(os.environ, HOME=client.home, LC_ALL='C.UTF-8'),
-        {'new name': answer}, 300, rb'\[y/N\] ')
+        {'new DHT name': answer}, 300, rb'\[y/N\] ')
 
 
 def renamed(alice, bob):
@@ -69,8 +69,8 @@ def renamed(alice, bob):
     status, said = on_terminal(alice, 'host rename', 'y')
     new = name_in(said)
     check(status == 0 and new not in (None, old), 'it gives a new name')
-    check('has a new name' in said and 'Relay' not in said, 'and says so briefly')
-    check('recovery' in said.split('has a new name')[1], 'so does the answer')
+    check('has a new DHT name' in said and 'Relay' not in said, 'and says so briefly')
+    check('recovery' in said.split('has a new DHT name')[1], 'so does the answer')
     wait_for(lambda: len(bob.do('history lab')) > known, 'bob to be told')
     check(name_in(meetlib.invite(bob)) == new, 'his invitations have it')
     check(passes(alice, bob, 'renamed.bin'), 'a member who is online goes on')

@@ -49,10 +49,10 @@ def main() -> None:
                                capture_output=True, text=True)
         request = asked.stdout
         print(request + asked.stderr)
-        check('move_group lab LINE' in asked.stderr, 'the next step is no part of the message')
+        check('move_group lab TRACKER' in asked.stderr, 'the next step is no part of the message')
 
         bob.refused(request[:60], 'invalid')
-        check('cannot be called either' in bob.refused(request, 'no_tracker')
+        check('from the internet either' in bob.refused(request, 'no_tracker')
               and bob.do('host')['state'] == 'stopped', 'a closed home says so, and hosts nothing')
         reply = carol.do(request)
         alice.do('move_group lab ' + reply['message'])

@@ -47,7 +47,7 @@ def refused(net, lab):
     reply = bob.ask('link bob film')
     link = reply['result']
     check(link['reach'] == 'home' and 'home_link' in reply['warnings']
-          and 'at home only' in link['note']
+          and 'only in your own network' in link['note']
           and 'port %d' % urlsplit(link['url']).port in link['note'],
           'behind a router that says no, it works at home only')
     check(fetches(lab, net.host('phone', behind=router), bob, link['url']), 'and there it does')

@@ -43,7 +43,7 @@ def download_waits_for_members(ann, bob, carol):
 
 
 def calm_screen(lab, bob):
-    wait_for(lambda: 'did not answer the call' in status(bob), 'the failed rendezvous')
+    wait_for(lambda: 'did not answer the connection' in status(bob), 'the failed rendezvous')
     os.symlink(bob.home, '%s-home' % bob.home)
     with screenlib.Stage(lab) as stage:
         screen = stage.screen('bob', host=bob.host)

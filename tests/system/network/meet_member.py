@@ -112,7 +112,7 @@ def join_on_the_screen(lab, ann, person, line):
                     % (one.host.public, other.host.public))
     with screenlib.Stage(lab) as stage:
         screen = stage.screen(person.host.name, options=[line], host=person.host)
-        screen.wait(DISCLOSURE, 'Calling the tracker')
+        screen.wait(DISCLOSURE, 'Connecting to the tracker')
         meetlib.nft(core, 'flush chain inet core silent')
         print(screen.wait('invites you', DISCLOSURE))
         steps.press_until_gone(screen, 'Enter', 'invites you')
@@ -145,10 +145,10 @@ def absence(ann, bob):
     wait_for(lambda: 'late' in bob.run('p2ptui ls friends'), 'the file')
     ann.host.cable(cable=0)
     check('photos' in bob.run('p2ptui ls friends'), 'the stored list stands in')
-    wait_for(lambda: re.search('has not answered.*did not answer the call', status()),
+    wait_for(lambda: re.search('has not answered.*did not answer the connection', status()),
              'status to name the step')
     bob.attempt('p2ptui get late --timeout 1')
-    wait_for(lambda: 'did not answer the call' in bob.run('sleep 0.5; p2ptui why late'),
+    wait_for(lambda: 'did not answer the connection' in bob.run('sleep 0.5; p2ptui why late'),
              'why to name it too')
     ann.host.cable(cable=1)
     wait_for(lambda: 'has not answered' not in status(), 'the session to come back by itself')
@@ -167,8 +167,8 @@ def first_command(ann, bob):
                       render=bytes.decode)
     said = visible(raw.encode())
     print(said)
-    check('Calling the tracker' in raw and 'Calling' not in said, 'a line tells of the wait')
-    check(re.search(r'photos .* [23] copies, \d off', said), 'ls counts copies as the screen does')
+    check('Connecting to the tracker' in raw and 'Connecting' not in said, 'the wait is shown')
+    check(re.search(r'photos .* [23] copies, \d offline', said), 'ls counts copies like the TUI')
 
 
 def main():

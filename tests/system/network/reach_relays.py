@@ -56,7 +56,7 @@ def explained(net, lab):
     wait_for(lambda: os.path.exists(Staging(bob.home + '/big')), 'its start')
     bob.kill()
     bob.start()  # the download goes on, and he can be asked
-    text = 'member alice is not reachable: your router gives every connection another port'
+    text = 'member alice is not reachable: you are behind symmetric NAT'
     wait_for(lambda: text in str(bob.transfer('big')), 'the obstacle')
     wait_for(lambda: ways(bob, 'big') == [('alice', 'none', None)] and
              text in str(bob.do('peers lab big')) and text in str(bob.do('why lab big')),

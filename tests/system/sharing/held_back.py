@@ -30,7 +30,7 @@ def watched(lab: Lab, anna: Client, bob: Client) -> None:
     with growing(top + '/log'), growing(top + '/cache'):
         wait_held(anna, 'top', ['log'])
         wait_told(anna, 'log (it is open or keeps changing)')
-        check('top: held back while in use: log' in command(lab, anna, 'list_files club').stdout,
+        check('top: postponed while in use: log' in command(lab, anna, 'list_files club').stdout,
               'the list as text')
         check([(x['path'], x['held_back']) for x in anna.do('changes club top')] ==
               [('log', True)], 'changes')
@@ -43,8 +43,8 @@ def served(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('serve %s club' % top)
     with growing(top + '/log'), growing(top + '/new', stays_open=False):
         wait_held(anna, 'log', ['log'])
-        wait_told(anna, 'log is held back')
-        wait_told(anna, 'new is held back')
+        wait_told(anna, 'log is postponed')
+        wait_told(anna, 'new is postponed')
         check(busy(anna.do('serve %s club' % top)) == {'log', 'new'}, 'serve names them')
         check(anna.do('changes club log')[0]['held_back'], 'changes')
     for name in 'log', 'new':
@@ -83,7 +83,7 @@ def real_database(lab: Lab, anna: Client, bob: Client) -> None:
         os.utime(os.path.join(top, name), (1, 1))
     check(busy(anna.do('serve %s club' % top)) == {'db'}, 'an idle database needs its -wal')
     check(set(listed(bob)) == {'travel', 'travel-journal'}, 'neither is served; namesakes are')
-    wait_told(anna, 'db is held back')
+    wait_told(anna, 'db is postponed')
     db.close()
     wait_for(lambda: 'db' in listed(bob), 'the closed database')
     check(rows_at_bob() == 1 and len(listed(bob)) == 3, 'it is whole by itself')

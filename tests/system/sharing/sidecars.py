@@ -37,7 +37,7 @@ def written_through_mmap(lab: Lab, anna: Client, bob: Client) -> None:
         index[:3] = b'one'
         anna.do('upload_file %s club' % top)
         index[:3] = b'two'
-        check('decayed' not in anna.refused('verify club mapped', 'verify'), '-shm: no decay')
+        check('bit rot' not in anna.refused('verify club mapped', 'verify'), '-shm: no decay')
         anna.do('upload_file %s club' % top)
         check_download(bob, top)
 

@@ -132,11 +132,11 @@ def mass_change_of_author(lab, anna, bob):
     good = tree(album)
     encrypt(anna, bob, album)
     wait_problem(bob, 'mass_change')
-    warnings = bob.log().count('The way back')
+    warnings = bob.log().count('To undo it')
     yield anna, 'mass_change'
     wait_for(lambda: tree(copy(bob)) == tree(album) == good and not problems(bob), 'the repair')
     publish(anna, bob, write(album, range(1), 3))
-    check(not problems(anna) + problems(bob) and bob.log().count('The way back') == warnings,
+    check(not problems(anna) + problems(bob) and bob.log().count('To undo it') == warnings,
           'neither the repair nor the next edit raises an alarm')
 
 

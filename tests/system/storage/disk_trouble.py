@@ -48,7 +48,7 @@ def read_only(lab, taker):
     try:
         why = taker.refused('download_file club data.bin %s/' % place,
                             'read_only')
-        check('ead-only' in why and 'another place' in why, why)
+        check('ead-only' in why and 'another path' in why, why)
     finally:
         unmount(place)
     taker.do('download_file club data.bin')

@@ -40,7 +40,7 @@ def interrupted(lab: Lab, alice: Client, bob: Client) -> None:
     alice.send(line)
     wait_for(lambda: staged(lab, photos) > kept, 'it to go on')
     bob.kill()
-    wait_for(lambda: 'waits until its holders' in alice.log(), 'the revert to miss bob')
+    wait_for(lambda: 'waits until its seeders' in alice.log(), 'the revert to miss bob')
     bob.start()
     bob.do('limit up off')
     check(alice.answer()['ok'] and dated(top) == good,

@@ -153,17 +153,19 @@ static char *done_text(const struct lately_line *o, const char *size)
     char took[UNITS_TEXT];
 
     if (o->files > 1) {
-        return mem_printf(ngettext("%u item of %s is here, %s",
-                                   "%u items of %s are here, %s", o->files),
+        return mem_printf(ngettext("%u item of %s is downloaded, %s",
+                                   "%u items of %s are downloaded, %s",
+                                   o->files),
                           o->files, o->group, size);
     }
     if (o->detail[0] == '\0') {
-        return mem_printf(_("%s is here"), o->name);
+        return mem_printf(_("%s is downloaded"), o->name);
     }
     return o->took_ms < LATELY_LONG_MS
-               ? mem_printf(_("%s is here, from %s"), o->name, o->detail)
-               : mem_printf(_("%s is here: %s in %s, from %s"), o->name, size,
-                            units_duration(o->took_ms / 1000, took), o->detail);
+               ? mem_printf(_("%s is downloaded, from %s"), o->name, o->detail)
+               : mem_printf(_("%s is downloaded: %s in %s, from %s"), o->name,
+                            size, units_duration(o->took_ms / 1000, took),
+                            o->detail);
 }
 
 static char *took_text(const struct lately_line *o, const char *size)

@@ -34,17 +34,16 @@ static char *describe(const struct updatenews *n, struct mass_loss loss,
                       const char *back)
 {
     if (n->stage == UPDATE_PUBLISHED && loss.added > 0) {
-        return mem_printf(
-            _("The new version of %s changes or removes most of its files "
-              "(%u of %u). Undoing that moves the newer files (%u) to the "
-              "trash. The way back: %s"),
-            n->listing->name, (unsigned)loss.lost, (unsigned)loss.all,
-            (unsigned)loss.added, back);
+        return mem_printf(_("The new version of %s changes or removes most of "
+                            "its files (%u of %u). Undoing that moves the "
+                            "newer files (%u) to the trash. To undo it: %s"),
+                          n->listing->name, (unsigned)loss.lost,
+                          (unsigned)loss.all, (unsigned)loss.added, back);
     }
-    return mem_printf(
-        _("The new version of %s changes or removes most of its files "
-          "(%u of %u). The way back: %s"),
-        n->listing->name, (unsigned)loss.lost, (unsigned)loss.all, back);
+    return mem_printf(_("The new version of %s changes or removes most of its "
+                        "files (%u of %u). To undo it: %s"),
+                      n->listing->name, (unsigned)loss.lost, (unsigned)loss.all,
+                      back);
 }
 
 static void warn_if_most(struct core *c, const struct updatenews *n)
@@ -159,12 +158,11 @@ void updatenews_end_download(struct core *c, const char *group,
 {
     char *shown = spelling_shown(name);
 
-    note_end(
-        c, (struct status_entry){
-               .kind = STATUS_BEHIND,
-               .group = group,
-               .name = name,
-               .message = mem_printf(_("The download of %s does not go on: %s"),
-                                     shown, why)});
+    note_end(c, (struct status_entry){
+                    .kind = STATUS_BEHIND,
+                    .group = group,
+                    .name = name,
+                    .message = mem_printf(
+                        _("The download of %s has stopped: %s"), shown, why)});
     free(shown);
 }

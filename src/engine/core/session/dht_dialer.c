@@ -195,9 +195,9 @@ bool dht_dialer_is_retired(struct dht_dialer *d, const char *pin)
 static const char *const steps[TUNNEL_STEPS] = {
     [TUNNEL_STEP_DHT] = N_("Asking the DHT"),
     [TUNNEL_STEP_LOOKUP] = N_("Finding the tracker"),
-    [TUNNEL_STEP_PUNCH] = N_("Calling the tracker"),
+    [TUNNEL_STEP_PUNCH] = N_("Connecting to the tracker"),
     [TUNNEL_STEP_SEARCH] =
-        N_("Passing a strict router; this can take a minute"),
+        N_("Traversing a symmetric NAT; this can take a minute"),
 };
 
 static const char *failure_text(enum tunnel_failure failure)
@@ -212,17 +212,16 @@ static const char *failure_text(enum tunnel_failure failure)
         return _("No record of it was found in the DHT: ask its owner to "
                  "switch the computer on, or for a new invitation if it is on");
     case TUNNEL_BOTH_STRICT:
-        return _("Its router and yours are both strict (symmetric NAT), and "
-                 "allow no "
+        return _("You are both behind symmetric NAT, which prevents a "
                  "connection: try another network, or ask the tracker's owner "
                  "to let a friend host ('host ask')");
     case TUNNEL_NO_ANSWER:
         return _(
-            "It did not answer the call: ask its owner to switch the computer "
-            "on. If it is on, try again, or from another network");
+            "It did not answer the connection request: ask its owner to switch "
+            "the computer on. If it is on, try again, or from another network");
     default:
-        return _("The process that calls it through the DHT has failed: try "
-                 "again");
+        return _("The process that connects to it through the DHT has failed: "
+                 "try again");
     }
 }
 
@@ -435,7 +434,7 @@ static void *start_call(void *arg, const char *name, dial_done_cb cb,
 
     if (t == NULL || hex_decode(t->pin, half, sizeof half) < 0) {
         err_set(e, P2P_ECONNECT,
-                _("%s can be called only with the whole line that names it"),
+                _("%s can be reached only with its full tracker address"),
                 name);
         return NULL;
     }

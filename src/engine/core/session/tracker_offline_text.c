@@ -107,15 +107,15 @@ static void blame_network(struct uplink_away *a, const struct uplinks *l,
             return;
         }
     }
-    err_set(
-        &e, P2P_ENOTRACKER,
-        text_equal(a->owner, user)
-            ? _("no member answers, and %s. If you have locked that "
-                "computer out, log in here with your new recovery note; if "
-                "not, this network may block p2ptui")
-            : _("%s, and no member answers. Their computers are off or cannot "
-                "be reached from here; this network may also block p2ptui"),
-        a->text);
+    err_set(&e, P2P_ENOTRACKER,
+            text_equal(a->owner, user)
+                ? _("no member answers, and %s. If you have locked that "
+                    "computer out, log in here with your new recovery note; if "
+                    "not, this network may block p2ptui")
+                : _("%s, and no member answers. Their computers are offline or "
+                    "cannot be reached from here; this network may also block "
+                    "p2ptui"),
+            a->text);
     memcpy(a->text, e.text, sizeof a->text);
 }
 
@@ -265,9 +265,10 @@ char *tracker_offline_summary(const struct uplinks *l, const char *pin)
 char *tracker_offline_advice(const struct uplink *u)
 {
     return u->absence.may_have_moved && uplink_dht_caller(u) == NULL
-               ? mem_printf(_("If %s's computer is on, its address may have "
-                              "changed: ask for the line that 'host' shows "
-                              "there, and type 'tracker add LINE'"),
-                            u->absence.owner)
+               ? mem_printf(
+                     _("If %s's computer is on, its address may have changed: "
+                       "ask for the tracker address that 'host' shows there, "
+                       "and type 'tracker add TRACKER'"),
+                     u->absence.owner)
                : NULL;
 }

@@ -395,8 +395,8 @@ static int check_pin(struct uplink *u, struct err *e)
         return err_set(e, P2P_EPIN,
                        _("The tracker at %s is not the one you know. It "
                          "learned nothing about you. Unless this network has a "
-                         "login page, ask its operator for its new line: "
-                         "'tracker add LINE' accepts the new certificate."),
+                         "login page, ask its operator for its new address: "
+                         "'tracker add TRACKER' accepts the new certificate."),
                        u->address);
     }
     if (!is_first && strcmp(u->known, u->pin) != 0) {

@@ -270,9 +270,10 @@ void trackernews_foretell_dht(struct core *c, const char *pin,
 
 void trackernews_tell_dht_name(struct core *c, const char *group)
 {
-    disclose(c, mem_printf(_("While the tracker of %s is off, its members find "
-                             "you through BitTorrent's public DHT (net.dht)."),
-                           group));
+    disclose(
+        c, mem_printf(_("While the tracker of %s is offline, its members find "
+                        "you through BitTorrent's public DHT (net.dht)."),
+                      group));
 }
 
 struct trackernews *trackernews_new(struct core *c, trackernews_is_off is_off)

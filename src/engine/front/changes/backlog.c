@@ -82,9 +82,9 @@ static char *describe_held(const char *lines, uint32_t count)
 
     return count > 1
                ? mem_printf(
-                     _("held back while in use: %.*s and others, %u in all"),
+                     _("postponed while in use: %.*s and others, %u in all"),
                      length, lines, (unsigned)count)
-               : mem_printf(_("held back while in use: %.*s"), length, lines);
+               : mem_printf(_("postponed while in use: %.*s"), length, lines);
 }
 
 void backlog_fill_row(struct core *c, const struct catalog_file *f,
@@ -113,7 +113,7 @@ void backlog_fill_row(struct core *c, const struct catalog_file *f,
     if (b.reason != NULL) {
         out->reason = mem_printf(_("changes are not published: %s"), b.reason);
     } else if (b.left_out.totals[LEFTOUT_MOVED] > 0) {
-        out->reason = mem_strdup(_("held back: files were moved to a hidden "
+        out->reason = mem_strdup(_("postponed: files were moved to a hidden "
                                    "name; 'share' publishes that"));
     } else if (out->held_back != NULL) {
         out->reason =

@@ -69,7 +69,7 @@ static char *describe(const struct task *t)
     char *text = mem_printf(
         glimpse_measure(t->glimpse).peers > 0
             ? _("'%s' is fetching files of %s")
-            : _("'%s' waits for a holder of %s"),
+            : _("'%s' waits for a seeder of %s"),
         word != NULL ? word : command_kind_name(t->command->kind), name);
 
     free(name);

@@ -195,13 +195,13 @@ static void end_parting(struct errand *e)
         return;
     }
     group = mem_printf("%s@%s", e->name, e->outcome);
-    move = status_inline(status_command("move_group", group, "LINE", NULL));
-    errand_end(e, 0,
-               _("The group still meets at the tracker on this computer. To "
-                 "move it, a member who hosts no other \"%s\" runs 'host "
-                 "start'. Then the owner runs %s with the line that this "
-                 "shows."),
-               e->name, move);
+    move = status_inline(status_command("move_group", group, "TRACKER", NULL));
+    errand_end(
+        e, 0,
+        _("The group still uses the tracker on this computer. To move it, a "
+          "member who hosts no other \"%s\" runs 'host start'. Then the owner "
+          "runs %s with the tracker address that this shows."),
+        e->name, move);
     free(move);
     free(group);
 }

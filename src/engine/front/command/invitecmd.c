@@ -50,8 +50,8 @@ const char *invitecmd_ways_out(void)
 
 const char *invitecmd_dht_news(void)
 {
-    return _(
-        "Friends need p2ptui 0.6; you meet through BitTorrent's public DHT.");
+    return _("Friends need p2ptui 0.6; they find you through BitTorrent's "
+             "public DHT.");
 }
 
 /* Add those addresses of the roster that reach at least this far. */
@@ -469,8 +469,8 @@ int invitecmd_read(const char *text, struct invitation *out, struct err *e)
     }
     if (out->is_tracker) {
         return err_set(e, P2P_EINVAL, "%s",
-                       _("This line names a tracker, not a group. Ask a member "
-                         "for an invitation."));
+                       _("This address names a tracker, not a group. Ask a "
+                         "member for an invitation."));
     }
     return 0;
 }

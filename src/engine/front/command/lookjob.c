@@ -269,9 +269,8 @@ void lookjob_open(struct lookjob *j)
     if (path == NULL || lstat(path, &status) < 0 ||
         (!j->is_folder && !choice_is_whole(&j->m->files[j->first],
                                            content_verified(j->content)))) {
-        err_set(
-            &j->err, P2P_ENOENT,
-            _("it is not here yet; download it, and wait until that is done"));
+        err_set(&j->err, P2P_ENOENT,
+                _("it is not downloaded yet; download it first"));
     } else if (is_harmless(j, path, status.st_mode)) {
         rows_init(&j->rows, ROWS_FIELDS);
         core_add_field(&j->rows, "path", _("Path"), path);

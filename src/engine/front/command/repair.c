@@ -39,9 +39,9 @@ static void confirm(struct repair *r, uint64_t request)
 
     if (r->job.repaired > 0) {
         core_notice(r->task.core, NOTICE_DONE, record->group, record->name,
-                    ngettext("%s: %u decayed file is restored; the bad content "
+                    ngettext("%s: %u corrupt file is restored; the bad content "
                              "is in the trash",
-                             "%s: %u decayed files are restored; the bad "
+                             "%s: %u corrupt files are restored; the bad "
                              "content is in the trash",
                              r->job.repaired),
                     record->name, r->job.repaired);

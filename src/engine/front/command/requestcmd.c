@@ -254,9 +254,10 @@ static bool check_numbers(struct errand *e, const char *wrong)
         &typed);
 
     if (right < 0 || typed < NUMBERS_COUNT) {
-        task_end(&e->task, right < 0 ? P2P_EUSAGE : P2P_EVERIFY,
-                 _("These are not five numbers of five digits. Words are "
-                   "passwords: never tell them, and never ask for them."));
+        task_end(
+            &e->task, right < 0 ? P2P_EUSAGE : P2P_EVERIFY,
+            _("These are not safety numbers (five groups of five digits). "
+              "Words are passwords: never tell them, and never ask for them."));
     } else if (right != ALL_RIGHT) {
         task_end(&e->task, P2P_EVERIFY, wrong);
     }
@@ -318,7 +319,7 @@ static void add_unless_namesake(struct errand *e)
             strcmp(m->card.id, e->person.id) != 0) {
             errand_end(e, P2P_EVERIFY,
                        _("This is not the %s you know from %s. Nobody was let "
-                         "in; ask for the five numbers."),
+                         "in; ask for the safety numbers."),
                        m->card.name, group_name(g));
             return;
         }

@@ -421,7 +421,7 @@ static void add_line(struct core *c, const struct command *command)
 
     if (invitation_find(command->text, &line, NULL) < 0) {
         core_reply(c, command->request, P2P_EINVAL,
-                   _("This line is not complete. Copy it again."));
+                   _("This tracker address is not complete. Copy it again."));
     } else {
         struct task *t = task_new(c, command, &task_stateless);
 
@@ -822,9 +822,9 @@ static const char *cause_of_silence(const struct invitation *line)
     }
     return has_route
                ? _(" If your internet connection works, the cause is at the "
-                   "other end: the tracker is off, its router does not let you "
-                   "in, or its address has changed. Ask the friend who invited "
-                   "you to switch that computer on.")
+                   "other end: the tracker is offline, its router does not let "
+                   "you in, or its address has changed. Ask the friend who "
+                   "invited you to switch that computer on.")
                : NULL;
 }
 

@@ -203,7 +203,7 @@ static void reply_list(struct task *r, const json_t *list)
         }
     } else if (json_object_size(off) > 0) {
         e->text = mem_strdup(
-            _("'sessions --all' also lists your computers that are off."));
+            _("'sessions --all' also lists your computers that are offline."));
     }
     json_decref(off);
     core_post(r->core, e);

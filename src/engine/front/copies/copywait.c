@@ -468,10 +468,9 @@ static void on_listed(void *arg, int code, const char *text,
         start_over(w, f->hash);
     }
     if (has_stalled(w, f)) {
-        task_end(
-            &w->task, P2P_EBUSY,
-            _("nobody can get a whole copy while a file keeps changing; close "
-              "it, or list it in .p2pignore"));
+        task_end(&w->task, P2P_EBUSY,
+                 _("nobody can get a complete copy while a file keeps "
+                   "changing; close it, or list it in .p2pignore"));
         return;
     }
     tell_absence(w);

@@ -204,7 +204,7 @@ static void warn_of_change(struct hostcmd *h, const struct hostnews *n)
     if (strcmp(line, h->warned) != 0) {
         memcpy(h->warned, line, sizeof line);
         core_notice(h->core, NOTICE_WARNING, NULL, NULL,
-                    _("Your home address has changed. Friends who do not "
+                    _("Your public IP address has changed. Friends who do not "
                       "reconnect automatically need 'tracker add %s'"),
                     line);
     }
@@ -567,13 +567,12 @@ static void rename_tracker(struct hostjob *j)
         task_end(&j->task, P2P_ENOTRACKER,
                  _("No tracker of yours runs here; 'host start' starts it."));
     } else if (!hostfiles_has_name(c)) {
-        task_end(&j->task, P2P_ENOENT,
-                 _("your tracker has no name in the DHT"));
+        task_end(&j->task, P2P_ENOENT, _("your tracker has no DHT name"));
     } else if (is_by_hand(c, j->task.command) && j->task.command->number == 0) {
         rows_init(&rows, ROWS_FIELDS);
         hostdht_add_cut_off(c, c->host->pin, &rows);
         core_add_field(&rows, "question", "",
-                       _("Give your tracker a new name?"));
+                       _("Give your tracker a new DHT name?"));
         task_end_rows(&j->task, &rows);
     } else if (hostfiles_drop_name(c, &e) < 0) {
         task_end(&j->task, e.code, e.text);
@@ -709,12 +708,12 @@ static void decline(struct hostjob *j)
 {
     task_end(&j->task, P2P_ENOTRACKER,
              j->has_tried_dht
-                 ? _("Your router is closed, and BitTorrent's public DHT does "
-                     "not let everybody in, so your friend must ask somebody "
-                     "else. 'host start' says what would help.")
-                 : _("This computer cannot be called either, so your friend "
-                     "must ask "
-                     "somebody else. 'host start' says what would help."));
+                 ? _("You have no port forwarding, and not everybody can reach "
+                     "you through BitTorrent's public DHT, so your friend must "
+                     "ask somebody else. 'host start' says what would help.")
+                 : _("This computer is not reachable from the internet either, "
+                     "so your friend must ask somebody else. 'host start' says "
+                     "what would help."));
 }
 
 /* Behind a strict router it would shut out all members who have one too. */

@@ -22,11 +22,11 @@ static const struct {
     const char *advice; /* N_() */
 } states[HOSTDHT_STATES] = {
     [HOSTDHT_UNSUPPORTED] = {"unsupported",
-        N_("This p2ptui was built without ngtcp2, so friends cannot meet you through the DHT.")},
+        N_("This p2ptui was built without ngtcp2, so friends cannot reach you through the DHT.")},
     [HOSTDHT_OFF] = {"off",
-        N_("To meet friends through BitTorrent's public DHT, use 'set net.dht on', then 'quit' and start again.")},
+        N_("To let friends find you through BitTorrent's public DHT, use 'set net.dht on', then 'quit' and start again.")},
     [HOSTDHT_UNASKED] = {"unasked",
-        N_("To meet friends through BitTorrent's public DHT, type 'host start' on a terminal, or set net.dht.")},
+        N_("To let friends find you through BitTorrent's public DHT, type 'host start' on a terminal, or set net.dht.")},
     [HOSTDHT_UNUSED] = {"unused", NULL},
     [HOSTDHT_TRYING] = {"trying", NULL},
     [HOSTDHT_PUBLISHED] = {"published", NULL},
@@ -35,9 +35,9 @@ static const struct {
     [HOSTDHT_NOT_STORED] = {"not_stored",
         N_("BitTorrent's public DHT has not stored your address yet. Invitations will work once it has.")},
     [HOSTDHT_NOT_SAVED] = {"not_saved",
-        N_("Your tracker cannot save its name for the DHT; its log says why.")},
+        N_("Your tracker cannot save its DHT name; its log says why.")},
     [HOSTDHT_NO_HELPER] = {"no_helper",
-        N_("Your tracker's process for the DHT does not run; its log says why.")},
+        N_("Your tracker's DHT process is not running; its log says why.")},
 };
 /* clang-format on */
 
@@ -95,7 +95,7 @@ void hostdht_add_state(const struct hostdht *d, struct rows *rows)
     const char *news = NULL;
 
     if (d->state == HOSTDHT_UNUSED) {
-        news = _("If your router closes, BitTorrent's public DHT steps in.");
+        news = _("If port forwarding fails, BitTorrent's public DHT is used.");
     } else if (d->state == HOSTDHT_PUBLISHED) {
         news = invitecmd_dht_news();
     } else if (d->state == HOSTDHT_TRYING) {

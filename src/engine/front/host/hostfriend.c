@@ -39,11 +39,12 @@ static void tell_request(struct errand *e)
         mem_printf(COMMAND_HOST_REQUEST " %s\n# %s%s%s",
                    rows_value(&made, "line"), words, page[0] != '\0' ? " " : "",
                    page));
-    command = status_inline(status_command("move_group", group, "LINE", NULL));
+    command =
+        status_inline(status_command("move_group", group, "TRACKER", NULL));
     add(&e->rows, "next", _("What to do"),
-        mem_printf(
-            _("Send this to one friend. With the line in the reply, type %s."),
-            command));
+        mem_printf(_("Send this to one friend. With the tracker address in the "
+                     "reply, type %s."),
+                   command));
     free(command);
     core_add_field(&e->rows, "line", _("Invitation"),
                    rows_value(&made, "line"));
@@ -73,7 +74,7 @@ void hostfriend_reply(const struct hostnews *n,
     invitation_write(&n->line, line);
     add(rows, "message", _("Message"),
         mem_printf("%s\n# %s%s%s", line,
-                   _("I can host your group. In p2ptui, give this line to "
+                   _("I can host your group. In p2ptui, give this address to "
                      "Group > Manage > Move to a tracker, or to move_group."),
                    is_by_name ? " " : "",
                    is_by_name ? _("It needs p2ptui 0.6.") : ""));

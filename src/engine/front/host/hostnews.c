@@ -122,9 +122,9 @@ static char *news_of(const struct hostnews *n)
     if (hostnews_relies_on_dht(n)) {
         return mem_strdup(
             n->dht.router == TUNNEL_ROUTER_STRICT
-                ? _("Friends can join, unless their router is as strict as "
-                    "yours. Then let a friend host ('host ask').")
-                : _("Friends can join, although your router is closed."));
+                ? _("Friends can join, unless they are behind symmetric NAT "
+                    "like you. Then let a friend host ('host ask').")
+                : _("Friends can join, even without port forwarding."));
     }
     if (n->router == PORTMAP_OPEN) {
         return mem_printf(_("Your router has opened port %d for friends."),
@@ -328,7 +328,7 @@ static void suggest_always(const struct hostnews *n, struct rows *rows)
 
 void hostnews_describe_renamed(const struct hostnews *n, struct rows *rows)
 {
-    char *news = mem_strdup(_("Your tracker has a new name."));
+    char *news = mem_strdup(_("Your tracker has a new DHT name."));
     char line[INVITATION_MAX];
 
     append(&news, news_of(n));

@@ -164,21 +164,20 @@ static void add_trackers(struct core *c, struct rows *list)
             uplink_problem_code(u) != P2P_EPIN || uplink_known_pin(u) == NULL) {
             continue;
         }
-        status_add(
-            list, (struct status_entry){
-                      .kind = STATUS_OTHER_TRACKER,
-                      .key = uplink_address(u),
-                      .name = uplink_address(u),
-                      .is_problem = true,
-                      .message = mem_printf(
-                          _("The tracker at %s is not the one you know. It was "
-                            "reinstalled, or somebody has taken its place. It "
-                            "learned "
-                            "nothing about you. Downloads from friends "
-                            "continue. A network's login page looks the same. "
-                            "If there is none, ask the operator for the new "
-                            "line, for 'tracker add LINE'."),
-                          uplink_address(u))});
+        status_add(list,
+                   (struct status_entry){
+                       .kind = STATUS_OTHER_TRACKER,
+                       .key = uplink_address(u),
+                       .name = uplink_address(u),
+                       .is_problem = true,
+                       .message = mem_printf(
+                           _("The tracker at %s is not the one you know. It "
+                             "was reinstalled, or somebody is impersonating "
+                             "it. It learned nothing about you. Downloads from "
+                             "friends continue. A network's login page looks "
+                             "the same. If there is none, ask the operator for "
+                             "the new address, for 'tracker add TRACKER'."),
+                           uplink_address(u))});
     }
 }
 

@@ -172,8 +172,8 @@ static bool ask_transfer(struct census_pass *p, const struct index_row *row)
     has_decayed = t->has_decayed;
     if (has_decayed) {
         add_damage(p, row, "decayed",
-                   mem_printf(_("%s has decayed on the disk: it has other "
-                                "content, but the same dates."),
+                   mem_printf(_("%s has bit rot: its content changed on disk, "
+                                "but its timestamps did not."),
                               t->path));
     } else if (text_equal(t->cause, "disk_full") ||
                text_equal(t->cause, "quota")) {
@@ -361,7 +361,7 @@ static void add_lag(const struct census_pass *p, enum lag lag)
     } else if (lag >= LAG_DOWNLOAD_PAUSED) {
         e.kind = STATUS_BEHIND;
         e.message =
-            mem_printf(_("The download of %s does not go on: %s"), some, why);
+            mem_printf(_("The download of %s has stopped: %s"), some, why);
     } else if (lag == LAG_UNWATCHED) {
         e.kind = STATUS_UNPUBLISHED;
         e.message = mem_printf(_("Your changes to %s are not shared."), some);

@@ -502,7 +502,7 @@ void versioncmd_run(struct core *c, const struct command *command)
     if (command_has(command, COMMAND_OPTION_ADOPT | COMMAND_OPTION_KEEP |
                                  COMMAND_OPTION_NO_KEEP)) {
         core_reply(c, command->request, P2P_EUSAGE,
-                   _("--version needs a new place, outside the present copy"));
+                   _("--version needs a new path, outside the present copy"));
         return;
     }
     if ((command->options & COMMAND_OPTION_EXACT) != 0 &&

@@ -272,7 +272,7 @@ static void go_on_staging(struct versionfetch *f)
     if (map_count(f->absent) > 0 && !f->has_told_absence) {
         f->has_told_absence = true;
         core_notice(f->core, NOTICE_INFO, group_name(g), f->job->item.name,
-                    _("Restoring %s waits until its holders are online again"),
+                    _("Restoring %s waits until its seeders are online again"),
                     f->job->item.name);
     }
     f->poll_ms = now + (pause < POLL_MAX_MS ? pause : POLL_MAX_MS);

@@ -62,8 +62,8 @@ const struct version *versionname_find(struct versions list, const char *word,
                         "2026-12-24, 2026-12-24T18:30 or 3d"));
     } else if (found == NULL) {
         (void)err_set(e, P2P_ENOENT,
-                      _("version %s has expired, or was never here; 'versions' "
-                        "lists those that are known"),
+                      _("version %s has expired, or was never on this "
+                        "computer; 'versions' lists those that are known"),
                       word);
     }
     return found;

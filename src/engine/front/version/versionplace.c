@@ -101,7 +101,7 @@ static int choose_place(struct versionjob *j, struct item_record *r)
     return j->copy != NULL && lies_in(r->directory, j->copy)
                ? err_set(
                      &j->err, P2P_EEXIST,
-                     _("--version needs a new place, outside the present copy"))
+                     _("--version needs a new path, outside the present copy"))
                : 0;
 }
 

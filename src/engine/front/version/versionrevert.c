@@ -50,10 +50,9 @@ static int check(struct versionjob *j, const char *only)
     if (only != NULL &&
         (copy == NULL || strcmp(copy->listing.hash, j->item.hash) != 0 ||
          (copy->chosen != NULL && !bitfield_is_full(copy->chosen)))) {
-        return err_set(
-            &j->err, P2P_EINVAL,
-            _("--only needs all of the newest version here; download that "
-              "first, or use 'get --version'"));
+        return err_set(&j->err, P2P_EINVAL,
+                       _("--only needs a complete copy of the newest version; "
+                         "download that first, or use 'get --version'"));
     }
     return 0;
 }

@@ -148,11 +148,11 @@ static char *note_of(const struct weblinkcmd *m,
         return mem_strdup(_("This link works only on this computer, which "
                             "listens in no network."));
     }
-    return mem_printf(_("This link works at home only: this computer cannot be "
-                        "called from the internet. Forward TCP port %u in your "
-                        "router and set link.address, or ask a member who can "
-                        "be called for a link."),
-                      p->port);
+    return mem_printf(
+        _("This link works only in your own network: this computer cannot be "
+          "reached from the internet. Forward TCP port %u in your router and "
+          "set link.address, or ask a reachable member for a link."),
+        p->port);
 }
 
 /* curl -OJ overwrites nothing, but takes a name as bytes, which need not be
@@ -580,7 +580,8 @@ static char *trouble_of(struct core *c, const struct catalog_file *f)
     }
     if (why == NULL && (held == NULL || held->state < INDEX_COMPLETE) &&
         f->seeders + f->near_seeders == 0) {
-        why = mem_strdup(_("it is not here, and nobody online has all of it"));
+        why = mem_strdup(
+            _("it is not downloaded, and nobody online has a complete copy"));
     }
     return why;
 }

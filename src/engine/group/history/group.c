@@ -614,10 +614,10 @@ static void on_let_in(void *arg, int code, const char *text, struct group *g)
     (void)arg;
     (void)text;
     if (code == 0 && g->is_listed) {
-        core_notice(
-            g->core, NOTICE_DONE, g->name, NULL,
-            _("You are in %s. Compare numbers before sharing private files."),
-            g->name);
+        core_notice(g->core, NOTICE_DONE, g->name, NULL,
+                    _("You are in %s. Compare safety numbers before sharing "
+                      "private files."),
+                    g->name);
     }
 }
 

@@ -50,9 +50,9 @@ const char *reach_explain(const struct reach *r, const char *group,
             who->name, port);
     } else if (reach_changes_ports(r, group_pin(g))) {
         snprintf(out, ERR_TEXT_MAX,
-                 _("member %s is not reachable: your router gives every "
-                   "connection another port, and nobody relays; open TCP port "
-                   "%u there, or ask a reachable member to set net.relay"),
+                 _("member %s is not reachable: you are behind symmetric NAT, "
+                   "and nobody relays; open TCP port %u at your router, or ask "
+                   "a reachable member to set net.relay"),
                  who->name, port);
     } else {
         snprintf(out, ERR_TEXT_MAX,

@@ -400,7 +400,7 @@ static int repair(struct profiledb *db, struct err *e)
         db,
         _("%s was damaged, and is kept as profile.db.damaged. Shares and "
           "downloads recovered from it: %llu. Your files are untouched. Share "
-          "or download again, at its old place, whatever is no longer listed, "
+          "or download again, at its old path, whatever is no longer listed, "
           "and check your served directories and limits"),
         db->path, (unsigned long long)items);
     return connect_both(db, e);

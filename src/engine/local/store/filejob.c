@@ -279,8 +279,9 @@ static int check_begun(struct filejob_opening *o)
     /* Without a base no other disk is known there: the rename is done. */
     return o->wish.needs_staging && !place_exists(r->directory, r->staging) &&
                    item_base_load(o->db, r->copy, NULL) == 0
-               ? err_set(e, P2P_ECANCELED,
-                         _("another disk is at its place now; try again"))
+               ? err_set(
+                     e, P2P_ECANCELED,
+                     _("another disk is mounted at its path now; try again"))
                : 0;
 }
 

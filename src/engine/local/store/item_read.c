@@ -512,11 +512,11 @@ int item_each_row(struct profiledb *db, item_row_cb found, void *arg,
         rv = profiledb_each(db, PROFILEDB_DETAILS, NULL, 0, restore_row, &w);
     }
     if (w.damaged > w.restored) {
-        profiledb_report(db,
-                         _("Damaged records that could not be restored: %zu. "
-                           "Share or download again, at its old place, "
-                           "whatever is no longer listed"),
-                         w.damaged - w.restored);
+        profiledb_report(
+            db,
+            _("Damaged records that could not be restored: %zu. Share or "
+              "download again, at its old path, whatever is no longer listed"),
+            w.damaged - w.restored);
     }
     return rv < 0 ? err_set(e, rv, _("cannot read %s/profile.db"),
                             profiledb_dir(db))

@@ -291,9 +291,9 @@ char *storage_update_take_notice(struct storage *s)
     if (trashed > 0) {
         char *text =
             mem_printf(ngettext("%u file in %s/%s that may be yours went to "
-                                "the trash; 'restore' it to another place",
+                                "the trash; 'restore' it to another path",
                                 "%u files in %s/%s that may be yours went to "
-                                "the trash; 'restore' them to another place",
+                                "the trash; 'restore' them to another path",
                                 trashed),
                        trashed, s->directory, s->part);
 

@@ -70,7 +70,7 @@ static int bring_back(const char *place, const char *top, const char *path,
     rv = rv == 0 ? beneath_sync_parents(dir, path, "") : rv;
     if (rv < 0 && errno == EEXIST) {
         rv = err_set(e, P2P_EEXIST,
-                     _("%s/%s exists already; name another place behind it"),
+                     _("%s/%s exists already; add another path to the command"),
                      top, path);
     } else if (rv < 0) {
         rv = err_set_errno(e, errno, _("cannot put %s/%s back"), top, path);

@@ -239,7 +239,7 @@ static const char *peer_reason(const struct swarm *s, const struct member *m)
         return _("slow");
     }
     if (m->load.is_yielding) {
-        return _("holds back for other traffic at its home");
+        return _("throttles for other traffic on its uplink");
     }
     return peer_extensions(m->peer)->p2p_origin && m->origin_use <= ORIGIN_GAPS
                ? _("origin: sends what others lack")

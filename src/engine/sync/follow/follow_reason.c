@@ -59,7 +59,7 @@ char *follow_reason_of_item(const struct follow_item *i)
                           units_size(i->rule->max, max));
     case FOLLOW_ORIGINAL:
         return mem_strdup(_("your copy is an original, and is never updated; "
-                            "download the new version to another place"));
+                            "download the new version to another path"));
     case FOLLOW_DAMAGED:
     case FOLLOW_BLOCKED:
     case FOLLOW_HIDDEN:

@@ -368,7 +368,7 @@ static void inspect(struct follow_item *i, struct index_row *row,
     mem_set_string(&i->why, NULL);
     if (transfer_row_is_unreadable(row)) {
         i->why = mem_strdup(_("its record is damaged; share or download it "
-                              "again at its place, or 'forget' it"));
+                              "again at the same path, or 'forget' it"));
     } else if (row->transfer != NULL && !facts->is_checking) {
         i->why = transfer_missing_damage(row->transfer);
     }

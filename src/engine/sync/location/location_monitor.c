@@ -618,8 +618,8 @@ static void tell(struct location_monitor *p, const struct index_row *first,
                 ? _("%s is unavailable: %s. It continues when that is back; or "
                     "'forget' it")
             : first->is_original
-                ? _("%s is unavailable: %s. Put it back, share it "
-                    "from its new place, or 'forget' it")
+                ? _("%s is unavailable: %s. Put it back, share it from its new "
+                    "location, or 'forget' it")
                 : _("%s is unavailable: %s. Put it back, download it "
                     "again, or 'forget' it"),
             first->name, why);

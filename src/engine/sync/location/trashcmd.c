@@ -84,7 +84,7 @@ static void job_done(void *arg)
         core_warn(j->task.core, j->task.command->request, "older_in_trash",
                   NULL,
                   _("Only the newest content of each file is restored; older "
-                    "ones in the trash: %u. Repeat 'restore' to another place "
+                    "ones in the trash: %u. Repeat 'restore' to another path "
                     "for the next older, or see 'versions'"),
                   j->choice.older);
     }

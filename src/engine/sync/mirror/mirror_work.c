@@ -171,7 +171,7 @@ void mirror_work_on_release(void *mirror)
             h->is_told = true;
             if (told++ < MIRROR_NOTICES) {
                 core_notice(s->core, NOTICE_WARNING, s->group, NULL,
-                            _("%s is held back: %s"), h->path,
+                            _("%s is postponed: %s"), h->path,
                             leftout_reason(LEFTOUT_BUSY));
             }
         }

@@ -76,7 +76,7 @@ static void advise(struct oldversion_seek *s, struct transfer *t,
                 : status_command("revert", group_name(g), item, hash, NULL));
     free(t->stall.advice);
     t->stall.advice =
-        mem_printf(is_mine ? _("%s has an earlier version whole: %s")
+        mem_printf(is_mine ? _("%s has a complete earlier version: %s")
                            : _("if the rest is lost, its author can go back to "
                                "what %s has: %s"),
                    user, command);

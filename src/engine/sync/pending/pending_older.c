@@ -77,7 +77,7 @@ static int refuse_other_signer(struct pending_item *o, const struct group *g)
     err_set(&a->err, P2P_EVERIFY,
             _("the new version of %s is signed by %s, not by who shared it, "
               "and so does not change your copy. To download it to another "
-              "place: p2ptui %s"),
+              "path: p2ptui %s"),
             o->name, a->publisher, get);
     free(get);
     free(place);

@@ -149,7 +149,7 @@ static void forget(struct pending_item *o, struct index_row *row)
     if (row->role == INDEX_MAIN && !o->is_usual &&
         !pending_is_at_target(o, row)) {
         char *text = mem_printf(
-            _("%s/%s is missing, so the new place is the main copy now"),
+            _("%s/%s is missing, so the new location is the main copy now"),
             row->directory, row->file_name);
 
         task_set_text(o->all->core, o->request, text);
@@ -645,13 +645,13 @@ static void explain_refusal(struct pending_item *o,
     } else if (f->is_older && o->only != NULL &&
                original_is_mine(o->all->core, f->held)) {
         err_set(&o->attempt->err, P2P_EEXIST,
-                _("%s/%s is your original, and takes only whole versions; "
-                  "download single files to another place"),
+                _("%s/%s is your original, and takes only complete versions; "
+                  "download single files to another path"),
                 f->held->directory, f->held->file_name);
     } else if (f->is_older) {
         err_set(&o->attempt->err, P2P_EEXIST,
                 _("%s/%s is an original, not a download, and is never updated; "
-                  "download the new version to another place"),
+                  "download the new version to another path"),
                 f->held->directory, f->held->file_name);
     }
 }

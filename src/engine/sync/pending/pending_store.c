@@ -685,9 +685,9 @@ static const struct {
                               N_("the tracker has not answered yet; it begins "
                                  "when it does")},
     [PENDING_NO_TRACKER] = {TRANSFER_WAITING, "no_tracker", NULL},
-    [PENDING_NO_HOLDER] = {TRANSFER_WAITING, "no_holder",
-                           N_("nobody online has it; it begins when a holder "
-                              "comes online")},
+    [PENDING_NO_HOLDER] =
+        {TRANSFER_WAITING, "no_holder",
+         N_("nobody online has it; it begins when a seeder comes online")},
     [PENDING_BEHIND_STALLED] = {TRANSFER_WAITING, "queue",
                                 N_("earlier downloads from the same member are "
                                    "not moving; it starts after them")},

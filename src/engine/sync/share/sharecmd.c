@@ -212,8 +212,8 @@ static void refuse_decayed(struct sharecmd *s)
 {
     sharing_end(
         s, P2P_EIO,
-        _("it has decayed on disk; 'verify --repair' or a member's copy brings "
-          "the good content, and 'share --replace' publishes this one"));
+        _("it has bit rot; 'verify --repair' or a member's copy brings the "
+          "good content, and 'share --replace' publishes this one"));
 }
 
 static void on_hashed(void *arg, int code, const char *why, struct manifest *m,

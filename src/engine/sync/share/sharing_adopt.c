@@ -549,16 +549,17 @@ static void on_looked(void *arg, enum place_state state, const char *why)
                 transfer_state(row->transfer) == TRANSFER_CHECKING)) {
         move_item(s, row);
     } else if (s->on_end != NULL) {
-        sharing_end(s, P2P_EEXIST,
-                    _("the same file is here already, in another place"));
+        sharing_end(
+            s, P2P_EEXIST,
+            _("the same file is on this computer already, at another path"));
     } else if (row->state == INDEX_COMPLETE && !row->is_partial) {
         keep_item(s, row);
     } else if (row->state == INDEX_INCOMPLETE && row->have == 0) {
         move_item(s, row); /* the download may wait for this very copy */
     } else {
         sharing_end(s, P2P_EEXIST,
-                    _("this item is here already, but not complete; 'remove' "
-                      "it first to share your own copy"));
+                    _("this item is on this computer already, but not "
+                      "complete; 'remove' it first to share your own copy"));
     }
 }
 

@@ -226,7 +226,7 @@ static void note_refusal(struct announce_tracker *k, const char *reason)
     if (k->refusal == NULL) {
         k->refusal =
             mem_printf(_("some of this computer's %zu items can be neither "
-                         "given nor downloaded: %.300s"),
+                         "uploaded nor downloaded: %.300s"),
                        k->items, trackertext(reason, text, sizeof text));
         log_warn("announce", "%s", k->refusal);
         core_warn(k->announce->core, 0, "too_many_items", NULL, "%s",

@@ -146,7 +146,7 @@ static void on_timer(void *arg)
     swarm_get_stats(g->swarm, &stats);
     if (stats.total_down == g->bytes) {
         decide(g, P2P_ETIMEDOUT,
-               _("no holder is sending it now; try again later"));
+               _("no seeder is sending it now; try again later"));
     } else {
         g->bytes = stats.total_down;
         timer_start(g->timer, GLIMPSE_SILENT_MS);

@@ -241,15 +241,15 @@ char *transfer_bitrot_text(const struct transfer *t, bool is_repaired)
         return NULL;
     }
     return transfer_advise(
-        t, mem_printf(
-               ngettext("%u file has decayed on disk (other content, same "
-                        "date): %s; %s",
-                        "%u files have decayed on disk (other content, same "
-                        "date), the first is %s; %s",
-                        count),
-               (unsigned)count,
-               r->manifest->is_directory
-                   ? layout_file(r->layout, r->manifest, first)
-                   : r->file_name,
-               is_repaired ? _("it is being restored") : advice));
+        t,
+        mem_printf(
+            ngettext("%u file has bit rot (other content, same date): %s; %s",
+                     "%u files have bit rot (other content, same date), the "
+                     "first is %s; %s",
+                     count),
+            (unsigned)count,
+            r->manifest->is_directory
+                ? layout_file(r->layout, r->manifest, first)
+                : r->file_name,
+            is_repaired ? _("it is being restored") : advice));
 }

@@ -258,11 +258,10 @@ static void tell_further(const struct transfer *t)
 
     if (transfer_find_source(t) == NULL ||
         !transfer_is_awaited(t, GOAL_COMPLETE)) {
-        core_notice(
-            t->core, NOTICE_DONE, r->group, r->name,
-            _("%s is up to date in %s/%s; that is a further copy, which "
-              "changes only when you name it"),
-            r->name, r->directory, r->file_name);
+        core_notice(t->core, NOTICE_DONE, r->group, r->name,
+                    _("%s is up to date in %s/%s; that is a secondary copy, "
+                      "which changes only when you name it"),
+                    r->name, r->directory, r->file_name);
     }
 }
 
@@ -274,7 +273,7 @@ void transfer_choice_finish(struct transfer *t)
         tell_further(t);
     } else if (transfer_is_partial(t)) {
         core_notice(t->core, NOTICE_DONE, r->group, r->name,
-                    _("%s: %u of %zu files are here: %s/%s"), r->name,
+                    _("%s: %u of %zu files are downloaded: %s/%s"), r->name,
                     (unsigned)bitfield_count(r->chosen),
                     r->manifest->file_count, r->directory, r->file_name);
     } else if (!transfer_is_awaited(t, GOAL_COMPLETE) ||

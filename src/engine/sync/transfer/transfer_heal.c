@@ -132,10 +132,9 @@ void transfer_heal(struct transfer *t)
         t->repair_original(t->core, t->hash, transfer_waiter_take(w));
     } else {
         char *text = transfer_missing_advise_revert(
-            t, mem_strdup(
-                   _("this is your original, and what differs is no decay, so "
-                     "it is not overwritten; share it again, or download a "
-                     "copy to another place")));
+            t, mem_strdup(_("this is your original, and the change is not bit "
+                            "rot, so it is not overwritten; share it again, or "
+                            "download a copy to another path")));
 
         core_reply(t->core, transfer_waiter_take(w), P2P_EINVAL, text);
         free(text);

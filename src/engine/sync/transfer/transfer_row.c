@@ -191,7 +191,7 @@ static int refuse_place(const struct command *command,
     } else {
         (void)err_set(e, P2P_ENOENT,
                       _("%s has no main copy on this computer; name the "
-                        "further one with --at %s"),
+                        "secondary one with --at %s"),
                       command->name, place);
     }
     free(place);
@@ -323,8 +323,8 @@ idle_state(struct core *c, const struct index_row *row, const char **reason)
         return TRANSFER_FAILED;
     }
     if (transfer_row_is_unreadable(row)) {
-        *reason = _("its record is damaged; share or download it again at its "
-                    "place, or 'forget' it");
+        *reason = _("its record is damaged; share or download it again at the "
+                    "same path, or 'forget' it");
         return TRANSFER_FAILED;
     }
     if (row->is_paused) {

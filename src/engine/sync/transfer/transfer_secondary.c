@@ -105,7 +105,7 @@ static void take_over(struct transfer *t, struct index_row *earlier)
     char *text = mem_printf(
         ends ? _("%s/%s replaces the unfinished download to %s/%s; any "
                  "finished files stay there")
-             : _("the main copy is now %s/%s; %s/%s stays as a further copy"),
+             : _("the main copy is now %s/%s; %s/%s stays as a secondary copy"),
         r->directory, r->file_name, earlier->directory, earlier->file_name);
     struct profiledb *db = profile_db(t->core->profile);
     const struct waiting *w;
@@ -266,8 +266,8 @@ static bool take_version(struct transfer *t, struct item_record *r)
         item_begin(db, t->record, r, NULL) < 0) {
         return false;
     }
-    transfer_refuse_all(t, P2P_EBUSY,
-                        _("another disk is at its place now; try again"));
+    transfer_refuse_all(
+        t, P2P_EBUSY, _("another disk is mounted at its path now; try again"));
     transfer_deactivate(t->core, t->row);
     index_set_offered(t->core->index, t->row, false);
     index_set_key(t->core->index, t->row, &key);

@@ -464,15 +464,15 @@ static char *say_all_is_well(const struct row_transfer *row)
     char rate[UNITS_TEXT];
 
     if (row->state == TRANSFER_SHARING || row->state == TRANSFER_STOPPED) {
-        return mem_strdup(_("nothing holds it back: it is complete"));
+        return mem_strdup(_("nothing limits it: it is complete"));
     }
     if (row->rate_down == 0) {
         return mem_strdup(
-            _("nothing is known to hold it back; ask again in a few seconds"));
+            _("nothing is known to limit it; ask again in a few seconds"));
     }
-    return mem_printf(_("nothing holds it back: it arrives as fast as the "
-                        "network allows, %s"),
-                      units_rate(row->rate_down, rate));
+    return mem_printf(
+        _("nothing limits it: it arrives as fast as the network allows, %s"),
+        units_rate(row->rate_down, rate));
 }
 
 /* Of the other routes only a relay is named, since it is a cause. */
@@ -595,11 +595,10 @@ static char *describe_part(const struct transfer *t)
         char *name = spelling_shown(r->name);
         char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
 
-        text = mem_printf(
-            _("%s: %u of %u files are here. The rest (%s) comes when %s is "
-              "online."),
-            name, (unsigned)row->files_here, (unsigned)row->files, names,
-            r->publisher);
+        text = mem_printf(_("%s: %u of %u files are downloaded. The rest (%s) "
+                            "comes when %s is online."),
+                          name, (unsigned)row->files_here, (unsigned)row->files,
+                          names, r->publisher);
         free(names);
         free(name);
     }

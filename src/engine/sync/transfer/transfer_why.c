@@ -96,7 +96,7 @@ static void say_alone(const struct transfer *t, const struct swarm_stats *s,
     } else if (!route_is_open(t->core, t->record->group)) {
         /* Perhaps it is our own line: nothing is known of the others then. */
         say(row, "no_tracker",
-            _("neither a tracker nor a holder can be reached: %s; the missing "
+            _("neither a tracker nor a seeder can be reached: %s; the missing "
               "%s arrive when one answers"),
             route_absence(t->core, t->record->group), missing(row, size));
     } else if (announce_is_unanswered(t->core->announce, t->hash)) {
@@ -104,7 +104,7 @@ static void say_alone(const struct transfer *t, const struct swarm_stats *s,
     } else if (s->reason == SWARM_REASON_NO_HOLDER) {
         say(row, "no_holder",
             _("nobody online has what is missing (%s); it continues when a "
-              "holder comes online"),
+              "seeder comes online"),
             missing(row, size));
     } else if (s->reason == SWARM_REASON_APART) {
         say(row, "unreachable",
@@ -112,11 +112,11 @@ static void say_alone(const struct transfer *t, const struct swarm_stats *s,
               "both can relay"));
     } else if (t->core->is_double_nat) {
         say(row, "unreachable",
-            _("no holder can be reached, and your router has no public "
-              "address; a holder must open a port"));
+            _("no seeder can be reached, and your router has no public "
+              "address; a seeder must open a port"));
     } else {
         say(row, "unreachable",
-            _("no holder can be reached; one of you must open a port"));
+            _("no seeder can be reached; one of you must open a port"));
     }
     if (t->stall.advice != NULL) {
         char *reason = row->reason;
@@ -190,16 +190,16 @@ static void say_slow(const struct core *core, const struct swarm_stats *s,
         say_own_limit(&s->cause, row);
     } else if (s->reason == SWARM_REASON_THEIR_LIMIT) {
         say(row, "their_limit",
-            _("at the limit that %s has set, %s; other holders are asked too"),
+            _("at the limit that %s has set, %s; other seeders are asked too"),
             s->cause.user, units_rate(s->cause.limit.rate, rate));
     } else if (s->reason == SWARM_REASON_OWN_YIELD) {
         say(row, "own_yield", "%s",
-            _("your line is full, so uploads hold back to keep calls and "
-              "browsing fast; the setting net.yield turns that off"));
+            _("your uplink is full, so uploads are throttled to keep latency "
+              "low; the setting net.yield turns that off"));
     } else if (s->reason == SWARM_REASON_THEIR_YIELD) {
         say(row, "their_yield",
-            _("the line of %s is full, so uploads there hold back to keep "
-              "calls fast; other holders are asked too"),
+            _("the uplink of %s is full, so its uploads are throttled to keep "
+              "latency low; other seeders are asked too"),
             s->cause.user);
     } else if (s->reason == SWARM_REASON_RELAYED) {
         say_relayed(core, &s->cause, row);
@@ -210,7 +210,7 @@ static void say_slow(const struct core *core, const struct swarm_stats *s,
             s->cause.user, missing(row, size));
     } else if (s->reason == SWARM_REASON_CHOKED) {
         say(row, "choked",
-            _("all holders are serving others first (%u connected); it "
+            _("all seeders are serving others first (%u connected); it "
               "continues when your turn comes"),
             s->peers);
     } else if (s->reason == SWARM_REASON_DISK_SLOW) {
@@ -250,9 +250,9 @@ static void say_paused(const struct index_row *copy, struct row_transfer *row)
         return;
     }
     say(row, "paused",
-        row->is_main ? _("you paused it; the missing %s wait until you resume")
-                     : _("the missing %s wait until you download it to this "
-                         "place again"),
+        row->is_main
+            ? _("you paused it; the missing %s wait until you resume")
+            : _("the missing %s wait until you download it to this path again"),
         missing(row, size));
 }
 
