@@ -8,339 +8,44 @@
 #include <string.h>
 
 #include "engine/core/state/copylock.h"
-#include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
-#include "engine/local/store/item.h"
-#include "engine/local/store/item_base.h"
 #include "engine/local/store/place.h"
+#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/pending/inquiry.h"
+#include "engine/sync/pending/original.h"
+#include "engine/sync/pending/pending_abandoned.h"
 #include "engine/sync/pending/pending_attempt.h"
+#include "engine/sync/pending/pending_copy.h"
 #include "engine/sync/pending/pending_decide.h"
 #include "engine/sync/pending/pending_hidden.h"
-#include "engine/sync/pending/pending_older.h"
 #include "engine/sync/pending/pending_location.h"
+#include "engine/sync/pending/pending_older.h"
 #include "engine/sync/pending/pending_target.h"
-#include "engine/sync/pending/original.h"
-#include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_ask.h"
 #include "engine/sync/transfer/transfer_choice.h"
-#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/intl.h"
+#include "util/log.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/manifest.h"
-#include "util/log.h"
 
 enum {
     LOOK_VALID_MS = 1000, /* a look at the target, for orders of a batch */
     ABSENCES_MAX = 3,     /* a disk that was mounted anew is absent at first */
 };
 
-/* ---- Abandoned downloads ------------------------------------------------ */
-
-/* An unfinished main copy that this download may overrule, or NULL. */
-static struct index_row *find_unfinished(const struct pending_item *o)
-{
-    struct index_row *row =
-        o->is_interactive && o->attempt->is_listed
-            ? index_main(o->all->core->index, &o->attempt->listing,
-                         INDEX_DOWNLOAD)
-            : NULL;
-
-    return row != NULL && row->order == NULL &&
-                   row->state == INDEX_INCOMPLETE &&
-                   !o->all->follower->has_rule(o->all->follower_arg, row)
-               ? row
-               : NULL;
-}
-
-/* If a subcommand has had to start the engine, nothing was running before. */
-static bool is_abandoned(const struct pending_item *o,
-                         const struct index_row *row)
-{
-    return row != NULL && row == find_unfinished(o) && row->transfer != NULL &&
-           transfer_choice_is_abandoned(
-               row->transfer, o->request != 0 &&
-                                  o->request >> COMMAND_FRONT_SHIFT == 0 &&
-                                  !core_is_of_screen(o->all->core, o->request));
-}
-
-static void replace_selection(const struct pending_item *o,
-                              const struct index_row *row,
-                              const struct bitfield *files)
-{
-    if (o->only != NULL && is_abandoned(o, row) &&
-        transfer_choice_narrow(row->transfer, files)) {
-        const char *text =
-            _("This selection replaces that of the unfinished download");
-
-        task_set_text(o->all->core, o->request, text);
-        core_notice(o->all->core, NOTICE_INFO, row->group, row->name, "%s: %s",
-                    row->name, text);
-    }
-}
-
-/* A named destination takes the role of an abandoned main copy. Returns false
- * until that copy is open, since only then can it be judged. */
-static bool replace_destination(struct pending_item *o)
-{
-    struct index_row *row = find_unfinished(o);
-
-    if (row == NULL || (o->is_usual && o->only == NULL)) {
-        return true;
-    }
-    if (transfer_must_wait(o->all->core, row) ||
-        (transfer_of(o->all->core, row) != NULL &&
-         transfer_is_opening(row->transfer))) {
-        return false;
-    }
-    if (!o->is_usual && !pending_is_at_target(o, row) &&
-        o->attempt->err.code == 0 && is_abandoned(o, row)) {
-        o->attempt->claim = ITEM_CLAIM_ALWAYS;
-        transfer_choice_give_way(row->transfer);
-    }
-    return true;
-}
-
 /* ---- Downloading -------------------------------------------------------- */
-
-/* The choice of an earlier download is added, if it is right. NULL: all. */
-static struct bitfield *choose_files(struct pending_item *o)
-{
-    const struct manifest *m = o->attempt->manifest;
-    struct bitfield *files = NULL, *both;
-
-    (void)choice_parse(m, o->only, &files, &(struct err){0});
-    if (pending_store_twin(o) != NULL && pending_store_keep(o, NULL) &&
-        choice_parse(m, o->only, &both, &(struct err){0}) == 0) {
-        bitfield_free(files);
-        files = both;
-    }
-    if (bitfield_is_full(files) && !choice_has_wildcard(o->only)) {
-        bitfield_free(files);
-        files = NULL;
-    }
-    return files;
-}
-
-/* The row at its place is gone or of no use; or the main copy is gone. */
-static void forget(struct pending_item *o, struct index_row *row)
-{
-    struct pending_attempt *a = o->attempt;
-
-    if (transfer_is_going(row->transfer)) {
-        return;
-    }
-    if (index_key_equal(&a->forgotten, &row->key)) {
-        pending_attempt_fail(o, P2P_EBUSY,
-                             _("its earlier copy could not be forgotten"));
-        return;
-    }
-    if (row->role == INDEX_MAIN && !o->is_usual &&
-        !pending_is_at_target(o, row)) {
-        char *text = mem_printf(
-            _("%s/%s is missing, so the new location is the main copy now"),
-            row->directory, row->file_name);
-
-        task_set_text(o->all->core, o->request, text);
-        free(text);
-    }
-    a->forgotten = row->key;
-    a->look = (struct pending_look){0};
-    transfer_pool_forget(o->all->core, row, 0);
-    timer_start(o->all->soon, 0);
-}
-
-/* False when a further copy lies there, which comes first. */
-static bool choose_place(struct pending_item *o, const struct index_row *older)
-{
-    struct pending_attempt *a = o->attempt;
-    struct index_row *there;
-
-    if (older != NULL) {
-        mem_set_string(&a->directory, older->directory);
-        mem_set_string(&a->file_name, older->file_name);
-        return true;
-    }
-    if (!o->is_followed) {
-        mem_set_string(&a->directory, o->target->directory);
-        free(a->file_name);
-        a->file_name = pending_location_new_name(o, a->manifest);
-    }
-    there = pending_location_secondary(o->all->core->index, &a->listing,
-                                       a->directory, a->file_name);
-    if (there == NULL) {
-        return true;
-    }
-    if (o->is_usual || o->is_followed) {
-        forget(o, there);
-    } else {
-        mem_set_string(&o->file_name, a->file_name);
-        timer_start(o->all->soon, 0);
-    }
-    return false;
-}
-
-/* A named place has the main copy only if the item has no other. */
-static void choose_role(const struct pending_item *o,
-                        const struct index_row *older, struct item_record *r)
-{
-    const struct pending_attempt *a = o->attempt;
-
-    if (older != NULL) {
-        r->role = (enum index_role)older->role;
-        if (r->role == INDEX_FURTHER) {
-            r->claim = a->claim;
-        }
-    } else if (!o->is_usual && !o->is_followed &&
-               (a->claim == ITEM_CLAIM_NONE ||
-                pending_attempt_held(o) != NULL ||
-                index_main(o->all->core->index, &a->listing, INDEX_DOWNLOAD) !=
-                    NULL)) {
-        r->role = INDEX_FURTHER;
-        r->claim = a->claim;
-    }
-}
-
-/* A new main copy has at least the files of the changed one that it replaces.
- */
-static void inherit_choice(const struct pending_item *o, struct item_record *r)
-{
-    const struct index_row *held = pending_attempt_held(o);
-
-    if (r->chosen == NULL || o->attempt->claim != ITEM_CLAIM_ALWAYS ||
-        held == NULL || held->is_away || held->transfer == NULL ||
-        is_abandoned(o, held)) {
-        return;
-    }
-    if (transfer_chosen(held->transfer) != NULL) {
-        choice_add(r->chosen, transfer_chosen(held->transfer));
-    } else {
-        bitfield_free(r->chosen);
-        r->chosen = NULL;
-    }
-}
-
-/* A share makes the user's own download an original, with the files as they
- * are. */
-static bool is_locked(const struct pending_item *o, const struct index_row *row)
-{
-    const struct core *c = o->all->core;
-    unsigned scope = COPYLOCK_FILES;
-
-    if (!row->is_original && text_equal(row->by, profile_user_id(c->profile))) {
-        scope |= COPYLOCK_SHARING;
-    }
-    return copylocks_is_wanted(transfer_pool_locks(c), row->copy, scope);
-}
-
-/* Whether a command has the chosen place, or a role that this copy may get. */
-static bool is_place_locked(const struct pending_item *o,
-                            const struct index_row *older)
-{
-    const struct pending_attempt *a = o->attempt;
-    struct item_record r = {0};
-    struct index_row row = {.group_id = a->listing.group,
-                            .by = a->listing.by,
-                            .name = a->manifest->name,
-                            .directory = a->directory,
-                            .file_name = a->file_name};
-    unsigned scope = COPYLOCK_FILES;
-
-    choose_role(o, older, &r);
-    if (r.role == INDEX_MAIN || r.claim != ITEM_CLAIM_NONE) {
-        scope |= COPYLOCK_MAIN;
-    }
-    /* The share of a revert goes on after `remove` has taken the row. */
-    if (text_equal(row.by, profile_user_id(o->all->core->profile))) {
-        scope |= COPYLOCK_SHARING;
-    }
-    indexrow_copy_key(&row, row.copy);
-    return copylocks_is_wanted(transfer_pool_locks(o->all->core), row.copy,
-                               scope);
-}
-
-/* Store --keep or --no-keep for a new copy. Without either, an earlier --keep
- * at this place lasts if that copy was only forgotten, or left kept files. */
-static void choose_keeping(const struct pending_item *o, struct item_record *r)
-{
-    struct profiledb *db = profile_db(o->all->core->profile);
-
-    item_set_key(r);
-    if (o->keep != KEEP_UNSET || kept_choice(db, r->copy) == KEEP_OFF ||
-        (kept_totals(db, r->copy).files == 0 &&
-         item_base_load(db, r->copy, NULL) == P2P_ENOENT)) {
-        kept_set_choice(db, r->copy, o->keep);
-    }
-}
-
-static void adopt(struct pending_item *o, const struct index_row *older)
-{
-    struct pending_attempt *a = o->attempt;
-    struct core *c = o->all->core;
-    const bool is_original = older != NULL && older->is_original;
-    const bool is_mine =
-        is_original ||
-        (older != NULL && text_equal(older->by, profile_user_id(c->profile)));
-    struct item_record *r;
-
-    if (is_mine && copylocks_is_wanted(transfer_pool_locks(c), older->copy,
-                                       COPYLOCK_SHARING)) {
-        return; /* that may give it another version */
-    }
-    replace_selection(o, older, NULL);
-    if (older != NULL && !transfer_update_prepare(older->transfer)) {
-        a->look = (struct pending_look){0}; /* the next waits for its files */
-        return;
-    }
-    if (!choose_place(o, older) || is_place_locked(o, older)) {
-        return;
-    }
-    r = mem_calloc(1, sizeof *r);
-    choose_role(o, older, r);
-    r->is_original = is_original;
-    r->is_adopted = is_original && !o->is_followed; /* whatever lies there */
-    r->mode = o->is_followed || is_original ? ITEM_FOLLOW : ITEM_FETCH;
-    r->chosen = choose_files(o);
-    inherit_choice(o, r);
-    choice_add_patterns(&r->patterns, a->manifest, o->only);
-    if (r->patterns != NULL) { /* release 0.6 would drop them */
-        (void)profile_raise_format(c->profile, NULL);
-    }
-    r->directory = mem_strdup(a->directory);
-    r->file_name = mem_strdup(a->file_name);
-    r->entry = older == NULL
-                   ? pending_location_entry(o, r->directory, r->file_name)
-               : o->adopts && !is_original ? ITEM_ENTER_ANY
-                                           : ITEM_ENTER_COPY;
-    r->is_sequential = o->is_sequential;
-    r->lacks_consent = pending_hidden_are_unasked(o, older);
-    r->group = mem_strdup(o->group);
-    r->name = mem_strdup(a->manifest->name);
-    r->listing = a->listing;
-    memcpy(r->publisher, a->publisher, sizeof r->publisher);
-    r->is_ordered = o->is_stored && o->request == 0;
-    r->manifest = a->manifest;
-    a->manifest = NULL;
-    if (older == NULL && r->manifest->is_directory) {
-        choose_keeping(o, r);
-    }
-    a->is_new = true;
-    a->is_update = older != NULL;
-    pending_attempt_hand_over(o);
-    a->row = transfer_download(c, r, o, o->request);
-    core_stir(c);
-}
 
 static int check_manifest(const struct pending_item *o, const struct group *g)
 {
@@ -491,7 +196,7 @@ static void fetch(struct pending_item *o, const struct index_row *older,
     } else if (o->is_followed && o->attempt->directory == NULL) {
         ask_follower(o);
     } else {
-        adopt(o, older);
+        pending_copy_start(o, older);
     }
 }
 
@@ -574,6 +279,19 @@ static struct index_row *find_row(struct pending_item *o)
     return further;
 }
 
+/* A share makes the user's own download an original, with the files as they
+ * are. */
+static bool is_locked(const struct pending_item *o, const struct index_row *row)
+{
+    const struct core *c = o->all->core;
+    unsigned scope = COPYLOCK_FILES;
+
+    if (!row->is_original && text_equal(row->by, profile_user_id(c->profile))) {
+        scope |= COPYLOCK_SHARING;
+    }
+    return copylocks_is_wanted(transfer_pool_locks(c), row->copy, scope);
+}
+
 /* An update without --only keeps its choice. */
 static void wait_for(struct pending_item *o, const struct index_row *row)
 {
@@ -590,7 +308,7 @@ static void wait_for(struct pending_item *o, const struct index_row *row)
         return;
     }
     if (ask.files != NULL) {
-        replace_selection(o, row, ask.files);
+        pending_replace_selection(o, row, ask.files);
         transfer_choice_note_patterns(t, o->only);
     }
     if (o->is_sequential) {
@@ -672,7 +390,7 @@ static void replace(struct pending_item *o, struct index_row *row,
                            pending_attempt_held(o) == NULL
                        ? ITEM_CLAIM_VACANT
                        : a->claim;
-        forget(o, row);
+        pending_copy_forget(o, row);
     }
 }
 
@@ -722,29 +440,16 @@ static void miss_disk(struct pending_item *o, const struct index_row *further)
     }
 }
 
-/* The same as choose_keeping() for a copy that exists. False if refused. */
-static bool change_keeping(struct pending_item *o, const struct index_row *row)
-{
-    if (o->keep == KEEP_ON && row->is_original) {
-        pending_attempt_fail(
-            o, P2P_EINVAL,
-            _("--keep is for downloads, and this is an original"));
-        return false;
-    }
-    if (o->keep != KEEP_UNSET) {
-        kept_set_choice(profile_db(o->all->core->profile), row->copy, o->keep);
-    }
-    return true;
-}
-
-static void decide(struct pending_item *o, struct index_row *row,
-                   enum place_state place, const struct group *ready)
+static struct pending_facts gather_facts(struct pending_item *o,
+                                         struct index_row *row,
+                                         enum place_state place)
 {
     struct transfer *t =
         place != PLACE_MISSING ? transfer_of(o->all->core, row) : NULL;
     const bool is_further = row != NULL && row->role == INDEX_FURTHER;
     const bool names_place = row != NULL && !is_further && !o->is_usual;
-    const struct pending_facts facts = {
+
+    return (struct pending_facts){
         .listed = o->attempt->is_listed ? &o->attempt->listing : NULL,
         .held = row,
         .place = t != NULL ? place : PLACE_MISSING, /* or has no record */
@@ -769,6 +474,11 @@ static void decide(struct pending_item *o, struct index_row *row,
         .updates_original =
             o->updates_original && original_is_mine(o->all->core, row),
     };
+}
+
+static void decide(struct pending_item *o, struct index_row *row,
+                   enum place_state place, const struct group *ready)
+{
     static const char *const verdicts[] = {
         [PENDING_DOWNLOAD] = "download it",
         [PENDING_LEAVE] = "it is in place already",
@@ -777,6 +487,8 @@ static void decide(struct pending_item *o, struct index_row *row,
         [PENDING_UPDATE] = "update the copy",
         [PENDING_REFUSE] = "refuse",
     };
+    const struct pending_facts facts = gather_facts(o, row, place);
+    const bool is_further = row != NULL && row->role == INDEX_FURTHER;
     enum pending_verdict verdict;
 
     if (is_further) {
@@ -795,7 +507,7 @@ static void decide(struct pending_item *o, struct index_row *row,
     assert(row != NULL || verdict == PENDING_DOWNLOAD ||
            verdict == PENDING_REFUSE);
     if ((verdict == PENDING_UPDATE || verdict == PENDING_LEAVE) &&
-        !change_keeping(o, row)) {
+        !pending_copy_set_keep(o, row)) {
         return;
     }
     switch (verdict) {
@@ -896,7 +608,7 @@ void pending_reconcile(struct pending_item *o, const struct group *ready)
     struct pending_attempt *a = o->attempt;
     struct index_row *row;
 
-    if (!replace_destination(o)) {
+    if (!pending_replace_destination(o)) {
         return;
     }
     row = find_row(o);
