@@ -72,6 +72,39 @@ static void add_known_places(struct errand *e, const struct roster *r,
     }
 }
 
+static bool has_address(const struct invitation *line, const struct contact *at)
+{
+    for (int i = 0; i < line->tracker_count; i++) {
+        if (contact_same_place(&line->trackers[i], at)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The session uses the address that answers first, usually a private one.
+ * Add a public one from the tracker list if the invitation has none. */
+static void add_public_address(struct errand *e)
+{
+    const struct session *s = e->task.core->session;
+    struct invitation *line = &e->line;
+
+    for (size_t i = 0;
+         i < session_count(s) && line->tracker_count < INVITATION_HOSTS &&
+         invitation_reach(line) != IPSCOPE_FAR;
+         i++) {
+        const struct uplink *u = session_uplink(s, i);
+        const struct contact *at = uplink_contact(u);
+
+        if (text_equal(uplink_known_pin(u), e->pin) &&
+            uplink_problem(u) == NULL && !session_is_guess(s, i) &&
+            invitation_scope(at->host) == IPSCOPE_FAR &&
+            !tunnel_is_name(at->host) && !has_address(line, at)) {
+            line->trackers[line->tracker_count++] = *at;
+        }
+    }
+}
+
 /* Take the names in the DHT out of the line. `last` gets the last one. */
 static void drop_names(struct invitation *line, char last[TUNNEL_NAME_SIZE])
 {
@@ -105,6 +138,7 @@ static void complete_line(struct errand *e)
     } else if (meets_there && invitation_reach(&e->line) != IPSCOPE_FAR) {
         add_known_places(e, r, IPSCOPE_FAR);
     }
+    add_public_address(e);
     if ((meets_there && groupplace_name(r, name)) || name[0] != '\0') {
         invitation_add_name(&e->line, name);
         core_add_field(&e->rows, "dht", "DHT", "published");
