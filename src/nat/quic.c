@@ -31,8 +31,9 @@ enum {
     UNACKED_KEEP_ALIVE_MS = 1000,
     BLACK_HOLE_MS = 1000,
     BLACK_HOLE_TIMEOUTS = 3,
-    BURST_QUANTA = 4,
-    BURSTS_PER_WINDOW = 16,
+    BURST_MIN = 2 * NGTCP2_MAX_UDP_PAYLOAD_SIZE,
+    BURST_MAX = UDP_BATCH_BYTES - QUIC_PACKET_MAX,
+    RATE_PERIOD_MS = 32,
     FLUSH_ROUNDS = 4, /* then the other paths have their turn */
     TRIM_AFTER_PACKETS = 256,
     TRIM_AFTER_SILENCE_MS = 1000,
@@ -221,37 +222,39 @@ static size_t choose_packet_room(struct quic *q, ngtcp2_tstamp now)
     return now < q->small_until ? NGTCP2_MAX_UDP_PAYLOAD_SIZE : QUIC_PACKET_MAX;
 }
 
-/* ngtcp2's quantum is a millisecond of data. Paced so evenly, the BBR of its
- * release 1.11 stays a tenth below the line between its probes. A slow line has
- * a small window, and keeps short bursts. */
-static size_t burst_size(const struct quic *q)
+/* A burst is a millisecond of data at the recent rate, as in Linux's TCP.
+ * ngtcp2's own quantum for CUBIC is up to 64 KiB at any rate. That overflows a
+ * short queue, and a traffic shaper may treat the batch as one huge packet. */
+static void update_burst(struct quic *q, ngtcp2_tstamp now)
 {
-    size_t quantum = ngtcp2_conn_get_send_quantum(q->conn);
-    ngtcp2_conn_info info;
-    uint64_t size;
+    uint64_t elapsed_ms = (now - q->period_start) / MS;
 
-    ngtcp2_conn_get_conn_info(q->conn, &info);
-    size = MIN(BURST_QUANTA * quantum, info.cwnd / BURSTS_PER_WINDOW);
-    size = MAX(size, quantum);
-    return (size_t)MIN(size, UDP_BATCH_BYTES - QUIC_PACKET_MAX);
+    if (elapsed_ms >= RATE_PERIOD_MS) {
+        uint64_t size = MAX(q->period_bytes / elapsed_ms, BURST_MIN);
+
+        q->burst = (size_t)MIN(size, BURST_MAX);
+        q->period_start = now;
+        q->period_bytes = 0;
+    }
 }
 
 /* As much as may leave at once. ngtcp2's timer paces the rest. */
 static void send_packets(struct quic *q, ngtcp2_tstamp now)
 {
-    size_t burst = burst_size(q);
     size_t room = choose_packet_room(q, now);
     /* On the stack a hardened build would clear it for each call. */
     static struct quic_batch batch;
     ngtcp2_ssize size = 0;
 
-    for (size_t sent = 0; sent < burst; sent += (size_t)size) {
+    update_burst(q, now);
+    for (size_t sent = 0; sent < q->burst; sent += (size_t)size) {
         quic_crypto_renew(q, now);
         size = quic_streams_write(q, batch.bytes + batch.size, room, now);
         if (size <= 0) {
             break;
         }
         q->key_use++;
+        q->period_bytes += (size_t)size;
         q->packets_since_trim++;
         add_to_batch(q, &batch, (size_t)size);
     }
@@ -397,7 +400,9 @@ static void make_settings(ngtcp2_settings *s, ngtcp2_tstamp now)
     s->initial_ts = now;
     s->initial_rtt = INITIAL_RTT_MS * MS;
     s->handshake_timeout = HANDSHAKE_MS * MS;
-    s->cc_algo = NGTCP2_CC_ALGO_BBR; /* its CUBIC is slow under light loss */
+    /* BBR is faster under random loss, but sizes its window by the shortest
+     * round trip of ten seconds, and starves when the latency varies. */
+    s->cc_algo = NGTCP2_CC_ALGO_CUBIC;
     s->max_stream_window = QUIC_STREAM_WINDOW_MAX;
     s->max_tx_udp_payload_size = QUIC_PACKET_MAX;
     s->pmtud_probes = packet_sizes;
@@ -460,6 +465,7 @@ int quic_new(struct loop *l, const struct quic_config *config,
     q->heard = now_ns();
     q->unacked = NEVER;
     q->timer_due = NEVER;
+    q->burst = BURST_MIN;
     q->level = NGTCP2_ENCRYPTION_LEVEL_INITIAL;
     state_init(&q->state, rules, "quic", QUIC_HANDSHAKE);
     q->timer_fd = timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC);

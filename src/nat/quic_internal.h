@@ -33,6 +33,9 @@ struct quic {
     bool has_outlived_silence; /* one as long as the keep-alive */
     uint64_t packets_since_trim;
     ngtcp2_tstamp small_until; /* packets have the size that every path takes */
+    size_t burst;              /* bytes that may be sent at once */
+    ngtcp2_tstamp period_start; /* of the current sample of the send rate */
+    uint64_t period_bytes;
 
     /* quic_crypto.c */
     uint8_t message[1 + UINT8_MAX]; /* of the handshake, as far as it came */

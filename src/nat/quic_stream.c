@@ -29,8 +29,8 @@
 enum {
     UNACKED_MAX = 2 * QUIC_STREAM_WINDOW_MAX, /* whatever the other allows */
     DELIVER_PARTS = 8,
-    /* The writer takes for sent what we have read, so we read little ahead. */
-    READ_QUANTA = 3,
+    /* Read little ahead, so that urgent messages do not wait behind data. */
+    READ_BURSTS = 3,
 };
 
 struct quic_stream {
@@ -307,10 +307,9 @@ static void refill(struct quic_stream *s)
            s->out.size < UNACKED_MAX) {
         size_t room;
         uint8_t *place = chunkq_reserve(&s->out, &room);
-        size_t quantum = ngtcp2_conn_get_send_quantum(s->quic->conn);
         ssize_t size;
 
-        room = MIN(room, READ_QUANTA * quantum);
+        room = MIN(room, READ_BURSTS * s->quic->burst);
         size = read(s->fd, place, room);
         s->has_read_end = size == 0 || (size < 0 && errno != EAGAIN);
         s->may_read = size == (ssize_t)room;

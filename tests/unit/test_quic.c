@@ -23,13 +23,20 @@
 
 enum { MIB = 1 << 20, UDP_HEADERS = 48 /* over IPv6 */ };
 
-/* An uplink in simulated time, with a queue and random loss. */
-enum { LINE_SLOTS = 4096, LINE_DELAY_US = 20000, LINE_QUEUE_US = 40000 };
+/* One direction of a link in simulated time. Its phases repeat. */
+enum { LINE_SLOTS = 4096, LINE_QUEUE_BYTES = 200000, PHASES = 4 };
+
+struct link_model {
+    int64_t phase_ms;
+    int64_t mbit[PHASES], delay_ms[PHASES];
+    int loss_per_mille, reorder_per_mille;
+};
 
 struct line {
-    int64_t mbit, free_at;
-    unsigned loss_per_mille, seed;
-    size_t first, end;
+    const struct link_model *model;
+    unsigned seed;
+    int64_t queued, credit; /* bytes */
+    size_t first, first_queued, end;
     struct line_packet {
         int64_t due;
         size_t size;
@@ -42,8 +49,8 @@ struct side {
     struct line *line; /* in place of the wire */
     int wire;
     struct readable *readable;
-    unsigned packets, long_batches, lose_every;
-    size_t bytes, largest, mtu;
+    unsigned packets, lose_every;
+    size_t bytes, largest, largest_batch, mtu;
 };
 
 static struct side client, server;
@@ -52,27 +59,44 @@ static void line_send(struct line *l, const uint8_t *data, size_t size)
 {
     struct line_packet *p = &l->packets[l->end % LINE_SLOTS];
 
-    l->free_at = MAX(l->free_at, clock_now_us());
-    if (l->free_at - clock_now_us() > LINE_QUEUE_US ||
-        (unsigned)rand_r(&l->seed) % 1000 < l->loss_per_mille) {
+    if (l->queued > LINE_QUEUE_BYTES ||
+        rand_r(&l->seed) % 1000 < l->model->loss_per_mille) {
         return;
     }
     assert_true(++l->end - l->first <= LINE_SLOTS);
-    l->free_at += (int64_t)size * 8 / l->mbit;
-    p->due = l->free_at + LINE_DELAY_US;
+    l->queued += (int64_t)size;
     p->size = size;
     memcpy(p->bytes, data, size);
 }
 
-static void line_deliver(struct line *l, struct quic *to)
+/* Run for a millisecond, and return its capacity in bytes. */
+static int64_t line_step(struct line *l, int64_t now_ms, struct quic *to)
 {
-    while (l->first < l->end &&
-           l->packets[l->first % LINE_SLOTS].due <= clock_now_us()) {
+    const int64_t phase = now_ms / l->model->phase_ms % PHASES;
+    const int64_t capacity = l->model->mbit[phase] * 125;
+
+    l->credit = MIN(l->credit, 0) + capacity;
+    while (l->credit > 0 && l->queued > 0) {
+        struct line_packet *p = &l->packets[l->first_queued++ % LINE_SLOTS];
+
+        l->credit -= (int64_t)p->size;
+        l->queued -= (int64_t)p->size;
+        p->due = now_ms + l->model->delay_ms[phase];
+        if (rand_r(&l->seed) % 1000 < l->model->reorder_per_mille) {
+            quic_receive(to, p->bytes, p->size); /* it overtakes the others */
+            p->size = 0;
+        }
+    }
+    while (l->first < l->first_queued &&
+           l->packets[l->first % LINE_SLOTS].due <= now_ms) {
         const struct line_packet *p = &l->packets[l->first++ % LINE_SLOTS];
 
-        quic_receive(to, p->bytes, p->size);
+        if (p->size > 0) {
+            quic_receive(to, p->bytes, p->size);
+        }
     }
     quic_flush(to);
+    return capacity;
 }
 
 static void send_packets(void *arg, const uint8_t *data, size_t size,
@@ -80,7 +104,7 @@ static void send_packets(void *arg, const uint8_t *data, size_t size,
 {
     struct side *s = arg;
 
-    s->long_batches += size > 6 * segment;
+    s->largest_batch = MAX(s->largest_batch, size);
     for (size_t at = 0; at < size; at += segment) {
         size_t part = MIN(segment, size - at);
 
@@ -265,43 +289,116 @@ static void stop_loop(void *arg)
     loop_stop(arg);
 }
 
-/* With rarer acknowledgements than RFC 9000 asks for, BBR loses speed. */
-static void streams_fill_a_lossy_line(void **state)
+/* The percentage of the link's capacity that one stream gets. A paced writer
+ * adds a block only while the link's queue is short. */
+static int64_t measure_link(const struct link_model *model, bool is_paced)
 {
-    enum { MBIT = 20, RUN_US = 2000000, STEP_US = 500 };
-    static struct line up = {.mbit = MBIT, .loss_per_mille = 5, .seed = 1};
-    static struct line down = {.mbit = MBIT, .loss_per_mille = 5, .seed = 2};
+    enum { WARM_UP_MS = 1000, MIN_RUN_MS = 9000, WRITE_MS = 4, BLOCK = 16384 };
+    static struct line up, down;
     struct timer *stop = timer_new(streamlab_loop, stop_loop, streamlab_loop);
-    size_t written = 0, received = 0;
+    size_t written = 0, received = 0, skipped = 0;
+    int64_t capacity = 0;
     int from = -1, to = -1;
 
-    (void)state;
-    clock_freeze(clock_now_us(), 0);
+    memset(&up, 0, offsetof(struct line, packets));
+    memset(&down, 0, offsetof(struct line, packets));
+    up.model = down.model = model;
+    down.seed = 2;
     client.line = &up;
     server.line = &down;
+    clock_freeze(clock_now_us(), 0);
     start(&server, 7, QUIC_KEY_PACKETS);
     start(&client, 7, QUIC_KEY_PACKETS);
-    for (int us = 0; us < RUN_US; us += STEP_US) {
-        clock_freeze(clock_now_us() + STEP_US, 0);
-        line_deliver(&up, server.quic);
-        line_deliver(&down, client.quic);
+    for (int ms = 0; ms < MAX(MIN_RUN_MS, PHASES * model->phase_ms); ms++) {
+        if (ms == WARM_UP_MS) {
+            capacity = 0;
+            skipped = received;
+        }
+        clock_freeze(clock_now_us() + 1000, 0);
+        capacity += line_step(&up, ms, server.quic);
+        (void)line_step(&down, ms, client.quic);
         if (from < 0) {
             from = quic_open_stream(client.quic);
         } else if (to < 0) {
             to = quic_accept_stream(server.quic);
-        } else {
-            (void)streamlab_write(from, &written, SIZE_MAX);
+        } else if (ms % WRITE_MS == 0) {
+            if (!is_paced || up.queued < BLOCK) {
+                (void)streamlab_write(from, &written,
+                                      is_paced ? written + BLOCK : SIZE_MAX);
+            }
             (void)streamlab_read(to, &received, SIZE_MAX);
+            timer_start(stop, 0);
+            loop_run(streamlab_loop, NULL);
         }
-        timer_start(stop, 0);
-        loop_run(streamlab_loop, NULL);
     }
-    assert_in_range(received * 8 / RUN_US, MBIT / 2, MBIT);
-    assert_true(3 * server.packets > client.packets);
-    assert_in_range(client.long_batches, 10, client.packets);
     timer_free(stop);
     close(from);
     close(to);
+    return 100 * (int64_t)(received - skipped) / capacity;
+}
+
+/* Data that waited behind a loss in the warm-up can add a few percent. */
+#define assert_link_is_full(model, is_paced) \
+    assert_in_range(measure_link(model, is_paced), 90, 110)
+
+static const struct link_model latency_step = {
+    2250, {8, 8, 8, 8}, {10, 70, 70, 70}, 0, 0};
+static const struct link_model mobile = {
+    900, {8, 2, 12, 4}, {25, 25, 25, 25}, 0, 0};
+
+static void speed_when_latency_rises(void **state)
+{
+    (void)state;
+    assert_link_is_full(&latency_step, false);
+}
+
+static void paced_speed_when_latency_rises(void **state)
+{
+    (void)state;
+    assert_link_is_full(&latency_step, true);
+}
+
+static void speed_when_the_rate_varies(void **state)
+{
+    (void)state;
+    assert_link_is_full(&mobile, false);
+    assert_in_range(client.largest_batch, 2 * client.mtu, 4 * client.mtu);
+}
+
+static void paced_speed_when_the_rate_varies(void **state)
+{
+    (void)state;
+    assert_link_is_full(&mobile, true);
+}
+
+static void speed_with_reordering(void **state)
+{
+    static const struct link_model model = {
+        1000, {8, 8, 8, 8}, {20, 20, 20, 20}, 0, 5};
+
+    (void)state;
+    assert_link_is_full(&model, false);
+}
+
+/* By the Mathis formula TCP gets 5 Mbit/s here. */
+static void speed_with_random_loss(void **state)
+{
+    static const struct link_model model = {
+        1000, {20, 20, 20, 20}, {20, 20, 20, 20}, 5, 0};
+
+    (void)state;
+    assert_in_range(measure_link(&model, false), 25, 100);
+}
+
+/* Short batches would cost a fast link too many system calls. */
+static void batches_grow_with_the_rate(void **state)
+{
+    static const struct link_model model = {
+        2250, {2, 2, 2, 80}, {2, 2, 2, 2}, 0, 0};
+
+    (void)state;
+    (void)measure_link(&model, false);
+    assert_true(client.largest_batch >= 6 * client.mtu);
 }
 
 static void streams_half_closed(void **state)
@@ -529,7 +626,13 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(receive_with_other_secrets),
         TEST(streams_with_loss),
-        TEST(streams_fill_a_lossy_line),
+        TEST(speed_when_latency_rises),
+        TEST(paced_speed_when_latency_rises),
+        TEST(speed_when_the_rate_varies),
+        TEST(paced_speed_when_the_rate_varies),
+        TEST(speed_with_reordering),
+        TEST(speed_with_random_loss),
+        TEST(batches_grow_with_the_rate),
         TEST(streams_half_closed),
         TEST(streams_closed_with_data_on_its_way),
         TEST(streams_reader_who_stops),
