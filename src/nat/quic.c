@@ -34,6 +34,8 @@ enum {
     BURST_MIN = 2 * NGTCP2_MAX_UDP_PAYLOAD_SIZE,
     BURST_MAX = UDP_BATCH_BYTES - QUIC_PACKET_MAX,
     RATE_PERIOD_MS = 32,
+    CUBIC_FIXED_VERSION = 0x010d00, /* see must_drop_packet() */
+    DROP_PAUSE_TIMEOUTS = 2,
     FLUSH_ROUNDS = 4, /* then the other paths have their turn */
     TRIM_AFTER_PACKETS = 256,
     TRIM_AFTER_SILENCE_MS = 1000,
@@ -148,7 +150,7 @@ static uint64_t bytes_in_flight(const struct quic *q)
 void quic_receive(struct quic *q, const uint8_t *data, size_t size)
 {
     ngtcp2_tstamp now = now_ns();
-    uint64_t in_flight;
+    ngtcp2_conn_info before, after;
     int rv;
 
     if (!is_alive(q)) {
@@ -159,14 +161,19 @@ void quic_receive(struct quic *q, const uint8_t *data, size_t size)
     }
     q->heard = now;
     q->packets_since_trim++;
-    in_flight = bytes_in_flight(q);
+    ngtcp2_conn_get_conn_info(q->conn, &before);
     rv = ngtcp2_conn_read_pkt(q->conn, &q->path.path, NULL, data, size,
                               q->heard);
     if (rv != 0) {
         fail(q, rv);
         return;
     }
-    if (bytes_in_flight(q) < in_flight) {
+    ngtcp2_conn_get_conn_info(q->conn, &after);
+    if (before.ssthresh == UINT64_MAX && after.ssthresh == after.cwnd &&
+        after.cwnd >= before.cwnd) {
+        q->hystart_ssthresh = after.ssthresh;
+    }
+    if (after.bytes_in_flight < before.bytes_in_flight) {
         q->unacked = NEVER;
     }
     if (q->state.now == QUIC_HANDSHAKE &&
@@ -238,6 +245,23 @@ static void update_burst(struct quic *q, ngtcp2_tstamp now)
     }
 }
 
+/* If HyStart ends slow start, ngtcp2 before 1.13 adds only one packet per round
+ * trip until the first loss, and may need minutes to fill the link. So when the
+ * window is the limit, we lose one packet, which starts the cubic growth. */
+static bool must_drop_packet(struct quic *q, ngtcp2_tstamp now)
+{
+    ngtcp2_conn_info info;
+
+    ngtcp2_conn_get_conn_info(q->conn, &info);
+    if (info.ssthresh != q->hystart_ssthresh ||
+        info.bytes_in_flight < info.cwnd || now < q->next_drop ||
+        ngtcp2_version(CUBIC_FIXED_VERSION) != NULL) {
+        return false;
+    }
+    q->next_drop = now + DROP_PAUSE_TIMEOUTS * ngtcp2_conn_get_pto(q->conn);
+    return true;
+}
+
 /* As much as may leave at once. ngtcp2's timer paces the rest. */
 static void send_packets(struct quic *q, ngtcp2_tstamp now)
 {
@@ -256,7 +280,9 @@ static void send_packets(struct quic *q, ngtcp2_tstamp now)
         q->key_use++;
         q->period_bytes += (size_t)size;
         q->packets_since_trim++;
-        add_to_batch(q, &batch, (size_t)size);
+        if (!must_drop_packet(q, now)) {
+            add_to_batch(q, &batch, (size_t)size);
+        }
     }
     send_batch(q, &batch);
     if (size < 0) {

@@ -36,6 +36,8 @@ struct quic {
     size_t burst;              /* bytes that may be sent at once */
     ngtcp2_tstamp period_start; /* of the current sample of the send rate */
     uint64_t period_bytes;
+    uint64_t hystart_ssthresh; /* where HyStart ended slow start; or 0 */
+    ngtcp2_tstamp next_drop;   /* see must_drop_packet() */
 
     /* quic_crypto.c */
     uint8_t message[1 + UINT8_MAX]; /* of the handshake, as far as it came */

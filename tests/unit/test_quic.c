@@ -371,6 +371,16 @@ static void paced_speed_when_the_rate_varies(void **state)
     assert_link_is_full(&mobile, true);
 }
 
+/* HyStart takes the rising latency for a queue, before any packet is lost. */
+static void speed_after_an_early_end_of_slow_start(void **state)
+{
+    static const struct link_model model = {
+        4000, {3, 20, 20, 20}, {2, 100, 100, 100}, 0, 0};
+
+    (void)state;
+    assert_in_range(measure_link(&model, false), 55, 100);
+}
+
 static void speed_with_reordering(void **state)
 {
     static const struct link_model model = {
@@ -630,6 +640,7 @@ int main(void)
         TEST(paced_speed_when_latency_rises),
         TEST(speed_when_the_rate_varies),
         TEST(paced_speed_when_the_rate_varies),
+        TEST(speed_after_an_early_end_of_slow_start),
         TEST(speed_with_reordering),
         TEST(speed_with_random_loss),
         TEST(batches_grow_with_the_rate),
