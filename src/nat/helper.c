@@ -27,6 +27,13 @@ void helper_tell(const struct tunnel_message *message, int fd)
     fd_close(fd);
 }
 
+bool helper_is_parent_behind(void)
+{
+    struct pollfd room = {.fd = STDIN_FILENO, .events = POLLOUT};
+
+    return poll(&room, 1, 0) != 1;
+}
+
 void helper_tell_nodes(const struct helper *h)
 {
     struct tunnel_message message = {.type = TUNNEL_MSG_NODES};

@@ -40,6 +40,7 @@ struct helper {
 
 /* Tell the parent. Takes `fd`, which may be -1. */
 void helper_tell(const struct tunnel_message *message, int fd);
+bool helper_is_parent_behind(void); /* with reading those messages */
 void helper_tell_nodes(const struct helper *h);
 
 /* Run publishers, callers and the DHT in the loop's next turn. */

@@ -14,10 +14,11 @@
 
 enum {
     CHECK_MS = 5000,
-    QUICK_CHECK_MS = 250, /* while it is stalled */
+    QUICK_CHECK_MS = 250, /* while it is stalled, or the parent is behind */
 };
 
 static const struct helper_path_hooks no_hooks;
+static const struct stream_progress no_stream;
 
 static struct tunnel_message describe(struct helper_path *p,
                                       enum tunnel_message_type type)
@@ -67,6 +68,32 @@ static void on_end(void *arg, struct path *path, enum path_end why)
     helper_path_free(p);
 }
 
+static void report(struct helper_path *p, struct stream_progress progress)
+{
+    struct tunnel_message message = describe(p, TUNNEL_MSG_FACTS);
+
+    message.inode = progress.inode;
+    message.acked = progress.acked;
+    helper_tell(&message, -1);
+}
+
+/* These reports are frequent, so they must not make us wait for the parent. */
+static void report_traffic(struct helper_path *p, int64_t rtt_us)
+{
+    struct stream_progress progress;
+
+    if (helper_is_parent_behind()) {
+        timer_start(p->check, QUICK_CHECK_MS);
+        return;
+    }
+    while (path_next_progress(p->path, &progress)) {
+        report(p, progress);
+    }
+    if (16 * llabs(rtt_us - p->told_rtt_us) > p->told_rtt_us) {
+        report(p, no_stream);
+    }
+}
+
 static void check(void *arg)
 {
     struct helper_path *p = arg;
@@ -85,14 +112,10 @@ static void check(void *arg)
     if (p->is_stalled != was_stalled) {
         log_trace("meet", "a UDP path %s",
                   was_stalled ? "works again" : "is stalled: no ACKs");
+        report(p, no_stream);
     }
     timer_start(p->check, p->is_stalled ? QUICK_CHECK_MS : CHECK_MS);
-    if (p->is_stalled != was_stalled ||
-        16 * llabs(facts.round_trip_us - p->told_rtt_us) > p->told_rtt_us) {
-        const struct tunnel_message message = describe(p, TUNNEL_MSG_FACTS);
-
-        helper_tell(&message, -1);
-    }
+    report_traffic(p, facts.round_trip_us);
     if (p->is_stalled != was_stalled && p->hooks->on_stall != NULL) {
         p->hooks->on_stall(p->arg, p, p->is_stalled);
     }

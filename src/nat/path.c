@@ -44,7 +44,7 @@ enum {
     /* The callee waits longer, so that only one side sends keep-alives. */
     CALLEE_KEEP_ALIVE_MS = PATH_KEEP_ALIVE_MS + 1000,
     KEEP_ALIVE_MIN_MS = PATH_KEEP_ALIVE_MS / 4,
-    TRAFFIC_REPORT_MS = 100,
+    TRAFFIC_REPORT_MS = 10,
 };
 
 struct udp_endpoint {
@@ -471,6 +471,11 @@ void path_get_facts(const struct path *p, struct path_facts *out)
     out->round_trip_us = facts.round_trip_us;
     out->silence_ms = facts.silence_ms;
     out->unacked_ms = facts.unacked_ms;
+}
+
+bool path_next_progress(struct path *p, struct stream_progress *out)
+{
+    return p->state.now == OPEN && quic_next_progress(p->quic, out);
 }
 
 void path_get_address(const struct path *p, struct sockaddr_storage *out)

@@ -78,8 +78,8 @@ struct path_handlers {
     void (*on_stall)(void *arg, struct path *p);
     /* The last call. The owner still has to call path_free(). */
     void (*on_end)(void *arg, struct path *p, enum path_end why);
-    /* Packets have come, so the round trip may have changed. About ten times a
-     * second while they do; may be NULL. */
+    /* Packets have come, so the round trip may have changed. At most every
+     * 10 ms; may be NULL. */
     void (*on_traffic)(void *arg, struct path *p);
 };
 
@@ -107,6 +107,10 @@ struct path_facts {
 };
 
 void path_get_facts(const struct path *p, struct path_facts *out);
+
+/* Get a stream that has had bytes acknowledged since it was last returned.
+ * False if there is none. */
+bool path_next_progress(struct path *p, struct stream_progress *out);
 
 /* The other side's address and UDP port, from on_open on. */
 void path_get_address(const struct path *p, struct sockaddr_storage *out);

@@ -36,6 +36,11 @@ struct path_plan {
     struct path_addresses other;    /* untrusted; checked here */
 };
 
+struct stream_progress {
+    uint64_t inode; /* of the user's socket; it is the same in every process */
+    uint64_t acked; /* bytes since the stream began */
+};
+
 enum path_end {
     /* Before on_open. The first three come at once. */
     PATH_NO_ADDRESS,  /* the other has no public one that we could probe */

@@ -84,4 +84,7 @@ int quic_accept_stream(struct quic *q); /* P2P_EAGAIN if none waits */
 
 void quic_get_facts(const struct quic *q, struct quic_facts *out);
 
+/* As path_next_progress(). */
+bool quic_next_progress(struct quic *q, struct stream_progress *out);
+
 #endif /* P2P_NAT_QUIC_H */

@@ -17,6 +17,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/uio.h>
 #include <unistd.h>
 
@@ -51,6 +52,8 @@ struct quic_stream {
     bool has_read_end;       /* of the socket */
     bool is_out_done;        /* nothing more will be sent */
     bool is_blocked;         /* by flow control, in this flush */
+    struct stream_progress progress;
+    bool has_new_progress;
 
     struct chunkq in;
     bool is_socket_full;
@@ -97,6 +100,7 @@ static void stream_free(struct quic_stream *s)
 static struct quic_stream *stream_new(struct quic *q)
 {
     struct quic_stream *s;
+    struct stat st;
     int ends[2];
 
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0,
@@ -108,13 +112,14 @@ static struct quic_stream *stream_new(struct quic *q)
     s->fd = ends[0];
     s->user_fd = ends[1];
     s->write_fd = fcntl(s->fd, F_DUPFD_CLOEXEC, 0);
-    if (s->write_fd < 0 ||
+    if (s->write_fd < 0 || fstat(s->user_fd, &st) != 0 ||
         readable_new(q->loop, s->fd, on_readable, s, &s->readable) < 0 ||
         readable_new_writable(q->loop, s->write_fd, on_writable, s,
                               &s->writable) < 0) {
         stream_free(s);
         return NULL;
     }
+    s->progress.inode = st.st_ino;
     readable_set(s->writable, false);
     return s;
 }
@@ -156,6 +161,20 @@ int quic_accept_stream(struct quic *q)
         }
     }
     return P2P_EAGAIN;
+}
+
+bool quic_next_progress(struct quic *q, struct stream_progress *out)
+{
+    for (unsigned i = 0; i < q->stream_count; i++) {
+        struct quic_stream *s = q->streams[i];
+
+        if (s->has_new_progress) {
+            s->has_new_progress = false;
+            *out = s->progress;
+            return true;
+        }
+    }
+    return false;
 }
 
 /* ngtcp2 keeps the other side within PATH_STREAMS_MAX. */
@@ -203,6 +222,8 @@ static int on_acked(ngtcp2_conn *conn, int64_t id, uint64_t offset,
     s->out_sent -= (size_t)size;
     if (size > 0) {
         s->out_since = s->quic->heard;
+        s->progress.acked += size;
+        s->has_new_progress = true;
     }
     return 0;
 }

@@ -225,6 +225,10 @@ void carried_add(int fd, const char *address);
  * silent, when it answers again, and when the round trip has changed much. */
 void carried_report(const char *address, uint32_t rtt_us, uint32_t unacked_ms);
 
+/* The far end has acknowledged the first `bytes` that were written to the
+ * socket with that inode number. */
+void carried_report_acked(uint64_t inode, uint64_t bytes);
+
 /* Was `fd` added? Then no TCP port is at either end. */
 bool carried_has(int fd);
 bool carried_leads_to(const char *address); /* was one added for it? */
@@ -232,6 +236,8 @@ bool carried_leads_to(const char *address); /* was one added for it? */
 /* In place of getpeername() and TCP_INFO, for a socket of either kind. */
 bool carried_get_peer(int fd, struct sockaddr_storage *out);
 uint32_t carried_rtt_us(int fd); /* 0: unknown */
-size_t carried_unacked(int fd);  /* as conn_unacked() */
+
+/* As conn_unacked(). `written` counts all bytes that `fd` has taken. */
+size_t carried_unacked(int fd, uint64_t written);
 
 #endif /* P2P_NET_CONN_H */

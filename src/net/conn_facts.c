@@ -28,6 +28,7 @@ struct carried {
     ino_t inode; /* tells it from a later socket with the same descriptor */
     struct sockaddr_storage peer;
     uint32_t rtt_us;
+    uint64_t acked;
     bool is_silent;
     int64_t silent_since_ms;
 };
@@ -79,6 +80,17 @@ void carried_report(const char *address, uint32_t rtt_us, uint32_t unacked_ms)
             entry->rtt_us = rtt_us;
             entry->is_silent = unacked_ms > 0;
             entry->silent_since_ms = clock_now_ms() - unacked_ms;
+        }
+    }
+    pthread_mutex_unlock(&carried_lock);
+}
+
+void carried_report_acked(uint64_t inode, uint64_t bytes)
+{
+    pthread_mutex_lock(&carried_lock);
+    for (size_t i = 0; i < carried_slots; i++) {
+        if (carried_by_fd[i] != NULL && carried_by_fd[i]->inode == inode) {
+            carried_by_fd[i]->acked = bytes;
         }
     }
     pthread_mutex_unlock(&carried_lock);
@@ -156,10 +168,14 @@ uint32_t carried_rtt_us(int fd)
     return find_carried(fd, &entry) ? entry.rtt_us : tcp_info_of(fd).tcpi_rtt;
 }
 
-size_t carried_unacked(int fd)
+size_t carried_unacked(int fd, uint64_t written)
 {
+    struct carried entry;
     int bytes = 0;
 
+    if (find_carried(fd, &entry)) {
+        return written > entry.acked ? (size_t)(written - entry.acked) : 0;
+    }
     return ioctl(fd, SIOCOUTQ, &bytes) == 0 ? (size_t)bytes : 0;
 }
 
@@ -168,7 +184,7 @@ size_t conn_unacked(const struct conn *c)
     if (c->via != NULL) {
         return (size_t)c->via->measure(c->via_arg, CONN_UNACKED);
     }
-    return carried_unacked(c->stream.fd);
+    return carried_unacked(c->stream.fd, stream_written(&c->stream));
 }
 
 size_t conn_queued(const struct conn *c)

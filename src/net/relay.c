@@ -40,6 +40,7 @@ struct relay_end {
     size_t credit; /* what it left of its last portion: windows cut them */
     struct gate_sender *pacing; /* of what is sent to it; or NULL */
     struct gate_facts facts;
+    uint64_t written;
     bool is_in_line;
     bool is_full;   /* it takes no more now */
     bool is_held;   /* the gate lets nothing go to it now */
@@ -232,6 +233,7 @@ static bool carry(struct relay_end *from)
     if (sent < 0) {
         return errno == EAGAIN;
     }
+    to->written += (size_t)sent;
     if (to->pacing != NULL) {
         r->gate->spend(to->pacing, (size_t)sent);
     }
@@ -362,7 +364,8 @@ static struct gate_facts measure(void *arg)
 {
     struct relay_end *e = arg;
 
-    return gate_note(&e->facts, carried_rtt_us(e->fd), carried_unacked(e->fd));
+    return gate_note(&e->facts, carried_rtt_us(e->fd),
+                     carried_unacked(e->fd, e->written));
 }
 
 static void on_paced_turn(void *arg)

@@ -50,6 +50,7 @@ void stream_open(struct stream *s, int fd, struct tlsctx *tls, bool is_server,
     int on = 1;
 
     s->fd = fd;
+    s->clear_bytes = 0;
     s->ssl = NULL;
     s->gather = NULL;
     s->number = 0;
@@ -185,6 +186,7 @@ enum stream_result stream_write(struct stream *s, const void *data, size_t size,
         put = send(s->fd, data, size, MSG_NOSIGNAL);
         if (put >= 0) {
             *done = (size_t)put;
+            s->clear_bytes += *done;
             return STREAM_OK;
         }
         return translate_errno(s, STREAM_WANT_WRITE);
@@ -224,6 +226,14 @@ enum stream_result stream_flush(struct stream *s, uint8_t **spare)
 size_t stream_unsent(const struct stream *s)
 {
     return s->gather == NULL ? 0 : gather_unsent(s->gather);
+}
+
+uint64_t stream_written(const struct stream *s)
+{
+    if (s->ssl == NULL) {
+        return s->clear_bytes;
+    }
+    return BIO_number_written(SSL_get_wbio(s->ssl)) - stream_unsent(s);
 }
 
 bool stream_has_pending(const struct stream *s)

@@ -28,6 +28,7 @@ struct stream {
     int fd;                /* owned; -1 when closed */
     struct ssl_st *ssl;    /* owned; NULL: clear text */
     struct gather *gather; /* what `ssl` writes to; owned */
+    uint64_t clear_bytes;  /* written without TLS */
     int number;            /* errno of the last failure, 0: OpenSSL's own */
     bool is_lean;          /* OpenSSL gives its buffers back between records */
 };
@@ -54,6 +55,9 @@ enum stream_result stream_write(struct stream *s, const void *data, size_t size,
 void stream_gather(struct stream *s, uint8_t **spare);
 enum stream_result stream_flush(struct stream *s, uint8_t **spare);
 size_t stream_unsent(const struct stream *s); /* bytes that wait for a flush */
+
+/* Bytes that the descriptor has taken, including the overhead of TLS. */
+uint64_t stream_written(const struct stream *s);
 
 /* True when bytes were received that stream_read() has not looked at: the
  * descriptor need not be readable for more to come. */

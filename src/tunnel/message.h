@@ -33,7 +33,7 @@ enum tunnel_message_type {
     TUNNEL_MSG_STEP,     /* id, step */
     TUNNEL_MSG_OPENED,   /* id, address, a descriptor */
     TUNNEL_MSG_FAILED,   /* id, failure, cause, last_seen */
-    TUNNEL_MSG_FACTS,    /* address, rtt_us, unacked_ms */
+    TUNNEL_MSG_FACTS,    /* address, rtt_us, unacked_ms, inode, acked */
     TUNNEL_MSG_IDLE,     /* it has nothing to do, and may be ended */
     /* Of tunnel_meet(), which is a call in all else. The first comes from the
      * helper. */
@@ -65,6 +65,7 @@ struct tunnel_message {
     char address[ADDRESS_TEXT_MAX];
     uint8_t place[TUNNEL_PLACE_SIZE];
     uint64_t cause;
+    uint64_t inode, acked; /* see carried_report_acked(); 0: no stream */
 };
 
 /* Does not wait. `fd` (-1: none) stays the caller's. 0 or a code. */

@@ -285,6 +285,7 @@ static void on_readable(void *arg)
         take_nodes(t, &m.nodes);
     } else if (m.type == TUNNEL_MSG_FACTS) {
         carried_report(m.address, m.rtt_us, m.unacked_ms);
+        carried_report_acked(m.inode, m.acked);
     } else if (m.type == TUNNEL_MSG_IDLE) {
         if (!is_wanted(t)) {
             end_helper(t);

@@ -15,6 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <openssl/ssl.h>
@@ -448,6 +449,38 @@ static void conn_new_clear_text(void **state)
     send_copy(&f->client, 100000);
     run(f);
     assert_int_equal(f->server.received, 100000);
+}
+
+/* What the carrying process has read is unacknowledged until it reports it. */
+static void conn_unacked_when_carried(void **state)
+{
+    struct fixture *f = *state;
+    struct tlsctx *kinds[] = {NULL, group->bert};
+
+    for (size_t i = 0; i < 2; i++) {
+        uint8_t data[8192];
+        struct stat st;
+        ssize_t size;
+        int fds[2];
+
+        assert_int_equal(
+            socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0, fds), 0);
+        assert_int_equal(fstat(fds[0], &st), 0);
+        carried_add(fds[0], "203.0.113.1:4000");
+        open_side(&f->client, fds[0], kinds[i], false, GROUPTLS_SNI);
+        send_copy(&f->client, 1000);
+        while ((size = read(fds[1], data, sizeof data)) < 0) {
+            run_for(f, 1);
+        }
+        assert_int_equal(conn_unacked(f->client.conn), size);
+        carried_report_acked(st.st_ino, 100);
+        carried_report_acked(st.st_ino + 1, 200);
+        assert_int_equal(conn_unacked(f->client.conn), size - 100);
+        carried_report_acked(st.st_ino, UINT64_MAX);
+        assert_int_equal(conn_unacked(f->client.conn), 0);
+        free_conn(&f->client);
+        close(fds[1]);
+    }
 }
 
 /* A silent client is given up. */
@@ -1239,6 +1272,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(conn_new_handshake),
         TEST(conn_new_clear_text),
+        TEST(conn_unacked_when_carried),
         TEST(conn_new_handshake_times_out),
         TEST(conn_new_garbage),
         TEST(conn_new_end_in_handshake),

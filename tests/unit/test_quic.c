@@ -10,6 +10,7 @@
 #include <string.h>
 #include <sys/param.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cmocka.h>
@@ -411,6 +412,28 @@ static void batches_grow_with_the_rate(void **state)
     assert_true(client.largest_batch >= 6 * client.mtu);
 }
 
+static void progress_counts_acknowledged_bytes(void **state)
+{
+    struct stream_progress progress;
+    struct stat st;
+    int ends[2];
+
+    (void)state;
+    connect_both(QUIC_KEY_PACKETS);
+    open_stream(&client, &server, ends);
+    server.mtu = 0; /* the ACKs are lost */
+    streamlab_transfer(ends[0], ends[1], 100);
+    assert_false(quic_next_progress(client.quic, &progress));
+    server.mtu = client.mtu;
+    streamlab_transfer(ends[0], ends[1], MIB);
+    RUN_UNTIL(quic_next_progress(client.quic, &progress) &&
+              progress.acked == 100 + MIB);
+    assert_int_equal(fstat(ends[0], &st), 0);
+    assert_int_equal(progress.inode, st.st_ino);
+    assert_false(quic_next_progress(client.quic, &progress));
+    close_stream(ends);
+}
+
 static void streams_half_closed(void **state)
 {
     int ends[2];
@@ -644,6 +667,7 @@ int main(void)
         TEST(speed_with_reordering),
         TEST(speed_with_random_loss),
         TEST(batches_grow_with_the_rate),
+        TEST(progress_counts_acknowledged_bytes),
         TEST(streams_half_closed),
         TEST(streams_closed_with_data_on_its_way),
         TEST(streams_reader_who_stops),
