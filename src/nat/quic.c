@@ -237,8 +237,9 @@ static void update_burst(struct quic *q, ngtcp2_tstamp now)
     uint64_t elapsed_ms = (now - q->period_start) / MS;
 
     if (elapsed_ms >= RATE_PERIOD_MS) {
-        uint64_t size = MAX(q->period_bytes / elapsed_ms, BURST_MIN);
+        uint64_t size = q->period_bytes / elapsed_ms;
 
+        size = MAX(size + size / 4, BURST_MIN); /* room for the rate to grow */
         q->burst = (size_t)MIN(size, BURST_MAX);
         q->period_start = now;
         q->period_bytes = 0;
