@@ -537,12 +537,58 @@ static void typed_command_runs_after_mistakes_on_first_page(void **state)
     }
 }
 
+static void type_fluently(const char *text)
+{
+    for (; *text != '\0'; text++) {
+        s.now_ms += 250;
+        screen_key(s.screen, *text == '\b' ? KEY_ERASE : (unsigned char)*text,
+                   s.now_ms);
+    }
+}
+
+static void typed_unknown_word_leaves_no_password(void **state)
+{
+    static const char *const starts[] = {
+        "sgn bob", "sign up bob", "lg bob",   "l bob",       "lx\bg bob",
+        "reg bob", "rg  bob",     "auth bob", "acct zo\xeb", "mk bob"};
+
+    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++) {
+        open_first_with_tracker();
+        s.setup.user = NULL; /* or the login form begins in a masked field */
+        type_fluently(starts[i]);
+        type_fluently(" butter");
+        stage_key(&s, KEY_RETURN);
+        if (stage_shows(&s, "Opening your invitation")) {
+            refuse(COMMAND_INVITATION, P2P_EINVAL);
+        }
+        assert_false(stage_shows(&s, "butter"));
+        pages_press(&s, "register bob bread-and-butter\n");
+        assert_string_equal(sent(COMMAND_CREATE_USER)->user, "bob");
+        close_stage(state);
+    }
+}
+
+static void typed_group_name_may_have_several_words(void **state)
+{
+    open_first_with_tracker();
+    type_fluently("sfilm club");
+    assert_true(stage_shows(&s, "[film club"));
+    close_stage(state);
+    open_first_with_tracker();
+    pages_press(&s, "so"); /* a second apart */
+    type_fluently("ur film club");
+    assert_true(stage_shows(&s, "[our film club"));
+    close_stage(state);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_teardown(typed_command_runs_after_each_box,
                                   close_stage),
         cmocka_unit_test(typed_command_runs_after_mistakes_on_first_page),
+        cmocka_unit_test(typed_unknown_word_leaves_no_password),
+        cmocka_unit_test(typed_group_name_may_have_several_words),
         TEST(page_looks),
         TEST(page_first_survives_a_stray_letter),
         TEST(page_join_takes_a_paste_and_enter),

@@ -25,6 +25,7 @@
 #include "util/text.h"
 
 enum { TYPO_SHORTEST = 4, TYPO_DISTINCT = 7 }; /* letters of a word */
+enum { READING_MS = 700 }; /* at least, to take in a new page */
 
 /* ---- From one start to the next ----------------------------------------- */
 
@@ -157,6 +158,15 @@ static bool has_left_first(const struct typed_command *t, const struct ui *ui)
            ui->dialogs[ui->dialog_count - 2] == t->first;
 }
 
+/* "WORD NAME PASSWORD" is a command whatever the word, unless the user paused
+ * for the form: a group's name may have three words too. */
+static bool may_precede_password(const struct typed_command *t,
+                                 const struct page *p)
+{
+    return t->is_fluent && strchr(t->word, ' ') != NULL &&
+           (p->focus == NULL || (p->focus->flags & PAGE_SECRET) == 0);
+}
+
 static void return_to_first(const struct typed_command *t, struct ui *ui)
 {
     ui_close(ui, ui_dialog(ui));
@@ -256,15 +266,27 @@ bool typed_command_key(struct typed_command *t, struct ui *ui,
 {
     if (page_is_first(page_of(ui_dialog(ui)))) {
         *t = (struct typed_command){.first = ui_dialog(ui),
+                                    .began_ms = ui->now_ms,
                                     .needs_no_colon =
                                         typed_command_may_close(t, ui)};
+    } else if (ui->now_ms - t->began_ms < READING_MS) {
+        t->is_fluent = true;
     }
     if ((key == KEY_SPACE || key == KEY_RETURN) && has_left_first(t, ui) &&
-        is_command(t->word)) {
+        (is_command(t->word) ||
+         (key == KEY_SPACE &&
+          may_precede_password(t, page_of(ui_dialog(ui)))))) {
         return_to_first(t, ui);
     }
-    if (key > KEY_SPACE && key <= '~' && t->length + 1 < sizeof t->word) {
-        t->word[t->length++] = (char)key;
+    if (t->length > 0 && ui_dialog(ui) == t->first) {
+        t->first =
+            NULL; /* the field has the line; keep no copy of a password */
+    }
+    if (t->first != NULL && key >= KEY_SPACE && key < KEY_FIRST_NAMED &&
+        t->length + 1 < sizeof t->word) {
+        t->word[t->length++] = (char)(key <= '~' ? key : '?');
+    } else if (key == KEY_ERASE && t->length > 1) {
+        t->word[--t->length] = '\0';
     } else {
         t->first = NULL;
     }

@@ -8,18 +8,21 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct dialog;
 struct page;
 struct prompt;
 struct ui;
 
-enum { TYPED_COMMAND_MAX = 32 };
+enum { TYPED_COMMAND_MAX = 128 };
 
 struct typed_command {
     const struct dialog *first;   /* the page on which the word began */
     char word[TYPED_COMMAND_MAX]; /* typed since */
     size_t length;
+    int64_t began_ms; /* when its first letter was typed */
+    bool is_fluent;   /* the second followed before a form could be read */
     bool holds_l; /* the last key, l, went to a page and may begin a command */
     bool needs_no_colon; /* until Esc, a letter opens the command line */
 };
