@@ -16,7 +16,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 
-enum begin { NEW, LOGGED_OUT, MEMBER, WORRIED, TROUBLED };
+enum begin { NEW, LOGGED_OUT, MEMBER, WORRIED, TROUBLED, OFFLINE };
 
 static const struct scene {
     const char *name;
@@ -67,12 +67,45 @@ static const struct scene {
     {"move-early", MEMBER, "!", "possible_host"},
     {"owner", MEMBER, "!", "one_owner"},
     {"relay", MEMBER, "!", "relay_wanted"},
+    {"opening", NEW, FIXTURE_LINE "\4", NULL},
+    {"upgraded", LOGGED_OUT, "old one\5", NULL},
+    {"back", NEW, "rt2.lab\tcarol\t" FIXTURE_WORDS "\6", NULL},
+    {"gone-offline", OFFLINE, "\a", NULL},
     {NULL, NEW, NULL, NULL},
 };
 
 const char *pages_name(size_t n)
 {
     return scenes[n].name;
+}
+
+static void open_without_answer(struct stage *s)
+{
+    stage_key(s, KEY_RETURN);
+    command_free(stage_take(s, COMMAND_INVITATION));
+}
+
+static void log_in_with_upgrade(struct stage *s)
+{
+    struct event *e = fixture_notice(NOTICE_WARNING, 0, "");
+
+    e->warning = mem_strdup("weak_password");
+    stage_key(s, KEY_RETURN);
+    stage_post(s, e);
+}
+
+static void lose_tracker(struct stage *s)
+{
+    struct event *e = fixture_session(true);
+
+    e->session.connected = false;
+    stage_post(s, e);
+    stage_answer_all(s);
+    e = fixture_groups();
+    for (size_t i = 0; i < e->rows.count; i++) {
+        e->rows.groups[i].is_away = true;
+    }
+    stage_post(s, e);
 }
 
 void pages_press(struct stage *s, const char *keys)
@@ -87,6 +120,13 @@ void pages_press(struct stage *s, const char *keys)
                      FIXTURE_LINE);
         } else if (*keys == '\3') {
             page_folders(screen_ui(s->screen));
+        } else if (*keys == '\4') {
+            open_without_answer(s);
+        } else if (*keys == '\5') {
+            log_in_with_upgrade(s);
+        } else if (*keys == '\6') {
+            stage_key(s, KEY_RETURN);
+            stage_post(s, fixture_session(true));
         } else if (*keys == '\2') {
             stage_key(s, KEY_F1 + 1);
         } else {
@@ -141,6 +181,9 @@ void pages_open(struct stage *s, const char *name)
     }
     if (n->begin == TROUBLED) {
         stage_post(s, fixture_status(EVENT_ROWS));
+    }
+    if (n->begin == OFFLINE) {
+        lose_tracker(s);
     }
     if (n->warning != NULL) {
         warn(s, n->warning);

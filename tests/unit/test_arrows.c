@@ -397,6 +397,53 @@ static void take_over(void)
     takeover_register(""); /* later scenes have no profile */
 }
 
+static void offer_secrets(void)
+{
+    refuse_with(P2P_EINVAL, "remedy", "secrets");
+}
+
+static void ask_to_rename(void)
+{
+    refuse_with(0, "question", "Rename it?");
+}
+
+static void move_with_note(void)
+{
+    fixture_post_worries(s.link);
+    stage_receive(&s);
+    form_unlock(ui(),
+                &(struct command){.kind = COMMAND_MOVE_GROUP,
+                                  .group = group,
+                                  .text = (char[]){"t3.lab"}},
+                "Move");
+}
+
+static void follow_new_author(void)
+{
+    struct event *e = fixture_files();
+
+    for (size_t i = 0; i < e->rows.count; i++) {
+        e->rows.files[i].continues_copy = true;
+    }
+    stage_post(&s, e);
+    stage_key(&s, 'F');
+}
+
+static void clear_failed(void)
+{
+    struct event *e = fixture_transfers(0);
+
+    e->rows.transfers->state = TRANSFER_FAILED;
+    stage_post(&s, e);
+    stage_key(&s, 'C');
+}
+
+static void ask_for_hours(void)
+{
+    stage_key(&s, KEY_ARROW_LEFT);
+    stage_key(&s, 'h');
+}
+
 #define VERSIONS ":versions dev_team alice/photos\n"
 
 /* clang-format off */
@@ -459,6 +506,24 @@ static const struct scene dialogs[] = {
     {":share /a dev_team\n", "Continue it", COMMAND_UPLOAD_FILE, offer_move},
     {":share /a dev_team\n", "Share additions", COMMAND_SHARE_ADDED, offer_additions},
     {":share /a dev_team\n", "Share", COMMAND_UPLOAD_FILE, ask_for_name},
+    {":share /a dev_team\n", "Cancel", CLOSES, offer_secrets},
+    {":forget /a\n", "Cancel", CLOSES, NULL},
+    {":forget /a\n\t", "Forget", COMMAND_FORGET, NULL},
+    {":remove /a --delete\n", "Cancel", CLOSES, NULL},
+    {":remove /a --delete\n\t", "Remove", COMMAND_REMOVE, NULL},
+    {":drop_peer dev_team design-notes.pdf bob\n", "Cancel", CLOSES, NULL},
+    {":tracker forget t2.lab:16666\n", "Cancel", CLOSES, NULL},
+    {":host rename\n", "Cancel", CLOSES, ask_to_rename},
+    {"", "Move", COMMAND_MOVE_GROUP, move_with_note},
+    {"", "Cancel", CLOSES, follow_new_author},
+    {"", "Cancel", CLOSES, clear_failed},
+    {"F", "OK", COMMAND_FOLLOW, NULL},
+    {"t", "OK", COMMAND_LIMIT_DOWN, ask_for_hours},
+    {":export\n/a", "Export", COMMAND_EXPORT, NULL},
+    {":import\n/a", "Import", COMMAND_IMPORT, NULL},
+    {":serve\n/a", "Serve", COMMAND_SERVE, NULL},
+    {":sort\n", "Sort", CLOSES, NULL},
+    {"5\n", "OK", CLOSES, NULL},
 };
 /* clang-format on */
 
@@ -566,6 +631,10 @@ static const struct scene pages[] = {
     {"move-early", "Later", CLOSES, NULL},
     {"owner", "Continue", CLOSES, NULL},
     {"relay", "Later", CLOSES, NULL},
+    {"opening", NULL, NOTHING, NULL},
+    {"upgraded", "Change the password", OPENS, NULL},
+    {"back", "Lock it out", OPENS, NULL},
+    {"gone-offline", "Continue", OPENS, NULL},
 };
 
 /* Digits in front of a text may be the numbers of steps. */
