@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "engine/peers/policy/upload_control.h"
-#include "lib/linesim.h"
+#include "lib/linksim.h"
 
 enum { RATE = 1000000, UPTIME_MS = 3600000 };
 
@@ -22,9 +22,10 @@ static struct upload_control after_delays(double first_ms, double second_ms,
     struct upload_control y = {0};
 
     for (int64_t now = 1000; now <= 3300; now += UPLOAD_CONTROL_SAMPLE_MS) {
-        struct upload_control_path p = {rtt_ms, rtt_ms, RATE / 20,
-                                        (uint64_t)blocks * UPLOAD_CONTROL_BLOCK,
-                                        return_ms};
+        struct upload_control_path p = {
+            rtt_ms,    rtt_ms,
+            RATE / 20, (uint64_t)blocks * UPLOAD_CONTROL_BLOCK,
+            return_ms, false};
 
         p.rtt_ms = rtt_ms + (now > 3000 ? first_ms : 0);
         upload_control_observe(&y, &p, UPTIME_MS + now);
@@ -34,21 +35,21 @@ static struct upload_control after_delays(double first_ms, double second_ms,
     return y;
 }
 
-static void yield_holds_back_when_all_are_delayed(void **state)
+static void pacer_throttles_when_all_are_delayed(void **state)
 {
     static const struct {
         double first_ms, second_ms, rtt_ms, return_ms;
-        unsigned blocks, rate; /* under way on each path; allowed */
+        unsigned blocks, rate; /* in flight on each path; measured */
     } rows[] = {
-        {0, 0, 20, 0, 6, 0},             /* no queue */
-        {40, 40, 20, 0, 6, 0},           /* jitter */
-        {900, 5, 20, 0, 6, 0},           /* one taker's downlink */
-        {90, 900, 20, 0, 6, RATE / 4},   /* that, and our uplink */
-        {90, 90, 20, 0, 6, RATE / 4},    /* our uplink */
-        {900, 900, 20, 0, 1, 0},         /* too few bytes to be the cause */
-        {90, 90, 800, 0, 6, 0},          /* somebody's queue was there first */
-        {90, 90, 20, 80, 6, 0},          /* the takers' own uploads */
-        {190, 190, 20, 80, 6, RATE / 4}, /* those, and our uplink */
+        {0, 0, 20, 0, 6, 0},         /* no queue */
+        {40, 40, 20, 0, 6, 0},       /* jitter */
+        {900, 5, 20, 0, 6, 0},       /* one peer's downlink */
+        {90, 900, 20, 0, 6, RATE},   /* that, and our uplink */
+        {90, 90, 20, 0, 6, RATE},    /* our uplink */
+        {900, 900, 20, 0, 1, 0},     /* too few bytes to be the cause */
+        {90, 90, 800, 0, 6, 0},      /* somebody's queue was there first */
+        {90, 90, 20, 80, 6, 0},      /* the peers' own uploads */
+        {190, 190, 20, 80, 6, RATE}, /* those, and our uplink */
     };
 
     (void)state;
@@ -57,33 +58,12 @@ static void yield_holds_back_when_all_are_delayed(void **state)
             after_delays(rows[i].first_ms, rows[i].second_ms, rows[i].rtt_ms,
                          rows[i].blocks, rows[i].return_ms);
 
-        assert_int_equal((unsigned)y.rate, rows[i].rate);
+        assert_int_equal((unsigned)y.bandwidth, rows[i].rate);
+        assert_int_equal(y.rate > 0, rows[i].rate > 0);
     }
 }
 
-static unsigned known_after_settling(double delay_ms)
-{
-    struct upload_control y = {.phase = UPLOAD_CONTROL_SETTLING,
-                               .until_ms = 1300,
-                               .line = RATE / 2.0,
-                               .known = RATE};
-    const struct upload_control_path p = {20 + delay_ms, 20, RATE / 20,
-                                          UPLOAD_CONTROL_BLOCK, 0};
-
-    for (int64_t now = 1000; now <= 1500; now += UPLOAD_CONTROL_SAMPLE_MS) {
-        upload_control_observe(&y, &p, now);
-    }
-    return (unsigned)y.known;
-}
-
-static void yield_keeps_the_known_rate_while_a_queue_grows(void **state)
-{
-    (void)state;
-    assert_int_equal(known_after_settling(10), RATE / 2);
-    assert_int_equal(known_after_settling(200), RATE);
-}
-
-static void yield_gives_turns_in_order(void **state)
+static void pacer_gives_turns_in_order(void **state)
 {
     struct upload_control y = {.rate = 10 * UPLOAD_CONTROL_BLOCK};
     struct upload_control_turn eager = {0}, patient = {0};
@@ -104,7 +84,7 @@ static void yield_gives_turns_in_order(void **state)
     assert_int_equal(upload_control_allow(&y, &patient, 101, &due), 0);
 }
 
-static void yield_lets_a_block_follow_its_hashes(void **state)
+static void pacer_lets_a_block_follow_its_hashes(void **state)
 {
     struct upload_control y = {.rate = 10 * UPLOAD_CONTROL_BLOCK};
     struct upload_control_turn first = {0}, second = {0};
@@ -130,165 +110,200 @@ static void yield_lets_a_block_follow_its_hashes(void **state)
     assert_int_equal(upload_control_allow(&y, &second, 103, &due), 0);
 }
 
-static void expect(const struct linesim *s, double median_ms, double p95_ms,
+/* ---- On a simulated link ----------------------------------------------- */
+
+static void expect(const struct linksim *s, double median_ms, double p95_ms,
                    double share)
 {
-    struct linesim_result r = linesim_run(s);
+    struct linksim_result r = linksim_run(s);
 
     if (r.median_ms > median_ms || r.p95_ms > p95_ms || r.share < share) {
-        fail_msg("%g Mbit/s, %d takers, seed %u: %.0f ms, %.0f ms, share %.2f",
-                 s->mbit, s->takers, s->seed, r.median_ms, r.p95_ms, r.share);
+        fail_msg("%g Mbit/s, %d peers, seed %u: %.0f ms, %.0f ms, share %.2f",
+                 s->states[0].mbit, s->peers, s->seed, r.median_ms, r.p95_ms,
+                 r.share);
     }
 }
 
-static void yield_keeps_the_queue_short(void **state)
+static struct linksim_result without_pacer(struct linksim s)
+{
+    s.is_off = true;
+    return linksim_run(&s);
+}
+
+/* Fills in what `s` leaves open. */
+static struct linksim at_home(struct linksim s)
+{
+    if (s.states[0].rtt_ms == 0) {
+        s.states[0] = (struct linksim_state){0, 5, 20};
+    }
+    if (s.to_s == 0) {
+        s.from_s = 7;
+        s.to_s = 35;
+    }
+    s.queue_ms = s.queue_ms > 0 ? s.queue_ms : 1000;
+    s.peers += s.peers == 0;
+    return s;
+}
+
+static void plain_tcp_fills_the_queue(void **state)
+{
+    (void)state;
+    assert_true(without_pacer(at_home((struct linksim){0})).median_ms > 500);
+}
+
+static void pacer_keeps_the_queue_short(void **state)
 {
     static const double rates[] = {2, 3.3, 5, 12, 40};
-    struct linesim s = {.from_s = 12, .to_s = 40};
+    struct linksim s = {.from_s = 7, .to_s = 35};
 
     (void)state;
     for (s.seed = 0; s.seed < 30; s.seed++) {
-        s.mbit = rates[s.seed % 5];
-        s.takers = 1 + (int)(s.seed / 5 + s.seed) % 5;
+        s.states[0].mbit = rates[s.seed % 5];
+        s.states[0].rtt_ms = 2 + (int)s.seed * 37 % 80;
+        s.peers = 1 + (int)(s.seed / 5 + s.seed) % 5;
+        s.farther_ms = s.seed % 4 == 1 ? 15 : 0;
         s.queue_ms = 300 + (int)s.seed * 883 % 2700;
-        s.rtt_ms = 2 + (int)s.seed * 37 % 80;
         s.jitter_ms = s.seed % 3 == 0 ? 30 : 0;
         expect(&s, 60, 150, 0.9);
     }
 }
 
-static void yield_notices_a_queue_among_many_takers(void **state)
+static void pacer_notices_a_queue_among_many_peers(void **state)
 {
-    struct linesim s = {.mbit = 2,
-                        .queue_ms = 1000,
-                        .jitter_ms = 4,
-                        .takers = 5,
-                        .from_s = 11,
-                        .to_s = 26};
+    struct linksim s = {
+        .queue_ms = 1000, .jitter_ms = 4, .peers = 5, .from_s = 6, .to_s = 21};
 
     (void)state;
     for (s.seed = 0; s.seed < 30; s.seed++) {
-        s.rtt_ms = 10 + (int)s.seed;
-        expect(&s, 49, 150, 0.95);
+        s.states[0] = (struct linksim_state){0, 2, 10 + (int)s.seed};
+        expect(&s, 60, 150, 0.95);
     }
 }
 
-static void linesim_fills_the_queue_without_yield(void **state)
+/* One run depends on which of the two loses packets first. */
+static void pacer_keeps_a_quarter_beside_an_upload(void **state)
 {
-    const struct linesim s = {.mbit = 5,
-                              .queue_ms = 1000,
-                              .rtt_ms = 20,
-                              .takers = 1,
-                              .from_s = 12,
-                              .to_s = 40,
-                              .is_off = true};
+    enum { RUNS = 10 };
+    double sum = 0;
 
     (void)state;
-    assert_true(linesim_run(&s).median_ms > 500);
+    for (int i = 0; i < RUNS; i++) {
+        const struct linksim s = at_home((struct linksim){
+            .bulk_s = 6 + i, .bulk_end_s = 55, .from_s = 20, .to_s = 55});
+
+        sum += linksim_run(&s).share;
+    }
+    assert_in_range((int)(100 * sum / RUNS), 25, 40);
 }
 
-static struct linesim at_home(struct linesim s)
+static void pacer_follows_what_else_happens(void **state)
 {
-    s.mbit = 5;
-    s.queue_ms = 1000;
-    s.rtt_ms = 20;
-    s.takers += s.takers == 0;
-    return s;
-}
-
-static void yield_keeps_a_quarter_beside_an_upload(void **state)
-{
-    const struct linesim s = at_home((struct linesim){
-        .bulk_s = 20, .bulk_end_s = 60, .from_s = 25, .to_s = 60});
-
-    (void)state;
-    assert_in_range((int)(100 * linesim_run(&s).share), 25, 40);
-}
-
-static void yield_follows_what_else_happens(void **state)
-{
-    static const struct linesim rows[] = {
-        /* Ten seconds after somebody else's upload. */
-        {.bulk_s = 20, .bulk_end_s = 40, .from_s = 50, .to_s = 55},
-        {.bulk_s = 0, .bulk_end_s = 40, .from_s = 50, .to_s = 55},
-        /* A fast taker beside a slow one, and after it. */
-        {.takers = 2, .slow_mbit = 0.5, .from_s = 12, .to_s = 40},
-        {.takers = 2, .slow_mbit = 0.5, .join_s = 20, .from_s = 26, .to_s = 40},
-        /* The line gets slower, or faster. */
-        {.later_mbit = 3, .from_s = 30, .to_s = 50},
-        {.later_mbit = 50, .from_s = 30, .to_s = 40},
-        {.swell_ms = 50, .from_s = 12, .to_s = 40},
+    static const struct linksim rows[] = {
+        /* Ten seconds after another program's upload. */
+        {.bulk_s = 15, .bulk_end_s = 35, .from_s = 45, .to_s = 50},
+        {.bulk_s = -5, .bulk_end_s = 35, .from_s = 45, .to_s = 50},
+        /* A fast peer beside a slow one, and after it. */
+        {.peers = 2, .slow_mbit = 0.5},
+        {.peers = 2, .slow_mbit = 0.5, .join_s = 15, .from_s = 21, .to_s = 35},
+        /* The link gets slower, or faster. */
+        {.states = {{15000, 5, 20}, {0, 3, 20}}, .from_s = 18, .to_s = 45},
+        {.states = {{15000, 30, 20}, {0, 3, 20}}, .from_s = 23, .to_s = 45},
+        {.states = {{15000, 5, 20}, {0, 50, 20}}, .from_s = 18, .to_s = 35},
+        {.swell_ms = 50},
+        {.states = {{0, 5, 300}}, .queue_ms = 2000},
     };
 
     (void)state;
     for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct linesim s = at_home(rows[i]);
+        struct linksim s = at_home(rows[i]);
 
         s.seed = i;
         expect(&s, 60, 150, 0.9);
     }
 }
 
-/* Wi-Fi, a full downlink or the takers' own uploads delay all answers. */
-static void yield_is_not_stopped_by_delays_elsewhere(void **state)
+/* Wi-Fi, a full downlink or the peers' own uploads delay all ACKs. */
+static void pacer_is_not_stopped_by_delays_elsewhere(void **state)
 {
-    struct linesim s = {.mbit = 30,
+    struct linksim s = {.states = {{0, 30, 20}},
                         .queue_ms = 1000,
-                        .rtt_ms = 20,
                         .swell_ms = 150,
-                        .trickle_s = 12,
-                        .from_s = 13,
-                        .to_s = 28};
+                        .trickle_s = 7,
+                        .from_s = 8,
+                        .to_s = 23};
 
     (void)state;
     for (s.seed = 0; s.seed < 10; s.seed++) {
-        s.takers = 1 + (int)s.seed % 5;
-        expect(&s, 60, 400, 0.6);
+        s.peers = 1 + (int)s.seed % 5;
+        expect(&s, 60, 400, 0.7);
     }
 }
 
-static void yield_works_on_a_long_way(void **state)
+static void pacer_follows_links_that_vary(void **state)
 {
-    const struct linesim s = {.mbit = 5,
-                              .queue_ms = 2000,
-                              .rtt_ms = 300,
-                              .takers = 1,
-                              .from_s = 20,
-                              .to_s = 50};
+    static const struct linksim rows[] = {
+        /* Wi-Fi with stalls, LTE, a satellite. */
+        {.states =
+             {{1700, 20, 20}, {100, 0.1, 20}, {2300, 20, 20}, {200, 0.1, 20}}},
+        {.states = {{1300, 20, 50},
+                    {700, 6, 50},
+                    {1100, 30, 50},
+                    {900, 12, 50},
+                    {500, 3, 50},
+                    {1500, 24, 50}}},
+        {.states = {{5000, 20, 30}, {5000, 14, 90}, {5000, 22, 50}}},
+        /* The round trip rises, or the rate. */
+        {.states = {{6000, 20, 20}, {0, 20, 140}}},
+        {.states = {{8000, 2, 20}, {0, 30, 20}}},
+    };
 
     (void)state;
-    expect(&s, 60, 600, 0.9);
+    for (unsigned i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct linksim s = rows[i];
+
+        s.queue_ms = (int)(4000 / s.states[0].mbit); /* 500 kB */
+        s.peers = 1;
+        s.from_s = 3;
+        s.to_s = 23;
+        s.seed = i;
+        expect(&s, 100, 600, 0.85 * without_pacer(s).share);
+    }
 }
 
-static void yield_follows_a_line_that_is_much_slower(void **state)
+static void pacer_follows_random_links(void **state)
 {
-    const struct linesim s = {.mbit = 30,
-                              .later_mbit = 3,
-                              .queue_ms = 1000,
-                              .rtt_ms = 20,
-                              .takers = 1,
-                              .from_s = 55,
-                              .to_s = 70};
+    enum { LINKS = 50 };
+    int fast = 0, usable = 0, responsive = 0;
 
     (void)state;
-    expect(&s, 60, 150, 0.9);
+    for (unsigned seed = 5000; seed < 5000 + LINKS; seed++) {
+        const struct linksim s = linksim_random(seed);
+        struct linksim_result r = linksim_run(&s);
+        double ratio = r.share / without_pacer(s).share;
+
+        fast += ratio >= 0.9;
+        usable += ratio >= 0.7;
+        responsive += r.median_ms < 100;
+    }
+    assert_in_range(fast, LINKS * 3 / 4, LINKS);
+    assert_in_range(usable, LINKS - 1, LINKS);
+    assert_in_range(responsive, LINKS - 2, LINKS);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(yield_holds_back_when_all_are_delayed),
-        cmocka_unit_test(yield_keeps_the_known_rate_while_a_queue_grows),
-        cmocka_unit_test(yield_gives_turns_in_order),
-        cmocka_unit_test(yield_lets_a_block_follow_its_hashes),
-        cmocka_unit_test(yield_keeps_the_queue_short),
-        cmocka_unit_test(yield_notices_a_queue_among_many_takers),
-        cmocka_unit_test(linesim_fills_the_queue_without_yield),
-        cmocka_unit_test(yield_keeps_a_quarter_beside_an_upload),
-        cmocka_unit_test(yield_follows_what_else_happens),
-        cmocka_unit_test(yield_is_not_stopped_by_delays_elsewhere),
-        cmocka_unit_test(yield_works_on_a_long_way),
-        cmocka_unit_test(yield_follows_a_line_that_is_much_slower),
+        cmocka_unit_test(pacer_throttles_when_all_are_delayed),
+        cmocka_unit_test(pacer_gives_turns_in_order),
+        cmocka_unit_test(pacer_lets_a_block_follow_its_hashes),
+        cmocka_unit_test(plain_tcp_fills_the_queue),
+        cmocka_unit_test(pacer_keeps_the_queue_short),
+        cmocka_unit_test(pacer_notices_a_queue_among_many_peers),
+        cmocka_unit_test(pacer_keeps_a_quarter_beside_an_upload),
+        cmocka_unit_test(pacer_follows_what_else_happens),
+        cmocka_unit_test(pacer_is_not_stopped_by_delays_elsewhere),
+        cmocka_unit_test(pacer_follows_links_that_vary),
+        cmocka_unit_test(pacer_follows_random_links),
     };
 
     return cmocka_run_group_tests_name("engine/upload_control", tests, NULL,

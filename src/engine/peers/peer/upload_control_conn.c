@@ -48,7 +48,6 @@ static struct gate_sender *sender_open(const struct gate_setup *setup)
     s = mem_calloc(1, sizeof *s);
     s->setup = *setup;
     s->setup.address = NULL;
-    s->flow.is_carried = carried_leads_to(setup->address);
     s->turn = timer_new(setup->loop, setup->on_turn, setup->arg);
     s->watch = timer_new(setup->loop, observe, s);
     /* A short answer ends before the timer runs. Its request has just come,

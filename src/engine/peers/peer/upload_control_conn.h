@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* upload_control_conn: a connection outside the swarms at the yield gate: a
- * guest of a link, or one end of a relay. It watches the round trip while bytes
- * are under way, and calls its user when a turn has come.
+/* upload_control_conn: paces a connection that belongs to no swarm, such as a
+ * browser's or one end of a relay. It reports the round trip to the shared
+ * pacer, and calls its user when it may send.
  */
 #ifndef P2P_ENGINE_UPLOAD_CONTROL_CONN_H
 #define P2P_ENGINE_UPLOAD_CONTROL_CONN_H

@@ -13,7 +13,7 @@ enum { PACKET = 1200 };
 
 static struct {
     pthread_mutex_t lock;
-    struct upload_control yield;
+    struct upload_control control;
     uint64_t left_behind; /* bytes of flows that ended unobserved */
     _Atomic bool is_on;
 } gate = {.lock = PTHREAD_MUTEX_INITIALIZER};
@@ -22,8 +22,8 @@ void upload_control_shared_enable(bool is_on)
 {
     pthread_mutex_lock(&gate.lock);
     if (!is_on) {
-        gate.yield = (struct upload_control){.booked = gate.yield.booked,
-                                             .granted = gate.yield.booked};
+        gate.control = (struct upload_control){.booked = gate.control.booked,
+                                               .granted = gate.control.booked};
     }
     gate.is_on = is_on;
     pthread_mutex_unlock(&gate.lock);
@@ -45,7 +45,7 @@ size_t upload_control_shared_allow(struct upload_control_shared_flow *f,
     size_t bytes;
 
     pthread_mutex_lock(&gate.lock);
-    bytes = upload_control_allow(&gate.yield, &f->turn, now_ms, due_ms);
+    bytes = upload_control_allow(&gate.control, &f->turn, now_ms, due_ms);
     pthread_mutex_unlock(&gate.lock);
     if (bytes == 0) {
         f->held_ms = now_ms;
@@ -58,7 +58,7 @@ void upload_control_shared_spend(struct upload_control_shared_flow *f,
 {
     f->sent += bytes;
     pthread_mutex_lock(&gate.lock);
-    upload_control_spend(&gate.yield, &f->turn, bytes);
+    upload_control_spend(&gate.control, &f->turn, bytes);
     pthread_mutex_unlock(&gate.lock);
 }
 
@@ -67,24 +67,9 @@ bool upload_control_shared_is_holding(int64_t now_ms)
     bool is_holding;
 
     pthread_mutex_lock(&gate.lock);
-    is_holding = upload_control_is_holding(&gate.yield, now_ms);
+    is_holding = upload_control_is_holding(&gate.control, now_ms);
     pthread_mutex_unlock(&gate.lock);
     return is_holding;
-}
-
-/* The kernel knows only what waits for the carrying process. On the line is
- * what was sent within the last round trip. */
-static uint64_t guess_on_line(struct upload_control_shared_flow *f,
-                              uint32_t rtt_us, int64_t now_ms)
-{
-    double span_ms =
-        (double)MIN(now_ms - f->observed_ms, UPLOAD_CONTROL_FRESH_MS);
-    double rate = (double)(f->sent - f->observed_sent) /
-                  MAX(span_ms, UPLOAD_CONTROL_SAMPLE_MS);
-
-    f->rate += (rate - f->rate) / 4;
-    f->observed_sent = f->sent;
-    return (uint64_t)(f->rate * rtt_us / 1000);
 }
 
 /* A flow whose requests were cancelled keeps its turn, but stops asking. */
@@ -105,27 +90,25 @@ void upload_control_shared_observe(struct upload_control_shared_flow *f,
         f->observed_ms / UPLOAD_CONTROL_SAMPLE_MS) {
         return;
     }
-    if (f->is_carried) {
-        unacked += guess_on_line(f, rtt_us, now_ms);
-    }
     acked = MAX(f->acked, f->sent - MIN(f->sent, unacked));
-    p = (struct upload_control_path){rtt_us / 1000.0, least_us / 1000.0,
+    p = (struct upload_control_path){rtt_us / 1000.0,  least_us / 1000.0,
                                      acked - f->acked, f->sent - acked,
-                                     f->return_ms};
+                                     f->return_ms,     false};
     f->observed_ms = now_ms;
     f->acked = acked;
-    /* On a slow line the wait for a turn is long, and ages no round trip. */
+    /* On a slow link the wait for a turn is long, and ages no round trip. */
     if (p.acked >= PACKET ||
         (p.unacked == 0 && is_waiting(f, now_ms) && f->acked_ms > 0)) {
         f->acked_ms = now_ms;
     }
-    if (rtt_us == 0 || now_ms - f->acked_ms >= UPLOAD_CONTROL_FRESH_MS) {
+    p.is_stale = now_ms - f->acked_ms >= UPLOAD_CONTROL_FRESH_MS;
+    if (rtt_us == 0 || (p.is_stale && p.unacked == 0)) {
         return;
     }
     pthread_mutex_lock(&gate.lock);
     if (gate.is_on) {
         p.acked += gate.left_behind;
-        upload_control_observe(&gate.yield, &p, now_ms);
+        upload_control_observe(&gate.control, &p, now_ms);
     }
     gate.left_behind = 0;
     pthread_mutex_unlock(&gate.lock);
@@ -134,8 +117,8 @@ void upload_control_shared_observe(struct upload_control_shared_flow *f,
 void upload_control_shared_leave(struct upload_control_shared_flow *f)
 {
     pthread_mutex_lock(&gate.lock);
-    upload_control_spend(&gate.yield, &f->turn, 0);
-    if (gate.yield.rate > 0) {
+    upload_control_spend(&gate.control, &f->turn, 0);
+    if (gate.control.rate > 0) {
         gate.left_behind += f->sent - f->acked;
     }
     pthread_mutex_unlock(&gate.lock);

@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* upload_control_shared: the rule of policy/upload_control.h for all that this
- * process sends beyond the local network: to members, to guests of a link, and
- * as a relay.
+/* upload_control_shared: the one pacer (policy/upload_control.h) of a process,
+ * for all that it sends beyond the LAN: to members, to browsers and as a relay.
  *
- * A process has one line, so it has one gate, behind a mutex. Each sender keeps
- * its flow on its own thread.
+ * The pacer is behind a mutex. Each sender keeps its flow on its own thread.
  */
 #ifndef P2P_ENGINE_UPLOAD_CONTROL_SHARED_H
 #define P2P_ENGINE_UPLOAD_CONTROL_SHARED_H
@@ -19,9 +17,6 @@ struct upload_control_shared_flow {
     int64_t observed_ms;
     int64_t held_ms;  /* it was last refused */
     double return_ms; /* set by its owner; see struct upload_control_path */
-    bool is_carried;  /* set by its owner; see carried_add() */
-    uint64_t observed_sent; /* for those: `sent` at `observed_ms`, */
-    double rate;            /* and bytes a millisecond, lately */
 };
 
 void upload_control_shared_enable(bool is_on); /* it begins off */

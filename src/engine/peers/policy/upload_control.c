@@ -6,473 +6,478 @@
 #include <float.h>
 #include <sys/param.h>
 
+/* These were tuned on tests/lib/linksim.c. First, lengths of the queue: */
 enum {
-    MARGIN_MS = 25,       /* above the baseline: the line is full */
-    FIRST_MARGIN_MS = 60, /* while no baseline is known */
-    NOISE_MOST_MS = 125,
-    LONG_QUEUE_MS = 100, /* smoothed round trips do not show its length */
-    CROWDED_MS = 250,    /* a round trip with somebody else's queue in it */
-    DRAIN_MOST_MS = 8000,
-    SETTLE_MS = 400,
-    RECHECK_MS = 20000, /* a high baseline is tested so often */
-    PEAK_MS = 3000,
+    EMPTY_MS = 6,    /* less is noise */
+    DRAINED_MS = 10, /* a drain may end */
+    TARGET_MS = 22,
+    TOLERANCE_MS = 15, /* above the target */
+    RESERVE_STEP_MS = 15,
+    RESERVE_MOST_MS = 50,
+    TRUSTED_MS = 35, /* a longer minimum round trip may contain a queue */
+    START_MS = 60,   /* pacing starts */
+    LONG_QUEUE_MS = 100,
+    COMPETING_MS = 250, /* if it survives a drain, it is another upload's */
+};
+
+/* Durations. */
+enum {
+    INTERVAL_MS = 200,   /* to measure the delivery rate */
+    STEER_MS = 160,      /* to correct the queue's length */
+    PROBE_WAIT_MS = 250, /* of an empty queue, before the rate accelerates */
+    DRAIN_WAIT_MS = 120, /* of a high queue, before a drain */
+    DRAIN_PERIOD_MS = 1500,
+    DRAIN_MS = 500,     /* that a drain should take */
+    FLAT_MS = 150,      /* without progress end it */
+    RECHECK_MS = 10000, /* of not getting our share beside another upload */
     PAUSE_MS = 1000,    /* between samples: the uploads had stopped */
     TURN_MS = 5,        /* of the rate go in one turn */
     BURST_MS = 20,      /* makes up for late timers */
     WAIT_MOST_MS = 100, /* the rate may change meanwhile */
-    QUEUE_BLOCKS = 3,   /* under way: up to so many say nothing of the line */
-    FALL_PERIODS = 8,
-    RATE_LEAST = 2 * UPLOAD_CONTROL_BLOCK,
 };
 
-/* Parts of what the line carries. The floor is above a quarter, since a full
- * queue loses packets. */
-static const double DRAIN_PART = 0.25, SETTLE_PART = 0.85, PROBE_PART = 0.95,
-                    FLOOR_PART = 1.0 / 3;
+enum { RATE_LEAST = 2 * UPLOAD_CONTROL_BLOCK };
 
-/* Parts by which the rate grows with a sample. */
-static const double STEP_LEAST = 0.001, STEP_UNSURE = 0.008, STEP_EAGER = 0.03,
-                    STEP_MOST = 0.12;
+/* Fractions of the bandwidth. Losses in a full queue reduce the share. */
+static const double CUT_LEAST = 0.15, CUT_MOST = 0.5, REFILL = 0.05,
+                    COMPETING_SHARE = 0.38;
+
+/* Fractions for each sample. */
+static const double GROWTH = 0.1, PULL_TO_PEAK = 0.25, FADE = 0.02;
 
 /* ---- Measuring --------------------------------------------------------- */
 
-static double best_guess(const struct upload_control *y)
+static double transmit_ms(const struct upload_control *c, double bytes)
 {
-    return MAX(MAX(y->line, y->rate), RATE_LEAST);
+    return c->bandwidth > 0 ? bytes * 1000 / c->bandwidth : 0;
 }
 
-/* A block leaves in one burst, so on a slow line it is a queue by itself. */
-static double block_ms(const struct upload_control *y)
+/* A block leaves in one burst. On a slow link it is a queue by itself. */
+static double block_ms(const struct upload_control *c)
 {
-    return y->line > 0 ? UPLOAD_CONTROL_BLOCK * 1000 / best_guess(y) : 0;
+    return transmit_ms(c, UPLOAD_CONTROL_BLOCK);
 }
 
-/* The longest that our own queue can be. Unlike a smoothed round trip this has
- * no lag, but it includes what waits elsewhere. A long shortest round trip may
- * have had a queue in it. */
-static double backlog_ms(const struct upload_control *y)
+/* A duration, extended so that it spans whole blocks on a slow link. */
+static double padded_ms(const struct upload_control *c, int ms)
 {
-    return (double)y->samples[0].unacked * 1000 / best_guess(y) -
-           MIN(y->samples[0].least_ms, LONG_QUEUE_MS);
+    return ms + 2 * block_ms(c);
 }
 
-/* The backlog that has lasted. One sample may catch a fresh block, or a late
- * ACK. */
-static double standing_ms(const struct upload_control *y)
+static double interval_ms(const struct upload_control *c)
 {
-    uint64_t now = y->samples[0].unacked;
-    uint64_t grown = now - MIN(now, y->samples[1].unacked);
-
-    return backlog_ms(y) - (double)grown * 1000 / best_guess(y);
+    return INTERVAL_MS + 8 * block_ms(c);
 }
 
-/* A round trip without our own burst. The shortest one counts too: somebody
- * else's queue may have been there from the beginning. */
-static double foreign_ms(const struct upload_control *y, double delay_ms)
+static const struct upload_control_sample *
+sample_ago(const struct upload_control *c, double ms)
 {
-    return y->samples[0].least_ms +
-           MAX(delay_ms - MIN(block_ms(y), 2 * LONG_QUEUE_MS), 0);
+    double periods = MAX(ms / UPLOAD_CONTROL_SAMPLE_MS, 1);
+
+    return &c->samples[(unsigned)MIN(periods, c->count - 1)];
 }
 
-/* Somebody else's queue swells and ebbs by a part of its length. */
-static double margin_ms(const struct upload_control *y)
+static double delivery_rate(const struct upload_control *c, double span_ms)
 {
-    double least = y->line > 0 ? MARGIN_MS + y->noise_ms : FIRST_MARGIN_MS;
+    const struct upload_control_sample *now = c->samples;
+    const struct upload_control_sample *then = sample_ago(c, span_ms);
+    double rate = (double)(now->acked - then->acked) * 1000 /
+                  (double)MAX(now->ms - then->ms, UPLOAD_CONTROL_SAMPLE_MS / 2);
 
-    return MAX(least, foreign_ms(y, y->baseline_ms) / 2 - MARGIN_MS);
+    return MAX(rate, RATE_LEAST);
 }
 
-/* The rate over the last `periods`, or as many as there are. */
-static double delivered(const struct upload_control *y, unsigned periods)
+/* A repaired loss acknowledges much at once, which is no higher rate. */
+static double sustained_rate(const struct upload_control *c)
 {
-    const struct upload_control_sample *now = y->samples;
-    const struct upload_control_sample *then =
-        &y->samples[MIN(periods, y->count - 1)];
-
-    return (double)(now->acked - then->acked) * 1000 /
-           (double)MAX(now->ms - then->ms, UPLOAD_CONTROL_SAMPLE_MS);
+    return MIN(delivery_rate(c, interval_ms(c)),
+               delivery_rate(c, 2 * interval_ms(c)));
 }
 
-/* The periods in which the line carries so many blocks, or `least`. */
-static unsigned periods_for(const struct upload_control *y, int blocks,
-                            unsigned least)
+/* The longest queue that our bytes in flight can make. */
+static double backlog_ms(const struct upload_control *c)
 {
-    return (unsigned)MAX(blocks * block_ms(y) / UPLOAD_CONTROL_SAMPLE_MS,
-                         least);
+    double rate = MIN(c->bandwidth, delivery_rate(c, 2 * interval_ms(c)));
+
+    return c->samples[0].in_flight * 1000 / rate -
+           MIN(c->samples[0].least_ms, TRUSTED_MS);
 }
 
-/* Whether more than so many blocks were under way throughout. */
-static bool has_stood(const struct upload_control *y, unsigned blocks,
-                      unsigned periods)
+/* Our queuing delay, without the wait of a packet behind its own block. */
+static double queue_ms(const struct upload_control *c)
 {
-    for (unsigned i = 0; i <= periods; i++) {
-        if (i >= y->count ||
-            y->samples[i].unacked <= (uint64_t)blocks * UPLOAD_CONTROL_BLOCK) {
+    double delay = c->samples[0].delay_ms - MAX(c->base_ms, block_ms(c) / 8);
+
+    delay = MIN(delay, backlog_ms(c));
+    return MAX(delay, 0);
+}
+
+/* The time until a change of the rate shows in the delay. */
+static double lag_ms(const struct upload_control *c)
+{
+    return c->samples[0].least_ms + c->base_ms + queue_ms(c) + block_ms(c);
+}
+
+/* How much the queue has grown within that time. */
+static double unseen_ms(const struct upload_control *c)
+{
+    double left_ms = lag_ms(c), sum = 0;
+
+    for (unsigned i = 0; i + 1 < c->count && left_ms > 0; i++) {
+        const struct upload_control_sample *s = &c->samples[i];
+        double span_ms = (double)(s->ms - s[1].ms);
+
+        sum += (transmit_ms(c, s->sent - s[1].sent) - span_ms) *
+               MIN(left_ms / span_ms, 1);
+        left_ms -= span_ms;
+    }
+    return sum;
+}
+
+/* Compares with the time when each connection got its previous block. */
+static bool is_delay_falling(const struct upload_control *c)
+{
+    const struct upload_control_sample *now = c->samples;
+
+    return sample_ago(c, UPLOAD_CONTROL_SAMPLE_MS + now->paths * block_ms(c))
+                   ->delay_ms -
+               now->delay_ms >=
+           EMPTY_MS;
+}
+
+/* ---- Choosing the rate ------------------------------------------------- */
+
+/* Whether unpaced uploads have built a queue. With few bytes in flight, a delay
+ * arises elsewhere: on the way back, in the air, or at the peers. */
+static bool has_filled_link(const struct upload_control *c)
+{
+    for (unsigned i = 0; i < 6; i++) {
+        if (i >= c->count ||
+            c->samples[i].in_flight <= 3 * UPLOAD_CONTROL_BLOCK) {
             return false;
         }
     }
-    return true;
+    /* Another upload's queue swells and ebbs by a part of its length. */
+    return c->samples[0].delay_ms - c->base_ms >
+           MAX(START_MS, (c->samples[0].least_ms + c->base_ms) / 2);
 }
 
-/* Our queue consists of our bytes. With few under way the delay is elsewhere:
- * on the way back, in the air, or at the takers. */
-static bool may_be_our_queue(const struct upload_control *y)
+static void begin_drain(struct upload_control *c, double queue)
 {
-    if (y->line <= 0) {
-        return has_stood(y, QUEUE_BLOCKS, 5);
-    }
-    return has_stood(y, 1, 0) && (backlog_ms(y) > 0 || has_stood(y, 8, 0));
+    double cut = MAX(queue / padded_ms(c, DRAIN_MS), CUT_LEAST);
+
+    c->rate = c->bandwidth * (1 - MIN(cut, CUT_MOST));
+    c->is_draining = true;
+    c->has_fallen = false;
+    c->lowest = c->samples[0].in_flight;
+    c->lowest_ms = c->samples[0].ms;
 }
 
-/* Far less gets through than is allowed, and not for a moment only. Somebody
- * else's upload looks the same, so the test is not repeated at once. */
-static bool has_line_fallen(const struct upload_control *y)
+static void end_drain(struct upload_control *c)
 {
-    unsigned periods = FALL_PERIODS;
-    double allowed = 0;
+    /* A smoothed round trip may still contain the queue that has just left. */
+    double most_ms = MAX(2 * backlog_ms(c) + block_ms(c) / 3, 0);
 
-    for (unsigned i = 0; i < periods; i++) {
-        allowed += y->samples[i].rate / periods;
-        if (y->samples[i].delay_ms < LONG_QUEUE_MS + block_ms(y)) {
-            return false;
-        }
-    }
-    return (y->fallen_ms == 0 ||
-            y->samples[0].ms - y->fallen_ms > RECHECK_MS) &&
-           has_stood(y, QUEUE_BLOCKS, periods) &&
-           delivered(y, periods) < 0.8 * allowed;
+    c->base_ms = MIN(c->samples[0].delay_ms, most_ms);
+    c->rate = (1 + REFILL) * c->bandwidth;
+    c->is_draining = false;
+    c->drained_ms = c->samples[0].ms;
+    c->empty_ms = c->busy_ms = c->high_ms = 0;
 }
 
-/* A long queue loses packets, and a repair acknowledges much at once. */
-static void follow_peak(struct upload_control *y)
+static void drain(struct upload_control *c)
 {
-    const struct upload_control_sample *now = y->samples;
-    unsigned periods = MIN(periods_for(y, 20, 12), UPLOAD_CONTROL_SAMPLES - 1);
+    const struct upload_control_sample *now = c->samples;
+    double risen_ms = transmit_ms(c, now->in_flight - c->lowest);
+    bool is_empty, is_flat, is_rising, has_no_effect;
 
-    if (now->ms - y->peak_ms > PEAK_MS) {
-        y->peaks[1] = y->peaks[0];
-        y->peaks[0] = 0;
-        y->peak_ms = now->ms;
+    if (risen_ms < -EMPTY_MS) {
+        /* A queue that leaves faster shows that the link has recovered. */
+        double latest = delivery_rate(c, interval_ms(c) / 3);
+        double plausible = MAX(c->peak, sustained_rate(c));
+
+        c->bandwidth = MAX(c->bandwidth, MIN(latest, plausible));
+        c->lowest = now->in_flight;
+        c->lowest_ms = now->ms;
+        c->has_fallen = true;
     }
-    if (y->count > periods && now->delay_ms < LONG_QUEUE_MS + block_ms(y)) {
-        y->peaks[0] = MAX(y->peaks[0], delivered(y, periods));
+    /* A lost packet also stops the ACKs, for a round trip. */
+    is_flat = (double)(now->ms - c->lowest_ms) >=
+                  MAX(padded_ms(c, FLAT_MS), queue_ms(c)) &&
+              !is_delay_falling(c);
+    /* A minimum round trip that still falls had a queue in it. */
+    is_empty =
+        backlog_ms(c) < DRAINED_MS ||
+        (now->delay_ms < DRAINED_MS && now[1].least_ms - now->least_ms < 1);
+    is_rising =
+        risen_ms > TARGET_MS + block_ms(c) / 3 && queue_ms(c) > EMPTY_MS;
+    has_no_effect = is_flat && !c->has_fallen && !c->is_competing &&
+                    queue_ms(c) > 2 * LONG_QUEUE_MS;
+    if (is_rising || has_no_effect) { /* the link has slowed down */
+        c->bandwidth = delivery_rate(c, interval_ms(c));
+        begin_drain(c, queue_ms(c));
+    } else if (is_flat || is_empty) {
+        end_drain(c);
     }
 }
 
-/* The delay has risen: what does that say of the line? */
-static void measure_line(struct upload_control *y)
+static double target_ms(const struct upload_control *c)
 {
-    double before = y->line, peak = MAX(y->peaks[0], y->peaks[1]);
-    bool is_growing = y->rate <= 0 || y->rate > 1.3 * before;
-    double got = delivered(y, is_growing ? 3 : periods_for(y, 8, 4));
-
-    if (has_line_fallen(y)) {
-        y->line = delivered(y, FALL_PERIODS);
-        y->peaks[0] = y->peaks[1] = 0;
-        y->fallen_ms = y->samples[0].ms;
-    } else if (y->rate >= before) { /* we have filled it */
-        y->line = MAX(MAX(got, peak), 0.9 * before);
-        y->step = STEP_LEAST;
-        y->noise_ms *= 0.6;
-        y->alarms = 0;
-    } else { /* it has carried more, so the cause may be elsewhere */
-        y->line = MAX(peak, 0.97 * before);
-        if (++y->alarms > 1) {
-            y->noise_ms = MIN(y->noise_ms + MARGIN_MS, NOISE_MOST_MS);
-        }
-    }
-    if (y->rate > 0) {
-        y->line = MIN(y->line, MAX(y->rate, before));
-    }
-    y->line = MAX(y->line, RATE_LEAST);
+    return MAX(TARGET_MS - block_ms(c) / 4, TARGET_MS / 2.0) + c->reserve_ms;
 }
 
-/* ---- Phases ------------------------------------------------------------ */
-
-static void enter(struct upload_control *y, enum upload_control_phase phase,
-                  int64_t now_ms, double span_ms)
+/* The rate that brings the queue to the target. */
+static double steered_rate(const struct upload_control *c, double queue)
 {
-    y->phase = phase;
-    y->phase_ms = now_ms;
-    y->until_ms = now_ms + (int64_t)span_ms;
+    double expected = MAX(queue + 0.75 * unseen_ms(c), 0);
+    double change = (target_ms(c) - expected) / padded_ms(c, STEER_MS);
+
+    return c->bandwidth * (1 + MAX(change, -CUT_MOST));
 }
 
-static void set_rate(struct upload_control *y, double part)
+/* The queue is empty, so the bandwidth is at least the delivery rate. */
+static void probe(struct upload_control *c, double delivered)
 {
-    y->rate = MAX(part * y->line, MIN(part, FLOOR_PART) * y->known);
-}
+    double overdue_ms, grown, pulled;
 
-static void begin_draining(struct upload_control *y)
-{
-    const struct upload_control_sample *now = y->samples;
-    double before = y->rate > 0 ? y->line : 0, span_ms;
-
-    y->line = before;
-    y->is_unsure = now->delay_ms > LONG_QUEUE_MS + block_ms(y);
-    measure_line(y);
-    if (y->line > 1.1 * before || y->line < 0.7 * before) {
-        y->step = STEP_UNSURE;
-        y->is_unsure = true;
+    c->bandwidth = MAX(c->bandwidth, delivered);
+    c->empty_ms += UPLOAD_CONTROL_SAMPLE_MS;
+    overdue_ms = c->empty_ms - lag_ms(c) - padded_ms(c, PROBE_WAIT_MS);
+    if (overdue_ms <= 0) {
+        c->rate = MAX(steered_rate(c, 0), c->bandwidth);
+        return;
     }
-    y->paths = now->paths;
-    set_rate(y, DRAIN_PART);
-    if (y->is_unsure) {
-        span_ms = MIN(1.5 * backlog_ms(y), DRAIN_MOST_MS);
+    c->reserve_ms = MIN(c->reserve_ms + RESERVE_STEP_MS, RESERVE_MOST_MS);
+    grown =
+        c->rate * GROWTH * overdue_ms / (UPLOAD_CONTROL_SAMPLE_MS + lag_ms(c));
+    pulled = PULL_TO_PEAK * (c->peak - c->rate);
+    c->rate = MIN(c->rate + MAX(grown, pulled), 3 * c->bandwidth);
+}
+
+static void steer(struct upload_control *c, double delivered, double queue)
+{
+    const struct upload_control_sample *now = c->samples;
+    double since_ms = (double)(now->ms - c->drained_ms);
+    /* Otherwise the delivery rate shows only what we have sent. */
+    bool was_link_busy =
+        c->busy_ms >= interval_ms(c) || c->high_ms > UPLOAD_CONTROL_SAMPLE_MS;
+
+    c->bandwidth =
+        was_link_busy ? delivered : MAX(sustained_rate(c), c->bandwidth);
+    c->empty_ms = 0;
+    if (c->high_ms > DRAIN_WAIT_MS + now->least_ms ||
+        since_ms > DRAIN_PERIOD_MS + 10 * lag_ms(c)) {
+        begin_drain(c, queue);
     } else {
-        span_ms =
-            1.1 * MIN(MAX(now->delay_ms, backlog_ms(y)), 2 * now->delay_ms);
-    }
-    enter(y, UPLOAD_CONTROL_DRAINING, now->ms, span_ms);
-}
-
-/* The first long queue keeps the line full, and so measures it well. */
-static void drain(struct upload_control *y,
-                  const struct upload_control_sample *now)
-{
-    unsigned periods =
-        (unsigned)((now->ms - y->phase_ms) / UPLOAD_CONTROL_SAMPLE_MS);
-
-    if (backlog_ms(y) < block_ms(y) + 10) {
-        y->until_ms = now->ms;
-    } else if ((y->known <= 0 || y->fallen_ms == y->phase_ms) && y->is_unsure &&
-               periods >= 2 && delivered(y, 2) > y->line / 2) {
-        y->line = MAX(delivered(y, periods + 2), RATE_LEAST);
+        c->rate = steered_rate(c, queue);
     }
 }
 
-/* DRAINING may be shorter than a period. */
-static void follow_clock(struct upload_control *y, int64_t now_ms)
+static void track(struct upload_control *c)
 {
-    if (y->phase == UPLOAD_CONTROL_DRAINING && now_ms >= y->until_ms) {
-        /* On a long way the round trips catch up later. */
-        double far_ms = MIN(y->samples[0].least_ms - LONG_QUEUE_MS, CROWDED_MS);
+    double delivered = delivery_rate(c, interval_ms(c)), queue = queue_ms(c);
+    double sustained = sustained_rate(c);
 
-        set_rate(y, SETTLE_PART);
-        y->baseline_ms = y->samples[0].delay_ms;
-        enter(y, UPLOAD_CONTROL_SETTLING, now_ms,
-              SETTLE_MS + 3 * (block_ms(y) + MAX(far_ms, 0)));
-    }
-}
-
-static void end_settling(struct upload_control *y,
-                         const struct upload_control_sample *now)
-{
-    bool is_crowded = foreign_ms(y, now->delay_ms) >= CROWDED_MS;
-    bool is_queued = now->delay_ms > LONG_QUEUE_MS + block_ms(y);
-
-    if (!is_crowded) { /* somebody else's queue may be growing */
-        y->known = is_queued ? MAX(y->known, y->line) : y->line;
-        y->fallen_ms = 0;
-    }
-    if (!is_crowded || (y->known <= 0 && !is_queued)) { /* or a long way */
-        y->low_backlog_ms = DBL_MAX;
-        set_rate(y, PROBE_PART);
-        enter(y, UPLOAD_CONTROL_PROBING, now->ms, 0);
-    } else if (y->known <= 0 && !y->has_drained_twice &&
-               now->least_ms < CROWDED_MS) {
-        y->has_drained_twice = true;
-        begin_draining(y);
+    c->peak = MAX(c->peak * (1 - FADE), sustained);
+    c->reserve_ms *= 1 - FADE;
+    c->high_ms = queue > target_ms(c) + TOLERANCE_MS
+                     ? c->high_ms + UPLOAD_CONTROL_SAMPLE_MS
+                     : 0;
+    c->busy_ms =
+        queue > target_ms(c) / 2 ? c->busy_ms + UPLOAD_CONTROL_SAMPLE_MS : 0;
+    if (!c->was_held && queue < target_ms(c)) { /* the rate is not the limit */
+        c->bandwidth = MAX(c->bandwidth, sustained);
+        c->rate = MAX(c->rate, c->bandwidth);
+    } else if (queue < EMPTY_MS) {
+        probe(c, delivered);
     } else {
-        y->rate = FLOOR_PART * y->known;
-        enter(y, UPLOAD_CONTROL_SHARING, now->ms, RECHECK_MS);
+        steer(c, delivered, queue);
     }
 }
 
-/* If the rate does not hold us back, the queue may be ours after all. */
-static void share(struct upload_control *y,
-                  const struct upload_control_sample *now)
+/* Keeps a share of the link beside another program's upload. Its sign is a long
+ * delay that remains after a drain, or though we have nearly stopped. */
+static void compete(struct upload_control *c)
 {
-    if (y->known > 0 && foreign_ms(y, now->delay_ms) < CROWDED_MS) {
-        y->line = MAX(y->line, 0.8 * y->known);
-        y->step = STEP_EAGER;
-        y->noise_ms = 0;
-        y->baseline_ms = now->delay_ms;
-        enter(y, UPLOAD_CONTROL_SETTLING, now->ms, SETTLE_MS);
-    } else if (y->held > 0.5) {
-        y->until_ms = now->ms + RECHECK_MS;
-    } else if (now->ms >= y->until_ms && has_stood(y, QUEUE_BLOCKS, 5)) {
-        y->rate = y->known = 0;
-        begin_draining(y);
+    const struct upload_control_sample *now = c->samples;
+    double delay = now->delay_ms - MIN(block_ms(c), 2 * LONG_QUEUE_MS);
+    bool is_starving =
+        c->rate <= 1.5 * RATE_LEAST && delay + now->least_ms > COMPETING_MS;
+
+    if (delay < LONG_QUEUE_MS && now->least_ms < COMPETING_MS) {
+        c->alone = MAX(MIN(c->peak, c->rate), (1 - FADE / 2) * c->alone);
     }
+    if (delay < LONG_QUEUE_MS && !is_starving) {
+        c->is_competing = false;
+    } else if (c->base_ms > COMPETING_MS || is_starving) {
+        c->is_competing = true;
+    }
+    if (!c->is_competing) {
+        return;
+    }
+    if (c->alone <= 0 && is_starving && now->least_ms > COMPETING_MS &&
+        now->in_flight <= 3 * UPLOAD_CONTROL_BLOCK) {
+        /* It began first, so our share is unknown: leave it to TCP. */
+        c->rate = 0;
+        c->base_ms = now->delay_ms;
+        c->is_competing = false;
+        return;
+    }
+    c->unused_ms = c->held < 0.5 ? c->unused_ms + UPLOAD_CONTROL_SAMPLE_MS : 0;
+    if (c->unused_ms > RECHECK_MS) { /* the queue may be ours after all */
+        c->is_competing = false;
+        c->unused_ms = 0;
+        c->base_ms = 0;
+    }
+    c->rate = MAX(c->rate, COMPETING_SHARE * c->alone);
 }
 
-static bool must_drain(const struct upload_control *y,
-                       const struct upload_control_sample *now)
+static void decide(struct upload_control *c)
 {
-    double risen_ms = now->delay_ms - y->baseline_ms, margin = margin_ms(y);
-    /* Far above the last measurement, what piles up is at a slow taker. */
-    bool is_near_line = y->known > 0 && y->rate < 1.4 * y->line;
-    double most_ms = y->low_backlog_ms + margin;
-    bool is_piling_up =
-        is_near_line && backlog_ms(y) > most_ms + 1.3 * block_ms(y);
-    bool is_high = now->delay_ms > block_ms(y) + MARGIN_MS + y->noise_ms;
-
-    /* Many takers of a slow line get a block so seldom that their round trips
-     * lag by seconds. If most have one under way, the queue is ours. */
-    if (is_near_line && standing_ms(y) > most_ms + block_ms(y) / 2 &&
-        block_ms(y) > 2 * MARGIN_MS && now->sending > 2 &&
-        2 * now->sending >= now->paths) {
-        return true;
-    }
-    return risen_ms > (is_piling_up ? margin / 3 : margin) ||
-           (is_high && now->ms - y->phase_ms > RECHECK_MS);
-}
-
-/* The last measurement says little if its paths were slow and a new one has
- * come. */
-static void raise_rate(struct upload_control *y,
-                       const struct upload_control_sample *now)
-{
-    if (now->paths > 1.4 * y->paths) {
-        y->step = MAX(y->step, STEP_EAGER);
-    }
-    y->rate *= 1 + y->step;
-    if (y->rate > 1.2 * y->line) {
-        y->step *= 1.25;
-    } else { /* a slow line shows its queue late */
-        y->step *= 1 + 40 / (400 + block_ms(y));
-    }
-    y->step = MIN(y->step, STEP_MOST);
-}
-
-static void decide(struct upload_control *y)
-{
-    const struct upload_control_sample *now = y->samples;
-
-    y->baseline_ms = MIN(y->baseline_ms, now->delay_ms);
-    y->low_backlog_ms = MIN(y->low_backlog_ms, backlog_ms(y));
-    if (y->phase == UPLOAD_CONTROL_DRAINING) {
-        drain(y, now);
-    } else if (y->phase == UPLOAD_CONTROL_SHARING) {
-        share(y, now);
-    } else if (has_line_fallen(y)) {
-        begin_draining(y);
-    } else if (y->phase == UPLOAD_CONTROL_SETTLING) {
-        if (now->ms >= y->until_ms) {
-            end_settling(y, now);
+    c->base_ms = MIN(c->base_ms, c->samples[0].delay_ms);
+    if (c->rate <= 0) {
+        if (has_filled_link(c)) {
+            c->bandwidth = delivery_rate(c, 3 * UPLOAD_CONTROL_SAMPLE_MS);
+            begin_drain(c, backlog_ms(c));
         }
-    } else if (may_be_our_queue(y) && must_drain(y, now)) {
-        begin_draining(y);
-    } else if (y->was_held) {
-        raise_rate(y, now);
+        return;
     }
+    if (c->is_draining) {
+        drain(c);
+    } else {
+        track(c);
+    }
+    compete(c);
 }
 
 /* ---- Samples and turns ------------------------------------------------- */
 
-static void grant(struct upload_control *y, int64_t now_ms)
+static void grant(struct upload_control *c, int64_t now_ms)
 {
-    double rate = y->rate;
+    double rate = c->rate;
 
-    if (now_ms > y->granted_ms) {
-        y->granted += rate * (double)(now_ms - y->granted_ms) / 1000;
-        y->granted = MIN(y->granted, y->booked + rate * BURST_MS / 1000);
-        y->granted_ms = now_ms;
+    if (now_ms > c->granted_ms) {
+        c->granted += rate * (double)(now_ms - c->granted_ms) / 1000;
+        c->granted = MIN(c->granted, c->booked + rate * BURST_MS / 1000);
+        c->granted_ms = now_ms;
     }
-    follow_clock(y, now_ms);
 }
 
-static void take_sample(struct upload_control *y)
+static void close_sample(struct upload_control *c)
 {
-    if ((double)(y->next.ms - y->samples[0].ms) > PAUSE_MS + block_ms(y)) {
-        y->count = 0;
-        y->held = 0;
+    struct upload_control_sample *s = c->samples;
+
+    c->is_collecting = false;
+    if (s->least_ms < DBL_MAX && c->count > 1) {
+        s->delay_ms = MAX(s->delay_ms - s->return_ms, 0);
+        if (s->paths < s[1].paths) { /* one may only have missed this period */
+            s->delay_ms = MIN(s->delay_ms, s[1].delay_ms);
+        }
+        decide(c);
     }
-    if (y->phase_ms == 0) { /* the first PROBING begins with the first upload */
-        y->phase_ms = y->next.ms;
-    }
-    y->count = MIN(y->count + 1, UPLOAD_CONTROL_SAMPLES);
-    for (unsigned i = y->count - 1; i > 0; i--) {
-        y->samples[i] = y->samples[i - 1];
-    }
-    y->next.delay_ms = MAX(y->next.delay_ms - y->next.return_ms, 0);
-    y->samples[0] = y->next;
-    y->samples[0].rate = y->rate;
-    /* A connection on another thread may have missed this period. */
-    y->samples[0].delay_ms = MIN(y->next.delay_ms, y->former_ms);
-    y->former_ms = y->next.delay_ms;
-    follow_peak(y);
-    decide(y);
-    y->held += (y->was_held - y->held) / 8;
-    y->was_held = false;
+    c->held += (c->was_held - c->held) / 8;
+    c->was_held = false;
 }
 
-void upload_control_observe(struct upload_control *y,
+static void open_sample(struct upload_control *c, int64_t now_ms)
+{
+    struct upload_control_sample *s = c->samples;
+    double early = c->rate > 0 ? MAX(c->spent - c->granted, 0) : 0;
+
+    if ((double)(now_ms - s->ms) > PAUSE_MS + block_ms(c)) {
+        c->count = 0;
+        c->held = 0;
+    }
+    c->count = MIN(c->count + 1, UPLOAD_CONTROL_SAMPLES);
+    for (unsigned i = UPLOAD_CONTROL_SAMPLES - 1; i > 0; i--) {
+        s[i] = s[i - 1];
+    }
+    *s = (struct upload_control_sample){.ms = now_ms,
+                                        .acked = s->acked,
+                                        .sent = (double)c->sent - early,
+                                        .in_flight = -early};
+    s->delay_ms = s->least_ms = s->return_ms = DBL_MAX;
+    c->is_collecting = true;
+}
+
+void upload_control_observe(struct upload_control *c,
                             const struct upload_control_path *p, int64_t now_ms)
 {
-    struct upload_control_sample *s = &y->next;
-    double delay_ms = p->rtt_ms - p->least_ms;
+    struct upload_control_sample *s = c->samples;
 
-    grant(y, now_ms);
+    grant(c, now_ms);
     if (now_ms / UPLOAD_CONTROL_SAMPLE_MS > s->ms / UPLOAD_CONTROL_SAMPLE_MS) {
-        take_sample(y);
-        *s = (struct upload_control_sample){.ms = now_ms,
-                                            .acked = s->acked,
-                                            .delay_ms = delay_ms,
-                                            .least_ms = p->least_ms,
-                                            .return_ms = p->return_ms};
+        if (c->is_collecting) {
+            close_sample(c);
+        }
+        open_sample(c, now_ms);
     }
     s->paths++;
-    s->sending += p->unacked > 0;
-    s->unacked += p->unacked;
     s->acked += p->acked;
-    s->delay_ms = MIN(s->delay_ms, delay_ms);
-    s->least_ms = MIN(s->least_ms, p->least_ms);
-    s->return_ms = MIN(s->return_ms, p->return_ms);
-    follow_clock(y, now_ms);
+    s->in_flight += (double)p->unacked;
+    if (!p->is_stale) {
+        s->delay_ms = MIN(s->delay_ms, p->rtt_ms - p->least_ms);
+        s->least_ms = MIN(s->least_ms, p->least_ms);
+        s->return_ms = MIN(s->return_ms, p->return_ms);
+    }
+    /* Waiting for the end of the period would delay every reaction. */
+    if (c->is_collecting && s->paths >= s[1].paths) {
+        close_sample(c);
+    }
 }
 
-size_t upload_control_allow(struct upload_control *y,
+size_t upload_control_allow(struct upload_control *c,
                             struct upload_control_turn *t, int64_t now_ms,
                             int64_t *due_ms)
 {
     double rate, wait_ms;
 
-    if (y->rate <= 0) {
+    if (c->rate <= 0) {
         return SIZE_MAX;
     }
-    grant(y, now_ms);
-    rate = y->rate;
+    grant(c, now_ms);
+    rate = c->rate;
     if (t->bytes == 0 && t->rest >= UPLOAD_CONTROL_BLOCK / 2 &&
         now_ms <= t->rest_ms) {
-        y->granted -= (double)t->rest;
-        t->at = y->granted;
+        c->granted -= (double)t->rest;
+        t->at = c->granted;
         t->bytes = t->rest;
     } else if (t->bytes == 0) {
-        t->at = y->booked;
+        t->at = c->booked;
         t->bytes = (size_t)MAX(rate * TURN_MS / 1000, UPLOAD_CONTROL_BLOCK);
-        y->booked += (double)t->bytes;
+        c->booked += (double)t->bytes;
     }
-    if (t->at <= y->granted) {
+    if (t->at <= c->granted) {
         return MAX(t->bytes, UPLOAD_CONTROL_BLOCK);
     }
-    y->was_held = true;
-    wait_ms = MIN((t->at - y->granted) * 1000 / rate, WAIT_MOST_MS);
+    c->was_held = true;
+    wait_ms = MIN((t->at - c->granted) * 1000 / rate, WAIT_MOST_MS);
     *due_ms = now_ms + 1 + (int64_t)wait_ms;
-    if (y->phase == UPLOAD_CONTROL_DRAINING && y->until_ms > now_ms) {
-        *due_ms = MIN(*due_ms, y->until_ms);
-    }
     return 0;
 }
 
-void upload_control_spend(struct upload_control *y,
+void upload_control_spend(struct upload_control *c,
                           struct upload_control_turn *t, size_t bytes)
 {
     size_t rest = t->bytes - MIN(bytes, t->bytes);
 
+    c->sent += bytes;
+    if (bytes > 0) {
+        c->spent = t->at + (double)bytes;
+    }
     if (rest > 0) {
-        y->granted += (double)rest;
-    } else if (y->rate > 0) {
-        y->booked += (double)(bytes - t->bytes);
+        c->granted += (double)rest;
+    } else if (c->rate > 0) {
+        c->booked += (double)(bytes - t->bytes);
     }
     *t = (struct upload_control_turn){0};
     if (bytes > 0 && bytes < UPLOAD_CONTROL_BLOCK) {
         t->rest = rest;
-        t->rest_ms = y->granted_ms;
+        t->rest_ms = c->granted_ms;
     }
 }
 
-bool upload_control_is_holding(const struct upload_control *y, int64_t now_ms)
+bool upload_control_is_holding(const struct upload_control *c, int64_t now_ms)
 {
-    return y->held > 0.5 && now_ms - y->next.ms < PAUSE_MS;
+    return c->held > 0.5 && now_ms - c->samples[0].ms < PAUSE_MS;
 }

@@ -1,24 +1,21 @@
 /* SPDX-License-Identifier: MIT */
-/* upload_control: paces the uploads that leave the local network, so that the
- * router's queue stays short for the rest of the household. The aim is that of
- * LEDBAT (RFC 6817), but the means are a rate and TCP's round trips.
+/* upload_control: a delay-based pacer for uploads that leave the LAN. It keeps
+ * the router's queue short, so that other traffic in the home stays responsive.
  *
- * Only the lowest delay of all busy connections counts: a queue that delays
- * just some of them is not on our line. Nor is a delay ours while we have few
- * bytes under way.
+ * As in LEDBAT (RFC 6817), the queuing delay is the round trip less a base, and
+ * is steered towards a target. All connections share one rate. Only the lowest
+ * of their delays counts: a queue that delays just some is not on our uplink.
  *
- *   PROBING --the delay rises--> DRAINING --> SETTLING --> PROBING
- *                                             ^  |
- *                                             |  v the queue is still long
- *                                            SHARING
+ *   A queue exists    The delivery rate is the link's bandwidth. Send a little
+ *                     more or less than that, to approach the target.
+ *   It is empty       The link has become faster. Raise the rate ever faster,
+ *                     as Copa does, and keep a longer queue for some seconds.
+ *   Draining          Send less until the bytes in flight stop falling. The
+ *                     delay that remains is the new base. Like the slowdown of
+ *                     LEDBAT++ this is periodic; a high delay also starts it.
  *
- * PROBING raises the rate, ever faster. When the delay rises, the line was
- * full, which tells what it carries. DRAINING sends a quarter of that until the
- * queue must be empty. SETTLING sends a little less than the line carries while
- * the smoothed round trips catch up. The delay that remains is the baseline:
- * jitter, or a queue that holding back does not shorten. If it is long, it is
- * somebody else's upload, and SHARING sends a third of the known rate. If no
- * rate is known, it holds nothing back.
+ * A long delay that draining does not remove is another program's upload. The
+ * rate then has a floor, so that we do not starve.
  *
  * Pure: rates are bytes per second, times milliseconds of a steady clock.
  */
@@ -37,50 +34,46 @@ enum {
     UPLOAD_CONTROL_BLOCK = 16384,
 };
 
-enum upload_control_phase {
-    UPLOAD_CONTROL_PROBING,
-    UPLOAD_CONTROL_DRAINING,
-    UPLOAD_CONTROL_SETTLING,
-    UPLOAD_CONTROL_SHARING
-};
-
-/* Of all busy connections, in one period. */
+/* The totals of all busy connections in one period. */
 struct upload_control_sample {
     int64_t ms;
-    uint64_t acked, unacked; /* bytes: since the beginning, and now */
+    uint64_t acked; /* bytes since the beginning */
+    /* These count the last block as if it left at the pacing rate: */
+    double sent, in_flight;
     double delay_ms, least_ms, return_ms; /* the lowest of each */
-    double rate;                          /* that was allowed */
-    unsigned paths, sending; /* all, and those with bytes under way */
+    unsigned paths;
 };
 
-/* All zeros: nothing is known, and nothing is held back. */
+/* All zeros: nothing is known, and nothing is throttled. */
 struct upload_control {
-    struct upload_control_sample next; /* being collected */
     struct upload_control_sample
         samples[UPLOAD_CONTROL_SAMPLES]; /* the newest first */
     unsigned count;
-    double former_ms; /* the lowest delay in the period before `next` */
-    double peaks[2];  /* the best rate since `peak_ms`, and before */
-    int64_t peak_ms;
+    bool is_collecting; /* the newest sample still lacks a connection */
 
-    enum upload_control_phase phase;
-    int64_t phase_ms, until_ms; /* its beginning, and its end if it has one */
-    double rate;                /* allowed now; 0: any */
-    double step;                /* the part by which it grows with a sample */
-    double line;                /* what got through when the delay last rose */
-    double known;               /* the same, when the queue was ours alone */
-    unsigned paths;             /* that were busy then */
-    int64_t fallen_ms; /* `line` fell, and `known` has not followed; or 0 */
-    bool has_drained_twice;             /* before anything was `known` */
-    bool is_unsure;                     /* of the queue's length */
-    double baseline_ms, low_backlog_ms; /* the lowest since DRAINING */
-    unsigned alarms; /* rises in a row, at a rate that the line carries */
-    double noise_ms; /* more margin, after those */
+    double rate;       /* allowed now; 0: unlimited */
+    double bandwidth;  /* the estimate of the link's rate */
+    double peak;       /* the best delivery rate of the last seconds */
+    double alone;      /* the same, before another upload began */
+    bool is_competing; /* with such an upload */
+    int unused_ms;     /* how long we have not got our share beside it */
+    double base_ms;    /* the part of the delay that is not our queue */
+    double reserve_ms; /* added to the target while the link varies */
+    /* How long the queue has been empty, has existed, has been too long: */
+    int empty_ms, busy_ms, high_ms;
+
+    bool is_draining;
+    double lowest; /* bytes in flight, in this drain */
+    int64_t lowest_ms;
+    bool has_fallen;    /* `lowest`, since the drain began */
+    int64_t drained_ms; /* when the last drain ended */
 
     double booked, granted; /* bytes: given out as turns; due by now */
+    double spent;           /* where in `booked` the last turn ended */
+    uint64_t sent;
     int64_t granted_ms;
-    bool was_held; /* somebody has waited since the last sample */
-    double held;   /* the part of recent samples in which that was so */
+    bool was_held; /* a sender has waited since the last sample */
+    double held;   /* the fraction of recent samples in which that was so */
 };
 
 /* A sender's place in the order of turns. All zeros: it has none. */
@@ -96,26 +89,27 @@ struct upload_control_path {
     double rtt_ms, least_ms; /* its smoothed round trip, and the shortest */
     uint64_t acked;          /* bytes, since it was last observed */
     uint64_t unacked;
-    double return_ms; /* its ACKs may wait so long behind the taker's uploads */
+    double return_ms; /* its ACKs may wait so long behind the peer's uploads */
+    bool is_stale;    /* no recent ACK, so only its bytes count */
 };
-void upload_control_observe(struct upload_control *y,
+void upload_control_observe(struct upload_control *c,
                             const struct upload_control_path *p,
                             int64_t now_ms);
 
 /* Bytes that may go now: at least UPLOAD_CONTROL_BLOCK, or 0, and then
  * `*due_ms` says when to ask again. Senders take turns in the order in which
  * they asked. */
-size_t upload_control_allow(struct upload_control *y,
+size_t upload_control_allow(struct upload_control *c,
                             struct upload_control_turn *t, int64_t now_ms,
                             int64_t *due_ms);
 
 /* Ends the turn; what it did not use goes to the others. After a short message
  * the sender may go on at once: the next one sleeps until its own turn, and
  * would then send together with the one after it. */
-void upload_control_spend(struct upload_control *y,
+void upload_control_spend(struct upload_control *c,
                           struct upload_control_turn *t, size_t bytes);
 
 /* Whether senders have mostly been waiting for their turns. */
-bool upload_control_is_holding(const struct upload_control *y, int64_t now_ms);
+bool upload_control_is_holding(const struct upload_control *c, int64_t now_ms);
 
 #endif /* P2P_ENGINE_UPLOAD_CONTROL_H */

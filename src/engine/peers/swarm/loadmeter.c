@@ -86,7 +86,6 @@ void loadmeter_join(struct member *m)
     m->meter.is_remote = p->is_remote;
     pthread_mutex_unlock(&meter.lock);
     m->meter.computer = p;
-    m->meter.flow.is_carried = carried_leads_to(peer_address(m->peer));
 }
 
 void loadmeter_leave(struct member *m)
