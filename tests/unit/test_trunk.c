@@ -210,6 +210,35 @@ static void trunk_shares_by_bytes(void **state)
     pair_free(p);
 }
 
+static bool is_backed_up(void *arg)
+{
+    const struct pair *p = arg;
+
+    return conn_unacked(p->carriers[CALLED]) > RUN / 2;
+}
+
+static void trunk_counts_unacked_bytes_once(void **state)
+{
+    enum { CHANNELS = 4 };
+    struct pair *p = pair_new(CHANNELS);
+    size_t before, sum = 0;
+
+    (void)state;
+    conn_pause(p->carriers[CALLER]);
+    for (int i = 0; i < 2000; i++) {
+        conn_write_take(p->ends[CALLED][i % CHANNELS].conn, zeros, RUN / 16,
+                        count_up, &p->released);
+    }
+    assert_true(lab_run(p->lab, is_backed_up, p, LIMIT_MS));
+    before = conn_unacked(p->carriers[CALLED]);
+    for (int i = 0; i < CHANNELS; i++) {
+        sum += conn_unacked(p->ends[CALLED][i].conn);
+    }
+    assert_in_range(sum, conn_unacked(p->carriers[CALLED]) * 3 / 4,
+                    before * 5 / 4);
+    pair_free(p);
+}
+
 static void trunk_outlives_channel(void **state)
 {
     struct pair *p = pair_new(2);
@@ -385,6 +414,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(trunk_takes_turns),
         cmocka_unit_test(trunk_shares_by_bytes),
+        cmocka_unit_test(trunk_counts_unacked_bytes_once),
         cmocka_unit_test(trunk_outlives_channel),
         cmocka_unit_test(trunk_cut_with_channel),
         cmocka_unit_test(trunk_bounds_channels),

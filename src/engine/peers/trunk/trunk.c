@@ -6,6 +6,7 @@
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/queue.h>
 
 #include "crypto/cert.h"
@@ -41,6 +42,15 @@ struct trunk_chunk {
     uint8_t copy[];
 };
 
+enum { TRUNK_RUNS = 16 };
+
+/* A lent chunk that the carrier has taken. */
+struct trunk_run {
+    uint32_t size;
+    uint32_t
+        span; /* of the carrier's stream since the channel's previous run */
+};
+
 /* It lives until its user closes it. */
 struct trunk_channel {
     struct trunk *trunk; /* NULL: ended */
@@ -54,8 +64,9 @@ struct trunk_channel {
     size_t given;     /* to the carrier, since that had nothing of ours */
     uint64_t end_at;  /* the trunk's `given` after our last frame */
     uint64_t lent_at; /* and after our last lent one; 0: none */
-    bool is_known;    /* to the other side */
-    bool is_written;  /* it is in the trunk's `written` */
+    struct trunk_run runs[TRUNK_RUNS]; /* the newest first */
+    bool is_known;                     /* to the other side */
+    bool is_written;                   /* it is in the trunk's `written` */
     bool is_paused, is_fast;
 };
 
@@ -232,14 +243,38 @@ static size_t at_carrier(const struct trunk_channel *c)
     return part < c->given ? part : c->given;
 }
 
+static void note_run(struct trunk_channel *c, size_t size)
+{
+    memmove(c->runs + 1, c->runs, sizeof c->runs - sizeof c->runs[0]);
+    c->runs[0] = (struct trunk_run){
+        (uint32_t)size, (uint32_t)MIN(c->end_at - c->lent_at, UINT32_MAX)};
+    c->lent_at = c->end_at;
+}
+
+/* How many of the carrier's last `bytes` the channel has lent. The pacer adds
+ * up all channels, so each may count only its own. */
+static size_t lent_part(const struct trunk_channel *c, size_t bytes)
+{
+    uint64_t all = part_of(c, c->lent_at, bytes), seen = 0, own = 0;
+
+    for (size_t i = 0; i < TRUNK_RUNS && seen < all; i++) {
+        own += MIN(c->runs[i].size, all - seen);
+        seen += c->runs[i].span;
+    }
+    /* Assume that older runs had the same share. */
+    return (size_t)(seen > 0 && seen < all ? own * all / seen : own);
+}
+
 /* A later message does not make blocks that have arrived count again. */
 static size_t in_kernel(const struct trunk_channel *c)
 {
-    uint64_t end_at = c->lent_at > 0 ? c->lent_at : c->end_at;
     size_t queued = conn_queued(c->trunk->carrier);
+    size_t out = queued + conn_unacked(c->trunk->carrier);
 
-    return part_of(c, end_at, queued + conn_unacked(c->trunk->carrier)) -
-           part_of(c, end_at, queued);
+    if (c->lent_at > 0) {
+        return lent_part(c, out) - lent_part(c, queued);
+    }
+    return part_of(c, c->end_at, out) - part_of(c, c->end_at, queued);
 }
 
 static void begin_frame(struct trunk_channel *c, size_t length)
@@ -330,7 +365,7 @@ static void give_turns(struct trunk *t)
             free(k);
         } else {
             c->ahead = k->size;
-            c->lent_at = c->end_at;
+            note_run(c, k->size);
             t->leaving++;
             conn_write_take(t->carrier, k->data, k->size, on_left, k);
         }
