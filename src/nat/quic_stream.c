@@ -52,8 +52,8 @@ struct quic_stream {
     bool has_read_end;       /* of the socket */
     bool is_out_done;        /* nothing more will be sent */
     bool is_blocked;         /* by flow control, in this flush */
-    struct stream_progress progress;
-    bool has_new_progress;
+    uint64_t out_acked;      /* bytes before `out` */
+    struct stream_progress progress; /* as last reported */
 
     struct chunkq in;
     bool is_socket_full;
@@ -163,13 +163,20 @@ int quic_accept_stream(struct quic *q)
     return P2P_EAGAIN;
 }
 
+/* ngtcp2 acknowledges a stream only up to its first gap. But of the bytes after
+ * a gap, at most those in flight have not arrived. */
 bool quic_next_progress(struct quic *q, struct stream_progress *out)
 {
+    ngtcp2_conn_info info;
+
+    ngtcp2_conn_get_conn_info(q->conn, &info);
     for (unsigned i = 0; i < q->stream_count; i++) {
         struct quic_stream *s = q->streams[i];
+        uint64_t missing = MIN(s->out_sent, info.bytes_in_flight + 1);
+        uint64_t arrived = s->out_acked + s->out_sent - missing;
 
-        if (s->has_new_progress) {
-            s->has_new_progress = false;
+        if (arrived > s->progress.acked) {
+            s->progress.acked = arrived;
             *out = s->progress;
             return true;
         }
@@ -222,8 +229,7 @@ static int on_acked(ngtcp2_conn *conn, int64_t id, uint64_t offset,
     s->out_sent -= (size_t)size;
     if (size > 0) {
         s->out_since = s->quic->heard;
-        s->progress.acked += size;
-        s->has_new_progress = true;
+        s->out_acked += size;
     }
     return 0;
 }

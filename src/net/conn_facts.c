@@ -171,12 +171,21 @@ uint32_t carried_rtt_us(int fd)
 size_t carried_unacked(int fd, uint64_t written)
 {
     struct carried entry;
+    struct tcp_info info;
+    size_t sacked;
     int bytes = 0;
 
     if (find_carried(fd, &entry)) {
         return written > entry.acked ? (size_t)(written - entry.acked) : 0;
     }
-    return ioctl(fd, SIOCOUTQ, &bytes) == 0 ? (size_t)bytes : 0;
+    if (ioctl(fd, SIOCOUTQ, &bytes) != 0 || bytes == 0) {
+        return 0;
+    }
+    /* Packets after a lost one have arrived too. Otherwise the pacer would see
+     * a stall, and then a burst that is faster than the link. */
+    info = tcp_info_of(fd);
+    sacked = (size_t)info.tcpi_sacked * info.tcpi_snd_mss;
+    return (size_t)bytes > sacked ? (size_t)bytes - sacked : 1;
 }
 
 size_t conn_unacked(const struct conn *c)

@@ -30,8 +30,8 @@ struct packet {
 struct flow {
     struct packet packets[RING];
     unsigned head, tail;
-    unsigned written, unsent, sacked, acked, observed; /* packets */
-    double window, threshold, plateau, used;           /* packets */
+    unsigned written, unsent, acked, observed; /* packets */
+    double window, threshold, plateau, used;   /* packets */
     double plateau_s; /* the time until CUBIC reaches `plateau` */
     double srtt_ms, least_ms, downlink_ms;
     int farther_ms, repaired_ms, limited_ms, fresh_ms;
@@ -171,7 +171,7 @@ static void take_ack(struct world *w, struct flow *f, const struct packet *p)
     if (w->now - f->limited_ms < f->srtt_ms) {
         f->window += growth(f);
     }
-    if (f->sacked++ % 3 == 0) {
+    if (f->acked++ % 3 == 0) {
         f->srtt_ms += (w->now - p->sent_ms - f->srtt_ms) / 8;
     }
 }
@@ -186,9 +186,6 @@ static void run_tcp(struct world *w, struct flow *f)
             w->state->rtt_ms + f->farther_ms +
             roll(&w->dice) * w->setup->jitter_ms +
             (w->tail - w->head) / packets_per_ms(w->state->mbit);
-    }
-    if (w->now >= f->repaired_ms) { /* a hole stops the cumulative ACK */
-        f->acked = f->sacked;
     }
     while (f->head != f->tail &&
            f->packets[f->head % RING].acked_ms <= w->now) {

@@ -87,7 +87,7 @@ static double delivery_rate(const struct upload_control *c, double span_ms)
     return MAX(rate, RATE_LEAST);
 }
 
-/* A repaired loss acknowledges much at once, which is no higher rate. */
+/* Delayed ACKs arrive together, which does not mean a faster link. */
 static double sustained_rate(const struct upload_control *c)
 {
     return MIN(delivery_rate(c, interval_ms(c)),
@@ -201,7 +201,7 @@ static void drain(struct upload_control *c)
         c->lowest_ms = now->ms;
         c->has_fallen = true;
     }
-    /* A lost packet also stops the ACKs, for a round trip. */
+    /* Progress may pause for a round trip while losses are repaired. */
     is_flat = (double)(now->ms - c->lowest_ms) >=
                   MAX(padded_ms(c, FLAT_MS), queue_ms(c)) &&
               !is_delay_falling(c);
