@@ -164,7 +164,7 @@ int quic_accept_stream(struct quic *q)
 }
 
 /* ngtcp2 acknowledges a stream only up to its first gap. But of the bytes after
- * a gap, at most those in flight have not arrived. */
+ * a gap, at most those in flight have not arrived. The gap counts as 1. */
 bool quic_next_progress(struct quic *q, struct stream_progress *out)
 {
     ngtcp2_conn_info info;

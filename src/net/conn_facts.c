@@ -185,6 +185,7 @@ size_t carried_unacked(int fd, uint64_t written)
      * a stall, and then a burst that is faster than the link. */
     info = tcp_info_of(fd);
     sacked = (size_t)info.tcpi_sacked * info.tcpi_snd_mss;
+    /* Short packets make that too much, but the gap itself is still missing. */
     return (size_t)bytes > sacked ? (size_t)bytes - sacked : 1;
 }
 

@@ -63,6 +63,18 @@ static void pacer_throttles_when_all_are_delayed(void **state)
     }
 }
 
+static void pacer_ends_a_drain_at_a_pause(void **state)
+{
+    struct upload_control c = after_delays(900, 900, 20, 30, 0);
+    const struct upload_control_path p = {20, 20,   0, UPLOAD_CONTROL_BLOCK,
+                                          0,  false};
+
+    (void)state;
+    assert_true(c.rate < 0.6 * RATE);
+    upload_control_observe(&c, &p, UPTIME_MS + 60000);
+    assert_int_equal((unsigned)c.rate, RATE);
+}
+
 static void pacer_gives_turns_in_order(void **state)
 {
     struct upload_control y = {.rate = 10 * UPLOAD_CONTROL_BLOCK};
@@ -294,6 +306,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(pacer_throttles_when_all_are_delayed),
+        cmocka_unit_test(pacer_ends_a_drain_at_a_pause),
         cmocka_unit_test(pacer_gives_turns_in_order),
         cmocka_unit_test(pacer_lets_a_block_follow_its_hashes),
         cmocka_unit_test(plain_tcp_fills_the_queue),

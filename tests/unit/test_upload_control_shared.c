@@ -45,9 +45,31 @@ static void observe_forgets_an_abandoned_turn(void **state)
     assert_true(is_paced_beside(false));
 }
 
+/* Its bytes would make a delay elsewhere look like our own queue. */
+static void observe_ignores_a_stalled_receiver(void **state)
+{
+    struct upload_control_shared_flow stalled = {.sent = UNACKED,
+                                                 .acked_ms = 1000};
+    struct upload_control_shared_flow light = {0};
+    int64_t now, due;
+
+    (void)state;
+    upload_control_shared_enable(false);
+    upload_control_shared_enable(true);
+    for (now = 5000; now < 7000; now += UPLOAD_CONTROL_SAMPLE_MS) {
+        upload_control_shared_spend(&light, UPLOAD_CONTROL_BLOCK);
+        upload_control_shared_observe(&light, QUEUED_US, LEAST_US,
+                                      UPLOAD_CONTROL_BLOCK, now);
+        upload_control_shared_observe(&stalled, LEAST_US, LEAST_US, UNACKED,
+                                      now);
+    }
+    assert_true(upload_control_shared_allow(&light, now, &due) == SIZE_MAX);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(observe_ignores_a_stalled_receiver),
         cmocka_unit_test(observe_forgets_an_abandoned_turn),
     };
 

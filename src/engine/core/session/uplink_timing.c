@@ -105,7 +105,7 @@ static bool has_hung(struct uplink *u, int64_t patience)
     return unacked == 0 && s->hung_ms >= patience;
 }
 
-/* What a stream of the DHT has not delivered is with the helper process. */
+/* Over QUIC the count comes from the helper process, and may be late. */
 static bool may_be_unacked(const struct uplink *u)
 {
     return u->dht.is_used || conn_unacked(u->conn) > 0;

@@ -11,6 +11,10 @@
 /* A trickle of short messages brings too few ACKs for a fresh round trip. */
 enum { PACKET = 1200 };
 
+/* Without ACKs for so long, a flow waits for its receiver and not in a queue.
+ */
+enum { STALLED_MS = 3000 };
+
 static struct {
     pthread_mutex_t lock;
     struct upload_control control;
@@ -102,7 +106,8 @@ void upload_control_shared_observe(struct upload_control_shared_flow *f,
         f->acked_ms = now_ms;
     }
     p.is_stale = now_ms - f->acked_ms >= UPLOAD_CONTROL_FRESH_MS;
-    if (rtt_us == 0 || (p.is_stale && p.unacked == 0)) {
+    if (rtt_us == 0 || (p.is_stale && p.unacked == 0) ||
+        now_ms - f->acked_ms >= STALLED_MS) {
         return;
     }
     pthread_mutex_lock(&gate.lock);

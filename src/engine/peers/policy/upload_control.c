@@ -28,7 +28,7 @@ enum {
     DRAIN_WAIT_MS = 120, /* of a high queue, before a drain */
     DRAIN_PERIOD_MS = 1500,
     DRAIN_MS = 500,     /* that a drain should take */
-    FLAT_MS = 150,      /* without progress end it */
+    FLAT_MS = 150,      /* without progress, after which a drain ends */
     RECHECK_MS = 10000, /* of not getting our share beside another upload */
     PAUSE_MS = 1000,    /* between samples: the uploads had stopped */
     TURN_MS = 5,        /* of the rate go in one turn */
@@ -328,6 +328,8 @@ static void compete(struct upload_control *c)
         c->is_competing = false;
         c->unused_ms = 0;
         c->base_ms = 0;
+        c->alone *= 0.75;
+        return;
     }
     c->rate = MAX(c->rate, COMPETING_SHARE * c->alone);
 }
@@ -368,7 +370,9 @@ static void close_sample(struct upload_control *c)
     struct upload_control_sample *s = c->samples;
 
     c->is_collecting = false;
-    if (s->least_ms < DBL_MAX && c->count > 1) {
+    if (s->least_ms >= DBL_MAX) { /* all connections are stale */
+        s->delay_ms = s[1].delay_ms;
+    } else if (c->count > 1) {
         s->delay_ms = MAX(s->delay_ms - s->return_ms, 0);
         if (s->paths < s[1].paths) { /* one may only have missed this period */
             s->delay_ms = MIN(s->delay_ms, s[1].delay_ms);
@@ -379,14 +383,25 @@ static void close_sample(struct upload_control *c)
     c->was_held = false;
 }
 
+/* After a pause, uploads resume at the last known bandwidth. */
+static void forget_samples(struct upload_control *c)
+{
+    c->count = 0;
+    c->held = 0;
+    c->is_draining = false;
+    c->empty_ms = c->busy_ms = c->high_ms = c->unused_ms = 0;
+    if (c->rate > 0) {
+        c->rate = MAX(c->rate, c->bandwidth);
+    }
+}
+
 static void open_sample(struct upload_control *c, int64_t now_ms)
 {
     struct upload_control_sample *s = c->samples;
     double early = c->rate > 0 ? MAX(c->spent - c->granted, 0) : 0;
 
     if ((double)(now_ms - s->ms) > PAUSE_MS + block_ms(c)) {
-        c->count = 0;
-        c->held = 0;
+        forget_samples(c);
     }
     c->count = MIN(c->count + 1, UPLOAD_CONTROL_SAMPLES);
     for (unsigned i = UPLOAD_CONTROL_SAMPLES - 1; i > 0; i--) {

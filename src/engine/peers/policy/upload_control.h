@@ -65,7 +65,7 @@ struct upload_control {
     bool is_draining;
     double lowest; /* bytes in flight, in this drain */
     int64_t lowest_ms;
-    bool has_fallen;    /* `lowest`, since the drain began */
+    bool has_fallen;    /* the bytes in flight, during this drain */
     int64_t drained_ms; /* when the last drain ended */
 
     double booked, granted; /* bytes: given out as turns; due by now */
