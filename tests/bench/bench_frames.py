@@ -18,7 +18,7 @@ import clientlib
 import releaselib
 
 SIZES = (80, 24), (140, 40), (200, 60)
-WARM_UP_S, WINDOW_S, LIMIT = 6, 30, 1.2
+WARM_UP_S, WINDOW_S, LIMIT = 10, 30, 1.2
 
 
 class Player:

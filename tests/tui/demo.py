@@ -31,7 +31,7 @@ def check_counts():
     with open(TAPE) as tape:
         played = re.sub(r'(?m)^\d+ reply .*\n( .*\n)*', '', tape.read())
     last = dict(re.findall(
-        r'(?m)^ group="holiday films" name=("[^"]*"|\S+) (.* copies=.*)', played))
+        r'(?m)^ group="holidays" name=("[^"]*"|\S+) (.* copies=.*)', played))
     held = [row for row in last.values() if ' state=7 ' in row]
     check(held and not any('copies_off' in row for row in held),
           'the recording keeps the change that counts bob as online')
@@ -60,14 +60,14 @@ def check_manual():
         screenlib.BUILD = lab.path('my prefix/bin')
         with screenlib.Stage(lab) as stage:
             screen = stage.screen('reader', options=('--config', lab.config, '--demo', TAPE))
-            screen.wait('holiday films')
+            screen.wait('holidays')
             os.unlink(lab.path('my prefix/bin/p2ptui'))  # as an upgrade does
             shutil.copy(built, lab.path('my prefix/bin'))
             screen.keys('F1')
             screen.wait('the page beside the program')
             print('ok: the manual is found under any prefix')
             screen.keys('Enter')
-            screen.wait('holiday films')
+            screen.wait('holidays')
             with open(man.name, 'w') as broken:
                 broken.write('#!/bin/sh\nexit 127\n')
             screen.keys('F1')
@@ -82,14 +82,14 @@ def main():
                              ('--config', lab.config, '--demo', TAPE))
         hasty.wait('Norway.mkv .*% +↓')
         hasty.keys('4')
-        hasty.wait('Users +5 of 6')
+        hasty.wait('Users +5 of 5')
         hasty.keys('1')
         hasty.keys('F10')
         check(hasty.wait_end() == 0,
               'nobody is asked about a download that is played')
         screen = stage.screen('viewer', (80, 24),
                               ('--config', lab.config, '--demo', hurried(lab)))
-        screen.wait('holiday films', 'Norway.mkv .*% +↓', r'■ alice \d+%')
+        screen.wait('holidays', 'Norway.mkv .*% +↓', r'■ alice \d+%')
         for key, sight in (('2', 'Active'), ('3', 'All groups'),
                            ('4', '━ Trackers'), ('5', '━ Log'), ('1', 'Pieces')):
             screen.keys(key)

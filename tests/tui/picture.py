@@ -16,8 +16,9 @@ from PIL import Image, ImageDraw, ImageFont
 
 WIDTH, HEIGHT, MARGIN = 10, 19, 10  # pixels of a cell, and around them all
 TEXT, BACK = 252, 233
-FIRST_S, LAST_S, STEP_S = 3, 64, 3  # of the tape: a download from three members
-FRAME_MS, COLOURS = 500, 40
+FIRST_S, STEP_S = 3, 2  # of the tape
+LAST_S, DONE = 90, 'Norway.mkv.*✓'  # the picture ends with the first download
+FRAME_MS, PAUSE_MS, COLOURS = 1000, 4000, 40
 FEW = ((0, 0, 0), (205, 49, 49), (13, 188, 121), (229, 229, 16),
        (36, 114, 200), (188, 63, 188), (17, 168, 205), (229, 229, 229))
 # What terminals draw themselves, so that cells join: left, top, right, bottom.
@@ -114,7 +115,9 @@ def screens(program: str, tape: str) -> list[str]:
             for second in range(FIRST_S, LAST_S, STEP_S):
                 time.sleep(max(0, start + second - time.monotonic()))
                 found.append(tmux('capture-pane', '-epN'))
-            return found
+                if len(found) > 1 and re.search(DONE, found[-2]):
+                    return found
+            raise SystemExit('the recorded download does not end')
         finally:
             tmux('kill-server')
 
@@ -130,7 +133,8 @@ def main(program: str, tape: str, path: str) -> None:
                         for part in colour])
     frames = [frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in frames]
     middle = len(frames) * 3 // 5  # the first frame is what a still picture shows
-    durations = [FRAME_MS] * (len(frames) - 1) + [6 * FRAME_MS]
+    durations = [PAUSE_MS if n in (0, middle, len(frames) - 1) else FRAME_MS
+                 for n in range(len(frames))]
     frames = frames[middle:] + frames[:middle]
     frames[0].save(path, save_all=True, append_images=frames[1:], loop=0,
                    duration=durations[middle:] + durations[:middle])

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""Make data/demo.tape anew: six people share files, and bob's screen is
-recorded while he loads a film from three of them and gives it to a fourth,
-and then updates another film.
+"""Record data/demo.tape. Bob downloads a film from three members, uploads it to
+a fourth, and updates another film: one thing at a time, with pauses between.
 
     builddir=build srcdir=. python3 tests/tui/record_demo.py [TAPE]
 
@@ -10,52 +9,32 @@ Afterwards paths and addresses are made anonymous and the files are dated back;
 all else is as the engine told it.
 """
 import os
-import random
 import re
 import sys
 import time
 
 os.environ.setdefault('LC_ALL', 'C.UTF-8')
+os.environ['P2PTUI_NET_YIELD'] = 'off'  # a busy machine would look like congestion
 import steps  # noqa: E402
 from screenlib import Stage, clientlib, require_tmux  # noqa: E402
 import netlab  # noqa: E402
 
-GROUP = 'holiday films'
-FILM = 'Summer 2026 in Norway.mkv'
-OLD_FILM = 'Winter 2025, long cut.mkv'
-LINES = {'alice': dict(up=20000, delay=4), 'carol': dict(up=56000, delay=2),
-         'dave': dict(up=8000, delay=18)}
-# What the others download meanwhile, so that bob's senders have a load.
-OTHERS = {'dora': 'Spring 2026.mkv', 'alice': 'IMG_9.JPG', 'carol': 'IMG_10.JPG'}
+GROUP = 'holidays'
+FILM = 'Summer in Norway.mkv'
+OLD_FILM = 'Winter 2025.mkv'
+LINES = {'alice': dict(up=5000, delay=4), 'carol': dict(up=8000, delay=2),
+         'dave': dict(up=3000, delay=8), 'bob': dict(up=24000)}
+PAUSE_S = 5  # to read the screen
 EVERY = 700  # milliseconds between two tables of a kind that are kept
 DAY = 24
 
 # Name, KiB (of each file of a folder), hours ago, sharer, does bob have it?
-NEW = ((FILM, 264 << 10, 2, 'alice', False),
-       ('drone over the fjord.mp4', 81 << 10, 3, 'alice', False),
+NEW = ((FILM, 66 << 10, 2, 'alice', False),
+       ('Drone flight.mp4', 21 << 10, 3, 'alice', False),
        ('photos-2026/199', 56, 5, 'carol', False))
-OLD = (('route.gpx', 1230, 2 * DAY, 'bob', True),
-       ('packing list.txt', 2, 2 * DAY, 'dave', True),
+OLD = (('route.gpx', 1230, 2 * DAY, 'dave', True),
        ('Cabin booking.pdf', 340, 3 * DAY, 'alice', True),
-       ('night train, raw.mov', 62 << 10, 4 * DAY, 'carol', False),
-       ('IMG_9.JPG', 4200, 19 * DAY, 'dave', False),
-       ('IMG_10.JPG', 4500, 19 * DAY, 'dave', False),
-       ('IMG_102.JPG', 3990, 19 * DAY, 'dave', False),
-       ('subtitles/6', 15, 20 * DAY, 'dave', True),
-       (OLD_FILM, 39 << 10, 24 * DAY, 'alice', True),
-       ('sound of the lake.flac', 21 << 10, 27 * DAY, 'erin', False),
-       ('map of huts.pdf', 1800, 28 * DAY, 'bob', True),
-       ('Autumn walk.mp4', 13 << 10, 52 * DAY, 'dave', True),
-       ('recipes/31', 45, 53 * DAY, 'carol', False),
-       ('interview with grandpa.opus', 9600, 56 * DAY, 'alice', True),
-       ('old slides, scanned/41', 80, 74 * DAY, 'carol', False),
-       ('Spring 2026.mkv', 28 << 10, 230 * DAY, 'alice', False),
-       ('birthday song.mp3', 5300, 231 * DAY, 'bob', True),
-       ('ferry times.html', 61, 232 * DAY, 'dave', False),
-       ('garden plan.svg', 220, 260 * DAY, 'carol', True),
-       ('fireworks.mp4', 4020, 350 * DAY, 'dave', False),
-       ('Christmas letter.odt', 48, 380 * DAY, 'carol', True),
-       ('tent manual.pdf', 2250, 800 * DAY, 'bob', True))
+       (OLD_FILM, 39 << 10, 24 * DAY, 'alice', True))
 SONG = ('Requiem, rehearsal 3.flac', 3100, 30, 'carol', False)
 NOTE = 'about these photos.txt'
 NOTE_TEXT = '''Photos of the trip, July 2026
@@ -82,27 +61,8 @@ def share(client, name, kib, group=GROUP):
             note.write(NOTE_TEXT)
     if not files:
         clientlib.make_file(path, kib << 10, name)
-    client.do('upload_file "%s" "%s"' % (path, group))
+    client.do('upload_file "%s" "%s" 256K' % (path, group))
     return name
-
-
-def begin_and_pause(client, name):
-    client.do('limit down 5M')
-    client.send('download_file "%s" "%s"' % (GROUP, name))
-    time.sleep(2)
-    client.kill()
-    client.start()
-    clientlib.wait_for(
-        lambda: client.ask('pause "%s" "%s"' % (GROUP, name))['ok'], 'a pause')
-    client.do('limit down none')
-
-
-def vary_lines(hosts, seconds):
-    """As lines do that a family shares."""
-    for _ in range(seconds):
-        name = random.choice(list(LINES))
-        hosts[name].cable(up=int(LINES[name]['up'] * random.uniform(.5, 1.3)))
-        time.sleep(1)
 
 
 def prepare(lab, hosts):
@@ -114,18 +74,13 @@ def prepare(lab, hosts):
     bob, carol = people['bob'], people['carol']
     carol.do('create_group singers')
     bob.do('join ' + carol.do('invite singers')['line'])
-    bob.do('create_group robotics')
-    bob.do('create_group "my diary"')
-    bob.do('limit up 4M')
+    share(carol, *SONG[:2], 'singers')
     for name, kib, _, sharer, is_here in OLD:
         name = share(people[sharer], name, kib)
-        if is_here and sharer != 'bob':
+        if is_here:
             bob.do('download_file "%s" "%s"' % (GROUP, name))
-    people['erin'].stop()
-    begin_and_pause(bob, 'night train, raw.mov')
     bob.do('seen')
     bob.stop()
-    share(carol, *SONG[:2], 'singers')
     for name, kib, _, sharer, _ in reversed(NEW):
         time.sleep(1)  # so that the film is the newest
         share(people[sharer], name, kib)
@@ -134,59 +89,47 @@ def prepare(lab, hosts):
     return people
 
 
-def update_film(bob, alice, host):
+def update_film(bob, alice):
     """She cuts three scenes anew, and only those travel."""
-    time.sleep(8)
+    time.sleep(2 * PAUSE_S)
     with open(os.path.join(alice.home, OLD_FILM), 'r+b') as film:
         for mib, kib in (4, 1500), (17, 3000), (30, 2000):
             film.seek(mib << 20)
             film.write(os.urandom(kib << 10))
     alice.do('upload_file "%s" "%s"' % (film.name, GROUP))
-    host.cable(up=5000, delay=4)
     bob.wait('update: ')
     bob.type(':changes "%s"\n' % OLD_FILM)
     bob.wait('Changes of')
-    time.sleep(5)
+    time.sleep(PAUSE_S)
     steps.press_until_gone(bob, 'd', 'Changes of')
     bob.wait('reused')
     bob.wait('Winter.*✓')
-    time.sleep(5)
+    time.sleep(PAUSE_S)
 
 
 def tell_story(bob, people, hosts):
-    bob.wait(FILM)
+    bob.wait(GROUP, 'd Download')
     bob.keys(':list_files "%s"' % GROUP, 'Enter')
     bob.wait('Files ' + GROUP, steps.row(FILM, steps.NOT_HERE))
     for name, line in LINES.items():
         hosts[name].cable(**line)
+    time.sleep(PAUSE_S)
     bob.type('d')
-    vary_lines(hosts, 7)
-    bob.type(':limit down 4500K\n')  # so that not every line is full
-    vary_lines(hosts, 11)
-    people['dora'].do('join_group robotics "Hi, it is me from the workshop"')
-    for name, item in OTHERS.items():
-        people[name].send('download_file "%s" "%s"' % (GROUP, item))
-    vary_lines(hosts, 20)
-    for name in OTHERS:
-        people[name].answer()
+    bob.wait(steps.row(FILM, '[5-9][0-9]%'))
     bob.wait(steps.row(FILM, '✓'), 'Has it')
-    bob.type(':limit down none\n')
+    time.sleep(PAUSE_S)
     people['dora'].send('download_file "%s" "%s"' % (GROUP, FILM))
     bob.wait('1 downloading')
-    time.sleep(15)
-    hosts['alice'].cable(up=0)
     people['dora'].answer()
     bob.wait('Has it')
-    update_film(bob, people['alice'], hosts['alice'])
+    update_film(bob, people['alice'])
     bob.keys('Down', 'Down', 'Enter')
     bob.wait('fjord 1.jpg')
     for key, sight in ('3', 'Members'), ('4', 'Users +[0-9]'):
         bob.type(key)  # so that their rows are in the recording
         bob.wait(sight)
-    for group, sight in (('robotics', '1 online'), ('singers', 'Requiem'),
-                         ('my diary', '1 online')):
-        bob.keys(':list_files "%s"' % group, 'Enter')
-        bob.wait('Files ' + group, sight)
+    bob.keys(':list_files singers', 'Enter')
+    bob.wait('Files singers', 'Requiem')
     steps.quit_all(bob)
 
 
@@ -245,7 +188,7 @@ def main():
     with netlab.Net() as net, clientlib.Lab(net.host('t')) as lab, \
             Stage(lab) as stage:
         hosts = {name: net.host(name) for name in (
-            'alice', 'bob', 'carol', 'dave', 'dora', 'erin')}
+            'alice', 'bob', 'carol', 'dave', 'dora')}
         people = prepare(lab, hosts)
         bob = stage.screen('bob', (120, 36), (
             '--config', lab.config, '--state-dir', people['bob'].state,

@@ -100,10 +100,10 @@ static void recorded_states(void **state)
     assert_looks("\tz", "real-big");
     assert_looks("z/nor", "real-filter");
     stage_type(&s, "\033");
-    play(100, 40);
+    play(100, 10);
     assert_looks("", "real-giving");
     while (screen_ui(s.screen)->main->band.is_open) {
-        play(100, 40);
+        play(100, 10);
     }
     assert_looks("", "real-rest");
     assert_looks("jj\rj  j ", "real-folder");
