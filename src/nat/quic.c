@@ -211,7 +211,7 @@ static void add_to_batch(struct quic *q, struct quic_batch *b, size_t size)
     }
     b->size += size;
     if (size < b->segment || b->count == UDP_BATCH_PACKETS ||
-        sizeof b->bytes - b->size < QUIC_PACKET_MAX) {
+        b->size >= q->burst) {
         send_batch(q, b);
     }
 }
@@ -246,6 +246,20 @@ static void update_burst(struct quic *q, ngtcp2_tstamp now)
     }
 }
 
+/* A busy computer wakes us late. We then send what the pacing rate (RFC 9002,
+ * 7.7) would have allowed meanwhile, in several bursts. */
+static uint64_t send_allowance(const struct quic *q, ngtcp2_tstamp now)
+{
+    ngtcp2_conn_info info;
+    ngtcp2_duration rtt;
+    uint64_t size;
+
+    ngtcp2_conn_get_conn_info(q->conn, &info);
+    rtt = MAX(info.smoothed_rtt, MS);
+    size = info.cwnd * MIN(now - q->last_flush, rtt) / rtt;
+    return MAX(size + size / 4, q->burst);
+}
+
 /* If HyStart ends slow start, ngtcp2 before 1.13 adds only one packet per round
  * trip until the first loss, and may need minutes to fill the link. So when the
  * window is the limit, we lose one packet, which starts the cubic growth. */
@@ -266,13 +280,15 @@ static bool must_drop_packet(struct quic *q, ngtcp2_tstamp now)
 /* As much as may leave at once. ngtcp2's timer paces the rest. */
 static void send_packets(struct quic *q, ngtcp2_tstamp now)
 {
+    uint64_t allowance = send_allowance(q, now);
     size_t room = choose_packet_room(q, now);
     /* On the stack a hardened build would clear it for each call. */
     static struct quic_batch batch;
     ngtcp2_ssize size = 0;
 
     update_burst(q, now);
-    for (size_t sent = 0; sent < q->burst; sent += (size_t)size) {
+    q->last_flush = now;
+    for (size_t sent = 0; sent < allowance; sent += (size_t)size) {
         quic_crypto_renew(q, now);
         size = quic_streams_write(q, batch.bytes + batch.size, room, now);
         if (size <= 0) {

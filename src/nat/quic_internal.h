@@ -33,9 +33,10 @@ struct quic {
     bool has_outlived_silence; /* one as long as the keep-alive */
     uint64_t packets_since_trim;
     ngtcp2_tstamp small_until; /* packets have the size that every path takes */
-    size_t burst;              /* bytes that may be sent at once */
+    size_t burst;              /* bytes for one system call */
     ngtcp2_tstamp period_start; /* of the current sample of the send rate */
     uint64_t period_bytes;
+    ngtcp2_tstamp last_flush;
     uint64_t hystart_ssthresh; /* where HyStart ended slow start; or 0 */
     ngtcp2_tstamp next_drop;   /* see must_drop_packet() */
 

@@ -48,6 +48,7 @@ struct line {
 struct side {
     struct quic *quic;
     struct line *line; /* in place of the wire */
+    int sleep_ms;      /* between its turns on a line */
     int wire;
     struct readable *readable;
     unsigned packets, lose_every;
@@ -71,8 +72,10 @@ static void line_send(struct line *l, const uint8_t *data, size_t size)
 }
 
 /* Run for a millisecond, and return its capacity in bytes. */
-static int64_t line_step(struct line *l, int64_t now_ms, struct quic *to)
+static int64_t line_step(struct line *l, int64_t now_ms,
+                         const struct side *side)
 {
+    struct quic *to = side->quic;
     const int64_t phase = now_ms / l->model->phase_ms % PHASES;
     const int64_t capacity = l->model->mbit[phase] * 125;
 
@@ -87,6 +90,9 @@ static int64_t line_step(struct line *l, int64_t now_ms, struct quic *to)
             quic_receive(to, p->bytes, p->size); /* it overtakes the others */
             p->size = 0;
         }
+    }
+    if (now_ms % (side->sleep_ms + 1) != 0) {
+        return capacity;
     }
     while (l->first < l->first_queued &&
            l->packets[l->first % LINE_SLOTS].due <= now_ms) {
@@ -316,13 +322,13 @@ static int64_t measure_link(const struct link_model *model, bool is_paced)
             skipped = received;
         }
         clock_freeze(clock_now_us() + 1000, 0);
-        capacity += line_step(&up, ms, server.quic);
-        (void)line_step(&down, ms, client.quic);
+        capacity += line_step(&up, ms, &server);
+        (void)line_step(&down, ms, &client);
         if (from < 0) {
             from = quic_open_stream(client.quic);
         } else if (to < 0) {
             to = quic_accept_stream(server.quic);
-        } else if (ms % WRITE_MS == 0) {
+        } else if (ms % MAX(WRITE_MS, client.sleep_ms + 1) == 0) {
             if (!is_paced || up.queued < BLOCK) {
                 (void)streamlab_write(from, &written,
                                       is_paced ? written + BLOCK : SIZE_MAX);
@@ -380,6 +386,17 @@ static void speed_after_an_early_end_of_slow_start(void **state)
 
     (void)state;
     assert_in_range(measure_link(&model, false), 55, 100);
+}
+
+static void speed_on_a_busy_computer(void **state)
+{
+    static const struct link_model model = {
+        1000, {16, 16, 16, 16}, {10, 10, 10, 10}, 0, 0};
+
+    (void)state;
+    client.sleep_ms = 40;
+    assert_link_is_full(&model, false);
+    assert_in_range(client.largest_batch, client.mtu, 8 * client.mtu);
 }
 
 static void speed_with_reordering(void **state)
@@ -664,6 +681,7 @@ int main(void)
         TEST(speed_when_the_rate_varies),
         TEST(paced_speed_when_the_rate_varies),
         TEST(speed_after_an_early_end_of_slow_start),
+        TEST(speed_on_a_busy_computer),
         TEST(speed_with_reordering),
         TEST(speed_with_random_loss),
         TEST(batches_grow_with_the_rate),
