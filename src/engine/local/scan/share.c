@@ -293,9 +293,8 @@ static void scan_work(void *arg)
     if (s->recent != NULL && !is_again &&
         (!s->is_base || (s->known = hash_reuse_load(s->db, s->known_item,
                                                     s->parsed)) == NULL)) {
-        (void)err_set(
-            &c->err, P2P_ENOENT,
-            _("its last version is not on this computer; share it again"));
+        (void)err_set(&c->err, P2P_ENOENT,
+                      _("its last version is not stored; share it again"));
         return;
     }
     if (is_again || s->recent == NULL || s->rescan == NULL ||
