@@ -164,7 +164,7 @@ def lines(shell):
     if not any('copies ' in line and ', wait ' in line for line in first):
         raise Failure('the overview parts wait from copies')
     shell.wrong('help for nothing', 2, 'usage', '-c', 'help frobnicate')
-    shell.wrong('only on the screen', 2, 'usage', '-c', 'find x', says='screen')
+    shell.wrong('only on the screen', 2, 'usage', '-c', 'find x', says='TUI')
 
 
 def trackers(shell):
