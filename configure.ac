@@ -164,7 +164,7 @@ AM_CONDITIONAL([UNPACKED_RAFT], [test $unpacked_raft = yes])
 AM_CONDITIONAL([HAVE_RAFT], [test $have_raft = yes])
 
 AC_ARG_WITH([ngtcp2],
-  [AS_HELP_STRING([--without-ngtcp2], [no way to a tracker behind a closed router])],
+  [AS_HELP_STRING([--without-ngtcp2], [no NAT traversal through the DHT])],
   [], [with_ngtcp2=check])
 have_ngtcp2=no
 unpacked_ngtcp2=no
@@ -176,7 +176,7 @@ AS_IF([test "x$with_ngtcp2" != xno], [
       unpacked_ngtcp2=yes
       NGTCP2_CFLAGS='-I$(top_srcdir)/build/libngtcp2'
       NGTCP2_LIBS='$(top_srcdir)/build/libngtcp2/libngtcp2.a'])])
-  no_ngtcp2="libngtcp2 1.11.0 is missing, so nobody reaches a tracker behind a closed router; install it, or on Debian run $srcdir/build-aux/get-library libngtcp2, and configure again"
+  no_ngtcp2="libngtcp2 1.11.0 is missing, so a tracker behind NAT needs port forwarding; install it, or on Debian run $srcdir/build-aux/get-library libngtcp2, and configure again"
   AS_CASE([$have_ngtcp2,$with_ngtcp2],
     [no,yes], [AC_MSG_ERROR([$no_ngtcp2])],
     [no,*], [AC_MSG_WARN([$no_ngtcp2])])])
@@ -226,7 +226,7 @@ AS_ECHO(["
     hardening        $hardened
     sanitizers       $enable_sanitizers
     clusters         $have_raft
-    closed routers   $have_ngtcp2
+    NAT traversal    $have_ngtcp2
     unit tests       $have_cmocka
     translations     $USE_NLS
 "])
