@@ -444,7 +444,7 @@ static const struct rowfield traffic_fields[] = {
 
 static const struct rowfield piece_fields[] = {
     FIELD(U32, piece, piece, "piece", SHOWN(COUNT, N_("Piece"), N_("PIECE"))),
-    FIELD(BOOL, piece, is_here, "here", SHOWN(YES, N_("Here"), N_("HERE"))),
+    FIELD(BOOL, piece, is_here, "here", SHOWN(YES, N_("Stored"), N_("HERE"))),
     FIELD(TEXT, piece, giver, "from", SHOWN(NAME, N_("From"), N_("FROM"))),
     END,
 };
@@ -524,7 +524,7 @@ static const struct rowfield version_fields[] = {
     FIELD(U32, version, removed, "removed",
           SHOWN(COUNT, N_("Removed"), N_("REMOVED"))),
     FIELD(U64, version, size, "size", SHOWN(BYTES, N_("Size"), N_("SIZE"))),
-    ENUM(version, here, here_words, SHOWN(HERE, N_("Here"), N_("HERE"))),
+    ENUM(version, here, here_words, SHOWN(HERE, N_("Stored"), N_("HERE"))),
     FIELD(BOOL, version, is_recoverable, "recoverable"),
     FIELD(BOOL, version, is_foreign, NULL),
     END,

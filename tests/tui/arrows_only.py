@@ -131,7 +131,7 @@ def invite_and_remove(ann: Screen, bob: Screen, address: str) -> None:
     press(bob, 'Enter', 'Files lake', '● ann')
     ann.wait('● bob')
     menu(ann, 'Left', 'Remove member', '▌ bob', 'Enter Remove member')
-    press(ann, 'Enter', 'Remove bob from the group')
+    press(ann, 'Enter', 'Remove bob from lake')
     say_yes(ann, 'Remove', 'Enter Continue')
     see(bob, NO_GROUP)
 
@@ -140,7 +140,7 @@ def create_group_and_log_out(bob: Screen) -> None:
     press(bob, 'Up Enter', 'Create a group')
     bob.type('band')
     press(bob, 'Enter', 'Files band', 'm Menu +. Help')
-    menu(bob, 'Left Left', 'Log out', 'or the account is lost')
+    menu(bob, 'Left Left', 'Log out', 'Enter also logs you out')
     write_note(bob)
     see(bob, 'Enter Log in')
     press(bob, 'Escape', 'Not logged in', '▌ +Log in')

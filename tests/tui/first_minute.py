@@ -42,7 +42,7 @@ def menus_and_quit(alice, maria):
     check(not offers(maria, 'M-t', 'Speed limits', 'Restore last'), 'nothing to undo')
     maria.keys(':', 'remove Norway.mkv', 'Enter')
     maria.wait('Stop or remove this file')
-    steps.press_until_gone(maria, 'Down', r'\(o\) Remove from my transfers')
+    steps.press_until_gone(maria, 'Down', r'\(o\) Forget this transfer')
     maria.wait(r'\(o\) Delete from this computer')
     steps.press_until_gone(maria, 'y', 'Stop or remove this file')
     maria.wait('is removed')

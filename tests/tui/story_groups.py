@@ -118,7 +118,7 @@ def members_change(alice, clients):
     alice.keys('Enter')
     alice.wait('bob +✓ admin')
     find(alice, 'carol')
-    ask(alice, 'x', 'Remove carol from the group')
+    ask(alice, 'x', 'Remove carol from ')
     press_until_gone(alice, 'y', 'Remove carol')
     alice.wait('carol is no longer a member', '2 of 2 online')
     alice.wait('carol +✓ member', gone=True)

@@ -53,7 +53,7 @@ def leaving_names_the_only_copy(carol):
         carol.keys('q')
         text = carol.wait('p2ptui keeps running', 'Esc Stay')
         carol.leave_dialog('p2ptui keeps running')
-        return '4 files exist only on this computer' in text
+        return '4 files are available only from this computer' in text
     wait_for(is_named, 'the page of leaving to count it')
 
 

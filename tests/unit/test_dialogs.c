@@ -190,6 +190,11 @@ static void dialogs_share_nothing(void **state)
     (void)state;
     stage_type(&s, "sg");
     assert_true(stage_shows(&s, "Nothing is chosen."));
+    stage_key(&s, KEY_ARROW_RIGHT);
+    assert_true(stage_shows(
+        &s, "Enter chooses this folder. Hidden in it: 1 (.secret)"));
+    stage_key(&s, KEY_ESCAPE);
+    stage_type(&s, "sg");
     stage_type(&s, "j");
     stage_key(&s, KEY_F1 + 6); /* on a folder it only marks */
     assert_true(stage_shows(&s, "Share 1 folder"));
@@ -366,7 +371,7 @@ static void dialogs_share_folder_is_said(void **state)
     stage_type(&s, "s");
     stage_key(&s, KEY_ARROW_LEFT);
     stage_type(&s, "  ");
-    assert_true(stage_shows(&s, "A folder is shared as one."));
+    assert_true(stage_shows(&s, "Hidden files are shared too."));
 }
 
 /* "u" when there is nothing to bring back is no failure to be studied. */
@@ -581,7 +586,7 @@ static void dialogs_remove_or_forget(void **state)
     command_free(c);
     stage_type(&s, ":forget design-notes.pdf");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "The data stays on your disk."));
+    assert_true(stage_shows(&s, "Files stay on your disk."));
     stage_type(&s, "y");
     c = stage_take(&s, COMMAND_FORGET);
     assert_non_null(c);
@@ -597,7 +602,7 @@ static void dialogs_stop_marked(void **state)
     (void)state;
     open_remove_many();
     assert_true(stage_shows(&s, "Stop or remove 6 files?"));
-    assert_true(stage_shows(&s, "Remove from my transfers (4 of 6)"));
+    assert_true(stage_shows(&s, "Forget this transfer (4 of 6)"));
     stage_key(&s, KEY_ARROW_DOWN);
     stage_type(&s, "x"); /* the starting key does not confirm */
     assert_int_equal(screen_ui(s.screen)->dialog_count, 1);

@@ -555,7 +555,7 @@ static void leaving_a_group_names_what_is_only_here(void **state)
     e->rows.groups[0].only_here = 2;
     stage_post(&s, e);
     stage_type(&s, ":leave_group " GROUP "\r");
-    assert_true(stage_shows_at(&s, 120, 36, "2 files exist only"));
+    assert_true(stage_shows_at(&s, 120, 36, "available only from this"));
     stage_close(&s);
 }
 

@@ -317,7 +317,7 @@ static void another_member_is_chosen(void **state)
         assert_string_equal(groups_state_member(ui())->user, "bob");
     }
     stage_key(&s, 'x');
-    assert_true(stage_shows(&s, "Remove bob from the group?"));
+    assert_true(stage_shows(&s, "Remove bob from dev_team?"));
 }
 
 static void a_group_starts_without_a_login(void **state)

@@ -244,7 +244,7 @@ static void cluster_view_has_panes(void **state)
     stage_key(&s, KEY_TAB);
     assert_true(stage_shows(&s, "━ Requests"));
     stage_key(&s, KEY_TAB);
-    assert_true(stage_shows(&s, "━ What they hold"));
+    assert_true(stage_shows(&s, "━ Statistics"));
     stage_key(&s, KEY_TAB);
     assert_true(stage_shows(&s, "━ Events"));
     stage_key(&s, KEY_ARROW_DOWN);

@@ -176,7 +176,7 @@ static void groups_view_removes_member(void **state)
     open_members(&s);
     stage_key(&s, KEY_ARROW_DOWN);
     stage_key(&s, 'x');
-    assert_true(stage_shows(&s, "Remove bob from the group?"));
+    assert_true(stage_shows(&s, "Remove bob from dev_team?"));
     assert_true(stage_shows(&s, "the group's 6"));
     assert_true(stage_shows(&s, "Cancel <]"));
     stage_key(&s, KEY_RETURN);

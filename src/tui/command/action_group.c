@@ -433,16 +433,16 @@ static void ask_to_remove(struct ui *ui, struct command *c)
 {
     const struct row_group *g = model_group(&ui->model, c->group);
     unsigned files = version_group_files(g);
-    struct dialog *d =
-        confirm_new(mem_printf(_("Remove %s from the group?"), c->user), &c, 1);
+    struct dialog *d = confirm_new(
+        mem_printf(_("Remove %s from %s?"), c->user, c->group), &c, 1);
 
     dialog_add_format(
         d,
         ngettext(
-            "Running transfers to %s end at once, and the group's %u file can "
-            "no longer be downloaded. What was downloaded stays where it is.",
-            "Running transfers to %s end at once, and the group's %u files can "
-            "no longer be downloaded. What was downloaded stays where it is.",
+            "%s loses access to the group's %u file at once, even during a "
+            "download. What was downloaded stays where it is.",
+            "%s loses access to the group's %u files at once, even during a "
+            "download. What was downloaded stays where it is.",
             files),
         c->user, files);
     if (g != NULL && g->invites > 0) {

@@ -27,13 +27,13 @@ static const struct choice {
     const char *label, *effect, *button; /* N_() */
 } choices[] = {
     {COMMAND_STOP_SHARE, N_("Stop sharing"),
-     N_("Stays on your disk and in the group's list. p shares it again."),
+     N_("Like a pause: it stays listed and on your disk. p shares it again."),
      N_("Stop")},
     {COMMAND_UNSERVE, N_("Stop serving the whole directory"),
      N_("None of its files is shared or watched any more; all stay on disk."),
      N_("Stop")},
-    {COMMAND_FORGET, N_("Remove from my transfers"),
-     N_("The data stays on your disk. Others lose you as a source."),
+    {COMMAND_FORGET, N_("Forget this transfer"),
+     N_("Ends it and removes it from Transfers. Files stay on your disk."),
      N_("Remove")},
     {COMMAND_REMOVE, N_("Delete from this computer"),
      N_("Others keep their copies. u restores it within 10 minutes."),

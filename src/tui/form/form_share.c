@@ -268,7 +268,7 @@ static char *describe_targets(const struct form_share *s,
         text = mem_strdup(_(
             "Nothing is chosen. To share a folder, open it and press Right."));
     } else if (t->has_folder) {
-        text = mem_printf(_("%zu marked: %s. A folder is shared as one."),
+        text = mem_printf(_("%zu marked: %s. Hidden files are shared too."),
                           t->marked, names);
     } else if (t->marked == 0) {
         text = mem_printf("%s, %s%s.", names, units_size(t->bytes, size), time);
@@ -279,6 +279,26 @@ static char *describe_targets(const struct form_share *s,
     free(time);
     free(names);
     return text;
+}
+
+/* The list omits hidden files, so name them before the folder is chosen. */
+static char *describe_open_folder(const struct browser *b)
+{
+    const char *first = NULL;
+    size_t count = 0;
+
+    for (size_t i = 0; i < b->count; i++) {
+        const struct browser_entry *e = &b->entries[i];
+
+        if (!e->is_up && e->name[0] == '.' && count++ == 0) {
+            first = e->name;
+        }
+    }
+    if (count == 0) {
+        return mem_strdup(_("Enter chooses this folder."));
+    }
+    return mem_printf(_("Enter chooses this folder. Hidden in it: %zu (%s%s)"),
+                      count, first, count > 1 ? ", ..." : "");
 }
 
 static char *promise(const struct form_share *s, const struct share_group *g,
@@ -416,7 +436,11 @@ static void on_change(struct dialog *d)
 {
     struct form_share *s = d->data;
     struct targets t = find_targets(s);
-    char *foot = describe_targets(s, &t);
+    const struct browser_entry *e = browser_entry(s->browser);
+    bool enter_chooses = t.count == 0 && e != NULL && e->is_up &&
+                         d->focus == d->part_count; /* the first button */
+    char *foot = enter_chooses ? describe_open_folder(s->browser)
+                               : describe_targets(s, &t);
     char *text = promise(s, chosen_group(s, d), t.count + t.has_folder);
 
     d->hint = hint_of(s);

@@ -201,7 +201,7 @@ static const struct page_line invite_lines[] = {
         "message to your friends."),
      .when = "line !uncopied several !advice"},
     {.kind = PAGE_TEXT,
-     N_("Copied for a friend there; if that failed, press l."),
+     N_("Copied, if the terminal allows it; else press l."),
      .when = "line !uncopied advice"},
     {.kind = PAGE_TEXT,
      N_("This terminal cannot copy. Press l, select the text, and send it "
@@ -249,10 +249,11 @@ static const struct page_line invite_lines[] = {
     {.kind = PAGE_SAYS,
      N_("The invitation is not stored: send it before you leave this page.")},
     {.kind = PAGE_KEYS,
-     N_("Enter Done  y Copy  l Text only  x Take back"),
+     N_("Enter Done  y Copy  l Text only  x Take back  {up}{down} Choose"),
      .when = "typing"},
     {.kind = PAGE_KEYS,
-     N_("Enter Done  y Copy  l Text only  n Next friend  x Take back")},
+     N_("Enter Done  y Copy  l Text only  n Next friend  x Take back  "
+        "{up}{down} Choose")},
     {.kind = PAGE_HELP,
      N_("Whoever has the invitation can join, so send it only to your "
         "friend.\n\nFew terminals tell whether copying worked. If nothing is "

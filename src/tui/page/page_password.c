@@ -190,7 +190,7 @@ static const struct page_line note_lines[] = {
     {.kind = PAGE_BLANK},
     {.kind = PAGE_FIELD, .name = "word", .width = 12},
     {.kind = PAGE_SAYS,
-     N_("Do this before you log out, or the account is lost."),
+     N_("Enter also logs you out. Without the note, the account is lost."),
      .when = "leaving"},
     {.kind = PAGE_SAYS, N_("While you type, the five words are covered.")},
     {.kind = PAGE_KEYS,

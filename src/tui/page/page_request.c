@@ -74,8 +74,8 @@ static const struct page_line asked_lines[] = {
      .width = 70},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("~These numbers are no secret. Your password is: never tell anybody "
-        "its words.~")},
+     N_("~These numbers are no secret. But never tell anybody your "
+        "password.~")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
      N_("~You need not wait here. p2ptui tells you when {owner} has "

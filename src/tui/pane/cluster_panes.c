@@ -275,7 +275,7 @@ void cluster_requests_line(struct ui *ui, struct canvas *c, int y)
     draw_slots(c, x + 1, y, c->width < 40 ? 6 : 16, slots);
 }
 
-/* ---- What they hold --------------------------------------------------- */
+/* ---- Statistics ------------------------------------------------------- */
 
 /* Groups that I am in. */
 static unsigned my_groups(const struct ui *ui)

@@ -605,8 +605,8 @@ static void draw_empty(struct ui *ui, struct canvas *c)
                  "lets you in.");
     } else if (g->role == GROUP_REJECTED) {
         y += 1 + draw_wrapped(c, 3, y, c->width - 4, 0, 4, ROLE_TEXT,
-                              _("Your request was refused. Ask again later, or "
-                                "paste an invitation here."));
+                              _("Your request was refused. Ask again in an "
+                                "hour, or paste an invitation here."));
         text = g->note;
     } else if (g->items > 0 &&
                model_rows_of(&ui->model, ROWS_FILES, g->name, NULL)->kind ==

@@ -56,7 +56,9 @@ static bool stands(const struct ui *ui, const struct row_member *m,
                     has_line(f->holders_off, m->user);
 
     if (standing == IS_BEHIND) {
+        /* An author who stopped sharing is not waiting for a copy. */
         return !has_it && m->online &&
+               (is_me || !text_equal(m->user, f->publisher)) &&
                f->seeders + f->leechers <= HOLDERS_NAMED;
     }
     return standing == HAS_IT ? has_it : !m->online;

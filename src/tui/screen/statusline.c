@@ -179,7 +179,9 @@ static void draw_toast(const struct ui *ui, struct canvas *c, int y, int room)
     }
     x += draw_level(c, x, y, t->level);
     if (t->missed > 0) {
-        snprintf(more, sizeof(more), _("  (+%u more)"), t->missed);
+        snprintf(more, sizeof(more),
+                 ngettext("  (+%u message)", "  (+%u messages)", t->missed),
+                 t->missed);
     }
     if (t->level >= NOTICE_WARNING &&
         x + cell_width(t->text) + cell_width(more) > room) {

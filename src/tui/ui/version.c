@@ -205,8 +205,9 @@ char *version_only_here(const struct model *m, const char *group)
     }
     return count == 0
                ? NULL
-               : mem_printf(ngettext("%u file exists only on this computer.",
-                                     "%u files exist only on this computer.",
-                                     count),
-                            count);
+               : mem_printf(
+                     ngettext("%u file is available only from this computer.",
+                              "%u files are available only from this computer.",
+                              count),
+                     count);
 }

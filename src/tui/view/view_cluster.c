@@ -92,7 +92,7 @@ static const struct pane panes[CLUSTER_PANES] = {
                           .contexts = ACTION_IN_TRACKERS,
                           .draw = cluster_requests_draw,
                           .describe = describe},
-    [CLUSTER_HOLD] = {.title = N_("What they hold"),
+    [CLUSTER_HOLD] = {.title = N_("Statistics"),
                       .least = LAYOUT_NARROW,
                       .contexts = ACTION_IN_TRACKERS,
                       .draw = cluster_hold_draw,
