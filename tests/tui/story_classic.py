@@ -102,7 +102,7 @@ def tracker_offered(user: User, stage: Stage) -> None:
     enter(carol, 'Register carol cheese-and-crackers', 'carol is created')
     enter(dora, 'register dora', 'Make an account', r'Tracker +\[127.0.0.1')
     enter(dora, '', 'dora is created')
-    enter(dora, 'logout', 'Recovery note', 'or the account is lost')
+    enter(dora, 'logout', 'Recovery note', 'Enter also logs you out')
     erik.keys('a')
     erik.wait('Make an account', r'Tracker +\[127.0.0.1')
     enter(erik, '', 'erik is created|Ask to join a group')
