@@ -234,6 +234,22 @@ static void pacer_follows_what_else_happens(void **state)
     }
 }
 
+static void pacer_speeds_up_when_a_fast_peer_joins(void **state)
+{
+    (void)state;
+    for (int i = 0; i < 40; i++) {
+        const struct linksim s = at_home((struct linksim){.peers = 2,
+                                                          .slow_mbit = 0.5,
+                                                          .jitter_ms = i % 20,
+                                                          .join_s = 4 + i % 7,
+                                                          .from_s = 8 + i % 7,
+                                                          .to_s = 20 + i % 7,
+                                                          .seed = (unsigned)i});
+
+        expect(&s, 60, 250, 0.85);
+    }
+}
+
 /* Wi-Fi, a full downlink or the peers' own uploads delay all ACKs. */
 static void pacer_is_not_stopped_by_delays_elsewhere(void **state)
 {
@@ -314,6 +330,7 @@ int main(void)
         cmocka_unit_test(pacer_notices_a_queue_among_many_peers),
         cmocka_unit_test(pacer_keeps_a_quarter_beside_an_upload),
         cmocka_unit_test(pacer_follows_what_else_happens),
+        cmocka_unit_test(pacer_speeds_up_when_a_fast_peer_joins),
         cmocka_unit_test(pacer_is_not_stopped_by_delays_elsewhere),
         cmocka_unit_test(pacer_follows_links_that_vary),
         cmocka_unit_test(pacer_follows_random_links),

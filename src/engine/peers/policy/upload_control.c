@@ -210,7 +210,7 @@ static void drain(struct upload_control *c)
         backlog_ms(c) < DRAINED_MS ||
         (now->delay_ms < DRAINED_MS && now[1].least_ms - now->least_ms < 1);
     is_rising =
-        risen_ms > TARGET_MS + block_ms(c) / 3 && queue_ms(c) > EMPTY_MS;
+        risen_ms > TARGET_MS + block_ms(c) / 3 && queue_ms(c) > TARGET_MS;
     has_no_effect = is_flat && !c->has_fallen && !c->is_competing &&
                     queue_ms(c) > 2 * LONG_QUEUE_MS;
     if (is_rising || has_no_effect) { /* the link has slowed down */
@@ -273,6 +273,13 @@ static void steer(struct upload_control *c, double delivered, double queue)
     }
 }
 
+/* While probing raises the delivery rate, a short delay is no full link. */
+static bool is_speeding_up(const struct upload_control *c, double delivered)
+{
+    return c->empty_ms > 0 && c->busy_ms == 0 &&
+           delivered > 1.3 * delivery_rate(c, 3 * interval_ms(c));
+}
+
 static void track(struct upload_control *c)
 {
     double delivered = delivery_rate(c, interval_ms(c)), queue = queue_ms(c);
@@ -288,7 +295,7 @@ static void track(struct upload_control *c)
     if (!c->was_held && queue < target_ms(c)) { /* the rate is not the limit */
         c->bandwidth = MAX(c->bandwidth, sustained);
         c->rate = MAX(c->rate, c->bandwidth);
-    } else if (queue < EMPTY_MS) {
+    } else if (queue < EMPTY_MS || is_speeding_up(c, delivered)) {
         probe(c, delivered);
     } else {
         steer(c, delivered, queue);
