@@ -341,7 +341,7 @@ static int64_t measure_link(const struct link_model *model, bool is_paced)
     timer_free(stop);
     close(from);
     close(to);
-    return 100 * (int64_t)(received - skipped) / capacity;
+    return 100 * (int64_t)(received - skipped) / MAX(capacity, 1);
 }
 
 /* Data that waited behind a loss in the warm-up can add a few percent. */
