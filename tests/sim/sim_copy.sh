@@ -19,5 +19,7 @@ done
 "$sim" --all 2 3746 || exit
 # 881416, 882247: a second revert, or a rule, comes between a revert and its publication.
 "$sim" --all 2 881416 && "$sim" --all 3 882246 || exit
+# 4510: a get returns the main role to a copy while undo restores the original.
+"$sim" --all 2 4510 || exit
 "$sim" --keep 24 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 100

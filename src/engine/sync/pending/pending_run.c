@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "engine/core/diary/updatenews.h"
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/route.h"
@@ -16,6 +17,7 @@
 #include "engine/sync/pending/pending_reconcile.h"
 #include "engine/sync/pending/pending_search.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -306,9 +308,12 @@ bool pending_run_take_end(struct pending_item *o, const struct index_row *row,
         !(o->is_interactive && task_text(o->all->core, o->request) != NULL)) {
         say_where(o);
     }
-    /* A former main copy that needed no update gets its role back. */
+    /* A former main copy that needed no update gets its role back, unless
+     * another command, such as undo, is about to fill that role. */
     if (code == 0 && !o->attempt->is_new && row->role == INDEX_FURTHER &&
-        o->attempt->claim == ITEM_CLAIM_ALWAYS) {
+        o->attempt->claim == ITEM_CLAIM_ALWAYS &&
+        copylocks_holder(transfer_pool_locks(o->all->core), row->copy,
+                         COPYLOCK_MAIN) == NULL) {
         transfer_secondary_promote(row->transfer);
     }
     if (code == 0 && row->role == INDEX_FURTHER) {
