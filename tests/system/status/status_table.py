@@ -194,6 +194,8 @@ def other_tracker(lab, anna, bob):
     os.rename(lab.tracker.data, lab.path('kept'))
     lab.tracker = Tracker(lab, lab.tracker.port)
     yield bob, 'other_tracker'
+    # The restarted engine warns once, at its first contact. This command waits for that.
+    check('old_list' in bob.ask('list_files club')['warnings'], 'the first list is a stored one')
     check(bob.ask('list_files club').get('warnings') == ['old_list'], 'the stored list stands in')
     lab.tracker.stop()
     shutil.rmtree(lab.tracker.data)
