@@ -17,8 +17,8 @@ DEFINITION = re.compile(r'\b([A-Z][A-Z0-9_]*|s->[a-z_.]+) =\s+([\dA-Z(][^,;}]*)'
 OPERATORS = {ast.Add: int.__add__, ast.Sub: int.__sub__, ast.Mult: int.__mul__,
              ast.Div: int.__floordiv__, ast.LShift: int.__lshift__}
 README = {r'holds ([\d,]+) members': 'ROSTER_MEMBERS_MAX',
-          r'and ([\d,]+) shared files': 'PLAN_ITEMS_PER_GROUP',
-          r'a file (\d+ TiB)': 'MANIFEST_FILE_SIZE_MAX'}
+          r'by default ([\d,]+) shared files': 'PLAN_ITEMS_PER_GROUP',
+          r'A file can be up to (\d+ TiB)': 'MANIFEST_FILE_SIZE_MAX'}
 
 
 def read(path):
