@@ -42,14 +42,14 @@ def busy_holder(busy, idle, me, other):
 
 def idle_server(lab, server, friend, me):
     os.mkdir(lab.path('served'))
-    source = make_file(lab.path('served', 'film'), 32 * M)
+    source = make_file(lab.path('served', 'film'), 8 * M)
     server.do('serve %s lab' % lab.path('served'))
     friend.do('download_file lab film')
-    friend.do('limit up 1M')
+    friend.do('limit up 256K')
     me.do('download_file lab film')
     check(sha256(me.home + '/film') == sha256(source), 'the copy is equal')
     given = friend.transfer('film')['total_up']
-    check(given < 24 * M, 'the server has joined a slow friend, who sent %d bytes' % given)
+    check(given < 6 * M, 'the server has joined a slow friend, who sent %d bytes' % given)
 
 
 def equal_member(lab, server, friend, me):
@@ -68,7 +68,8 @@ def main():
         busy = lab.member('busy', 'lab')
         idle, me, other = (lab.member(name, 'lab', busy) for name in ('idle', 'me', 'other'))
         busy_holder(busy, idle, me, other)
-        idle_server(lab, idle, other, me)
+        # Not `me`: for a minute, it remembers the speed that it measured under its own limit.
+        idle_server(lab, idle, other, lab.member('fresh', 'lab', busy))
         equal_member(lab, idle, other, busy)
 
 
