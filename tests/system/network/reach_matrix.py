@@ -70,7 +70,7 @@ def set_cables(net, **values):
 
 def one_round(net, loaders, givers, number, relayed, cells):
     def name(loader, giver):
-        return '%s-%s-%d' % (loader.kind, giver.kind, number)
+        return '%s-%s-%d' % (loader.name, giver.kind, number)
 
     def row(loader):
         for giver in givers:
@@ -95,15 +95,16 @@ def one_round(net, loaders, givers, number, relayed, cells):
     set_cables(net, delay=0, loss=0)
 
 
-def matrix(family, kinds, relayed):
+def matrix(family, kinds, relayed, loaders_per_kind=1, rounds=3 if FULL else 1):
     cells = collections.defaultdict(list)
     with netlab.Net() as net, Lab(net.host('t'), ['--relay', '10M']) as lab:
         if family == 6:
             lab.tracker.ip = '[%s]' % lab.host.address6
         givers = [member(net, lab, kinds[0], 'g', None)]
         givers += [member(net, lab, kind, 'g', givers[0]) for kind in kinds[1:]]
-        loaders = [member(net, lab, kind, 'l', givers[0]) for kind in kinds]
-        for number in range(3 if FULL else 1):
+        loaders = [member(net, lab, kind, 'l%d' % i, givers[0])
+                   for kind in kinds for i in range(loaders_per_kind)]
+        for number in range(rounds):
             one_round(net, loaders, givers, number, relayed, cells)
     for cell, tries in sorted(cells.items()):
         print('%-9s from %-9s' % cell, *('%s %.1f s' % (
@@ -116,14 +117,17 @@ def matrix(family, kinds, relayed):
 def main():
     os.environ['P2P_TRACE'] = 'reach,swarm,announce'
     tries = matrix(4, KINDS, RELAYED) + matrix(6, KINDS if FULL else ['port'], set())
-    relay = statistics.median(t.named for t in tries if not t.is_direct)
+    # Random loss spreads a relayed start from 1 to 2.5 s. The median of the nine above varies by
+    # more than its distance from the limit, so it needs a larger sample.
+    more = matrix(4, ['port', 'symmetric'], RELAYED, loaders_per_kind=3, rounds=20) if FULL else []
+    relayed = [t for t in tries + more if not t.is_direct]
+    relay = statistics.median(t.named for t in relayed)
     direct = statistics.median(t.introduced for t in tries if t.is_direct)
     worst = max(t.whole for t in tries)
     print('first block, medians: by relay %.2f s after the tracker has named the other, '
           '%.2f s after the command; directly %.2f s after the introduction. '
           '%.2f s after the command at worst' % (
-              relay, statistics.median(t.whole for t in tries if not t.is_direct),
-              direct, worst))
+              relay, statistics.median(t.whole for t in relayed), direct, worst))
     if FULL:
         check(relay < 1.5 and direct < 1 and worst < 8, 'that is soon enough')
 
