@@ -162,7 +162,9 @@ try:
     check(user is None, "a new key")
     begin = time.monotonic()
     bob.put(at[bob])
-    check(old.read_line() is None, "the old session ends")
+    # A timer sends the notice of the logins above, so it may still be unread.
+    unread = {m["method"] for m in iter(old.read_line, None)}
+    check(unread <= {"group.presence"}, "the old session ends: %s" % unread)
     print("the old key was out after %.3f s" % (time.monotonic() - begin))
     third = write(at[bob], bob.key, second, "card", *bob.card_lines(),
                   group=group)
