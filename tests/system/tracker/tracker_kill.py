@@ -15,7 +15,7 @@ import ssl
 import sys
 import threading
 
-from trackerlib import Tracker, check, manifest
+from trackerlib import LIMIT, Tracker, check, manifest
 
 ROUNDS = int(sys.argv[1] if len(sys.argv) > 1
              else os.environ.get("P2P_KILLS", "50"))
@@ -38,7 +38,7 @@ sent = [0] * WRITERS
 repeated = [0] * WRITERS
 
 
-def write(n, stop):
+def write(n, stop, written):
     """Publish one item after the other until the tracker is gone."""
     try:
         c = writers[n].again(t.port)
@@ -55,17 +55,19 @@ def write(n, stop):
             c.call("item.publish", op=op, **c.item("group%d" % n, name, info))
             names[n].add(name)
             open_ops[n] = None
+            written.set()
     except GONE:
         pass
 
 
 try:
     for round_number in range(ROUNDS):
-        stop = threading.Event()
-        threads = [threading.Thread(target=write, args=(n, stop))
+        stop, written = threading.Event(), threading.Event()
+        threads = [threading.Thread(target=write, args=(n, stop, written))
                    for n in range(WRITERS)]
         for thread in threads:
             thread.start()
+        check(written.wait(LIMIT), "a write is acknowledged")
         stop.wait(random.uniform(0.02, 0.25))  # a moment to die at
         t.kill()
         stop.set()
