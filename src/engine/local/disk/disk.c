@@ -469,19 +469,27 @@ struct disk *disk_new(unsigned threads)
     return d;
 }
 
+static void stop_workers(struct disk *d)
+{
+    pthread_mutex_lock(&d->lock);
+    atomic_store(&d->is_ending, true);
+    pthread_cond_broadcast(&d->work_to_do);
+    pthread_mutex_unlock(&d->lock);
+}
+
 bool disk_join(struct disk *d, int ms)
 {
     const int64_t end_ms = clock_wall_ms() + ms;
     const struct timespec end = {(time_t)(end_ms / 1000),
                                  (long)(end_ms % 1000) * 1000000};
 
-    pthread_mutex_lock(&d->lock);
-    atomic_store(&d->is_ending, true);
-    pthread_cond_broadcast(&d->work_to_do);
-    pthread_mutex_unlock(&d->lock);
+    stop_workers(d);
     while (d->joined < d->thread_count &&
            pthread_timedjoin_np(d->threads[d->joined], NULL, &end) == 0) {
         d->joined++;
+    }
+    for (unsigned i = d->joined; i < d->thread_count; i++) {
+        pthread_detach(d->threads[i]); /* nobody will join it later */
     }
     return d->joined == d->thread_count;
 }
@@ -491,7 +499,7 @@ void disk_free(struct disk *d)
     if (d == NULL) {
         return;
     }
-    (void)disk_join(d, 0);
+    stop_workers(d);
     while (d->joined < d->thread_count) {
         pthread_join(d->threads[d->joined++], NULL);
     }
