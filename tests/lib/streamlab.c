@@ -23,6 +23,7 @@ enum {
 
 struct loop *streamlab_loop;
 static struct timer *stop;
+static struct wake *stop_after_poll;
 static int64_t deadline_ms;
 static uint8_t pattern[2 * PERIOD];
 
@@ -35,6 +36,7 @@ void streamlab_begin(void)
 {
     streamlab_loop = loop_new();
     stop = timer_new(streamlab_loop, on_stop, streamlab_loop);
+    stop_after_poll = wake_new(streamlab_loop, on_stop, streamlab_loop);
     deadline_ms = clock_boot_ms() + PATIENCE_MS;
     for (size_t i = 0; i < sizeof pattern; i++) {
         pattern[i] = (uint8_t)((uint32_t)(i % PERIOD) * 2654435761U >> 24);
@@ -44,6 +46,7 @@ void streamlab_begin(void)
 void streamlab_end(void)
 {
     timer_free(stop);
+    wake_free(stop_after_poll);
     loop_free(streamlab_loop);
 }
 
@@ -51,6 +54,13 @@ void streamlab_turn(void)
 {
     assert_true(clock_boot_ms() < deadline_ms);
     timer_start(stop, 1);
+    loop_run(streamlab_loop, NULL);
+}
+
+/* A timer of 0 ms would stop a recent libuv before it polls. */
+void streamlab_poll(void)
+{
+    wake_send(stop_after_poll);
     loop_run(streamlab_loop, NULL);
 }
 

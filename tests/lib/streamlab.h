@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* streamlab: drives a loop and the descriptors of streams, for meet's tests. */
+/* streamlab: drives a loop and the descriptors of streams, for the NAT tests. */
 #ifndef P2P_TESTS_STREAMLAB_H
 #define P2P_TESTS_STREAMLAB_H
 
@@ -15,6 +15,9 @@ void streamlab_end(void);
 
 /* Run the loop for a millisecond. Fails a test that has taken minutes. */
 void streamlab_turn(void);
+
+/* Handle the descriptors that are ready, without waiting. */
+void streamlab_poll(void);
 
 #define RUN_UNTIL(condition) \
     while (!(condition)) {   \

@@ -16,7 +16,6 @@
 #include <cmocka.h>
 
 #include "nat/quic.h"
-#include "net/loop.h"
 #include "net/readable.h"
 #include "tests/lib/streamlab.h"
 #include "util/clock.h"
@@ -291,18 +290,12 @@ static void streams_with_loss(void **state)
     close_stream(ends);
 }
 
-static void stop_loop(void *arg)
-{
-    loop_stop(arg);
-}
-
 /* The percentage of the link's capacity that one stream gets. A paced writer
  * adds a block only while the link's queue is short. */
 static int64_t measure_link(const struct link_model *model, bool is_paced)
 {
     enum { WARM_UP_MS = 1000, MIN_RUN_MS = 9000, WRITE_MS = 4, BLOCK = 16384 };
     static struct line up, down;
-    struct timer *stop = timer_new(streamlab_loop, stop_loop, streamlab_loop);
     size_t written = 0, received = 0, skipped = 0;
     int64_t capacity = 0;
     int from = -1, to = -1;
@@ -334,11 +327,9 @@ static int64_t measure_link(const struct link_model *model, bool is_paced)
                                       is_paced ? written + BLOCK : SIZE_MAX);
             }
             (void)streamlab_read(to, &received, SIZE_MAX);
-            timer_start(stop, 0);
-            loop_run(streamlab_loop, NULL);
+            streamlab_poll();
         }
     }
-    timer_free(stop);
     close(from);
     close(to);
     return 100 * (int64_t)(received - skipped) / MAX(capacity, 1);
@@ -553,17 +544,14 @@ static void keys_are_updated(void **state)
 static void transfer_in_steps(const int ends[2], size_t size)
 {
     enum { STEP_MS = 5 };
-    struct timer *stop = timer_new(streamlab_loop, stop_loop, streamlab_loop);
     size_t written = 0, received = 0;
 
     for (int ms = 0; !streamlab_read(ends[1], &received, size); ms += STEP_MS) {
         assert_true(ms < PATH_STALL_MS);
         (void)streamlab_write(ends[0], &written, size);
-        timer_start(stop, 0);
-        loop_run(streamlab_loop, NULL);
+        streamlab_poll();
         (void)step(STEP_MS);
     }
-    timer_free(stop);
 }
 
 static void packet_size_is_found(void **state)
