@@ -21,5 +21,7 @@ done
 "$sim" --all 2 881416 && "$sim" --all 3 882246 || exit
 # 4510: a get returns the main role to a copy while undo restores the original.
 "$sim" --all 2 4510 || exit
+# 333206529: a follow rule's download finds that another has made the main copy.
+"$sim" --all 2 333206529 || exit
 "$sim" --keep 24 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 100

@@ -416,6 +416,11 @@ static void copy(struct pending_item *o, const struct pending_facts *f,
         }
         return;
     }
+    /* A follow rule wants only a main copy, and this version has one now. */
+    if (o->is_followed) {
+        wait_for(o, f->held);
+        return;
+    }
     o->attempt->claim = claim;
     take_version(o, f->held);
     if (o->attempt->manifest == NULL) {
