@@ -23,5 +23,7 @@ done
 "$sim" --all 2 4510 || exit
 # 333206529: a follow rule's download finds that another has made the main copy.
 "$sim" --all 2 333206529 || exit
+# 333206317: a get of an original comes between a revert and its publication.
+"$sim" --all 2 333206317 || exit
 "$sim" --keep 24 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 100

@@ -280,14 +280,15 @@ static struct index_row *find_row(struct pending_item *o)
 }
 
 /* A share makes the user's own download an original, with the files as they
- * are. */
+ * are. An original's record is stale until a share or revert has stored the new
+ * version: a download would bring back the files that this version removes. */
 static bool is_locked(const struct pending_item *o, const struct index_row *row)
 {
     const struct core *c = o->all->core;
     unsigned scope = COPYLOCK_FILES;
 
-    if (!row->is_original && text_equal(row->by, profile_user_id(c->profile))) {
-        scope |= COPYLOCK_SHARING;
+    if (text_equal(row->by, profile_user_id(c->profile))) {
+        scope |= row->is_original ? COPYLOCK_SHARE_COMMAND : COPYLOCK_SHARING;
     }
     return copylocks_is_wanted(transfer_pool_locks(c), row->copy, scope);
 }
