@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* streamlab: drives a loop and the descriptors of streams, for the NAT tests. */
+/* streamlab: drives a loop and the descriptors of streams, for NAT tests. */
 #ifndef P2P_TESTS_STREAMLAB_H
 #define P2P_TESTS_STREAMLAB_H
 
