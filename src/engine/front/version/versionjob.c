@@ -56,9 +56,11 @@ static void on_locked(void *job)
     uint8_t copy[INDEX_HASH];
     const struct index_row *row = find_place(j, copy);
     struct copylocks *locks = transfer_pool_locks(j->task.core);
-    const unsigned share = row != NULL && row->is_original
-                               ? COPYLOCK_SHARE_COMMAND
-                               : COPYLOCK_SHARING;
+    const bool is_own =
+        text_equal(j->item.by, profile_user_id(j->task.core->profile));
+    const unsigned share = is_own && (row == NULL || !row->is_original)
+                               ? COPYLOCK_SHARING
+                               : COPYLOCK_SHARE_COMMAND;
 
     if (memcmp(copy, j->lock.copy, INDEX_HASH) != 0) {
         lock_again(j); /* another copy is the main one now */
@@ -67,8 +69,7 @@ static void on_locked(void *job)
     /* Until a share or an earlier revert has stored its row, the record is not
      * that of the files. The watch of an original is not awaited, since it may
      * be publishing the damage. */
-    if (text_equal(j->item.by, profile_user_id(j->task.core->profile)) &&
-        copylocks_holder(locks, copy, share) != NULL) {
+    if (copylocks_holder(locks, copy, share) != NULL) {
         copylock_await(locks, &j->lock,
                        (struct copylock_target){copy, j->item.name, share},
                        &j->task, lock_again);
