@@ -29,5 +29,7 @@ done
 "$sim" --all 2 333210631 || exit
 # 333209430: a local revert of a download that is being shared.
 "$sim" --all 2 333209430 || exit
+# 333209302: a repair begins while a share stores the next version.
+"$sim" --all 2 333209302 || exit
 "$sim" --keep 24 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 100

@@ -32,6 +32,7 @@ struct transfer_facts {
     bool is_new_share; /* a success only once its group has it */
     bool is_standby;   /* another copy has the swarm of its version */
     bool is_back;      /* its place, after it was away */
+    bool is_replaced;  /* by a newer version that is shared from its place */
 
     bool wants_run, wants_fill, wants_files, wants_check, wants_repair,
         wants_answer;

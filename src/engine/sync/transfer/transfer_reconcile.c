@@ -3,9 +3,11 @@
 
 #include "engine/sync/transfer/transfer_reconcile.h"
 
+#include <string.h>
+
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
-#include "engine/local/index/indexrow.h"
+#include "engine/local/index/index.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_check.h"
 #include "engine/sync/transfer/transfer_heal.h"
@@ -15,6 +17,23 @@
 #include "engine/sync/transfer/transfer_wait.h"
 #include "util/bitfield.h"
 #include "util/log.h"
+
+/* A copy has one record. Reopening the old version would overwrite the record
+ * that a share has just stored. That share ends this transfer soon. */
+static bool is_replaced(const struct transfer *t)
+{
+    const struct index_row *row = NULL;
+
+    while ((row = index_at_copy(t->core->index, t->row->directory,
+                                t->row->file_name, row)) != NULL) {
+        if (row->serial > t->row->serial && row->transfer != NULL &&
+            row->transfer->origin == FILEJOB_SHARE &&
+            memcmp(row->copy, t->row->copy, INDEX_HASH) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
 
 static enum transfer_step next_step(const struct transfer *t)
 {
@@ -36,6 +55,7 @@ static enum transfer_step next_step(const struct transfer *t)
         .is_standby = t->row->is_standby ||
                       copylocks_is_wanted(locks, copy, COPYLOCK_FILES),
         .is_back = t->comes_back,
+        .is_replaced = t->more != NULL && is_replaced(t),
         .wants_run = !t->row->is_paused,
         .wants_fill = t->to_fill != BITFIELD_NONE,
         .wants_files = t->more != NULL,
