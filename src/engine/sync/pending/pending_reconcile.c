@@ -280,15 +280,14 @@ static struct index_row *find_row(struct pending_item *o)
 }
 
 /* A share makes the user's own download an original, with the files as they
- * are. An original's record is stale until a share or revert has stored the new
- * version: a download would bring back the files that this version removes. */
+ * are. */
 static bool is_locked(const struct pending_item *o, const struct index_row *row)
 {
     const struct core *c = o->all->core;
     unsigned scope = COPYLOCK_FILES;
 
-    if (text_equal(row->by, profile_user_id(c->profile))) {
-        scope |= row->is_original ? COPYLOCK_SHARE_COMMAND : COPYLOCK_SHARING;
+    if (!row->is_original && text_equal(row->by, profile_user_id(c->profile))) {
+        scope |= COPYLOCK_SHARING;
     }
     return copylocks_is_wanted(transfer_pool_locks(c), row->copy, scope);
 }
@@ -300,6 +299,13 @@ static void wait_for(struct pending_item *o, const struct index_row *row)
     struct transfer *t = row->transfer;
     struct transfer_ask ask = {.order = o};
 
+    /* The record is stale until a share or revert has stored the new version. A
+     * download would bring back the files which that version removes. */
+    if (row->is_original &&
+        copylocks_holder(transfer_pool_locks(o->all->core), row->copy,
+                         COPYLOCK_SHARE_COMMAND) != NULL) {
+        return;
+    }
     if (choice_has_wildcard(o->only) && transfer_is_opening(t)) {
         return; /* the opening would overwrite the patterns in its record */
     }
