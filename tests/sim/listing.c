@@ -94,10 +94,18 @@ bool listing_is_silent(void)
     return is_silent;
 }
 
+void listing_set_silent(bool silent)
+{
+    is_silent = silent;
+    if (!silent) {
+        played_group_end_silence();
+    }
+}
+
 void listing_try_silence(void)
 {
     sim_trace("the tracker is silent");
-    is_silent = true;
+    listing_set_silent(true);
     has_called_members = false;
     if (sim_chance(50)) { /* as upkeep.c and the follow rules do */
         filelist_ask(sim_core()->files, SIM_GROUP, FILELIST_HELD, NULL, NULL);
@@ -108,8 +116,7 @@ void listing_try_silence(void)
     if (!has_called_members && sim_awaits(COMMAND_DOWNLOAD_FILE)) {
         sim_fail("a command waits for a silent tracker, and calls no member");
     }
-    is_silent = false;
-    played_group_end_silence();
+    listing_set_silent(false);
 }
 
 static bool call_members(void *arg, const struct group *g)

@@ -8,7 +8,7 @@
 
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
-#include "engine/local/index/indexrow.h"
+#include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/removal.h"
@@ -342,6 +342,28 @@ static void unplug_after_renames(void)
     free(top);
 }
 
+/* The restored copy takes the row of the paused download. */
+static void undo_beside_paused_get(void)
+{
+    unsigned get;
+
+    download(HOME);
+    expect(sim_await(ask_at(COMMAND_REMOVE, HOME)) == 0, "it is removed");
+    listing_set_silent(true);
+    get = ask_download(HOME);
+    sim_run_for(REST_MS);
+    listing_set_silent(false);
+    while (index_wanted_hex(sim_core()->index,
+                            world->versions[0].listing.hash) == NULL) {
+        run_steps(1); /* until the get knows its version */
+    }
+    expect(sim_await(ask((struct command){.kind = COMMAND_PAUSE})) == 0,
+           "the download is paused");
+    expect(sim_await(sim_send((struct command){.kind = COMMAND_UNDO})) == 0,
+           "the copy is restored");
+    expect(sim_await(get) == 0, "the get finds the restored copy");
+}
+
 static void (*const scenes[])(void) = {
     undo_before_later_removal,  restore_during_revert,
     revert_during_share,        share_of_hung_backup,
@@ -349,6 +371,7 @@ static void (*const scenes[])(void) = {
     unplug_after_renames,       undo_after_slow_removal,
     expiry_during_removal,      download_during_revert,
     revert_during_publication,  new_download_during_publication,
+    undo_beside_paused_get,
 };
 enum { SCENES = sizeof scenes / sizeof *scenes, MOMENTS = 24 };
 

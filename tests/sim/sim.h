@@ -173,6 +173,7 @@ json_t *listing_page(unsigned version, json_int_t since);
 
 /* Keep the tracker silent for a while, during a command that needs the list. */
 void listing_try_silence(void);
+void listing_set_silent(bool silent);
 bool listing_is_silent(void);
 
 /* ---- status.c ---- */

@@ -25,11 +25,9 @@ done
 "$sim" --all 2 333206529 || exit
 # 333206317: a get of an original comes between a revert and its publication.
 "$sim" --all 2 333206317 || exit
-# 333210631: undo restores a copy of the version that a paused get waits for.
-"$sim" --all 2 333210631 || exit
 # 333209430: a local revert of a download that is being shared.
 "$sim" --all 2 333209430 || exit
 # 333209302: a repair begins while a share stores the next version.
 "$sim" --all 2 333209302 || exit
 "$sim" --keep 24 || exit
-"$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 100
+"$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 110

@@ -105,6 +105,7 @@ void pending_control_note_copy(struct core *c, const struct index_row *copy)
             pending_store_hide(o); /* it finds the copy when it runs */
             if (o->list == PENDING_ASIDE && o->request != 0) {
                 pending_store_make_ready(o); /* `resume` would need its row */
+                timer_start(o->all->soon, 0);
             }
             row = NULL;
         }
