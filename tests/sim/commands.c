@@ -359,6 +359,11 @@ static void send_import(const struct core *c, struct command command)
 {
     char *place = sim_chance(50) ? place_top(choose_place(c)) : NULL;
 
+    if (world->keeps) { /* its few imports would rarely find a .torrent */
+        send_export(
+            c, (struct command){.kind = COMMAND_EXPORT, .name = command.name});
+        run_steps(GAP_STEPS);
+    }
     apart_release(0);
     world->has_original |= place != NULL;
     command.path = mem_join(world->root, SIM_ITEM ".torrent");
