@@ -29,5 +29,7 @@ done
 "$sim" --all 2 333209430 || exit
 # 333209302: a repair begins while a share stores the next version.
 "$sim" --all 2 333209302 || exit
+# 62194584: an undo finds one of its files in the way.
+"$sim" --all 2 62194584 || exit
 "$sim" --keep 24 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 110

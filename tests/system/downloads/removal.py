@@ -146,6 +146,26 @@ def advice_of_undo(lab, giver, taker):
     check(sha256(path) == sha256(source), 'the advice brings the whole copy back')
 
 
+def refused_undo(lab, giver, taker):
+    """A refused undo brings back no file, since p2ptui would have no record of it."""
+    os.makedirs(lab.path('pair', 'z'))
+    for name in 'a', 'z/b':
+        make_file(lab.path('pair', name), 1000, name)
+    giver.do('upload_file %s club' % lab.path('pair'))
+    taker.do('download_file club pair')
+    top = os.path.join(taker.home, 'pair')
+    for name in 'z/b', 'z':
+        taker.do('remove club pair')
+        path = os.path.join(top, name)
+        os.makedirs(os.path.dirname(path), exist_ok=True)
+        make_file(path, 10)
+        check(path + ' is in the way' in taker.ask('undo')['error']['message'], name + ' is named')
+        check(os.listdir(top) == ['z'], 'nothing has come back')
+        os.remove(path)
+        taker.do('undo')
+        check(sorted(os.listdir(top)) == ['a', 'z'], 'now the folder is back')
+
+
 def one_shot(lab, taker, name, words):
     """People see what became of it."""
     done = subprocess.run(
@@ -168,6 +188,7 @@ def main():
         unfinished(lab, giver, taker)
         own_files(lab, giver, taker)
         advice_of_undo(lab, giver, taker)
+        refused_undo(lab, giver, taker)
         taker.stop()
         one_shot(lab, taker, 'long.bin', "'undo'")
         one_shot(lab, taker, 'album', 'stays: ' + os.path.join(taker.home, 'album/a'))

@@ -557,7 +557,23 @@ int removal_take(struct profiledb *db, const struct item_record *r,
 
 /* ---- And back ----------------------------------------------------------- */
 
-/* After a failed move: P2P_EEXIST names the first file that is in the way. */
+/* If a file stands where a parent should be, `path` is cut to name it. */
+static bool is_taken(int dir, char *path)
+{
+    struct stat status;
+
+    while (beneath_stat(dir, path, &status) < 0) {
+        char *slash = strrchr(path, '/');
+
+        if (errno != ENOTDIR || slash == NULL) {
+            return false;
+        }
+        *slash = '\0';
+    }
+    return true;
+}
+
+/* Runs before the first move, so that a refused undo changes nothing. */
 static int check_names(const struct item_record *r, int from, int to,
                        struct err *e)
 {
@@ -567,8 +583,7 @@ static int check_names(const struct item_record *r, int from, int to,
         char *path = path_of(r->manifest, r->layout, r->file_name, i);
         struct stat status;
 
-        if (beneath_stat(to, path, &status) == 0 &&
-            beneath_stat(from, path, &status) == 0) {
+        if (beneath_stat(from, path, &status) == 0 && is_taken(to, path)) {
             rv = err_set(e, P2P_EEXIST,
                          _("%s/%s is in the way; move it, and repeat 'undo'"),
                          r->directory, path);
@@ -582,14 +597,11 @@ static int bring_back_from(const struct item_record *r, const char *path,
                            int to, struct err *e)
 {
     int dir = open_place(path);
-    int rv = 0;
+    int rv = dir >= 0 ? check_names(r, dir, to, e) : 0;
 
-    if (dir >= 0 && move_all(r, r->chosen, dir, to) < 0) {
+    if (dir >= 0 && rv == 0 && move_all(r, r->chosen, dir, to) < 0) {
         rv = err_set_errno(e, errno, _("cannot put %s/%s back"), r->directory,
                            r->file_name);
-    }
-    if (rv == P2P_EEXIST) {
-        (void)check_names(r, dir, to, e);
     }
     if (dir >= 0) {
         close(dir);
