@@ -98,6 +98,27 @@ def gone_items(lab, anna, bob):
               'content that is here needs no holder: ' + name)
 
 
+def replaced_folder(lab, anna, bob):
+    """An old .torrent meets a folder of its name in the download directory."""
+    for name in 'whole', 'half':
+        top = lab.path(name)
+        os.mkdir(top)
+        for file in 'a', 'b':
+            make_file(os.path.join(top, file), 1000, name + file)
+        anna.do('upload_file %s club' % top)
+        anna.do('export club %s %s.torrent' % (name, top))
+        shutil.copytree(top, os.path.join(bob.home, name))
+        make_file(os.path.join(top, 'b'), 2000, name)
+        anna.do('upload_file %s club' % top)
+    os.remove(os.path.join(bob.home, 'half', 'b'))
+
+    bob.do('import %s.torrent' % lab.path('whole'))
+    why = bob.refused('import %s.torrent' % lab.path('half'), 'canceled')
+    check("'get' brings the newest" in why, 'missing data is not waited for: ' + why)
+    bob.do('get club half')
+    check(os.path.getsize(os.path.join(bob.home, 'half', 'b')) == 2000, 'the advice works')
+
+
 def main():
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -140,6 +161,7 @@ def main():
         under_standins(lab, anna, bob)
         foreign(lab, anna, bob)
         gone_items(lab, anna, bob)
+        replaced_folder(lab, anna, bob)
 
 
 run(main)
