@@ -248,6 +248,7 @@ static void send_download(const struct core *c, struct command command)
         command.options = COMMAND_OPTION_IN_ORDER;
     } else if (form == 4 || form == 5) {
         world->has_adopted = true;
+        world->has_adopted_orphan |= command.name != commands_item_name();
         command.options = COMMAND_OPTION_ADOPT;
     }
     send_plain(c, command);
@@ -283,6 +284,7 @@ static void send_follow(const struct core *c, struct command command)
         command.options = COMMAND_OPTION_CONTINUE;
     } else if (sim_chance(20)) {
         world->has_adopted = true;
+        world->has_adopted_orphan |= command.name != commands_item_name();
         command.options = COMMAND_OPTION_ADOPT;
     }
     command.options |= sim_chance(30) ? COMMAND_OPTION_ONCE : 0;

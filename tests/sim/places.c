@@ -394,6 +394,32 @@ bool place_is_obstructed(const char *top, unsigned version)
     return is;
 }
 
+/* --adopt may put the orphan's files into a secondary copy of its successor.
+ * To that copy they are edits, which an update keeps. */
+static bool is_adopted_from_orphan(unsigned path, int content)
+{
+    bool is = false;
+
+    for (unsigned v = 0; v < world->orphan_versions; v++) {
+        is |= world->versions[v].contents[path] == content;
+    }
+    return is && world->has_adopted_orphan;
+}
+
+bool place_has_adopted(const char *top)
+{
+    const struct sim_version *v = &world->versions[world->version_count - 1];
+    bool has = false;
+
+    for (unsigned i = 0; i < album_path_count(); i++) {
+        const int found = place_content(top, i);
+
+        has |= found != CONTENT_NONE && found != v->contents[i] &&
+               is_adopted_from_orphan(i, found);
+    }
+    return has;
+}
+
 bool place_has(const char *top, unsigned version, bool may_lack)
 {
     for (unsigned i = 0; i < album_path_count(); i++) {
@@ -402,8 +428,9 @@ bool place_has(const char *top, unsigned version, bool may_lack)
             wanted != CONTENT_NONE ? place_content(top, i) : wanted;
 
         if (found != wanted &&
-            (found == CONTENT_NONE ? !may_lack && !is_replaced(top, i)
-                                   : is_published(found))) {
+            (found == CONTENT_NONE
+                 ? !may_lack && !is_replaced(top, i)
+                 : is_published(found) && !is_adopted_from_orphan(i, found))) {
             return false;
         }
     }

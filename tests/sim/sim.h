@@ -89,7 +89,7 @@ struct world {
 
     /* The past, as far as the manual lets it change a result. */
     bool is_following, has_left_rule, has_edited, has_selected, has_adopted;
-    bool has_moved, has_copied, has_lost_profile;
+    bool has_moved, has_copied, has_lost_profile, has_adopted_orphan;
     unsigned open_removals; /* in the end: those that a kill has cut short */
     unsigned open_undos;    /* the same; half a folder is no version */
     unsigned disturbances;
@@ -340,6 +340,9 @@ bool place_is_obstructed(const char *top, unsigned version);
 
 /* Has `top` all files of a version, or the user's own in their places? */
 bool place_has(const char *top, unsigned version, bool may_lack);
+
+/* Whether an adopted file of the orphan differs from the newest version. */
+bool place_has_adopted(const char *top);
 void places_delete_all(void);
 
 #endif /* P2P_TESTS_SIM_H */

@@ -659,7 +659,8 @@ static bool has_unknown_file(const char *top)
 {
     return ((world->has_adopted && world->orphan_versions > 0) ||
             (world->has_lost_profile && world->has_selected)) &&
-           !place_has(top, world->version_count - 1, true);
+           (place_has_adopted(top) ||
+            !place_has(top, world->version_count - 1, true));
 }
 
 /* A changed file is named, and stays. A second download widens a selection. */
