@@ -31,7 +31,6 @@
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_receipt.h"
 #include "engine/sync/transfer/transfer_stage.h"
-#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "net/conn.h"
@@ -359,8 +358,6 @@ static void on_group_ready(void *arg, int code, const char *text,
         }
     } else if (t->record->complete) {
         serve(t);
-    } else if (transfer_is_outdated(t)) {
-        transfer_update_halt(t);
     } else {
         load(t);
     }

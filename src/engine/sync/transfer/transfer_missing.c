@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/core/state/core.h"
+#include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/additions_name.h"
@@ -14,7 +15,9 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/store/storage_sync.h"
+#include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_why.h"
 #include "msgq/event.h"
 #include "msgq/status.h"
@@ -347,6 +350,23 @@ static void place_complete(struct transfer *t)
                                                   .class = DISK_NORMAL});
 }
 
+/* Its version was replaced or withdrawn before the download began, as with an
+ * old .torrent. So no seeder will come, and no notice will end the wait. */
+static bool is_unshared(const struct transfer *t)
+{
+    const struct catalog *k = filelist_loaded(t->core->files, t->row->group);
+
+    return k != NULL && t->row->wish == INDEX_THIS_VERSION &&
+           !t->row->is_original && catalog_get(k, t->hex) == NULL &&
+           catalog_is_gone(k, &t->record->listing);
+}
+
+static bool may_place(const struct transfer *t)
+{
+    return t->record->manifest->is_directory &&
+           bitfield_count(content_verified(t->content)) > 0;
+}
+
 static void on_look(void *arg)
 {
     struct transfer *t = arg;
@@ -359,17 +379,23 @@ static void on_look(void *arg)
     swarm_get_stats(t->swarm, &stats);
     t->stall.looks = transfer_why_is_alone(&stats) ? t->stall.looks + 1 : 0;
     if (t->stall.looks < STALL_LOOKS || t->stall.is_placing ||
-        storage_has_unsynced(content_storage(t->content))) {
+        storage_has_unsynced(content_storage(t->content)) ||
+        (t->turn.is_queued && is_unshared(t))) { /* it may yet reuse data */
         timer_start(t->stall.timer, LOOK_MS);
-    } else {
+    } else if (is_unshared(t)) {
+        const struct catalog *k =
+            filelist_loaded(t->core->files, t->row->group);
+
+        transfer_update_retire(t->core, t->row,
+                               catalog_is_older(k, &t->record->listing));
+    } else if (may_place(t)) {
         place_complete(t);
     }
 }
 
 void transfer_missing_watch(struct transfer *t)
 {
-    if (!t->record->manifest->is_directory ||
-        bitfield_count(content_verified(t->content)) == 0) {
+    if (!may_place(t) && !is_unshared(t)) {
         return;
     }
     if (t->stall.timer == NULL) {

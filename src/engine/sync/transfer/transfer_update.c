@@ -8,14 +8,12 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
-#include "engine/group/catalog/catalog.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrow.h"
-#include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_unavailable.h"
 #include "engine/sync/transfer/transfer_choice.h"
@@ -64,16 +62,6 @@ void transfer_update_retire(struct core *c, struct index_row *row,
     }
     index_changed(c->index, row);
     core_stir(c);
-}
-
-bool transfer_is_outdated(const struct transfer *t)
-{
-    const struct catalog *k = filelist_loaded(t->core->files, t->row->group);
-
-    return k != NULL && t->row->wish == INDEX_THIS_VERSION &&
-           !t->row->is_original && catalog_get(k, t->hex) == NULL &&
-           catalog_is_older(k, &t->record->listing) &&
-           transfer_sum(t).bytes_here < transfer_sum(t).bytes;
 }
 
 void transfer_update_halt(struct transfer *t)
