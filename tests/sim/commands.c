@@ -586,6 +586,20 @@ static bool is_refusal(int code)
     return code == P2P_ENOENT || code == P2P_EINVAL || code == P2P_EBUSY;
 }
 
+/* A share from another place drops the earlier original, as `forget` does. */
+static void note_originals(const struct core *c)
+{
+    for (unsigned i = 0; i < SIM_PLACES; i++) {
+        const struct index_row *row = apart_row(c, i);
+
+        if (row != NULL && row->is_original) {
+            world->original_places |= 1U << i;
+        } else if (row == NULL && (world->original_places >> i & 1) != 0) {
+            world->has_dropped_original = true;
+        }
+    }
+}
+
 void commands_check_reply(const struct core *c, enum command_kind kind,
                           const struct event *e, bool is_alone)
 {
@@ -595,6 +609,9 @@ void commands_check_reply(const struct core *c, enum command_kind kind,
     char *top;
 
     (void)find_held(c); /* it notes the version */
+    if (kind == COMMAND_UPLOAD_FILE) {
+        note_originals(c);
+    }
     /* A refusal that comes before the files are moved says more. */
     if (kind == COMMAND_UNDO && strcmp(text, err_text(P2P_EEXIST)) == 0) {
         sim_fail("undo puts the files back, and says that they exist already");

@@ -463,6 +463,16 @@ bool places_know_past(void)
            !world->has_dropped_original;
 }
 
+static bool is_unpublished_addition(int content)
+{
+    bool is = false;
+
+    for (unsigned i = 0; i < SIM_ADDED_FILES; i++) {
+        is |= world->added[i] == content;
+    }
+    return is && world->has_unpublished_additions;
+}
+
 static char *older_file; /* the first by name, in any order of the walk */
 
 static int note_older_file(const char *path, const struct stat *status,
@@ -472,6 +482,7 @@ static int note_older_file(const char *path, const struct stat *status,
     if (kind == FTW_F && places_know_past() &&
         !is_of_newest(path, strchr(path + strlen(world->root) + 1, '/')) &&
         is_published(read_content(path)) &&
+        !is_unpublished_addition(read_content(path)) &&
         (older_file == NULL || strcmp(path, older_file) < 0)) {
         mem_set_string(&older_file, path);
     }

@@ -103,6 +103,8 @@ struct world {
     unsigned orphan_versions; /* so many were carl's, once he has left */
     bool takes_namesake;      /* the tracker lists one more item */
     int added[SIM_ADDED_FILES];
+    bool has_unpublished_additions; /* taken, and so the user's own files */
+    unsigned original_places;       /* a bit for each place that has had one */
     enum command_kind favourites[SIM_FAVOURITES];
     struct tally tally;
 

@@ -218,6 +218,8 @@ bool sim_run_step(int64_t until_ms)
             take_reply(e);
         } else if (e->text != NULL) {
             sim_trace("notice: %s", e->text);
+            world->has_unpublished_additions |=
+                strstr(e->text, "share it again to publish all") != NULL;
         }
         event_free(e);
     }
