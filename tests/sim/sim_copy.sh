@@ -31,5 +31,7 @@ done
 "$sim" --all 2 333209302 || exit
 # 62194584: an undo finds one of its files in the way.
 "$sim" --all 2 62194584 || exit
+# 710001356: a get of an orphan whose content is now its successor's main copy.
+"$sim" --all 2 710001356 || exit
 "$sim" --keep 24 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 110

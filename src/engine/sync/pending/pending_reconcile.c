@@ -248,24 +248,37 @@ static void take_version(struct pending_item *o, const struct index_row *row)
     }
 }
 
+/* The main copy is found by its content, so it may be another author's item. A
+ * copy of the requested item comes first. */
+static struct index_row *find_secondary(const struct pending_item *o,
+                                        const struct index_row *main_copy)
+{
+    struct index *x = o->all->core->index;
+    const char *directory = o->target->directory;
+    struct listing l = o->attempt->listing;
+    struct index_row *row = NULL;
+
+    if (o->attempt->is_listed) {
+        row = pending_location_secondary(x, &l, directory, o->file_name);
+    }
+    if (row == NULL && main_copy != NULL) {
+        indexrow_listing(main_copy, &l);
+        row = pending_location_secondary(x, &l, directory, o->file_name);
+    }
+    return row;
+}
+
 /* The row that decides: the one at its place, or else the main copy's. */
 static struct index_row *find_row(struct pending_item *o)
 {
-    struct index_row *row = find_main(o), *further;
-    struct listing l = o->attempt->listing;
+    struct index_row *row = find_main(o), *further = NULL;
 
     if (row != NULL && row == pending_older(o)) {
         return row;
     }
-    if (row != NULL) {
-        indexrow_listing(row, &l);
+    if (!o->is_usual && !o->is_followed) {
+        further = find_secondary(o, row);
     }
-    further =
-        (row != NULL || o->attempt->is_listed) && !o->is_usual &&
-                !o->is_followed
-            ? pending_location_secondary(o->all->core->index, &l,
-                                         o->target->directory, o->file_name)
-            : NULL;
     if (further == NULL) {
         return o->attempt->claim == ITEM_CLAIM_VACANT || o->is_usual ||
                        (row != NULL && pending_is_at_target(o, row))
