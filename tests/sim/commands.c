@@ -594,8 +594,8 @@ static void note_originals(const struct core *c)
 
         if (row != NULL && row->is_original) {
             world->original_places |= 1U << i;
-        } else if (row == NULL && (world->original_places >> i & 1) != 0) {
-            world->has_dropped_original = true;
+        } else if (row == NULL) {
+            world->dropped_places |= world->original_places & 1U << i;
         }
     }
 }

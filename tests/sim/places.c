@@ -532,7 +532,9 @@ void check_no_leftovers(unsigned place)
         }
         globfree(&found);
     }
-    (void)nftw(directory, note_older_file, WALK_FDS, FTW_PHYS);
+    if ((world->dropped_places & 1U << place) == 0) {
+        (void)nftw(directory, note_older_file, WALK_FDS, FTW_PHYS);
+    }
     if (older_file != NULL && !world->keeps) {
         sim_fail("a file of an older version is left: %s", older_file);
     }

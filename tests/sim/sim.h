@@ -104,7 +104,8 @@ struct world {
     bool takes_namesake;      /* the tracker lists one more item */
     int added[SIM_ADDED_FILES];
     bool has_unpublished_additions; /* taken, and so the user's own files */
-    unsigned original_places;       /* a bit for each place that has had one */
+    /* Bits of the places that have had an original, and have lost it. */
+    unsigned original_places, dropped_places;
     enum command_kind favourites[SIM_FAVOURITES];
     struct tally tally;
 
