@@ -33,5 +33,7 @@ done
 "$sim" --all 2 62194584 || exit
 # 710001356: a get of an orphan whose content is now its successor's main copy.
 "$sim" --all 2 710001356 || exit
+# 810003387: the stick is unplugged while a local revert waits for its lock.
+"$sim" --all 2 810003387 || exit
 "$sim" --keep 24 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 110

@@ -219,7 +219,10 @@ static void put_back(struct versionjob *j, const struct item_record *base)
                      : mem_strdup(r->directory);
     char *notice = NULL;
 
-    if (naming_choose_in(r->manifest, disk, r->file_name, &r->layout,
+    /* The disk may have gone while the command waited for its lock. */
+    if (place_look(j->db, r->directory, r->file_name, NULL, &j->err) ==
+            PLACE_HERE &&
+        naming_choose_in(r->manifest, disk, r->file_name, &r->layout,
                          &j->err) == 0 &&
         drop_journal(j) == 0) {
         j->err.code = revert_download(&k, j->copy, base, &notice, &j->err);
