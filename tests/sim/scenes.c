@@ -190,6 +190,25 @@ static void download_during_revert(void)
     free(top);
 }
 
+static void repair_during_publication(void)
+{
+    char *top = place_top(HOME);
+    unsigned revert;
+
+    download_two_versions(HOME);
+    revert = ask_revert(0);
+    run_revert_until(HOME, true);
+    run_revert_until(HOME, false);
+    sim_hang_jobs();
+    (void)ask((struct command){.kind = COMMAND_VERIFY,
+                               .options = COMMAND_OPTION_REPAIR});
+    sim_run_for(REST_MS);
+    expect(is_first_version(top), "no repair undoes a revert");
+    sim_resume_jobs();
+    expect(sim_await(revert) == 0, "the revert is published");
+    free(top);
+}
+
 /* The first has put the files back, and its share has not stored them yet. */
 static void revert_during_publication(void)
 {
@@ -371,7 +390,7 @@ static void (*const scenes[])(void) = {
     unplug_after_renames,       undo_after_slow_removal,
     expiry_during_removal,      download_during_revert,
     revert_during_publication,  new_download_during_publication,
-    undo_beside_paused_get,
+    undo_beside_paused_get,     repair_during_publication,
 };
 enum { SCENES = sizeof scenes / sizeof *scenes, MOMENTS = 24 };
 
