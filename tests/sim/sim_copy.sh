@@ -35,5 +35,7 @@ done
 "$sim" --all 2 710001356 || exit
 # 810003387: the stick is unplugged while a local revert waits for its lock.
 "$sim" --all 2 810003387 || exit
+# 720000174: get --adopt meets a follow rule that retries at the same place.
+"$sim" --all 2 720000174 || exit
 "$sim" --keep 24 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 110

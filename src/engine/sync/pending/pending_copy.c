@@ -56,6 +56,9 @@ void pending_copy_forget(struct pending_item *o, struct index_row *row)
         return;
     }
     if (index_key_equal(&a->forgotten, &row->key)) {
+        if (row->transfer != NULL && transfer_is_being_created(row->transfer)) {
+            return; /* a follow rule's new attempt, which may be refused */
+        }
         pending_attempt_fail(o, P2P_EBUSY,
                              _("its earlier copy could not be forgotten"));
         return;
