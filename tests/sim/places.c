@@ -532,7 +532,8 @@ void check_no_leftovers(unsigned place)
         }
         globfree(&found);
     }
-    if ((world->dropped_places & 1U << place) == 0) {
+    /* No record tells these files from edits, so an update keeps them. */
+    if ((world->dropped_places & 1U << place) == 0 && world->open_undos == 0) {
         (void)nftw(directory, note_older_file, WALK_FDS, FTW_PHYS);
     }
     if (older_file != NULL && !world->keeps) {
