@@ -63,7 +63,6 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
-#include "wire/manifest.h"
 
 static void on_session_state(void *arg)
 {

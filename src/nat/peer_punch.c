@@ -4,7 +4,6 @@
 #include "nat/peer_punch.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "nat/helper.h"
 #include "net/loop.h"

@@ -11,7 +11,6 @@
 #include <sys/param.h>
 #include <sys/socket.h>
 #include <netinet/ip_icmp.h>
-#include <time.h>
 
 #include <linux/errqueue.h>
 

@@ -3,8 +3,6 @@
 
 #include "tracker/rpc/rpc_recovery.h"
 
-#include <string.h>
-
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc_escrow.h"
 #include "trust/escrow.h"

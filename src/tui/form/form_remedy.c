@@ -3,7 +3,6 @@
 
 #include "tui/form/form_remedy.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 

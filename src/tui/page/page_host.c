@@ -4,7 +4,6 @@
 
 #include "tui/page/page.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "tui/ui/ui.h"

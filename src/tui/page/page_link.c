@@ -6,7 +6,6 @@
 #include "tui/page/page.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "tui/form/form.h"
 #include "tui/terminal/key.h"

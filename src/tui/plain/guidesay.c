@@ -4,7 +4,6 @@
 #include "tui/plain/guidesay.h"
 
 #include <stdlib.h>
-#include <string.h>
 #include <sys/param.h>
 
 #include "msgq/rows.h"

@@ -3,7 +3,6 @@
 
 #include "tui/widget/dropped.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "util/hex.h"

@@ -4,7 +4,6 @@
 #include "engine/front/changes/changes.h"
 
 #include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 
 #include "engine/core/state/task.h"

@@ -3,7 +3,6 @@
 
 #include "engine/front/command/unpublish.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/state/task.h"
@@ -22,7 +21,6 @@
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
-#include "util/mem.h"
 
 struct withdrawal {
     struct task task;

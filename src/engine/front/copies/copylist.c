@@ -3,7 +3,6 @@
 
 #include "engine/front/copies/copylist.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/state/task.h"

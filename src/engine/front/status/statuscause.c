@@ -4,7 +4,6 @@
 #include "engine/front/status/statuscause.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "engine/core/diary/updatenews.h"
 #include "engine/core/session/session.h"

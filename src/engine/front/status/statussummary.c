@@ -11,7 +11,6 @@
 #include "engine/front/status/statuscensus.h"
 #include "engine/group/history/route.h"
 #include "engine/sync/follow/follow_status.h"
-#include "trust/listing.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"

@@ -19,7 +19,6 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/provenance.h"
-#include "engine/local/store/item.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/oldversion/continuation.h"

@@ -3,8 +3,6 @@
 
 #include "engine/front/version/versionlost.h"
 
-#include <stdlib.h>
-
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
@@ -15,7 +13,6 @@
 #include "engine/sync/transfer/filelist.h"
 #include "msgq/command.h"
 #include "util/err.h"
-#include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
 

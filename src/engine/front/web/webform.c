@@ -4,7 +4,6 @@
 #include "engine/front/web/webform.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "engine/front/web/webhtml.h"

@@ -14,7 +14,6 @@
 #include "engine/core/state/core.h"
 #include "engine/front/web/webhome.h"
 #include "engine/front/web/webinbox.h"
-#include "engine/front/web/webserver.h"
 #include "engine/front/web/webthumb.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"

@@ -16,7 +16,6 @@
 #include "engine/local/store/place.h"
 #include "util/clock.h"
 #include "util/err.h"
-#include "util/mem.h"
 #include "wire/manifest.h"
 
 enum { KEY = 1 + ITEM_COPY_KEY };

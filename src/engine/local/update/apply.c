@@ -9,7 +9,6 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/guard.h"

@@ -7,7 +7,6 @@
 #include "engine/local/update/apply_internal.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/layout.h"

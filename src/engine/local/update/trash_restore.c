@@ -8,7 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "engine/local/disk/attributes.h"
 #include "engine/local/disk/beneath.h"

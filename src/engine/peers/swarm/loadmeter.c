@@ -11,7 +11,6 @@
 
 #include "engine/peers/peer/upload_control_conn.h"
 #include "engine/peers/swarm/swarm_parts.h"
-#include "net/conn.h"
 #include "net/loop.h"
 #include "util/map.h"
 #include "util/mem.h"

@@ -29,7 +29,6 @@
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_row.h"
-#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/hex.h"

@@ -14,7 +14,6 @@
 #include "engine/sync/lan/trackerless_dial.h"
 #include "net/loop.h"
 #include "trust/roster.h"
-#include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
 

@@ -24,7 +24,6 @@
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
-#include "msgq/rows.h"
 #include "net/loop.h"
 #include "util/clock.h"
 #include "util/err.h"

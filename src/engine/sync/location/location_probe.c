@@ -4,7 +4,6 @@
 #include "engine/sync/location/location_probe.h"
 
 #include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 
 #include "engine/core/state/core.h"

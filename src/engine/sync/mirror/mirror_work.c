@@ -19,7 +19,6 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
-#include "msgq/rows.h"
 #include "net/loop.h"
 #include "trust/listing.h"
 #include "util/hex.h"

@@ -4,7 +4,6 @@
 #include "engine/sync/mirror/share_resume.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"

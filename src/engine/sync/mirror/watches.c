@@ -3,14 +3,12 @@
 
 #include "engine/sync/mirror/watches.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/diary/updatenews.h"
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
-#include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/mounts.h"

@@ -19,7 +19,6 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/local/index/additions_name.h"
 #include "msgq/rows.h"
-#include "trust/roster.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"

@@ -23,7 +23,6 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/intl.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "wire/manifest.h"

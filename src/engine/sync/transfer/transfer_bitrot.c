@@ -13,7 +13,6 @@
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/index/bitrot.h"
 #include "engine/local/store/content.h"
-#include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "util/bitfield.h"

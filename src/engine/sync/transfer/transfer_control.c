@@ -31,7 +31,6 @@
 #include "engine/sync/transfer/transfer_wait.h"
 #include "net/conn.h"
 #include "net/loop.h"
-#include "util/bitfield.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"

@@ -7,9 +7,7 @@
 
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
-#include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
 #include "engine/sync/transfer/transfer_check.h"
 #include "engine/sync/transfer/transfer_bitrot.h"

@@ -12,7 +12,6 @@
 #include "engine/local/index/additions_name.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/content.h"
-#include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/store/storage_sync.h"
 #include "engine/sync/transfer/filelist.h"

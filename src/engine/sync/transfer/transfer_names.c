@@ -10,7 +10,6 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/content.h"
-#include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "msgq/rows.h"

@@ -8,7 +8,6 @@
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_check.h"
 #include "engine/sync/transfer/transfer_heal.h"
 #include "engine/sync/transfer/transfer_internal.h"

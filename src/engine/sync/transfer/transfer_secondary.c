@@ -19,7 +19,6 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/place.h"
-#include "engine/local/store/storage.h"
 #include "engine/local/store/storage_files.h"
 #include "engine/local/update/base.h"
 #include "engine/local/update/fill.h"

@@ -4,7 +4,6 @@
 #include "engine/sync/transfer/transfer_update.h"
 
 #include <assert.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/state/core.h"
@@ -14,10 +13,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrow.h"
-#include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_unavailable.h"
-#include "engine/sync/transfer/transfer_choice.h"
-#include "engine/sync/transfer/transfer_internal.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -25,7 +21,6 @@
 #include "util/bitfield.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/text.h"
 #include "wire/manifest.h"
 
 /* Nobody gives more files of it. */
