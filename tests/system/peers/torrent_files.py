@@ -100,7 +100,7 @@ def gone_items(lab, anna, bob):
 
 def replaced_folder(lab, anna, bob):
     """An old .torrent meets a part of its folder in the download directory."""
-    for name in 'zeros', 'half', 'ended':
+    for name in 'zeros', 'half':
         top = lab.path(name)
         os.mkdir(top)
         make_file(os.path.join(top, 'a'), 1000, name)
@@ -109,17 +109,13 @@ def replaced_folder(lab, anna, bob):
             file.write(bytes(1 << 20) if name == 'zeros' else name.encode())
         anna.do('upload_file %s club' % top)
         anna.do('export club %s %s.torrent' % (name, top))
-    bob.do('list_files club')
-    anna.do('unpublish club ended')
-    for name in 'zeros', 'half':
         make_file(lab.path(name, 'b'), 2000, name)
         anna.do('upload_file %s club' % lab.path(name))
 
     bob.do('import %s.torrent' % lab.path('zeros'))
     check(os.path.getsize(os.path.join(bob.home, 'zeros', 'b')) == 1 << 20, 'zeros need no seeder')
-    for name, cause in ('ended', 'withdrawn'), ('half', "'get' brings the newest"):
-        why = bob.refused('import %s.torrent' % lab.path(name), 'canceled')
-        check(cause in why, 'other missing data is not waited for: ' + why)
+    why = bob.refused('import %s.torrent' % lab.path('half'), 'canceled')
+    check("'get' brings the newest" in why, 'other missing data is not waited for: ' + why)
     bob.do('get club half')
     check(os.path.getsize(os.path.join(bob.home, 'half', 'b')) == 2000, 'the advice works')
 

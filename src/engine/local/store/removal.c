@@ -573,7 +573,7 @@ static bool is_taken(int dir, char *path)
     return true;
 }
 
-/* Runs before the first move, so that no file comes back without a record. */
+/* Runs before the first move, so that a clash does not stop undo halfway. */
 static int check_names(const struct item_record *r, int from, int to,
                        struct err *e)
 {

@@ -349,15 +349,15 @@ static void place_complete(struct transfer *t)
                                                   .class = DISK_NORMAL});
 }
 
-/* Its version was replaced or withdrawn before the download began, as with an
- * old .torrent. So no seeder will come, and no notice will end the wait. */
-static bool is_unshared(const struct transfer *t)
+/* Its version was replaced before the download began, as with an old .torrent.
+ * So no seeder will come. An item that is merely unlisted may yet return. */
+static bool is_replaced(const struct transfer *t)
 {
     const struct catalog *k = filelist_loaded(t->core->files, t->row->group);
 
     return k != NULL && t->row->wish == INDEX_THIS_VERSION &&
            !t->row->is_original && catalog_get(k, t->hex) == NULL &&
-           catalog_is_gone(k, &t->record->listing);
+           catalog_is_older(k, &t->record->listing);
 }
 
 static bool may_place(const struct transfer *t)
@@ -379,14 +379,10 @@ static void on_look(void *arg)
     t->stall.looks = transfer_why_is_alone(&stats) ? t->stall.looks + 1 : 0;
     if (t->stall.looks < STALL_LOOKS || t->stall.is_placing ||
         storage_has_unsynced(content_storage(t->content)) ||
-        (t->turn.is_queued && is_unshared(t))) { /* it may yet reuse data */
+        (t->turn.is_queued && is_replaced(t))) { /* it may yet reuse data */
         timer_start(t->stall.timer, LOOK_MS);
-    } else if (is_unshared(t)) {
-        const struct catalog *k =
-            filelist_loaded(t->core->files, t->row->group);
-
-        transfer_update_retire(t->core, t->row,
-                               catalog_is_older(k, &t->record->listing));
+    } else if (is_replaced(t)) {
+        transfer_update_halt(t);
     } else if (may_place(t)) {
         place_complete(t);
     }
@@ -394,7 +390,7 @@ static void on_look(void *arg)
 
 void transfer_missing_watch(struct transfer *t)
 {
-    if (!may_place(t) && !is_unshared(t)) {
+    if (!may_place(t) && !is_replaced(t)) {
         return;
     }
     if (t->stall.timer == NULL) {

@@ -26,7 +26,7 @@ bool transfer_update_prepare(struct transfer *older);
  * its lock (copylock.h) was granted. transfer_come_back() opens it again. */
 void transfer_update_suspend(struct transfer *t, const char *staging);
 
-/* A further copy needs other computers, but its version is no longer shared. */
+/* A copy needs other computers, but its version is no longer shared. */
 void transfer_update_halt(struct transfer *t);
 
 /* From now on the version that a removed update was to replace is listed again.
