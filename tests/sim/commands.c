@@ -229,6 +229,7 @@ static void send_removal(const struct core *c, struct command command)
 static void send_download(const struct core *c, struct command command)
 {
     const unsigned form = sim_below(10);
+    unsigned place = 0;
 
     if (form == 0) {
         command.version = world->versions[choose_version(c)].listing.hash;
@@ -239,7 +240,8 @@ static void send_download(const struct core *c, struct command command)
         command.names = command.name;
         command.name = NULL;
     } else {
-        command.path = place_directory(choose_place(c));
+        place = choose_place(c);
+        command.path = place_directory(place);
     }
     if (form == 2 && world->is_folder) {
         world->has_selected = true;
@@ -248,7 +250,8 @@ static void send_download(const struct core *c, struct command command)
         command.options = COMMAND_OPTION_IN_ORDER;
     } else if (form == 4 || form == 5) {
         world->has_adopted = true;
-        world->has_adopted_orphan |= command.name != commands_item_name();
+        world->has_adopted_orphan[place] |=
+            command.name != commands_item_name();
         command.options = COMMAND_OPTION_ADOPT;
     }
     send_plain(c, command);
@@ -284,7 +287,7 @@ static void send_follow(const struct core *c, struct command command)
         command.options = COMMAND_OPTION_CONTINUE;
     } else if (sim_chance(20)) {
         world->has_adopted = true;
-        world->has_adopted_orphan |= command.name != commands_item_name();
+        world->has_adopted_orphan[0] |= command.name != commands_item_name();
         command.options = COMMAND_OPTION_ADOPT;
     }
     command.options |= sim_chance(30) ? COMMAND_OPTION_ONCE : 0;
@@ -609,7 +612,7 @@ void commands_check_reply(const struct core *c, enum command_kind kind,
     char *top;
 
     (void)find_held(c); /* it notes the version */
-    if (kind == COMMAND_UPLOAD_FILE) {
+    if (kind == COMMAND_UPLOAD_FILE && e->code == 0) {
         note_originals(c);
     }
     /* A refusal that comes before the files are moved says more. */

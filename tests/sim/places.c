@@ -396,14 +396,20 @@ bool place_is_obstructed(const char *top, unsigned version)
 
 /* --adopt may put the orphan's files into a secondary copy of its successor.
  * To that copy they are edits, which an update keeps. */
-static bool is_adopted_from_orphan(unsigned path, int content)
+static bool is_adopted_from_orphan(const char *top, unsigned path, int content)
 {
-    bool is = false;
+    bool is = false, was_asked = false;
 
+    for (unsigned i = 0; i < SIM_PLACES; i++) {
+        char *place = place_top(i);
+
+        was_asked |= world->has_adopted_orphan[i] && strcmp(place, top) == 0;
+        free(place);
+    }
     for (unsigned v = 0; v < world->orphan_versions; v++) {
         is |= world->versions[v].contents[path] == content;
     }
-    return is && world->has_adopted_orphan;
+    return is && was_asked;
 }
 
 bool place_has_adopted(const char *top)
@@ -415,7 +421,7 @@ bool place_has_adopted(const char *top)
         const int found = place_content(top, i);
 
         has |= found != CONTENT_NONE && found != v->contents[i] &&
-               is_adopted_from_orphan(i, found);
+               is_adopted_from_orphan(top, i, found);
     }
     return has;
 }
@@ -430,7 +436,8 @@ bool place_has(const char *top, unsigned version, bool may_lack)
         if (found != wanted &&
             (found == CONTENT_NONE
                  ? !may_lack && !is_replaced(top, i)
-                 : is_published(found) && !is_adopted_from_orphan(i, found))) {
+                 : is_published(found) &&
+                       !is_adopted_from_orphan(top, i, found))) {
             return false;
         }
     }

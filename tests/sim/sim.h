@@ -89,7 +89,8 @@ struct world {
 
     /* The past, as far as the manual lets it change a result. */
     bool is_following, has_left_rule, has_edited, has_selected, has_adopted;
-    bool has_moved, has_copied, has_lost_profile, has_adopted_orphan;
+    bool has_moved, has_copied, has_lost_profile;
+    bool has_adopted_orphan[SIM_PLACES];
     unsigned open_removals; /* in the end: those that a kill has cut short */
     unsigned open_undos;    /* the same; half a folder is no version */
     unsigned disturbances;
