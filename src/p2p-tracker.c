@@ -292,12 +292,6 @@ static int use_arguments(struct tracker_options *o, int count, char **arguments)
     return EXIT_SUCCESS;
 }
 
-static void set_text(char **at, const char *text)
-{
-    free(*at);
-    *at = mem_strdup(text);
-}
-
 static void set_path(char **at, const char *text)
 {
     free(*at);
@@ -345,13 +339,13 @@ static int parse(struct tracker_options *o, int argc, char **argv)
             set_path(&o->command_dir, optarg);
             break;
         case OPTION_LISTEN:
-            set_text(&o->listen, optarg);
+            mem_set_string(&o->listen, optarg);
             break;
         case OPTION_HTTP:
-            set_text(&o->http, optarg);
+            mem_set_string(&o->http, optarg);
             break;
         case OPTION_RELAY:
-            set_text(&o->relay, optarg);
+            mem_set_string(&o->relay, optarg);
             break;
         case OPTION_CONFIG:
             set_path(&o->config, optarg);
@@ -461,7 +455,7 @@ static void keep_option(struct tracker_options *o, const char *new_config,
 {
     if (*given == NULL && last != NULL &&
         (new_config == NULL || !trackerconf_has_key(new_config, name + 2))) {
-        set_text(given, last);
+        mem_set_string(given, last);
         say_kept(o, name, last);
     }
 }
@@ -498,7 +492,7 @@ static void keep_options(struct tracker_options *o)
     keep_option(o, new_config, "--http", &o->http, values[OPTION_HTTP]);
     keep_option(o, new_config, "--relay", &o->relay, values[OPTION_RELAY]);
     if (!o->config_is_given && last_config != NULL) {
-        set_text(&o->config, last_config);
+        mem_set_string(&o->config, last_config);
         o->config_is_given = true;
         say_kept(o, "--config", o->config);
     }
@@ -728,7 +722,8 @@ static int restart_service(struct tracker_options *o, struct err *e)
     int rv;
 
     make_real(&o->data_dir);
-    set_text(&o->command_dir, o->data_dir); /* whatever a kept --config says */
+    /* whatever a kept --config says */
+    mem_set_string(&o->command_dir, o->data_dir);
     if (!o->is_confined) { /* a confined tracker must not choose its options */
         keep_options(o);
     }
@@ -918,7 +913,7 @@ static bool turn_to_local_cluster(struct tracker_options *o)
     } else if (member != NULL &&
                (o->wants_fingerprint || operate_knows(name) ||
                 strcmp(name, "line") == 0 || strcmp(name, "backup") == 0)) {
-        set_text(&o->data_dir, member);
+        mem_set_string(&o->data_dir, member);
     }
     free(member);
     return !is_ambiguous;

@@ -150,8 +150,7 @@ static void defer(struct conn *c)
 static void set_reason(struct conn *c, int code, const char *why)
 {
     c->code = code;
-    free(c->why);
-    c->why = mem_strdup(why);
+    mem_set_string(&c->why, why);
 }
 
 /* End the conn; on_close follows from the task of this turn. */

@@ -269,8 +269,7 @@ void record_digest(enum record_kind kind, const void *record, uint8_t out[32])
 
 void record_set_text(char **at, const char *text)
 {
-    free(*at);
-    *at = mem_strdup(text == NULL ? "" : text);
+    mem_set_string(at, text == NULL ? "" : text);
 }
 
 void record_lend_blob(struct record_blob *at, const struct record_blob *from)

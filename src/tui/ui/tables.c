@@ -645,8 +645,7 @@ void tables_filter(struct ui *ui, const char *text)
     struct tables *v = tables_of(ui);
     int pane;
 
-    free(v->filter);
-    v->filter = mem_strdup(text);
+    mem_set_string(&v->filter, text);
     for (pane = 0; pane < v->view->pane_count; pane++) {
         if (v->view->panes[pane].filtered && v->view->panes[pane].placed) {
             tables_forget(v, pane); /* other rows have its place */
