@@ -31,12 +31,6 @@ static void put_bytes(struct buf *out, const char *key, const void *bytes,
     bencode_put_string(out, bytes, size);
 }
 
-static void put_number(struct buf *out, const char *key, int64_t number)
-{
-    bencode_put_text(out, key);
-    bencode_put_integer(out, number);
-}
-
 /* BEP 44 has no target in a put, but some nodes demand one. */
 static void put_record(struct buf *out, const struct krpc_query *query,
                        const struct nodeid *own)
@@ -44,11 +38,11 @@ static void put_record(struct buf *out, const struct krpc_query *query,
     const struct krpc_signed *record = query->record;
 
     if (query->seq != DHT_NO_SEQ) {
-        put_number(out, "cas", query->seq);
+        bencode_put_number(out, "cas", query->seq);
     }
     put_bytes(out, "id", own->bytes, NODEID_SIZE);
     put_bytes(out, "k", record->key, sizeof record->key);
-    put_number(out, "seq", record->item.seq);
+    bencode_put_number(out, "seq", record->item.seq);
     put_bytes(out, "sig", record->signature, sizeof record->signature);
     put_bytes(out, "target", query->target.bytes, NODEID_SIZE);
     put_bytes(out, "token", query->token->bytes, query->token->size);
@@ -71,13 +65,13 @@ void krpc_write(struct buf *out, const struct krpc_query *query,
     } else {
         put_bytes(out, "id", own->bytes, NODEID_SIZE);
         if (query->seq != DHT_NO_SEQ) {
-            put_number(out, "seq", query->seq);
+            bencode_put_number(out, "seq", query->seq);
         }
         put_bytes(out, "target", query->target.bytes, NODEID_SIZE);
     }
     bencode_put_end(out);
     put_bytes(out, "q", name, strlen(name));
-    put_number(out, "ro", 1);
+    bencode_put_number(out, "ro", 1);
     put_bytes(out, "t", transaction, KRPC_TRANSACTION_SIZE);
     put_bytes(out, "y", "q", 1);
     bencode_put_end(out);
@@ -271,7 +265,7 @@ struct nodeid krpc_target(const uint8_t key[ED25519_PUBLIC_SIZE])
 static void open_message(struct buf *out, const struct dht_item *item)
 {
     buf_init(out, DHT_PACKET_MAX);
-    put_number(out, "seq", item->seq);
+    bencode_put_number(out, "seq", item->seq);
     put_bytes(out, "v", item->value, item->size);
 }
 

@@ -433,6 +433,12 @@ void bencode_put_text(struct buf *b, const char *text)
     bencode_put_string(b, text, strlen(text));
 }
 
+void bencode_put_number(struct buf *b, const char *key, int64_t value)
+{
+    bencode_put_text(b, key);
+    bencode_put_integer(b, value);
+}
+
 void bencode_put_begin_dict(struct buf *b)
 {
     (void)buf_append(b, "d", 1);

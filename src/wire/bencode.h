@@ -74,6 +74,7 @@ bool bencode_ascend(const struct bencode *top, struct bencode_cursor *at);
 void bencode_put_integer(struct buf *b, int64_t value);
 void bencode_put_string(struct buf *b, const void *text, size_t length);
 void bencode_put_text(struct buf *b, const char *text);
+void bencode_put_number(struct buf *b, const char *key, int64_t value);
 void bencode_put_begin_dict(struct buf *b);
 void bencode_put_begin_list(struct buf *b);
 void bencode_put_end(struct buf *b);

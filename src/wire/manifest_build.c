@@ -246,15 +246,12 @@ static void put_info(struct buf *b, const struct manifest_source *s,
     bencode_put_begin_dict(b);
     bencode_put_text(b, "file tree");
     put_tree(b, s, files, is_dated);
-    bencode_put_text(b, "meta version");
-    bencode_put_integer(b, 2);
+    bencode_put_number(b, "meta version", 2);
     bencode_put_text(b, "name");
     bencode_put_text(b, s->name);
     manifest_names_write(b, s);
-    bencode_put_text(b, "piece length");
-    bencode_put_integer(b, s->piece_length);
-    bencode_put_text(b, "private");
-    bencode_put_integer(b, 1);
+    bencode_put_number(b, "piece length", s->piece_length);
+    bencode_put_number(b, "private", 1);
     if (s->root_pem != NULL) {
         bencode_put_text(b, "ssl-cert");
         bencode_put_text(b, s->root_pem);

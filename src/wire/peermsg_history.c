@@ -50,13 +50,11 @@ int peermsg_put_history(struct buf *b, uint8_t id,
     buf_init(&text, PEERMSG_EXTENDED_MAX);
     bencode_put_begin_dict(&text);
     if (h->kind != PEERMSG_HEAD) {
-        bencode_put_text(&text, "from");
-        bencode_put_integer(&text, h->from);
+        bencode_put_number(&text, "from", h->from);
     }
     bencode_put_text(&text, "head");
     bencode_put_string(&text, head, sizeof head);
-    bencode_put_text(&text, "length");
-    bencode_put_integer(&text, h->length);
+    bencode_put_number(&text, "length", h->length);
     if (h->kind == PEERMSG_PAGE) {
         bencode_put_text(&text, "page");
         bencode_put_begin_list(&text);

@@ -208,12 +208,6 @@ static const struct {
 };
 enum { EXTENSIONS = sizeof extensions / sizeof extensions[0] };
 
-static void put_number(struct buf *b, const char *name, int64_t value)
-{
-    bencode_put_text(b, name);
-    bencode_put_integer(b, value);
-}
-
 int peermsg_put_extension_handshake(struct buf *b,
                                     const struct peermsg_extensions *ours)
 {
@@ -226,19 +220,19 @@ int peermsg_put_extension_handshake(struct buf *b,
     bencode_put_begin_dict(&text);
     for (size_t i = 0; i < EXTENSIONS; i++) {
         if (ours->ids[extensions[i].extension] != 0) {
-            put_number(&text, extensions[i].name,
-                       ours->ids[extensions[i].extension]);
+            bencode_put_number(&text, extensions[i].name,
+                               ours->ids[extensions[i].extension]);
         }
     }
     bencode_put_end(&text);
     if (ours->port != 0) {
-        put_number(&text, "p", ours->port);
+        bencode_put_number(&text, "p", ours->port);
     }
     if (ours->p2p_origin) {
-        put_number(&text, "p2p_origin", 1);
+        bencode_put_number(&text, "p2p_origin", 1);
     }
-    put_number(&text, "reqq", ours->reqq);
-    put_number(&text, "upload_only", ours->upload_only);
+    bencode_put_number(&text, "reqq", ours->reqq);
+    bencode_put_number(&text, "upload_only", ours->upload_only);
     bencode_put_text(&text, "v");
     bencode_put_string(&text, ours->client,
                        strnlen(ours->client, sizeof(ours->client)));
