@@ -199,26 +199,20 @@ static void put_words(struct jsonout *j, const char *line)
     free(word);
 }
 
-static void put_text(struct jsonout *j, const char *key, const char *text)
-{
-    jsonout_key(j, key);
-    jsonout_string(j, text);
-}
-
 void status_json(struct jsonout *j, const struct row_status *entry)
 {
     jsonout_begin_object(j);
-    put_text(j, "id", entry->id);
-    put_text(j, "kind", status_kind_word(entry->kind));
+    jsonout_member(j, "id", entry->id);
+    jsonout_member(j, "kind", status_kind_word(entry->kind));
     jsonout_key(j, "problem");
     jsonout_bool(j, entry->is_problem);
-    put_text(j, "group", entry->group);
-    put_text(j, "name", entry->name);
+    jsonout_member(j, "group", entry->group);
+    jsonout_member(j, "name", entry->name);
     jsonout_key(j, "since");
     jsonout_int(j, entry->since);
-    put_text(j, "message", entry->message);
-    put_text(j, "cause", entry->cause);
-    put_text(j, "command", entry->command);
+    jsonout_member(j, "message", entry->message);
+    jsonout_member(j, "cause", entry->cause);
+    jsonout_member(j, "command", entry->command);
     jsonout_key(j, "argv");
     if (entry->command != NULL) {
         put_words(j, entry->command);

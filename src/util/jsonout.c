@@ -161,6 +161,12 @@ void jsonout_string(struct jsonout *j, const char *text)
     }
 }
 
+void jsonout_member(struct jsonout *j, const char *key, const char *text)
+{
+    jsonout_key(j, key);
+    jsonout_string(j, text);
+}
+
 void jsonout_int(struct jsonout *j, int64_t value)
 {
     separate(j);

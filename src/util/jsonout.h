@@ -29,6 +29,7 @@ void jsonout_end_array(struct jsonout *j);
 void jsonout_key(struct jsonout *j, const char *key);
 void jsonout_string(struct jsonout *j, const char *text); /* NULL: null.
     Bytes that are not UTF-8 are written as U+FFFD. */
+void jsonout_member(struct jsonout *j, const char *key, const char *text);
 void jsonout_int(struct jsonout *j, int64_t value);
 void jsonout_bool(struct jsonout *j, bool value);
 void jsonout_null(struct jsonout *j);

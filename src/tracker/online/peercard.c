@@ -35,15 +35,11 @@ static char *make_text(const struct peercard *c, const char *user,
     jsonout_init(&j, &b);
     snprintf(id, sizeof(id), "%016" PRIx64, c->id);
     jsonout_begin_object(&j);
-    jsonout_key(&j, "user");
-    jsonout_string(&j, user);
-    jsonout_key(&j, "user_id");
-    jsonout_string(&j, c->user_id);
-    jsonout_key(&j, "id");
-    jsonout_string(&j, id);
+    jsonout_member(&j, "user", user);
+    jsonout_member(&j, "user_id", c->user_id);
+    jsonout_member(&j, "id", id);
     if (c->place.callable != CALLABLE_UNKNOWN && view == PLACE_FAR) {
-        jsonout_key(&j, "reach");
-        jsonout_string(&j, callable_word(c->place.callable));
+        jsonout_member(&j, "reach", callable_word(c->place.callable));
     }
     jsonout_key(&j, "addresses");
     jsonout_begin_array(&j);

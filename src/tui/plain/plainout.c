@@ -409,12 +409,6 @@ void plainout_notes(struct buf *out, const struct rows *rows)
 
 /* ---- JSON -------------------------------------------------------------- */
 
-static void member_text(struct jsonout *j, const char *key, const char *text)
-{
-    jsonout_key(j, key);
-    jsonout_string(j, text);
-}
-
 static void member_bool(struct jsonout *j, const char *key, bool value)
 {
     jsonout_key(j, key);
@@ -426,7 +420,7 @@ static void columns_json(struct jsonout *j, char *line, const char *const *keys)
 {
     jsonout_begin_object(j);
     for (; *keys != NULL; keys++) {
-        member_text(j, *keys, strsep(&line, "\t"));
+        jsonout_member(j, *keys, strsep(&line, "\t"));
     }
     jsonout_end_object(j);
 }
@@ -458,9 +452,9 @@ static void left_out_json(struct jsonout *j, const char *list)
     jsonout_begin_array(j);
     for (; leftout_next(&list, &entry); free(entry.path)) {
         jsonout_begin_object(j);
-        member_text(j, "path", entry.path);
-        member_text(j, "cause", leftout_word(entry.cause));
-        member_text(j, "reason", leftout_reason(entry.cause));
+        jsonout_member(j, "path", entry.path);
+        jsonout_member(j, "cause", leftout_word(entry.cause));
+        jsonout_member(j, "reason", leftout_reason(entry.cause));
         jsonout_end_object(j);
     }
     jsonout_end_array(j);
@@ -599,7 +593,7 @@ void plainout_json(struct buf *out, const char *command,
 
     jsonout_init(&j, out);
     jsonout_begin_object(&j);
-    member_text(&j, "command", command);
+    jsonout_member(&j, "command", command);
     member_bool(&j, "ok", reply->code == 0);
     if (reply->code == 0 || reply->rows.kind == ROWS_COPIES) {
         jsonout_key(&j, "result");
@@ -608,9 +602,10 @@ void plainout_json(struct buf *out, const char *command,
     if (reply->code != 0) {
         jsonout_key(&j, "error");
         jsonout_begin_object(&j);
-        member_text(&j, "code", err_word(reply->code));
-        member_text(&j, "message",
-                    reply->text != NULL ? reply->text : err_text(reply->code));
+        jsonout_member(&j, "code", err_word(reply->code));
+        jsonout_member(&j, "message",
+                       reply->text != NULL ? reply->text
+                                           : err_text(reply->code));
         if (rows_value(&reply->rows, "missing") != NULL) {
             jsonout_key(&j, "missing");
             lines_json(&j, rows_value(&reply->rows, "missing"), NULL);
