@@ -18,19 +18,6 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 
-static void shorten(char *common, const char *word)
-{
-    size_t i = 0;
-
-    while (common[i] != '\0' && common[i] == word[i]) {
-        i++;
-    }
-    while (i > 0 && ((unsigned char)common[i] & 0xc0) == 0x80) {
-        i--;
-    }
-    common[i] = '\0';
-}
-
 static void add(struct complete *k, const char *word, const char *prefix)
 {
     size_t i;
@@ -49,7 +36,7 @@ static void add(struct complete *k, const char *word, const char *prefix)
     if (k->common == NULL) {
         k->common = mem_strdup(word);
     } else {
-        shorten(k->common, word);
+        pathname_keep_common(k->common, word);
     }
 }
 
@@ -130,7 +117,7 @@ static void add_path(struct complete *k, const char *prefix)
     if (k->common == NULL) {
         k->common = mem_strdup(l.common);
     } else if (l.common != NULL) {
-        shorten(k->common, l.common);
+        pathname_keep_common(k->common, l.common);
     }
     pathname_list_close(&l);
 }
@@ -304,7 +291,7 @@ static void add_command_names(struct complete *k, const char *typed)
         if (k->common == NULL) {
             k->common = mem_strdup(a->command);
         } else {
-            shorten(k->common, a->command);
+            pathname_keep_common(k->common, a->command);
         }
     }
     /* What is the only one is meant, wherever the letters are in it. */

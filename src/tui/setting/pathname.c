@@ -54,8 +54,7 @@ static bool is_directory(const char *parent, const char *name)
     return yes;
 }
 
-/* Keep what `common` and `name` begin with alike. */
-static void shorten(char *common, const char *name)
+void pathname_keep_common(char *common, const char *name)
 {
     size_t i = 0;
 
@@ -119,7 +118,7 @@ static void read_entries(const char *parent, const char *start, bool is_loose,
         if (l->common == NULL) {
             l->common = mem_strdup(entry->d_name);
         } else {
-            shorten(l->common, entry->d_name);
+            pathname_keep_common(l->common, entry->d_name);
         }
     }
     closedir(dir);

@@ -29,6 +29,9 @@ struct pathname_list {
 void pathname_complete(const char *text, struct pathname_list *out);
 void pathname_list_close(struct pathname_list *l);
 
+/* Keep what `common` and `name` begin with alike. */
+void pathname_keep_common(char *common, const char *name);
+
 /* `word` as it is typed on the command line: in quotes when it needs them;
  * free(). */
 char *pathname_quote(const char *word);
