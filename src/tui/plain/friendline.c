@@ -12,8 +12,8 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-static struct event *ask(const struct friendline *f, enum command_kind kind,
-                         const char *group)
+struct event *friendline_ask(const struct friendline *f, enum command_kind kind,
+                             const char *group)
 {
     struct command *c = command_new(kind, 0);
 
@@ -23,7 +23,7 @@ static struct event *ask(const struct friendline *f, enum command_kind kind,
 
 static char *full_group_name(const struct friendline *f, const char *label)
 {
-    struct event *e = ask(f, COMMAND_LIST_MY_GROUPS, NULL);
+    struct event *e = friendline_ask(f, COMMAND_LIST_MY_GROUPS, NULL);
     char *name = mem_strdup(label);
 
     for (size_t i = 0; e->rows.kind == ROWS_GROUPS && i < e->rows.count; i++) {
@@ -41,7 +41,7 @@ static char *full_group_name(const struct friendline *f, const char *label)
 static char *full_item_name(const struct friendline *f, const char *group,
                             const char *name, const char *hash)
 {
-    struct event *e = ask(f, COMMAND_LIST_FILES, group);
+    struct event *e = friendline_ask(f, COMMAND_LIST_FILES, group);
     char *full = mem_strdup(name);
 
     for (size_t i = 0; e->rows.kind == ROWS_FILES && i < e->rows.count; i++) {
@@ -62,7 +62,7 @@ static bool is_in_other_group(const struct friendline *f, const char *group,
                               const char *item)
 {
     const char *slash = strrchr(item, '/');
-    struct event *e = ask(f, COMMAND_LIST, NULL);
+    struct event *e = friendline_ask(f, COMMAND_LIST, NULL);
     bool is_there = false;
 
     for (size_t i = 0; e->rows.kind == ROWS_TRANSFERS && i < e->rows.count;

@@ -9,7 +9,8 @@
 #ifndef P2P_TUI_FRIENDLINE_H
 #define P2P_TUI_FRIENDLINE_H
 
-struct command;
+#include "msgq/command.h"
+
 struct event;
 
 struct friendline {
@@ -17,6 +18,9 @@ struct friendline {
     struct event *(*call)(void *arg, struct command *c);
     void *arg;
 };
+
+struct event *friendline_ask(const struct friendline *f, enum command_kind kind,
+                             const char *group);
 
 /* Download the item that the user has just shared. */
 char *friendline_get(const struct friendline *f, const char *group,

@@ -14,20 +14,11 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-static struct event *ask(const struct friendline *engine,
-                         enum command_kind kind, const char *group)
-{
-    struct command *c = command_new(kind, 0);
-
-    c->group = mem_strdup(group);
-    return engine->call(engine->arg, c);
-}
-
 /* "bob/NAME" if the group has a namesake. free() */
 static char *listed_name(const struct friendline *engine,
                          const struct row_transfer *t)
 {
-    struct event *e = ask(engine, COMMAND_LIST_FILES, t->group);
+    struct event *e = friendline_ask(engine, COMMAND_LIST_FILES, t->group);
     const char *name = t->name;
     char *operand;
 
@@ -55,7 +46,7 @@ static const char *title_of(const struct rows *groups, const char *label)
 char *namesakes_follow(const struct friendline *engine,
                        const struct row_transfer *t)
 {
-    struct event *groups = ask(engine, COMMAND_LIST_MY_GROUPS, NULL);
+    struct event *groups = friendline_ask(engine, COMMAND_LIST_MY_GROUPS, NULL);
     char *item = listed_name(engine, t);
     char *command =
         status_command("follow", title_of(&groups->rows, t->group), item, NULL);
@@ -90,7 +81,7 @@ void namesakes_show_titles(const struct friendline *engine, struct rows *table)
         const char *label = *text_cell(table, i, f);
 
         if (label != NULL && strchr(label, '@') != NULL) {
-            groups = ask(engine, COMMAND_LIST_MY_GROUPS, NULL);
+            groups = friendline_ask(engine, COMMAND_LIST_MY_GROUPS, NULL);
         }
     }
     if (groups == NULL) {
@@ -136,7 +127,7 @@ void namesakes_show_titles_in(const struct friendline *engine, char **text)
     if (*text == NULL || strchr(*text, '@') == NULL) {
         return;
     }
-    e = ask(engine, COMMAND_LIST_MY_GROUPS, NULL);
+    e = friendline_ask(engine, COMMAND_LIST_MY_GROUPS, NULL);
     for (size_t i = 0; e->rows.kind == ROWS_GROUPS && i < e->rows.count; i++) {
         const struct row_group *g = &e->rows.groups[i];
 
