@@ -23,11 +23,6 @@ enum {
 
 /* ---- Header ------------------------------------------------------------- */
 
-static const char *reason_of(const struct main_item *item)
-{
-    return version_reason(item);
-}
-
 static const char *left_out_of(const struct main_item *item)
 {
     return item->transfer != NULL ? item->transfer->left_out_summary : NULL;
@@ -35,7 +30,7 @@ static const char *left_out_of(const struct main_item *item)
 
 int detail_header_rows(const struct main_item *item, bool wide)
 {
-    return (wide ? 3 : 2) + (reason_of(item) != NULL ? 1 : 0) +
+    return (wide ? 3 : 2) + (version_reason(item) != NULL ? 1 : 0) +
            (left_out_of(item) != NULL ? 1 : 0);
 }
 
@@ -194,7 +189,7 @@ void detail_header(const struct ui *ui, const struct main_item *item,
     const struct event_pieces *p = main_state_pieces(ui);
     char text[WORDING_SENTENCE];
 
-    if (main_item_is_complete(item) && reason_of(item) == NULL) {
+    if (main_item_is_complete(item) && version_reason(item) == NULL) {
         draw_complete(ui, item, c);
         p = NULL; /* nothing arrives, and copies are not counted any more */
     } else {
@@ -206,8 +201,8 @@ void detail_header(const struct ui *ui, const struct main_item *item,
     } else {
         draw_counts(item, p, c);
     }
-    if (reason_of(item) != NULL) {
-        wording_sentence(reason_of(item), text, sizeof(text));
+    if (version_reason(item) != NULL) {
+        wording_sentence(version_reason(item), text, sizeof(text));
         draw_cut(c, 1, wide ? 3 : 2, c->width - 2, ROLE_WARNING, text);
     }
     if (left_out_of(item) != NULL) {
