@@ -3,6 +3,7 @@
 
 #include "engine/local/index/pack.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "util/bitfield.h"
@@ -96,6 +97,13 @@ const char *unpack_text(struct unpack *u)
         fail(u);
     }
     return size > 0 && !u->has_failed ? (const char *)bytes : NULL;
+}
+
+void unpack_into(struct unpack *u, char *out, size_t size)
+{
+    const char *text = unpack_text(u);
+
+    (void)snprintf(out, size, "%s", text != NULL ? text : "");
 }
 
 void pack_bits(struct buf *out, const struct bitfield *bits)

@@ -32,6 +32,9 @@ uint64_t unpack_number(struct unpack *u);
 const uint8_t *unpack_bytes(struct unpack *u, size_t *size); /* borrowed */
 const char *unpack_text(struct unpack *u);                   /* borrowed */
 
+/* A text, cut to fit `size`; NULL gives "". */
+void unpack_into(struct unpack *u, char *out, size_t size);
+
 /* NULL for none, and after a failure; bitfield_free(). */
 struct bitfield *unpack_bits(struct unpack *u, size_t count);
 

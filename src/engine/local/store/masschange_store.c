@@ -4,7 +4,6 @@
 #include "engine/local/store/masschange_store.h"
 
 #include <pthread.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -59,20 +58,13 @@ static void unpack_loss(struct unpack *u, struct mass_loss *l)
     l->all = (uint32_t)unpack_number(u);
 }
 
-static void unpack_name(struct unpack *u, char *out, size_t size)
-{
-    const char *text = unpack_text(u);
-
-    (void)snprintf(out, size, "%s", text != NULL ? text : "");
-}
-
 static struct masschange_row parse(struct unpack u)
 {
     struct masschange_row row = {0};
 
-    unpack_name(&u, row.item.group, sizeof row.item.group);
-    unpack_name(&u, row.item.by, sizeof row.item.by);
-    unpack_name(&u, row.item.name, sizeof row.item.name);
+    unpack_into(&u, row.item.group, sizeof row.item.group);
+    unpack_into(&u, row.item.by, sizeof row.item.by);
+    unpack_into(&u, row.item.name, sizeof row.item.name);
     row.item.serial = unpack_number(&u);
     row.verdict.is_mass = unpack_number(&u) != 0;
     row.verdict.is_repair = unpack_number(&u) != 0;

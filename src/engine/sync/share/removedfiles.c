@@ -37,13 +37,6 @@ static char *key_of(const char *prefix, const struct listing *item)
     return mem_printf("%s%s/%s/%s", prefix, item->group, item->by, item->name);
 }
 
-static void unpack_into(struct unpack *u, char *out, size_t size)
-{
-    const char *text = unpack_text(u);
-
-    (void)snprintf(out, size, "%s", text != NULL ? text : "");
-}
-
 static void unpack_note(struct unpack u, struct removal_note *n)
 {
     unpack_into(&u, n->item.group, sizeof n->item.group);
