@@ -87,8 +87,7 @@ static void on_session_state(void *arg)
         core_notice(c, NOTICE_INFO, NULL, session_tracker(c->session),
                     _("Tracker %s is used now"), session_tracker(c->session));
     }
-    free(e->served_by);
-    e->served_by = mem_strdup(session_tracker(c->session));
+    mem_set_string(&e->served_by, session_tracker(c->session));
 }
 
 static void on_login(void *arg, size_t n, bool serves)

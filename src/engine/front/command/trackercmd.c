@@ -9,6 +9,7 @@
 
 #include "engine/core/session/session.h"
 #include "engine/core/session/session_dht.h"
+#include "engine/core/session/uplinks.h"
 #include "engine/core/state/task.h"
 #include "engine/group/history/formertracker.h"
 #include "engine/local/profile/profile.h"
@@ -253,11 +254,6 @@ static void on_figures(void *arg, int code, const char *text, json_t *result)
     free(a);
 }
 
-static bool is_clear(const struct uplink *u)
-{
-    return uplink_is_ready(u) || uplink_problem(u) != NULL;
-}
-
 static bool is_settled(const struct question *q)
 {
     const struct session *s = q->task.core->session;
@@ -265,7 +261,7 @@ static bool is_settled(const struct question *q)
 
     for (i = 0; s != NULL && i < session_count(s); i++) {
         if ((!q->has_contact || session_find(s, &q->contact) == i) &&
-            !is_clear(session_uplink(s, i))) {
+            !uplinks_is_clear(session_uplink(s, i))) {
             return false;
         }
     }
@@ -643,7 +639,7 @@ static int approach_outcome(const struct approach *r)
         const struct uplink *u =
             n < session_count(s) ? session_uplink(s, n) : NULL;
 
-        if (u != NULL && !is_clear(u)) {
+        if (u != NULL && !uplinks_is_clear(u)) {
             return P2P_EAGAIN;
         }
         /* Another tracker of ours may have the same address in its home. */

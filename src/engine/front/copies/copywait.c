@@ -16,6 +16,7 @@
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
 #include "engine/peers/server/server.h"
+#include "engine/sync/lan/lanmsg.h"
 #include "engine/sync/lan/trackerless_copy.h"
 #include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/filelist.h"
@@ -50,13 +51,6 @@ struct copy_look {
     json_t *question; /* as in copy.asked, or trackerless_copy.h; ours names no
                          asker */
 };
-
-static const char *text_of(json_t *object, const char *key)
-{
-    const char *text = json_string_value(json_object_get(object, key));
-
-    return text != NULL ? text : "";
-}
 
 static size_t goal_of(const struct copywait *w)
 {
@@ -95,11 +89,11 @@ static const struct task_type wait_task = {
 /* The wait that this answer is meant for, or NULL. */
 static struct copywait *wait_of(const struct core *c, json_t *answer)
 {
-    const char *ticket = text_of(answer, "ticket");
+    const char *ticket = lanmsg_text(answer, "ticket");
     struct copywait *w = tasks_next(c, &wait_task, NULL);
 
     while (w != NULL && (ticket[0] == '\0' || strcmp(w->ticket, ticket) != 0 ||
-                         strcmp(w->hash, text_of(answer, "hash")) != 0)) {
+                         strcmp(w->hash, lanmsg_text(answer, "hash")) != 0)) {
         w = tasks_next(c, &wait_task, &w->task);
     }
     return w;
@@ -120,8 +114,8 @@ static size_t count_of_user(const struct copywait *w, const char *user_id)
 
 static char *key_of(json_t *copy)
 {
-    return mem_printf("%s%s", text_of(copy, "user_id"),
-                      text_of(copy, "computer"));
+    return mem_printf("%s%s", lanmsg_text(copy, "user_id"),
+                      lanmsg_text(copy, "computer"));
 }
 
 /* `copy` is NULL for this computer. */
@@ -130,7 +124,7 @@ static void add_copy(struct copywait *w, json_t *copy)
     char *key = key_of(copy);
 
     if (json_object_get(w->known, key) == NULL &&
-        count_of_user(w, text_of(copy, "user_id")) < COPYWAIT_OF_USER &&
+        count_of_user(w, lanmsg_text(copy, "user_id")) < COPYWAIT_OF_USER &&
         copylist_add(w->task.core, &w->rows, w->task.command->group,
                      w->task.command->name, copy)) {
         json_object_set_new(w->known, key, json_true());
@@ -175,7 +169,8 @@ static void on_look(void *arg, enum place_state state, const char *why)
     struct copy_look *l = arg;
     struct core *c = l->core;
     const struct index_row *row =
-        c->is_stopping ? NULL : copylist_own(c, text_of(l->question, "hash"));
+        c->is_stopping ? NULL
+                       : copylist_own(c, lanmsg_text(l->question, "hash"));
     const struct group *g = row != NULL ? group_find(c, row->group) : NULL;
     const bool is_whole = g != NULL && state == PLACE_HERE &&
                           transfer_row_state(c, row) == TRANSFER_SHARING;
@@ -204,7 +199,7 @@ static void on_look(void *arg, enum place_state state, const char *why)
 static bool look(struct core *c, json_t *question)
 {
     struct index_row *row =
-        c->is_stopping ? NULL : copylist_own(c, text_of(question, "hash"));
+        c->is_stopping ? NULL : copylist_own(c, lanmsg_text(question, "hash"));
     struct copy_look l = {.core = c, .question = question};
 
     if (row != NULL) {
@@ -217,8 +212,8 @@ static bool look(struct core *c, json_t *question)
 
 static void on_question(struct core *c, json_t *question)
 {
-    if (strlen(text_of(question, "ticket")) < TICKET_SIZE &&
-        strlen(text_of(question, "user_id")) < CARD_ID_SIZE &&
+    if (strlen(lanmsg_text(question, "ticket")) < TICKET_SIZE &&
+        strlen(lanmsg_text(question, "user_id")) < CARD_ID_SIZE &&
         location_count_looks(c, on_look) < COPYWAIT_LOOKS) {
         (void)look(c, json_incref(question));
     }
@@ -226,9 +221,10 @@ static void on_question(struct core *c, json_t *question)
 
 void copywait_asked(struct core *c, json_t *params)
 {
-    json_t *question = json_pack(
-        "{s:s,s:s,s:s}", "hash", text_of(params, "hash"), "ticket",
-        text_of(params, "ticket"), "user_id", text_of(params, "user_id"));
+    json_t *question =
+        json_pack("{s:s,s:s,s:s}", "hash", lanmsg_text(params, "hash"),
+                  "ticket", lanmsg_text(params, "ticket"), "user_id",
+                  lanmsg_text(params, "user_id"));
 
     on_question(c, question);
     json_decref(question);

@@ -391,9 +391,7 @@ void profile_close(struct profile *p)
         return;
     }
     profiledb_close(p->db);
-    if (p->lock >= 0) {
-        close(p->lock);
-    }
+    fd_close(p->lock);
     identity_free(p->identity);
     free(p->pins);
     free(p->dir);

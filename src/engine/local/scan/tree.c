@@ -674,9 +674,7 @@ static int open_top(struct tree_scan *s, const char *path, const char *beneath,
                          : _("%s is neither a file nor a directory"),
                      path);
     }
-    if (fd >= 0) {
-        close(fd);
-    }
+    fd_close(fd);
     return rv;
 }
 
@@ -828,9 +826,7 @@ void tree_close(struct tree *t)
     map_free(t->temporary, NULL);
     leftout_close(&t->left_out);
     free(t->path);
-    if (t->dir >= 0) {
-        close(t->dir);
-    }
+    fd_close(t->dir);
     memset(t, 0, sizeof *t);
     t->dir = -1;
 }

@@ -437,9 +437,7 @@ void journal_close(struct journal *j)
     if (j == NULL) {
         return;
     }
-    if (j->fd >= 0) {
-        close(j->fd);
-    }
+    fd_close(j->fd);
     buf_close(&j->unsynced);
     free(j->path);
     free(j);

@@ -107,9 +107,7 @@ static bool name_is_same(struct storage *s, size_t file,
     is_same = dir >= 0 && beneath_stat(dir, path, &status) == 0 &&
               status.st_ino == opened->st_ino &&
               status.st_dev == opened->st_dev;
-    if (dir >= 0) {
-        close(dir);
-    }
+    fd_close(dir);
     free(path);
     return is_same;
 }

@@ -179,9 +179,7 @@ void storage_trust(struct storage *s)
         }
         free(path);
     }
-    if (dir >= 0) {
-        close(dir);
-    }
+    fd_close(dir);
 }
 
 int storage_rescue_all(struct storage *s, struct err *e)
@@ -393,9 +391,7 @@ static int complete_files(struct storage *s, struct err *e)
     if (rv == 0) {
         storage_expect(s, stamps);
     }
-    if (dir >= 0) {
-        close(dir);
-    }
+    fd_close(dir);
     free(stamps);
     return rv;
 }
