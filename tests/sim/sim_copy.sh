@@ -37,5 +37,7 @@ done
 "$sim" --all 2 810003387 || exit
 # 720000174: get --adopt meets a follow rule that retries at the same place.
 "$sim" --all 2 720000174 || exit
+# 820001735: undo restores an update whose place follow --continue has taken.
+"$sim" --all 2 820001735 || exit
 "$sim" --keep 24 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 110

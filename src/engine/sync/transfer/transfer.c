@@ -501,6 +501,7 @@ static void fail(struct transfer *t, const struct filejob_opened *result)
         return;
     }
     transfer_unavailable_mark(t, result->place, code, why);
+    transfer_secondary_yield(t);
     store_changes(t);
     transfer_touch(t);
 }

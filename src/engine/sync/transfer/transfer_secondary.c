@@ -172,6 +172,14 @@ static bool has_twin(const struct transfer *t, enum index_role lowest)
     return row != NULL;
 }
 
+void transfer_secondary_yield(struct transfer *t)
+{
+    if (t->row->role == INDEX_MAIN && !t->record->is_original &&
+        has_twin(t, INDEX_MAIN)) {
+        transfer_secondary_set_role(t->core, t->row, INDEX_FURTHER);
+    }
+}
+
 void transfer_secondary_opened(struct transfer *t)
 {
     struct item_record *r = t->record;
@@ -188,9 +196,8 @@ void transfer_secondary_opened(struct transfer *t)
                     (claim == ITEM_CLAIM_ALWAYS || r->role == INDEX_MAIN)
                 ? INDEX_MAIN
                 : INDEX_FURTHER);
-    } else if (t->row->role == INDEX_MAIN && !r->is_original &&
-               has_twin(t, INDEX_MAIN)) { /* two commands at once */
-        transfer_secondary_set_role(t->core, t->row, INDEX_FURTHER);
+    } else { /* two commands at once */
+        transfer_secondary_yield(t);
     }
     if (claim != ITEM_CLAIM_NONE && t->row->role == INDEX_MAIN) {
         transfer_secondary_promote(t);

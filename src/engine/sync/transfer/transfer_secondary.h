@@ -31,6 +31,9 @@ void transfer_secondary_promote(struct transfer *t);
 void transfer_secondary_identify(struct transfer *t,
                                  void (*then)(struct transfer *t));
 
+/* Give up the main role if another copy of this version has it too. */
+void transfer_secondary_yield(struct transfer *t);
+
 /* A download of any role is open, or has just become complete. */
 void transfer_secondary_opened(struct transfer *t);
 void transfer_secondary_completed(struct transfer *t);
