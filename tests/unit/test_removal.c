@@ -165,7 +165,7 @@ static void removal_undo_never_overwrites(void **state)
     assert_int_equal(undo_last(f, &back), P2P_EEXIST);
     assert_int_equal(stat(path, &status), 0);
     assert_int_equal(status.st_size, 3);
-    assert_true(exists(f, "mine/a")); /* it comes before that one */
+    assert_false(exists(f, "mine/a")); /* no earlier file comes back alone */
     assert_false(is_known(f));
     assert_int_equal(unlink(path), 0);
     assert_int_equal(undo_last(f, &back), 0);
