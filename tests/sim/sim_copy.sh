@@ -39,5 +39,7 @@ done
 "$sim" --all 2 720000174 || exit
 # 820001735: undo restores an update whose place follow --continue has taken.
 "$sim" --all 2 820001735 || exit
+# 830000438: follow --continue finds a secondary copy at the orphan's place.
+"$sim" --all 2 830000438 || exit
 "$sim" --keep 24 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 110

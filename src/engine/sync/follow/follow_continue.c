@@ -140,6 +140,23 @@ static bool forget_download(struct handover *h, const struct listing *l)
     return row != NULL;
 }
 
+/* The successor may have a secondary copy at the orphan's place. A place has
+ * one record for each item, and convert() is about to write it. */
+static bool forget_secondary(struct handover *h)
+{
+    struct index_row *row = NULL;
+
+    do {
+        row = index_named_copy(h->core->index, h->successor.name, row);
+    } while (row != NULL &&
+             (row->order != NULL || row->role != INDEX_FURTHER ||
+              memcmp(row->copy, h->new_lock.copy, INDEX_HASH) != 0));
+    if (row != NULL && !transfer_is_going(row->transfer)) {
+        transfer_pool_forget(h->core, row, 0);
+    }
+    return row != NULL;
+}
+
 static void lock_orphan(struct pending_follow *p);
 
 /* Forgetting an unfinished update gives its base a row, which goes next. */
@@ -147,7 +164,8 @@ static void forget_downloads(void *task)
 {
     struct handover *h = ((struct pending_follow *)task)->handover;
 
-    if (forget_download(h, &h->successor) || forget_download(h, &h->orphan)) {
+    if (forget_download(h, &h->successor) || forget_download(h, &h->orphan) ||
+        forget_secondary(h)) {
         unlock(h);
         lock_orphan(task);
     } else {
