@@ -17,6 +17,7 @@
 #include <uv.h>
 
 #include "util/contact.h"
+#include "util/fd.h"
 
 /* What is gathered. */
 struct interfaces_list {
@@ -277,9 +278,7 @@ bool interfaces_have(int fd)
     probe = socket(own.ss_family, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     is_lost = probe >= 0 && bind(probe, (struct sockaddr *)&own, size) != 0 &&
               errno == EADDRNOTAVAIL;
-    if (probe >= 0) {
-        close(probe);
-    }
+    fd_close(probe);
     return !is_lost;
 }
 

@@ -76,9 +76,7 @@ static void rest(struct listener *s, int number)
     if (s->spare >= 0) {
         close(s->spare);
         fd = accept4(s->fd, NULL, NULL, SOCK_CLOEXEC);
-        if (fd >= 0) {
-            close(fd);
-        }
+        fd_close(fd);
         s->spare = open_spare();
     }
     watch_set(s->watch, 0);
@@ -378,9 +376,7 @@ void listener_free(struct listener *s)
     watch_free(s->watch);
     timer_free(s->pause);
     close(s->fd);
-    if (s->spare >= 0) {
-        close(s->spare);
-    }
+    fd_close(s->spare);
     if (s->in_callback) {
         s->is_doomed = true;
         return;

@@ -15,6 +15,7 @@
 #include "net/interfaces.h"
 #include "net/loop.h"
 #include "net/readable.h"
+#include "util/fd.h"
 #include "util/mem.h"
 
 enum { NETWATCH_ADDRESSES = 32 };
@@ -162,11 +163,7 @@ void netwatch_free(struct netwatch *w)
     readable_free(w->readable);
     readable_free(w->resumed);
     timer_free(w->calm);
-    if (w->resume_fd >= 0) {
-        close(w->resume_fd);
-    }
-    if (w->fd >= 0) {
-        close(w->fd);
-    }
+    fd_close(w->resume_fd);
+    fd_close(w->fd);
     uv_close((uv_handle_t *)&w->turn, on_closed);
 }

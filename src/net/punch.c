@@ -11,7 +11,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <unistd.h>
 #include <uv.h>
 
 #include "net/address.h"
@@ -65,9 +64,7 @@ static const struct sockaddr *plain(const struct sockaddr_storage *a)
 static void close_socket(struct punch_socket *s)
 {
     watch_free(s->watch);
-    if (s->fd >= 0) {
-        close(s->fd);
-    }
+    fd_close(s->fd);
     *s = (struct punch_socket){-1, NULL};
 }
 

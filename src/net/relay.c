@@ -17,6 +17,7 @@
 #include "net/loop.h"
 #include "net/timeout.h"
 #include "net/watch.h"
+#include "util/fd.h"
 #include "util/log.h"
 #include "util/mem.h"
 #include "util/ratelimit.h"
@@ -109,9 +110,7 @@ static void link_free(struct relay_link *k)
             k->relay->gate->close(e->pacing);
         }
         watch_free(e->watch);
-        if (e->fd >= 0) {
-            close(e->fd);
-        }
+        fd_close(e->fd);
     }
     move_to(k, NULL);
     timer_free(k->timer);

@@ -14,6 +14,7 @@
 #include "net/loop.h"
 #include "net/opening.h"
 #include "net/relay.h"
+#include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -49,9 +50,7 @@ static void end_ticket(void *arg)
 
     (void)map_remove_text(t->owner->tickets, t->first.ticket);
     TAILQ_REMOVE(&t->owner->by_age, t, next);
-    if (t->fd >= 0) {
-        close(t->fd);
-    }
+    fd_close(t->fd);
     timer_free(t->limit);
     free(t);
 }

@@ -147,9 +147,7 @@ static int dial(const char *data_dir, struct err *e)
         err_set(e, P2P_ECONNECT,
                 "no tracker runs on %s; start it, then try again", data_dir);
     }
-    if (fd >= 0) {
-        close(fd);
-    }
+    fd_close(fd);
     free(path);
     return P2P_ECONNECT;
 }
@@ -374,8 +372,6 @@ int operate(const char *data_dir, char *const *words, int count, FILE *out,
     }
     json_decref(answer);
     json_decref(params);
-    if (fd >= 0) {
-        close(fd);
-    }
+    fd_close(fd);
     return rv;
 }

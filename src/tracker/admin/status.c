@@ -71,9 +71,7 @@ static int dial(const struct contact *c, struct err *e)
     if (fd < 0 || connect(fd, list->ai_addr, list->ai_addrlen) != 0) {
         err_set(e, P2P_ECONNECT, "no tracker answers on %s: %s", address,
                 strerror(errno));
-        if (fd >= 0) {
-            close(fd);
-        }
+        fd_close(fd);
         fd = P2P_ECONNECT;
     }
     freeaddrinfo(list);

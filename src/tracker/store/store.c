@@ -440,9 +440,7 @@ void store_close(struct store *s)
     }
     map_free(s->kept, free_statement);
     sqlite3_close(s->db);
-    if (s->lock >= 0) {
-        close(s->lock);
-    }
+    fd_close(s->lock);
     free(s->dir);
     free(s->path);
     free(s);

@@ -216,9 +216,7 @@ int demo_start(const char *path, struct link *link, struct demo **out,
     if (rv < 0) {
         rows_close(&d->trackers);
         tape_close(&d->tape);
-        if (d->wake >= 0) {
-            close(d->wake);
-        }
+        fd_close(d->wake);
         free(d);
         return rv;
     }

@@ -178,9 +178,7 @@ static int ask(const char *prompt, bool echoes, char **out, struct err *e)
     int signals, rv = 0;
 
     if (fd < 0 || tcgetattr(fd, &before) != 0) {
-        if (fd >= 0) {
-            close(fd);
-        }
+        fd_close(fd);
         return err_set(e, P2P_EUSAGE,
                        _("a password is needed and there is no terminal to "
                          "ask on; use --password-file FILE or the "

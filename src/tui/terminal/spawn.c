@@ -89,12 +89,8 @@ bool spawn_detached(char *const arguments[], const char *input)
         }
         _exit(grandchild < 0 ? 1 : 0);
     }
-    if (in >= 0) {
-        close(in);
-    }
-    if (nowhere >= 0) {
-        close(nowhere);
-    }
+    fd_close(in);
+    fd_close(nowhere);
     if (child < 0) {
         return false;
     }

@@ -59,9 +59,7 @@ void recorder_free(struct recorder *r)
     if (r == NULL) {
         return;
     }
-    if (r->fd >= 0) {
-        close(r->fd);
-    }
+    fd_close(r->fd);
     buf_close(&r->line);
     free(r);
 }
