@@ -453,11 +453,7 @@ static void parts_close(struct parts *p)
  * card of it. */
 static bool has_had_account(const struct options *o)
 {
-    char *path = mem_printf("%s/account", o->state_dir);
-    bool has = access(path, F_OK) == 0;
-
-    free(path);
-    return has;
+    return fd_exists_in(o->state_dir, "account");
 }
 
 static bool is_first_run(const struct options *o)

@@ -7,7 +7,6 @@
 #include <pthread.h>
 #include <stdlib.h>
 #include <sys/prctl.h>
-#include <unistd.h>
 
 #include "attach/background.h"
 #include "attach/front.h"
@@ -16,6 +15,7 @@
 #include "msgq/event.h"
 #include "util/clock.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
@@ -71,11 +71,7 @@ static int find_engine(struct attach *a, struct err *e)
 /* A profile that was deleted is not made again. */
 static bool has_profile(const struct attach *a)
 {
-    char *lock = mem_printf("%s/lock", a->setup->state_dir);
-    bool is_there = access(lock, F_OK) == 0;
-
-    free(lock);
-    return is_there;
+    return fd_exists_in(a->setup->state_dir, "lock");
 }
 
 static int replace_dead(struct attach *a, struct err *e)

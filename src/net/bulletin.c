@@ -154,11 +154,7 @@ int bulletin_open(const char *dir)
 
 bool bulletin_exists(const char *dir)
 {
-    char *path = mem_join(dir, BULLETIN_NAME);
-    const bool exists = access(path, F_OK) == 0;
-
-    free(path);
-    return exists;
+    return fd_exists_in(dir, BULLETIN_NAME);
 }
 
 int bulletin_read(int fd, int ms, char out[BULLETIN_MAX])

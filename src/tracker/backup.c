@@ -238,23 +238,14 @@ static int move_in(const char *part, const char *data_dir, struct err *e)
     return rv;
 }
 
-static bool has_file(const char *dir, const char *name)
-{
-    char *path = mem_printf("%s/%s", dir, name);
-    bool is_there = access(path, F_OK) == 0;
-
-    free(path);
-    return is_there;
-}
-
 int backup_restore(const char *from, const char *data_dir, struct err *e)
 {
     char *part;
     int rv;
 
-    if (has_file(data_dir, "tracker.db") ||
-        has_file(data_dir, "tracker.db-wal") ||
-        has_file(data_dir, "tracker.key")) {
+    if (fd_exists_in(data_dir, "tracker.db") ||
+        fd_exists_in(data_dir, "tracker.db-wal") ||
+        fd_exists_in(data_dir, "tracker.key")) {
         return err_set(e, P2P_EEXIST,
                        _("%s has a tracker's data; stop that tracker and move "
                          "the directory away first"),

@@ -6,20 +6,16 @@
 #include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "tracker/admin/status.h"
 #include "tracker/localcluster.h"
 #include "tracker/trackerconf.h"
+#include "util/fd.h"
 #include "util/mem.h"
 
 bool statussearch_has_database(const char *dir)
 {
-    char *path = mem_join(dir, "tracker.db");
-    const bool has = access(path, F_OK) == 0;
-
-    free(path);
-    return has;
+    return fd_exists_in(dir, "tracker.db");
 }
 
 /* Frees `dir`, which may be NULL. */

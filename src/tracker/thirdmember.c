@@ -102,11 +102,7 @@ int thirdmember_create(const char *cluster_dir, const struct charter *c,
 
 bool thirdmember_exists(const char *cluster_dir)
 {
-    char *path = mem_join(cluster_dir, THIRD_FILE);
-    const bool exists = access(path, F_OK) == 0;
-
-    free(path);
-    return exists;
+    return fd_exists_in(cluster_dir, THIRD_FILE);
 }
 
 static bool set_lock(const struct thirdmember *t, enum third_lock byte,

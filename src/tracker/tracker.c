@@ -50,6 +50,7 @@
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
@@ -548,15 +549,6 @@ static int open_cluster(struct tracker *t, struct err *e)
     return listen_as_member(status.address, &t->setup.listen, e);
 }
 
-static bool has_mark(const char *dir)
-{
-    char *mark = mem_printf("%s/" CLUSTER_MARK, dir);
-    bool is_there = access(mark, F_OK) == 0;
-
-    free(mark);
-    return is_there;
-}
-
 static int load_state(struct rpc *r, struct err *e)
 {
     int rv = store_open(r->data_dir, &r->store, e);
@@ -576,7 +568,7 @@ static bool has_other_copies(const struct tracker *t)
 {
     struct store *s = t->rpc.store;
 
-    return has_mark(t->rpc.data_dir) ||
+    return fd_exists_in(t->rpc.data_dir, CLUSTER_MARK) ||
            (t->setup.charter.count > 1 && (s == NULL || store_has_log(s)));
 }
 
@@ -601,7 +593,8 @@ static int load_or_replace(struct tracker *t, struct err *e)
 
     if (rv == 0 && store_is_new(r->store) && !t->keys.is_new &&
         !olddb_is_new(r->old) &&
-        (t->setup.charter.count <= 1 || has_mark(r->data_dir))) {
+        (t->setup.charter.count <= 1 ||
+         fd_exists_in(r->data_dir, CLUSTER_MARK))) {
         log_warn("tracker",
                  "%s was missing or empty beside an existing key: starting "
                  "with an empty database. "

@@ -379,6 +379,15 @@ int fd_create_file(const char *path, const void *data, size_t size, mode_t mode)
     return rv;
 }
 
+bool fd_exists_in(const char *dir, const char *name)
+{
+    char *path = mem_join(dir, name);
+    const bool exists = access(path, F_OK) == 0;
+
+    free(path);
+    return exists;
+}
+
 int fd_make_dirs(const char *path)
 {
     char *copy;

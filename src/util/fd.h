@@ -42,6 +42,9 @@ int fd_replace_file(const char *path, const void *data, size_t size,
 int fd_create_file(const char *path, const void *data, size_t size,
                    mode_t mode);
 
+/* Is there something called `name` in `dir`? False when in doubt. */
+bool fd_exists_in(const char *dir, const char *name);
+
 /* Make directory `path` and its missing parents with mode 0700. */
 int fd_make_dirs(const char *path);
 

@@ -4,11 +4,10 @@
 #include "tracker/cluster/cluster.h"
 
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "tracker/cluster/charter.h"
 #include "util/err.h"
-#include "util/mem.h"
+#include "util/fd.h"
 
 /* In place of cluster.c where there is no libraft. No cluster is ever made, so
  * nothing that needs one is called. */
@@ -24,10 +23,8 @@ const char *cluster_why_unsupported(void)
 int cluster_open(const struct cluster_setup *setup, struct cluster **out,
                  struct err *e)
 {
-    char *mark = mem_printf("%s/" CLUSTER_MARK, setup->dir);
-    bool is_member = access(mark, F_OK) == 0;
+    bool is_member = fd_exists_in(setup->dir, CLUSTER_MARK);
 
-    free(mark);
     if (!is_member && setup->charter->count <= 1) {
         return 0;
     }

@@ -4,7 +4,6 @@
 #include "tui/setting/profile_defaults.h"
 
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "tui/setting/setting.h"
 #include "util/err.h"
@@ -15,14 +14,11 @@ static const char marker[] = "nested-ignore-default";
 
 void profile_defaults_load(struct settings *s, const char *state_dir)
 {
-    char *path = mem_join(state_dir, marker);
-
     settings_unset(s, SETTING_NESTED_IGNORE, ORIGIN_PROFILE);
-    if (access(path, F_OK) == 0) {
+    if (fd_exists_in(state_dir, marker)) {
         (void)settings_put(s, SETTING_NESTED_IGNORE, ORIGIN_PROFILE, "on",
                            &(struct err){0});
     }
-    free(path);
 }
 
 /* If the file cannot be written, the setting stays off and shares warn. */
