@@ -121,9 +121,8 @@ static const char *user_name(const struct notify *n, const char *user_id)
     return u == NULL ? "" : u->name;
 }
 
-/* `params` is taken. */
-static void tell_user(struct notify *n, const char *user_id, const char *method,
-                      json_t *params)
+void notify_user(struct notify *n, const char *user_id, const char *method,
+                 json_t *params)
 {
     size_t length;
     char *line = jsonrpc_write_notification(method, params, &length);
@@ -218,8 +217,8 @@ static void tell_deleted(struct notify *n, const struct record_group *g,
 
         if ((f->kind == RECORD_MEMBER || f->kind == RECORD_REQUEST) &&
             m != NULL && strcmp(m->group_id, g->id) == 0) {
-            tell_user(n, m->user_id, "group.deleted",
-                      json_pack("{s:s}", "group", g->name));
+            notify_user(n, m->user_id, "group.deleted",
+                        json_pack("{s:s}", "group", g->name));
         }
     }
 }
@@ -253,7 +252,7 @@ static void tell_decided(struct notify *n, const struct record_group *g,
 {
     json_t *notice = json_pack("{s:s}", "group", g->roster->name);
 
-    tell_user(n, user_id, "group.changed", json_incref(notice));
+    notify_user(n, user_id, "group.changed", json_incref(notice));
     tell_group(n, g->id, ROLE_ADMIN, "group.changed", notice);
 }
 
@@ -269,9 +268,9 @@ static void on_request(struct notify *n, const struct mutation *c,
                              (json_int_t)c->time));
         break;
     case MUTATION_REJECT:
-        tell_user(n, c->user_id, "group.rejected",
-                  json_pack("{s:s, s:s}", "group", g->name, "reason",
-                            c->text == NULL ? "" : c->text));
+        notify_user(n, c->user_id, "group.rejected",
+                    json_pack("{s:s, s:s}", "group", g->name, "reason",
+                              c->text == NULL ? "" : c->text));
         tell_group(n, g->id, ROLE_ADMIN, "group.changed",
                    json_pack("{s:s}", "group", g->name));
         break;
@@ -322,7 +321,7 @@ static void on_member(struct notify *n, const struct mutation *c,
 
     if (f->next == NULL) {
         leave_swarms(n, g->id, m->user_id);
-        tell_user(
+        notify_user(
             n, m->user_id, "group.entry",
             entry_json(c, (int64_t)roster_left(g->roster, m->user_id) - 1));
     } else if (f->previous == NULL &&
@@ -505,8 +504,8 @@ static void on_certify(struct notify *n, const struct record_group *g,
         const struct record_member *m = effects->list[i].previous;
 
         if (effects->list[i].kind == RECORD_MEMBER) {
-            tell_user(n, m->user_id, "group.certified",
-                      json_pack("{s:s}", "group", g->name));
+            notify_user(n, m->user_id, "group.certified",
+                        json_pack("{s:s}", "group", g->name));
         }
     }
 }

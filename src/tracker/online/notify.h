@@ -38,6 +38,10 @@ void notify_applied(struct notify *n, const struct mutation *c,
 void notify_presence(struct notify *n, const char *user_id);
 void notify_flush(struct notify *n);
 
+/* Send a notice to each session of a user. `params` is taken. */
+void notify_user(struct notify *n, const char *user_id, const char *method,
+                 json_t *params);
+
 /* A member as group.members and notices show him. */
 json_t *notify_member(const struct notify *n, const struct record_member *m);
 

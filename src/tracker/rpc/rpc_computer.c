@@ -4,9 +4,9 @@
 #include "tracker/rpc/rpc_computer.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
+#include "tracker/online/notify.h"
 #include "tracker/rpc/call.h"
 #include "tracker/store/computers.h"
 #include "util/clock.h"
@@ -49,17 +49,6 @@ static bool is_online(const struct call *c, const struct computer *k)
         s = sessions_next_of_user(s);
     }
     return s != NULL;
-}
-
-/* Takes `params`. */
-static void tell_account(struct rpc *r, const char *user_id, const char *method,
-                         json_t *params)
-{
-    size_t length;
-    char *line = jsonrpc_write_notification(method, params, &length);
-
-    sessions_send_user(r->sessions, user_id, line, length);
-    free(line);
 }
 
 static void hear(struct rpc *r, const char *user_id, struct computer *k)
@@ -207,8 +196,8 @@ int rpc_computer_revoke(struct call *c, json_t **result)
         return call_refuse_for_now(c, 60 * REVOKE_COST / SESSIONS_MEETS);
     }
     (void)snprintf(k->order, sizeof k->order, "%s", order);
-    tell_account(c->rpc, user_id, "account.revoked",
-                 json_pack("{s:s,s:s}", "login", login, "order", order));
+    notify_user(c->rpc->notify, user_id, "account.revoked",
+                json_pack("{s:s,s:s}", "login", login, "order", order));
     computers_save(c->rpc->computers, user_id, on_saved, call_defer(c));
     return CALL_LATER;
 }
@@ -236,7 +225,7 @@ int rpc_computer_receipt(struct call *c, json_t **result)
         k->key[0] = '\0';
         computers_touch(c->rpc->computers, user_id);
     }
-    tell_account(c->rpc, user_id, "account.receipt",
-                 json_pack("{s:s,s:b}", "login", login, "refused", is_refused));
+    notify_user(c->rpc->notify, user_id, "account.receipt",
+                json_pack("{s:s,s:b}", "login", login, "refused", is_refused));
     return 0;
 }
