@@ -112,6 +112,10 @@ extern const struct action_rows action_account, action_group, action_file,
     action_version, action_link, action_news, action_speed, action_view,
     action_cluster, action_help;
 
+/* The why_not of actions that need the right to read the chosen group. */
+const char *action_why_not_read(const struct ui *ui,
+                                const struct selection *at);
+
 size_t action_count(void);
 const struct action *action_at(size_t n); /* n < action_count() */
 

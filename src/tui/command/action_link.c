@@ -13,7 +13,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 
-static const char *why_not_link(const struct ui *ui, const struct selection *at)
+const char *action_why_not_read(const struct ui *ui, const struct selection *at)
 {
     const struct row_group *g = model_group(&ui->model, at->group);
 
@@ -62,7 +62,7 @@ static const struct action rows[] = {
      "GROUP [FILE] [--for=TIME] [--local] [--qr] [--home] [--upload[=SIZE]]",
      N_("make a browser link to a file, folder or group"),
      ACTION_IN_GROUPS | ACTION_IN_FILES, COMMAND_LINK, .group_in_use = true,
-     .or_group = true, .why_not = why_not_link, .form = ask_for_link,
+     .or_group = true, .why_not = action_why_not_read, .form = ask_for_link,
      .answer = page_link_made},
     {"link.phone", ACTION_MENU_FILE, N_("From my phone..."), NULL, NULL,
      NULL, NULL, "",

@@ -70,16 +70,6 @@ static const char *why_not_unwatch(const struct ui *ui,
                : _("auto-share is off");
 }
 
-static const char *why_not_follow(const struct ui *ui,
-                                  const struct selection *at)
-{
-    const struct row_group *g = model_group(&ui->model, at->group);
-
-    return g != NULL && g->role < GROUP_READER
-               ? _("the owner has to let you in first")
-               : NULL;
-}
-
 static const char *why_not_repair(const struct ui *ui,
                                   const struct selection *at)
 {
@@ -214,7 +204,7 @@ static const struct action rows[] = {
      "GROUP [FILE] [--into=DIRECTORY] [--max=SIZE] [--copies=N] [--hidden] [--once] [--adopt] [--keep] [--no-keep] [--continue]",
      N_("download new files and new versions automatically"),
      ACTION_IN_GROUPS | ACTION_IN_FILES, COMMAND_FOLLOW, .group_in_use = true,
-     .or_group = true, .why_not = why_not_follow, .form = form_follow,
+     .or_group = true, .why_not = action_why_not_read, .form = form_follow,
      .done = N_("Auto-download is on for %s"), .failed = N_("Cannot auto-download %s")},
     {"file.unfollow", ACTION_MENU_NONE, N_("Stop auto-download"), NULL, NULL,
      "unfollow", NULL, "GROUP [FILE]",
