@@ -144,10 +144,9 @@ static enum last_word last_word_of(const struct command *c)
                                                                 : LAST_GROUP;
 }
 
-/* The last word of `share` is no group. It becomes a path, and `group` takes
- * its place, if that can be meant. */
-static int move_last_word(struct lineparse *line, const char *group,
-                          struct err *e)
+/* The last word of `share` is no group. It becomes a path, if that can be
+ * meant. */
+static int move_last_word(struct lineparse *line, struct err *e)
 {
     struct command *c = line->command;
     int rv;
@@ -160,7 +159,7 @@ static int move_last_word(struct lineparse *line, const char *group,
     }
     rv = lineparse_add_path(line, c->group, e);
     if (rv == 0) {
-        mem_set_string(&c->group, group);
+        mem_set_string(&c->group, NULL);
     }
     return rv;
 }
@@ -168,7 +167,7 @@ static int move_last_word(struct lineparse *line, const char *group,
 int subcommand_check_new_group(struct subcommand *s, struct err *e)
 {
     return last_word_of(s->line.command) == LAST_PATH
-               ? move_last_word(&s->line, NULL, e)
+               ? move_last_word(&s->line, e)
                : 0;
 }
 
@@ -302,7 +301,7 @@ static int settle_last_word(struct lineparse *line, struct err *e)
                          "PATH GROUP, and is a power of two from 16K to 16M"),
                        word);
     }
-    return move_last_word(line, NULL, e);
+    return move_last_word(line, e);
 }
 
 /* The query of engine/groupfinder.h. free() *group, which may be NULL. */
