@@ -152,24 +152,9 @@ static int plan_leave(struct plan *p)
     return 0;
 }
 
-static void drop_all_of_group(struct plan *p, enum record_kind kind)
-{
-    const void *record;
-    size_t cursor = 0;
-
-    while (
-        (record = registry_group_next(p->r, p->c->group_id, kind, &cursor))) {
-        effects_drop(p->out, kind, record);
-    }
-}
-
 static int plan_group_delete(struct plan *p)
 {
-    drop_all_of_group(p, RECORD_ITEM);
-    drop_all_of_group(p, RECORD_LISTING);
-    drop_all_of_group(p, RECORD_REQUEST);
-    drop_all_of_group(p, RECORD_REJECTION);
-    drop_all_of_group(p, RECORD_MEMBER);
+    plan_history_drop_contents(p->r, p->c->group_id, p->out);
     plan_history_drop(p->r, p->group, p->c->time, p->out);
     effects_drop(p->out, RECORD_GROUP, p->group);
     return 0;

@@ -189,13 +189,20 @@ static void put_members(const struct plan_act *a)
     }
 }
 
-static void drop_all(const struct plan_act *a, enum record_kind kind)
+void plan_history_drop_contents(const struct registry *r, const char *group_id,
+                                struct effects *out)
 {
-    const void *record;
-    size_t cursor = 0;
+    static const enum record_kind kinds[] = {RECORD_ITEM, RECORD_LISTING,
+                                             RECORD_REQUEST, RECORD_REJECTION,
+                                             RECORD_MEMBER};
 
-    while ((record = registry_group_next(a->r, a->group_id, kind, &cursor))) {
-        effects_drop(a->out, kind, record);
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+        const void *record;
+        size_t cursor = 0;
+
+        while ((record = registry_group_next(r, group_id, kinds[i], &cursor))) {
+            effects_drop(out, kinds[i], record);
+        }
     }
 }
 
@@ -257,11 +264,7 @@ static void put_outcome(const struct plan_act *a)
     }
     put_group(a);
     if (a->after->is_deleted) {
-        drop_all(a, RECORD_ITEM);
-        drop_all(a, RECORD_LISTING);
-        drop_all(a, RECORD_REQUEST);
-        drop_all(a, RECORD_REJECTION);
-        drop_all(a, RECORD_MEMBER);
+        plan_history_drop_contents(a->r, a->group_id, a->out);
     } else {
         put_members(a);
     }

@@ -35,6 +35,10 @@ int plan_history_write(const struct registry *r, const struct mutation *c,
 bool plan_history_consents(const struct registry *r, const struct mutation *c,
                            const char *consent);
 
+/* Drop the items, listings, requests, rejections and members of a group. */
+void plan_history_drop_contents(const struct registry *r, const char *group_id,
+                                struct effects *out);
+
 /* An operator deletes a group: forget its entries, and take none of them
  * again. */
 void plan_history_drop(const struct registry *r, const struct record_group *g,
