@@ -239,7 +239,7 @@ static void log_creation(const struct tracker *t, const struct effect *f)
         const struct record_group *g = f->next;
 
         log_info("tracker", "new group %s, by %s", g->name,
-                 call_user_name(&t->rpc, g->brought_by));
+                 registry_user_name(t->rpc.registry, g->brought_by));
     }
 }
 

@@ -114,13 +114,6 @@ static uint64_t revision_of(struct notify *n, const char *group_id)
     return itemlog_revision(notify_items(n, group_id), group_id);
 }
 
-static const char *user_name(const struct notify *n, const char *user_id)
-{
-    const struct record_user *u = registry_user(n->registry, user_id);
-
-    return u == NULL ? "" : u->name;
-}
-
 void notify_user(struct notify *n, const char *user_id, const char *method,
                  json_t *params)
 {
@@ -263,8 +256,8 @@ static void on_request(struct notify *n, const struct mutation *c,
     case MUTATION_JOIN:
         tell_group(n, g->id, ROLE_ADMIN, "group.requested",
                    json_pack("{s:s, s:s, s:s, s:I}", "group", g->name, "user",
-                             user_name(n, c->actor_id), "message",
-                             c->text == NULL ? "" : c->text, "time",
+                             registry_user_name(n->registry, c->actor_id),
+                             "message", c->text == NULL ? "" : c->text, "time",
                              (json_int_t)c->time));
         break;
     case MUTATION_REJECT:
@@ -459,7 +452,7 @@ static void on_unpublish(struct notify *n, const struct mutation *c,
         json_pack("{s:s, s:I, s:I, s:s, s:s, s:s, s:s*}", "group", g->name,
                   "since", (json_int_t)since, "revision", (json_int_t)revision,
                   "name", i->name, "hash", i->hash, "by",
-                  user_name(n, c->actor_id), "replaced_by",
+                  registry_user_name(n->registry, c->actor_id), "replaced_by",
                   c->type == MUTATION_PUBLISH ? c->hash : NULL),
         &length);
     tell_change(n, g->id, false, line, length);
@@ -572,7 +565,7 @@ static json_t *presence_json(const struct notify *n,
     while ((id = map_next(users, &cursor, NULL, NULL)) != NULL) {
         json_array_append_new(sessions_of_user(n->sessions, id) != NULL ? came
                                                                         : left,
-                              json_string(user_name(n, id)));
+                              json_string(registry_user_name(n->registry, id)));
     }
     return json_pack("{s:s, s:I, s:o, s:o, s:I}", "group", g->name, "online",
                      (json_int_t)notify_online(n, g->id), "came", came, "left",

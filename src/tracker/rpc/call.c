@@ -336,13 +336,6 @@ int call_group_id(struct call *c, char out[RECORD_ID])
     return 0;
 }
 
-const char *call_user_name(const struct rpc *r, const char *user_id)
-{
-    const struct record_user *u = registry_user(r->registry, user_id);
-
-    return u == NULL ? "" : u->name;
-}
-
 int call_page(struct call *c, enum record_kind kind, const char *name,
               void (*add)(void *arg, const void *record), json_t **result)
 {

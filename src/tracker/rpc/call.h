@@ -233,7 +233,4 @@ const struct record_user *call_user(struct call *c);
 /* Parameter "group_id"; "" when it is absent. 0, or the call is refused. */
 int call_group_id(struct call *c, char out[RECORD_ID]);
 
-/* Name of a user for people; "" for an id that is not known. */
-const char *call_user_name(const struct rpc *r, const char *user_id);
-
 #endif /* P2P_TRACKER_CALL_H */

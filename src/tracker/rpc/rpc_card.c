@@ -25,7 +25,8 @@ static void enter(struct rpc *r, struct client_session *s, const char *user_id)
     if (s->is_logged_in && strcmp(s->user_id, user_id) != 0) {
         notify_log_out(r->notify, s);
     }
-    if (sessions_log_in(r->sessions, s, user_id, call_user_name(r, user_id))) {
+    if (sessions_log_in(r->sessions, s, user_id,
+                        registry_user_name(r->registry, user_id))) {
         notify_presence(r->notify, user_id);
     }
     sessions_trim(r->sessions, s, r->limits.sessions_per_account);

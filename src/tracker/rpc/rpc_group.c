@@ -193,10 +193,10 @@ static void add_requests(const struct call *c, const struct record_group *g,
 
         json_t *one =
             json_pack("{s:s, s:s, s:s, s:I, s:I, s:o}", "group", g->name,
-                      "user", call_user_name(c->rpc, q->user_id), "message",
-                      q->message, "time", (json_int_t)q->time, "created",
-                      (json_int_t)(u == NULL ? 0 : u->created), "common",
-                      common_groups(c, q->user_id));
+                      "user", registry_user_name(c->rpc->registry, q->user_id),
+                      "message", q->message, "time", (json_int_t)q->time,
+                      "created", (json_int_t)(u == NULL ? 0 : u->created),
+                      "common", common_groups(c, q->user_id));
 
         if (u != NULL) { /* what an entry needs */
             json_object_set_new(one, "card", json_string(u->card));

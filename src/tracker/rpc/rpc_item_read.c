@@ -339,8 +339,8 @@ int rpc_item_get(struct call *c, json_t **result)
     }
     answer = json_pack("{s:s, s:s, s:s, s:s, s:I}", "group", c->group->name,
                        "name", i->name, "hash", i->hash, "publisher",
-                       call_user_name(c->rpc, i->publisher_id), "time",
-                       (json_int_t)i->time);
+                       registry_user_name(c->rpc->registry, i->publisher_id),
+                       "time", (json_int_t)i->time);
     m = registry_member(c->rpc->registry, i->group_id, c->session->user_id);
     patches = base != NULL && m != NULL
                   ? patches_between(notify_patches(c->rpc->notify), base,

@@ -628,6 +628,13 @@ const struct record_user *registry_user(const struct registry *r,
     return get(r, RECORD_USER, id, NULL);
 }
 
+const char *registry_user_name(const struct registry *r, const char *id)
+{
+    const struct record_user *u = registry_user(r, id);
+
+    return u == NULL ? "" : u->name;
+}
+
 static const void *by_folded(const struct map *m, const char *name)
 {
     char *folded = twin_of(name);

@@ -75,6 +75,9 @@ int registry_replay(struct registry *r, const char *group_id, const char *text,
 /* SHA-256 over all records, independent of their order. */
 void registry_hash(const struct registry *r, uint8_t out[32]);
 
+/* Name of a user for people; "" for an id that is not known. */
+const char *registry_user_name(const struct registry *r, const char *id);
+
 /* Look-ups. The result is valid until the next change; NULL when there is
  * none. */
 const struct record_user *registry_user(const struct registry *r,
