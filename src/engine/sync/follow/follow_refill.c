@@ -203,21 +203,8 @@ static void look_at_next(struct refill *f)
     free(f);
 }
 
-void follow_refill(struct follows *all, const char *directory,
-                   void (*then)(void *arg), void *arg)
-{
-    const struct refill f = {.core = all->core,
-                             .all = all,
-                             .directory = directory,
-                             .then = then,
-                             .arg = arg};
-
-    look_at_next(mem_dup(&f, sizeof f));
-}
-
-void follow_refill_find_moved(struct follows *all, const char *group,
-                              const char *directory, void (*then)(void *arg),
-                              void *arg)
+void follow_refill(struct follows *all, const char *group,
+                   const char *directory, void (*then)(void *arg), void *arg)
 {
     const struct refill f = {.core = all->core,
                              .all = all,

@@ -7,15 +7,11 @@
 
 struct follows;
 
-/* Look at the downloads of all rules with this directory, which is borrowed
- * until `then`. That comes early when the engine stops. */
-void follow_refill(struct follows *all, const char *directory,
-                   void (*then)(void *arg), void *arg);
-
-/* Forget the group's missing copies whose names are in `directory` now, so that
- * a rule finds them there. The texts are borrowed until `then`. */
-void follow_refill_find_moved(struct follows *all, const char *group,
-                              const char *directory, void (*then)(void *arg),
-                              void *arg);
+/* Without a `group`, look at the downloads of all rules with this directory.
+ * With one, forget the group's missing copies whose names are in `directory`
+ * now, so that a rule finds them there. The texts are borrowed until `then`.
+ * That comes early when the engine stops. */
+void follow_refill(struct follows *all, const char *group,
+                   const char *directory, void (*then)(void *arg), void *arg);
 
 #endif /* P2P_ENGINE_FOLLOW_REFILL_H */

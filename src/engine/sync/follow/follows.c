@@ -177,7 +177,7 @@ static void look_done(void *arg)
         struct row_follow *row = rows_at(&l->rows, 0);
 
         mem_set_string(&row->reason, NULL); /* it calls the files removed */
-        follow_refill(follows_of(l->core), row->path, submit_look, l);
+        follow_refill(follows_of(l->core), NULL, row->path, submit_look, l);
         return;
     }
     if (l->needs_disk && l->err.code == P2P_ENOENT) {
@@ -755,8 +755,8 @@ void follows_follow(struct core *c, const struct command *command)
         p = task_new(c, command, &follow_task);
         p->usual = mem_strdup(core_download_dir(c, command->request));
         if (command->path != NULL) {
-            follow_refill_find_moved(follows_of(c), p->task.command->group,
-                                     p->task.command->path, ask_first_list, p);
+            follow_refill(follows_of(c), p->task.command->group,
+                          p->task.command->path, ask_first_list, p);
         } else {
             ask_first_list(p);
         }
