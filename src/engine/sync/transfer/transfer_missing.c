@@ -23,7 +23,6 @@
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
-#include "util/clock.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -259,18 +258,8 @@ static void placing_drop(void *arg)
  * person at a shell is spared this notice. Takes `text`. */
 static void post_placed(const struct transfer *t, char *text)
 {
-    struct event *e = event_new(EVENT_NOTICE);
-
-    e->level = NOTICE_WARNING;
-    e->time = clock_wall();
-    e->group = mem_strdup(t->record->group);
-    e->name = mem_strdup(t->record->name);
-    e->text = spelling_shown_in(text, e->name);
-    if (transfer_has_command(t)) {
-        rows_init(&e->rows, ROWS_FIELDS);
-        core_add_field(&e->rows, "brief", "", "-");
-    }
-    core_post(t->core, e);
+    transfer_post_warning(t, spelling_shown_in(text, t->record->name),
+                          transfer_has_command(t) ? mem_strdup("-") : NULL);
     free(text);
 }
 

@@ -19,8 +19,10 @@
 #include "engine/local/store/itemrow.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/transfer/announce.h"
+#include "msgq/event.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/log.h"
@@ -520,6 +522,23 @@ char *transfer_advise(const struct transfer *t, char *advice)
         free(advice);
     }
     return text;
+}
+
+void transfer_post_warning(const struct transfer *t, char *text, char *brief)
+{
+    struct event *e = event_new(EVENT_NOTICE);
+
+    e->level = NOTICE_WARNING;
+    e->time = clock_wall();
+    e->group = mem_strdup(t->record->group);
+    e->name = mem_strdup(t->record->name);
+    e->text = text;
+    if (brief != NULL) {
+        rows_init(&e->rows, ROWS_FIELDS);
+        core_add_field(&e->rows, "brief", "", brief);
+    }
+    core_post(t->core, e);
+    free(brief);
 }
 
 /* A download that was parked stays so, without its swarm. */

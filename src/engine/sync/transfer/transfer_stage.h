@@ -214,6 +214,9 @@ void transfer_move(struct transfer *t, enum transfer_stage stage,
 /* Takes `advice`, which names a command, and adds --at if that is needed. */
 char *transfer_advise(const struct transfer *t, char *advice);
 
+/* A person at a shell reads `brief` instead, unless it is NULL. Takes both. */
+void transfer_post_warning(const struct transfer *t, char *text, char *brief);
+
 /* The row becomes standby (index.h), and its swarm and its offer end. */
 void transfer_deactivate(struct core *c, struct index_row *row);
 

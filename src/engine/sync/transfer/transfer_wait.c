@@ -558,24 +558,6 @@ static int64_t last_seen(json_t *result, const char *user)
     return 0;
 }
 
-/* A person at a shell reads `brief` instead, unless it is NULL. Takes both. */
-static void post_waiting(const struct transfer *t, char *text, char *brief)
-{
-    struct event *e = event_new(EVENT_NOTICE);
-
-    e->level = NOTICE_WARNING;
-    e->time = clock_wall();
-    e->group = mem_strdup(t->record->group);
-    e->name = mem_strdup(t->record->name);
-    e->text = text;
-    if (brief != NULL) {
-        rows_init(&e->rows, ROWS_FIELDS);
-        core_add_field(&e->rows, "brief", "", brief);
-    }
-    core_post(t->core, e);
-    free(brief);
-}
-
 /* For a folder that is here in part, and waits for its author; else NULL. The
  * author herself needs the whole reason, which says how to get files back. */
 static char *describe_part(const struct transfer *t)
@@ -612,14 +594,15 @@ static void tell(struct transfer *t, const char *why, int64_t seen)
     char ago[UNITS_TEXT];
 
     if (seen > 0) {
-        post_waiting(
+        transfer_post_warning(
             t,
             mem_printf(_("%s waits: %s; %s shared it, and was online %s ago"),
                        r->name, why, r->publisher,
                        units_duration(clock_wall() - seen, ago)),
             describe_part(t));
     } else {
-        post_waiting(t, mem_printf(_("%s waits: %s"), r->name, why), NULL);
+        transfer_post_warning(t, mem_printf(_("%s waits: %s"), r->name, why),
+                              NULL);
     }
 }
 
@@ -681,7 +664,7 @@ static bool tell_host_away(struct transfer *t)
                                  "somebody who has it."),
                                owner, name);
         }
-        post_waiting(
+        transfer_post_warning(
             t, mem_printf(_("%s waits: %s"), name, rows.transfers->reason),
             brief);
         free(name);
