@@ -115,9 +115,7 @@ bool localtracker_is_at(const char *host, uint16_t port)
     timer_start(limit, LOCALTRACKER_MS);
     p.dial = dial_start(p.loop, host, port, NULL, on_dialed, &p);
     loop_run(p.loop, NULL);
-    if (p.dial != NULL) {
-        dial_cancel(p.dial);
-    }
+    dial_cancel(p.dial);
     conn_free(p.conn);
     timer_free(limit);
     tlsctx_unref(p.tls);

@@ -77,9 +77,7 @@ void reach_cancel(struct reach_ask *a)
     drop_ticket(a);
     punch_free(a->punch);
     reach_udp_cancel(a->udp);
-    if (a->dial != NULL) {
-        dial_cancel(a->dial);
-    }
+    dial_cancel(a->dial);
     timer_free(a->next);
     free(a->group);
     free(a);

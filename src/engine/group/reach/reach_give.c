@@ -36,9 +36,7 @@ static void end_visit(void *arg)
 
     LIST_REMOVE(v, next);
     punch_free(v->punch);
-    if (v->dial != NULL) {
-        dial_cancel(v->dial);
-    }
+    dial_cancel(v->dial);
     timer_free(v->limit);
     free(v);
 }

@@ -5,12 +5,12 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "engine/local/store/content.h"
 #include "engine/peers/member/membership.h"
 #include "engine/peers/server/ferry.h"
 #include "net/conn.h"
+#include "util/fd.h"
 #include "util/mem.h"
 
 void letter_free(void *message)
@@ -20,9 +20,7 @@ void letter_free(void *message)
     content_unref(t->content);
     membership_unref(t->membership);
     conn_free(t->parcel);
-    if (t->fd >= 0) {
-        close(t->fd);
-    }
+    fd_close(t->fd);
     ferry_drop(t->cargo);
     free(t->why);
     free(t->user);

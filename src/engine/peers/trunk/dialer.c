@@ -191,9 +191,7 @@ static struct dialer_remote *remote_new(struct dialer *d, struct membership *m,
 
 static void end_attempt(struct dialer_attempt *a)
 {
-    if (a->dial != NULL) {
-        dial_cancel(a->dial);
-    }
+    dial_cancel(a->dial);
     if (a->ask != NULL) {
         a->remote->dialer->help->cancel(a->ask);
     }
