@@ -285,14 +285,7 @@ bool model_has_status(const struct model *m, enum status_kind kind)
 
 bool model_has_lost_files(const struct model *m)
 {
-    const struct rows *r = model_rows(m, ROWS_STATUS);
-
-    for (size_t i = 0; i < r->count; i++) {
-        if (r->status[i].kind == STATUS_FILES_LOST) {
-            return true;
-        }
-    }
-    return false;
+    return model_has_status(m, STATUS_FILES_LOST);
 }
 
 const struct row_status *model_no_tracker(const struct model *m,
