@@ -628,17 +628,14 @@ static void on_turn(void *arg)
 
 static void note_broken(struct conn *c)
 {
-    struct err e;
     socklen_t size = sizeof(int);
     int number = 0;
-    int code;
 
     c->write_blocked = false; /* the next write finds the error */
     if (is_in(c, CONN_OPEN) && c->is_paused) {
         getsockopt(c->stream.fd, SOL_SOCKET, SO_ERROR, &number, &size);
         c->stream.number = number != 0 ? number : ECONNRESET;
-        code = stream_explain(&c->stream, &e);
-        conn_fail(c, code, e.text);
+        fail_from_stream(c);
     }
     defer(c);
 }
