@@ -861,6 +861,12 @@ void rows_close(struct rows *r)
     rows_init(r, ROWS_NONE);
 }
 
+void rows_drop(void *rows)
+{
+    rows_close(rows);
+    free(rows);
+}
+
 const char *rows_key(const struct rows *r, size_t n)
 {
     if (r->kind != ROWS_TRANSFERS) {

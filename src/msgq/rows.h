@@ -225,6 +225,7 @@ void *rows_at(const struct rows *r, size_t n);      /* the n-th, from 0 */
 void rows_copy(struct rows *to, const struct rows *from);
 void rows_copy_row(enum rows_kind kind, void *to, const void *from);
 void rows_close(struct rows *r);
+void rows_drop(void *rows);                   /* close and free() */
 void rows_clear_at(struct rows *r, size_t n); /* a zeroed row stays */
 
 /* What tells a file or a transfer from all others of its table, or NULL. */

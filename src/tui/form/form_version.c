@@ -33,12 +33,6 @@ enum {
     REPAIR_NAMES = 4,       /* changed files that the question lists */
 };
 
-static void free_rows(void *rows)
-{
-    rows_close(rows);
-    free(rows);
-}
-
 struct dialog *form_list(const char *title, const struct event *e,
                          dialog_button_cb *on_button)
 {
@@ -46,7 +40,7 @@ struct dialog *form_list(const char *title, const struct event *e,
     struct rows *rows = mem_calloc(1, sizeof(*rows));
 
     rows_copy(rows, &e->rows);
-    dialog_set_data(d, rows, free_rows);
+    dialog_set_data(d, rows, rows_drop);
     d->on_button = on_button;
     return d;
 }

@@ -16,12 +16,6 @@
 
 enum { STATUS_DISMISS = FORM_BROWSE + 1, STATUS_COLUMNS = 76 };
 
-static void free_entries(void *entries)
-{
-    rows_close(entries);
-    free(entries);
-}
-
 static const struct row_status *chosen(const struct dialog *d)
 {
     return rows_at(d->data, (size_t)dialog_chosen(d, "row"));
@@ -106,14 +100,14 @@ void page_status(struct ui *ui, struct ui_request *r, struct event *e)
         title = r->group != NULL ? _("All is well in this group")
                                  : _("All is well on this computer");
         form_message(ui, title, e->text != NULL ? e->text : title);
-        free_entries(entries);
+        rows_drop(entries);
         return;
     }
     d = dialog_new(title, r->group);
     d->width = STATUS_COLUMNS;
     d->on_button = on_button;
     d->on_change = explain;
-    dialog_set_data(d, entries, free_entries);
+    dialog_set_data(d, entries, rows_drop);
     if (e->text != NULL) {
         dialog_add_text(d, e->text);
         dialog_add_blank(d);
