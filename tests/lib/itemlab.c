@@ -21,6 +21,7 @@
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/share/upkeep.h"
 #include "lib/itemlab.h"
@@ -57,6 +58,7 @@ int itemlab_set_up(void **state)
     c->shares = map_new();
     c->files = filelist_new(c);
     transfer_pool_open(c);
+    transfer_update_open(c);
     c->upkeep = upkeep_new(c);
     c->announce = announce_new(c, &no_announces, NULL);
     server.loop = c->loop;

@@ -776,6 +776,7 @@ static int set_up(void **state)
     assert_int_equal(profile_open(f.directory, &c->profile, NULL), 0);
     c->index = index_new();
     transfer_pool_open(c);
+    transfer_update_open(c);
     tasks_open(c);
     c->groups = map_new();
     c->state_dir = f.directory;

@@ -6,7 +6,6 @@
 #include <stdlib.h>
 
 #include "engine/core/state/core.h"
-#include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/additions_name.h"
@@ -14,9 +13,7 @@
 #include "engine/local/store/content.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/store/storage_sync.h"
-#include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_stage.h"
-#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_why.h"
 #include "msgq/event.h"
 #include "msgq/status.h"
@@ -338,17 +335,6 @@ static void place_complete(struct transfer *t)
                                                   .class = DISK_NORMAL});
 }
 
-/* Its version was replaced before the download began, as with an old .torrent.
- * So no seeder will come. An item that is merely unlisted may yet return. */
-static bool is_replaced(const struct transfer *t)
-{
-    const struct catalog *k = filelist_loaded(t->core->files, t->row->group);
-
-    return k != NULL && t->row->wish == INDEX_THIS_VERSION &&
-           !t->row->is_original && catalog_get(k, t->hex) == NULL &&
-           catalog_is_older(k, &t->record->listing);
-}
-
 static bool may_place(const struct transfer *t)
 {
     return t->record->manifest->is_directory &&
@@ -358,6 +344,7 @@ static bool may_place(const struct transfer *t)
 static void on_look(void *arg)
 {
     struct transfer *t = arg;
+    const struct transfer_pool *pool = t->core->pool;
     struct swarm_stats stats;
 
     if (!transfer_is_in(t, STAGE_LOADING) || t->swarm == NULL ||
@@ -368,10 +355,10 @@ static void on_look(void *arg)
     t->stall.looks = transfer_why_is_alone(&stats) ? t->stall.looks + 1 : 0;
     if (t->stall.looks < STALL_LOOKS || t->stall.is_placing ||
         storage_has_unsynced(content_storage(t->content)) ||
-        (t->turn.is_queued && is_replaced(t))) { /* it may yet reuse data */
+        (t->turn.is_queued && pool->is_outdated(t))) { /* may reuse data */
         timer_start(t->stall.timer, LOOK_MS);
-    } else if (is_replaced(t)) {
-        transfer_update_halt(t);
+    } else if (pool->is_outdated(t)) {
+        pool->halt(t);
     } else if (may_place(t)) {
         place_complete(t);
     }
@@ -379,7 +366,7 @@ static void on_look(void *arg)
 
 void transfer_missing_watch(struct transfer *t)
 {
-    if (!may_place(t) && !is_replaced(t)) {
+    if (!may_place(t) && !t->core->pool->is_outdated(t)) {
         return;
     }
     if (t->stall.timer == NULL) {

@@ -115,8 +115,11 @@ struct transfer_pool {
     void (*discard)(struct transfer *t);
     void (*forget)(struct core *c, struct index_row *row, uint64_t request);
     void (*set_running)(struct core *c, struct index_row *row, bool is_running);
+    /* Set by transfer_update_open(). */
     void (*restore)(struct core *c, struct index_key ended,
-                    enum index_role role); /* transfer_update.h */
+                    enum index_role role);
+    bool (*is_outdated)(const struct transfer *t);
+    void (*halt)(struct transfer *t);
     LIST_HEAD(, transfer_watcher) watchers;
     uint64_t large_drops;
     struct map *reading;     /* key -> struct record_job */

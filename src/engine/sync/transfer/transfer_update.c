@@ -7,12 +7,14 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/group/catalog/catalog.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrow.h"
+#include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_unavailable.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_stage.h"
@@ -68,6 +70,17 @@ void transfer_update_halt(struct transfer *t)
         transfer_refuse_outdated(t, transfer_waiter_take(w));
     }
     transfer_update_retire(t->core, t->row, true);
+}
+
+/* Its version was replaced before the download began, as with an old .torrent.
+ * So no seeder will come. An item that is merely unlisted may yet return. */
+static bool is_outdated(const struct transfer *t)
+{
+    const struct catalog *k = filelist_loaded(t->core->files, t->row->group);
+
+    return k != NULL && t->row->wish == INDEX_THIS_VERSION &&
+           !t->row->is_original && catalog_get(k, t->hex) == NULL &&
+           catalog_is_older(k, &t->record->listing);
 }
 
 bool transfer_is_update(const struct transfer *t)
@@ -157,5 +170,7 @@ static void restore(struct core *c, struct index_key ended,
 
 void transfer_update_open(struct core *c)
 {
+    c->pool->is_outdated = is_outdated;
+    c->pool->halt = transfer_update_halt;
     c->pool->restore = restore;
 }

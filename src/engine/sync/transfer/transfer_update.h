@@ -29,8 +29,8 @@ void transfer_update_suspend(struct transfer *t, const char *staging);
 /* A copy needs other computers, but its version is no longer shared. */
 void transfer_update_halt(struct transfer *t);
 
-/* From now on the version that a removed update was to replace is listed again.
- */
+/* Sets the pool's hooks. They list a version again once its update is removed,
+ * and end a stalled download of a replaced version. */
 void transfer_update_open(struct core *c);
 
 /* It is withdrawn or replaced, and so no longer offered or downloaded. Its row
