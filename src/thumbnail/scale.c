@@ -7,7 +7,6 @@
 #include <jpeglib.h>
 #include <setjmp.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "thumbnail/exif.h"
 #include "wire/thumbmsg.h"

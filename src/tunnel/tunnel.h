@@ -19,7 +19,6 @@
 #define P2P_TUNNEL_TUNNEL_H
 
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
 #include "net/address.h"

@@ -8,7 +8,6 @@
 #ifndef P2P_TRACKER_COMPUTERS_H
 #define P2P_TRACKER_COMPUTERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #define P2P_TUI_ROWSET_H
 
 #include <stddef.h>
-#include <stdint.h>
 
 #include "msgq/rows.h"
 #include "tui/ui/rowlist.h"

@@ -7,7 +7,6 @@
 
 #include <stdatomic.h>
 #include <stdbool.h>
-#include <stdint.h>
 
 #include "engine/local/index/indexrow.h"
 #include "msgq/leftout.h"

@@ -5,8 +5,6 @@
 #ifndef P2P_ENGINE_HOSTDHT_H
 #define P2P_ENGINE_HOSTDHT_H
 
-#include <stdbool.h>
-
 #include "tunnel/tunnel.h"
 #include "util/err.h"
 

@@ -8,7 +8,6 @@
 
 struct thumbwarm;
 struct webbodies_setup;
-struct webroute;
 
 struct thumbwarm *thumbwarm_new(const struct webbodies_setup *setup);
 void thumbwarm_free(struct thumbwarm *w);

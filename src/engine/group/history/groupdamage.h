@@ -8,7 +8,6 @@
 #ifndef P2P_ENGINE_GROUPDAMAGE_H
 #define P2P_ENGINE_GROUPDAMAGE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "engine/local/profile/groupfile.h"

@@ -4,7 +4,6 @@
 #define P2P_ENGINE_ITEMRECORD_H
 
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
 #include "engine/local/index/indexrow.h"

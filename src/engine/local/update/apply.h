@@ -10,7 +10,6 @@
 #define P2P_ENGINE_APPLY_H
 
 #include <stdbool.h>
-#include <stdint.h>
 
 struct bitfield;
 struct err;

@@ -5,7 +5,6 @@
 #ifndef P2P_ENGINE_DIFF_H
 #define P2P_ENGINE_DIFF_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct manifest;

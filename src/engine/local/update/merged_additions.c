@@ -11,7 +11,6 @@
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/planfile.h"
-#include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"

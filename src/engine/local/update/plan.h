@@ -12,8 +12,6 @@
 #define P2P_ENGINE_PLAN_H
 
 #include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
 
 struct buf;
 struct err;

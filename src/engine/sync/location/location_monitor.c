@@ -26,7 +26,6 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/clock.h"
-#include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"

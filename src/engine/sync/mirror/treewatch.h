@@ -14,7 +14,6 @@
 #include <stdint.h>
 
 struct dirscan;
-struct dirscan_file;
 struct disk_port;
 struct err;
 struct loop;

@@ -10,7 +10,6 @@
 struct item_record;
 struct row_transfer;
 struct rows;
-struct storage;
 struct transfer;
 
 /* Did the item's own name have to be replaced? */

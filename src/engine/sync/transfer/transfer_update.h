@@ -6,7 +6,6 @@
 #define P2P_ENGINE_TRANSFER_UPDATE_H
 
 #include <stdbool.h>
-#include <stdint.h>
 
 #include "engine/local/store/itemrecord.h"
 
