@@ -14,7 +14,6 @@
 #include "msgq/command.h"
 #include "msgq/event.h"
 #include "msgq/link.h"
-#include "util/clock.h"
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -166,10 +165,8 @@ void front_fail(struct front *f, uint64_t request, int code, const char *text)
 
 void front_warn(struct front *f, const char *word, char *text)
 {
-    struct event *e = event_new(EVENT_NOTICE);
+    struct event *e = event_notice(NOTICE_WARNING);
 
-    e->level = NOTICE_WARNING;
-    e->time = clock_wall();
     e->warning = mem_strdup(word);
     e->text = text;
     front_post(f, e);

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "msgq/rowfield.h"
+#include "util/clock.h"
 #include "util/mem.h"
 
 #define PART(kind_of, word, field)                          \
@@ -88,6 +89,15 @@ struct event *event_new(enum event_kind kind)
     struct event *e = mem_calloc(1, sizeof(*e));
 
     e->kind = kind;
+    return e;
+}
+
+struct event *event_notice(enum notice_level level)
+{
+    struct event *e = event_new(EVENT_NOTICE);
+
+    e->level = level;
+    e->time = clock_wall();
     return e;
 }
 

@@ -154,4 +154,7 @@ struct event *event_new(enum event_kind kind); /* zeroed */
 void event_free(struct event *e);              /* NULL is allowed. */
 void event_drop(void *message);                /* for queue_free() */
 
+/* An EVENT_NOTICE with the current time. */
+struct event *event_notice(enum notice_level level);
+
 #endif /* P2P_MSGQ_EVENT_H */

@@ -68,10 +68,8 @@ static void warn_if_most(struct core *c, const struct updatenews *n)
                           n->listing->hash);
     back = updatenews_way_back(n->group, name, loss.hash,
                                n->stage == UPDATE_PUBLISHED);
-    e = event_new(EVENT_NOTICE);
-    e->level = NOTICE_WARNING;
+    e = event_notice(NOTICE_WARNING);
     e->warning = mem_strdup("most_changed");
-    e->time = clock_wall();
     e->group = mem_strdup(n->group);
     e->name = mem_strdup(n->listing->name);
     e->text = describe(n, loss, back);

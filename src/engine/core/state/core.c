@@ -20,7 +20,6 @@
 #include "msgq/link.h"
 #include "msgq/rowfeed.h"
 #include "net/loop.h"
-#include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/log.h"
@@ -267,12 +266,10 @@ static struct event *__attribute__((format(printf, 3, 0)))
 notice_new(enum notice_level level, const char *group, const char *format,
            va_list args)
 {
-    struct event *e = event_new(EVENT_NOTICE);
+    struct event *e = event_notice(level);
     char text[ERR_TEXT_MAX];
 
     vsnprintf(text, sizeof text, format, args);
-    e->level = level;
-    e->time = clock_wall();
     e->text = mem_strdup(text);
     e->group = mem_strdup(group);
     log_trace("engine", "%s", text);
@@ -330,10 +327,8 @@ void core_warn_left_out(struct core *c, uint64_t request, const char *group,
     if (l->total == 0) {
         return;
     }
-    e = event_new(EVENT_NOTICE);
+    e = event_notice(NOTICE_WARNING);
     e->request = request;
-    e->level = NOTICE_WARNING;
-    e->time = clock_wall();
     e->group = mem_strdup(group);
     e->warning = mem_strdup("not_published");
     list = leftout_text(l);

@@ -89,10 +89,8 @@ static struct seen *find_or_add(struct trackernews *n, const char *address)
  * itself if it misses the tracker. */
 static void tell_absence(struct core *c, const struct uplink *u)
 {
-    struct event *e = event_new(EVENT_NOTICE);
+    struct event *e = event_notice(NOTICE_WARNING);
 
-    e->level = NOTICE_WARNING;
-    e->time = clock_wall();
     e->name = mem_strdup(uplink_address(u));
     e->text = mem_printf(_("Transfers continue, but %s"), uplink_absence(u));
     rows_init(&e->rows, ROWS_FIELDS);
@@ -148,10 +146,8 @@ static void tell_clock(const struct trackernews *n, const struct uplink *u)
 
 static void tell_other(struct core *c, const char *address)
 {
-    struct event *e = event_new(EVENT_NOTICE);
+    struct event *e = event_notice(NOTICE_WARNING);
 
-    e->level = NOTICE_WARNING;
-    e->time = clock_wall();
     e->warning = mem_strdup("other_tracker");
     e->name = mem_strdup(address);
     e->text = mem_printf(
@@ -239,10 +235,8 @@ void trackernews_account(struct trackernews *n, const struct uplink *u,
 /* The field makes a shell print it, although it is no warning. */
 static void disclose(struct core *c, char *text)
 {
-    struct event *e = event_new(EVENT_NOTICE);
+    struct event *e = event_notice(NOTICE_INFO);
 
-    e->level = NOTICE_INFO;
-    e->time = clock_wall();
     e->text = text;
     rows_init(&e->rows, ROWS_FIELDS);
     core_add_field(&e->rows, "disclosure", "", "dht");

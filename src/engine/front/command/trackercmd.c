@@ -18,7 +18,6 @@
 #include "net/loop.h"
 #include "trust/invitation.h"
 #include "tunnel/tunnel.h"
-#include "util/clock.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -781,10 +780,8 @@ static void tell_step(struct approach *r)
         return;
     }
     r->step = step;
-    e = event_new(EVENT_NOTICE);
+    e = event_notice(NOTICE_INFO);
     e->request = r->request;
-    e->level = NOTICE_INFO;
-    e->time = clock_wall();
     e->text = mem_strdup(step);
     rows_init(&e->rows, ROWS_FIELDS);
     core_add_field(&e->rows, "step", "", "dht");

@@ -34,7 +34,6 @@
 #include "net/loop.h"
 #include "net/readable.h"
 #include "trust/roster.h"
-#include "util/clock.h"
 #include "util/child.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -139,11 +138,9 @@ static bool is_early(const struct hostjob *j)
 /* The field makes a shell show it on a line that is erased afterwards. */
 static void tell_dht_wait(const struct hostjob *j)
 {
-    struct event *e = event_new(EVENT_NOTICE);
+    struct event *e = event_notice(NOTICE_INFO);
 
     e->request = j->task.command->request;
-    e->level = NOTICE_INFO;
-    e->time = clock_wall();
     e->text = mem_strdup(_("Waiting for BitTorrent's public DHT"));
     rows_init(&e->rows, ROWS_FIELDS);
     core_add_field(&e->rows, "step", "", "dht");

@@ -18,7 +18,6 @@
 #include "msgq/status.h"
 #include "net/loop.h"
 #include "trust/roster.h"
-#include "util/clock.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -165,10 +164,8 @@ static bool set_advice(struct hostoffer *o, const struct group *g, char *text)
 static void warn(struct hostoffer *o, const struct group *g, const char *word,
                  const char *user, char *text)
 {
-    struct event *e = event_new(EVENT_NOTICE);
+    struct event *e = event_notice(NOTICE_WARNING);
 
-    e->level = NOTICE_WARNING;
-    e->time = clock_wall();
     e->warning = mem_strdup(word);
     e->group = mem_strdup(group_name(g));
     e->user = mem_strdup(user);

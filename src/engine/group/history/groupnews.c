@@ -91,10 +91,8 @@ static void tell_deed(struct core *c, const char *group, const struct deed *d)
     char *sentence;
 
     if (is_me(c, d->by) && act == ENTRY_ADD && d->invitation != NULL) {
-        struct event *e = event_new(EVENT_NOTICE);
+        struct event *e = event_notice(NOTICE_DONE);
 
-        e->level = NOTICE_DONE;
-        e->time = clock_wall();
         e->group = mem_strdup(group);
         e->user = mem_strdup(d->about->name);
         e->text = mem_printf(_("%s joined with your invitation of %s."),

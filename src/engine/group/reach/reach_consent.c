@@ -13,7 +13,6 @@
 #include "engine/local/profile/profile.h"
 #include "net/relay.h"
 #include "trust/card.h"
-#include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -69,11 +68,9 @@ static void tell_screens(struct core *c, const struct core_front *only,
         const struct core_front *f = &c->fronts[i];
 
         if (f->watch != 0 && (only == NULL || f == only)) {
-            struct event *e = event_new(EVENT_NOTICE);
+            struct event *e = event_notice(level);
 
             e->request = f->watch;
-            e->level = level;
-            e->time = clock_wall();
             e->warning = mem_strdup("relay_wanted");
             e->text = mem_strdup(text);
             core_post(c, e);

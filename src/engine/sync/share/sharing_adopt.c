@@ -30,7 +30,6 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/leftout.h"
 #include "msgq/status.h"
-#include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -86,10 +85,9 @@ static void tell_summary(const struct sharecmd *s, const struct transfer *t,
                          const char *summary)
 {
     const struct receipt_report *r = &s->report;
-    struct event *e = event_new(EVENT_NOTICE);
+    struct event *e = event_notice(
+        r->left_out_count > r->litter ? NOTICE_WARNING : NOTICE_INFO);
 
-    e->level = r->left_out_count > r->litter ? NOTICE_WARNING : NOTICE_INFO;
-    e->time = clock_wall();
     e->group = mem_strdup(s->group);
     e->name = mem_strdup(transfer_name(t));
     e->text = spelling_shown_in(summary, e->name);

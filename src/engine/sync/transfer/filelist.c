@@ -351,10 +351,8 @@ static void warn_of_old(const struct groupfiles *s, uint64_t request)
 {
     const struct moment when = moment_of(s->head.time, clock_wall());
     const char *absence = route_absence(s->core, s->group);
-    struct event *e = event_new(EVENT_NOTICE);
+    struct event *e = event_notice(NOTICE_WARNING);
 
-    e->level = NOTICE_WARNING;
-    e->time = clock_wall();
     e->request = request;
     e->warning = mem_strdup("old_list");
     e->group = mem_strdup(s->group);

@@ -22,7 +22,6 @@
 #include "msgq/event.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
-#include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/log.h"
@@ -526,10 +525,8 @@ char *transfer_advise(const struct transfer *t, char *advice)
 
 void transfer_post_warning(const struct transfer *t, char *text, char *brief)
 {
-    struct event *e = event_new(EVENT_NOTICE);
+    struct event *e = event_notice(NOTICE_WARNING);
 
-    e->level = NOTICE_WARNING;
-    e->time = clock_wall();
     e->group = mem_strdup(t->record->group);
     e->name = mem_strdup(t->record->name);
     e->text = text;
