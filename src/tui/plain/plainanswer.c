@@ -56,6 +56,15 @@ static void put(struct buf *out, char *safe)
     mem_free_secret(safe);
 }
 
+static struct event *ask(const struct plainanswer *run, enum command_kind kind,
+                         const char *group)
+{
+    struct command *c = command_new(kind, 0);
+
+    c->group = mem_strdup(group);
+    return run->call(run->arg, c);
+}
+
 /* Takes `more`. */
 static void add_detail(char **details, char *more)
 {
@@ -585,8 +594,7 @@ static long count_watched(const struct plainanswer *run)
     }
     count = (long)(shared->count - map_count(unknown));
     if (map_count(unknown) > 0) {
-        e = friendline_ask(&(struct friendline){run->call, run->arg},
-                           COMMAND_LIST_FILES, shared->files->group);
+        e = ask(run, COMMAND_LIST_FILES, shared->files->group);
         count = e->rows.kind == ROWS_FILES ? count : -1;
     }
     for (size_t i = 0; count >= 0 && e != NULL && i < e->rows.count; i++) {
@@ -860,9 +868,7 @@ static void word_status(struct answer *a)
         }
     }
     if (a->reply->text != NULL) {
-        struct event *e =
-            friendline_ask(&(struct friendline){a->run->call, a->run->arg},
-                           COMMAND_SHOW_DOWNLOADS, NULL);
+        struct event *e = ask(a->run, COMMAND_SHOW_DOWNLOADS, NULL);
 
         plainlive_list(&e->rows, a->command->group, a->out);
         event_free(e);
@@ -968,8 +974,7 @@ void plainanswer_failure(struct plainanswer *run, const char *name,
         return;
     }
     if (is_refused || e->code == P2P_EUSAGE || e->code == P2P_ENOENT) {
-        groups = friendline_ask(&(struct friendline){run->call, run->arg},
-                                COMMAND_LIST_MY_GROUPS, NULL);
+        groups = ask(run, COMMAND_LIST_MY_GROUPS, NULL);
     }
     if ((run->is_new && e->code == P2P_ENOTRACKER) ||
         (groups != NULL && groups->code == 0 && groups->rows.count == 0)) {
