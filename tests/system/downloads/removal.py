@@ -154,11 +154,14 @@ def refused_undo(lab, giver, taker):
     giver.do('upload_file %s club' % lab.path('pair'))
     taker.do('download_file club pair')
     top = os.path.join(taker.home, 'pair')
-    for name in 'z/b', 'z':
+    for name, is_link in ('z/b', False), ('z', False), ('z', True):
         taker.do('remove club pair')
         path = os.path.join(top, name)
         os.makedirs(os.path.dirname(path), exist_ok=True)
-        make_file(path, 10)
+        if is_link:
+            os.symlink(taker.home, path)
+        else:
+            make_file(path, 10)
         check(path + ' is in the way' in taker.ask('undo')['error']['message'], name + ' is named')
         check(os.listdir(top) == ['z'], 'nothing has come back')
         os.remove(path)

@@ -557,7 +557,8 @@ int removal_take(struct profiledb *db, const struct item_record *r,
 
 /* ---- And back ----------------------------------------------------------- */
 
-/* If a file stands where a parent should be, `path` is cut to name it. */
+/* If a file or symbolic link stands where a parent should be, `path` is cut to
+ * name it. */
 static bool is_taken(int dir, char *path)
 {
     struct stat status;
@@ -565,7 +566,7 @@ static bool is_taken(int dir, char *path)
     while (beneath_stat(dir, path, &status) < 0) {
         char *slash = strrchr(path, '/');
 
-        if (errno != ENOTDIR || slash == NULL) {
+        if ((errno != ENOTDIR && errno != ELOOP) || slash == NULL) {
             return false;
         }
         *slash = '\0';
