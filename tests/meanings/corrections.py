@@ -39,4 +39,10 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'get AUTHOR/NAME fails if it fits two people in different groups, also when one of the'
     ' items is downloaded.':
         'system/accounts/several_trackers.py',
+    'If a file is in the way, undo moves nothing. 0.6.0 failed too, but only after it had '
+    'brought some files back.': 'system/downloads/removal.py',
+    "import of a replaced version fails with 'canceled' if only a part of its data is on the "
+    "disk. 0.6.0 waited forever.": 'system/peers/torrent_files.py',
+    "verify --repair of your own download fails with 'busy' while a share or revert publishes "
+    "it. 0.6.0 undid the revert.": 'sim/scenes.c',
 }
