@@ -193,16 +193,6 @@ const struct catalog_file *catalog_next_named(const struct catalog_file *f)
     return next_named(f);
 }
 
-bool catalog_has_item(const struct catalog *k, const char *name, const char *by)
-{
-    const struct catalog_file *f = first_named(k, name);
-
-    while (f != NULL && strcmp(f->by, by) != 0) {
-        f = next_named(f);
-    }
-    return f != NULL;
-}
-
 void catalog_visit_alike(const struct catalog *k,
                          const struct spelling_search *s,
                          catalog_visitor *visit, void *arg)
@@ -783,7 +773,12 @@ void catalog_put_counts(struct catalog *k, json_t *page_or_notice)
 
 static bool has_name_by(void *arg, const struct listing *l)
 {
-    return catalog_has_item(arg, l->name, l->by);
+    const struct catalog_file *f = first_named(arg, l->name);
+
+    while (f != NULL && strcmp(f->by, l->by) != 0) {
+        f = next_named(f);
+    }
+    return f != NULL;
 }
 
 static void begin_whole_list(struct catalog *k)

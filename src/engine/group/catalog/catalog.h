@@ -184,10 +184,6 @@ const struct catalog_file *catalog_named(const struct catalog *k,
                                          const char *name);
 const struct catalog_file *catalog_next_named(const struct catalog_file *f);
 
-/* Is a file of this name and author among them? */
-bool catalog_has_item(const struct catalog *k, const char *name,
-                      const char *by);
-
 /* Every file whose name may fit the search; some twice. */
 typedef void catalog_visitor(void *arg, struct catalog_file *f);
 void catalog_visit_alike(const struct catalog *k,

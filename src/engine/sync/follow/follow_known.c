@@ -44,12 +44,22 @@ static char *served_key(const char *by, uint64_t size, const char *name)
     return mem_printf("%s %" PRIu64 " %s", by, size, name);
 }
 
+static bool is_listed(const struct catalog *k, const struct index_row *row)
+{
+    const struct catalog_file *f = catalog_named(k, row->name);
+
+    while (f != NULL && strcmp(f->by, row->by) != 0) {
+        f = catalog_next_named(f);
+    }
+    return f != NULL;
+}
+
 /* A computer that was off has had no notice, so the list says it. */
 bool follow_known_is_withdrawn(const struct catalog *k,
                                const struct index_row *row)
 {
     return !row->is_original && !row->is_directory && row->order == NULL &&
-           !catalog_has_item(k, row->name, row->by);
+           !is_listed(k, row);
 }
 
 static void add_withdrawn(struct map *set, const struct index_row *row)

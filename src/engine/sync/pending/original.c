@@ -88,9 +88,13 @@ const struct catalog_file *original_newer(struct core *c,
 bool original_may_be_replaced(struct core *c, const struct index_row *row)
 {
     const struct catalog *k = filelist_loaded(c->files, row->group);
+    const struct catalog_file *f =
+        k != NULL ? catalog_named(k, row->name) : NULL;
 
-    return (k != NULL && catalog_has_item(k, row->name, row->by)) ||
-           row->wish == INDEX_NEWEST ||
+    while (f != NULL && strcmp(f->by, row->by) != 0) {
+        f = catalog_next_named(f);
+    }
+    return f != NULL || row->wish == INDEX_NEWEST ||
            !filelist_is_current(c->files, row->group);
 }
 

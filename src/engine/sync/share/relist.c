@@ -46,17 +46,21 @@ static bool is_asked(const struct oldversion_msg_query *q,
 static bool is_lost(struct core *c, const struct index_row *row)
 {
     const struct catalog *k = filelist_catalog(c->files, row->group);
+    const struct catalog_file *f;
     struct listing last;
 
     if (k == NULL) {
         return false;
     }
+    f = catalog_named(k, row->name);
+    while (f != NULL && strcmp(f->by, row->by) != 0) {
+        f = catalog_next_named(f);
+    }
     indexrow_listing(row, &last);
     if (catalog_is_older(k, &last)) {
         last.serial = serials_newest(catalog_seen(k), &last);
     }
-    return !catalog_has_item(k, row->name, row->by) &&
-           (!row->is_withdrawn || row->wish == INDEX_NEWEST) &&
+    return f == NULL && (!row->is_withdrawn || row->wish == INDEX_NEWEST) &&
            !serials_is_withdrawn(catalog_seen(k), &last) &&
            !oldversion_access_is_withheld(c, &last);
 }
