@@ -70,7 +70,7 @@ def methods(source: str) -> Iterator[str]:
         for handler in re.findall(r'\brpc_\w+', row):
             names.update(parameters(bodies, handler, set()))
         yield from ('%s parameter %s' % (head, name) for name in names)
-    sender = r'(?:tell_\w+|_notification\w*|_notice|forward)\([^;"]*'
+    sender = r'(?:tell_\w+|notify_user|_notification\w*|_notice|forward)\([^;"]*'
     for name in re.findall(r'(?:%s|"method\\":\\)"([a-z]+\.[a-z_]+)\\?"' % sender,
                            read(source, 'tracker/**/*.c')):
         yield 'rpc-notification ' + name
