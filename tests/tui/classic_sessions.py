@@ -13,6 +13,7 @@ import sys
 from screenlib import Stage, require_tmux
 from clientlib import DEADLINE, check, run, sha256, wait_for
 from netlab import Net
+from steps import finish_quit
 from userlib import new_user
 
 PAGE = os.path.join(os.path.dirname(os.path.abspath(__file__)), '../../docs/classic.md')
@@ -87,7 +88,7 @@ class Typed:
         self.shows(typed)
         self.screen.keys('Enter')
         if line == 'quit':
-            check(self.screen.wait_end() == 0, 'it quits')
+            finish_quit(self.screen)
         else:
             self.screen.wait(typed, gone=True)
 

@@ -190,16 +190,21 @@ def press_until_shown(screen, key, pattern):
     raise Failure('%s: %r is not reached' % (screen.name, pattern))
 
 
-def quit_all(*screens):
-    """With their engines. A screen from which somebody takes a file asks."""
+def finish_quit(screen):
+    """After the command quit. The TUI asks first while it shows a running transfer, and its rows
+    lag behind the engine by one tick, so it may also ask about one that has just ended."""
     question = r'Quit p2ptui\?'
+    clientlib.wait_for(lambda: screen.has_ended() or re.search(question, screen.text()),
+                       screen.name + ' to end or to ask')
+    while not screen.has_ended():
+        if re.search(question, screen.text()):
+            screen.keys('y')
+        screen.stage.watch_frames(0.2)
+    check(screen.wait_end() == 0, '%s quit' % screen.name)
+
+
+def quit_all(*screens):
+    """With their engines."""
     for screen in screens:
         screen.keys(':', 'quit', 'Enter')
-        clientlib.wait_for(lambda: screen.has_ended() or
-                           re.search(question, screen.text()),
-                           screen.name + ' to end or to ask')
-        while not screen.has_ended():
-            if re.search(question, screen.text()):
-                screen.keys('y')
-            screen.stage.watch_frames(0.2)
-        check(screen.wait_end() == 0, '%s quit' % screen.name)
+        finish_quit(screen)

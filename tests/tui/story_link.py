@@ -14,6 +14,7 @@ import urllib.request
 
 from screenlib import Screen, Stage, clientlib, read_code, require_tmux
 from clientlib import DEADLINE, check, wait_for
+from steps import quit_all
 
 FILM = 'Summer Film.mkv'
 URL = r'https?://\S+'
@@ -117,8 +118,7 @@ def main() -> None:
         check(fetch(url) == b'', 'an ended link gives nothing')
         bob.type(':write_log %s\n' % lab.path('log.txt'))
         wait_for(lambda: os.path.exists(lab.path('log.txt')), 'the log')
-        bob.type(':quit\n')
-        bob.wait_end()
+        quit_all(bob)
         for name in 'log.txt', 'tape':
             with open(lab.path(name), 'rb') as f:
                 check(url.split('/')[3].encode() not in f.read(),
