@@ -30,6 +30,7 @@ SEED = int(os.environ.get('P2P_TEST_SEED', 1))
 DATABASE, LOG = 'live/catalog.db', 'live/app.log'
 DATABASE_FILES = DATABASE, DATABASE + '-wal', DATABASE + '-shm'
 RENAMES_S = 10  # no update takes that long to put its files in place
+OVERDUE_S = 30  # on an idle machine, `wait` needs a few seconds
 
 
 def git(top, *words):
@@ -69,6 +70,15 @@ class Programs:
         self.top = top
         self.end = threading.Event()
         self.commits = self.logged = 0
+        self.wait_began = None
+
+    def rest(self, seconds):
+        """On a slow machine each version can be outdated before it arrives, and then `wait` cannot
+        end. So a rest lasts until an overdue `wait` has ended."""
+        self.end.wait(seconds)
+        while (began := self.wait_began) and time.monotonic() - began > OVERDUE_S:
+            if self.end.wait(0.1):
+                return
 
     def commit(self, db, rng, rows):
         with db:
@@ -94,7 +104,7 @@ class Programs:
                     for _ in range(1 if checkpoint == 'TRUNCATE' else rng.randint(12, 20)):
                         self.commit(db, rng, 2)
                         self.end.wait(0.25)
-                    self.end.wait(rng.uniform(3, 6))
+                    self.rest(rng.uniform(3, 6))
             self.end.wait(rng.uniform(0, 5))
 
     def write_log(self):
@@ -214,7 +224,9 @@ def is_below(path, names):
 def wait_and_compare(alice, follower, programs):
     """What is written meanwhile must be at least as new as it was before."""
     commits, logged = programs.commits, programs.logged
+    programs.wait_began = time.monotonic()
     named = named_by_wait(alice, programs.top)
+    programs.wait_began = None
     if named is None:
         return None
     with follower.held():
