@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The commands that docs/install.md gives for scripts of 0.2 do the same in 0.2 and here. So does
-sharing a stopped download again."""
+"""The commands that docs/older-releases.md gives for scripts of 0.2 do the same in 0.2 and here.
+So does sharing a stopped download again."""
 import glob
 import os
 import re
@@ -12,7 +12,7 @@ from releaselib import RELEASE_0_2, TESTS, release_build
 
 
 def advised() -> list:
-    text = Path(TESTS, '../docs/install.md').read_text()
+    text = Path(TESTS, '../docs/older-releases.md').read_text()
     section = text.split('## Scripts written for 0.2')[1].split('\n##')[0]
     return [block.splitlines() for block in re.findall(r'(?s)```\n(.*?)```', section)]
 
