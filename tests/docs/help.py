@@ -37,11 +37,11 @@ def main() -> None:
             text = p2ptui(*name.split(), '--help')
             short = re.match(r'p2ptui ([a-z_]+(?: [a-z]+)?)', text)[1]
             options = set(re.findall(r'^    --([a-z]+)', text, re.M))
-            heads = ' '.join(re.findall(r'^\.It .*', manual[name], re.M))
+            heads = ' '.join(re.findall(r'^\.It .*', manual[short], re.M))
             if options != set(re.findall(r'Fl (?:Fl |-)([a-z]+)', heads)):
                 raise Failure('%s: the man page has not just %s' % (name, options))
-            if not re.search(r'Cm %s\b' % short, manual[name]):
-                raise Failure('%s: the man page lacks the name %s' % (name, short))
+            if not re.search(r'Cm %s\b' % name, manual[short]):
+                raise Failure('%s: the man page lacks the name %s' % (short, name))
             if not re.search(r'(^ |[:,]) %s\b' % short, everything, re.M):
                 raise Failure("'help all' lacks " + short)
             if not re.search(r'\n    (p2ptui |:)%s\b.*\n\Z' % short, text):
