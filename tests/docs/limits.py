@@ -50,6 +50,12 @@ def constant(name, known):
     return evaluate(ast.parse(text, mode='eval').body, known)
 
 
+def figure(name, known):
+    """A constant, or "SIZE - 1" for the length of a string in a buffer of that size."""
+    name, _, less = name.partition(' - ')
+    return constant(name, known) - int(less or 0)
+
+
 def numbers(text):
     return [int(digits.replace(',', '')) * UNITS.get(unit, 1)
             for digits, unit in NUMBER.findall(text)]
@@ -75,7 +81,7 @@ def main():
     rows = list(claims())
     wrong = 0
     for where, text, names in rows:
-        real = [constant(name, known) for name in names]
+        real = [figure(name, known) for name in names]
         if numbers(text) != real:
             print('%s says "%s", but %s = %s' % (where, text.strip(), names, real))
             wrong += 1
