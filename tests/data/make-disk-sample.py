@@ -40,6 +40,12 @@ From 0.6 on also the group "club" of two homes behind NAT, for stored_dht.py.
 
 olga       hosts its tracker under a DHT name, and has stopped it; "letters" has a .p2pignore
 paul       knows the DHT names of that tracker and of her computer, and has downloaded nothing
+
+From 0.7 on also the group "studio", for stored_keep.py.
+
+ruth       its owner: has deleted a file from "shoot" and from "proofs"; "rolls" has a nested
+           .p2pignore
+sven       has kept both files, by "get --keep" and "follow --keep"; has only '*.jpg' of "rolls"
 """
 import base64
 import importlib
@@ -75,7 +81,7 @@ DESK = {
 UPLOAD_SIZE = 200000
 RELEASES = {'0.2': releaselib.RELEASE_0_2, '0.3': releaselib.RELEASE_0_3,
             '0.4': releaselib.RELEASE_0_4, '0.5': releaselib.RELEASE_0_5,
-            '0.6': releaselib.RELEASE_0_6}
+            '0.6': releaselib.RELEASE_0_6, '0.7': releaselib.RELEASE_0_7}
 
 
 def answers(client: 'Client', *lines: str) -> dict:
@@ -371,6 +377,33 @@ def club_group(lab: 'DiskLab', facts: dict) -> None:
         olga.stop()
 
 
+def studio_group(lab: 'DiskLab', facts: dict) -> None:
+    ruth, sven = make_group(lab, 'studio', 'ruth', 'sven')
+    ruth.do('set share.nested-ignore on')
+    write(lab, {'%s/%d.jpg' % (name, number): 2000
+                for name in ('shoot', 'proofs') for number in range(20)}, 1, ruth.home)
+    write(lab, {'rolls/' + name: 2000
+                for name in ('a.jpg', 'a.raw', 'drafts/b.jpg', 'drafts/private.jpg')}, 1, ruth.home)
+    with open(ruth.home + '/rolls/drafts/.p2pignore', 'w') as f:
+        f.write('private*\n')
+    for name in 'shoot', 'proofs', 'rolls':
+        ruth.do('upload_file %s/%s studio' % (ruth.home, name))
+    sven.do('download_file studio shoot --keep')
+    sven.do('download_file studio rolls --only *.jpg')
+    sven.do('follow studio proofs --keep --into ' + sven.home)
+    sven.do('follow studio proofs --once')
+    for name in 'shoot', 'proofs':
+        os.remove('%s/%s/0.jpg' % (ruth.home, name))
+        version = ruth.do('upload_file %s/%s studio' % (ruth.home, name))[0]['hash']
+        clientlib.wait_for(lambda: version in [row['hash'] for row in sven.do('list_files studio')],
+                           'the version')
+        sven.do('download_file studio ' + name)
+        clientlib.check(os.path.exists('%s/%s/0.jpg' % (sven.home, name)), 'the file is kept')
+    for client in sven, ruth:
+        facts[client.name] = answers(client, *OWN)
+        client.stop()
+
+
 def story(lab: 'DiskLab', release: str, facts: dict) -> None:
     if release not in ('0.2', '0.3', '0.4', '0.5'):
         club_group(lab, facts)
@@ -381,6 +414,8 @@ def story(lab: 'DiskLab', release: str, facts: dict) -> None:
     gina = home_group(lab, facts) if release != '0.2' else None
     if release not in ('0.2', '0.3'):
         family_group(lab, facts)
+    if release not in ('0.2', '0.3', '0.4', '0.5', '0.6'):
+        studio_group(lab, facts)
     lab_group(lab, facts)
     facts['state'] = tracker.order('state-hash')
     tracker.kill()

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The DHT names and the remembered ignore patterns in the sample of 0.6 keep working."""
+"""The DHT names and the remembered ignore patterns in the samples from 0.6 on keep working."""
 import json
 import os
 import shutil
@@ -12,8 +12,8 @@ from publishlib import contents
 from samplelib import DISK_SAMPLES, DiskLab, two_homes
 
 
-def main():
-    with DiskLab(DISK_SAMPLES['0.6']) as lab, meetlib.Internet() as net:
+def story(archive):
+    with DiskLab(archive) as lab, meetlib.Internet() as net:
         with open(lab.path('facts.json')) as f:
             facts = json.load(f)
         olga, paul = two_homes(lab, net)
@@ -33,6 +33,11 @@ def main():
               and 'private' not in contents(olga, 'letters'), 'the stored patterns still apply')
         olga.stop()
         paul.stop()
+
+
+def main():
+    for release in '0.6', '0.7':
+        story(DISK_SAMPLES[release])
 
 
 enter_namespace()
