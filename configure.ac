@@ -156,7 +156,7 @@ AS_IF([test "x$with_raft" != xno], [
       unpacked_raft=yes
       RAFT_CFLAGS='-I$(top_srcdir)/build/libraft'
       RAFT_LIBS='$(top_srcdir)/build/libraft/libraft.a'])])
-  no_raft="libraft 0.22.1 is missing, so p2p-tracker cannot form clusters; install it, or on Debian run $srcdir/build-aux/get-libraft, and configure again"
+  no_raft="libraft 0.22.1 is missing, so p2p-tracker cannot form clusters; install it, or on Debian or Ubuntu run $srcdir/build-aux/get-libraft, and configure again"
   AS_CASE([$have_raft,$with_raft],
     [no,yes], [AC_MSG_ERROR([$no_raft])],
     [no,*], [AC_MSG_WARN([$no_raft])])])
@@ -176,7 +176,7 @@ AS_IF([test "x$with_ngtcp2" != xno], [
       unpacked_ngtcp2=yes
       NGTCP2_CFLAGS='-I$(top_srcdir)/build/libngtcp2'
       NGTCP2_LIBS='$(top_srcdir)/build/libngtcp2/libngtcp2.a'])])
-  no_ngtcp2="libngtcp2 1.11.0 is missing, so a tracker behind NAT needs port forwarding; install it, or on Debian run $srcdir/build-aux/get-library libngtcp2, and configure again"
+  no_ngtcp2="libngtcp2 1.11.0 is missing, so there is no NAT traversal: p2ptui cannot join a group that is hosted behind NAT, and a tracker behind NAT needs port forwarding; install it, or on Debian or Ubuntu run $srcdir/build-aux/get-library libngtcp2, and configure again"
   AS_CASE([$have_ngtcp2,$with_ngtcp2],
     [no,yes], [AC_MSG_ERROR([$no_ngtcp2])],
     [no,*], [AC_MSG_WARN([$no_ngtcp2])])])
@@ -188,6 +188,8 @@ AC_CHECK_HEADERS([linux/openat2.h sys/inotify.h])
 AC_SEARCH_LIBS([pthread_create], [pthread], [],
   [AC_MSG_ERROR([POSIX threads are missing])])
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1.5], [have_cmocka=yes], [have_cmocka=no])
+dnl cmocka 2 deprecates macros whose successors cmocka 1.1 lacks.
+PKG_CHECK_EXISTS([cmocka >= 2], [CMOCKA_CFLAGS="$CMOCKA_CFLAGS -DCMOCKA_DISABLE_DEPRECATION_WARNINGS"])
 AM_CONDITIONAL([HAVE_CMOCKA], [test $have_cmocka = yes])
 PKG_CHECK_MODULES([VTERM], [vterm], [have_vterm=yes], [have_vterm=no])
 AM_CONDITIONAL([HAVE_VTERM], [test $have_vterm = yes])

@@ -114,7 +114,7 @@ static bool is_p256(const EVP_PKEY *pkey)
 
 struct key *key_new(void)
 {
-    EVP_PKEY *pkey = EVP_EC_gen("P-256");
+    EVP_PKEY *pkey = EVP_PKEY_Q_keygen(NULL, NULL, "EC", "P-256");
 
     must(pkey != NULL);
     return key_wrap(pkey);
@@ -338,14 +338,20 @@ int64_t cert_not_after(const struct cert *c)
 
 /* ---- Certificates: making ---------------------------------------------- */
 
-static bool set_common_name(X509_NAME *name, const char *text)
+static bool set_common_name(X509 *x, const char *text)
 {
     size_t length = strnlen(text, NAME_SIZE);
+    X509_NAME *name = X509_NAME_new();
+    bool ok;
 
-    return length > 0 && length < NAME_SIZE &&
-           X509_NAME_add_entry_by_NID(name, NID_commonName, MBSTRING_UTF8,
-                                      (const unsigned char *)text, (int)length,
-                                      -1, 0) == 1;
+    must(name != NULL);
+    ok = length > 0 && length < NAME_SIZE &&
+         X509_NAME_add_entry_by_NID(name, NID_commonName, MBSTRING_UTF8,
+                                    (const unsigned char *)text, (int)length,
+                                    -1, 0) == 1 &&
+         X509_set_subject_name(x, name) == 1;
+    X509_NAME_free(name);
+    return ok;
 }
 
 static bool set_serial(X509 *x, const uint8_t bytes[SERIAL_SIZE])
@@ -406,7 +412,7 @@ static int start(const struct key *k, const char *name, int64_t now,
     now = now < 0 ? 0 : now > TIME_MAX ? TIME_MAX : now;
     random_fill(serial, sizeof serial);
     serial[0] |= 1; /* not zero */
-    if (!set_common_name(X509_get_subject_name(x), name)) {
+    if (!set_common_name(x, name)) {
         X509_free(x);
         ERR_clear_error();
         return P2P_EINVAL;

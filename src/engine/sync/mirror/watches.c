@@ -748,6 +748,7 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     }
     (void)begin(all, &w);
     free(w.group);
+    free(w.path);
 }
 
 void watches_load(struct watches *all)

@@ -39,13 +39,15 @@ bool watches_record_read(const struct profiledb_row *row,
 {
     const char *key = (const char *)row->key, *value = (const char *)row->value;
     const char *group = strchr(key, '/'), *name = strrchr(key, '/');
-    struct item_watch w = {.path = strchr(value, '/')};
+    const char *path = strchr(value, '/');
+    struct item_watch w = {0};
     char *rest;
 
-    if (row->is_damaged || group == name || w.path == NULL || row->size < 4) {
+    if (row->is_damaged || group == name || path == NULL || row->size < 4) {
         return false;
     }
     w.key = mem_strdup(key);
+    w.path = mem_strdup(path);
     w.group = mem_strndup(group + 1, (size_t)(name - group) - 1);
     w.is_directory = value[0] == '1';
     w.keeps_litter = value[1] == '1';

@@ -14,7 +14,7 @@ struct profiledb_row;
 void watches_record_save(const struct item_watch *w);
 
 /* Set the stored members of `out`; false if the row is damaged. The caller
- * frees `key` and `group`, and `path` points into the row. */
+ * frees `key`, `group` and `path`. */
 bool watches_record_read(const struct profiledb_row *row,
                          struct item_watch *out);
 
