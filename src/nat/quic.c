@@ -437,6 +437,10 @@ static void on_timer(void *arg)
     quic_flush(q);
 }
 
+/* From 1.15 on, ngtcp2 closes a connection that gets too many duplicate frames.
+ * Reordering causes them: 5 % on 400 Mbit/s gives about a tenth of this. */
+enum { DUPLICATES_PER_SECOND = 100000 };
+
 static void make_settings(ngtcp2_settings *s, ngtcp2_tstamp now)
 {
     ngtcp2_settings_default(s);
@@ -446,6 +450,10 @@ static void make_settings(ngtcp2_settings *s, ngtcp2_tstamp now)
     /* BBR is faster under random loss, but sizes its window by the shortest
      * round trip of ten seconds, and starves when the latency varies. */
     s->cc_algo = NGTCP2_CC_ALGO_CUBIC;
+#ifdef NGTCP2_SETTINGS_V3
+    s->glitch_ratelim_burst = DUPLICATES_PER_SECOND;
+    s->glitch_ratelim_rate = DUPLICATES_PER_SECOND;
+#endif
     s->max_stream_window = QUIC_STREAM_WINDOW_MAX;
     s->max_tx_udp_payload_size = QUIC_PACKET_MAX;
     s->pmtud_probes = packet_sizes;

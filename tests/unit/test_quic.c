@@ -399,6 +399,19 @@ static void speed_with_reordering(void **state)
     assert_link_is_full(&model, false);
 }
 
+/* The sender takes overtaken packets for lost, and sends their data twice.
+ * ngtcp2 from 1.15 on closes a connection that gets too many duplicates. */
+static void fast_link_survives_reordering(void **state)
+{
+    static const struct link_model model = {
+        2250, {200, 200, 200, 200}, {10, 10, 10, 10}, 0, 10};
+
+    (void)state;
+    assert_in_range(measure_link(&model, false), 10, 110);
+    assert_int_equal(facts_of(&client).state, QUIC_OPEN);
+    assert_int_equal(facts_of(&server).state, QUIC_OPEN);
+}
+
 /* By the Mathis formula TCP gets 5 Mbit/s here. */
 static void speed_with_random_loss(void **state)
 {
@@ -671,6 +684,7 @@ int main(void)
         TEST(speed_after_an_early_end_of_slow_start),
         TEST(speed_on_a_busy_computer),
         TEST(speed_with_reordering),
+        TEST(fast_link_survives_reordering),
         TEST(speed_with_random_loss),
         TEST(batches_grow_with_the_rate),
         TEST(progress_counts_acknowledged_bytes),
