@@ -14,7 +14,8 @@ bool tunnel_is_supported(void)
 const char *tunnel_version_note(void)
 {
     return _(
-        "Note: built without ngtcp2, so a tracker behind NAT needs port "
+        "Note: built without ngtcp2, so there is no NAT traversal. You cannot "
+        "join\na group that is hosted behind NAT, and your tracker needs port "
         "forwarding.\n"
         "To add it, run './quickstart build --with-ngtcp2' in the source.\n");
 }

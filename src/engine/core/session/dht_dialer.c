@@ -205,7 +205,8 @@ static const char *failure_text(enum tunnel_failure failure)
     switch (failure) {
     case TUNNEL_UNSUPPORTED:
         return _("Other networks reach it through the DHT, but this p2ptui was "
-                 "built without ngtcp2: install one that has it");
+                 "built without ngtcp2. In its source, run './quickstart "
+                 "build --with-ngtcp2' and install it again");
     case TUNNEL_DHT_SILENT:
         return _("The DHT is needed to find it, but does not answer here");
     case TUNNEL_NO_RECORD:
