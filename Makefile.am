@@ -27,7 +27,7 @@ AM_DISTCHECK_CONFIGURE_FLAGS = $(distcheck_raft) $(distcheck_ngtcp2)
 
 EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SECURITY \
 	build-aux/advise-library build-aux/demo build-aux/get-libraft \
-	build-aux/get-library \
+	build-aux/get-library build-aux/private-apt.sh build-aux/system.sh \
 	build-aux/install-build tests/check-library-advice \
 	src/layers tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \

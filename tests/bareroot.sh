@@ -24,6 +24,8 @@ make_root() {
             ${DEBIAN_MIRROR:+"$DEBIAN_MIRROR"}
     fi
     echo force-unsafe-io >"$root/etc/dpkg/dpkg.cfg.d/temporary-root"
+    # The root reaches its mirror in the same way as this computer.
+    apt-config dump Acquire | grep -v '^Acquire::IndexTargets' >"$root/etc/apt/apt.conf.d/host"
 }
 
 # inside [--net] COMMAND...: its mounts and processes end with it. Not chroot,
