@@ -681,7 +681,7 @@ static void build_manifest(struct share *s, struct err *e)
         .root_pem = s->root_pem,
         .served_path = served_path(s),
         .base = parent != NULL ? parent->hash : NULL,
-        .parent = s->computer != NULL ? parent : NULL,
+        .parent = parent,
         .computer = s->computer,
         .continues = s->continues,
         .file_count = s->tree.count + s->tree.extra_count,

@@ -97,8 +97,8 @@ struct share_setup {
     const struct manifest *parsed; /* likely that of find_base; or NULL */
     const struct manifest *parent; /* the base that the manifest names, if that
                                       is not the one of find_base; or NULL */
-    const char *computer;  /* NULL: it names neither that nor its ancestors */
-    const char *continues; /* as in struct manifest_source */
+    const char *computer;          /* that the manifest names, or NULL */
+    const char *continues;         /* as in struct manifest_source */
     /* Of a watch, else NULL: the set of paths that are not quiet yet, which is
      * copied. They stay as they are in the base; new names that `is_private`
      * are left out. */
