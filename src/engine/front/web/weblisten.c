@@ -218,6 +218,7 @@ static int open_public(struct weblisten *l, struct webserver_setup *s,
                  is_set(l->set.url) ? "127.0.0.1" : server_host(c->server));
     }
     rv = rv == 0 ? load_tls(l, &s->tls, e) : rv;
+    s->url = l->set.url;
     s->host = l->bound.host;
     s->port = l->bound.port;
     if (rv == 0) {

@@ -55,6 +55,7 @@ struct webserver_setup {
     const char *host;   /* "" = all addresses */
     uint16_t port;      /* 0 = a free one */
     struct tlsctx *tls; /* referenced; NULL: plain HTTP */
+    const char *url;    /* of the reverse proxy, or NULL */
     enum webserver_kind kind;
     const struct webserver_ops *ops;
     void *arg;

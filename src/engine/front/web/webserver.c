@@ -5,6 +5,7 @@
 
 #include <pthread.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "crypto/tlsctx.h"
 #include "engine/core/state/core.h"
@@ -21,11 +22,13 @@
 #include "util/child.h"
 #include "util/err.h"
 #include "util/mem.h"
+#include "wire/httpreq.h"
 #include "wire/uploadreq.h"
 
 struct webserver {
     struct core *core;
     bool is_local;
+    char *prefix; /* the decoded path of the proxy's URL, without a last '/' */
     uint16_t port;
     pthread_t thread;
     struct budget *told;    /* which p2p-web keeps alive */
@@ -109,7 +112,12 @@ static void on_note(void *arg, void *message)
 static void on_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
 {
     const struct webserver *s = arg;
+    const size_t skip = strlen(s->prefix);
 
+    /* Some proxies pass their prefix on. */
+    if (strncmp(r->path, s->prefix, skip) == 0 && r->path[skip] == '/') {
+        memmove(r->path, r->path + skip, strlen(r->path + skip) + 1);
+    }
     if (uploadreq_is_one(r)) {
         webupload_request(s->uploads, x, r);
     } else {
@@ -185,6 +193,7 @@ static void release(struct webserver *s)
     websources_free(s->sources);
     webthumbs_free(s->thumbs);
     loop_free(s->loop);
+    free(s->prefix);
     free(s);
 }
 
@@ -193,6 +202,23 @@ static int start_thread(struct webserver *s, struct err *e)
     int rv = child_thread(&s->thread, run, s);
 
     return rv == 0 ? 0 : err_set_errno(e, rv, "cannot start a thread");
+}
+
+/* The path that a request for "https://HOST/PATH" has; free(). */
+static char *prefix_of(const char *url)
+{
+    const char *host = url != NULL ? strstr(url, "//") : NULL;
+    const char *path = host != NULL ? strchr(host + 2, '/') : NULL;
+    char *head =
+        mem_printf("GET %s HTTP/1.0\r\n\r\n", path != NULL ? path : "/");
+    struct httpreq r;
+    size_t length =
+        httpreq_parse(head, strlen(head), &r) > 0 ? strlen(r.path) : 0;
+
+    free(head);
+    return length > 0
+               ? mem_strndup(r.path, length - (r.path[length - 1] == '/'))
+               : mem_strdup("");
 }
 
 int webserver_new(const struct webserver_setup *setup, struct webserver **out,
@@ -206,6 +232,7 @@ int webserver_new(const struct webserver_setup *setup, struct webserver **out,
 
     s->core = setup->core;
     s->is_local = setup->kind == WEBSERVER_LOCAL;
+    s->prefix = prefix_of(setup->url);
     s->loop = loop_new();
     s->to_web = mailbox_new(s->core->loop, s->loop, on_note, s);
     s->to_dl = mailbox_new(s->loop, s->core->loop, on_route, s);
