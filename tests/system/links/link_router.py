@@ -48,9 +48,21 @@ def refused(net, lab):
     link = reply['result']
     check(link['reach'] == 'home' and 'home_link' in reply['warnings']
           and 'only in your own network' in link['note']
-          and 'port %d' % urlsplit(link['url']).port in link['note'],
+          and 'port %d' % urlsplit(link['url']).port in link['note'] and 'ipv6_url' not in link,
           'behind a router that says no, it works at home only')
     check(fetches(lab, net.host('phone', behind=router), bob, link['url']), 'and there it does')
+
+
+def by_ipv6(net, lab):
+    host = net.host('cleo', behind=net.router('cleo-home'))
+    cleo = lab.member('cleo', 'cleo', host=host)
+    cleo.do('upload_file %s cleo' % make_file(os.path.join(cleo.home, 'film'), 1000))
+    link = cleo.do('link cleo film')
+    check(urlsplit(link['url']).hostname == host.address and link['ipv6_url'] in link['message']
+          and 'IPv6' in link['note'] and urlsplit(link['ipv6_url']).hostname == host.address6
+          and fetches(lab, host, cleo, link['ipv6_url']),
+          'beside a private IPv4 address, the public IPv6 one is named')
+    check('ipv6_url' not in cleo.do('link cleo film --home'), 'but not for a link that is for home')
 
 
 def main():
@@ -59,6 +71,7 @@ def main():
     with netlab.Net() as net, Lab(host=net.host('tracker').without_ipv6()) as lab:
         opened(net, lab)
         refused(net, lab)
+        by_ipv6(net, lab)
 
 
 clientlib.run(main)

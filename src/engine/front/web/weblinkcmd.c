@@ -103,7 +103,7 @@ static void add(struct rows *rows, const char *key, const char *label,
 }
 
 static char *message_of(const struct weblinkcmd *m, const char *url,
-                        const struct weblisten_place *p)
+                        const char *ipv6_url, const struct weblisten_place *p)
 {
     char *text = mem_printf(_("Here is %s:"), title_of(m));
     const time_t until = (time_t)m->link->until;
@@ -134,6 +134,11 @@ static char *message_of(const struct weblinkcmd *m, const char *url,
                             "made its own certificate: choose Advanced or Show "
                             "Details, and continue.")));
     }
+    if (ipv6_url != NULL) {
+        append(
+            &text, "\n",
+            mem_printf(_("From elsewhere, try this IPv6 link:\n%s"), ipv6_url));
+    }
     return text;
 }
 
@@ -147,6 +152,14 @@ static char *note_of(const struct weblinkcmd *m,
     if (strcmp(p->reach, "computer") == 0) {
         return mem_strdup(_("This link works only on this computer, which "
                             "listens in no network."));
+    }
+    if (p->base_ipv6 != NULL) {
+        return mem_printf(
+            _("This link works only in your own network: its IPv4 address is "
+              "private. Guests with IPv6 can use the IPv6 link, if your "
+              "router's firewall allows TCP port %u. For others, forward that "
+              "port and set link.address."),
+            p->port);
     }
     return mem_printf(
         _("This link works only in your own network: this computer cannot be "
@@ -207,12 +220,13 @@ static void add_upload(const struct weblinkcmd *m, const char *url,
 static void answer(const struct weblinkcmd *m, const char *token)
 {
     const struct weblink *l = m->link;
-    char id[WEBLINK_ID_SIZE], *url;
+    char id[WEBLINK_ID_SIZE], *url, *ipv6_url;
     struct weblisten_place p;
     struct rows rows;
 
     weblisten_place(m->task.core->web->listen, l->kind, &p);
     url = url_of(m, p.base, token);
+    ipv6_url = p.base_ipv6 != NULL ? url_of(m, p.base_ipv6, token) : NULL;
     rows_init(&rows, ROWS_FIELDS);
     core_add_field(&rows, "url", _("Link"), url);
     core_add_field(&rows, "id", _("Id"), weblink_id(l, id));
@@ -220,7 +234,7 @@ static void answer(const struct weblinkcmd *m, const char *token)
     add(&rows, "curl", "curl", curl_of(m, url, p.pin));
     core_add_field(&rows, "group", _("Group"), m->task.command->group);
     add(&rows, "name", _("Name"), name_of(l));
-    add(&rows, "message", _("Message"), message_of(m, url, &p));
+    add(&rows, "message", _("Message"), message_of(m, url, ipv6_url, &p));
     core_add_field(&rows, "reach", _("Reach"), p.reach);
     core_add_field(&rows, "certificate", _("Certificate"), p.certificate);
     add(&rows, "note", _("Limit"), note_of(m, &p));
@@ -237,6 +251,7 @@ static void answer(const struct weblinkcmd *m, const char *token)
     if (p.base_at_home != NULL) {
         add(&rows, "home_url", _("At home"), url_of(m, p.base_at_home, token));
     }
+    add(&rows, "ipv6_url", "IPv6", ipv6_url);
     core_reply_rows(m->task.core, m->task.command->request, &rows);
     weblisten_place_close(&p);
     mem_free_secret(url);

@@ -42,7 +42,7 @@ enum {
     ARP_MS = 1200,     /* that a new home link waits for an unknown router */
     HOME_MS = 100,     /* for which a look at the network holds */
     RECENT_MS = 10000, /* and may stand in while the router is asked */
-    INTERFACES = 16,
+    INTERFACES = 64,
 };
 
 struct weblisten {
@@ -401,6 +401,23 @@ static struct contact own_address(const struct weblisten *l)
     return best;
 }
 
+/* The listener's first public IPv6 URL, or NULL. */
+static char *ipv6_base(const struct weblisten *l)
+{
+    char all[INTERFACES][ADDRESS_TEXT_MAX];
+    size_t count =
+        interfaces_list(l->bound.host, l->bound.port, all, INTERFACES);
+    struct contact c;
+
+    for (size_t i = 0; i < count && contact_parse(all[i], &c, NULL) == 0; i++) {
+        if (strchr(c.host, ':') != NULL &&
+            ipscope_text(c.host) == IPSCOPE_FAR) {
+            return https_at(&c);
+        }
+    }
+    return NULL;
+}
+
 static void find_public(const struct weblisten *l, struct weblisten_place *out)
 {
     const struct portmap_state *router = portmap_state(l->portmap);
@@ -421,6 +438,10 @@ static void find_public(const struct weblisten *l, struct weblisten_place *out)
         scope = IPSCOPE_HOME; /* a firewall stops calls to the peer port */
     }
     out->base = https_at(&c);
+    if (scope != IPSCOPE_FAR && scope != IPSCOPE_SELF &&
+        strchr(c.host, ':') == NULL) {
+        out->base_ipv6 = ipv6_base(l);
+    }
     out->reach = scope == IPSCOPE_FAR    ? "everywhere"
                  : scope == IPSCOPE_SELF ? "computer"
                                          : "home";
@@ -462,6 +483,7 @@ void weblisten_place_close(struct weblisten_place *p)
 {
     free(p->base);
     free(p->base_at_home);
+    free(p->base_ipv6);
     free(p->pin);
 }
 

@@ -25,6 +25,7 @@ void weblisten_settings_close(struct weblisten_settings *s);
 struct weblisten_place {
     char *base;              /* "https://HOST:PORT" */
     char *base_at_home;      /* the same behind our router, or NULL */
+    char *base_ipv6;         /* a public one beside a private `base`, or NULL */
     char *pin;               /* of a self-signed certificate, or NULL */
     const char *reach;       /* "everywhere", "home" or "computer" */
     const char *certificate; /* "self-signed", "own", "proxy" or "none" */
