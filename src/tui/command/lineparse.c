@@ -287,7 +287,7 @@ static int set_field(struct lineparse *p, const char *name, const char *word,
         return err_set(e, P2P_EUSAGE, _("%s is empty"), name);
     }
     if ((field == &c->group || field == &c->user) &&
-        argument_is_invitation(word)) {
+        c->kind != COMMAND_UNLINK && argument_is_invitation(word)) {
         return misplaced(e); /* names go to the tracker */
     }
     if (field == &c->group && strncmp(word, "--", 2) == 0 &&

@@ -517,7 +517,8 @@ static bool refuse(struct core *c, const struct command *command)
 {
     if (c->web->user_id == NULL) {
         core_reply(c, command->request, P2P_ENOTLOGIN, NULL);
-    } else if (command->group == NULL && command->kind != COMMAND_LINKS) {
+    } else if (command->group == NULL && command->kind != COMMAND_LINKS &&
+               (command->kind != COMMAND_UNLINK || command->text == NULL)) {
         core_reply(c, command->request, P2P_EUSAGE, _("name a group"));
     } else if (command->seconds < 0 || command->seconds > WEBLINK_LONGEST_S) {
         core_reply(c, command->request, P2P_EINVAL,
@@ -773,50 +774,59 @@ void weblinkcmd_list(struct core *c, const struct command *command)
     core_reply_rows(c, command->request, &rows);
 }
 
+/* The link whose token is in `url`, wherever a proxy or a chat has put it. */
 static const struct weblink *find_by_url(const struct weblinks *w,
                                          const char *url)
 {
     const struct weblink *l = NULL;
 
-    while (l == NULL && url != NULL && (url = strchr(url, '/')) != NULL) {
-        char token[WEBSERVER_TOKEN_MAX + 1];
+    while (l == NULL && url != NULL && strlen(url) >= WEBLINK_TOKEN_SIZE - 1) {
+        char *token = mem_strndup(url++, WEBLINK_TOKEN_SIZE - 1);
 
-        l = webpath_split(url++, token) != NULL ? weblinks_match(w, token)
-                                                : NULL;
+        l = weblinks_match(w, token);
+        mem_free_secret(token);
     }
     return l;
 }
 
-void weblinkcmd_end(struct core *c, const struct command *command)
+void weblinkcmd_end(struct core *c, const struct command *typed)
 {
+    struct command command = *typed;
     char id[WEBLINK_ID_SIZE];
-    const struct weblink *by_url = find_by_url(c->web, command->text);
+    const struct weblink *by_url;
     struct weblink *next;
     uint64_t ended = 0;
     struct rows rows;
 
-    if (refuse(c, command)) {
+    if (command.text == NULL && command.group != NULL &&
+        group_find(c, command.group) == NULL) {
+        command.text = command.group; /* a URL or an id needs no group */
+        command.group = NULL;
+    }
+    by_url = find_by_url(c->web, command.text);
+    if (by_url == NULL && refuse(c, &command)) {
         return;
     }
-    commit_wait_require(c, command->request);
+    commit_wait_require(c, command.request);
     for (struct weblink *l = TAILQ_FIRST(&c->web->list); l != NULL; l = next) {
         next = TAILQ_NEXT(l, entry);
-        if (meant(c, l, command) != NULL &&
-            (command->text == NULL || l == by_url ||
-             text_equal(command->text, weblink_id(l, id)))) {
-            ended += !l->is_for_player;
+        if (command.text == NULL
+                ? meant(c, l, &command) != NULL
+                : l == by_url || text_equal(command.text, weblink_id(l, id))) {
+            ended += !l->is_for_player || command.text != NULL;
             weblinks_end(c->web, l);
         }
     }
     weblinks_settle(c);
-    if (ended == 0 && command->text != NULL) {
-        core_reply(c, command->request, P2P_ENOENT,
-                   _("this group has no such link; 'links' lists them"));
+    if (ended == 0 && command.text != NULL) {
+        core_reply(
+            c, command.request, P2P_ENOENT,
+            _("you have no such link or group; 'links' lists your links"));
         return;
     }
     rows_init(&rows, ROWS_FIELDS);
     core_add_number(&rows, "ended", _("Links ended"), ended);
-    core_reply_rows(c, command->request, &rows);
+    core_reply_rows(c, command.request, &rows);
 }
 
 void weblinkcmd_setting(struct core *c, const struct command *command)
