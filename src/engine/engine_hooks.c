@@ -22,6 +22,7 @@
 #include "engine/front/host/hostfiles.h"
 #include "engine/front/recovery/rescue.h"
 #include "engine/front/status/status.h"
+#include "engine/front/web/webcover.h"
 #include "engine/front/web/weblink.h"
 #include "engine/group/history/certify.h"
 #include "engine/group/history/gossip.h"
@@ -299,10 +300,12 @@ static void on_group(struct core *c, struct group *g)
     upkeep_look(c->upkeep, group_name(g));
     follows_wake(c);
     mirrors_session_ready(c->mirrors);
+    weblinks_refresh(c);
 }
 
 static void on_files(struct core *c)
 {
+    webcover_review_soon(c);
     fetches_check_versions(c);
     if (lan_stands_in(c->lan)) {
         grouplist_show(c->lists);
@@ -517,6 +520,7 @@ void engine_set_hooks(struct core *c)
     c->on_user_change = on_user_change;
     c->on_files = on_files;
     c->on_item = on_item;
+    c->on_published = webcover_published;
     c->on_unsigned = on_unsigned;
     c->fill_backlog = backlog_fill_row;
 }

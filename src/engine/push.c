@@ -16,6 +16,7 @@
 #include "engine/front/copies/copywait.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/front/status/status.h"
+#include "engine/front/web/webcover.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/certify.h"
 #include "engine/group/history/group.h"
@@ -166,6 +167,11 @@ static void on_unpublished(struct core *c, json_t *params)
             !mirrors_unpublished(c->mirrors, hash)) {
             const bool is_other = has_other_author(c, text_of(params, "hash"));
 
+            if (!is_replaced) {
+                webcover_withdrawn(c, text_of(params, "group"),
+                                   text_of(params, "hash"),
+                                   text_of(params, "by"));
+            }
             transfer_unpublished(c, hash,
                                  is_other ? _("its author or an admin")
                                           : text_of(params, "by"),

@@ -12,4 +12,8 @@ CORRECTIONS: list[Correction] = [
 # Corrected results in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    "An item leaves its links for good when it is withdrawn, or when another item takes its name. "
+    "A link with nothing left ends, and 'links' no longer lists it.": 'system/links/link_cover.py',
+    'A link to a path inside a folder ends when a version lacks that path.':
+        'system/links/link_cover.py',
 }

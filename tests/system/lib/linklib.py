@@ -3,10 +3,11 @@
 import http.client
 import socket
 import ssl
+from pathlib import Path
 from typing import NamedTuple, Optional
 from urllib.parse import urlsplit
 
-from clientlib import DEADLINE
+from clientlib import DEADLINE, Client
 
 
 class Answer(NamedTuple):
@@ -73,3 +74,29 @@ def crowd(url: str, count: int) -> list[socket.socket]:
             s.sendall(head if i % 4 == 3 else head[:20])
         held.append(s)
     return held
+
+
+def write(path: Path, text: str) -> Path:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(text)
+    return path
+
+
+def try_get(link: dict[str, str], rest: str) -> Answer:
+    """404 also if the port has closed with the last link."""
+    try:
+        return get(link['url'] + rest)
+    except ConnectionError:
+        return Answer(404, {}, b'')
+
+
+def gives(link: dict[str, str], rest: str, text: str) -> bool:
+    return try_get(link, rest).body == text.encode()
+
+
+def is_refused(link: dict[str, str], rest: str = '') -> bool:
+    return try_get(link, rest).status == 404
+
+
+def ended(maker: Client, link: dict[str, str]) -> bool:
+    return is_refused(link) and link['id'] not in [row['id'] for row in maker.do('links')]

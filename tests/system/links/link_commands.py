@@ -174,7 +174,7 @@ def rights(lab, alice):
     check([name for name in ('held', 'removed', 'left', 'later') if works(link, name)]
           == ['held'], "a group's link covers what was held, and still is")
     alice.do('unpublish lab removed')
-    wait_for(lambda: bob.do('links')[1]['reason'], 'the news that it is withdrawn')
+    wait_for(lambda: len(bob.do('links')) == 1, 'the news that it is withdrawn')
     check(not works(single), 'a withdrawn item does not leave')
 
     alice.do('set_role lab bob reader')

@@ -197,8 +197,7 @@ def renamed(alice: Client) -> None:
     check(patch(upload, 0, b'a').status == 503, 'a renamed folder takes nothing')
     wait_for(lambda: alice.do('links')[-1]['reason'], 'links to say so')
     alice.do('upload_file %s club' % top)
-    wait_for(lambda: 'any more' in (alice.do('links')[-1]['reason'] or ''), 'and in a new version')
-    alice.do('unlink club ' + url)
+    alice.refused('unlink club ' + url, 'not_found')  # that version has ended it
     wait_for(lambda: not parts(top), 'its parts to end with the link')
 
 

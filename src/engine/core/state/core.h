@@ -17,6 +17,7 @@
 struct leftout;
 struct index_row;
 struct link;
+struct listing;
 struct limits;
 struct throttle;
 struct login;
@@ -39,12 +40,8 @@ struct contact;
 struct filelist;
 struct group;
 struct trackers;
-struct hostcmd;
 struct lan;
 struct pending_item;
-struct undo;
-struct upkeep;
-struct weblinks;
 struct map;
 struct membership;
 struct err;
@@ -181,6 +178,9 @@ struct core {
     void (*on_unsigned)(struct core *c, const char *group);
     /* An item is in another stage, or has another signature. May be NULL. */
     void (*on_item)(struct core *c, const uint8_t hash[32]);
+    /* webcover_published(); may be NULL. */
+    void (*on_published)(struct core *c, const struct listing *l,
+                         const struct manifest *m, uint64_t request);
     /* backlog_fill_row(); may be NULL. */
     void (*fill_backlog)(struct core *c, const struct catalog_file *f,
                          struct row_file *out);

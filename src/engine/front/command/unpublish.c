@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "engine/core/state/task.h"
+#include "engine/front/web/webcover.h"
+#include "engine/front/web/weblink.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -24,6 +26,7 @@
 
 struct withdrawal {
     struct task task;
+    struct listing listing;
     struct err cause; /* why no tracker has taken it */
 };
 
@@ -42,6 +45,13 @@ static const struct catalog_file *find(const struct catalog *k,
     return f;
 }
 
+/* At once, so that the answer waits until this is stored. */
+static void end_links(struct core *c, const struct listing *l)
+{
+    webcover_unpublished(c, l);
+    weblinks_settle(c);
+}
+
 /* False when the tracker would refuse it, or it cannot be noted. */
 static bool withdraw_here(struct core *c, const struct group *g,
                           const struct listing *l)
@@ -57,6 +67,7 @@ static bool withdraw_here(struct core *c, const struct group *g,
         return false;
     }
     tasks_end(c, (struct task_scope){.need = TASK_ITEM, .item = l});
+    end_links(c, l);
     c->on_item(c, hash);
     row = index_listed(c->index, l);
     if (row != NULL && row->is_original && is_mine &&
@@ -114,11 +125,13 @@ static void on_stored(void *arg, int code, const char *text,
 
 static void on_done(void *arg, int code, const char *text)
 {
-    struct task *r = arg;
+    struct withdrawal *d = arg;
+    struct task *r = &d->task;
 
+    if (code == 0) {
+        end_links(r->core, &d->listing);
+    }
     if (route_must_defer(r->core, r->command->group, code)) {
-        struct withdrawal *d = arg;
-
         if (code == P2P_ENOTRACKER) {
             text = route_absence(r->core, r->command->group);
         }
@@ -134,7 +147,8 @@ static void on_listed(void *arg, int code, const char *text,
                       const struct catalog *k)
 {
     static const struct publication_ops ops = {.on_done = on_done};
-    struct task *r = arg;
+    struct withdrawal *d = arg;
+    struct task *r = &d->task;
     const struct catalog_file *f;
     struct err e = {0};
 
@@ -148,10 +162,12 @@ static void on_listed(void *arg, int code, const char *text,
     f = find(k, r->command->name, &e);
     task_commit(
         r, _("the tracker has not answered; the change may still be made"));
+    if (f != NULL) {
+        d->listing = catalog_listing(f);
+    }
     if (f == NULL ||
         publication_start(r->core, PUBLICATION_WITHDRAW, r->command->group,
-                          (struct listing[]){catalog_listing(f)}, &ops, r,
-                          &e) == NULL) {
+                          &d->listing, &ops, r, &e) == NULL) {
         task_end(r, e.code, e.text);
     }
 }

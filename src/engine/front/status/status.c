@@ -20,6 +20,7 @@
 #include "engine/front/status/statusremoval.h"
 #include "engine/front/status/statussummary.h"
 #include "engine/front/status/statuswithdrawal.h"
+#include "engine/front/web/webcover.h"
 #include "engine/front/web/weblink.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -170,6 +171,10 @@ static bool may_last(void *status, const struct row_status *entry)
 
     if (text_equal(entry->cause, UPDATENEWS_ENDED)) {
         return !entry->is_dismissed && !is_renewed(s, entry);
+    }
+    if (text_equal(entry->cause, WEBCOVER_ENDED)) {
+        return !entry->is_dismissed &&
+               clock_wall() < entry->since + MASSCHANGE_NOTE_S;
     }
     if (text_equal(entry->cause, UPDATENEWS_CONFLICT)) {
         return !entry->is_dismissed;

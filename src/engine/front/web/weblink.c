@@ -12,6 +12,7 @@
 #include "crypto/random.h"
 #include "engine/core/diary/diary.h"
 #include "engine/core/state/core.h"
+#include "engine/front/web/webcover.h"
 #include "engine/front/web/webhome.h"
 #include "engine/front/web/webinbox.h"
 #include "engine/front/web/webthumb.h"
@@ -33,7 +34,6 @@ enum {
     TICK_S = 10,        /* between storing counts and looking at listeners */
     HOME_TICK_S = 2,    /* the same while a link depends on the network */
     REFRESH_MS = 10000, /* between two lists that guests make us ask for */
-    KEY_SIZE = CARD_ID_SIZE + LISTING_NAME_SIZE,
 };
 
 /* ---- One link ----------------------------------------------------------- */
@@ -42,7 +42,9 @@ struct weblink *weblink_new(void)
 {
     struct weblink *l = mem_calloc(1, sizeof *l);
 
+    l->until = INT64_MAX;
     l->items = json_object();
+    l->sample = json_object();
     l->guests = json_array();
     return l;
 }
@@ -57,23 +59,10 @@ void weblink_free(struct weblink *l)
         free(l->inside);
         webinbox_unref(l->inbox);
         json_decref(l->items);
+        json_decref(l->sample);
         json_decref(l->guests);
         free(l);
     }
-}
-
-static const char *item_key(const char *by, const char *name,
-                            char out[KEY_SIZE])
-{
-    snprintf(out, KEY_SIZE, "%s/%s", by, name);
-    return out;
-}
-
-void weblink_cover(struct weblink *l, const char *by, const char *name)
-{
-    char key[KEY_SIZE];
-
-    json_object_set_new(l->items, item_key(by, name, key), json_true());
 }
 
 const char *weblink_id(const struct weblink *l, char out[WEBLINK_ID_SIZE])
@@ -117,10 +106,9 @@ const char *weblink_withholds(struct core *c, const struct weblink *l,
     const struct index_row *own = index_wanted_hex(c->index, f->hash),
                            *row = NULL;
     bool is_held = false;
-    char key[KEY_SIZE];
 
-    if (json_object_get(l->items, item_key(f->by, f->name, key)) == NULL ||
-        f->publisher == NULL || f->is_replaced || catalog_file_is_older(f) ||
+    if (!webcover_has(l, f->by, f->name) || f->publisher == NULL ||
+        f->is_replaced || catalog_file_is_older(f) ||
         (own != NULL && own->is_withdrawn)) {
         return _("it is not in the group's list any more");
     }
@@ -148,14 +136,12 @@ static const struct index_row *find_original(struct core *c,
 {
     const struct group *g = group_find_id(c, l->group_id);
     const struct index_row *row = NULL, *best = NULL;
-    char key[KEY_SIZE];
 
     while (g != NULL && l->name != NULL &&
            (row = index_named(c->index, l->name, row)) != NULL) {
         if (row->is_original &&
             text_equal(row->group_id, group_roster(g)->group) &&
-            json_object_get(l->items, item_key(row->by, row->name, key)) !=
-                NULL &&
+            webcover_has(l, row->by, row->name) &&
             (best == NULL || row->serial > best->serial)) {
             best = row;
         }
@@ -170,7 +156,8 @@ const struct index_row *weblink_original(struct core *c,
 
     return row != NULL && row->is_directory && !row->is_withdrawn &&
                    !row->is_away && !indexrow_is_stopped(row) &&
-                   text_equal(row->by, c->web->user_id)
+                   text_equal(row->by, c->web->user_id) &&
+                   webcover_admits_original(l, row)
                ? row
                : NULL;
 }
@@ -239,6 +226,28 @@ static bool covers(void *arg, uint64_t id, const struct catalog_file *f)
            weblink_withholds(w->core, l, f) == NULL;
 }
 
+static bool admits(void *arg, uint64_t id, const struct listing *version,
+                   const struct manifest *m)
+{
+    struct weblinks *w = arg;
+    struct weblink *l = find(w, id);
+
+    return l != NULL && webcover_admit(w->core, l, version, m);
+}
+
+static void on_review(void *arg)
+{
+    webcover_review(arg);
+}
+
+/* A withdrawal that this computer missed shows only in the row. */
+static void on_copy(void *arg, const struct index_row *row, bool is_removed)
+{
+    if (row->is_withdrawn && !is_removed) {
+        webcover_review_soon(((struct weblinks *)arg)->core);
+    }
+}
+
 /* The tracker's notices keep a list true only once it was asked for. */
 static void on_refresh(void *arg)
 {
@@ -256,6 +265,11 @@ static void on_refresh(void *arg)
             filelist_ask(c->files, group_name(g), FILELIST_HELD, NULL, NULL);
         }
     }
+}
+
+void weblinks_refresh(struct core *c)
+{
+    timer_start(c->web->refresh, 0);
 }
 
 static void on_sent(void *arg, uint64_t id, const char *address, uint64_t bytes)
@@ -354,12 +368,35 @@ static void put(struct weblinks *w, const char *kind, const struct weblink *l,
     free(key);
 }
 
-static void save_counts(struct weblinks *w)
+static void save_link(struct weblinks *w, struct weblink *l)
+{
+    char hash[2 * SHA256_SIZE + 1];
+    char *inside =
+        l->inside != NULL ? base64_encode(l->inside, strlen(l->inside)) : NULL;
+
+    hex_encode(l->hash, sizeof l->hash, hash);
+    put(w, link_rows, l,
+        json_pack(
+            "{s:I,s:s,s:s,s:s*,s:s*,s:I,s:I,s:b,s:O,s:I,s:s*,s:I,s:s*,s:b,s:O}",
+            "id", (json_int_t)l->id, "hash", hash, "group", l->group_id, "name",
+            l->name, "path", l->path, "made", (json_int_t)l->made, "until",
+            (json_int_t)l->until, "local", l->kind == WEBSERVER_LOCAL, "items",
+            l->items, "number", (json_int_t)l->number, "network", l->network,
+            "quota", (json_int_t)l->quota, "inside", inside, "own_phone",
+            l->is_for_own_phone, "sample", l->sample));
+    l->has_new_pins = false;
+    free(inside);
+}
+
+static void save_changes(struct weblinks *w)
 {
     struct weblink *l;
 
     TAILQ_FOREACH(l, &w->list, entry)
     {
+        if (l->has_new_pins) {
+            save_link(w, l);
+        }
         if (l->is_changed) {
             put(w, count_rows, l,
                 json_pack("{s:I,s:O}", "sent", (json_int_t)l->sent, "guests",
@@ -452,6 +489,7 @@ static void on_row(void *arg, const struct profiledb_row *row)
         profiledb_delete(db, PROFILEDB_NOTES, row->key, row->key_size);
         weblink_free(l);
     } else {
+        json_object_update(l->sample, json_object_get(j, "sample"));
         load_counts(w, l);
         insert(w, l);
     }
@@ -461,10 +499,6 @@ static void on_row(void *arg, const struct profiledb_row *row)
 void weblinks_add(struct weblinks *w, struct weblink *l,
                   char token[WEBLINK_TOKEN_SIZE])
 {
-    char hash[2 * SHA256_SIZE + 1];
-    char *inside =
-        l->inside != NULL ? base64_encode(l->inside, strlen(l->inside)) : NULL;
-
     for (const struct weblink *o = TAILQ_FIRST(&w->list); o != NULL;
          o = TAILQ_NEXT(o, entry)) {
         l->number = o->number + 1;
@@ -474,18 +508,8 @@ void weblinks_add(struct weblinks *w, struct weblink *l,
     } while (l->id == 0 || find(w, l->id) != NULL);
     random_hex(WEBLINK_RANDOM, token);
     sha256_digest(token, strlen(token), l->hash);
-    hex_encode(l->hash, sizeof l->hash, hash);
     insert(w, l);
-    put(w, link_rows, l,
-        json_pack(
-            "{s:I,s:s,s:s,s:s*,s:s*,s:I,s:I,s:b,s:O,s:I,s:s*,s:I,s:s*,s:b}",
-            "id", (json_int_t)l->id, "hash", hash, "group", l->group_id, "name",
-            l->name, "path", l->path, "made", (json_int_t)l->made, "until",
-            (json_int_t)l->until, "local", l->kind == WEBSERVER_LOCAL, "items",
-            l->items, "number", (json_int_t)l->number, "network", l->network,
-            "quota", (json_int_t)l->quota, "inside", inside, "own_phone",
-            l->is_for_own_phone));
-    free(inside);
+    save_link(w, l);
 }
 
 static void drop(struct weblinks *w, struct weblink *l)
@@ -535,7 +559,7 @@ void weblinks_settle(struct core *c)
             wait_s = l->until - now < wait_s ? l->until - now : wait_s;
         }
     }
-    save_counts(w);
+    save_changes(w);
     if (w->count > 0) {
         timer_start(w->tick, wait_s * 1000);
     }
@@ -572,7 +596,7 @@ static void unload(struct weblinks *w)
 {
     struct weblink *next;
 
-    save_counts(w);
+    save_changes(w);
     for (struct weblink *l = TAILQ_FIRST(&w->list); l != NULL; l = next) {
         next = TAILQ_NEXT(l, entry);
         drop(w, l);
@@ -594,10 +618,14 @@ void weblinks_load(struct core *c)
         (void)profiledb_each(profile_db(c->profile), PROFILEDB_NOTES, prefix,
                              strlen(prefix), on_row, w);
         free(prefix);
+        for (struct weblink *l = TAILQ_FIRST(&w->list); l != NULL;
+             l = TAILQ_NEXT(l, entry)) {
+            webcover_upgrade(c, l);
+        }
         webinbox_sweep(profile_db(c->profile), w->user_id, c->port);
     }
     weblinks_settle(c);
-    timer_start(w->refresh, 0);
+    weblinks_refresh(c);
 }
 
 void weblinks_stop(struct core *c)
@@ -613,6 +641,7 @@ void weblinks_open(struct core *c, const struct weblisten_settings *settings,
 {
     static const struct webserver_ops ops = {.resolve = resolve,
                                              .covers = covers,
+                                             .admits = admits,
                                              .on_sent = on_sent,
                                              .on_upload = on_upload};
     struct weblinks *w = mem_calloc(1, sizeof *w);
@@ -622,14 +651,20 @@ void weblinks_open(struct core *c, const struct weblisten_settings *settings,
     w->listen = weblisten_new(c, settings, &ops, w, on_listener);
     w->tick = timer_new(c->loop, on_tick, c);
     w->refresh = timer_new(c->loop, on_refresh, w);
+    w->review = timer_new(c->loop, on_review, c);
+    w->fetching = json_object();
+    index_observe(c->index, on_copy, w);
     c->web = w;
 }
 
 void weblinks_close(struct core *c)
 {
+    index_unobserve(c->index, c->web);
     weblisten_free(c->web->listen);
     timer_free(c->web->tick);
     timer_free(c->web->refresh);
+    timer_free(c->web->review);
+    json_decref(c->web->fetching);
     free(c->web->user_id);
     free(c->web);
 }

@@ -5,12 +5,7 @@
 #ifndef P2P_ENGINE_WEBLINK_H
 #define P2P_ENGINE_WEBLINK_H
 
-#include <jansson.h>
-#include <stdbool.h>
-#include <stdint.h>
-#include <sys/queue.h>
-
-#include "crypto/sha256.h"
+#include "engine/front/web/weblinktypes.h"
 #include "engine/front/web/weblisten.h"
 
 struct catalog_file;
@@ -23,40 +18,6 @@ enum {
     WEBLINK_ID_SIZE = 9, /* 8 hex digits and a NUL */
     WEBLINK_MAX = 1000,
     WEBLINK_GUESTS = 32, /* addresses that a link remembers */
-};
-
-struct weblink {
-    TAILQ_ENTRY(weblink) entry;
-    uint32_t id; /* no secret */
-    uint8_t hash[SHA256_SIZE];
-    char *group_id;
-    char *name;     /* of its item; NULL: it is the group's link */
-    char *path;     /* inside that item, or NULL */
-    json_t *items;  /* that it covers, by "BY/NAME" */
-    json_t *guests; /* [address, bytes, time] each, the latest first */
-    int64_t made, until, sent;
-    int64_t number; /* rises in the order of their making */
-    enum webserver_kind kind;
-    char *network; /* of one at home: webhome.h's identity */
-    int64_t quota; /* bytes that guests may add; 0: none */
-    char *inside;  /* if so: `path` as the disk spells it */
-    struct webinbox *inbox;
-    int told; /* the last failure of an upload that the user has heard of */
-    bool is_for_player; /* neither stored nor listed */
-    bool is_for_own_phone;
-    bool is_changed; /* since it was stored */
-};
-
-struct weblinks {
-    struct core *core;
-    TAILQ_HEAD(, weblink) list;
-    unsigned count;
-    char *user_id; /* whose they are, or NULL */
-    struct weblisten *listen;
-    LIST_HEAD(, weblinkcmd) commands; /* that wait for a listener */
-    struct timer *tick, *refresh;
-    int64_t refreshed_ms;
-    bool has_stale_cache; /* the last link has just ended */
 };
 
 /* Make c->web; `on_listener` is that of weblisten_new(). */
@@ -74,6 +35,9 @@ void weblinks_stop(struct core *c);
  * the listeners that the others need. */
 void weblinks_settle(struct core *c);
 
+/* A group's tracker is connected: ask what the links have missed. */
+void weblinks_refresh(struct core *c);
+
 /* I am out of some group: its links stay ended even if I come back. */
 void weblinks_group_lost(struct core *c);
 
@@ -87,7 +51,6 @@ const struct weblink *weblinks_match(const struct weblinks *w,
 
 struct weblink *weblink_new(void);
 void weblink_free(struct weblink *l); /* one that was not added; or NULL */
-void weblink_cover(struct weblink *l, const char *by, const char *name);
 const char *weblink_id(const struct weblink *l, char out[WEBLINK_ID_SIZE]);
 
 /* Why I may not have such a link in `g` (NULL: I am not in it), as a sentence;

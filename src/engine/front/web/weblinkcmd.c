@@ -11,6 +11,7 @@
 #include "engine/core/state/commit_wait.h"
 #include "engine/core/state/task.h"
 #include "engine/front/web/thumbchild.h"
+#include "engine/front/web/webcover.h"
 #include "engine/front/web/webhome.h"
 #include "engine/front/web/webinbox.h"
 #include "engine/front/web/weblink.h"
@@ -327,6 +328,7 @@ static void make(struct weblinkcmd *m)
             l->network = mem_strdup(weblisten_home(w->listen)->identity);
         }
         weblinks_add(w, l, token);
+        webcover_review_soon(m->task.core);
         answer(m, token);
         if (!m->is_file && thumbchild_works()) {
             webserver_warm(weblisten_server(w->listen, l->kind), token);
@@ -404,6 +406,7 @@ static void on_manifest(void *arg, int code, const char *text,
             m->link->inside =
                 webpath_on_disk(&manifest->files[first], strlen(m->link->path));
         }
+        webcover_sample(m->link, manifest);
         free(m->title);
         m->title = webpath_readable(
             manifest, m->link->path,
@@ -452,7 +455,7 @@ static void cover_item(struct weblinkcmd *m, const struct catalog_file *f)
     m->link->name = mem_strdup(f->name);
     m->title = webpath_readable(NULL, f->name, 0, strlen(f->name));
     memcpy(m->hash, f->hash, sizeof m->hash);
-    weblink_cover(m->link, f->by, f->name);
+    webcover_add(c, m->link, &listing);
     if ((why = weblink_withholds(c, m->link, f)) != NULL) {
         task_end(&m->task, P2P_EINVAL, why);
     } else if (inside == NULL || inside[0] == '\0') {
@@ -472,13 +475,15 @@ static void cover_item(struct weblinkcmd *m, const struct catalog_file *f)
 static void cover_group(struct weblinkcmd *m)
 {
     const struct index_row *row;
+    struct listing listing;
     size_t cursor = 0;
 
     while ((row = index_next(m->task.core->index, m->task.command->group,
                              &cursor))) {
         if (row->state == INDEX_COMPLETE && !row->is_partial &&
             !row->is_withdrawn && !indexrow_is_stopped(row)) {
-            weblink_cover(m->link, row->by, row->name);
+            indexrow_listing(row, &listing);
+            webcover_add(m->task.core, m->link, &listing);
         }
     }
     if (json_object_size(m->link->items) > 0) {
@@ -631,6 +636,9 @@ static char *why_not(struct core *c, const struct weblink *l,
     if (why == NULL && weblink_is_away(c->web, l)) {
         why = _("it was made in another network, or at another address");
     }
+    if (why == NULL && webcover_is_empty(l)) {
+        why = _("its folder has no shared files now");
+    }
     if (why != NULL || k == NULL) {
         return mem_strdup(why);
     }
@@ -667,18 +675,6 @@ static char *label_of(struct core *c, const struct weblink *l,
     return name != NULL ? name : name_of(l);
 }
 
-static bool is_path_shared(struct core *c, const struct index_row *row,
-                           const char *path)
-{
-    struct manifest *m = transfer_read_manifest(c, row);
-    size_t first;
-    bool is_shared =
-        m == NULL || choice_find(m, path, strlen(path), &first) > 0;
-
-    manifest_free(m);
-    return is_shared;
-}
-
 /* Why guests cannot add files, or NULL; free(). */
 static char *upload_trouble(struct core *c, const struct weblink *l)
 {
@@ -688,9 +684,6 @@ static char *upload_trouble(struct core *c, const struct weblink *l)
 
     if (row == NULL) {
         return mem_strdup(_(needs_folder));
-    }
-    if (l->path != NULL && !is_path_shared(c, row, l->path)) {
-        return mem_strdup(_("it is not in the group's list any more"));
     }
     if (l->path != NULL && l->told == P2P_EBUSY) {
         return mem_printf(_("A guest could not add a file to %s: %s"), l->path,
@@ -763,6 +756,7 @@ void weblinkcmd_list(struct core *c, const struct command *command)
     if (refuse(c, command)) {
         return;
     }
+    webcover_review(c);
     weblinks_settle(c);
     rows_init(&rows, ROWS_LINKS);
     TAILQ_FOREACH(l, &c->web->list, entry)

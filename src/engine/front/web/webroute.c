@@ -226,6 +226,22 @@ static void find_changed(struct webroute *r)
     }
 }
 
+/* No file leaves before the link has accepted its version. */
+static enum webroute_outcome admit(struct webroute *r)
+{
+    const struct webserver_setup *s = &r->all->setup;
+    bool is_admitted = true;
+
+    for (size_t i = 0; i < r->item_count; i++) {
+        is_admitted &= s->ops->admits(s->arg, r->id, &r->items[i]->listing,
+                                      r->items[i]->manifest);
+    }
+    if (!judge(r)) {
+        return WEBROUTE_NO_LINK;
+    }
+    return is_admitted ? r->outcome : WEBROUTE_UNAVAILABLE;
+}
+
 static void advance(struct webroute *r)
 {
     unsigned missing = 0;
@@ -240,7 +256,7 @@ static void advance(struct webroute *r)
     }
     if (missing == 0) {
         find_changed(r);
-        answer(r, judge(r) ? r->outcome : WEBROUTE_NO_LINK);
+        answer(r, admit(r));
     }
 }
 

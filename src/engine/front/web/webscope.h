@@ -9,6 +9,8 @@
 struct catalog_file;
 struct core;
 struct index_row;
+struct listing;
+struct manifest;
 struct tlsctx;
 struct webinbox;
 
@@ -41,6 +43,9 @@ struct webserver_ops {
     /* May this item, which counts in the group's catalog, leave by that link
      * now? */
     bool (*covers)(void *arg, uint64_t id, const struct catalog_file *f);
+    /* Is this version of such an item what the link was made for? */
+    bool (*admits)(void *arg, uint64_t id, const struct listing *version,
+                   const struct manifest *m);
     /* A guest got so many more bytes. At most once a second for a response,
      * and at its end; the link may have ended. */
     void (*on_sent)(void *arg, uint64_t id, const char *address,

@@ -186,6 +186,15 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
     }
 }
 
+/* Only the answer to --replace names the links that give the new files. */
+static void tell_links(const struct sharecmd *s, const struct transfer *t)
+{
+    if (s->core->on_published != NULL) {
+        s->core->on_published(s->core, &s->listing, transfer_manifest(t),
+                              s->takes_over ? s->request : 0);
+    }
+}
+
 /* ---- Files that were moved ------------------------------------------------
  */
 
@@ -396,6 +405,7 @@ static void add_item(struct sharecmd *s)
     } else if (s->on_end == NULL) {
         warn_of_secrets(s, t);
     }
+    tell_links(s, t);
     if (s->on_shared != NULL) {
         s->on_shared(s);
     }
@@ -476,6 +486,7 @@ static void keep_item(struct sharecmd *s, struct index_row *row)
         } else {
             warn_of_secrets(s, t);
         }
+        tell_links(s, t);
         if (s->on_shared != NULL) {
             s->on_shared(s);
         }

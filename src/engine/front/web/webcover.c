@@ -1,0 +1,502 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/web/webcover.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/diary/diary.h"
+#include "engine/core/state/core.h"
+#include "engine/front/web/weblinktypes.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/serials.h"
+#include "engine/sync/pending/inquiry.h"
+#include "engine/sync/share/sharing_version.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "msgq/status.h"
+#include "net/loop.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+enum {
+    KEY_SIZE = CARD_ID_SIZE + LISTING_NAME_SIZE,
+    SAMPLE_FILES = 32,
+    PINS_PER_MS = 10, /* more pins make reviews rarer */
+};
+
+/* A value of weblink.items. The strings are borrowed from there. */
+struct pin {
+    const char *hash; /* NULL: release 0.7 stored none, and none is known */
+    json_int_t serial;
+    const char *served; /* the copy key of a file that is served here, or "" */
+};
+
+/* A version whose manifest is being fetched. */
+struct fetch {
+    struct core *core;
+    struct listing version;
+};
+
+static const char was_withdrawn[] = N_("its item was withdrawn");
+
+/* ---- Pins --------------------------------------------------------------- */
+
+static const char *key_of(const char *by, const char *name, char out[KEY_SIZE])
+{
+    snprintf(out, KEY_SIZE, "%s/%s", by, name);
+    return out;
+}
+
+static struct listing item_of(const struct group *g, const char *key)
+{
+    struct listing item = {.serial = 0};
+
+    snprintf(item.group, sizeof item.group, "%s", group_roster(g)->group);
+    snprintf(item.by, sizeof item.by, "%.*s", (int)strcspn(key, "/"), key);
+    snprintf(item.name, sizeof item.name, "%s", listing_name_in(key));
+    return item;
+}
+
+/* False if the item of `v` is not in the link. */
+static bool get_pin(const struct weblink *l, const struct listing *v,
+                    struct pin *out)
+{
+    char key[KEY_SIZE];
+    json_t *value = json_object_get(l->items, key_of(v->by, v->name, key));
+
+    if (json_unpack(value, "[sIs]", &out->hash, &out->serial, &out->served)) {
+        *out = (struct pin){.served = ""};
+    }
+    return value != NULL && l->until != 0 &&
+           strncmp(l->group_id, v->group, strlen(l->group_id)) == 0;
+}
+
+static const char *served_at(const struct index_row *row,
+                             char out[CARD_HASH_SIZE])
+{
+    hex_encode(row != NULL ? row->copy : NULL,
+               row != NULL && row->is_origin ? INDEX_HASH : 0, out);
+    return out;
+}
+
+static void set_pin(struct core *c, struct weblink *l, const struct listing *v)
+{
+    char key[KEY_SIZE], served[CARD_HASH_SIZE];
+
+    json_object_set_new(
+        l->items, key_of(v->by, v->name, key),
+        json_pack("[sIs]", v->hash, (json_int_t)v->serial,
+                  served_at(index_get_hex(c->index, v->hash), served)));
+    l->has_new_pins = true;
+    if (l->name != NULL) { /* a group's many pins wait for the tick */
+        timer_start(c->web->tick, 0);
+    }
+}
+
+/* Take the item of `v` out of the link. The last pin stays, since weblink.c
+ * finds unfinished uploads by it. */
+static void leave(struct core *c, struct weblink *l, const struct listing *v,
+                  const char *why, bool needs_note)
+{
+    const struct group *g = group_find_id(c, l->group_id);
+    char key[KEY_SIZE], *text;
+
+    l->has_new_pins = true;
+    timer_start(c->web->tick, 0);
+    if (json_object_size(l->items) > 1) {
+        json_object_del(l->items, key_of(v->by, v->name, key));
+        return;
+    }
+    l->until = 0;
+    if (g == NULL || l->is_for_player) {
+        return;
+    }
+    snprintf(key, sizeof key, "%08" PRIx32, l->id);
+    text = mem_printf(_("The link %s to %s%s%s has ended: %s."), key,
+                      l->name != NULL ? l->name : group_name(g),
+                      l->path != NULL ? "/" : "",
+                      l->path != NULL ? l->path : "", _(why));
+    core_warn(c, 0, WEBCOVER_ENDED, group_name(g), "%s", text);
+    if (needs_note) {
+        diary_keep_note(c->diary,
+                        (struct status_entry){.kind = STATUS_UNPUBLISHED,
+                                              .key = key,
+                                              .group = group_name(g),
+                                              .name = l->name,
+                                              .cause = WEBCOVER_ENDED,
+                                              .message = mem_strdup(text)});
+    }
+    free(text);
+}
+
+static const struct catalog_file *find_listed(const struct catalog *k,
+                                              const struct listing *item)
+{
+    const struct catalog_file *f, *best = NULL;
+
+    for (f = k != NULL ? catalog_named(k, item->name) : NULL; f != NULL;
+         f = catalog_next_named(f)) {
+        if (strcmp(f->by, item->by) == 0 &&
+            (best == NULL || f->serial > best->serial)) {
+            best = f;
+        }
+    }
+    return best;
+}
+
+void webcover_add(struct core *c, struct weblink *l, const struct listing *v)
+{
+    const char *group = group_name(group_find_id(c, l->group_id));
+    const struct catalog_file *f =
+        find_listed(filelist_catalog(c->files, group), v);
+    const struct index_row *row = NULL;
+    struct listing newest = f != NULL ? catalog_listing(f) : *v;
+
+    while ((row = index_version(c->index, v->group, v->by, v->name, row))) {
+        if (row->serial > newest.serial) {
+            indexrow_listing(row, &newest);
+        }
+    }
+    if (newest.hash[0] != '\0') {
+        set_pin(c, l, &newest);
+    }
+}
+
+/* This runs before the tracker is asked, so the stored list still has the
+ * versions that the link gave. */
+void webcover_upgrade(struct core *c, struct weblink *l)
+{
+    const struct group *g = group_find_id(c, l->group_id);
+    const char *key;
+    json_t *value, *next;
+
+    json_object_foreach_safe(g != NULL ? l->items : NULL, next, key, value)
+    {
+        struct listing item = item_of(g, key);
+        const struct serials *seen = filelist_seen(c->files, group_name(g));
+        struct pin pin;
+
+        if (json_is_array(value) || seen == NULL) {
+            continue;
+        }
+        webcover_add(c, l, &item);
+        item.serial = serials_newest(seen, &item);
+        if (get_pin(l, &item, &pin) && pin.hash == NULL &&
+            (serials_is_gone(seen, &item) ||
+             serials_is_withdrawn(seen, &item))) {
+            leave(c, l, &item, was_withdrawn, true);
+        }
+    }
+}
+
+bool webcover_has(const struct weblink *l, const char *by, const char *name)
+{
+    char key[KEY_SIZE];
+
+    return json_object_get(l->items, key_of(by, name, key)) != NULL;
+}
+
+/* ---- The rule ----------------------------------------------------------- */
+
+/* The sample maps Merkle roots to true, paths to false, and "/" to the number
+ * of files. */
+void webcover_sample(struct weblink *l, const struct manifest *m)
+{
+    size_t first, count = choice_find(m, l->path, strlen(l->path), &first);
+    char root[CARD_HASH_SIZE];
+
+    json_object_clear(l->sample);
+    json_object_set_new(l->sample, "/", json_integer((json_int_t)count));
+    for (size_t i = 0; i < count; i += 1 + count / SAMPLE_FILES) {
+        const struct manifest_file *f = &m->files[first + i];
+
+        hex_encode(f->root, sizeof f->root, root);
+        json_object_set_new(l->sample, root, json_boolean(f->size > 0));
+        json_object_set_new(l->sample, f->path, json_false());
+    }
+}
+
+bool webcover_is_empty(const struct weblink *l)
+{
+    return json_object_size(l->sample) == 1;
+}
+
+/* A folder without files still has its path. */
+static bool has_extra(const struct manifest *m, const char *path)
+{
+    const size_t length = strlen(path);
+    bool has = false;
+
+    for (size_t i = 0; !has && i < m->extra_count; i++) {
+        has = strncmp(m->extras[i].path, path, length) == 0 &&
+              strchr("/", m->extras[i].path[length]) != NULL;
+    }
+    return has;
+}
+
+/* The manifests of missed versions are gone, so the sample must tell whether
+ * they had the path: its contents are still there, or were edited in place. */
+static bool keeps_path(const struct weblink *l, const struct manifest *m,
+                       bool has_gap)
+{
+    size_t first, count = choice_find(m, l->path, strlen(l->path), &first);
+    bool has_name = count == 0, has_moved = false;
+    char root[CARD_HASH_SIZE];
+
+    if (count == 0 && !has_extra(m, l->path)) {
+        return false;
+    }
+    if (!has_gap || json_object_size(l->sample) <= 1) {
+        return true;
+    }
+    for (size_t i = 0; i < m->file_count; i++) {
+        hex_encode(m->files[i].root, sizeof m->files[i].root, root);
+        if (json_is_true(json_object_get(l->sample, root))) {
+            if (i >= first && i < first + count) {
+                return true;
+            }
+            has_moved = true;
+        }
+        has_name |= json_is_false(json_object_get(l->sample, m->files[i].path));
+    }
+    return has_name && !has_moved;
+}
+
+/* How many versions `v` is ahead of the pin; SIZE_MAX if it is another item. */
+static size_t distance(struct core *c, const struct pin *pin,
+                       const struct listing *v, const struct manifest *m)
+{
+    const struct index_row *row = index_get_hex(c->index, v->hash);
+    const struct group *g = group_find_id(c, v->group);
+    char served[CARD_HASH_SIZE];
+    uint8_t hash[MANIFEST_HASH];
+
+    if (pin->hash == NULL ||
+        (pin->served[0] != '\0' &&
+         text_equal(pin->served, served_at(row, served)))) {
+        return 0;
+    }
+    /* The same content under a new serial was withdrawn in between. */
+    if (strcmp(v->hash, pin->hash) == 0 &&
+        (json_int_t)v->serial > pin->serial &&
+        (row == NULL || !row->is_original) && g != NULL &&
+        listing_is_by_author(v, group_roster(g))) {
+        return SIZE_MAX;
+    }
+    return hex_decode(pin->hash, hash, sizeof hash) == 0
+               ? manifest_distance(m, hash)
+               : SIZE_MAX;
+}
+
+static bool is_pinned(const struct weblink *l, const struct pin *pin,
+                      const struct listing *v)
+{
+    return text_equal(pin->hash, v->hash) &&
+           (json_int_t)v->serial <= pin->serial &&
+           (l->path == NULL || json_object_size(l->sample) > 0);
+}
+
+bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
+                    const struct manifest *m)
+{
+    struct pin pin;
+    size_t steps;
+
+    if (!get_pin(l, v, &pin)) {
+        return false;
+    }
+    if (is_pinned(l, &pin, v)) {
+        return true;
+    }
+    steps = distance(c, &pin, v, m);
+    if (steps == SIZE_MAX) {
+        /* An older version decides nothing. A served file that returns is
+         * listed before it has the row that tells its path. */
+        if ((json_int_t)v->serial > pin.serial &&
+            (pin.served[0] == '\0' || index_get_hex(c->index, v->hash))) {
+            leave(c, l, v, N_("another item has taken its name"), true);
+        }
+        return false;
+    }
+    if (l->path != NULL && !keeps_path(l, m, steps > 1)) {
+        leave(c, l, v, N_("its path was renamed or removed"), true);
+        return false;
+    }
+    if (l->path != NULL) {
+        webcover_sample(l, m);
+    }
+    set_pin(c, l, v);
+    return true;
+}
+
+bool webcover_admits_original(const struct weblink *l,
+                              const struct index_row *row)
+{
+    struct listing v;
+    struct pin pin;
+
+    indexrow_listing(row, &v);
+    return get_pin(l, &v, &pin) && text_equal(pin.hash, v.hash);
+}
+
+/* ---- Events ------------------------------------------------------------- */
+
+void webcover_published(struct core *c, const struct listing *v,
+                        const struct manifest *m, uint64_t request)
+{
+    struct weblink *l;
+
+    TAILQ_FOREACH(l, &c->web->list, entry)
+    {
+        if (webcover_admit(c, l, v, m) && request != 0 && !l->is_for_player) {
+            core_warn(c, request, "link_kept", NULL,
+                      _("The link %08x now gives this version of %s. To revoke "
+                        "it: unlink %08x"),
+                      l->id, v->name, l->id);
+        }
+    }
+}
+
+static void withdraw(struct core *c, const struct listing *v, bool needs_note,
+                     bool spares_served)
+{
+    struct weblink *l;
+    struct pin pin;
+
+    TAILQ_FOREACH(l, &c->web->list, entry)
+    {
+        if (get_pin(l, v, &pin) && (json_int_t)v->serial >= pin.serial &&
+            !(spares_served && pin.served[0] != '\0')) {
+            leave(c, l, v, was_withdrawn, needs_note);
+        }
+    }
+}
+
+void webcover_unpublished(struct core *c, const struct listing *v)
+{
+    withdraw(c, v, false, false);
+}
+
+/* A tracker of 0.1 withdraws each version before it takes the next. */
+static bool withdraws_to_update(struct core *c, const struct group *g)
+{
+    return route_lacks(c, group_pin(g), ABILITY_VERSIONS);
+}
+
+void webcover_withdrawn(struct core *c, const char *group, const char *hash,
+                        const char *by)
+{
+    const struct catalog *k = filelist_loaded(c->files, group);
+    const struct catalog_file *f = k != NULL ? catalog_get(k, hash) : NULL;
+    const struct index_row *row = index_get_hex(c->index, hash);
+
+    /* Without its row, a served file has only left its directory. */
+    if (f != NULL && !withdraws_to_update(c, group_find(c, group))) {
+        withdraw(c, (struct listing[]){catalog_listing(f)},
+                 !text_equal(by, profile_user(c->profile)),
+                 row == NULL || transfer_is_going(row->transfer));
+    }
+}
+
+/* ---- Reviews ------------------------------------------------------------ */
+
+static void on_manifest(void *arg, int code, const char *text,
+                        struct manifest *m)
+{
+    struct fetch *f = arg;
+
+    (void)text;
+    json_object_del(f->core->web->fetching, f->version.hash);
+    if (code == 0) {
+        webcover_published(f->core, &f->version, m, 0);
+    }
+    manifest_free(m);
+    free(f);
+}
+
+/* True if the signature of a listing has to be checked first. */
+static bool review_item(struct core *c, struct weblink *l,
+                        const struct group *g, const struct listing *item)
+{
+    struct catalog *k = filelist_loaded(c->files, group_name(g));
+    const struct catalog_file *f = find_listed(k, item);
+    const struct index_row *row;
+    struct fetch fetch = {c, f != NULL ? catalog_listing(f) : *item};
+    struct pin pin;
+
+    if (!get_pin(l, item, &pin)) {
+        return false;
+    }
+    row = pin.hash != NULL ? index_get_hex(c->index, pin.hash) : NULL;
+    if (f == NULL) {
+        /* Absence alone proves nothing: the tracker may have lost the item. */
+        if ((row != NULL ? row->is_withdrawn && row->wish != INDEX_NEWEST
+                         : pin.hash == NULL) &&
+            filelist_is_current(c->files, group_name(g)) &&
+            !withdraws_to_update(c, g)) {
+            leave(c, l, item, was_withdrawn, true);
+        }
+    } else if (is_pinned(l, &pin, &fetch.version)) {
+        char served[CARD_HASH_SIZE];
+
+        if (served_at(row, served)[0] != '\0' &&
+            !text_equal(served, pin.served)) {
+            set_pin(c, l, &fetch.version);
+        }
+    } else if (f->check == CATALOG_UNCHECKED) {
+        catalog_want(k, f->name);
+        return true;
+    } else if (f->publisher != NULL && (json_int_t)f->serial >= pin.serial &&
+               !(row != NULL && sharing_is_replaced(c, row->hash)) &&
+               json_object_get(c->web->fetching, f->hash) == NULL) {
+        json_object_set_new(c->web->fetching, f->hash, json_true());
+        inquiry_add(c, &fetch.version, on_manifest,
+                    mem_dup(&fetch, sizeof fetch));
+    }
+    return false;
+}
+
+void webcover_review(struct core *c)
+{
+    struct weblink *l;
+
+    c->web->pins = 0;
+    TAILQ_FOREACH(l, &c->web->list, entry)
+    {
+        const struct group *g = group_find_id(c, l->group_id);
+        const char *key;
+        json_t *value, *next;
+        bool wants_check = false;
+
+        json_object_foreach_safe(g != NULL ? l->items : NULL, next, key, value)
+        {
+            wants_check |=
+                review_item(c, l, g, (struct listing[]){item_of(g, key)});
+            c->web->pins++;
+        }
+        if (wants_check) {
+            filelist_ask_stored(c->files, group_name(g), FILELIST_HELD, NULL,
+                                NULL);
+        }
+    }
+    inquiry_flush(c);
+}
+
+void webcover_review_soon(struct core *c)
+{
+    if (c->web->count > 0 && !timer_is_running(c->web->review)) {
+        timer_start(c->web->review, (int64_t)c->web->pins / PINS_PER_MS);
+    }
+}

@@ -1,0 +1,221 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Which changes end a link, which keep it, and what the user is told."""
+import os
+import shutil
+import subprocess
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
+
+import clientlib
+from clientlib import BUILD, DEADLINE, Client, Lab, check, reserve_port, wait_for
+from linklib import ended, get, gives, is_refused, write
+
+Link = dict[str, str]
+
+
+def share(client: Client, path: Path, option: str = '') -> dict[str, Any]:
+    reply = client.ask('upload_file %s lab %s' % (path, option))
+    check(reply['ok'], 'shared ' + path.name)
+    return reply
+
+
+def link(client: Client, words: str) -> Link:
+    return client.do('link lab %s --local' % words)
+
+
+def notes(client: Client) -> str:
+    return ' '.join(entry['message'] for entry in client.ask('status')['result']
+                    if entry['cause'] == 'link_ended' and not entry['problem'])
+
+
+def stop(client: Client) -> None:
+    client.do('links')  # its last command gives the exit status
+    client.stop()
+
+
+def start(client: Client) -> None:
+    client.start()
+    client.do('list_files lab')
+
+
+def name_reused(top: Path, alice: Client, bob: Client) -> None:
+    scan = write(top / 'one/scan', 'plan')
+    share(alice, scan)
+    share(alice, write(top / 'other', 'other'))
+    own, group, his = link(alice, 'scan'), link(alice, ''), link(bob, 'scan')
+    check('link_ended' in alice.ask('unpublish lab scan')['warnings'] and own['id'] in alice.log(),
+          'unpublish names the link that it ends')
+    alice.kill()
+    start(alice)
+    share(alice, scan)
+    wait_for(lambda: his['id'] in notes(bob), "a note on the other member's link")
+    check(ended(alice, own) and ended(bob, his) and not notes(alice),
+          'not even the same file brings them back')
+    check(is_refused(group, 'scan') and gives(group, 'other', 'other'),
+          "a group's link loses only that item")
+    alice.do('unpublish lab other')
+    check(ended(alice, group), 'and ends with its last one')
+
+
+def replaced(top: Path, alice: Client) -> None:
+    share(alice, write(top / 'one/plan', 'first'))
+    made = link(alice, 'plan')
+    check('link_kept' not in share(alice, write(top / 'one/plan', 'second')).get('warnings', [])
+          and gives(made, '', 'second'), 'an update keeps a link')
+    check('link_kept' in share(alice, write(top / 'two/plan', 'third'), '--replace')['warnings']
+          and gives(made, '', 'third'), 'so does --replace, which says so')
+    advice = alice.log().rsplit('To revoke it: ', 1)[1].splitlines()[0]
+    check(alice.do(advice) == {'ended': '1'} and ended(alice, made), 'its advice revokes the link')
+
+
+def paths(top: Path, alice: Client) -> None:
+    album = top / 'album'
+    for name in 'day1/a', 'day2/b', 'inbox/c':
+        write(album / name, name)
+    share(alice, album)
+    day1, file, inbox = (link(alice, 'album/' + words)
+                         for words in ('day1 --upload', 'day2/b', 'inbox'))
+    (album / 'day1').rename(album / 'Lisbon')
+    (album / 'inbox/c').unlink()
+    check('link_ended' in share(alice, album)['warnings'] and ended(alice, day1)
+          and day1['id'] in notes(alice), 'a renamed folder ends its link, with a note')
+    check('no shared files' in alice.do('links')[-1]['reason'], 'an emptied folder only pauses it')
+    stop(alice)
+    alice.lab.tracker.stop()
+    alice.start()
+    (album / 'day2').rename(album / 'day1')
+    share(alice, album)
+    write(album / 'day2/b', 'another b')
+    write(album / 'inbox/d', 'd')
+    share(alice, album)
+    alice.lab.tracker.start()
+    alice.do('tracker retry')
+    wait_for(lambda: gives(inbox, 'd', 'd'), 'the refilled folder')
+    check(ended(alice, file) and ended(alice, day1), 'versions count also without the tracker')
+    check(day1['id'] in notes(alice), 'the note outlasts a restart')
+
+
+def served(top: Path, alice: Client, bob: Client) -> None:
+    def is_listed() -> bool:
+        return 'log' in [row['name'] for row in alice.do('list_files lab')]
+    log = write(top / 'served/log', '1')
+    alice.do('serve %s lab' % log.parent)
+    own, his = link(alice, 'log'), link(bob, 'log')
+    stop(bob)
+    for text in '22', '333':
+        write(log, text)
+        wait_for(lambda: gives(own, '', text), 'an edit of a served file')
+    start(bob)
+    wait_for(lambda: gives(his, '', '333'), 'a served file that was edited twice meanwhile')
+    log.unlink()
+    wait_for(lambda: not is_listed(), 'its withdrawal')
+    stop(alice)
+    start(alice)
+    write(log, 'back')
+    wait_for(lambda: gives(own, '', 'back'), 'a served file that returns to its path')
+    log.unlink()
+    wait_for(lambda: not is_listed(), 'its withdrawal')
+    share(alice, write(top / 'elsewhere/log', 'secret'))
+    check(ended(alice, own), 'a file from another path does not inherit the link')
+    write(top / 'served/memo', 'memo')
+    memo = wait_for(lambda: alice.ask('link lab memo --local').get('result'), 'a new served file')
+    alice.do('unpublish lab memo')
+    check(ended(alice, memo), "unpublish ends a served file's link")
+
+
+def while_off(top: Path, alice: Client, bob: Client) -> None:
+    trip = top / 'trip'
+    for name in 'edited/a', 'moved/a', 'deleted/b', 'spare/a':
+        write(trip / name, name)
+    for path in trip, write(top / 'one/tax', '2024'), write(top / 'same', 'same'), \
+            write(top / 'gone', 'gone'):
+        share(alice, path)
+    for name in 'tax', 'gone':
+        bob.do('download_file lab ' + name)
+    group = link(bob, '')
+    edited, *dead = (link(bob, words) for words in (
+        'trip/edited', 'trip/moved', 'trip/deleted', 'tax', 'same', 'gone'))
+    stop(bob)
+    (trip / 'moved').rename(trip / 'Lisbon')
+    shutil.rmtree(trip / 'deleted')
+    share(alice, trip)
+    (trip / 'spare').rename(trip / 'moved')
+    write(trip / 'deleted/c', 'secret')
+    write(trip / 'edited/a', 'edited again')
+    share(alice, trip)
+    for name in 'tax', 'same', 'gone':
+        alice.do('unpublish lab ' + name)
+    share(alice, write(top / 'two/tax', '2025'))
+    share(alice, write(top / 'two/tax', '2026'))
+    share(alice, top / 'same')
+    bob.start()
+    for one in dead:  # without a guest's request
+        wait_for(lambda: one['id'] in notes(bob), 'the end of ' + one['name'])
+    check(is_refused(group, 'tax'), "a group's link gives no new item of an old name")
+    wait_for(lambda: gives(edited, 'a', 'edited again'), 'a folder that was only edited')
+
+
+def withdrawn_by_admin(top: Path, alice: Client, bob: Client) -> None:
+    folder = write(top / 'bobs/a', 'a').parent
+    share(bob, folder)
+    made = link(bob, 'bobs --upload')
+    stop(bob)
+    alice.do('unpublish lab bobs')
+    start(bob)
+    wait_for(lambda: ended(bob, made), "the end of a link that an admin's command withdrew")
+    write(folder / 'b', 'b')
+    share(bob, folder)
+    check(ended(bob, made), 'its next version does not bring it back')
+
+
+def unlinked(alice: Client) -> None:
+    def command(*words: str) -> int:
+        return subprocess.run([os.path.join(BUILD, 'p2ptui'), '--state-dir', alice.state,
+                               '--no-config', 'unlink', *words], timeout=DEADLINE).returncode
+    alice.do('create_group choir')
+    kept = link(alice, 'trip')
+    for form in ('{url}', '{id}', 'choir {url}', 'lab {id}', '<{url}edited/a?view>', '{bare}?zip',
+                 'https://p2p:8443{path}'):
+        made = link(alice, 'trip')
+        words = form.format(**made, bare=made['url'][:-1], path=urlsplit(made['url']).path)
+        check(command(*words.split()) == 0 and ended(alice, made), 'unlink ' + form)
+    made = link(alice, 'trip')
+    check(alice.do('unlink ' + made['url']) == {'ended': '1'}, 'a typed line needs no group either')
+    for word in made['url'], made['id'], 'nogroup':
+        alice.refused('unlink ' + word, 'not_found')
+    check(alice.do('unlink choir') == {'ended': '0'} and not ended(alice, kept), 'others stay')
+
+
+def behind_proxy(alice: Client) -> None:
+    port = reserve_port()
+    alice.do('set link.listen %d' % port)
+    for number, prefix in enumerate(('/p2p', '/a/my%20files/', '')):
+        alice.do('set link.url https://localhost' + prefix)
+        path = urlsplit(alice.do('link lab trip --upload')['url']).path
+        inner = {'url': 'http://127.0.0.1:%d' % port}
+        check(gives(inner, path + 'moved/a', 'spare/a')
+              and gives(inner, path[len(prefix.rstrip('/')):] + 'moved/a', 'spare/a')
+              and is_refused(inner, '/other' + path)
+              and get(inner['url'] + path + 'sent', {}, 'PUT', b'%d' % number).status == 201,
+              'a proxy may pass on the prefix "%s", or strip it' % prefix)
+
+
+def main() -> None:
+    with Lab() as lab:
+        top = Path(lab.dir)
+        alice = lab.member('alice', 'lab')
+        bob = lab.member('bob', 'lab', alice)
+        name_reused(top, alice, bob)
+        replaced(top, alice)
+        served(top, alice, bob)
+        while_off(top, alice, bob)
+        withdrawn_by_admin(top, alice, bob)
+        stop(bob)
+        paths(top, alice)
+        unlinked(alice)
+        behind_proxy(alice)
+
+
+clientlib.run(main)

@@ -1,0 +1,274 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""No URL returns or accepts a file outside what its link was made for.
+
+Alice shares, updates, renames, replaces, unpublishes, removes and undoes at random. She and Bob
+make links and restart, and Bob is off for a while. After each step every URL ever made is
+requested, and compared with a model of the rule in docs/security.md.
+
+Usage: link_model.py [full | release]
+"full" plays more seeds, from P2P_TEST_SEED on. "release" plays against release 0.7, and passes if
+the model finds its leaks."""
+import io
+import itertools
+import os
+import random
+import shutil
+import sys
+import zipfile
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Optional
+
+import clientlib
+from clientlib import Client, Failure, Lab, check, wait_for
+from linklib import get
+from releaselib import RELEASE_0_7, release_build
+
+SEEDS, FULL_SEEDS, STEPS = 3, 40, 50
+DAYS = 'day1', 'day2', 'day3'
+
+
+class Leak(Failure):
+    pass
+
+
+@dataclass
+class Link:
+    maker: Client
+    id: str
+    url: str
+    items: set[str]  # that it still covers
+    name: Optional[str]  # None for a group's link
+    path: str
+    uploads: bool
+    allowed: set[bytes] = field(default_factory=set)  # every content that it has covered
+
+
+def contents(top: Path) -> set[bytes]:
+    return {p.read_bytes() for p in (top, *top.glob('**/*')) if p.is_file()}
+
+
+class Play:
+    def __init__(self, lab: Lab, seed: int, build: Optional[str]) -> None:
+        self.lab, self.random, self.is_release = lab, random.Random(seed), build is not None
+        self.alice = lab.member('alice', 'lab', build=build)
+        self.bob = lab.member('bob', 'lab', self.alice, build=build)
+        self.numbers = itertools.count()
+        self.listed: dict[str, Path] = {}
+        self.withdrawn: dict[str, Path] = {}
+        self.links: list[Link] = []
+        # While Bob is off: for each of his links and items, the files when he left.
+        self.left: Optional[list[tuple[Link, str, set[Path]]]] = None
+        self.steps: list[str] = []
+
+    def do(self, client: Client, line: str) -> dict[str, str]:
+        self.steps.append('%s: %s' % (client.name, line))
+        return client.do(line)
+
+    # ---- Alice's files. No content is used twice, and no file name inside a folder. ----
+
+    def write(self, path: Path) -> None:
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text('content %d' % next(self.numbers))
+
+    def add_file(self, folder: Path) -> None:
+        self.write(folder / ('%d.txt' % next(self.numbers)))
+
+    def new_item(self, name: str) -> Path:
+        top = Path(self.lab.path('place%d' % next(self.numbers), name))
+        if name == 'scan':
+            self.write(top)
+        else:
+            for day in DAYS[:2]:
+                self.add_file(top / day)
+        return top
+
+    def publish(self, top: Path, option: str = '') -> None:
+        self.do(self.alice, 'upload_file %s lab %s' % (top, option))
+        self.listed[top.name] = top
+        for link in self.links:
+            if not (top / link.path).exists():
+                link.items.discard(top.name)
+            elif top.name in link.items:
+                link.allowed |= contents(top / link.path)
+
+    # ---- Steps ----
+
+    def share(self, name: str) -> None:
+        top = self.listed.get(name)
+        if top is None:
+            again = name in self.withdrawn and self.random.random() < 0.3
+            top = self.withdrawn[name] if again else self.new_item(name)
+        elif top.is_file():
+            self.write(top)
+        else:
+            self.add_file(top / self.random.choice(DAYS))
+        self.publish(top)
+
+    def rename(self, _: str) -> None:
+        top = self.listed.get('album')
+        if top is not None:
+            old = self.random.choice(sorted(top.iterdir()))
+            new = top / self.random.choice([day for day in DAYS if day != old.name])
+            self.steps.append('swap %s and %s' % (old.name, new.name))
+            old.rename(top / 'aside')
+            if new.exists():
+                new.rename(old)
+            (top / 'aside').rename(new)
+            self.publish(top)
+
+    def replace(self, name: str) -> None:
+        if name in self.listed:
+            self.publish(self.new_item(name), '--replace')
+
+    def unpublish(self, name: str) -> None:
+        if name in self.listed:
+            self.do(self.alice, 'unpublish lab ' + name)
+            self.withdrawn[name] = self.listed.pop(name)
+            for link in self.links:
+                link.items.discard(name)
+
+    def remove_and_undo(self, name: str) -> None:
+        """The old files come back, perhaps after another item has taken their name."""
+        if name in self.listed:
+            self.do(self.alice, 'remove lab %s --delete' % name)
+            if self.random.random() < 0.5:
+                self.unpublish(name)
+                del self.withdrawn[name]
+                self.share(name)
+            self.do(self.alice, 'undo')
+
+    def link(self, name: str) -> None:
+        maker = self.random.choice(self.online())
+        if name not in self.listed:
+            return
+        top, path = self.listed[name], ''
+        if top.is_dir() and self.random.random() < 0.7:
+            path = self.random.choice(sorted(top.iterdir())).name
+        uploads = maker is self.alice and top.is_dir() and self.random.random() < 0.5
+        made = self.do(maker, 'link lab %s --local %s' % (Path(name, path), '--upload' * uploads))
+        self.links.append(Link(maker, made['id'], made['url'], {name}, name, path, uploads,
+                               contents(top / path)))
+
+    def link_group(self, _: str) -> None:
+        if self.listed:
+            made = self.do(self.alice, 'link lab --local')
+            self.links.append(Link(self.alice, made['id'], made['url'], set(self.listed), None, '',
+                                   False, set().union(*map(contents, self.listed.values()))))
+
+    def restart(self, _: str) -> None:
+        client = self.random.choice(self.online())
+        self.do(client, 'links')
+        self.random.choice([client.stop, client.kill])()
+        client.start()
+        self.do(client, 'list_files lab')
+
+    def files_of(self, link: Link, name: str) -> set[Path]:
+        top = self.listed[name] / link.path if name in self.listed else None
+        return {Path(self.listed[name], p.name) for p in (top, *top.glob('**/*'))
+                if p.is_file()} if top else set()
+
+    def switch_bob(self, _: str) -> None:
+        if self.left is None:
+            self.do(self.bob, 'links')
+            self.steps.append('bob stops')
+            self.bob.stop()
+            self.left = [(link, name, self.files_of(link, name)) for link in self.links
+                         for name in link.items if link.maker is self.bob]
+            return
+        self.bob.start()
+        self.do(self.bob, 'list_files lab')
+        # Bob cannot read the versions that he missed. His link may last if its own files are
+        # back at its path, and may end if other files have replaced them there.
+        for link, name, files in self.left:
+            is_same = bool(files & self.files_of(link, name))
+            if is_same != (name in link.items) and (is_same or link.path):
+                link.items = {name} if self.fetch(link)[0] != 404 else set()
+                link.allowed |= contents(self.listed[name] / link.path) if link.items else set()
+        self.left = None
+
+    # ---- The guests ----
+
+    def online(self) -> list[Client]:
+        return [self.alice] if self.left is not None else [self.alice, self.bob]
+
+    @staticmethod
+    def fetch(link: Link) -> tuple[int, set[bytes]]:
+        try:
+            answer = get(link.url + '?zip' * link.url.endswith('/'))
+        except ConnectionError:  # the port closes with the last link
+            return 404, set()
+        if answer.status != 200 or not link.url.endswith('/'):
+            return answer.status, {answer.body} if answer.status == 200 else set()
+        with zipfile.ZipFile(io.BytesIO(answer.body)) as archive:
+            return 200, {archive.read(name) for name in archive.namelist() if name[-1] != '/'}
+
+    def read(self, link: Link) -> set[bytes]:
+        got = self.fetch(link)[1]
+        if got - link.allowed:
+            raise Leak('the link %s gives %s' % (link.id, sorted(got - link.allowed)))
+        return got
+
+    def upload(self, link: Link) -> bool:
+        try:
+            get(link.url + 'Guest/sent', method='PUT', body=b'%d' % next(self.numbers))
+        except ConnectionError:
+            pass
+        found = list(Path(self.lab.dir).glob('place*/**/sent'))
+        for path in found:
+            if not link.items or path.parent.parent != self.listed['album'] / link.path:
+                raise Leak('the link %s writes %s' % (link.id, path))
+            shutil.rmtree(path.parent)
+        return bool(found)
+
+    def is_right(self, link: Link) -> bool:
+        wanted = set().union(*(contents(self.listed[name] / link.path) for name in link.items))
+        reads, writes = self.read(link) == wanted, link.uploads and self.upload(link)
+        is_listed = link.id in [row['id'] for row in link.maker.do('links')]
+        return self.is_release or (reads and is_listed == bool(link.items)
+                                   and writes == (link.uploads and is_listed))
+
+    def run(self) -> None:
+        steps = {self.share: 6, self.link: 6, self.rename: 4, self.unpublish: 3, self.replace: 1,
+                 self.remove_and_undo: 1, self.link_group: 1, self.restart: 2, self.switch_bob: 2}
+        self.share('album')
+        self.share('scan')
+        for step in self.random.choices(list(steps), list(steps.values()), k=STEPS):
+            step(self.random.choice(['album', 'album', 'scan']))
+            for link in self.links:
+                if link.maker in self.online():
+                    wait_for(lambda: self.is_right(link), 'the model to fit %s' % (link,), 20)
+
+
+def play(seed: int, build: Optional[str] = None) -> Optional[Leak]:
+    with Lab(build=build) as lab:
+        one = Play(lab, seed, build)
+        try:
+            one.run()
+        except Failure as failure:
+            if build is None:
+                print('seed %d:\n%s' % (seed, '\n'.join(one.steps)))
+                raise
+            return failure if isinstance(failure, Leak) else None
+        finally:
+            for client in lab.clients:
+                client.kill()
+        print('seed %d: %d links, of which %d have ended'
+              % (seed, len(one.links), sum(not link.items for link in one.links)))
+    return None
+
+
+def main() -> None:
+    first = int(os.environ.get('P2P_TEST_SEED', 1))
+    seeds = range(first, first + (FULL_SEEDS if sys.argv[1:] == ['full'] else SEEDS))
+    if sys.argv[1:] == ['release']:
+        build = release_build(RELEASE_0_7)
+        leaks = [str(leak) for seed in seeds if (leak := play(seed, build))]
+        check(bool(leaks), 'release 0.7 leaks in %d of %d seeds: %s' % (len(leaks), SEEDS, leaks))
+    else:
+        for seed in seeds:
+            play(seed)
+
+
+clientlib.run(main)
