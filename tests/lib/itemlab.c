@@ -88,14 +88,14 @@ int itemlab_tear_down(void **state)
     return 0;
 }
 
-static void stop(void *arg)
+static void stop_loop(void *arg)
 {
     loop_stop(arg);
 }
 
 static void run_a_little(unsigned look)
 {
-    struct timer *t = timer_new(lab.core.loop, stop, lab.core.loop);
+    struct timer *t = timer_new(lab.core.loop, stop_loop, lab.core.loop);
 
     assert_true(look < LOOKS);
     timer_start(t, LOOK_MS);

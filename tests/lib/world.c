@@ -436,7 +436,7 @@ void world_start(struct world_node *n)
     n->replica = replica_new(&setup, &log, world.now);
 }
 
-static void stop(struct world_node *n)
+static void stop_node(struct world_node *n)
 {
     if (n->replica != NULL) {
         replica_free(n->replica);
@@ -457,14 +457,14 @@ void world_crash(struct world_node *n)
     if (n->replica != NULL && world_roll(2) == 0) {
         n->disk_applied = n->stored;
     }
-    stop(n);
+    stop_node(n);
 }
 
 void world_wipe(struct world_node *n)
 {
     struct raftlog_head head = {.id = draw() >> 1 | 1};
 
-    stop(n);
+    stop_node(n);
     snprintf(n->address, sizeof(n->address), "%c:1",
              'a' + (int)(n - world.nodes));
     memcpy(head.address, n->address, sizeof(n->address));
@@ -534,7 +534,7 @@ void world_end(void)
 {
     for (struct world_node *n = world.nodes; n < world.nodes + WORLD_NODES;
          n++) {
-        stop(n);
+        stop_node(n);
         deliver(n, INT64_MAX);
         raftlog_close(&n->disk);
         registry_free(n->registry);

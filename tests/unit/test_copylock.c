@@ -58,14 +58,14 @@ static int tear_down(void **state)
     return 0;
 }
 
-static void stop(void *loop)
+static void stop_loop(void *loop)
 {
     loop_stop(loop);
 }
 
 static void run_loop(void)
 {
-    struct timer *t = timer_new(lab.core.loop, stop, lab.core.loop);
+    struct timer *t = timer_new(lab.core.loop, stop_loop, lab.core.loop);
 
     for (int i = 0; i < TURNS; i++) {
         timer_start(t, 1);

@@ -40,7 +40,7 @@ struct fixture {
     bool in_start; /* dial_start() has not returned yet */
 };
 
-static void stop(void *arg)
+static void stop_loop(void *arg)
 {
     struct fixture *f = arg;
 
@@ -53,7 +53,7 @@ static int set_up(void **state)
 
     memset(&f, 0, sizeof(f));
     f.loop = loop_new();
-    f.guard = timer_new(f.loop, stop, &f);
+    f.guard = timer_new(f.loop, stop_loop, &f);
     *state = &f;
     return 0;
 }
@@ -416,7 +416,7 @@ static void *hook_start(void *arg, const char *name, dial_done_cb cb,
         err_set(e, P2P_ECONNECT, "not this one");
         return NULL;
     }
-    stop(arg);
+    stop_loop(arg);
     return cb_arg;
 }
 

@@ -37,7 +37,7 @@ struct fixture {
     int client_count;
 };
 
-static void stop(void *arg)
+static void stop_loop(void *arg)
 {
     struct fixture *f = arg;
 
@@ -50,7 +50,7 @@ static int set_up(void **state)
 
     memset(&f, 0, sizeof(f));
     f.loop = loop_new();
-    f.guard = timer_new(f.loop, stop, &f);
+    f.guard = timer_new(f.loop, stop_loop, &f);
     f.wanted = 1;
     *state = &f;
     return 0;

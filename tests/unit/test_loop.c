@@ -61,7 +61,7 @@ static void note(struct fixture *f, char what)
     f->trace[length] = what;
 }
 
-static void stop(void *arg)
+static void stop_loop(void *arg)
 {
     struct fixture *f = arg;
 
@@ -83,7 +83,7 @@ static void timer_start_two_in_order(void **state)
     struct fixture *f = *state;
     int64_t began;
 
-    f->timer = timer_new(f->loop, stop, f);
+    f->timer = timer_new(f->loop, stop_loop, f);
     f->other = timer_new(f->loop, count, f);
     assert_false(timer_is_running(f->timer));
     do { /* a stall between the two would swap their times */
@@ -102,7 +102,7 @@ static void timer_stop_and_restart(void **state)
 {
     struct fixture *f = *state;
 
-    f->timer = timer_new(f->loop, stop, f);
+    f->timer = timer_new(f->loop, stop_loop, f);
     f->other = timer_new(f->loop, count, f);
     timer_start(f->other, 1);
     timer_stop(f->other);
@@ -119,7 +119,7 @@ static void timer_start_before_run_counts_from_now(void **state)
     int64_t began;
 
     usleep(30000); /* the loop's own idea of the time is this old now */
-    f->timer = timer_new(f->loop, stop, f);
+    f->timer = timer_new(f->loop, stop_loop, f);
     began = clock_now_ms();
     timer_start(f->timer, 25);
     loop_run(f->loop, "test");
@@ -247,7 +247,7 @@ static void wake_send_from_thread(void **state)
     struct fixture *f = *state;
     pthread_t thread;
 
-    f->wake = wake_new(f->loop, stop, f);
+    f->wake = wake_new(f->loop, stop_loop, f);
     assert_int_equal(pthread_create(&thread, NULL, send_many, f), 0);
     loop_run(f->loop, "test");
     assert_int_equal(pthread_join(thread, NULL), 0);
@@ -354,7 +354,7 @@ static void timer_restarted_at_once_starves_nothing(void **state)
     struct fixture *f = *state;
 
     f->timer = timer_new(f->loop, start_again, f);
-    f->wake = wake_new(f->loop, stop, f);
+    f->wake = wake_new(f->loop, stop_loop, f);
     timer_start(f->timer, 0);
     wake_send(f->wake);
     loop_run(f->loop, "test");

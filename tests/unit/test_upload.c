@@ -144,7 +144,7 @@ static void start(struct lab *l, struct taker *t)
     }
 }
 
-static void stop(struct taker *t)
+static void stop_taker(struct taker *t)
 {
     upload_stop(t->upload);
     conn_free(t->conn);
@@ -168,7 +168,7 @@ static void upload_keeps_little_on_the_way(void **state)
     clock_thaw();
     assert_in_range(ASKED - upload_waiting(t.upload) - t.got / PEERMSG_BLOCK, 0,
                     ON_THE_WAY);
-    stop(&t);
+    stop_taker(&t);
     lab_free(l);
 }
 
@@ -189,7 +189,7 @@ static void upload_fills_a_fast_line_at_once(void **state)
         getsockopt(t.giver_fd, IPPROTO_TCP, TCP_NOTSENT_LOWAT, &unsent, &size),
         0);
     assert_int_equal(unsent, 0); /* no limit */
-    stop(&t);
+    stop_taker(&t);
     lab_free(l);
 }
 
@@ -220,7 +220,7 @@ static void upload_serves_many_short_adjacent_blocks(void **state)
     assert_true(lab_run(l, has_sent_all, &t, 600000));
     assert_int_equal(upload_total(t.upload),
                      ASKED * PEERMSG_BLOCK + COUNT * SHORT);
-    stop(&t);
+    stop_taker(&t);
     lab_free(l);
 }
 
