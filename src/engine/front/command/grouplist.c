@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "engine/core/diary/diary.h"
 #include "engine/core/session/session.h"
@@ -99,6 +100,8 @@ static void add_own_group(const struct core *c, struct rows *rows,
     row->key = mem_strdup(r->group);
     row->role = role_of(group_me(g));
     row->members = r->member_count;
+    row->online =
+        MIN(row->online, row->members); /* until the tracker answers */
     row->created = group_history(g)->entries[0]->time;
     newscmd_fill_group(c->news, row);
     row->owners = roster_owners(r);
@@ -722,8 +725,9 @@ void grouplist_changed(struct grouplist *l, const struct group *g)
     const struct roster *r = group_roster(g);
     const struct deed *last = chronicle_deed(group_chronicle(g), r->count - 1);
 
-    /* Only the tracker knows whether who came is online, and who waits for me
-     * in a new role. */
+    /* Only the tracker knows whether a member who came or left is online, and
+     * who waits for me in a new role. */
+    l->is_stale |= last->entry->act == ENTRY_REMOVE;
     l->is_stale |= last->about != NULL &&
                    (strcmp(last->about->id, group_me(g)->card.id) == 0 ||
                     (last->entry->act == ENTRY_ADD &&
