@@ -14,7 +14,7 @@ def unserve(screen):
     screen.keys('x')
     screen.wait('Stop serving the whole directory')
     steps.press_until_gone(screen, 'BTab', '> n  Cancel <')  # until it takes keys
-    screen.keys('Down')
+    screen.keys('Down', 'Down')
     screen.wait(r'\(o\) Stop serving')
     screen.keys('y')
     screen.wait(steps.row('deep--down.txt', 'stopped'))

@@ -750,9 +750,9 @@ static void address_leads_a_user_to_the_groups(void **state)
 static void no_button_is_marked_while_enter_opens_a_folder(void **state)
 {
     (void)state;
-    open_stage("sg");
-    assert_true(stage_shows(&s, "[ Choose this folder ]"));
-    stage_key(&s, KEY_ARROW_RIGHT);
+    open_stage("sgj");
+    assert_true(stage_shows(&s, "[ Share ]"));
+    stage_key(&s, KEY_ARROW_UP);
     assert_true(stage_shows(&s, "[> Choose this folder <]"));
     stage_close(&s);
 }

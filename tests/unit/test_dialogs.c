@@ -188,14 +188,14 @@ static void dialogs_share_marked_files(void **state)
 static void dialogs_share_nothing(void **state)
 {
     (void)state;
-    stage_type(&s, "sg");
-    assert_true(stage_shows(&s, "Nothing is chosen."));
-    stage_key(&s, KEY_ARROW_RIGHT);
+    stage_type(&s, "s");
+    assert_true(stage_shows(&s, "To share a folder, open it with Enter."));
+    stage_type(&s, "g");
     assert_true(stage_shows(
         &s, "Enter chooses this folder. Hidden in it: 1 (.secret)"));
     stage_key(&s, KEY_ESCAPE);
     stage_type(&s, "sg");
-    stage_type(&s, "j");
+    stage_type(&s, "jj");
     stage_key(&s, KEY_F1 + 6); /* on a folder it only marks */
     assert_true(stage_shows(&s, "Share 1 folder"));
     stage_type(&s, "/x");
@@ -226,6 +226,69 @@ static void dialogs_share_folder(void **state)
     assert_non_null(c);
     assert_string_equal(c->path, "/home/alice/films");
     assert_null(c->text);
+    command_free(c);
+}
+
+static void finish_counting(void)
+{
+    while (screen_due_ms(s.screen) == s.now_ms) {
+        screen_tick(s.screen, s.now_ms);
+    }
+}
+
+/* Enter opens the folder, Enter says what it holds, and only the third shares.
+ */
+static void dialogs_share_the_open_folder(void **state)
+{
+    struct command *c;
+
+    (void)state;
+    s.setup.share_dir = "/home";
+    stage_type(&s, "s");
+    assert_true(stage_shows(&s, "(o) yes"));
+    stage_key(&s, KEY_RETURN);
+    assert_true(stage_shows(&s, "▌  Share this folder"));
+    stage_key(&s, KEY_RETURN);
+    stage_key(&s, KEY_ARROW_DOWN); /* moving on takes it back */
+    stage_key(&s, KEY_ARROW_UP);
+    stage_key(&s, KEY_RETURN);
+    assert_true(stage_shows(&s, "alice: at least 0 files"));
+    finish_counting();
+    assert_true(stage_shows(&s, "alice: 11 files, 4.3 GiB"));
+    assert_true(stage_shows_at(&s, 40, 12, "alice: 11 files"));
+    assert_true(stage_shows(&s, "Enter shares it with dev_team."));
+    assert_null(stage_take(&s, COMMAND_UPLOAD_FILE));
+    stage_key(&s, KEY_RETURN);
+    c = stage_take(&s, COMMAND_UPLOAD_FILE);
+    assert_non_null(c);
+    assert_string_equal(c->path, "/home/alice");
+    assert_int_equal(c->options, COMMAND_OPTION_WATCH);
+    assert_int_equal(files_open_count(), 0);
+    command_free(c);
+}
+
+/* The user's "no" survives a walk over files, for which it is the default. */
+static void dialogs_share_keeps_a_chosen_auto_share(void **state)
+{
+    (void)state;
+    stage_type(&s, "s\t\t\t\t\t ");
+    assert_true(stage_shows(&s, "(o) no"));
+    stage_type(&s, "\t\t\t\tGg");
+    assert_true(stage_shows(&s, "▌  Share this folder"));
+    assert_true(stage_shows(&s, "(o) no"));
+}
+
+static void dialogs_share_marks_instead_of_the_folder(void **state)
+{
+    struct command *c;
+
+    (void)state;
+    stage_type(&s, "sG g");
+    assert_true(stage_shows(&s, "▌  Share what is marked"));
+    stage_key(&s, KEY_RETURN);
+    c = stage_take(&s, COMMAND_UPLOAD_FILE);
+    assert_non_null(c);
+    assert_string_equal(c->path, "/home/alice/Public/release-1.0.tar.zst");
     command_free(c);
 }
 
@@ -272,12 +335,12 @@ static void dialogs_share_clicks(void **state)
     (void)state;
     stage_type(&s, "s");
     free(stage_draw(&s, 80, 24));
-    screen_click(s.screen, &s.cells, 10, 8, s.now_ms);
+    screen_click(s.screen, &s.cells, 10, 9, s.now_ms);
     assert_true(stage_shows(&s, "▌  holiday.mkv"));
-    screen_click(s.screen, &s.cells, 10, 8, s.now_ms);
+    screen_click(s.screen, &s.cells, 10, 9, s.now_ms);
     assert_true(stage_shows(&s, "1 marked: holiday.mkv"));
-    screen_click(s.screen, &s.cells, 10, 4, s.now_ms);
-    screen_click(s.screen, &s.cells, 10, 4, s.now_ms);
+    screen_click(s.screen, &s.cells, 10, 5, s.now_ms);
+    screen_click(s.screen, &s.cells, 10, 5, s.now_ms);
     assert_true(stage_shows(&s, "films/"));
     assert_int_equal(screen_ui(s.screen)->dialog_count, 1);
 }
@@ -615,6 +678,23 @@ static void dialogs_stop_marked(void **state)
     assert_int_equal(count, 4); /* two of the six are not here */
 }
 
+static void dialogs_offer_an_author_to_unpublish(void **state)
+{
+    struct event *e = fixture_transfers(0);
+
+    (void)state;
+    for (size_t i = 0; i < e->rows.count; i++) {
+        e->rows.transfers[i].is_original = true;
+    }
+    stage_post(&s, e);
+    main_state_choose_file(screen_ui(s.screen), "design-notes.pdf");
+    stage_type(&s, "x");
+    assert_true(stage_shows(&s, "(o) Stop sharing"));
+    assert_false(stage_shows(&s, "Forget"));
+    stage_key(&s, KEY_ARROW_DOWN);
+    assert_true(stage_shows(&s, "(o) Unpublish"));
+}
+
 /* One question leads to all five commands, and its button names the choice. */
 static void dialogs_stop_or_remove(void **state)
 {
@@ -950,6 +1030,10 @@ int main(void)
         TEST(dialogs_share_nothing),
         TEST(dialogs_share_folder),
         TEST(dialogs_share_litter),
+        TEST(dialogs_share_the_open_folder),
+        TEST(dialogs_share_keeps_a_chosen_auto_share),
+        TEST(dialogs_share_marks_instead_of_the_folder),
+        TEST(dialogs_offer_an_author_to_unpublish),
         TEST(dialogs_share_reads_on),
         TEST(dialogs_share_clicks),
         TEST(dialogs_hashing_looks),

@@ -221,16 +221,40 @@ static const char *effect_of(const struct ui *ui, const struct choice *choice,
                          "within 10 minutes.");
 }
 
-static void add_choices(const struct ui *ui, struct dialog *d,
-                        struct command *const *c, size_t count)
+static bool is_author(const struct ui *ui, struct command *const *c,
+                      size_t count)
 {
-    for (const struct choice *k = choices; k < choices + CHOICES; k++) {
+    for (size_t i = 0; i < count; i++) {
+        const struct row_transfer *t = transfer_of(ui, c[i]);
+        const struct row_file *f =
+            model_file(&ui->model, c[i]->group, c[i]->name);
+
+        if ((t == NULL || !t->is_original) &&
+            (f == NULL || !text_equal(f->publisher, model_user(&ui->model)))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* An author who wants more than a pause means "Unpublish", so it comes second.
+ * "Forget" would leave the item listed, and is there only as the `first`. */
+static void add_choices(const struct ui *ui, struct dialog *d,
+                        struct command *const *c, size_t count,
+                        const char *first)
+{
+    static const int authors_order[CHOICES] = {0, 2, 4, 1, 3};
+    const bool is_own = is_author(ui, c, count);
+
+    for (int i = 0; i < CHOICES; i++) {
+        const struct choice *k = &choices[is_own ? authors_order[i] : i];
         size_t some = count_applying(ui, d, k->kind);
         const char *label = label_of(ui, k, c, count);
         char *text;
 
         if ((some == 0 && k->kind != c[0]->kind) ||
-            (k->kind == COMMAND_UNSERVE && count > 1)) {
+            (k->kind == COMMAND_UNSERVE && count > 1) ||
+            (k->kind == COMMAND_FORGET && is_own && k->label != first)) {
             continue;
         }
         text = some > 0 && some < count
@@ -350,7 +374,7 @@ void form_remove(struct ui *ui, struct command *const *c, size_t count)
     }
     add_paths(ui, d, c, count);
     dialog_add_blank(d);
-    add_choices(ui, d, c, count);
+    add_choices(ui, d, c, count, first_choice(ui, c, count));
     dialog_choose(d, "choice", first_choice(ui, c, count));
     d->on_button = on_answer;
     d->on_change = on_change;

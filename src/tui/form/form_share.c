@@ -10,6 +10,7 @@
 
 #include "tui/widget/browser.h"
 #include "tui/widget/dialog.h"
+#include "tui/widget/dircount.h"
 #include "tui/widget/dirlist.h"
 #include "tui/form/form.h"
 #include "tui/setting/pathname.h"
@@ -18,6 +19,7 @@
 #include "tui/form/sharing.h"
 #include "tui/ui/rowset.h"
 #include "tui/ui/ui.h"
+#include "util/clock.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -56,11 +58,13 @@ struct form_share {
     /* Parts that change; the first of several. */
     struct part *name, *facts, *access, *groups_at, *pieces, *automatic, *sizes;
     struct part *litter, *watch;
-    bool had_folder;          /* among the targets, at the last look */
+    bool proposes_watch;      /* at the last look */
+    bool is_watch_chosen;     /* by the user */
     struct browser_mark here; /* the file under the cursor, as if marked */
 };
 
-/* What is to be shared: all marks, or else the file under the cursor. */
+/* What is to be shared: all marks, or else the file under the cursor, or the
+ * open folder once it is counted. */
 struct targets {
     const struct browser_mark **list; /* free() */
     size_t count, marked;
@@ -89,10 +93,12 @@ static struct targets find_targets(struct form_share *s)
 
     t.list = browser_marks(s->browser, &t.marked);
     t.count = t.marked;
-    if (t.count == 0 && e != NULL && !e->is_directory && !e->is_other) {
+    if (t.count == 0 && e != NULL && !e->is_other &&
+        (!e->is_directory || s->browser->files != NULL)) {
         free(s->here.path);
         s->here.path = browser_entry_path(s->browser);
         s->here.size = e->size;
+        s->here.is_directory = e->is_directory;
         t.list = mem_resize(t.list, 1, sizeof(*t.list));
         t.list[t.count++] = &s->here;
     }
@@ -156,13 +162,11 @@ static void show_entry(struct form_share *s)
     char *day = day_and_time(e == NULL ? 0 : e->time, s->wide);
     bool file = e != NULL && !e->is_directory;
 
-    dialog_set_text(s->name, e == NULL  ? ""
-                             : e->is_up ? pathname_base(s->browser->path)
-                                        : e->name);
+    dialog_set_text(s->name, e == NULL ? "" : pathname_base(path));
     if (e == NULL) {
         dialog_set_text(s->facts, "");
     } else if (!file) {
-        dialog_set_text(s->facts, e->is_up ? _("this folder") : _("folder"));
+        dialog_set_text(s->facts, e->is_self ? _("this folder") : _("folder"));
     } else {
         set_line(s->facts,
                  mem_printf(s->wide ? _("%s, changed %s") : _("%s, %s"),
@@ -210,12 +214,13 @@ static void show_more(struct form_share *s, bool has_folder)
 
 /* On for a folder and off for files, until the user says otherwise. */
 static void propose_watch(struct form_share *s, struct dialog *d,
-                          bool has_folder)
+                          bool is_folder)
 {
-    if (has_folder != s->had_folder) {
-        dialog_choose(d, "watch", has_folder ? "yes" : "no");
+    s->is_watch_chosen |= is_watched(d) != s->proposes_watch;
+    s->proposes_watch = is_folder;
+    if (!s->is_watch_chosen) {
+        dialog_choose(d, "watch", is_folder ? "yes" : "no");
     }
-    s->had_folder = has_folder;
 }
 
 /* "a, b and 3 more" */
@@ -265,8 +270,7 @@ static char *describe_targets(const struct form_share *s,
     char *text;
 
     if (t->count == 0) {
-        text = mem_strdup(_(
-            "Nothing is chosen. To share a folder, open it and press Right."));
+        text = mem_strdup(_("To share a folder, open it with Enter."));
     } else if (t->has_folder) {
         text = mem_printf(_("%zu marked: %s. Hidden files are shared too."),
                           t->marked, names);
@@ -278,6 +282,21 @@ static char *describe_targets(const struct form_share *s,
     }
     free(time);
     free(names);
+    return text;
+}
+
+/* "Lisbon: 16 files, 3.8 MiB" */
+static char *describe_count(const struct browser *b)
+{
+    char files[UNITS_TEXT], size[UNITS_TEXT];
+    char *count = mem_printf(
+        ngettext("%s file, %s", "%s files, %s", (unsigned long)b->files->files),
+        units_count(b->files->files, files), units_size(b->files->bytes, size));
+    char *text = mem_printf(dircount_is_running(b->files) ? _("%s: at least %s")
+                                                          : _("%s: %s"),
+                            pathname_base(b->path), count);
+
+    free(count);
     return text;
 }
 
@@ -302,10 +321,10 @@ static char *describe_open_folder(const struct browser *b)
 }
 
 static char *promise(const struct form_share *s, const struct share_group *g,
-                     size_t count)
+                     bool is_plural)
 {
     unsigned others = g->members > 1 ? g->members - 1 : 0;
-    const char *stays = count > 1 ? _("The files stay where they are.")
+    const char *stays = is_plural ? _("The files stay where they are.")
                                   : _("The file stays where it is.");
     char *who, *text;
 
@@ -365,8 +384,8 @@ static void show_button(struct dialog *d, const struct targets *t)
 
     if (count == 0) {
         dialog_set_label(dialog_button(d, SHARE_GO),
-                         e != NULL && e->is_up ? _("Choose this folder")
-                                               : _("Share"));
+                         e != NULL && e->is_self ? _("Choose this folder")
+                                                 : _("Share"));
         return;
     }
     label = t->has_folder
@@ -389,6 +408,9 @@ static char *describe_tightly(const struct form_share *s,
 
     if (t->count == 0) {
         return mem_strdup(_("Space marks a file or a folder."));
+    }
+    if (s->browser->files != NULL) {
+        return describe_count(s->browser);
     }
     time = hashing_time(s, t->bytes);
     text = mem_printf(_("%zu chosen, %s%s"), t->count,
@@ -418,9 +440,11 @@ static const char *hint_of(const struct form_share *s)
 {
     const struct browser_entry *e = browser_entry(s->browser);
 
-    if (e != NULL && e->is_up && map_count(s->browser->marks) == 0) {
-        return _(
-            "Enter Go up  Right Share this folder  . Hidden files  Esc Cancel");
+    if (e != NULL && e->is_self && map_count(s->browser->marks) == 0) {
+        return s->browser->files != NULL
+                   ? _("Enter Share  Right Options  Esc Cancel")
+                   : _("Enter Choose this folder  Left Go up  . Hidden files  "
+                       "Esc Cancel");
     }
     if (!browser_enter_opens(s->browser)) {
         return _("Enter Share  Space Mark  Tab Next part  . Hidden files  Esc "
@@ -435,20 +459,31 @@ static const char *hint_of(const struct form_share *s)
 static void on_change(struct dialog *d)
 {
     struct form_share *s = d->data;
-    struct targets t = find_targets(s);
-    const struct browser_entry *e = browser_entry(s->browser);
-    bool enter_chooses = t.count == 0 && e != NULL && e->is_up &&
-                         d->focus == d->part_count; /* the first button */
-    char *foot = enter_chooses ? describe_open_folder(s->browser)
-                               : describe_targets(s, &t);
-    char *text = promise(s, chosen_group(s, d), t.count + t.has_folder);
+    struct browser *b = s->browser;
+    const struct browser_entry *e = browser_entry(b);
+    const bool is_on_self = e != NULL && e->is_self && map_count(b->marks) == 0;
+    struct targets t;
+    char *foot, *text;
 
+    if (!is_on_self) { /* moving on takes the choice of the folder back */
+        dircount_free(b->files);
+        b->files = NULL;
+    }
+    t = find_targets(s);
+    foot = b->files != NULL ? describe_count(b)
+           : is_on_self     ? describe_open_folder(b)
+                            : describe_targets(s, &t);
+    text = b->files != NULL
+               ? mem_printf(_("Enter shares it with %s."),
+                            chosen_group(s, d)->name)
+               : promise(s, chosen_group(s, d), t.count != 1 || t.has_folder);
     d->hint = hint_of(s);
     show_title(s, d, &t);
     show_entry(s);
     show_pieces(s, &t);
     show_more(s, t.has_folder);
-    propose_watch(s, d, t.has_folder);
+    propose_watch(s, d,
+                  t.count > 0 ? t.has_folder : e != NULL && e->is_directory);
     show_button(d, &t);
     dialog_set_foot(d, foot, text);
     if (t.count > 0) {
@@ -529,12 +564,21 @@ static bool widget_opens(void *state)
 
 static bool widget_tick(void *state)
 {
-    return browser_tick(state);
+    const int64_t end = clock_now_ms() + DIRLIST_SLICE_MS;
+    struct browser *b = state;
+    bool has_changed = browser_tick(b);
+
+    while (clock_now_ms() < end && dircount_step(b->files)) {
+        has_changed = true;
+    }
+    return has_changed;
 }
 
 static bool widget_wants_tick(void *state)
 {
-    return browser_is_reading(state);
+    const struct browser *b = state;
+
+    return browser_is_reading(b) || dircount_is_running(b->files);
 }
 
 const struct dialog_widget form_browser_widget = {
@@ -609,10 +653,11 @@ static bool on_share(struct ui *ui, struct dialog *d, int button)
         item->options = is_watched(d) ? COMMAND_OPTION_WATCH : 0;
     }
     free(t.list);
-    if (t.count == 0 && e != NULL && e->is_directory) {
+    if (t.count == 0 && e != NULL && e->is_directory && !e->is_up) {
         /* A whole folder takes a second press, on a button that says so. */
-        if (e->is_up) {
-            browser_mark_open_folder(s->browser);
+        if (e->is_self) {
+            s->browser->files =
+                dircount_new(s->browser->source, s->browser->path);
         } else {
             browser_key(s->browser, KEY_SPACE);
         }
@@ -736,8 +781,11 @@ void form_share(struct ui *ui, const char *group)
     }
     s->browser = form_browser(
         ui, ui->share_path != NULL ? ui->share_path : ui->setup->share_dir);
-    if (browser_entry(s->browser) != NULL && browser_entry(s->browser)->is_up) {
-        browser_key(s->browser, KEY_ARROW_DOWN);
+    s->browser->lists_self = true;
+    (void)browser_go(s->browser, s->browser->path, NULL);
+    /* Nobody has opened this folder, so it is not the one to propose. */
+    if (s->browser->row_count > 2 && browser_entry(s->browser)->is_self) {
+        s->browser->row = 2;
     }
     d = dialog_new(_("Share files"), NULL);
     dialog_set_data(d, s, share_free);

@@ -8,6 +8,7 @@
 #include <wctype.h>
 
 #include "tui/terminal/key.h"
+#include "tui/widget/dircount.h"
 #include "tui/widget/dropped.h"
 #include "tui/widget/list.h"
 #include "util/err.h"
@@ -53,6 +54,8 @@ static void forget_entries(struct browser *b)
     }
     free(b->entries);
     free(b->rows);
+    dircount_free(b->files);
+    b->files = NULL;
     b->entries = NULL;
     b->rows = NULL;
     b->count = b->room = b->row_count = b->row = b->top = 0;
@@ -79,6 +82,9 @@ static int compare(const void *a, const void *b)
 {
     const struct browser_entry *x = a, *y = b;
 
+    if (x->is_self != y->is_self) {
+        return x->is_self ? -1 : 1;
+    }
     if (x->is_up != y->is_up) {
         return x->is_up ? -1 : 1;
     }
@@ -117,7 +123,7 @@ static bool is_shown(const struct browser *b, const struct browser_entry *e)
     if (b->directories_only && !e->is_directory) {
         return false;
     }
-    return e->is_up || b->hidden || e->name[0] != '.';
+    return e->is_up || e->is_self || b->hidden || e->name[0] != '.';
 }
 
 static void stand_on(struct browser *b, const char *name)
@@ -210,6 +216,7 @@ bool browser_go(struct browser *b, const char *path, const char *name)
     struct err e = {.code = 0};
     void *listing = b->source->open(path, &e);
     struct browser_entry up = {.is_up = true, .is_directory = true};
+    struct browser_entry self = {.is_self = true, .is_directory = true};
     char *wanted = mem_strdup(name);
 
     if (listing == NULL) {
@@ -226,6 +233,10 @@ bool browser_go(struct browser *b, const char *path, const char *name)
     if (strcmp(b->path, "/") != 0) {
         up.name = mem_strdup("..");
         merge(b, &up, 1);
+        if (b->lists_self) {
+            self.name = mem_strdup("");
+            merge(b, &self, 1);
+        }
     }
     list_rows(b, NULL);
     /* Most directories are complete with this. */
@@ -264,7 +275,9 @@ char *browser_entry_path(const struct browser *b)
     if (e == NULL) {
         return NULL;
     }
-    return e->is_up ? parent_of(b->path) : join(b->path, e->name);
+    return e->is_self ? mem_strdup(b->path)
+           : e->is_up ? parent_of(b->path)
+                      : join(b->path, e->name);
 }
 
 char *browser_short_path(const struct browser *b, const char *path)
@@ -327,7 +340,7 @@ static void mark(struct browser *b, char *path, const struct browser_entry *e)
 static bool may_be_marked(const struct browser *b,
                           const struct browser_entry *e)
 {
-    return !b->directories_only && !e->is_up && !e->is_other;
+    return !b->directories_only && !e->is_up && !e->is_self && !e->is_other;
 }
 
 static void toggle_mark(struct browser *b)
@@ -539,19 +552,11 @@ bool browser_enter_opens(const struct browser *b)
 {
     const struct browser_entry *e = browser_entry(b);
     char *path = browser_entry_path(b);
-    bool opens = e != NULL && e->is_directory && !b->just_marked &&
-                 (e->is_up || !browser_is_marked(b, path));
+    bool opens = e != NULL && e->is_directory && !e->is_self &&
+                 !b->just_marked && (e->is_up || !browser_is_marked(b, path));
 
     free(path);
     return opens;
-}
-
-void browser_mark_open_folder(struct browser *b)
-{
-    char *path = mem_strdup(b->path);
-
-    (void)go_to_file(b, path);
-    free(path);
 }
 
 static bool walk_key(struct browser *b, int key)
@@ -567,8 +572,9 @@ static bool walk_key(struct browser *b, int key)
     case KEY_RETURN:
     case KEY_ARROW_RIGHT:
     case 'l':
-        if (key == KEY_RETURN ? !browser_enter_opens(b)
-                              : e == NULL || !e->is_directory || e->is_up) {
+        if (key == KEY_RETURN
+                ? !browser_enter_opens(b)
+                : e == NULL || !e->is_directory || e->is_up || e->is_self) {
             return false;
         }
         open_row(b);

@@ -14,37 +14,16 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "tui/widget/dirlist.h"
 #include "tui/widget/edit.h"
 
 struct canvas;
-struct err;
+struct dircount;
 struct map;
 
 enum {
     BROWSER_SLICE = 1000,        /* entries read at once */
     BROWSER_ENTRIES = 200 * 1000 /* of one directory; more are not shown */
-};
-
-struct browser_entry {
-    char *name;    /* owned */
-    uint64_t size; /* bytes; of a file */
-    int64_t time;  /* of the last change, seconds since 1970 */
-    bool is_directory;
-    bool is_other; /* a device, a socket: cannot be shared */
-    bool is_up;    /* "..", the way up */
-};
-
-/* Where the entries come from. A listing is opened, read until 0, closed. */
-struct browser_source {
-    /* NULL with a sentence in `e`. */
-    void *(*open)(const char *path, struct err *e);
-    /* At most `max` entries, whose names become the caller's. 0 at the end, or
-     * a negative code with a sentence. "." and ".." are left out. */
-    int (*read)(void *listing, struct browser_entry *out, int max,
-                struct err *e);
-    void (*close)(void *listing);
-    bool (*is_readable)(const char *path);
-    bool (*is_directory)(const char *path);
 };
 
 /* What is known of a path elsewhere: "shared", or NULL. */
@@ -62,6 +41,8 @@ struct browser {
     browser_note_cb *note;
     void *note_arg;
     bool directories_only;
+    bool lists_self;               /* directories begin with an `is_self` row */
+    struct dircount *files;        /* owned; of the open directory, or NULL */
     char *home;                    /* owned; "~" */
     char *path;                    /* owned, absolute */
     struct browser_entry *entries; /* owned, sorted */
@@ -101,9 +82,6 @@ bool browser_key(struct browser *b, int key);
 /* Whether Enter opens the entry at the cursor. On a marked folder, or right
  * after marking, it is left to the dialog. */
 bool browser_enter_opens(const struct browser *b);
-
-/* Go up, and mark the folder that was open. */
-void browser_mark_open_folder(struct browser *b);
 
 /* Paths that were pasted or dropped: go there; a file is marked. False when
  * there is no such path. */

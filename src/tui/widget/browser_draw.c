@@ -9,6 +9,7 @@
 #include "tui/widget/browser.h"
 #include "tui/terminal/draw.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/units.h"
 
@@ -74,6 +75,13 @@ static void draw_row(const struct browser *b, struct canvas *c, int y,
     int room = k->size_end - k->name - (e->is_directory ? 0 : BROWSER_SIZE);
     int used;
 
+    if (e->is_self) {
+        draw_cut(c, k->name, y, c->width - k->name, ROLE_ACCENT,
+                 map_count(b->marks) > 0 ? _("Share what is marked")
+                                         : _("Share this folder"));
+        free(path);
+        return;
+    }
     if (browser_is_marked(b, path)) {
         canvas_put(c, k->mark, y, '+', ROLE_WARNING);
     }
@@ -133,12 +141,10 @@ static void draw_list(struct browser *b, struct canvas *c, bool focused,
     }
 }
 
-/* Without the way up. */
+/* Without the directory itself and the way up. */
 static size_t count_rows(const struct browser *b)
 {
-    bool up = b->row_count > 0 && b->entries[b->rows[0]].is_up;
-
-    return b->row_count - (up ? 1 : 0);
+    return b->row_count - (strcmp(b->path, "/") == 0 ? 0U : 1U + b->lists_self);
 }
 
 /* What is left of a directory that cannot be read, or that holds nothing. */
@@ -175,10 +181,10 @@ static void draw_help(struct browser *b, struct canvas *c, int y, bool focused)
     const char *help =
         b->directories_only
             ? _("/ finds a name. Enter opens a folder, Left goes up.")
-        : wide ? _("/ finds a name, Space marks, * marks all, Right opens a "
+        : wide ? _("/ finds a name, Space marks, * marks all, Enter opens a "
                    "folder,\nLeft or Backspace goes up, . shows hidden files, "
                    "~ goes home.")
-               : _("/ finds a name. Space marks a file.\nRight opens a folder, "
+               : _("/ finds a name. Space marks a file.\nEnter opens a folder, "
                    "Left goes up.");
 
     if (b->finding) {
@@ -196,7 +202,8 @@ static void draw_path(const struct browser *b, struct canvas *c)
     bool wide = c->width >= BROWSER_WIDE;
     char *path = wide ? mem_strdup(b->path) : browser_short_path(b, b->path);
     size_t count = count_rows(b);
-    size_t position = b->row + 1 - (b->row_count - count);
+    size_t above = b->row_count - count;
+    size_t position = b->row < above ? 0 : b->row + 1 - above;
     char text[64], number[UNITS_TEXT], place[UNITS_TEXT];
     int width;
 

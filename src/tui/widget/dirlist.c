@@ -10,7 +10,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "tui/widget/browser.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -34,13 +33,16 @@ static bool is_dots(const char *name)
 /* An entry that vanishes while it is read is left out. */
 static bool describe(DIR *dir, const char *name, struct browser_entry *out)
 {
-    struct stat s;
+    struct stat s, target;
 
-    if (fstatat(dirfd(dir), name, &s, 0) != 0 &&
-        fstatat(dirfd(dir), name, &s, AT_SYMLINK_NOFOLLOW) != 0) {
+    if (fstatat(dirfd(dir), name, &s, AT_SYMLINK_NOFOLLOW) != 0) {
         return false;
     }
     memset(out, 0, sizeof(*out));
+    out->is_link = S_ISLNK(s.st_mode);
+    if (out->is_link && fstatat(dirfd(dir), name, &target, 0) == 0) {
+        s = target;
+    }
     out->name = mem_strdup(name);
     out->is_directory = S_ISDIR(s.st_mode);
     out->is_other = !S_ISDIR(s.st_mode) && !S_ISREG(s.st_mode);
