@@ -90,9 +90,8 @@ def share_and_download(ann: Screen, bob: Screen) -> None:
     press(ann, 'Down Enter', 'Share files')
     press(ann, 'Escape', 'No files here yet')
     menu(ann, '', 'Share files', '▌ *Album')
-    press(ann, 'Enter', 'Right Share this folder')
-    press(ann, 'Right', 'Enter Choose this folder')
-    press(ann, 'Enter', 'Enter Share 1 folder')
+    press(ann, 'Enter', '▌ *Share this folder', r'\(o\) yes')
+    press(ann, 'Enter', 'Album: 1 file', 'Enter shares it with lake')
     press(ann, 'Enter', row('Album/', '1! +✓'))
     see(bob, row('Album/', ' 1  +·'))
     press(bob, 'Right', 'day 1/')
@@ -132,7 +131,7 @@ def invite_and_remove(ann: Screen, bob: Screen, address: str) -> None:
     ann.wait('● bob')
     menu(ann, 'Left', 'Remove member', '▌ bob', 'Enter Remove member')
     press(ann, 'Enter', 'Remove bob from lake')
-    say_yes(ann, 'Remove', 'Enter Continue')
+    say_yes(ann, 'Remove', 'no longer a member|is removed')
     see(bob, NO_GROUP)
 
 

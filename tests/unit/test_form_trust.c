@@ -291,6 +291,25 @@ static void history_has_whole_sentences(void **state)
 #define STAGED(test) \
     cmocka_unit_test_setup_teardown(test, open_stage, close_stage)
 
+/* The page follows only if the question did not know of the invitations. */
+static void group_removal_tells_of_invitations_once(void **state)
+{
+    (void)state;
+    go_to_members();
+    for (int invites = 2; invites >= 0; invites -= 2) {
+        struct event *e = fixture_group_notice(NOTICE_WARNING, 0, "They end.");
+
+        post_group(1, (uint32_t)invites);
+        press("gjxy");
+        e->warning = mem_strdup("invitations_ended");
+        stage_post(&s, e);
+        sent(COMMAND_REMOVE_MEMBER);
+        assert_int_equal(stage_shows(&s, "n New invitation"), invites == 0);
+        assert_int_equal(model_concern(&screen_ui(s.screen)->model),
+                         CONCERN_NONE);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -307,6 +326,7 @@ int main(void)
         STAGED(group_removal_ends_invitations),
         STAGED(group_is_hidden_on_request),
         STAGED(history_has_whole_sentences),
+        STAGED(group_removal_tells_of_invitations_once),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

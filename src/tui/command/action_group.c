@@ -446,6 +446,7 @@ static void ask_to_remove(struct ui *ui, struct command *c)
             files),
         c->user, files);
     if (g != NULL && g->invites > 0) {
+        c->number = g->invites; /* for offer_invitations() */
         dialog_add_blank(d);
         dialog_add_format(d,
                           ngettext("Removing %s ends %u open invitation.",
@@ -707,7 +708,10 @@ static void end_offer(struct ui *ui, const struct ui_request *r)
 static void offer_invitations(struct ui *ui, const struct ui_request *r)
 {
     refresh_all(ui, r);
-    if (model_concern(&ui->model) == CONCERN_INVITES && ui->keys == r->keys) {
+    if (r->again != NULL && r->again->number > 0) { /* the question said it */
+        model_end_concern(&ui->model, CONCERN_INVITES);
+    } else if (model_concern(&ui->model) == CONCERN_INVITES &&
+               ui->keys == r->keys) {
         page_concern(ui);
     }
 }
@@ -741,11 +745,13 @@ static const struct action rows[] = {
     {"group.list", ACTION_MENU_GROUP, N_("All groups"), NULL, NULL,
      "list_groups", "groups", "",
      N_("list all groups and your role in them"),
-     ACTION_ANYWHERE, COMMAND_LIST_GROUPS, .show = show_groups},
+     ACTION_ANYWHERE, COMMAND_LIST_GROUPS, .show = show_groups,
+     .has_no_entry = true},
     {"group.mine", ACTION_MENU_GROUP, N_("My groups"), NULL, NULL,
      "list_my_groups", "mygroups", "",
      N_("list the groups you are in or have asked to join"),
-     ACTION_ANYWHERE, COMMAND_LIST_MY_GROUPS, .show = show_groups},
+     ACTION_ANYWHERE, COMMAND_LIST_MY_GROUPS, .show = show_groups,
+     .has_no_entry = true},
     {"group.open", ACTION_MENU_NONE, N_("Open"), "Enter", NULL,
      NULL, NULL, "",
      N_("show the files of the group, or ask to join it"),
