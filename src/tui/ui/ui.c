@@ -12,6 +12,7 @@
 #include "tui/setting/launch.h"
 #include "tui/setting/profile_defaults.h"
 #include "tui/widget/dialog.h"
+#include "tui/ui/advice.h"
 #include "tui/ui/recorder.h"
 #include "tui/setting/pathname.h"
 #include "tui/ui/setup.h"
@@ -300,6 +301,12 @@ static void record(struct ui *ui, struct event *e)
     if (r != NULL && e->name == NULL) {
         e->name = mem_strdup(r->name);
     }
+    /* Played back, a preview's answer would pass for that of the whole folder.
+     */
+    if (r != NULL && r->kind == COMMAND_CONTENTS &&
+        command_has(r->again, COMMAND_OPTION_IF_HERE)) {
+        return;
+    }
     if (ui->setup->recorder != NULL && (r != NULL || e->kind != EVENT_REPLY)) {
         recorder_add(ui->setup->recorder, ui->now_ms, e,
                      r == NULL ? COMMAND_KIND_COUNT : r->kind);
@@ -512,6 +519,7 @@ static void take_session(struct ui *ui, struct event *e)
 void ui_event(struct ui *ui, struct event *e)
 {
     record(ui, e);
+    advice_rewrite(e);
     tell_arrival(ui, &e->rows);
     note_joined(ui, &e->rows);
     ui->dirty = true;
