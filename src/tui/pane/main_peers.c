@@ -213,8 +213,14 @@ void main_peers_draw_load(const struct spot *s)
               own = p->own_use < use ? p->own_use : use,
               meter = s->width - PEERS_NUMBER;
 
-    if (use < 0) {
+    if (use < 0 && p->load < 0) {
         columns_put(s, ROLE_FRAME, "-");
+        return;
+    }
+    if (use < 0) {
+        draw_bar_in(s->c, s->x, s->y, meter, 0, ROLE_FRAME);
+        draw_right(s->c, s->x + s->width - 1, s->y, PEERS_NUMBER - 1, ROLE_TEXT,
+                   wording_low_load());
         return;
     }
     draw_bar_in(s->c, s->x, s->y, meter, use, is_busy ? ROLE_BUSY : ROLE_FRAME);

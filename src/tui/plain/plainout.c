@@ -3,8 +3,10 @@
 
 #include "tui/plain/plainout.h"
 
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 
 #include "msgq/command.h"
 #include "msgq/event.h"
@@ -76,6 +78,15 @@ static bool is_narrow(void)
     return prose_columns(1) > 0 && prose_columns(1) < PLAINOUT_WIDE;
 }
 
+/* Also with -c, unlike prose_columns(). INT_MAX for a pipe. */
+static int terminal_columns(void)
+{
+    struct winsize size;
+
+    return ioctl(1, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col
+                                                               : INT_MAX;
+}
+
 /* A terminal gets the load that the screen's meter shows. */
 static const char *const *peer_columns(void)
 {
@@ -97,10 +108,15 @@ static const char *const *columns_of(const struct rows *r)
     static const char *const follows[] = {
         "group",  "name",          "path",    "used",   "max",
         "copies", "keeps_deleted", "pending", "reason", NULL};
+    static const char *const holders[] = {"name",  "user",          "is_online",
+                                          "heard", "computer_name", NULL};
     bool has_local = false;
 
     if (r->kind == ROWS_PEERS && prose_columns(1) > 0) {
         return peer_columns();
+    }
+    if (r->kind == ROWS_COPIES && terminal_columns() < INT_MAX) {
+        return holders;
     }
     /* A person takes "LOCAL no" to mean that a link works everywhere. */
     for (size_t i = 0; r->kind == ROWS_LINKS && i < r->count; i++) {
@@ -194,7 +210,9 @@ static void rows_table(struct buf *out, const struct rows *r)
         total += widths[k] + 2;
     }
     /* The second of two columns wraps well. */
-    if (is_narrow() && total > prose_columns(1) && count > 2 && r->count > 0) {
+    if (((is_narrow() && total > prose_columns(1)) ||
+         (r->kind == ROWS_COPIES && total >= terminal_columns())) &&
+        count > 2 && r->count > 0) {
         put_blocks(out, columns, count, cells, r->count);
         return;
     }

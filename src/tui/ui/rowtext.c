@@ -134,6 +134,10 @@ const char *rowtext_brief(const struct rowfield *f, const void *row,
         snprintf(out, WORDING_MAX, _("%dms"), (int)n);
         return n < 0 ? "" : out;
     case UNIT_PERCENT:
+        if (n < 0 && f == rows_field(ROWS_PEERS, "use") &&
+            ((const struct row_peer *)row)->load >= 0) {
+            return wording_low_load();
+        }
         snprintf(out, WORDING_MAX, "%d%%", (int)n);
         return n < 0 ? "-" : out;
     default:
@@ -268,10 +272,9 @@ static const struct line_column {
         {{"by", 13}, {"role", 10}, {"uses", 8}, {"made", 16}, {"until", 16}},
     [ROWS_CHANGES] = {{"kind", 9}, {"path", 30}, {"source", 17}, {"size", 9}},
     [ROWS_FOLLOWS] = {{"group", 14}, {"name", 14}, {"path", 28}, {"used", 9}},
-    [ROWS_COPIES] = {{"user", 10},
+    [ROWS_COPIES] = {{"name", 26},
+                     {"user", 10},
                      {"computer_name", 13},
-                     {"name", 16},
-                     {"is_online", 8},
                      {"heard", 16}},
     [ROWS_VERSIONS] = {{"date", 19},
                        {"added", 6},
@@ -358,6 +361,10 @@ static char *own_text(enum rows_kind kind, const struct rowfield *f,
                                   CHANGE_ON_DISK
                               ? _("on your disk")
                               : _("in the update"));
+    }
+    if (kind == ROWS_COPIES && text_equal(f->key, "heard") &&
+        ((const struct row_copy *)row)->is_online) {
+        return mem_strdup(_("now"));
     }
     if (kind == ROWS_TRASH && text_equal(f->key, "path")) {
         char *name = spelling_utf8(pathname_base(trash->path));

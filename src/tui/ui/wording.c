@@ -134,6 +134,12 @@ void wording_peer_line(const struct row_peer *p, char *out, size_t size)
     }
 }
 
+const char *wording_low_load(void)
+{
+    /* TRANSLATORS: at most five columns. */
+    return intl_in_context(NC_("load", "low"));
+}
+
 const char *wording_peer(const struct row_peer *p)
 {
     if (p->banned) {

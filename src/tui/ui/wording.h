@@ -38,6 +38,10 @@ char *wording_clause(const char *sentence);
 /* What a peer does for us in one short word: "sending", "busy", "slow"... */
 const char *wording_peer(const struct row_peer *p);
 
+/* The load of a peer that has no upload limit and has never filled its uplink:
+ * its capacity is unknown, so there is no percentage. */
+const char *wording_low_load(void);
+
 /* "direct", "through carol"; and a line with that, its address and its state.
  */
 const char *wording_way(const struct row_peer *p, char out[WORDING_MAX]);
