@@ -93,7 +93,7 @@ static void band_closes_after_the_last_byte(void **state)
     pass(5500);
     assert_true(band_is_open(ui));
     pass(500);
-    assert_int_equal(files_in_sight(120, 36), 16);
+    assert_int_equal(files_in_sight(120, 36), 19);
     assert_int_equal(files_in_sight(80, 20), 8);
     assert_int_equal(files_in_sight(40, 12), 9);
     assert_int_equal(band_due_ms(ui), -1);
@@ -216,10 +216,9 @@ static void files_narrow_while_typing(void **state)
 {
     (void)state;
     stage_type(&s, "/map");
-    assert_true(stage_shows(&s, "dev_team / map▏"));
+    assert_true(stage_shows(&s, "dev_team / map "));
     assert_true(stage_shows_at(&s, 120, 36, "1 of 6 files  Esc shows all"));
-    assert_int_equal(cells_at(&s.cells, s.cells.cursor_x + 11, 3)->role,
-                     ROLE_WARNING);
+    assert_int_equal(cells_at(&s.cells, 37, 3)->role, ROLE_WARNING);
     stage_key(&s, KEY_RETURN);
     main_state_choose_group(ui, "film-club");
     assert_null(tables_filtered(ui));
@@ -343,6 +342,101 @@ static void top_line_keeps_tabs_and_hides_private_addresses(void **state)
     }
 }
 
+/* An input method shows its candidates at the terminal's cursor. */
+static void filter_has_the_cursor_at_its_end(void **state)
+{
+    static const int sizes[][2] = {{40, 12}, {80, 24}, {120, 35}, {200, 50}};
+
+    (void)state;
+    stage_key(&s, '/');
+    for (const char *typed = "maZ"; *typed != '\0'; typed++) { /* Z: no match */
+        stage_key(&s, *typed);
+        for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
+            free(stage_draw(&s, sizes[i][0], sizes[i][1]));
+            assert_true(s.cells.cursor_shown);
+            assert_int_equal(
+                cells_at(&s.cells, s.cells.cursor_x - 1, s.cells.cursor_y)
+                    ->character,
+                *typed);
+        }
+    }
+    stage_key(&s, KEY_ESCAPE);
+    free(stage_draw(&s, 80, 24));
+    assert_false(s.cells.cursor_shown);
+}
+
+static void band_at_rest_leaves_most_rows_to_the_files(void **state)
+{
+    (void)state;
+    stage_post(&s, at_rest());
+    pass(BAND_CLOSES_MS);
+    for (int height = 24; height <= 70; height++) {
+        assert_true(files_in_sight(height * 10 / 3, height) + 3 > height / 2);
+        assert_true(stage_shows_at(&s, height * 10 / 3, height, "─ Pieces"));
+        assert_true(stage_shows_at(&s, height * 10 / 3, height, "─ Peers"));
+    }
+}
+
+static void peers_without_a_known_capacity_have_a_low_load(void **state)
+{
+    (void)state;
+    for (int load = -1; load <= 0; load++) {
+        struct event *e = fixture_peers(0);
+
+        for (size_t i = 0; i < e->rows.count; i++) {
+            e->rows.peers[i].use = -1;
+            e->rows.peers[i].load = load;
+        }
+        stage_post(&s, e);
+        assert_int_equal(stage_shows(&s, "■  low "), load == 0);
+        assert_int_equal(stage_shows_at(&s, 200, 50, "■  low "), load == 0);
+    }
+}
+
+static void band_explains_flashes_and_reused_pieces(void **state)
+{
+    struct event *e = fixture_pieces(0);
+
+    (void)state;
+    free(e->pieces.source);
+    e->pieces.source = mem_alloc(e->pieces.piece_count);
+    memset(e->pieces.source, EVENT_REUSED, e->pieces.piece_count);
+    mem_set_string(&e->pieces.senders, "1 bob\n");
+    stage_post(&s, e);
+    assert_true(stage_shows_at(&s, 200, 50, "■ reused"));
+    assert_true(stage_shows_at(&s, 200, 50, "■ just now"));
+    assert_true(count_in(0, theme_tone(THEME_HUE_GREEN, TONE_FULL)) > 50);
+}
+
+/* Also beside a download, whose row needs a bar and a rate. */
+static void long_names_take_the_room_of_other_columns(void **state)
+{
+    static const char name[] = "Wedding of Maria and Tom (all).mkv";
+    struct event *e = fixture_files();
+
+    (void)state;
+    mem_set_string(&e->rows.files[5].name, name);
+    stage_post(&s, e);
+    assert_true(stage_shows_at(&s, 120, 35, name));
+    assert_true(stage_shows_at(&s, 120, 35, "■  62%  ↓ 8.4M"));
+}
+
+static void notices_name_keys_instead_of_options(void **state)
+{
+    static const char *const texts[][2] = {
+        {"Gone. With --keep, files stay.",
+         "With \"keep\" in Auto-download (F),"},
+        {"'unfollow' ends one.", "Auto-download (F) ends one."},
+        {"„trash“ zeigt sie.", "File > Restore > Trash zeigt sie."},
+        {"follow--keep.txt is shared", "follow--keep.txt is shared"}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        stage_post(&s, fixture_notice(NOTICE_WARNING, 0, texts[i][0]));
+        assert_non_null(strstr(model_notice(&ui->model, 0)->text, texts[i][1]));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -362,6 +456,12 @@ int main(void)
         TEST(files_go_with_the_last_group),
         TEST(files_scroll_back_when_there_is_room),
         TEST(files_begin_with_the_newest),
+        TEST(filter_has_the_cursor_at_its_end),
+        TEST(band_at_rest_leaves_most_rows_to_the_files),
+        TEST(peers_without_a_known_capacity_have_a_low_load),
+        TEST(band_explains_flashes_and_reused_pieces),
+        TEST(long_names_take_the_room_of_other_columns),
+        TEST(notices_name_keys_instead_of_options),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -98,6 +98,7 @@ static int enter(void **state)
     add(e, "photos-2026", 200);
     stage_post(&s, e);
     free(stage_draw(&s, 120, 36));
+    stage_answer_all(&s); /* the preview's listing */
     main_state_choose_file(screen_ui(s.screen), "photos-2026");
     stage_key(&s, KEY_RETURN);
     answer_list("");
@@ -199,6 +200,11 @@ static void look_scrolls_and_leads_to_details(void **state)
     stage_key(&s, KEY_GO_END);
     assert_true(stage_shows(&s, "The end"));
     assert_false(stage_shows(&s, "\n↓ "));
+    stage_key(&s, KEY_RETURN);
+    event_free(expect(COMMAND_DOWNLOAD_FILE, "notes.txt", 0, ROWS_NONE));
+    stage_type(&s, "kkk"); /* about.txt, which is here */
+    stage_key(&s, KEY_RETURN);
+    assert_false(stage_shows(&s, "Enter downloads"));
     stage_key(&s, KEY_RETURN);
     assert_int_equal(screen_ui(s.screen)->view_id, VIEW_DETAIL);
     assert_true(stage_shows(&s, "photos-2026"));
@@ -342,6 +348,63 @@ static void file_of_no_bytes_is_all_here(void **state)
     assert_true(stage_shows(&s, "✓ complete"));
 }
 
+/* At every size, and whatever else is marked. */
+static void second_enter_downloads_the_previewed_file(void **state)
+{
+    static const int sizes[][2] = {{40, 12}, {80, 24}, {200, 50}};
+
+    (void)state;
+    stage_type(&s, "jjj G");
+    for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
+        free(stage_draw(&s, sizes[i][0], sizes[i][1]));
+        stage_key(&s, KEY_RETURN);
+        assert_true(stage_shows_at(&s, sizes[i][0], sizes[i][1],
+                                   "Enter downloads it (4.1 MiB)"));
+        assert_null(stage_take(&s, COMMAND_DOWNLOAD_FILE));
+        stage_key(&s, KEY_RETURN);
+        event_free(expect(COMMAND_DOWNLOAD_FILE, "notes.txt", 0, ROWS_NONE));
+    }
+}
+
+/* Among photos the preview stays open, and offers each one that is missing. */
+static void enter_downloads_only_what_was_offered(void **state)
+{
+    (void)state;
+    stage_type(&s, "jjj");
+    stage_key(&s, KEY_RETURN);
+    stage_key(&s, KEY_ARROW_RIGHT);
+    assert_true(stage_shows(&s, "Enter downloads it"));
+    stage_key(&s, KEY_RETURN);
+    event_free(expect(COMMAND_DOWNLOAD_FILE, "beach 10.jpg", 0, ROWS_NONE));
+    stage_key(&s, KEY_ARROW_DOWN);
+    stage_key(&s, KEY_RETURN);
+    assert_null(stage_take(&s, COMMAND_DOWNLOAD_FILE));
+}
+
+/* Beside the list or below it. The engine has sent 3 of the 22 files. */
+static void preview_lists_the_selected_folder(void **state)
+{
+    struct event *e;
+
+    (void)state;
+    free(stage_draw(&s, 200, 50));
+    e = expect(COMMAND_CONTENTS, "edited", COMMAND_OPTION_IF_HERE,
+               ROWS_CONTENTS);
+    add(e, "cover.png", 0);
+    add(e, "prints", 2);
+    stage_post(&s, e);
+    assert_true(stage_shows_at(&s, 200, 50, "│ prints/ "));
+    assert_true(stage_shows_at(&s, 120, 35, "│ cover.png "));
+    assert_true(stage_shows_at(&s, 120, 35, "│ and 19 more files"));
+    stage_key(&s, 'j');
+    free(stage_draw(&s, 120, 35));
+    e = expect(COMMAND_CONTENTS, "raw", COMMAND_OPTION_IF_HERE, ROWS_NONE);
+    e->code = P2P_ENOENT;
+    stage_post(&s, e);
+    assert_true(stage_shows_at(&s, 120, 35, "Enter shows what is in it."));
+    assert_null(stage_take(&s, COMMAND_CONTENTS));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, enter, leave)
 
 int main(void)
@@ -358,6 +421,9 @@ int main(void)
         TEST(look_cancels_a_photo_that_the_cursor_has_left),
         TEST(look_names_a_binary_file_and_hides_its_dump),
         TEST(file_of_no_bytes_is_all_here),
+        TEST(second_enter_downloads_the_previewed_file),
+        TEST(enter_downloads_only_what_was_offered),
+        TEST(preview_lists_the_selected_folder),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -538,6 +538,8 @@ static void main_says_that_it_is_paused(void **state)
     assert_true(stage_shows(&s, "62%  paused  p Resume"));
     assert_false(stage_shows(&s, "automatically"));
     stage_key(&s, KEY_RETURN);
+    assert_true(stage_shows(&s, "Enter downloads it (670 MiB)"));
+    stage_type(&s, ":info debian-12.11-netinst.iso");
     stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "Nobody is connected while it"));
     stage_close(&s);
@@ -815,17 +817,19 @@ static void main_big_map_fills_its_pane(void **state)
 
     (void)state;
     stage_open(&s, GLYPH_FULL);
+    s.cells.has_tones = true;
     m = &screen_ui(s.screen)->main->map;
     stage_type(&s, "\tz");
-    for (uint32_t count = 20; count < 1000; count *= 2) {
+    for (uint32_t count = 20; count < 1300; count += 7) {
         struct event *e = fixture_pieces(0);
 
         e->pieces.piece_count = count;
         e->pieces.arriving_count = 0;
         stage_post(&s, e);
         free(stage_draw(&s, 120, 36));
-        assert_in_range((int)count * m->pitch * m->pitch / 2, 117 * 23 / 5,
-                        117 * 23);
+        assert_in_range(m->pitch, 2, 6); /* few pieces get no larger tiles */
+        assert_in_range((int)count * m->pitch * m->row_pitch / 2,
+                        m->pitch == 6 ? 0 : 117 * 23 / 2, 117 * 23);
     }
     stage_close(&s);
 }

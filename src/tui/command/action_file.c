@@ -89,6 +89,13 @@ static const char *why_not_load(const struct ui *ui, const struct selection *at)
                : NULL;
 }
 
+static const char *why_not_offered(const struct ui *ui,
+                                   const struct selection *at)
+{
+    (void)at;
+    return look_offer(ui) != NULL ? NULL : _("choose a file first");
+}
+
 static const char *why_not_resume(const struct ui *ui,
                                   const struct selection *at)
 {
@@ -651,6 +658,12 @@ static const struct action rows[] = {
      NULL, NULL, "",
      N_("download, and ask where to"),
      ACTION_IN_FILES, ACTION_LOCAL, .act = form_download},
+    /* Before file.info, which has the same key. */
+    {"file.download_shown", ACTION_MENU_NONE, N_("Download"), "Enter", N_("Download"),
+     NULL, NULL, "",
+     N_("download the file that the preview shows"),
+     ACTION_IN_OFFER, ACTION_LOCAL, .why_not = why_not_offered,
+     .act = form_download_shown},
     {"file.info", ACTION_MENU_FILE, N_("Details"), "Enter", N_("Open"),
      "info", NULL, "[GROUP] FILE [--at=PATH]",
      N_("show a file's details"),
@@ -691,11 +704,12 @@ static const struct action rows[] = {
      "list_files", "files ls", "GROUP [--fresh]",
      N_("list what members share in a group"),
      ACTION_ANYWHERE, COMMAND_LIST_FILES, .group_in_use = true,
-     .show = show_files},
+     .show = show_files, .has_no_entry = true},
     {"file.mine", ACTION_MENU_FILE, N_("My shared files"), NULL, NULL,
      "list", NULL, "",
      N_("list what you share"),
-     ACTION_ANYWHERE, COMMAND_LIST, .offline = true, .show = show_transfers},
+     ACTION_ANYWHERE, COMMAND_LIST, .offline = true, .show = show_transfers,
+     .has_no_entry = true},
     {"file.serve", ACTION_MENU_FILE, N_("Serve directory..."), NULL, NULL,
      "serve", NULL, "DIRECTORY [GROUP] [--all]",
      N_("share every file of a directory and publish its changes"),
@@ -747,7 +761,7 @@ static const struct action rows[] = {
      "show_downloads", "downloads", "[--all]",
      N_("list this computer's downloads and shares"),
      ACTION_ANYWHERE, COMMAND_SHOW_DOWNLOADS, .offline = true,
-     .show = show_transfers, .shows_rows = true},
+     .show = show_transfers, .shows_rows = true, .has_no_entry = true},
     {"transfer.pause", ACTION_MENU_TRANSFER, N_("Pause or resume"), "p", N_("Pause"),
      "pause", NULL, "[GROUP] [FILE]",
      N_("pause a download until you resume it; without a file, all"),
@@ -790,7 +804,7 @@ static const struct action rows[] = {
     {"transfer.peers", ACTION_MENU_TRANSFER, N_("Peers"), NULL, NULL,
      "peers", NULL, "[GROUP] FILE",
      N_("list the peers of a file, with their load and rates"),
-     ACTION_IN_FILES, COMMAND_PEERS, .shows_rows = true},
+     ACTION_IN_FILES, COMMAND_PEERS, .shows_rows = true, .has_no_entry = true},
     {"transfer.locate", ACTION_MENU_NONE, N_("Locate a piece"), NULL, NULL,
      "locate", NULL, "GROUP FILE PIECE",
      N_("ask the tracker who has a piece"),

@@ -44,6 +44,7 @@ void form_download(struct ui *ui);
 void form_download_elsewhere(struct ui *ui, const struct command *c);
 /* Load what is marked, or what is chosen, into the folder for downloads. */
 void form_download_now(struct ui *ui);
+void form_download_shown(struct ui *ui); /* look_offer(), whatever is marked */
 
 /* Ask whether to stop, remove or unpublish these files; the kind of the first
  * command is chosen at first. Takes the commands, not the array. */

@@ -168,6 +168,25 @@ void form_download_now(struct ui *ui)
     wanted_free(w);
 }
 
+void form_download_shown(struct ui *ui)
+{
+    const struct main_item *row = look_offer(ui);
+    struct command *c = command_new(COMMAND_DOWNLOAD_FILE, 0);
+    char *name = spelling_shown(row->name);
+    char size[UNITS_TEXT];
+
+    c->group = mem_strdup(row->group);
+    c->name = mem_strdup(main_state_item(ui)->name);
+    c->only = mem_strdup(ui->main->folder.chosen);
+    ui_send(ui, c, on_answer);
+    ui_notice(ui, NOTICE_INFO, _("Downloading %s, %s"), name,
+              units_size(main_item_size(row), size));
+    free(name);
+    if (!look_has_photos(ui)) {
+        look_close(ui);
+    }
+}
+
 /* Ask where to put `w`, which is taken over; `why` it is asked, or NULL. */
 static void ask_where(struct ui *ui, struct wanted *w, const char *why)
 {

@@ -6,6 +6,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "tui/setting/setting.h"
 #include "tui/terminal/draw.h"
@@ -26,7 +27,6 @@ enum {
     FILES_BAR = 10,     /* columns of a bar, */
     FILES_PROGRESS = 8, /* of the progress without one, */
     FILES_PERSON = 12,  /* of the sharer at most, */
-    FILES_COUNTED = 22, /* of names from which a folder's files are counted, */
     FILES_AGED = 70,    /* of a list that has both ages and copies, */
     FILES_RATE = 6,     /* and of a rate with its arrow */
     FILES_WARNED = 4,   /* rows of a list that has room for a warning */
@@ -143,9 +143,7 @@ void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
         phrase_add(&t->after, ROLE_FRAME, " %s",
                    v->layout >= LAYOUT_NARROW ? _("auto-download") : _("auto"));
     }
-    if (v->is_typing) {
-        phrase_sign(&t->after, ROLE_TEXT, GLYPH_CARET);
-    }
+    t->has_cursor = v->is_typing;
     count_files(ui, t);
 }
 
@@ -168,13 +166,15 @@ static void draw_file_name(const struct spot *s)
     if (f->is_directory) {
         phrase_add(&after, role, "/");
     }
-    if (f->is_directory && f->files > 0 && s->look > 0 &&
-        s->width >= FILES_COUNTED) {
-        phrase_add(&after, ROLE_FRAME,
-                   ngettext(" %u file", " %u files", f->files), f->files);
-    }
     used = draw_name(s->c, s->x, s->y, s->width - after.width, role, name);
     phrase_draw(&after, s->c, s->x + used, s->y, after.width);
+    if (f->is_directory && f->files > 0 && s->look > 0) {
+        phrase_add(&after, ROLE_FRAME,
+                   ngettext(" %u file", " %u files", f->files), f->files);
+        if (used + after.width <= s->width) {
+            phrase_draw(&after, s->c, s->x + used, s->y, after.width);
+        }
+    }
     if (hit >= 0 &&
         (used == cell_width(name) || hit + cell_width(filter) <= used / 2)) {
         canvas_paint(s->c, s->x + hit, s->y, cell_width(filter), ROLE_WARNING);
@@ -508,6 +508,44 @@ static void fit_bar(const struct ui *ui, struct columns *k, struct column *all,
     }
 }
 
+/* In a wide list, long names take the room that Status and Progress leave
+ * unused, then half of the bars, and the ages if that makes them fit. */
+static void fit_names(const struct ui *ui, struct columns *k,
+                      struct column *all, int room, int lines)
+{
+    const struct table *t = &ui->main->t.table[MAIN_FILES];
+    struct column status = {.look[1].width = FILES_RATE, .draw = draw_now};
+    int lacking = 0, progress = FILES_PROGRESS;
+
+    for (int y = 0; y < lines; y++) {
+        const struct main_item *item = t->rows[t->list.top + y];
+
+        lacking = MAX(lacking, cell_width(item->name) +
+                                   main_item_is_folder(item) - k->width[0]);
+        if (main_item_state(item) != TRANSFER_NONE &&
+            main_item_percent(item) < 100) {
+            progress = FILES_BAR / 2 + 5;
+        }
+    }
+    if (lacking == 0) {
+        return;
+    }
+    fit_column(ui, &status, 1, lines);
+    for (int i = COLUMNS_MAX - 1; i > 0 && lacking > 0; i--) {
+        const int width = all[i].look[1].width;
+        const int needed = all[i].draw == draw_now    ? status.look[1].width
+                           : all[i].draw == draw_here ? MIN(progress, width)
+                                                      : width;
+        const int taken = all[i].draw == draw_age && lacking <= width
+                              ? width
+                              : MIN(lacking, width - needed);
+
+        all[i].look[1].width = (short)(width - taken);
+        lacking -= taken;
+    }
+    columns_place(k, room);
+}
+
 static void draw_way_back(const struct ui *ui, struct canvas *c, int y)
 {
     const struct main_folder *f = &ui->main->folder;
@@ -703,6 +741,9 @@ void main_files_draw(struct ui *ui, int pane, struct canvas *c)
         }
     }
     columns_place(&k, c->width - 1);
+    if (k.look > 0) {
+        fit_names(ui, &k, fitted, c->width - 1, lines);
+    }
     if (top > 0) {
         fit_bar(ui, &k, fitted, c->width - 1, lines);
         columns_draw_titles(&k, c, ROLE_FRAME);

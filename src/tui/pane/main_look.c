@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
@@ -20,7 +21,7 @@
 #include "util/text.h"
 #include "util/units.h"
 
-enum { ABOUT_LABEL = 12 /* columns */ };
+enum { ABOUT_LABEL = 12, ENTRY_SIZE = 9 }; /* columns */
 
 static const struct row_look *shown(const struct ui *ui)
 {
@@ -96,6 +97,11 @@ static const char *say_why_nothing(const struct ui *ui, char *out, size_t size)
     if (l->problem != NULL) {
         return wording_sentence(l->problem, out, size);
     }
+    if (row != NULL && main_item_is_folder(row) && !l->is_asked) {
+        return l->request == 0 && l->name != NULL
+                   ? _("Enter shows what is in it.")
+                   : "";
+    }
     if (l->request != 0 && row != NULL && main_item_is_complete(row) &&
         look_is_photo(l->name)) {
         return _("Reading the photo...");
@@ -104,7 +110,7 @@ static const char *say_why_nothing(const struct ui *ui, char *out, size_t size)
         return l->is_asked ? _("Getting its beginning...") : "";
     }
     if (l->name == NULL) {
-        return l->cursor != NULL ? _("Enter shows what is in it.") : "";
+        return "";
     }
     if (l->rows.count > 0) {
         return _("It is empty.");
@@ -118,7 +124,7 @@ static const char *say_why_nothing(const struct ui *ui, char *out, size_t size)
     }
     return row != NULL && main_item_state(row) != TRANSFER_NONE
                ? _("It is not complete yet. Enter shows its beginning.")
-               : _("Not downloaded. Enter gets its beginning, d all of it.");
+               : _("Not downloaded. Enter shows its beginning.");
 }
 
 /* "HEIC picture, 2.1 MiB", and what can be done with it. */
@@ -138,17 +144,41 @@ static void draw_type(const struct row_look *l, struct canvas *c)
                  _("b shows its first bytes."));
 }
 
-void main_look_draw(struct ui *ui, int pane, struct canvas *c)
+/* The engine sends only the first entries, so the last line counts files. */
+static void draw_entries(const struct rows *entries, uint32_t files,
+                         struct canvas *c)
+{
+    char size[UNITS_TEXT];
+
+    for (int y = 0; y < c->height && (files > 0 || (size_t)y < entries->count);
+         y++) {
+        const struct row_file *f =
+            (size_t)y < entries->count ? &entries->files[y] : NULL;
+        int x;
+
+        if (f == NULL || (y == c->height - 1 && files > MAX(f->files, 1))) {
+            draw_format(
+                c, 1, y, c->width - 1, ROLE_FRAME,
+                ngettext("and %s more file", "and %s more files", files),
+                units_count(files, size));
+            return;
+        }
+        x = 1 +
+            draw_name(c, 1, y, c->width - ENTRY_SIZE - 4, ROLE_TEXT, f->name);
+        canvas_text(c, x, y, 1, ROLE_TEXT, f->is_directory ? "/" : "");
+        draw_right(c, c->width - 1, y, ENTRY_SIZE, ROLE_FRAME,
+                   units_size(f->size, size));
+        files -= MIN(files, f->is_directory ? f->files : 1);
+    }
+}
+
+static void draw_file(struct ui *ui, struct canvas *c)
 {
     struct main_look *l = &ui->main->look;
     struct canvas nowhere = canvas_inside(c, 0, 0, c->width, 0);
     char text[WORDING_SENTENCE];
     int lines;
 
-    look_follow(ui);
-    if (tables_has_focus(ui, pane)) {
-        canvas_cursor(c, 0, 0, false);
-    }
     if (shown(ui) == NULL || shown(ui)->size == 0) {
         draw_wrapped(c, 1, 0, c->width - 1, 0, c->height, ROLE_FRAME,
                      say_why_nothing(ui, text, sizeof(text)));
@@ -171,6 +201,29 @@ void main_look_draw(struct ui *ui, int pane, struct canvas *c)
     draw_lines(shown(ui), c, l->top, l->top + l->page);
     if (lines > l->top + l->page && c->height > 0) {
         canvas_sign(c, 0, c->height - 1, GLYPH_DOWN, ROLE_KEY);
+    }
+}
+
+void main_look_draw(struct ui *ui, int pane, struct canvas *c)
+{
+    const struct main_item *row = tables_chosen(&ui->main->t, MAIN_FILES);
+    char size[UNITS_TEXT];
+    struct canvas body = *c;
+
+    look_follow(ui);
+    if (tables_has_focus(ui, pane)) {
+        canvas_cursor(c, 0, 0, false);
+    }
+    if (look_offer(ui) != NULL) {
+        draw_format(c, 1, 0, c->width - 1, ROLE_ACCENT,
+                    _("Enter downloads it (%s)"),
+                    units_size(main_item_size(row), size));
+        body = canvas_inside(c, 0, 1, c->width, c->height - 1);
+    }
+    if (row != NULL && ui->main->look.entries.count > 0) {
+        draw_entries(&ui->main->look.entries, main_item_files(row), &body);
+    } else {
+        draw_file(ui, &body);
     }
 }
 

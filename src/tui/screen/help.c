@@ -58,7 +58,8 @@ static const struct {
 } signs[] = {
     {N_("Grid"),
      N_("colour or initial: who sent it; %s complete, faint or %s partial, "
-        "grey or %s missing, %s nobody has it, ! was bad"),
+        "grey or %s missing, %s nobody has it, ! was bad; a flash: just "
+        "transferred"),
      {GLYPH_BLOCK, GLYPH_MEDIUM, GLYPH_NONE, GLYPH_UNAVAILABLE}},
     {N_("File"),
      N_("%s new, %s downloaded, %s not downloaded, %s downloading, %s "
@@ -162,7 +163,8 @@ static void add_actions(struct help *h, bool here)
 
 static const char *place_of(unsigned contexts)
 {
-    switch (contexts & ~(unsigned)(ACTION_IN_PREVIEW | ACTION_IN_NEWS)) {
+    switch (contexts &
+            ~(unsigned)(ACTION_IN_OFFER | ACTION_IN_PREVIEW | ACTION_IN_NEWS)) {
     case ACTION_IN_GROUPS:
         return _("In the list of groups");
     case ACTION_IN_FILES:

@@ -592,9 +592,6 @@ static bool is_hidden(const struct action *a, unsigned contexts)
 {
     char key[16];
 
-    if (a->contexts != ACTION_ANYWHERE) {
-        return false;
-    }
     snprintf(key, sizeof(key), "%.*s", (int)strcspn(a->key, " "), a->key);
     return action_for_key(key, contexts) != a;
 }
@@ -675,7 +672,7 @@ static void name_action(struct key_line *l, const struct action *a)
                                          : word;
     }
     for (int i = 0; i < l->count; i++) {
-        word = l->named[i] == meant ? NULL : word;
+        word = text_equal(l->named[i]->bar, meant->bar) ? NULL : word;
     }
     if (word != NULL && l->count < STATUS_KEYS) {
         l->named[l->count++] = meant;

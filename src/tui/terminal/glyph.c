@@ -63,7 +63,6 @@ static const uint32_t characters[GLYPH_COUNT][GLYPH_TIERS] = {
     [GLYPH_DASH] = {0x2504, '-', '-'},
     [GLYPH_INTO] = {0x203a, '>', '>'},
     [GLYPH_OUT_OF] = {0x2039, '<', '<'},
-    [GLYPH_CARET] = {0x258f, '_', '_'},
     [GLYPH_CUT] = {0x2026, '~', '~'},
     [GLYPH_UPPER_HALF] = {0x2580, 0x2592, ' '},
     [GLYPH_UNKNOWN] = {0xfffd, '?', '?'},

@@ -71,7 +71,6 @@ enum glyph {
     GLYPH_DASH,   /* of a limit */
     GLYPH_INTO,   /* between the parts of a path; after a value to turn */
     GLYPH_OUT_OF,
-    GLYPH_CARET,      /* where the next letter goes */
     GLYPH_CUT,        /* stands where a name was cut */
     GLYPH_UPPER_HALF, /* of a cell of a picture */
     GLYPH_UNKNOWN,    /* a character that must not be shown */

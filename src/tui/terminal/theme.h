@@ -13,6 +13,7 @@
 enum {
     THEME_MAIN_HUES = 6,    /* for people; colour-blind eyes tell them apart */
     THEME_PERSON_HUES = 12, /* with those for larger transfers */
+    THEME_HUE_GREEN = 7,    /* one of the latter */
     THEME_HUE_IN = THEME_PERSON_HUES,
     THEME_HUE_OUT,
     THEME_HUE_GREY,

@@ -123,6 +123,8 @@ static void go(struct ui *ui, char *path, char *wanted)
     rows_close(&v->folder.rows);
     v->folder.is_listed = false;
     v->look.is_open = false;
+    mem_set_string(&v->look.cursor,
+                   ""); /* the preview can list it from now on */
     v->t.focus = MAIN_FILES;
     mem_set_string(&v->t.filter, NULL);
     tables_forget(&v->t, MAIN_FILES);

@@ -15,6 +15,11 @@
 #include "util/mem.h"
 #include "util/text.h"
 
+static bool is_photo_row(const struct main_item *row)
+{
+    return row != NULL && !main_item_is_folder(row) && look_is_photo(row->name);
+}
+
 static void read_photo(struct main_look *l)
 {
     const struct row_look *row = l->rows.looks;
@@ -23,6 +28,15 @@ static void read_photo(struct main_look *l)
         l->photo = photo_read(row->pixels, row->width, row->height);
         l->has_photos |= l->photo.rgb != NULL;
     }
+}
+
+static int compare_entries(const void *left, const void *right)
+{
+    const struct row_file *a = left, *b = right;
+
+    return a->is_directory != b->is_directory
+               ? b->is_directory - a->is_directory
+               : list_compare_names(a->name, b->name);
 }
 
 static void on_answer(struct ui *ui, struct ui_request *r, struct event *e)
@@ -39,7 +53,13 @@ static void on_answer(struct ui *ui, struct ui_request *r, struct event *e)
         l->rows = e->rows;
         rows_init(&e->rows, ROWS_NONE);
         read_photo(l);
-    } else if (l->is_asked || e->code != P2P_ENOENT) {
+    } else if (e->rows.kind == ROWS_CONTENTS && e->rows.count > 0) {
+        l->entries = e->rows;
+        rows_init(&e->rows, ROWS_NONE);
+        qsort(l->entries.files, l->entries.count, sizeof(struct row_file),
+              compare_entries);
+    } else if (r->kind == COMMAND_LOOK &&
+               (l->is_asked || e->code != P2P_ENOENT)) {
         l->problem = mem_strdup(ui_reply_text(e));
     }
 }
@@ -63,6 +83,7 @@ static void clear(struct ui *ui)
 
     cancel(ui);
     rows_close(&l->rows);
+    rows_close(&l->entries);
     free(l->photo.rgb);
     free(l->cursor);
     free(l->name);
@@ -77,10 +98,10 @@ static bool is_heard(const struct ui *ui)
     return settings_on(ui->setup->settings, SETTING_PLAIN);
 }
 
-static void ask(struct ui *ui, const char *group, const char *name,
-                const char *path)
+static void ask(struct ui *ui, enum command_kind kind, const char *group,
+                const char *name, const char *path)
 {
-    struct command *c = command_new(COMMAND_LOOK, 0);
+    struct command *c = command_new(kind, 0);
 
     c->group = mem_strdup(group);
     c->name = mem_strdup(name);
@@ -90,7 +111,8 @@ static void ask(struct ui *ui, const char *group, const char *name,
     ui->main->look.request = ui_send(ui, c, on_answer)->id;
 }
 
-/* It is another one when the file has come, or was replaced. For free(). */
+/* It is another one when the file has come, or was replaced, and when a
+ * folder's file list may have come. For free(). */
 static char *name_cursor(const struct ui *ui)
 {
     const struct main_item *row = tables_chosen(&ui->main->t, MAIN_FILES);
@@ -99,14 +121,15 @@ static char *name_cursor(const struct ui *ui)
     if (row == NULL) {
         return NULL;
     }
-    return mem_printf("%s\n%s\n%s\n%d %d", item->group,
-                      item->file != NULL && item->file->hash != NULL
-                          ? item->file->hash
-                          : item->name,
-                      row != item ? ui->main->folder.chosen : row->name,
-                      main_item_is_complete(row) &&
-                          main_item_have(row) >= main_item_size(row),
-                      look_is_photo(row->name) && main_item_is_complete(item));
+    return mem_printf(
+        "%s\n%s\n%s\n%d %d %d", item->group,
+        item->file != NULL && item->file->hash != NULL ? item->file->hash
+                                                       : item->name,
+        row != item ? ui->main->folder.chosen : row->name,
+        main_item_is_complete(row) &&
+            main_item_have(row) >= main_item_size(row),
+        look_is_photo(row->name) && main_item_is_complete(item),
+        main_item_is_folder(row) ? (int)main_item_state(item) : 0);
 }
 
 void look_open(struct ui *ui, const char *group, const char *name,
@@ -120,7 +143,7 @@ void look_open(struct ui *ui, const char *group, const char *name,
     v->look.cursor = name_cursor(ui);
     v->look.name = mem_strdup(path != NULL ? path : name);
     v->look.has_photos |= look_is_photo(v->look.name);
-    ask(ui, group, name, path);
+    ask(ui, COMMAND_LOOK, group, name, path);
     v->t.focus = v->t.layout < LAYOUT_NARROW || v->t.alone || is_heard(ui)
                      ? MAIN_LOOK
                      : MAIN_FILES;
@@ -174,14 +197,35 @@ void look_follow(struct ui *ui)
     }
     clear(ui);
     l->cursor = cursor;
-    if (row != NULL && !main_item_is_folder(row)) {
-        l->name = mem_strdup(row->name);
-        l->has_photos |= look_is_photo(row->name);
-        if (main_item_state(row) != TRANSFER_NONE) {
-            ask(ui, row->group, main_state_item(ui)->name,
-                ui->main->folder.chosen);
-        }
+    if (row == NULL || text_equal(row->name, TABLES_UP)) {
+        return;
     }
+    l->name = mem_strdup(row->name);
+    l->has_photos |= is_photo_row(row);
+    if (main_item_is_folder(row) || main_item_state(row) != TRANSFER_NONE) {
+        ask(ui, main_item_is_folder(row) ? COMMAND_CONTENTS : COMMAND_LOOK,
+            row->group, main_state_item(ui)->name, ui->main->folder.chosen);
+    }
+}
+
+/* The beginning of a photo shows nothing, so it need not be fetched first. */
+const struct main_item *look_offer(const struct ui *ui)
+{
+    const struct main_look *l = &ui->main->look;
+    const struct main_item *row = tables_chosen(&ui->main->t, MAIN_FILES);
+    char *cursor;
+    bool is_shown;
+
+    if (!l->is_open || row == NULL || main_item_is_folder(row) ||
+        (main_item_state(row) != TRANSFER_NONE &&
+         main_item_state(row) != TRANSFER_PAUSED) ||
+        !(l->is_asked || is_photo_row(row))) {
+        return NULL;
+    }
+    cursor = name_cursor(ui);
+    is_shown = text_equal(cursor, l->cursor);
+    free(cursor);
+    return is_shown ? row : NULL;
 }
 
 /* ---- Photos ------------------------------------------------------------- */
@@ -192,11 +236,6 @@ bool look_is_photo(const char *name)
 
     return dot != NULL &&
            (strcasecmp(dot, ".jpg") == 0 || strcasecmp(dot, ".jpeg") == 0);
-}
-
-static bool is_photo_row(const struct main_item *row)
-{
-    return row != NULL && !main_item_is_folder(row) && look_is_photo(row->name);
 }
 
 bool look_has_photos(const struct ui *ui)

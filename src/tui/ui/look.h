@@ -2,13 +2,15 @@
 /* look: the beginning of a file, beside or below the list of the main view.
  *
  * While it is in sight it follows the cursor, but only over what is here: other
- * computers are asked when the user says so. A photo that is here is drawn.
+ * computers are asked when the user says so. A photo that is here is drawn, and
+ * a folder is listed if its file list is here.
  */
 #ifndef P2P_TUI_LOOK_H
 #define P2P_TUI_LOOK_H
 
 #include <stdbool.h>
 
+struct main_item;
 struct ui;
 
 /* `path` is a file in the item, or NULL. */
@@ -19,6 +21,9 @@ void look_open(struct ui *ui, const char *group, const char *name,
 bool look_at_chosen(struct ui *ui);
 bool look_close(struct ui *ui); /* false: it was not open */
 void look_follow(struct ui *ui);
+
+/* The selected file if the open preview offers to download it; else NULL. */
+const struct main_item *look_offer(const struct ui *ui);
 
 /* Has it the name of a JPEG? NULL is allowed. */
 bool look_is_photo(const char *name);

@@ -531,6 +531,7 @@ void main_state_free(void *state)
 
     main_state_close_folder(v);
     rows_close(&v->look.rows);
+    rows_close(&v->look.entries);
     free(v->look.photo.rgb);
     free(v->look.cursor);
     free(v->look.name);

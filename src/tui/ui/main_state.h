@@ -86,6 +86,7 @@ struct main_look {
     char *name;
     char *problem; /* why there is nothing, or NULL */
     struct rows rows;
+    struct rows entries; /* the first ones of a folder, in the list's order */
     struct photo photo;
     uint64_t request; /* under way, or 0 */
     int top, page;    /* lines */

@@ -48,6 +48,9 @@ int panes_title(struct canvas *c, const struct pane_title *t, bool focused)
     }
     x += draw_name(c, x, 0, end - x - t->after.width - 1, ROLE_TEXT, t->more);
     x += phrase_draw(&t->after, c, x, 0, end - x - 1);
+    if (t->has_cursor) {
+        canvas_cursor(c, x, 0, true);
+    }
     if (x > start) {
         canvas_put(c, x, 0, ' ', ROLE_TEXT);
     }

@@ -35,6 +35,7 @@ struct pane_title {
     char title[PANE_TEXT_MAX];
     char more[PANE_TEXT_MAX];
     struct phrase after;
+    bool has_cursor;       /* the terminal's, behind `after` */
     struct phrase figures; /* at the right end, as the next */
     char right[PANE_TEXT_MAX];
 };

@@ -41,6 +41,7 @@ enum action_context {
     ACTION_IN_LOG = 1 << 7,
     ACTION_IN_SETTINGS = 1 << 8,
     ACTION_IN_TAKERS = 1 << 9,   /* who takes from this computer */
+    ACTION_IN_OFFER = 1 << 12,   /* the preview offers to download its file */
     ACTION_IN_PREVIEW = 1 << 13, /* among files, while one is open */
     ACTION_IN_NEWS = 1 << 14,    /* the main view lists what is new */
     ACTION_ANYWHERE = 0xffff,

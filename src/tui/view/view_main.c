@@ -32,13 +32,14 @@ enum {
     MAIN_PEOPLE_FEW = 5,    /* more of them take no rows from the pieces */
     MAIN_BAND_PERCENT = 50, /* of the rows are for pieces and peers, */
     MAIN_BAND_SPARE = 66,   /* or up to so many that the lists leave empty */
-    MAIN_REST_PERCENT = 30, /* the first of these at rest, */
-    MAIN_REST_MOST = 14,    /* and the rows that they can use then */
+    MAIN_REST_PERCENT = 33, /* the same at rest, */
+    MAIN_REST_MOST = 12,    /* but no more rows than these */
     MAIN_BAND_LEAST = 6,
-    MAIN_PEERS_BELOW = 8, /* rows below a zoomed map */
-    MAIN_LOOK_FROM = 160, /* columns that have room for a look at the right */
-    MAIN_ABOUT = 5,       /* rows below that */
-    MAIN_PHOTO_LIST = 36, /* percent of the columns, beside a photo, */
+    MAIN_LISTING_LEAST = 5, /* rows of a folder's preview, with its frame */
+    MAIN_PEERS_BELOW = 8,   /* rows below a zoomed map */
+    MAIN_LOOK_FROM = 160,   /* columns that have room for a look at the right */
+    MAIN_ABOUT = 5,         /* rows below that */
+    MAIN_PHOTO_LIST = 36,   /* percent of the columns, beside a photo, */
     MAIN_PHOTO_LIST_MOST = 48, /* but no more columns than these */
     MAIN_DAY_ROWS = 9,         /* with their frames */
     MAIN_LATELY_LEAST = 5,
@@ -110,6 +111,10 @@ static bool press_group(struct ui *ui, int key)
 
 static const char *keys_of_look(const struct ui *ui)
 {
+    if (look_offer(ui) != NULL) {
+        return look_has_photos(ui) ? "Enter Right Backspace Left"
+                                   : "Enter Space E Backspace /";
+    }
     return look_has_photos(ui) ? "Right z Backspace d Left e"
                                : "Backspace d E e z";
 }
@@ -127,7 +132,7 @@ static const char *keys_of_files(const struct ui *ui)
     enum transfer_state state =
         item != NULL ? main_item_state(item) : TRANSFER_NONE;
 
-    if (look_has_photos(ui)) {
+    if (look_has_photos(ui) || look_offer(ui) != NULL) {
         return keys_of_look(ui);
     }
     if (main_state_is_inside(ui) || ui->main->look.is_open) {
@@ -318,7 +323,7 @@ static int draw_band(struct ui *ui, struct canvas *c, int spare)
         return c->height; /* the empty list has its own advice */
     }
     if (!is_open) {
-        most = c->height / 2 < MAIN_REST_MOST ? c->height / 2 : MAIN_REST_MOST;
+        most = rows < MAIN_REST_MOST ? rows : MAIN_REST_MOST;
     }
     rows = rows > spare ? rows : spare;
     rows = rows < most ? rows : most;
@@ -366,6 +371,22 @@ static int draw_below_news(struct ui *ui, struct canvas *c, int x, int end)
     return y;
 }
 
+/* Without a column for the preview, a selected folder is listed in the rows
+ * above `end` that the files leave empty. Returns the first of them. */
+static int draw_listing(struct ui *ui, struct canvas *c, int x, int end)
+{
+    const struct main_item *row = tables_chosen(&ui->main->t, MAIN_FILES);
+    const int y = 2 + PANES_FRAME + (int)main_state_count(ui);
+
+    if (c->width >= MAIN_LOOK_FROM || ui->main->look.is_open || row == NULL ||
+        !main_item_is_folder(row) || text_equal(row->name, TABLES_UP) ||
+        end - y < MAIN_LISTING_LEAST) {
+        return end;
+    }
+    panes_place(ui, MAIN_LOOK, c, x, y, c->width - x, end - y);
+    return y;
+}
+
 /* A narrow screen shows the groups only while one is being chosen. */
 static void draw_panes(struct ui *ui, struct canvas *c)
 {
@@ -376,7 +397,7 @@ static void draw_panes(struct ui *ui, struct canvas *c)
                  !band_is_open(ui) && !main_state_is_inside(ui) &&
                  !ui->main->look.is_open;
     int band = draw_band(ui, c, tells ? 0 : spare_rows(ui, c));
-    int end = tells ? draw_below_news(ui, c, x, band) : band;
+    int end = (tells ? draw_below_news : draw_listing)(ui, c, x, band);
 
     panes_place(ui, MAIN_FILES, c, x, 1,
                 (tells ? c->width : draw_look(ui, c, end)) - x, end - 1);
@@ -449,6 +470,9 @@ static void draw_small_title(struct ui *ui, struct canvas *c)
     canvas_hit_key(c, end, 0, right.width, '3');
     x = draw_name(c, 0, 0, end - t.after.width - 1, ROLE_TITLE, t.more);
     x += phrase_draw(&t.after, c, x, 0, end - x - 1);
+    if (t.has_cursor) {
+        canvas_cursor(c, x, 0, true);
+    }
     canvas_hit(c, 0, 0, x, 1, HIT_LIST, MAIN_GROUPS, HIT_NO_ROW);
 }
 
@@ -500,7 +524,6 @@ static void draw_stack(struct ui *ui, struct canvas *c)
         return;
     }
     if (tables_has_focus(ui, MAIN_FILES)) {
-        draw_small_title(ui, c);
         below = draw_small_band(ui, c);
     } else if (tables_has_focus(ui, MAIN_LOOK)) {
         panes_heading(ui, MAIN_LOOK, c, 0, 0, c->width);
@@ -509,6 +532,9 @@ static void draw_stack(struct ui *ui, struct canvas *c)
     }
     body = canvas_inside(c, 0, 1, c->width, c->height - 1 - below);
     panes_bare(ui, &body);
+    if (tables_has_focus(ui, MAIN_FILES)) {
+        draw_small_title(ui, c); /* last, since it may have the cursor */
+    }
 }
 
 static void draw_micro(struct ui *ui, struct canvas *c)
@@ -539,7 +565,8 @@ static bool is_in_preview(const struct ui *ui)
 static unsigned contexts(const struct ui *ui)
 {
     return (ui->main->news.is_chosen ? ACTION_IN_NEWS : 0U) |
-           (is_in_preview(ui) ? ACTION_IN_PREVIEW : 0U);
+           (is_in_preview(ui) ? ACTION_IN_PREVIEW : 0U) |
+           (is_in_preview(ui) && look_offer(ui) != NULL ? ACTION_IN_OFFER : 0U);
 }
 
 static void chosen(const struct ui *ui, struct selection *out)
@@ -619,8 +646,8 @@ static bool says(const struct ui *ui, enum notice_level *level, char *out,
     return true;
 }
 
-/* Enter on a file that is being looked at is left to "Details", and Esc to a
- * filter. */
+/* Enter on a file that is being looked at is left to "Download" or "Details",
+ * and Esc to a filter. */
 static bool walks(struct ui *ui, int key)
 {
     if (key == KEY_ESCAPE) {
@@ -628,7 +655,7 @@ static bool walks(struct ui *ui, int key)
                (tables_filtered(ui) == NULL && folder_leave(ui));
     }
     return key == KEY_RETURN && tables_has_focus(ui, MAIN_FILES) &&
-           ui->main->t.layout >= LAYOUT_STACK &&
+           ui->main->t.layout >= LAYOUT_STACK && look_offer(ui) == NULL &&
            (folder_enter(ui) || look_at_chosen(ui));
 }
 

@@ -163,8 +163,13 @@ struct grid_cell grid_square(const struct grid_style *style,
 
 struct grid_cell grid_reused_square(const struct grid_style *style)
 {
+    /* Grey would read as missing, and blue as the first sender. */
+    const int hue = style->only != NULL ? THEME_HUE_GREY
+                    : style->has_tones  ? THEME_HUE_GREEN
+                                        : THEME_HUE_IN;
+
     return (struct grid_cell){0, style->has_tones ? GLYPH_BLOCK : GLYPH_REUSED,
-                              theme_tone(THEME_HUE_GREY, TONE_HALF), 100};
+                              theme_tone(hue, TONE_FULL), 100};
 }
 
 static void show_copies(struct grid_cell *cell, int copies)

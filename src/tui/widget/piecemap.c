@@ -19,7 +19,7 @@
 
 enum {
     MAP_PITCH = 2, /* of squares that are one character */
-    MAP_PITCH_MOST = 20,
+    MAP_PITCH_MOST = 6,
     MAP_ROOMY = 86, /* columns from which the legend of copies has room */
     MAP_NAMED = 3,  /* pieces of a cell that are told one by one */
 };
@@ -58,16 +58,26 @@ static void choose_range(struct piecemap *m, const struct event_pieces *p)
     }
 }
 
-/* The largest squares with which every piece has its own. Only blocks can begin
- * in the middle of a row. */
-static void shape(struct piecemap *m, int width, int height, bool has_blocks)
+/* The largest tiles with which every piece has its own. Between two sizes of
+ * squares come tiles that are one column wider, since squares alone may leave
+ * half of the room empty. Only blocks can begin in the middle of a row. */
+static void shape(struct piecemap *m, int width, int height)
 {
-    for (m->pitch = MAP_PITCH_MOST;; m->pitch -= has_blocks ? 1 : 2) {
+    const bool is_state = m->kind == GRID_STATE;
+
+    m->pitch = m->row_pitch = MAP_PITCH_MOST;
+    for (;;) {
         m->columns = (uint32_t)((width + 1) / m->pitch);
         m->cells = grid_cell_count(
-            m->count, m->columns * (uint32_t)(2 * height / m->pitch));
+            m->count, m->columns * (uint32_t)(2 * height / m->row_pitch));
         if (m->cells == m->count || m->pitch == MAP_PITCH) {
             return;
+        }
+        if (m->pitch == m->row_pitch) {
+            m->row_pitch -= is_state && m->style.has_tones ? 1 : 2;
+            m->pitch = m->row_pitch + is_state;
+        } else {
+            m->pitch--;
         }
     }
 }
@@ -119,7 +129,7 @@ static void draw_large(const struct piecemap *m, const struct grid_cell *cell,
 {
     enum { UPPER_HALF = 0x2580, LOWER_HALF = 0x2584, BOTH_HALVES = 0x2588 };
     const struct grid_cell empty = grid_square(&m->style, NULL, 0);
-    const int side = m->pitch - 1, end = top + side;
+    const int side = m->pitch - 1, end = top + m->row_pitch - 1;
 
     for (int y = top / 2; 2 * y < end; y++) {
         uint32_t block = 2 * y < top ? LOWER_HALF : BOTH_HALVES;
@@ -133,7 +143,7 @@ static void draw_large(const struct piecemap *m, const struct grid_cell *cell,
             if (m->style.has_tones && part->character == 0 &&
                 part->sign == GLYPH_BLOCK) {
                 canvas_put(c, left + x, y, block, part->role);
-            } else if (block == BOTH_HALVES || m->pitch == MAP_PITCH + 1) {
+            } else if (block == BOTH_HALVES || m->row_pitch <= MAP_PITCH + 1) {
                 put_cell(c, left + x, y, part);
             }
         }
@@ -177,13 +187,13 @@ static void draw_cells(struct piecemap *m, const struct event_pieces *p,
     m->has_bad = m->has_unheld = m->has_unknown = false;
     for (uint32_t i = 0; i < m->cells; i++) {
         int x = m->gutter + (int)(i % m->columns) * m->pitch;
-        int top = (int)(i / m->columns) * m->pitch;
+        int top = (int)(i / m->columns) * m->row_pitch;
 
         m->has_bad |= cells[i].character == '!';
         m->has_unheld |= cells[i].sign == GLYPH_UNAVAILABLE;
         m->has_unknown |= is_alike(&cells[i], &unknown);
         if (x == m->gutter && m->gutter > 0) {
-            draw_gutter(c, m->gutter, top / 2 + (m->pitch > MAP_PITCH),
+            draw_gutter(c, m->gutter, top / 2 + (m->row_pitch > MAP_PITCH),
                         m->first +
                             (uint32_t)((uint64_t)i * m->count / m->cells));
         }
@@ -216,15 +226,15 @@ void piecemap_draw(struct piecemap *m, const struct event_pieces *p,
     m->style.has_initials =
         m->kind == GRID_SOURCES ||
         (m->kind == GRID_STATE && people_need_initials(m->style.people, c));
-    shape(m, c->width - gutter, c->height,
-          m->style.has_tones && m->kind == GRID_STATE);
+    shape(m, c->width - gutter, c->height);
     draw_cells(m, p, c);
     canvas_hit_rows(c, m->gutter, 0, (int)m->columns * m->pitch, c->height,
                     list, 0);
     if (focused) {
         at = cursor_cell(m);
         x = m->gutter + (int)(at % m->columns) * m->pitch;
-        y = ((int)(at / m->columns) * m->pitch) / 2 + (m->pitch > MAP_PITCH);
+        y = ((int)(at / m->columns) * m->row_pitch) / 2 +
+            (m->row_pitch > MAP_PITCH);
         if (m->pitch > MAP_PITCH) {
             canvas_sign(c, x, y, GLYPH_BLOCK, ROLE_TITLE);
         }
@@ -282,7 +292,7 @@ void piecemap_click(struct piecemap *m, int row, int column)
     if (m->cells == 0 || row < 0 || column < 0) {
         return;
     }
-    cell = (int64_t)(2 * row / m->pitch) * m->columns + column / m->pitch;
+    cell = (int64_t)(2 * row / m->row_pitch) * m->columns + column / m->pitch;
     if (cell < (int64_t)m->cells) {
         go_to_cell(m, (uint32_t)cell);
     }
@@ -589,6 +599,12 @@ static void draw_state_legend(const struct piecemap *m, struct canvas *c, int x,
     explain_people(&l, &style);
     if (m->has_unknown && m->style.only == NULL && l.x > x) {
         explain(&l, grid_square(&style, NULL, 100), _("sender unknown"), 0);
+    }
+    if (m->kind == GRID_STATE && m->style.glows != NULL &&
+        m->style.only == NULL) {
+        l.is_bare = false;
+        explain(&l, (struct grid_cell){0, GLYPH_BLOCK, ROLE_FLASH, 100},
+                _("just now"), 0);
     }
 }
 

@@ -29,7 +29,8 @@ struct piecemap {
     bool has_reused, has_unknown, has_bad, has_unheld;
     uint32_t pieces, first, count; /* of the item; shown */
     uint32_t cells, columns;       /* cells in a row */
-    int pitch; /* from one square to the next: columns, and half rows */
+    int pitch;                     /* from one tile to the next, in columns */
+    int row_pitch;                 /* the same downwards, in half rows */
     int gutter;
 };
 

@@ -30,6 +30,8 @@
 #include "wire/manifest.h"
 #include "wire/preview.h"
 
+enum { LOOKCMD_PREVIEW_ROWS = 100 /* of a folder that the cursor is on */ };
+
 struct looking {
     struct task task;
     struct listing held;   /* zeros when it is not here */
@@ -73,7 +75,11 @@ static void answer_work(void *arg)
     struct looking *l = arg;
 
     if (l->task.command->kind == COMMAND_CONTENTS) {
-        load_previous(l);
+        if (command_has(l->task.command, COMMAND_OPTION_IF_HERE)) {
+            l->job.most_rows = LOOKCMD_PREVIEW_ROWS;
+        } else {
+            load_previous(l);
+        }
         lookjob_list(&l->job);
     } else if (l->task.command->kind == COMMAND_LOOK) {
         lookjob_read(&l->job);
@@ -239,8 +245,10 @@ static void take_listed(struct looking *l, const struct catalog_file *f)
     const bool is_old =
         filelist_is_old(l->task.core->files, l->task.command->group);
     const struct manifest *last = l->task.core->last_look;
+    const bool is_local = command_has(l->task.command, COMMAND_OPTION_IF_HERE);
+    const struct index_row *older;
 
-    if (!command_has(l->task.command, COMMAND_OPTION_IF_HERE) &&
+    if (!is_local &&
         core_is_of_screen(l->task.core, l->task.command->request)) {
         newscmd_mark_seen(l->task.core->news, l->task.command->group, f->hash);
     }
@@ -249,12 +257,16 @@ static void take_listed(struct looking *l, const struct catalog_file *f)
     l->job.item.time = f->time;
     l->job.item.seeders = is_old ? f->near_seeders : f->seeders;
     l->job.item.leechers = is_old ? f->near_leechers : f->leechers;
+    older = is_local ? find_older(l) : NULL;
     if (t != NULL) {
         take_transfer(l, t);
     } else if (last != NULL && inquiry_fits(&listing, last)) {
         go_inside(l, last);
-    } else if (command_has(l->task.command, COMMAND_OPTION_IF_HERE) &&
-               find_older(l) == NULL) {
+    } else if (older != NULL && older->transfer != NULL &&
+               l->task.command->kind == COMMAND_CONTENTS) {
+        take_transfer(l, older->transfer);
+    } else if (is_local &&
+               (older == NULL || l->task.command->kind == COMMAND_CONTENTS)) {
         task_end(&l->task, P2P_ENOENT, _("it is not on this computer"));
     } else {
         inquiry_start(l->task.core, &listing, on_manifest, l);

@@ -143,6 +143,9 @@ void lookjob_list(struct lookjob *j)
         for (size_t k = first; k < first + count; k++) {
             add_history(j, d, k, row);
         }
+        if (j->rows.count == j->most_rows) {
+            break;
+        }
     }
     diff_free(d);
 }
