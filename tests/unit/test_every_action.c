@@ -31,6 +31,7 @@
 #include "tui/terminal/key.h"
 #include "tui/command/lineparse.h"
 #include "tui/ui/main_state.h"
+#include "tui/screen/help.h"
 #include "tui/screen/menu.h"
 #include "tui/command/perform.h"
 #include "tui/screen/screen.h"
@@ -69,6 +70,12 @@ static void at_missing(void)
 static void at_look(void)
 {
     at_shared();
+    stage_key(&s, KEY_RETURN);
+}
+
+static void at_offer(void)
+{
+    at_missing();
     stage_key(&s, KEY_RETURN);
 }
 
@@ -236,7 +243,7 @@ static void (*const places[])(void) = {
     at_groups,       at_requests,  at_member,  at_transfers, at_takers,
     at_joined_group, at_log,       at_setting, at_paused,    at_trackers,
     at_worries,      at_look,      at_news,    at_failed,    at_watched,
-    at_unwatched,    at_additions, at_photo,
+    at_unwatched,    at_additions, at_photo,   at_offer,
 };
 
 static void open_at(void (*place)(void))
@@ -420,6 +427,20 @@ static const struct {
 } not_in_menu[] = {
     {"group.open", "opening a row is Enter everywhere"},
     {"news.seen_all", "is named in the line of keys of what is new"},
+    {"group.list", "\"Groups\" shows them"},
+    {"group.mine", "the pane Groups shows them"},
+    {"file.list", "the pane Files shows them"},
+    {"file.mine", "\"Transfers\" shows them"},
+    {"file.download_shown", "\"Download\" does it"},
+    {"news.list", "is the first row of the pane Groups"},
+    {"news.lately", "is a pane below what is new"},
+    {"news.pieces", "the pane Pieces shows it"},
+    {"transfer.list", "\"Transfers\" shows them"},
+    {"transfer.peers", "the pane Peers shows them"},
+    {"transfer.limit_list", "the status line shows the limits in force"},
+    {"tracker.list", "\"Trackers\" shows them"},
+    {"tracker.events", "is a pane of \"Trackers\""},
+    {"view.redraw", "is for a garbled screen, where no menu can be read"},
     {"group.use", "on the screen the chosen group is the one in use"},
     {"account.concern", "the line below names its key while it has a use"},
     {"news.dismiss", "the list of problems has a button"},
@@ -583,6 +604,78 @@ static void every_action_by_its_menu(void **state)
     }
 }
 
+static bool sends(enum command_kind kind)
+{
+    struct command *c = stage_take(&s, kind);
+    const bool is_sent = c != NULL;
+
+    command_free(c);
+    return is_sent;
+}
+
+/* With m, the arrows and Enter only. */
+static void open_help_page(const char *id)
+{
+    stage_key(&s, 'm');
+    while (screen_menu(s.screen)->which != ACTION_MENU_HELP) {
+        stage_key(&s, KEY_ARROW_LEFT);
+    }
+    assert_true(walk_to(action_find(id), false));
+    stage_key(&s, KEY_RETURN);
+}
+
+/* Whether Down leads to a line of that page at which Enter runs `a`. */
+static bool is_in_help(const struct action *a, enum help_page page)
+{
+    struct help h = {0};
+    bool is_found = false;
+    int before;
+
+    help_open(&h, page, tables_contexts(screen_ui(s.screen)), GLYPH_FULL);
+    do {
+        before = h.list.row;
+        is_found = help_key(&h, KEY_RETURN) == a;
+        help_key(&h, KEY_ARROW_DOWN);
+    } while (!is_found && h.list.row != before);
+    help_close(&h);
+    return is_found;
+}
+
+/* An action without an entry is run from the list of keys or of commands. */
+static void every_action_by_the_arrows(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < action_count(); i++) {
+        const struct action *a = action_at(i);
+        bool is_reached = why_not_in_menu(a->id) == NULL;
+
+        for (size_t k = 0; k < sizeof places / sizeof *places && !is_reached;
+             k++) {
+            open_at(places[k]);
+            is_reached =
+                is_in_help(a, HELP_COMMANDS) || is_in_help(a, HELP_KEYS);
+            close_it();
+        }
+        if (!is_reached) {
+            fail_msg("%s cannot be reached with the arrows", a->id);
+        }
+    }
+    open_at(at_shared);
+    open_help_page("help.keys");
+    assert_true(stage_shows(&s, "Help: keys"));
+    stage_key(&s, KEY_ESCAPE);
+    open_help_page("help.commands");
+    for (size_t i = 0; action_at(i) != action_find("transfer.limit_list");
+         i++) {
+        if (action_at(i)->command != NULL) {
+            stage_key(&s, KEY_ARROW_DOWN);
+        }
+    }
+    stage_key(&s, KEY_RETURN);
+    assert_true(sends(COMMAND_LIMITS));
+    close_it();
+}
+
 /* ---- Commands ------------------------------------------------------------ */
 
 /* Without a command: the line that does the same, or why there is none. */
@@ -594,6 +687,7 @@ static const struct {
     {"account.stolen", "passwd --stolen", NULL},
     {"account.folders", NULL, "is a page; \"revert\" restores each folder"},
     {"file.download_to", "download_file dev_team team-offsite.mkv ./x", NULL},
+    {"file.download_shown", "download_file dev_team team-offsite.mkv", NULL},
     {"file.publish", "upload_file ./x dev_team", NULL},
     {"file.watch", "upload_file ./x dev_team --watch", NULL},
     {"file.play", "link dev_team team-offsite.mkv --local", NULL},
@@ -966,6 +1060,7 @@ int main(void)
         cmocka_unit_test(every_action_by_its_keys),
         cmocka_unit_test(no_key_confirms_itself),
         cmocka_unit_test(every_action_by_its_menu),
+        cmocka_unit_test(every_action_by_the_arrows),
         cmocka_unit_test(menus_list_what_applies),
         cmocka_unit_test(every_action_by_its_command),
         cmocka_unit_test(every_entry_that_was_agreed_on),

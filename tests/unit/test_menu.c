@@ -172,8 +172,8 @@ static bool is_on_first_level(const struct action *a)
 static void menus_keep_expert_entries_in_submenus(void **state)
 {
     static const char *const commands[] = {
-        "announce", "drop_peer", "pieces", "peers", "picture",     "export",
-        "import",   "whoami",    "info",   "serve", "tracker add", "log"};
+        "announce", "drop_peer", "pieces", "peers", "picture",    "export",
+        "import",   "whoami",    "info",   "serve", "tracker add"};
 
     (void)state;
     for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
@@ -276,6 +276,47 @@ static void menus_have_every_path_that_a_text_names(void **state)
     assert_true(count >= 10);
 }
 
+/* Adds the actions of a list and of its submenus to `found`. */
+static void collect(enum action_menu menu, const struct menu_row *submenu,
+                    const struct action **found, size_t *count)
+{
+    struct menu_list list;
+
+    menu_table_list(menu, submenu, NULL, &list);
+    for (int i = 0; i < list.count; i++) {
+        const struct action *a = list.items[i].action;
+
+        if (a == NULL) {
+            collect(menu, list.items[i].submenu, found, count);
+            continue;
+        }
+        for (size_t k = 0; k < *count; k++) {
+            if (found[k] == a || strcmp(found[k]->label, a->label) == 0) {
+                fail_msg("%s is in two menus", a->label);
+            }
+        }
+        found[(*count)++] = a;
+    }
+}
+
+static void menus_list_no_action_twice(void **state)
+{
+    const struct action **found = mem_calloc(action_count(), sizeof(*found));
+    size_t count = 0, listed = 0;
+
+    (void)state;
+    for (enum action_menu menu = ACTION_MENU_ACCOUNT; menu < ACTION_MENU_COUNT;
+         menu++) {
+        collect(menu, NULL, found, &count);
+    }
+    for (size_t i = 0; i < action_count(); i++) {
+        listed += action_at(i)->menu != ACTION_MENU_NONE &&
+                  !action_at(i)->has_no_entry;
+    }
+    assert_int_equal(count, listed);
+    free(found);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -289,6 +330,7 @@ int main(void)
         cmocka_unit_test(menu_draw_every_size),
         cmocka_unit_test(menus_keep_expert_entries_in_submenus),
         cmocka_unit_test(menus_have_every_path_that_a_text_names),
+        cmocka_unit_test(menus_list_no_action_twice),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -57,7 +57,7 @@ struct action {
     unsigned contexts;     /* ACTION_IN_... */
     enum command_kind kind; /* sent to the engine, or ACTION_LOCAL */
 
-    bool has_no_entry; /* another one of its menu leads to it */
+    bool has_no_entry; /* a pane or another entry leads to it */
     bool takes_away;   /* something from somebody: lines of keys name it last */
     bool group_in_use; /* which a typed line means when it leaves GROUP out */
 

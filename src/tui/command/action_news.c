@@ -26,7 +26,7 @@ static const struct action rows[] = {
     {"news.list", ACTION_MENU_FILE, N_("What is new"), NULL, NULL,
      "news", NULL, "",
      N_("list what others shared since your last visit, in all groups"),
-     ACTION_ANYWHERE, COMMAND_NEWS, .show = show_news},
+     ACTION_ANYWHERE, COMMAND_NEWS, .show = show_news, .has_no_entry = true},
     {"news.search", ACTION_MENU_FILE, N_("Find in all groups"), NULL, NULL,
      "search", NULL, "TEXT... [--inside]",
      N_("list the files of all your groups whose names contain a text"),
@@ -47,7 +47,7 @@ static const struct action rows[] = {
     {"news.lately", ACTION_MENU_FILE, N_("Recent activity"), NULL, NULL,
      "lately", NULL, "",
      N_("list recent shares, downloads and members who came online"),
-     ACTION_ANYWHERE, COMMAND_LATELY, .shows_rows = true},
+     ACTION_ANYWHERE, COMMAND_LATELY, .shows_rows = true, .has_no_entry = true},
     {"news.traffic", ACTION_MENU_TRANSFER, N_("Totals"), NULL, NULL,
      "traffic", NULL, "",
      N_("show the traffic of the last minute, hour, day and month"),
@@ -55,7 +55,7 @@ static const struct action rows[] = {
     {"news.pieces", ACTION_MENU_TRANSFER, N_("Who sent what"), NULL, NULL,
      "pieces", NULL, "[GROUP] FILE",
      N_("list the pieces of a file, and who sent each"),
-     ACTION_IN_FILES, COMMAND_PIECES, .shows_rows = true},
+     ACTION_IN_FILES, COMMAND_PIECES, .shows_rows = true, .has_no_entry = true},
 };
 /* clang-format on */
 

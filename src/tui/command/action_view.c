@@ -393,7 +393,7 @@ static const struct action rows[] = {
     {"view.redraw", ACTION_MENU_VIEW, N_("Draw again"), "^L", NULL,
      "redraw", NULL, "",
      N_("redraw the screen"),
-     ACTION_ANYWHERE, ACTION_LOCAL, .wish = UI_REPAINT},
+     ACTION_ANYWHERE, ACTION_LOCAL, .wish = UI_REPAINT, .has_no_entry = true},
 };
 /* clang-format on */
 

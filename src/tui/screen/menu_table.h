@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* menu_table: the order of the entries of each menu, and its submenus. An
- * action of a menu that the table does not name is listed under "More".
+ * action of a menu that the table does not name is listed in the row that
+ * takes the rest, which most menus call "More".
  */
 #ifndef P2P_TUI_MENU_TABLE_H
 #define P2P_TUI_MENU_TABLE_H
