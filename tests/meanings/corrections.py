@@ -16,4 +16,8 @@ TESTED_ELSEWHERE: dict[str, str] = {
     "A link with nothing left ends, and 'links' no longer lists it.": 'system/links/link_cover.py',
     'A link to a path inside a folder ends when a version lacks that path.':
         'system/links/link_cover.py',
+    'An item has at most one original and one main download. Where 0.7.0 left two, as after '
+    'undo, the newer version stays main. The other download becomes secondary, or the other '
+    'original is forgotten; no file is deleted.':
+        'system/compat/two_main_copies.py',
 }

@@ -86,21 +86,44 @@ static bool has_role(const struct index_row *row)
            (row->transfer == NULL || !transfer_is_opening(row->transfer));
 }
 
+static bool is_main(const struct index_row *row)
+{
+    return row->role == INDEX_MAIN && !transfer_is_going(row->transfer);
+}
+
+static void check_pair(const struct index_row *a, const struct index_row *b)
+{
+    const bool is_one_version = memcmp(a->hash, b->hash, INDEX_HASH) == 0;
+    struct listing item;
+
+    indexrow_listing(a, &item);
+    if (is_one_version && is_main(a) && is_main(b)) {
+        sim_fail("invariant 1: a version has main copies in %s and %s",
+                 a->directory, b->directory);
+    }
+    if (is_main(a) && is_main(b) && index_is_of(b, &item) &&
+        a->is_original == b->is_original &&
+        !index_is_at(a, b->directory, b->file_name)) {
+        sim_fail("invariant 1: an item has %s in %s and %s",
+                 a->is_original ? "originals" : "main downloads", a->directory,
+                 b->directory);
+    }
+    if (is_one_version && !a->is_standby && !b->is_standby) {
+        sim_fail("%s and %s are both active", a->directory, b->directory);
+    }
+}
+
 void apart_check_roles(const struct core *c)
 {
-    const struct index_row *row;
+    const struct index_row *a, *b;
     size_t cursor = 0;
 
-    while ((row = index_next_copy(c->index, NULL, &cursor)) != NULL) {
-        const struct index_row *twin = NULL;
+    while ((a = index_next_copy(c->index, NULL, &cursor)) != NULL) {
+        size_t rest = cursor;
 
-        while (has_role(row) &&
-               (twin = index_with_hash(c->index, row->hash, twin)) != NULL) {
-            if (twin != row && has_role(twin) &&
-                ((row->role == INDEX_MAIN && twin->role == INDEX_MAIN) ||
-                 (!row->is_standby && !twin->is_standby))) {
-                sim_fail("%s and %s are both main, or both active",
-                         row->directory, twin->directory);
+        while ((b = index_next_copy(c->index, NULL, &rest)) != NULL) {
+            if (has_role(a) && has_role(b)) {
+                check_pair(a, b);
             }
         }
     }

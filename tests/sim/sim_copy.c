@@ -208,6 +208,7 @@ bool sim_run_step(int64_t until_ms)
         sim_fail("%s", damage);
     }
     free(damage);
+    apart_check_roles(&core);
     if (sim_chance(2)) {
         (void)profiledb_flush(profile_db(core.profile), NULL);
     }
@@ -565,7 +566,6 @@ static void act(void)
     const bool may_control = (world->seed & 2) != 0;
 
     hold_further_copies();
-    apart_check_roles(&core);
     if (world->sends_all && sim_chance(45)) {
         commands_send_some(&core);
     } else if (world->sends_all && sim_chance(2)) {

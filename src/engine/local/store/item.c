@@ -771,7 +771,7 @@ void item_forget(struct profiledb *db, struct index_key key)
 
 struct version_search {
     struct index_key *key;
-    bool is_found, is_main;
+    bool is_found;
 };
 
 static void match_version(void *arg, const struct profiledb_row *stored)
@@ -784,26 +784,15 @@ static void match_version(void *arg, const struct profiledb_row *stored)
         memcmp(row.hash, v->key->hash, INDEX_HASH) == 0) {
         *v->key = row.key;
         v->is_found = true;
-        v->is_main |= row.role == INDEX_MAIN;
     }
 }
 
-static struct version_search search(struct profiledb *db, struct index_key *key)
+bool item_find_version(struct profiledb *db, struct index_key *key)
 {
     const struct index_key item = *key;
     struct version_search v = {.key = key};
 
     (void)profiledb_each(db, PROFILEDB_ITEMS, item.copy, XATTR_TAG_ITEM,
                          match_version, &v);
-    return v;
-}
-
-bool item_find_version(struct profiledb *db, struct index_key *key)
-{
-    return search(db, key).is_found;
-}
-
-bool item_has_main(struct profiledb *db, struct index_key key)
-{
-    return search(db, &key).is_main;
+    return v.is_found;
 }

@@ -88,7 +88,6 @@ bool item_exists(struct profiledb *db, struct index_key key);
 /* Has a copy this version? The first bytes of key->copy name the item
  * (xattr_tag_item()); the others are set. */
 bool item_find_version(struct profiledb *db, struct index_key *key);
-bool item_has_main(struct profiledb *db, struct index_key key); /* the same */
 
 /* The row of each copy. Damaged ones are restored from the details, and told
  * through profiledb_report(). */

@@ -678,8 +678,7 @@ static int check_vacant(struct profiledb *db, const struct item_record *r,
                        _("%s is on this computer again; 'forget' that first"),
                        r->name);
     }
-    if ((there != NULL && !is_base_of(there, r)) ||
-        (r->role == INDEX_MAIN && item_has_main(db, item_key(r)))) {
+    if (there != NULL && !is_base_of(there, r)) {
         return err_set(e, P2P_EEXIST,
                        _("%s is on this computer again; 'remove' that first"),
                        r->name);

@@ -110,8 +110,7 @@ static void on_converted(void *task)
 
     if (h->record != NULL) {
         itemrow_of(h->record, &row);
-        row.is_retired = true;
-        transfer_update_retire(h->core, index_put(h->core->index, &row), true);
+        transfer_update_add_outdated(h->core, &row);
     }
     unlock(h);
     release_successor(h);

@@ -197,6 +197,7 @@ static bool move_idle(struct core *c, struct index_row *row,
     struct profiledb *db = profile_db(c->profile);
     struct index_row moved = *row, fresh;
     struct item_record *r = transfer_read(c, row);
+    const bool becomes_original = !row->is_original && !at->stays_download;
 
     if (r == NULL) {
         return false;
@@ -214,6 +215,9 @@ static bool move_idle(struct core *c, struct index_row *row,
     (void)index_put(c->index, &moved);
     item_save_row(db, row);
     transfer_pool_set_away(c, row, false);
+    if (becomes_original) { /* its opening assigns the roles */
+        transfer_when_open(c, row, NULL, NULL);
+    }
     item_record_free(r);
     return true;
 }
@@ -278,6 +282,7 @@ static bool is_duplicate(const struct index_row *a, const struct index_row *b)
 void location_row_join(struct core *c, struct index_row *row)
 {
     struct index_row *stale = NULL, *kept = row;
+    bool claims, is_running;
 
     do {
         stale = index_named_copy(c->index, row->name, stale);
@@ -293,10 +298,14 @@ void location_row_join(struct core *c, struct index_row *row)
     if (stale->is_original) {
         return;
     }
-    if (stale->role == INDEX_MAIN && index_get(c->index, kept->hash) == NULL) {
-        transfer_secondary_set_role(c, kept, INDEX_MAIN);
-        location_row_set_running(c, kept,
-                                 !stale->is_paused || stale->is_retired);
-    }
+    claims = stale->role == INDEX_MAIN && kept->role != INDEX_MAIN;
+    is_running = !stale->is_paused || stale->is_retired;
     transfer_pool_forget(c, stale, 0);
+    if (claims) {
+        transfer_secondary_assign(
+            c, (struct role_change){kept->name, kept, true, 0});
+    }
+    if (claims && kept->role == INDEX_MAIN) {
+        location_row_set_running(c, kept, is_running);
+    }
 }

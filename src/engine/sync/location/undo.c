@@ -19,6 +19,7 @@
 #include "engine/local/update/versions.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/clock.h"
@@ -255,7 +256,9 @@ static void list_again(struct returning *r)
     struct item_record *back = r->back;
     struct index_row *base = index_copy_at(c->index, &back->listing,
                                            back->directory, back->file_name);
-    char *text = mem_printf(_("%s is back"), back->name);
+    const struct index_key key = item_key(back);
+    const uint64_t request = r->task.command->request;
+    char *text = mem_printf(_("%s is back"), back->name), *both = NULL;
 
     if (base != NULL && base->serial < back->listing.serial) {
         transfer_pool_forget(c, base, 0);
@@ -263,8 +266,15 @@ static void list_again(struct returning *r)
     r->back = NULL;
     copylock_release(&r->lock); /* the opening may write at once */
     transfer_adopt(c, back, FILEJOB_DISK, NULL, 0);
+    transfer_secondary_assign(
+        c, (struct role_change){r->aside->name, index_find(c->index, &key),
+                                false, request});
+    if (task_text(c, request) != NULL) {
+        both = mem_printf("%s; %s", text, task_text(c, request));
+    }
     core_refresh_files_soon(c);
-    task_end(&r->task, 0, text);
+    task_end(&r->task, 0, both != NULL ? both : text);
+    free(both);
     free(text);
 }
 

@@ -96,8 +96,10 @@ static bool choose_place(struct pending_item *o, const struct index_row *older)
     }
     there = pending_location_secondary(o->all->core->index, &a->listing,
                                        a->directory, a->file_name);
-    if (there == NULL) {
-        return true;
+    if (there == NULL) { /* a copy that is being removed must go first */
+        there = index_copy_at(o->all->core->index, &a->listing, a->directory,
+                              a->file_name);
+        return there == NULL || !transfer_is_going(there->transfer);
     }
     if (o->is_usual || o->is_followed) {
         pending_copy_forget(o, there);

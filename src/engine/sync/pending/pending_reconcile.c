@@ -365,7 +365,7 @@ static void update(struct pending_item *o, const struct index_row *older,
     if (elsewhere == NULL) {
         fetch(o, older, ready);
     } else if (is_checked(o, older, ready)) {
-        transfer_secondary_set_role(o->all->core, elsewhere, INDEX_FURTHER);
+        transfer_secondary_demote(o->all->core, elsewhere);
         timer_start(o->all->soon, 0);
     }
 }
@@ -431,7 +431,7 @@ static void copy(struct pending_item *o, const struct pending_facts *f,
     if (f->held->is_original && older != NULL && !older->is_original &&
         pending_is_at_target(o, older)) {
         if (!transfer_is_going(older->transfer) && !is_locked(o, older)) {
-            transfer_secondary_set_role(o->all->core, older, INDEX_FURTHER);
+            transfer_secondary_demote(o->all->core, older);
             timer_start(o->all->soon, 0);
         }
         return;

@@ -12,6 +12,7 @@
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/route.h"
+#include "engine/local/index/index.h"
 #include "engine/sync/pending/pending_attempt.h"
 #include "engine/sync/pending/pending_location.h"
 #include "engine/sync/pending/pending_reconcile.h"
@@ -313,7 +314,11 @@ bool pending_run_take_end(struct pending_item *o, const struct index_row *row,
         o->attempt->claim == ITEM_CLAIM_ALWAYS &&
         copylocks_holder(transfer_pool_locks(o->all->core), row->copy,
                          COPYLOCK_MAIN) == NULL) {
-        transfer_secondary_promote(row->transfer);
+        transfer_secondary_assign(
+            o->all->core,
+            (struct role_change){row->name,
+                                 index_find(o->all->core->index, &row->key),
+                                 true, 0});
     }
     if (code == 0 && row->role == INDEX_FURTHER) {
         struct listing l;

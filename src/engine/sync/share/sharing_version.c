@@ -546,16 +546,6 @@ struct index_row *sharing_find_later(const struct sharecmd *s)
                : NULL;
 }
 
-/* A later version may have been stored first. An item has one original. */
-static bool is_earlier(const struct index_row *row,
-                       const struct index_row *shared, const char *path)
-{
-    return row->serial <= shared->serial &&
-           (lies_at(row, path) ||
-            (row->is_original && shared->is_original &&
-             strcmp(row->group_id, shared->group_id) == 0));
-}
-
 /* A place has one record of an item, which the share has just stored. */
 static bool is_overwritten(const struct core *c, const struct index_row *row,
                            const struct index_row *shared)
@@ -597,7 +587,8 @@ static void retire(struct core *c, const struct index_row *shared,
                (original_is_mine(c, row) &&
                 strcmp(row->group, shared->group) == 0)) &&
               strcmp(row->by, by) == 0 &&
-              (is_old || is_earlier(row, shared, path))) ||
+              (is_old ||
+               (row->serial <= shared->serial && lies_at(row, path)))) ||
              (row->state == INDEX_INCOMPLETE && shared->is_original &&
               is_orphan_at(c, row, shared->group, path)))) {
             forget_row(c, row, shared);

@@ -501,7 +501,6 @@ static void fail(struct transfer *t, const struct filejob_opened *result)
         return;
     }
     transfer_unavailable_mark(t, result->place, code, why);
-    transfer_secondary_yield(t);
     store_changes(t);
     transfer_touch(t);
 }
@@ -559,9 +558,7 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
     content_set_origin(t->content, t->is_origin);
     transfer_choice_opened(t, result);
     forget_earlier(t);
-    if (result->record != NULL) {
-        transfer_secondary_opened(t);
-    }
+    transfer_secondary_opened(t, result->record != NULL);
     if (transfer_is_going(t)) {
         transfer_touch(t);
         return;

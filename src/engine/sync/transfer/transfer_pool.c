@@ -22,6 +22,7 @@
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_internal.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
@@ -783,6 +784,27 @@ static void on_row(void *arg, const struct index_row *stored)
     index_put(c->index, stored);
 }
 
+/* A kill, or release 0.7, may have left two main copies. Stored rows are read
+ * in the order of their keys, so those of one item are adjacent. */
+static void assign_roles(struct core *c)
+{
+    uint8_t last_item[XATTR_TAG_ITEM] = {0};
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
+        const bool has_rival =
+            memcmp(last_item, row->copy, sizeof last_item) == 0 ||
+            index_with_hash(c->index, row->hash, row) != NULL;
+
+        memcpy(last_item, row->copy, sizeof last_item);
+        if (has_rival) {
+            transfer_secondary_assign(c,
+                                      (struct role_change){.name = row->name});
+        }
+    }
+}
+
 void transfer_pool_load(struct core *c)
 {
     struct index_row *row;
@@ -794,6 +816,7 @@ void transfer_pool_load(struct core *c)
         profiledb_report(profile_db(c->profile), "%s", e.text);
     }
     index_end_load(c->index);
+    assign_roles(c);
     while ((row = index_next_copy(c->index, NULL, &cursor)) != NULL) {
         if (row->needs_details) {
             (void)transfer_of(c, row);

@@ -14,6 +14,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/index/profiledb.h"
+#include "engine/local/index/roles.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
@@ -66,64 +67,117 @@ bool transfer_secondary_may_return(struct core *c, const struct index_row *row,
              place_is_missing(db, rival->directory, rival->file_name, NULL)));
 }
 
-void transfer_secondary_set_role(struct core *c, struct index_row *row,
-                                 enum index_role role)
+void transfer_secondary_demote(struct core *c, struct index_row *row)
 {
-    const bool is_demoted = row->role == INDEX_MAIN && role == INDEX_FURTHER;
+    const struct demotion_key key = demotion_key(row);
     const bool is_paused = row->state == INDEX_INCOMPLETE;
 
-    if (is_demoted && is_paused && row->transfer != NULL) {
+    if (is_paused && row->transfer != NULL) {
         char *why = transfer_stopped_text(row->transfer);
 
         transfer_refuse_waiters(row->transfer, GOAL_COMPLETE, P2P_ECANCELED,
                                 why);
         free(why);
     }
-    if (is_demoted) {
-        const struct demotion_key key = demotion_key(row);
-
-        profiledb_put(profile_db(c->profile), PROFILEDB_META, &key, sizeof key,
-                      "", 0);
-    }
-    index_set_role(c->index, row, role);
-    if (is_demoted && row->transfer != NULL) {
+    profiledb_put(profile_db(c->profile), PROFILEDB_META, &key, sizeof key, "",
+                  0);
+    index_set_role(c->index, row, INDEX_FURTHER);
+    if (row->transfer != NULL) {
         transfer_set_paused(row->transfer, is_paused);
-    } else if (is_demoted) {
+    } else {
         c->pool->set_running(c, row, !is_paused);
     }
     (void)item_save_wish(profile_db(c->profile), row);
 }
 
-/* The earlier one first: a kill in between must not leave two. */
-static void take_over(struct transfer *t, struct index_row *earlier)
+/* An original never becomes a download, whose files `remove` would delete.
+ * Returns a sentence for the user; free(). */
+static char *take_role(struct core *c, const struct role_candidate *loser)
 {
-    const struct item_record *r = t->record;
-    struct transfer *old = earlier->transfer;
-    const bool ends = old != NULL && old->gives_way &&
-                      transfer_choice_is_abandoned(old, true);
+    struct profiledb *db = profile_db(c->profile);
+    struct index_row *row = loser->row, *winner = loser->winner;
+    const bool ends = row->transfer != NULL && row->transfer->gives_way &&
+                      transfer_choice_is_abandoned(row->transfer, true);
     char *text = mem_printf(
-        ends ? _("%s/%s replaces the unfinished download to %s/%s; any "
-                 "finished files stay there")
-             : _("the main copy is now %s/%s; %s/%s stays as a secondary copy"),
-        r->directory, r->file_name, earlier->directory, earlier->file_name);
-    struct profiledb *db = profile_db(t->core->profile);
-    const struct waiting *w;
+        loser->is_original
+            ? _("the original is %s/%s; %s/%s is forgotten, and any files "
+                "stay there")
+        : ends ? _("%s/%s replaces the unfinished download to %s/%s; any "
+                   "finished files stay there")
+               : _("the main copy is now %s/%s; %s/%s stays as a secondary "
+                   "copy"),
+        winner->directory, winner->file_name, row->directory, row->file_name);
 
-    if (kept_choice(db, t->row->copy) == KEEP_UNSET) {
-        kept_set_choice(db, t->row->copy, kept_choice(db, earlier->copy));
-    }
-    transfer_secondary_set_role(t->core, earlier, INDEX_FURTHER);
-    transfer_secondary_set_role(t->core, t->row, INDEX_MAIN);
-    core_notice(t->core, NOTICE_INFO, r->group, r->name, "%s: %s", r->name,
+    core_notice(c, NOTICE_INFO, row->group, row->name, "%s: %s", row->name,
                 text);
-    STAILQ_FOREACH(w, &t->waiters[GOAL_COMPLETE], link)
-    {
-        task_set_text(t->core, w->request, text);
+    if (loser->is_original) { /* its transfer may take a while to end */
+        index_set_role(c->index, row, INDEX_FURTHER);
+        item_forget(db, row->key);
+        c->pool->forget(c, row, 0);
+        return text;
     }
+    if (!winner->is_original && kept_choice(db, winner->copy) == KEEP_UNSET) {
+        kept_set_choice(db, winner->copy, kept_choice(db, row->copy));
+    }
+    transfer_secondary_demote(c, row);
     if (ends) {
-        t->core->pool->discard(old);
+        c->pool->discard(row->transfer);
     }
-    free(text);
+    return text;
+}
+
+/* A copy that is being created competes once it is open. On a tie the copy that
+ * has just changed yields, unless it was shared. */
+static size_t list_candidates(struct index *x, struct role_change change,
+                              struct role_candidate **out)
+{
+    struct index_row *row = NULL;
+    size_t count = 0;
+
+    while ((row = index_named_copy(x, change.name, row)) != NULL) {
+        const struct transfer *t = row->transfer;
+        struct role_candidate k = {.row = row,
+                                   .is_original = t != NULL
+                                                      ? t->record->is_original
+                                                      : row->is_original,
+                                   .claims = row == change.row && change.claims,
+                                   .tiebreak = row->state != INDEX_INCOMPLETE};
+
+        if (row == change.row) {
+            k.tiebreak = t != NULL && t->origin == FILEJOB_SHARE ? 2 : -1;
+        } else if (t != NULL && transfer_is_being_created(t)) {
+            continue;
+        }
+        if ((row->role == INDEX_MAIN || k.claims) && row->order == NULL &&
+            !transfer_is_going(t)) {
+            *out = mem_resize(*out, count + 1, sizeof k);
+            (*out)[count++] = k;
+        }
+    }
+    return count;
+}
+
+void transfer_secondary_assign(struct core *c, struct role_change change)
+{
+    struct role_candidate *all = NULL;
+    const size_t count = list_candidates(c->index, change, &all);
+
+    if (count > 0) {
+        roles_assign(all, count);
+    }
+    /* Losers come after their winners, and a kill must not leave both main. */
+    for (size_t i = count; i-- > 0;) {
+        if (all[i].winner != NULL && all[i].row->role == INDEX_MAIN) {
+            char *text = take_role(c, &all[i]);
+
+            task_set_text(c, change.request, text);
+            free(text);
+        } else if (all[i].winner == NULL && all[i].claims) {
+            index_set_role(c->index, all[i].row, INDEX_MAIN);
+            (void)item_save_wish(profile_db(c->profile), all[i].row);
+        }
+    }
+    free(all);
 }
 
 /* The item's main download at another place, unless it is being removed. */
@@ -147,65 +201,42 @@ void transfer_secondary_check_claim(struct transfer *t)
     }
 }
 
-void transfer_secondary_promote(struct transfer *t)
-{
-    struct index_row *earlier;
-
-    while ((earlier = find_other_main(t)) != NULL) {
-        take_over(t, earlier);
-    }
-    if (index_get(t->core->index, t->hash) == NULL) {
-        transfer_secondary_set_role(t->core, t->row, INDEX_MAIN);
-    }
-}
-
-/* Another copy of its version, of this role or a higher one. */
-static bool has_twin(const struct transfer *t, enum index_role lowest)
+/* Whether this computer has another copy of its version. */
+static bool has_twin(const struct transfer *t)
 {
     const struct index_row *row = NULL;
 
     do {
         row = index_with_hash(t->core->index, t->hash, row);
-    } while (row != NULL &&
-             (row == t->row || row->order != NULL || row->role > lowest ||
-              transfer_is_going(row->transfer)));
+    } while (row != NULL && (row == t->row || row->order != NULL ||
+                             transfer_is_going(row->transfer)));
     return row != NULL;
 }
 
-void transfer_secondary_yield(struct transfer *t)
-{
-    if (t->row->role == INDEX_MAIN && !t->record->is_original &&
-        has_twin(t, INDEX_MAIN)) {
-        transfer_secondary_set_role(t->core, t->row, INDEX_FURTHER);
-    }
-}
-
-void transfer_secondary_opened(struct transfer *t)
+void transfer_secondary_opened(struct transfer *t, bool is_download)
 {
     struct item_record *r = t->record;
-    struct index_row *rival = index_get(t->core->index, t->hash);
-    const enum item_claim claim = r->claim;
+    const struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_COMPLETE]);
+    const bool claims =
+        r->claim == ITEM_CLAIM_ALWAYS ||
+        (r->claim == ITEM_CLAIM_VACANT && r->role == INDEX_MAIN);
+    const struct index_row *rival;
 
+    transfer_secondary_assign(t->core,
+                              (struct role_change){t->row->name, t->row, claims,
+                                                   w != NULL ? w->request : 0});
+    if (!is_download) {
+        return;
+    }
+    if (r->claim != ITEM_CLAIM_NONE) { /* the opening may have stored "main" */
+        (void)item_save_wish(profile_db(t->core->profile), t->row);
+    }
     r->claim = ITEM_CLAIM_NONE;
-    if (claim == ITEM_CLAIM_ALWAYS && rival != NULL) {
-        take_over(t, rival);
-    } else if (claim != ITEM_CLAIM_NONE) { /* one may have come meanwhile */
-        transfer_secondary_set_role(
-            t->core, t->row,
-            rival == NULL &&
-                    (claim == ITEM_CLAIM_ALWAYS || r->role == INDEX_MAIN)
-                ? INDEX_MAIN
-                : INDEX_FURTHER);
-    } else { /* two commands at once */
-        transfer_secondary_yield(t);
-    }
-    if (claim != ITEM_CLAIM_NONE && t->row->role == INDEX_MAIN) {
-        transfer_secondary_promote(t);
-    }
-    t->to_fill = t->row->role == INDEX_FURTHER &&
-                         (has_twin(t, INDEX_FURTHER) || r->mode == ITEM_REPAIR)
-                     ? 0
-                     : BITFIELD_NONE;
+    rival = index_get(t->core->index, t->hash);
+    t->to_fill =
+        t->row->role == INDEX_FURTHER && (has_twin(t) || r->mode == ITEM_REPAIR)
+            ? 0
+            : BITFIELD_NONE;
     if (t->to_fill == 0 && t->origin != FILEJOB_DISK && rival != NULL &&
         rival->state == INDEX_INCOMPLETE && !rival->is_paused) {
         core_notice(

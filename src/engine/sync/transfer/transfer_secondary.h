@@ -10,9 +10,19 @@ struct core;
 struct err;
 struct transfer;
 
-/* Store the role of a row. An unfinished copy that loses it is paused. */
-void transfer_secondary_set_role(struct core *c, struct index_row *row,
-                                 enum index_role role);
+struct role_change {
+    const char *name;      /* of the item */
+    struct index_row *row; /* that is new or has changed; or NULL */
+    bool claims;           /* that row is to be main, if it can be */
+    uint64_t request;      /* whose answer names a copy that loses; or 0 */
+};
+
+/* Apply roles_assign() to the copies with that name. A download that loses
+ * becomes secondary. An original is forgotten, which may free its row. */
+void transfer_secondary_assign(struct core *c, struct role_change change);
+
+/* Make a main download secondary. An unfinished one is paused. */
+void transfer_secondary_demote(struct core *c, struct index_row *row);
 
 /* Whether this further copy of the item of `l` was its main copy once, and the
  * item has no main copy now, or one that was deleted. */
@@ -24,18 +34,12 @@ bool transfer_secondary_may_return(struct core *c, const struct index_row *row,
  * transfer_choice_opened(), which forgets a main copy that was moved. */
 void transfer_secondary_check_claim(struct transfer *t);
 
-/* Make it the main copy, in place of any other download. */
-void transfer_secondary_promote(struct transfer *t);
-
 /* Before a complete one is opened: give it the version that lies there. */
 void transfer_secondary_identify(struct transfer *t,
                                  void (*then)(struct transfer *t));
 
-/* Give up the main role if another copy of this version has it too. */
-void transfer_secondary_yield(struct transfer *t);
-
-/* A download of any role is open, or has just become complete. */
-void transfer_secondary_opened(struct transfer *t);
+/* A copy of any role is open, or a download has just become complete. */
+void transfer_secondary_opened(struct transfer *t, bool is_download);
 void transfer_secondary_completed(struct transfer *t);
 
 /* Take some pieces from the other copies. `on_end` runs if it has failed, or

@@ -17,6 +17,7 @@
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_unavailable.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
@@ -59,6 +60,16 @@ void transfer_update_retire(struct core *c, struct index_row *row,
     }
     index_changed(c->index, row);
     core_stir(c);
+}
+
+void transfer_update_add_outdated(struct core *c, const struct index_row *row)
+{
+    struct index_row *added = index_put(c->index, row);
+
+    added->is_retired = true;
+    transfer_update_retire(c, added, true);
+    transfer_secondary_assign(c,
+                              (struct role_change){row->name, added, false, 0});
 }
 
 void transfer_update_halt(struct transfer *t)
@@ -158,9 +169,8 @@ static void restore(struct core *c, struct index_key ended,
         additions_find_owner(c->index, base->directory, base->file_name) ==
             NULL &&
         item_save(db, base, NULL) == 0) {
-        row.is_retired = role == INDEX_MAIN;
         if (role == INDEX_MAIN) {
-            transfer_update_retire(c, index_put(c->index, &row), true);
+            transfer_update_add_outdated(c, &row);
         } else {
             transfer_when_open(c, index_put(c->index, &row), NULL, NULL);
         }

@@ -37,4 +37,7 @@ void transfer_update_open(struct core *c);
 void transfer_update_retire(struct core *c, struct index_row *row,
                             bool is_replaced);
 
+/* Add the row of a main copy that waits for a later version. */
+void transfer_update_add_outdated(struct core *c, const struct index_row *row);
+
 #endif /* P2P_ENGINE_TRANSFER_UPDATE_H */

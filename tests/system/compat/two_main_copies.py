@@ -1,0 +1,78 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""An item has one original and one main download: after `undo`, and in a profile in which
+release 0.7 left two. The copy that loses keeps its files."""
+import os
+import subprocess
+
+from clientlib import BUILD, Client, Lab, check, run, wait_for
+from placelib import fill, listed, tree
+from releaselib import RELEASE_0_7, release_build
+
+
+def roles(client: Client) -> dict:
+    return {row['path']: row['main'] for row in client.do('downloads --all')}
+
+
+def undo_beside_newer_copies(lab: Lab, anna: Client, bob: Client) -> list[str]:
+    """Each removes version 1, gets version 2 at another path, and undoes the removal.
+    Returns what `undo` prints."""
+    anna.do('share %s club' % fill(lab.path('old', 'album'), {'a': 10, 'b': 20}))
+    bob.do('get club album %s/' % lab.path('first'))
+    bob.do('remove club album')
+    anna.do('remove club album --delete')
+    newest = anna.do('share %s club --replace' % fill(lab.path('new', 'album'), {'c': 30}))
+    wait_for(lambda: listed(bob).get('album', {}).get('hash') == newest[0]['hash'], 'version 2')
+    bob.do('get club album %s/' % lab.path('second'))
+    return [subprocess.check_output(
+        [(client.build or BUILD) + '/p2ptui', '--config', lab.config, '--state-dir', client.state,
+         '-c', 'undo'], stderr=subprocess.STDOUT, text=True) for client in (anna, bob)]
+
+
+def check_roles(lab: Lab, anna: Client, bob: Client) -> None:
+    old, new, first, second = (lab.path(x, 'album') for x in ('old', 'new', 'first', 'second'))
+    wait_for(lambda: roles(anna) == {new: True}, 'the older original to be forgotten')
+    check(roles(bob) == {first: False, second: True}, 'the older download is secondary')
+    check(sorted(tree(old)) == ['a', 'b'] and tree(first) == tree(old)
+          and sorted(tree(new)) == ['c'] and tree(second) == tree(new), 'all files are there')
+
+
+def check_former_original_stays(lab: Lab, anna: Client) -> None:
+    old = lab.path('old', 'album')
+    before = tree(old)
+    anna.refused('remove club album --at ' + old, 'not_found')
+    anna.do('remove club album')
+    anna.ask('remove club album')
+    check(tree(old) == before and os.path.exists(lab.path('new', 'album', 'c')),
+          'remove deletes neither the original nor the former one')
+
+
+def scenario(build: str | None) -> None:
+    with Lab() as lab:
+        anna = lab.member('anna', 'club', build=build)
+        bob = lab.member('bob', 'club', anna, build=build)
+        annas, bobs = undo_beside_newer_copies(lab, anna, bob)
+        if build is None:
+            check(lab.path('old', 'album') + ' is forgotten, and any files stay' in annas
+                  and lab.path('first', 'album') + ' stays as a secondary' in bobs,
+                  'the answers say what became of the restored copies')
+            check_roles(lab, anna, bob)
+        else:
+            check([list(roles(one).values()) for one in (anna, bob)] == [[True, True]] * 2,
+                  'release 0.7 leaves two originals, and two main downloads')
+        for _ in range(2):  # the second start reads what the first has stored
+            for client in anna, bob:
+                client.stop()
+                client.build = None
+                client.start()
+            check_roles(lab, anna, bob)
+        check_former_original_stays(lab, anna)
+        anna.do('downloads')  # its last command gives the exit status
+
+
+def main() -> None:
+    scenario(None)
+    scenario(release_build(RELEASE_0_7))
+
+
+run(main)
