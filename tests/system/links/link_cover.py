@@ -170,6 +170,29 @@ def withdrawn_by_admin(top: Path, alice: Client, bob: Client) -> None:
     check(ended(bob, made), 'its next version does not bring it back')
 
 
+def tracker_trouble(top: Path, alice: Client) -> None:
+    def restart_tracker() -> None:
+        stop(alice)
+        tracker.start()
+        start(alice)
+    tracker = alice.lab.tracker
+    tracker.stop()
+    shutil.copytree(tracker.data, top / 'backup')
+    restart_tracker()
+    menu = write(top / 'one/menu', 'soup')
+    share(alice, menu)
+    made = link(alice, 'menu')
+    tracker.stop()
+    shutil.rmtree(tracker.data)
+    (top / 'backup').rename(tracker.data)
+    restart_tracker()
+    wait_for(lambda: gives(made, '', 'soup'), 'a link whose item the tracker had lost')
+    tracker.stop()
+    check('link_ended' in alice.ask('unpublish lab menu')['warnings'] and ended(alice, made),
+          'unpublish ends a link also without the tracker')
+    restart_tracker()
+
+
 def unlinked(alice: Client) -> None:
     def command(*words: str) -> int:
         return subprocess.run([os.path.join(BUILD, 'p2ptui'), '--state-dir', alice.state,
@@ -214,6 +237,7 @@ def main() -> None:
         withdrawn_by_admin(top, alice, bob)
         stop(bob)
         paths(top, alice)
+        tracker_trouble(top, alice)
         unlinked(alice)
         behind_proxy(alice)
 
