@@ -49,7 +49,7 @@ static struct event *round_trip(const struct event *e)
     tape_close(&t);
     assert_int_equal(tape_write_start(&second, 77), 0);
     assert_int_equal(tape_write(&second, 250, copy, COMMAND_KIND_COUNT), 0);
-    assert_string_equal(buf_head(&first), text_of(&second));
+    assert_string_equal((const char *)buf_head(&first), text_of(&second));
     buf_close(&first);
     buf_close(&second);
     return copy;
