@@ -98,7 +98,7 @@ def with_apt(scratch):
     status, said, calls = System(scratch, UBUNTU, installed).build(NO_SUDO='yes')
     check(status == 0 and calls[-1] == 'configure', 'the build goes on without the keys')
     status, said, calls = System(scratch, UBUNTU).build(LACKING='update', NO_LISTS='yes')
-    check(status == 1 and 'no verified index' in said, 'without a mirror it stops and says so')
+    check(status == 1 and 'could not update' in said, 'without a mirror it stops and says so')
 
 
 def names_are_complete():
