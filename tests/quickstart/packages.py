@@ -77,7 +77,7 @@ def installs(scratch, os_release, command, has, some_missing, optional):
 
     status, said, calls = System(scratch, os_release).build(LACKING=optional[1])
     check(status == 0 and 'configure' in calls and 'cannot form a cluster' in said
-          and optional[1] + "'" in said and 'NAT' not in said,
+          and optional[1] + "'" in said and 'cannot join' not in said,
           'without one optional library the build goes on, and says what is lost')
     status, said, calls = System(scratch, os_release).build(LACKING=has)
     check(status == 1 and 'configure' not in calls, 'without a necessary package it stops')
