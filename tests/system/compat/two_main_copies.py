@@ -3,6 +3,7 @@
 """An item has one original and one main download: after `undo`, and in a profile in which
 release 0.7 left two. The copy that loses keeps its files."""
 import os
+import shutil
 import subprocess
 
 from clientlib import BUILD, Client, Lab, check, run, wait_for
@@ -70,7 +71,22 @@ def scenario(build: str | None) -> None:
         anna.do('downloads')  # its last command gives the exit status
 
 
+def undo_beside_same_version() -> None:
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        old, new = fill(lab.path('old', 'album'), {'a': 10}), lab.path('new', 'album')
+        shutil.copytree(old, new)
+        for line in 'share %s club' % old, 'remove club album --delete', 'share %s club' % new:
+            anna.do(line)
+        anna.do('undo')
+        wait_for(lambda: roles(anna) == {new: True}, 'the restored original to be forgotten')
+        bob = lab.member('bob', 'club', anna)
+        bob.do('get club album')
+        check(tree(bob.home + '/album') == tree(old) == tree(new), 'the other is still served')
+
+
 def main() -> None:
+    undo_beside_same_version()
     scenario(None)
     scenario(release_build(RELEASE_0_7))
 

@@ -110,6 +110,15 @@ static char *take_role(struct core *c, const struct role_candidate *loser)
 
     core_notice(c, NOTICE_INFO, row->group, row->name, "%s: %s", row->name,
                 text);
+    /* Of two active rows with one hash, only the earlier has begun to serve. */
+    if (memcmp(row->hash, winner->hash, INDEX_HASH) == 0 &&
+        !winner->is_standby) {
+        if (row->is_offered ||
+            (row->transfer != NULL && row->transfer->swarm != NULL)) {
+            transfer_deactivate(c, row);
+        }
+        index_set_standby(c->index, row, true);
+    }
     if (loser->is_original) { /* its transfer may take a while to end */
         index_set_role(c->index, row, INDEX_FURTHER);
         item_forget(db, row->key);
