@@ -103,16 +103,31 @@ static void on_swarm_stopped(void *arg)
 
 /* ---- Loading ----------------------------------------------------------- */
 
+static void on_report_due(void *arg)
+{
+    struct transfer *t = arg;
+
+    if (transfer_is_announced(t) && !t->record->complete) {
+        transfer_announce(t, NULL);
+    }
+    transfer_receipt_save(t);
+}
+
 static void on_piece(void *arg, uint32_t piece)
 {
     struct transfer *t = arg;
+    const int64_t wait_ms =
+        t->told_ms + ANNOUNCE_HAVE_MS - loop_now_ms(t->core->loop);
 
     (void)piece;
     core_stir(t->core);
     transfer_queue_note(t);
     transfer_missing_watch(t);
-    if (loop_now_ms(t->core->loop) - t->told_ms >= ANNOUNCE_HAVE_MS) {
-        transfer_announce(t, NULL);
+    if (t->report == NULL) {
+        t->report = timer_new(t->core->loop, on_report_due, t);
+    }
+    if (!timer_is_running(t->report)) { /* this piece may be the last */
+        timer_start(t->report, wait_ms > 0 ? wait_ms : 0);
     }
 }
 

@@ -39,6 +39,7 @@ void transfer_drop(struct transfer *t)
     bitfield_free(t->known);
     receipt_free(t->receipt);
     bitfield_free(t->more);
+    timer_free(t->report);
     timer_free(t->stall.timer);
     free(t->stall.advice);
     timer_free(t->recheck.timer);

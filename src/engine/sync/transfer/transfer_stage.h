@@ -150,6 +150,7 @@ struct transfer {
     uint64_t given_before; /* bytes served before it was withdrawn last */
     uint32_t rates_down[EVENT_HISTORY], rates_up[EVENT_HISTORY]; /* as there */
     int64_t rates_ms, told_ms;
+    struct timer *report; /* of new pieces to the tracker; or NULL */
 
     /* transfer_pool.c */
     bool is_waking;     /* it was idle, and its files are being opened */
