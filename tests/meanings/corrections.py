@@ -20,4 +20,7 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'undo, the newer version stays main. The other download becomes secondary, or the other '
     'original is forgotten; no file is deleted.':
         'system/compat/two_main_copies.py',
+    'One loss gives one entry in status. An update that causes a files_lost or mass_change '
+    'entry no longer adds a files_removed note.':
+        'system/status/status_notes.py',
 }

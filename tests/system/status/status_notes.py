@@ -398,6 +398,9 @@ def some_are_removed(lab: Lab, anna: Client, bob: Client) -> None:
         wait_for(lambda: tree(bob.home + '/album') == tree(album), 'the version')
     entry = note(bob, 'files_lost')
     check(entry['message'].startswith('20 of the 60'), 'a member hears of the removal')
+    wait_for(lambda: 'The update removed 20 files' in bob.log() or not bob.do('downloads'),
+             'the end of the update')
+    check(not entries(bob, 'files_removed'), 'and has one note')
     note(anna, 'files_removed')
     check(not entries(anna, 'files_lost'), 'the author has one note')
     bob.do(entry['command'])

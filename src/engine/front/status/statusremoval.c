@@ -24,25 +24,30 @@
 #include "util/text.h"
 #include "util/units.h"
 
+enum { DAY_S = 86400 };
+
 struct removal_walk {
     struct core *core;
     const struct rows *previous;
     struct rows *list;
 };
 
-static bool has_mass_entry(const struct removal_walk *w,
-                           const struct index_row *row)
+/* Whether an entry about a mass change of the item covers a removal. The note
+ * of an update is covered by any such entry that is less than a day old. */
+static bool is_covered(const struct removal_walk *w, const char *group,
+                       const char *name, bool is_update)
 {
     for (size_t i = 0; i < w->list->count; i++) {
         const struct row_status *e = &w->list->status[i];
 
         if ((e->kind == STATUS_MASS_CHANGE || e->kind == STATUS_FILES_LOST) &&
-            !text_equal(e->cause, STATUSCAUSE_SOME) &&
-            text_equal(e->group, row->group) &&
-            text_equal(e->name, row->name)) {
+            (is_update || !text_equal(e->cause, STATUSCAUSE_SOME)) &&
+            text_equal(e->group, group) && text_equal(e->name, name)) {
             const struct row_status *before = status_find(w->previous, e->id);
 
-            return before == NULL || !before->is_dismissed;
+            return before == NULL ||
+                   (!before->is_dismissed &&
+                    (!is_update || clock_wall() < before->since + DAY_S));
         }
     }
     return false;
@@ -108,7 +113,8 @@ static void visit(void *walk, const struct removal_note *n)
     if (n->until <= (uint64_t)clock_wall() || additions != NULL ||
         is_repaired_elsewhere) {
         removedfiles_forget(profile_db(w->core->profile), &n->item);
-    } else if (row != NULL && !row->is_withdrawn && !has_mass_entry(w, row)) {
+    } else if (row != NULL && !row->is_withdrawn &&
+               !is_covered(w, row->group, row->name, false)) {
         add_note(w, n, row);
     }
     free(additions);
@@ -138,14 +144,16 @@ static void complete_update_note(struct row_status *note,
 
 void statusremoval_add(struct core *c, struct rows *previous, struct rows *list)
 {
+    struct removal_walk w = {c, previous, list};
+
     for (size_t i = 0; i < list->count; i++) {
         struct row_status *e = &list->status[i];
 
         if (e->kind == STATUS_FILES_REMOVED &&
             text_equal(e->cause, UPDATENEWS_REMOVED)) {
             complete_update_note(e, status_find(previous, e->id));
+            e->has_ended = is_covered(&w, e->group, e->name, true);
         }
     }
-    removedfiles_each(profile_db(c->profile), visit,
-                      &(struct removal_walk){c, previous, list});
+    removedfiles_each(profile_db(c->profile), visit, &w);
 }
