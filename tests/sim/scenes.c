@@ -5,6 +5,7 @@
 #include "config.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
@@ -12,6 +13,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/removal.h"
+#include "engine/sync/share/sharecmd.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "sim/sim.h"
@@ -123,6 +125,63 @@ static bool is_first_version(const char *top)
     return is;
 }
 
+/* A revert has put the first version back, and the scan of its share hangs. */
+static unsigned hang_publication(bool is_original)
+{
+    unsigned revert;
+
+    download_two_versions(HOME);
+    expect(!is_original || sim_await(ask_share(HOME)) == 0,
+           "it becomes an original");
+    revert = ask_revert(0);
+    run_revert_until(HOME, true);
+    run_revert_until(HOME, false);
+    sim_hang_jobs();
+    return revert;
+}
+
+static void finish_publication(unsigned revert, const char *what)
+{
+    char *top = place_top(HOME);
+
+    sim_run_for(REST_MS);
+    expect(is_first_version(top), what);
+    sim_resume_jobs();
+    expect(sim_await(revert) == 0, "the revert is published");
+    free(top);
+}
+
+static int watch_result = 1; /* while its share runs */
+
+static void on_watch_end(void *arg, int code, const char *text)
+{
+    (void)arg, (void)text;
+    watch_result = code;
+}
+
+/* What a watch does after a change. The played tracker takes no other item. */
+static void begin_watch_share(const char *name)
+{
+    char *top = place_top(HOME);
+    const struct sharecmd_order order = {.group = SIM_GROUP,
+                                         .path = top,
+                                         .name = name,
+                                         .refuses_changes =
+                                             strcmp(name, SIM_ITEM) != 0,
+                                         .on_end = on_watch_end};
+
+    expect(sharecmd_order(sim_core(), &order) != 0, "the watch scans");
+    free(top);
+}
+
+static unsigned ask_restore(void)
+{
+    world->has_edited = world->has_copied = true; /* old files come back */
+    world->versions[0].open_reverts++;
+    return sim_send(
+        (struct command){.kind = COMMAND_RESTORE, .path = place_top(HOME)});
+}
+
 /* ---- The scenes ---------------------------------------------------------- */
 
 static void undo_before_later_removal(void)
@@ -192,54 +251,59 @@ static void download_during_revert(void)
 
 static void repair_during_publication(void)
 {
-    char *top = place_top(HOME);
-    unsigned revert;
+    const unsigned revert = hang_publication(false);
 
-    download_two_versions(HOME);
-    revert = ask_revert(0);
-    run_revert_until(HOME, true);
-    run_revert_until(HOME, false);
-    sim_hang_jobs();
     (void)ask((struct command){.kind = COMMAND_VERIFY,
                                .options = COMMAND_OPTION_REPAIR});
-    sim_run_for(REST_MS);
-    expect(is_first_version(top), "no repair undoes a revert");
-    sim_resume_jobs();
-    expect(sim_await(revert) == 0, "the revert is published");
-    free(top);
+    finish_publication(revert, "no repair undoes a revert");
 }
 
-/* The first has put the files back, and its share has not stored them yet. */
-static void revert_during_publication(void)
+static void revert_again(bool is_original)
 {
-    char *top = place_top(HOME);
-    unsigned first;
+    const unsigned first = hang_publication(is_original);
 
-    download_two_versions(HOME);
-    expect(sim_await(ask_share(HOME)) == 0, "it becomes an original");
-    first = ask_revert(0);
-    run_revert_until(HOME, true);
-    run_revert_until(HOME, false);
-    sim_hang_jobs();
     world->versions[1].open_reverts++;
     (void)ask((struct command){.kind = COMMAND_REVERT,
                                .version = world->versions[1].listing.hash});
+    finish_publication(first, "a second revert waits");
+}
+
+static void revert_during_publication(void)
+{
+    revert_again(true);
+}
+
+static void revert_of_download_during_publication(void)
+{
+    revert_again(false);
+}
+
+static void rule_during_publication(void)
+{
+    const unsigned revert = hang_publication(false);
+
+    publish();
+    (void)ask((struct command){.kind = COMMAND_FOLLOW,
+                               .path = place_directory(HOME)});
+    finish_publication(revert, "no rule updates what a revert is publishing");
+}
+
+/* By the old record, the files that the revert has removed are missing. */
+static void get_of_original_during_publication(void)
+{
+    const unsigned revert = hang_publication(true);
+
+    (void)ask_download(HOME);
     sim_run_for(REST_MS);
-    expect(is_first_version(top), "a second revert waits");
-    sim_resume_jobs();
-    expect(sim_await(first) == 0, "the first is published");
-    free(top);
+    expect(sim_awaits(COMMAND_DOWNLOAD_FILE), "the get waits for the share");
+    finish_publication(revert, "no get brings removed files back");
 }
 
 static void new_download_during_publication(void)
 {
     char *top = place_top(HOME);
 
-    download_two_versions(HOME);
-    (void)ask_revert(0);
-    run_revert_until(HOME, true);
-    run_revert_until(HOME, false);
-    sim_hang_jobs();
+    (void)hang_publication(false);
     (void)sim_await(ask_at(COMMAND_FORGET, HOME));
     world->has_adopted = true;
     (void)ask((struct command){.kind = COMMAND_DOWNLOAD_FILE,
@@ -259,10 +323,7 @@ static void restore_during_revert(void)
     (void)ask_revert(COMMAND_OPTION_LOCAL);
     run_revert_until(HOME, true);
     sim_hang_jobs();
-    world->has_edited = world->has_copied = true; /* old files come back */
-    world->versions[0].open_reverts++;
-    restore = sim_send(
-        (struct command){.kind = COMMAND_RESTORE, .path = place_top(HOME)});
+    restore = ask_restore();
     sim_run_for(REST_MS);
     expect(sim_awaits(COMMAND_RESTORE) || sim_await(restore) == P2P_ENOENT,
            "restore waits for the lock, if the trash has a file");
@@ -285,6 +346,81 @@ static void revert_during_share(void)
     sim_resume_jobs();
     expect((sim_await(share) == 0) != (sim_await(revert) == 0),
            "either the share or the revert succeeds");
+}
+
+/* The watch is one of additions, and so shares another item from that place. */
+static void local_revert_beside_watch(void)
+{
+    unsigned revert;
+
+    download_two_versions(HOME);
+    begin_watch_share("other");
+    sim_hang_jobs();
+    revert = ask_revert(COMMAND_OPTION_LOCAL);
+    sim_run_for(REST_MS);
+    expect(sim_awaits(COMMAND_REVERT), "revert --local waits for the scan");
+    sim_resume_jobs();
+    expect(sim_await(revert) == 0 && watch_result == P2P_ECANCELED,
+           "the watch gives way to revert --local");
+}
+
+static void restore_beside_watch(void)
+{
+    unsigned restore;
+
+    download_two_versions(HOME);
+    expect(sim_await(ask_share(HOME)) == 0, "it becomes an original");
+    begin_watch_share(SIM_ITEM);
+    sim_hang_jobs();
+    restore = ask_restore();
+    sim_run_for(REST_MS);
+    if (!sim_awaits(COMMAND_RESTORE)) {
+        expect(sim_await(restore) == P2P_ENOENT,
+               "restore waits for the scan, if the trash has a file");
+    }
+    sim_resume_jobs();
+    expect(sim_await(restore) == P2P_ENOENT || watch_result == P2P_ECANCELED,
+           "the watch gives way to restore");
+}
+
+static void restore_beside_silent_tracker(void)
+{
+    const struct copylock *share;
+
+    download_two_versions(HOME);
+    expect(sim_await(ask_share(HOME)) == 0, "it becomes an original");
+    begin_watch_share(SIM_ITEM);
+    share =
+        copylocks_holder(transfer_pool_locks(sim_core()),
+                         apart_row(sim_core(), HOME)->copy, COPYLOCK_SHARING);
+    while (share->holds_up == COPYLOCK_FILES) {
+        run_steps(1);
+    }
+    sim_hang_jobs();
+    (void)sim_await(ask_restore());
+    expect(watch_result == 1, "restore passes a share that awaits the tracker");
+    sim_resume_jobs();
+}
+
+static void undo_beside_newer_copy(void)
+{
+    const bool is_original = moment % 2 == 0;
+
+    download(HOME);
+    expect(!is_original || sim_await(ask_share(HOME)) == 0, "it is shared");
+    (void)sim_await(ask((struct command){
+        .kind = COMMAND_REMOVE,
+        .options = is_original ? COMMAND_OPTION_DELETE_ORIGINAL : 0}));
+    publish();
+    download(OTHER);
+    expect(!is_original || sim_await(ask_share(OTHER)) == 0, "it is shared");
+    expect(sim_await(sim_send((struct command){.kind = COMMAND_UNDO})) == 0,
+           "the removal is undone");
+    sim_run_for(REST_MS);
+    expect(place_is_taken(HOME) &&
+               (apart_row(sim_core(), HOME) == NULL) == is_original &&
+               apart_row(sim_core(), OTHER)->role == INDEX_MAIN,
+           "the newer copy stays main, and no original becomes a download");
 }
 
 static void share_of_hung_backup(void)
@@ -384,13 +520,27 @@ static void undo_beside_paused_get(void)
 }
 
 static void (*const scenes[])(void) = {
-    undo_before_later_removal,  restore_during_revert,
-    revert_during_share,        share_of_hung_backup,
-    new_main_copy_during_fetch, new_version_during_share,
-    unplug_after_renames,       undo_after_slow_removal,
-    expiry_during_removal,      download_during_revert,
-    revert_during_publication,  new_download_during_publication,
-    undo_beside_paused_get,     repair_during_publication,
+    undo_before_later_removal,
+    restore_during_revert,
+    revert_during_share,
+    share_of_hung_backup,
+    new_main_copy_during_fetch,
+    new_version_during_share,
+    unplug_after_renames,
+    undo_after_slow_removal,
+    expiry_during_removal,
+    download_during_revert,
+    revert_during_publication,
+    new_download_during_publication,
+    undo_beside_paused_get,
+    repair_during_publication,
+    revert_of_download_during_publication,
+    rule_during_publication,
+    get_of_original_during_publication,
+    local_revert_beside_watch,
+    restore_beside_watch,
+    restore_beside_silent_tracker,
+    undo_beside_newer_copy,
 };
 enum { SCENES = sizeof scenes / sizeof *scenes, MOMENTS = 24 };
 

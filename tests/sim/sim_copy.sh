@@ -17,14 +17,10 @@ for seed in 1446 3043 427 533 798 1560 4115 246 6849 6671 6758; do
 done
 # 3746: a further copy is made of a version that is no longer listed.
 "$sim" --all 2 3746 || exit
-# 881416, 882247: a second revert, or a rule, comes between a revert and its publication.
-"$sim" --all 2 881416 && "$sim" --all 3 882246 || exit
 # 4510: a get returns the main role to a copy while undo restores the original.
 "$sim" --all 2 4510 || exit
 # 333206529: a follow rule's download finds that another has made the main copy.
 "$sim" --all 2 333206529 || exit
-# 333206317: a get of an original comes between a revert and its publication.
-"$sim" --all 2 333206317 || exit
 # 333209430: a local revert of a download that is being shared.
 "$sim" --all 2 333209430 || exit
 # 333209302: a repair begins while a share stores the next version.
@@ -42,4 +38,4 @@ done
 # 830000438: follow --continue finds a secondary copy at the orphan's place.
 "$sim" --all 2 830000438 || exit
 "$sim" --keep 24 || exit
-"$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 110
+"$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 147

@@ -23,13 +23,13 @@ static struct copylocks *all;
 static struct copylock locks[LOCKS];
 static bool is_stick_hung;
 
-static bool yield(void *arg, const struct copylock *l)
+static bool yield(struct core *arg, const struct copylock *l)
 {
     (void)arg;
     return !is_stick_hung || l->copy[INDEX_HASH - 1] == 0;
 }
 
-static void resume(void *arg, const struct copylock *l)
+static void resume(struct core *arg, const struct copylock *l)
 {
     (void)arg, (void)l;
 }
@@ -45,7 +45,7 @@ static int set_up(void **state)
 
     (void)state;
     corelab_init(&lab);
-    all = copylocks_new(lab.core.loop, &ops, NULL);
+    all = copylocks_new(&lab.core, &ops);
     is_stick_hung = false;
     return 0;
 }
@@ -150,6 +150,50 @@ static void copylock_await_ends_at_a_cancel(void **state)
     assert_false(copylocks_is_wanted(all, copies[HOME], COPYLOCK_FILES));
 }
 
+static void await(int lock, uint64_t request, unsigned scope)
+{
+    tasks_admit(&lab.core, request, TASK_ENGINE);
+    copylock_await(all, &locks[lock], target(HOME, scope),
+                   task_new(&lab.core, &(struct command){.request = request},
+                            &task_stateless),
+                   ignore);
+    run_loop();
+}
+
+static void copylock_share_holds_up_the_place(void **state)
+{
+    (void)state;
+    copylock_share(all, &locks[0], target(OTHER_ITEM, COPYLOCK_FILES));
+    assert_false(copylocks_may_write(all, copies[HOME], COPYLOCK_FILES, 0));
+    assert_true(copylocks_may_write(all, copies[STICK], COPYLOCK_FILES, 0));
+    await(1, 1, COPYLOCK_FILES);
+    assert_false(locks[1].is_held);
+    assert_true(take(2, HOME, COPYLOCK_FILES)); /* as a share asks */
+    copylock_release(&locks[0]);
+    run_loop();
+    assert_false(locks[1].is_held);
+    copylock_release(&locks[2]);
+    run_loop();
+    assert_true(locks[1].is_held);
+    task_end(locks[1].task, 0, NULL);
+}
+
+static void copylock_share_narrows_to_its_version(void **state)
+{
+    (void)state;
+    copylock_share(all, &locks[0], target(HOME, COPYLOCK_FILES));
+    await(1, 1, COPYLOCK_FILES | COPYLOCK_RECORD);
+    await(2, 2, COPYLOCK_FILES);
+    copylock_share(all, &locks[0], target(HOME, COPYLOCK_RECORD));
+    run_loop();
+    assert_false(locks[1].is_held);
+    assert_true(locks[2].is_held);
+    assert_true(
+        copylocks_may_write(all, copies[OTHER_ITEM], COPYLOCK_RECORD, 0));
+    task_end(locks[1].task, 0, NULL);
+    task_end(locks[2].task, 0, NULL);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -159,6 +203,8 @@ int main(void)
         TEST(copylock_take_reserves_main_for_the_item),
         TEST(copylock_try_blocks_no_writer),
         TEST(copylock_await_ends_at_a_cancel),
+        TEST(copylock_share_holds_up_the_place),
+        TEST(copylock_share_narrows_to_its_version),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

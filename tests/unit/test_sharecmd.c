@@ -471,7 +471,7 @@ static int set_up(void **state)
     club_open();
     listed = club_listing(the_club.anna, "song", OLD);
     lab.core.shares = map_new();
-    locks = copylocks_new(lab.core.loop, NULL, NULL);
+    locks = copylocks_new(&lab.core, NULL);
     return 0;
 }
 

@@ -1,10 +1,40 @@
 # SPDX-License-Identifier: MIT
 """What the tests of publishing versions share."""
+import contextlib
 import os
 import shutil
+import socket
+import threading
 
-from clientlib import Client, check, sha256, wait_for
+from clientlib import Client, Lab, check, sha256, wait_for
 from placelib import listed, tree
+
+
+class PublicationGate:
+    """A relay between the tracker and clients that start later. Once armed, it holds back a
+    publication, the only long request, and all that follows it."""
+
+    def __init__(self, lab: Lab) -> None:
+        self.is_armed, self.is_held, self.may_pass = (threading.Event() for _ in range(3))
+        server = socket.create_server(('127.0.0.1', 0))
+        threading.Thread(target=self.relay, args=(server, lab.tracker.port), daemon=True).start()
+        lab.tracker.port = server.getsockname()[1]
+
+    def pump(self, source: socket.socket, sink: socket.socket, holds: bool) -> None:
+        with contextlib.suppress(OSError):
+            while data := source.recv(65536):
+                if holds and self.is_armed.is_set() and len(data) > 4000:
+                    self.is_held.set()
+                    self.may_pass.wait()
+                sink.sendall(data)
+            sink.shutdown(socket.SHUT_WR)
+
+    def relay(self, server: socket.socket, port: int) -> None:
+        with contextlib.suppress(ConnectionRefusedError):  # the tracker has stopped
+            while True:
+                near, far = server.accept()[0], socket.create_connection(('127.0.0.1', port))
+                for args in (near, far, True), (far, near, False):
+                    threading.Thread(target=self.pump, args=args, daemon=True).start()
 
 
 def version(client: Client, name: str) -> str:

@@ -2,17 +2,15 @@
 # SPDX-License-Identifier: MIT
 """upload_file --watch publishes every change, and no accident. The parts run side by side, since
 each version waits for two quiet seconds."""
-import contextlib
 import os
 import shutil
-import socket
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from typing import Callable
 
 from clientlib import Client, Lab, check, make_file, run, wait_for
 from placelib import fill, listed, mounts, plugged, try_namespace
-from publishlib import check_download, contents, version, wait_listed
+from publishlib import PublicationGate, check_download, contents, version, wait_listed
 
 
 def watch(lab: Lab, anna: Client, sizes: dict) -> str:
@@ -134,34 +132,15 @@ def rule_7_mass_deletion_waits(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def unwatch_while_publishing(lab: Lab, anna: Client, bob: Client) -> None:
-    """A relay holds the publication, the only long request, back until the watch has ended."""
-    is_armed, is_held, may_pass = (threading.Event() for _ in range(3))
-    server, port = socket.create_server(('127.0.0.1', 0)), lab.tracker.port
-
-    def pump(source: socket.socket, sink: socket.socket, holds: bool) -> None:
-        with contextlib.suppress(OSError):
-            while data := source.recv(65536):
-                if holds and is_armed.is_set() and len(data) > 4000:
-                    is_held.set()
-                    may_pass.wait()
-                sink.sendall(data)
-            sink.shutdown(socket.SHUT_WR)
-
-    def relay() -> None:
-        while True:
-            near, far = server.accept()[0], socket.create_connection(('127.0.0.1', port))
-            for args in (near, far, True), (far, near, False):
-                threading.Thread(target=pump, args=args, daemon=True).start()
-    threading.Thread(target=relay, daemon=True).start()
-    lab.tracker.port = server.getsockname()[1]
+    gate = PublicationGate(lab)
     carl = lab.member('carl', 'club', anna)
     top = watch(lab, carl, {'a': 1})
     names = fill(lab.path('new'), {'%0200d' % i: 1 for i in range(20)})
-    is_armed.set()
+    gate.is_armed.set()
     os.rename(names, top + '/new')
-    wait_for(is_held.is_set, 'the publication')
+    wait_for(gate.is_held.is_set, 'the publication')
     carl.do('unwatch club top')
-    may_pass.set()
+    gate.may_pass.set()
     wait_for(lambda: listed(bob)['top']['size'] == 21, 'the version')
     wait_for(lambda: listed(bob)['top']['seeders'] == 1, 'its publisher to offer it')
     check_download(bob, top)

@@ -12,37 +12,65 @@
 #include "engine/local/disk/copyowner.h"
 #include "engine/local/disk/xattr_tag.h"
 #include "net/loop.h"
+#include "util/intl.h"
 #include "util/mem.h"
 #include "util/log.h"
-
-enum { PLACE_SCOPES = COPYLOCK_SHARING | COPYLOCK_SHARE_COMMAND };
 
 struct copylocks {
     TAILQ_HEAD(, copylock) queue;
     uint64_t departures; /* from the queue, which invalidate a walk */
     struct timer *grant, *observer;
     const struct copylocks_ops *ops;
-    void *arg;
+    struct core *core;
 };
 
 static bool overlaps(const struct copylock *l, const uint8_t *copy,
                      unsigned scope)
 {
-    const unsigned both = l->scope & scope;
+    const unsigned both =
+        l->scope & scope & ~(unsigned)(COPYLOCK_RECORD | COPYLOCK_UPDATE);
     const size_t size = both == COPYLOCK_FILES ? INDEX_HASH : XATTR_TAG_ITEM;
 
     /* A key is the item's, and then the place's. */
-    if ((both & PLACE_SCOPES) != 0) {
+    if (both == COPYLOCK_SHARING) {
         return memcmp(l->copy + XATTR_TAG_ITEM, copy + XATTR_TAG_ITEM,
                       INDEX_HASH - XATTR_TAG_ITEM) == 0;
     }
     return both != 0 && memcmp(l->copy, copy, size) == 0;
 }
 
+/* The share that a writer of `copy` must wait for, or NULL. */
+static struct copylock *find_share(const struct copylocks *all,
+                                   const uint8_t *copy, unsigned scope)
+{
+    struct copylock *l;
+
+    TAILQ_FOREACH(l, &all->queue, link)
+    {
+        if (l->holds_up == COPYLOCK_FILES
+                ? overlaps(l, copy, COPYLOCK_SHARING)
+                : (l->holds_up & scope) != 0 &&
+                      memcmp(l->copy, copy, INDEX_HASH) == 0) {
+            break;
+        }
+    }
+    return l;
+}
+
+/* Only shares ask without a task. */
+static struct copylock *find_awaited(const struct copylock *l)
+{
+    return !l->is_held && l->task != NULL
+               ? find_share(l->all, l->copy, l->scope)
+               : NULL;
+}
+
+/* A request that waits for a share is passed, since that share may ask too. */
 static const struct copylock *find_from(const struct copylock *l,
                                         const uint8_t *copy, unsigned scope)
 {
-    while (l != NULL && !overlaps(l, copy, scope)) {
+    while (l != NULL &&
+           (!overlaps(l, copy, scope) || find_awaited(l) != NULL)) {
         l = TAILQ_NEXT(l, link);
     }
     return l;
@@ -64,6 +92,35 @@ bool copylocks_is_wanted(const struct copylocks *all,
                          const uint8_t copy[INDEX_HASH], unsigned scope)
 {
     return find_from(TAILQ_FIRST(&all->queue), copy, scope) != NULL;
+}
+
+/* Whether a share or a holder is in the way; a command is told which. */
+static bool must_wait(struct copylocks *all, struct copylock *share,
+                      const struct copylock *holder, uint64_t request)
+{
+    if (share != NULL) {
+        share->is_awaited = true;
+        if (request != 0 &&
+            (share->give_way == NULL || !share->give_way(share->arg))) {
+            task_tell_wait(
+                all->core, request,
+                mem_printf(_("Waiting for the sharing of %s"), share->name));
+        }
+    } else if (holder != NULL) {
+        task_tell_wait(
+            all->core, request,
+            mem_printf(_("Waiting for another command that changes %s"),
+                       holder->name));
+    }
+    return share != NULL || holder != NULL;
+}
+
+bool copylocks_may_write(struct copylocks *all, const uint8_t copy[INDEX_HASH],
+                         unsigned scope, uint64_t request)
+{
+    return !must_wait(all, find_share(all, copy, scope),
+                      copylocks_holder(all, copy, scope), request) &&
+           !copylocks_is_wanted(all, copy, scope);
 }
 
 void copylocks_wake(struct copylocks *all)
@@ -96,8 +153,7 @@ static void try_to_grant(struct copylocks *all, struct copylock *l)
     struct copylock asked = *l;
 
     asked.name = mem_strdup(l->name);
-    if (((l->scope & PLACE_SCOPES) != 0 || all->ops->yield(all->arg, &asked)) &&
-        departures == all->departures) {
+    if (all->ops->yield(all->core, &asked) && departures == all->departures) {
         set_held(l, true);
         if (l->task == NULL || task_resume(l->task, 0, NULL)) {
             l->on_held(l->arg);
@@ -115,12 +171,28 @@ static void on_grant(void *locks)
     TAILQ_FOREACH(l, &all->queue, link)
     {
         if (!l->is_held &&
+            !must_wait(all, find_awaited(l),
+                       copylocks_holder(all, l->copy, l->scope),
+                       l->task != NULL ? l->task->command->request : 0) &&
             find_from(TAILQ_FIRST(&all->queue), l->copy, l->scope) == l) {
             try_to_grant(all, l);
         }
         if (departures != all->departures) {
             return; /* that release has started the timer again */
         }
+    }
+}
+
+/* Those who waited for `l` look again. */
+static void resume(struct copylocks *all, const struct copylock *l)
+{
+    copylocks_wake(all);
+    if (all->observer != NULL) {
+        timer_start(all->observer, 0);
+    }
+    if (all->ops != NULL &&
+        ((l->scope & COPYLOCK_FILES) != 0 || l->is_awaited)) {
+        all->ops->resume(all->core, l);
     }
 }
 
@@ -134,13 +206,7 @@ void copylock_release(struct copylock *l)
         TAILQ_REMOVE(&all->queue, l, link);
         *l = (struct copylock){.needs_transfer = l->needs_transfer};
         all->departures++;
-        copylocks_wake(all);
-        if (all->observer != NULL) {
-            timer_start(all->observer, 0);
-        }
-        if (all->ops != NULL && (released.scope & COPYLOCK_FILES) != 0) {
-            all->ops->resume(all->arg, &released);
-        }
+        resume(all, &released);
         free(released.name);
     }
 }
@@ -182,18 +248,31 @@ void copylock_await(struct copylocks *all, struct copylock *l,
     task_await(t);
 }
 
-void copylock_join(struct copylocks *all, struct copylock *l,
-                   struct copylock_target target)
+void copylock_share(struct copylocks *all, struct copylock *l,
+                    struct copylock_target target)
 {
-    enqueue(all, l, target);
+    const struct copylock before = *l;
+
+    if (l->all == NULL) {
+        TAILQ_INSERT_TAIL(&all->queue, l, link);
+    }
+    l->all = all;
+    l->scope = COPYLOCK_SHARING;
+    l->holds_up = target.scope;
+    memcpy(l->copy, target.copy, INDEX_HASH);
+    mem_set_string(&l->name, target.name);
     set_held(l, true);
+    if (before.is_awaited) {
+        resume(all, &before);
+    }
 }
 
 bool copylock_try(struct copylocks *all, struct copylock *l,
                   struct copylock_target target)
 {
     if (!copylocks_is_wanted(all, target.copy, target.scope)) {
-        copylock_join(all, l, target);
+        enqueue(all, l, target);
+        set_held(l, true);
     }
     return l->is_held;
 }
@@ -203,15 +282,14 @@ void copylocks_observe(struct copylocks *all, struct timer *timer)
     all->observer = timer;
 }
 
-struct copylocks *copylocks_new(struct loop *loop,
-                                const struct copylocks_ops *ops, void *arg)
+struct copylocks *copylocks_new(struct core *c, const struct copylocks_ops *ops)
 {
     struct copylocks *all = mem_calloc(1, sizeof *all);
 
     TAILQ_INIT(&all->queue);
-    all->grant = timer_new(loop, on_grant, all);
+    all->grant = timer_new(c->loop, on_grant, all);
     all->ops = ops;
-    all->arg = arg;
+    all->core = c;
     return all;
 }
 

@@ -19,6 +19,9 @@
  * - A request stops the copy's swarm, and is granted when the transfer has
  *   finished its disk work. Until the release the transfer opens, fills and
  *   removes nothing, and no download begins at the place.
+ * - From a share's scan until its row is stored, nobody else gets the files at
+ *   that place. Shares do not wait for each other. While a share waits for the
+ *   tracker, it holds up only those who need the version that it replaces.
  * - Nobody holds COPYLOCK_FILES or COPYLOCK_MAIN while waiting for the network,
  *   or for the copy's transfer.
  */
@@ -30,30 +33,30 @@
 #include "engine/local/index/indexrow.h"
 
 struct copylocks;
-struct loop;
+struct core;
 struct task;
 struct timer;
 
-/* What a lock covers. All but the first and the last two concern every copy of
- * the item. */
+/* What a lock covers. MAIN, STAGING and REPAIR concern all copies of the item.
+ */
 enum copylock_scope {
     COPYLOCK_FILES = 1, /* the files, row and record of one copy */
     COPYLOCK_MAIN = 2,  /* the choice of the main copy */
     /* Temporary files that a fetch fills. They are reserved for as long as the
      * network takes, so nobody waits for them: see copylock_try(). */
-    COPYLOCK_STAGING = 4, /* of a revert */
-    COPYLOCK_REPAIR = 8,  /* of the repair of an original */
-    /* The place, for any item, from a share's scan to its row. Several shares
-     * may have it at once, and wait for the tracker. So a writer that waits for
-     * it asks for nothing else meanwhile. */
-    COPYLOCK_SHARING = 16,
-    /* Held with it, unless the share is that of a watch. */
-    COPYLOCK_SHARE_COMMAND = 32,
+    COPYLOCK_STAGING = 4,  /* of a revert */
+    COPYLOCK_REPAIR = 8,   /* of the repair of an original */
+    COPYLOCK_SHARING = 16, /* the place, for any item; see copylock_share() */
+    /* These reserve nothing, and only say which shares a writer waits for. */
+    COPYLOCK_RECORD = 32, /* it relies on the stored version */
+    COPYLOCK_UPDATE = 64, /* it begins to download another one */
 };
 
 /* All zero at first. */
 struct copylock {
     bool needs_transfer; /* the owner sets it to have an idle copy opened */
+    /* A share may set this to end early for a command; false if it cannot. */
+    bool (*give_way)(void *arg);
 
     /* These may be read. */
     uint8_t copy[INDEX_HASH];
@@ -67,6 +70,8 @@ struct copylock {
     TAILQ_ENTRY(copylock) link;
     void (*on_held)(void *arg);
     struct task *task;
+    unsigned holds_up; /* of a share: the scopes that wait for it */
+    bool is_awaited;   /* of a share */
 };
 
 /* A copy, which need not have a row. */
@@ -94,9 +99,11 @@ void copylock_await(struct copylocks *all, struct copylock *l,
 bool copylock_try(struct copylocks *all, struct copylock *l,
                   struct copylock_target target);
 
-/* Hold it at once, beside any other holder. */
-void copylock_join(struct copylocks *all, struct copylock *l,
-                   struct copylock_target target);
+/* Hold COPYLOCK_SHARING at once, or change it. The scope says who waits: with
+ * COPYLOCK_FILES any writer at the place, else only such writers of the copy.
+ */
+void copylock_share(struct copylocks *all, struct copylock *l,
+                    struct copylock_target target);
 
 /* Unlock, or leave the queue. Does nothing for a lock that is in neither. */
 void copylock_release(struct copylock *l);
@@ -106,20 +113,27 @@ const struct copylock *copylocks_holder(const struct copylocks *all,
                                         const uint8_t copy[INDEX_HASH],
                                         unsigned scope);
 
-/* Whether any part of `scope` is held or asked for. */
+/* Whether any part of `scope` is held, or asked for and not held up by a share.
+ */
 bool copylocks_is_wanted(const struct copylocks *all,
                          const uint8_t copy[INDEX_HASH], unsigned scope);
 
 /* ---- For transfers and orders -------------------------------------------- */
 
+/* Whether neither a share nor a request for `scope` is in the way. If one is,
+ * the command `request` (0: none) is told what it waits for. */
+bool copylocks_may_write(struct copylocks *all, const uint8_t copy[INDEX_HASH],
+                         unsigned scope, uint64_t request);
+
 struct copylocks_ops {
     /* Make the transfers give way. Returns false while one is still at work. */
-    bool (*yield)(void *arg, const struct copylock *l);
-    void (*resume)(void *arg, const struct copylock *l); /* after a release */
+    bool (*yield)(struct core *c, const struct copylock *l);
+    void (*resume)(struct core *c,
+                   const struct copylock *l); /* l is released */
 };
 
-struct copylocks *copylocks_new(struct loop *loop,
-                                const struct copylocks_ops *ops, void *arg);
+struct copylocks *copylocks_new(struct core *c,
+                                const struct copylocks_ops *ops);
 void copylocks_free(struct copylocks *all); /* its locks may outlive it */
 
 /* A transfer may have finished its work. */

@@ -26,7 +26,7 @@ struct task_entry {
     char *text;
     const char *sequel;
     uint64_t detach; /* a command to answer after this one, or 0 */
-    bool is_canceled;
+    bool is_canceled, has_told_wait;
     bool is_done;      /* its answer waits for the profile's disk */
     bool is_abandoned; /* it was answered before its work ended */
 };
@@ -507,6 +507,21 @@ void task_set_sequel(struct core *c, uint64_t request, const char *work)
     if (k != NULL) {
         k->sequel = work;
     }
+}
+
+void task_tell_wait(struct core *c, uint64_t request, char *text)
+{
+    struct task_entry *k = find(c, request);
+
+    if (k != NULL && !k->has_told_wait) {
+        struct event *e = event_notice(NOTICE_WARNING);
+
+        k->has_told_wait = true;
+        e->request = request;
+        e->text = mem_strdup(text);
+        core_post(c, e);
+    }
+    free(text);
 }
 
 void task_set_text(struct core *c, uint64_t request, const char *text)

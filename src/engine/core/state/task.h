@@ -148,6 +148,9 @@ void task_disown(struct core *c, uint64_t request, const void *owner);
  */
 void task_set_sequel(struct core *c, uint64_t request, const char *work);
 
+/* Tell a command, once, what it waits for. `text` is taken. */
+void task_tell_wait(struct core *c, uint64_t request, char *text);
+
 /* Words for the answer, if that is a success and has none. */
 void task_set_text(struct core *c, uint64_t request, const char *text);
 const char *task_text(const struct core *c, uint64_t request);

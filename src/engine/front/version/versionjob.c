@@ -11,7 +11,6 @@
 #include "engine/front/version/versionname.h"
 #include "engine/front/version/versionpast.h"
 #include "engine/local/index/index.h"
-#include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/versionfiles.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -20,7 +19,6 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/text.h"
 #include "wire/manifest.h"
 
 /* Returns the main copy's row, or NULL. */
@@ -43,36 +41,14 @@ static const struct index_row *find_place(const struct versionjob *j,
     return row;
 }
 
-static void lock_again(void *job)
-{
-    struct versionjob *j = job;
-
-    versionjob_lock(j, j->on_locked);
-}
-
 static void on_locked(void *job)
 {
     struct versionjob *j = job;
     uint8_t copy[INDEX_HASH];
     const struct index_row *row = find_place(j, copy);
-    struct copylocks *locks = transfer_pool_locks(j->task.core);
-    const bool is_own =
-        text_equal(j->item.by, profile_user_id(j->task.core->profile));
-    const unsigned share = is_own && (row == NULL || !row->is_original)
-                               ? COPYLOCK_SHARING
-                               : COPYLOCK_SHARE_COMMAND;
 
     if (memcmp(copy, j->lock.copy, INDEX_HASH) != 0) {
-        lock_again(j); /* another copy is the main one now */
-        return;
-    }
-    /* Until a share or an earlier revert has stored its row, the record is not
-     * that of the files. The watch of an original is not awaited, since it may
-     * be publishing the damage. */
-    if (copylocks_holder(locks, copy, share) != NULL) {
-        copylock_await(locks, &j->lock,
-                       (struct copylock_target){copy, j->item.name, share},
-                       &j->task, lock_again);
+        versionjob_lock(j, j->on_locked); /* another copy is the main one now */
         return;
     }
     if (row != NULL) {
@@ -84,8 +60,8 @@ static void on_locked(void *job)
 void versionjob_lock(struct versionjob *j, task_fn *next)
 {
     uint8_t copy[INDEX_HASH];
-    const struct copylock_target target = {copy, j->item.name,
-                                           COPYLOCK_FILES | COPYLOCK_MAIN};
+    const struct copylock_target target = {
+        copy, j->item.name, COPYLOCK_FILES | COPYLOCK_MAIN | COPYLOCK_RECORD};
 
     (void)find_place(j, copy);
     j->on_locked = next;

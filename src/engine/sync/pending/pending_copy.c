@@ -26,7 +26,6 @@
 #include "util/bitfield.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/text.h"
 #include "wire/manifest.h"
 
 /* The choice of an earlier download is added, if it is right. NULL: all. */
@@ -161,19 +160,15 @@ static bool is_place_locked(const struct pending_item *o,
                             .name = a->manifest->name,
                             .directory = a->directory,
                             .file_name = a->file_name};
-    unsigned scope = COPYLOCK_FILES;
+    unsigned scope = COPYLOCK_FILES | COPYLOCK_UPDATE;
 
     choose_role(o, older, &r);
     if (r.role == INDEX_MAIN || r.claim != ITEM_CLAIM_NONE) {
         scope |= COPYLOCK_MAIN;
     }
-    /* The share of a revert goes on after `remove` has taken the row. */
-    if (text_equal(row.by, profile_user_id(o->all->core->profile))) {
-        scope |= COPYLOCK_SHARING;
-    }
     indexrow_copy_key(&row, row.copy);
-    return copylocks_is_wanted(transfer_pool_locks(o->all->core), row.copy,
-                               scope);
+    return !copylocks_may_write(transfer_pool_locks(o->all->core), row.copy,
+                                scope, o->request);
 }
 
 /* Store --keep or --no-keep for a new copy. Without either, an earlier --keep
@@ -209,21 +204,14 @@ void pending_copy_start(struct pending_item *o, const struct index_row *older)
     struct pending_attempt *a = o->attempt;
     struct core *c = o->all->core;
     const bool is_original = older != NULL && older->is_original;
-    const bool is_mine =
-        is_original ||
-        (older != NULL && text_equal(older->by, profile_user_id(c->profile)));
     struct item_record *r;
 
-    if (is_mine && copylocks_is_wanted(transfer_pool_locks(c), older->copy,
-                                       COPYLOCK_SHARING)) {
-        return; /* that may give it another version */
+    if (!choose_place(o, older) || is_place_locked(o, older)) {
+        return;
     }
     pending_replace_selection(o, older, NULL);
     if (older != NULL && !transfer_update_prepare(older->transfer)) {
         a->look = (struct pending_look){0}; /* the next waits for its files */
-        return;
-    }
-    if (!choose_place(o, older) || is_place_locked(o, older)) {
         return;
     }
     r = mem_calloc(1, sizeof *r);

@@ -10,7 +10,6 @@
 #include "engine/core/state/copylock.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
-#include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/place.h"
 #include "engine/sync/location/location_monitor.h"
@@ -37,7 +36,6 @@
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
-#include "util/text.h"
 #include "wire/manifest.h"
 
 enum {
@@ -292,17 +290,10 @@ static struct index_row *find_row(struct pending_item *o)
     return further;
 }
 
-/* A share makes the user's own download an original, with the files as they
- * are. */
 static bool is_locked(const struct pending_item *o, const struct index_row *row)
 {
-    const struct core *c = o->all->core;
-    unsigned scope = COPYLOCK_FILES;
-
-    if (!row->is_original && text_equal(row->by, profile_user_id(c->profile))) {
-        scope |= COPYLOCK_SHARING;
-    }
-    return copylocks_is_wanted(transfer_pool_locks(c), row->copy, scope);
+    return !copylocks_may_write(transfer_pool_locks(o->all->core), row->copy,
+                                COPYLOCK_FILES | COPYLOCK_RECORD, o->request);
 }
 
 /* An update without --only keeps its choice. */
@@ -312,13 +303,6 @@ static void wait_for(struct pending_item *o, const struct index_row *row)
     struct transfer *t = row->transfer;
     struct transfer_ask ask = {.order = o};
 
-    /* The record is stale until a share or revert has stored the new version. A
-     * download would bring back the files which that version removes. */
-    if (row->is_original &&
-        copylocks_holder(transfer_pool_locks(o->all->core), row->copy,
-                         COPYLOCK_SHARE_COMMAND) != NULL) {
-        return;
-    }
     if (choice_has_wildcard(o->only) && transfer_is_opening(t)) {
         return; /* the opening would overwrite the patterns in its record */
     }

@@ -224,6 +224,9 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
     s->share = NULL;
     s->manifest = m;
     s->stamps = stamps;
+    /* Only a command, such as revert, has changed the files by itself. */
+    sharing_reserve(s,
+                    COPYLOCK_UPDATE | (s->task != NULL ? COPYLOCK_RECORD : 0));
     if (s->first.namesake != NULL && code != P2P_ECANCELED) {
         on_hashed_again(s);
     } else if (code == HIDDEN_NAMES_ESECRETS) {
@@ -264,6 +267,7 @@ static void on_report(void *arg, const char *path, struct leftout *left_out,
     free(s->directory);
     free(s->name);
     (void)split_path(s, path); /* never the root directory */
+    sharing_reserve(s, COPYLOCK_FILES);
     if (s->on_left_out != NULL) {
         s->on_left_out(s->arg, left_out);
     }
@@ -435,8 +439,23 @@ static void hash_files(struct sharecmd *s, const char *root_pem)
     s->share = share_start(&setup);
 }
 
+/* A watch may be about to publish the damage that a command undoes. It scans
+ * again afterwards. */
+static bool give_way(void *sharing)
+{
+    struct sharecmd *s = sharing;
+    const bool is_scanning =
+        s->share != NULL || (s->is_looking && s->listing.hash[0] == '\0');
+
+    if (is_scanning) {
+        cancel(s);
+    }
+    return is_scanning;
+}
+
 static void start_hashing(struct sharecmd *s, const char *root_pem)
 {
+    sharing_reserve(s, COPYLOCK_FILES);
     if (!sharing_select(s, root_pem, hash_files)) {
         hash_files(s, root_pem);
     }
@@ -495,23 +514,6 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
     }
 }
 
-static void reserve_place(struct sharecmd *s)
-{
-    struct index_row row = {.group_id = "",
-                            .by = "",
-                            .name = "",
-                            .directory = s->directory,
-                            .file_name = s->name};
-    unsigned scope = COPYLOCK_SHARING;
-
-    if (s->task != NULL) {
-        scope |= COPYLOCK_SHARE_COMMAND;
-    }
-    indexrow_copy_key(&row, row.copy);
-    copylock_join(transfer_pool_locks(s->core), &s->place,
-                  (struct copylock_target){row.copy, s->name, scope});
-}
-
 /* Split an absolute path; trailing slashes are dropped. */
 static bool split_path(struct sharecmd *s, const char *path)
 {
@@ -530,7 +532,6 @@ static bool split_path(struct sharecmd *s, const char *path)
     s->directory = slash == s->path
                        ? mem_strdup("/")
                        : mem_strndup(s->path, (size_t)(slash - s->path));
-    reserve_place(s);
     return true;
 }
 
@@ -622,6 +623,8 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
         snprintf(s->publisher, sizeof s->publisher, "%s",
                  profile_user(c->profile));
     }
+    s->place.give_way = !s->is_served && s->model == NULL ? give_way : NULL;
+    s->place.arg = s;
     (void)split_path(s, order->path);
     start_hashing(s, group_root_pem(g));
     return s->request;

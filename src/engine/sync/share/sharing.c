@@ -10,9 +10,12 @@
 
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
+#include "engine/group/history/group.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/scan/downloads.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/err.h"
@@ -55,6 +58,22 @@ char *sharing_list_downloads(const struct core *c, const char *group)
     paths = mem_dup(buf_head(&list), buf_length(&list));
     buf_close(&list);
     return paths;
+}
+
+void sharing_reserve(struct sharecmd *s, unsigned holds_up)
+{
+    const struct group *g = group_find(s->core, s->group);
+    const char *user = profile_user_id(s->core->profile);
+    struct index_row row = {.group_id = g != NULL ? group_roster(g)->group : "",
+                            .by = user != NULL ? user : "",
+                            .name =
+                                s->manifest != NULL ? s->manifest->name : "",
+                            .directory = s->directory,
+                            .file_name = s->name};
+
+    indexrow_copy_key(&row, row.copy);
+    copylock_share(transfer_pool_locks(s->core), &s->place,
+                   (struct copylock_target){row.copy, s->name, holds_up});
 }
 
 void sharing_close_first(struct sharing_first *first)

@@ -123,6 +123,9 @@ bool sharing_is_download(const struct index_row *row);
  * downloads_exclude(); free(). */
 char *sharing_list_downloads(const struct core *c, const char *group);
 
+/* Hold its place, with this scope for copylock_share(). */
+void sharing_reserve(struct sharecmd *s, unsigned holds_up);
+
 void sharing_close_first(struct sharing_first *first);
 void sharing_drop(struct sharecmd *s);
 

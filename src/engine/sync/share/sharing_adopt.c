@@ -583,6 +583,7 @@ void sharing_adopt(struct sharecmd *s)
         sharing_end(s, 0, NULL); /* a command has overtaken this recovery */
         return;
     }
+    sharing_reserve(s, COPYLOCK_FILES);
     sharing_save_alias(s);
     if (s->manifest->is_directory && s->only == NULL) {
         lastignore_set_place(profile_db(s->core->profile), s->group,

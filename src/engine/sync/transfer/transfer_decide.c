@@ -10,7 +10,7 @@ static bool is_quiet(const struct transfer_facts *f)
 
 static enum transfer_step decide_away(const struct transfer_facts *f)
 {
-    if (!is_quiet(f) || f->is_replaced) {
+    if (!is_quiet(f) || f->waits_for_share) {
         return STEP_NONE;
     }
     return f->is_open       ? STEP_CLOSE
@@ -24,7 +24,7 @@ static enum transfer_step decide_reopening(const struct transfer_facts *f)
     if (f->stage != STAGE_QUEUED || f->is_active || f->asks_group) {
         return STEP_RELEASE;
     }
-    return is_quiet(f) && !f->is_replaced ? STEP_OPEN : STEP_NONE;
+    return is_quiet(f) && !f->waits_for_share ? STEP_OPEN : STEP_NONE;
 }
 
 /* A stop waits for nothing. A download has one swarm at a time, and a complete

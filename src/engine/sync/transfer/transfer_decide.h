@@ -28,11 +28,11 @@ struct transfer_facts {
     bool is_open, is_complete;
     bool is_active; /* it is offered, or has a swarm */
     bool has_job, has_ending_swarm, asks_group;
-    bool is_unchecked; /* its last check failed */
-    bool is_new_share; /* a success only once its group has it */
-    bool is_standby;   /* another copy has the swarm of its version */
-    bool is_back;      /* its place, after it was away */
-    bool is_replaced;  /* by a newer version that is shared from its place */
+    bool is_unchecked;    /* its last check failed */
+    bool is_new_share;    /* a success only once its group has it */
+    bool is_standby;      /* another copy has the swarm of its version */
+    bool is_back;         /* its place, after it was away */
+    bool waits_for_share; /* which may store another version at its place */
 
     bool wants_run, wants_fill, wants_files, wants_check, wants_repair,
         wants_answer;

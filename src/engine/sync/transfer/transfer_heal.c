@@ -5,9 +5,7 @@
 
 #include <stdlib.h>
 
-#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
-#include "engine/local/profile/profile.h"
 #include "engine/local/store/storage.h"
 #include "engine/sync/transfer/transfer_check.h"
 #include "engine/sync/transfer/transfer_bitrot.h"
@@ -18,7 +16,6 @@
 #include "engine/sync/transfer/transfer_choice.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/text.h"
 
 /* Nobody gives another version, and its place may be an update's already. A
  * further copy may find what it needs on this computer. */
@@ -113,22 +110,11 @@ static void repair_download(struct transfer *t, struct waiting *w)
     }
 }
 
-/* A share or revert is making this download an original. A repair would bring
- * back the files that the new version removes. */
-static bool is_becoming_original(const struct transfer *t)
-{
-    return !t->record->is_original &&
-           text_equal(t->row->by, profile_user_id(t->core->profile)) &&
-           copylocks_holder(t->core->pool->locks, t->row->copy,
-                            COPYLOCK_SHARE_COMMAND) != NULL;
-}
-
 void transfer_heal(struct transfer *t)
 {
     struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_REPAIR]);
 
-    if (t->record->stamps == NULL ||
-        (w->request != 0 && is_becoming_original(t))) {
+    if (t->record->stamps == NULL) {
         core_reply(t->core, transfer_waiter_take(w), P2P_EBUSY,
                    _("it changed while it was checked; try again"));
     } else if (w->request == 0) { /* the check has found decay */

@@ -749,9 +749,8 @@ static bool may_change_main(const struct transfer *t)
            (t->row->role == INDEX_MAIN || t->record->claim != ITEM_CLAIM_NONE);
 }
 
-static bool yield(void *core, const struct copylock *l)
+static bool yield(struct core *c, const struct copylock *l)
 {
-    struct core *c = core;
     struct index_row *row = NULL;
     bool is_busy = false;
 
@@ -768,9 +767,20 @@ static bool yield(void *core, const struct copylock *l)
     return !is_busy;
 }
 
-static void resume(void *core, const struct copylock *l)
+static void resume(struct core *c, const struct copylock *l)
 {
-    visit_locked(core, l, transfer_touch);
+    struct transfer *t;
+    size_t cursor = 0;
+
+    if (l->scope != COPYLOCK_SHARING) {
+        visit_locked(c, l, transfer_touch);
+        return;
+    }
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
+        if (t->more != NULL) { /* only a reopening waits for a share */
+            transfer_touch(t);
+        }
+    }
 }
 
 static const struct copylocks_ops lock_ops = {.yield = yield, .resume = resume};
@@ -873,7 +883,7 @@ void transfer_pool_open(struct core *c)
     c->pool->forget = transfer_pool_forget;
     c->pool->discard = transfer_discard;
     c->pool->set_running = transfer_pool_set_running;
-    c->pool->locks = copylocks_new(c->loop, &lock_ops, c);
+    c->pool->locks = copylocks_new(c, &lock_ops);
     c->pool->groups = map_new();
     c->pool->verifying = map_new();
     c->pool->reading = map_new();

@@ -3,8 +3,6 @@
 
 #include "engine/sync/transfer/transfer_reconcile.h"
 
-#include <string.h>
-
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
@@ -17,26 +15,10 @@
 #include "util/bitfield.h"
 #include "util/log.h"
 
-/* A copy has one record. Reopening the old version would overwrite the record
- * that a share has just stored. That share ends this transfer soon. */
-static bool is_replaced(const struct transfer *t)
-{
-    const struct index_row *row = NULL;
-
-    while ((row = index_at_copy(t->core->index, t->row->directory,
-                                t->row->file_name, row)) != NULL) {
-        if (row->serial > t->row->serial && row->transfer != NULL &&
-            row->transfer->origin == FILEJOB_SHARE &&
-            memcmp(row->copy, t->row->copy, INDEX_HASH) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static enum transfer_step next_step(const struct transfer *t)
 {
-    const struct copylocks *locks = t->core->pool->locks;
+    struct copylocks *locks = t->core->pool->locks;
+    const struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_COMPLETE]);
     const uint8_t *copy = t->row->copy;
 
     /* A lock's holder counts as a job, and a request for it allows no swarm. */
@@ -54,7 +36,9 @@ static enum transfer_step next_step(const struct transfer *t)
         .is_standby = t->row->is_standby ||
                       copylocks_is_wanted(locks, copy, COPYLOCK_FILES),
         .is_back = t->comes_back,
-        .is_replaced = t->more != NULL && is_replaced(t),
+        .waits_for_share = t->more != NULL &&
+                           !copylocks_may_write(locks, copy, COPYLOCK_RECORD,
+                                                w != NULL ? w->request : 0),
         .wants_run = !t->row->is_paused,
         .wants_fill = t->to_fill != BITFIELD_NONE,
         .wants_files = t->more != NULL,

@@ -1,0 +1,110 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A command that changes a folder waits for the scan of a share, says so, and ends at Ctrl-C.
+It does not wait for a share that waits for a silent tracker."""
+import os
+import signal
+import subprocess
+
+from clientlib import BUILD, DEADLINE, Client, Lab, check, make_file, run, wait_for
+from placelib import fill, listed
+from publishlib import PublicationGate
+
+
+def start(client: Client, *words: str) -> subprocess.Popen:
+    return subprocess.Popen([BUILD + '/p2ptui', '--config', client.lab.config, '--state-dir',
+                             client.state, *words], cwd=client.home, text=True,
+                            stdin=subprocess.DEVNULL, stderr=subprocess.PIPE)
+
+
+def begin(lab: Lab, options: str = '') -> tuple[Client, str]:
+    """The author of a folder, whose trash has the file `gone`."""
+    anna = lab.member('anna', 'club')
+    top = fill(lab.path('top'), {'stays': 1})
+    first = anna.do('share %s club' % top)[0]['hash']
+    anna.do('share %s club' % fill(top, {'gone': 2}))
+    anna.do('revert club top %s --exact %s' % (first, options))
+    return anna, top
+
+
+def add_long_names(lab: Lab, top: str) -> None:
+    os.rename(fill(lab.path('new'), {'%0200d' % i: 1 for i in range(20)}), top + '/new')
+
+
+def add_huge_file(top: str) -> None:
+    """It is sparse, and its hashing outlasts the test."""
+    os.truncate(make_file(top + '/huge', 1), 500 << 30)
+
+
+def wait_for_hashing(anna: Client) -> None:
+    wait_for(lambda: 'hashing' in [row['state'] for row in anna.do('downloads')], 'the scan')
+
+
+def check_wait(restoring: subprocess.Popen) -> None:
+    check(any('Waiting for the sharing of top' in line for line in restoring.stderr or []),
+          'restore says what it waits for')
+
+
+def scan_of_command(lab: Lab) -> None:
+    anna, top = begin(lab)
+    add_huge_file(top)
+    with start(anna, 'share', top, 'club') as sharing:
+        try:
+            wait_for_hashing(anna)
+            with start(anna, 'restore', top + '/gone') as restoring:
+                check_wait(restoring)
+                restoring.send_signal(signal.SIGINT)
+                check(restoring.wait(DEADLINE) != 0 and not os.path.exists(top + '/gone'),
+                      'Ctrl-C ends it, and nothing is restored')
+            restoring = start(anna, 'restore', top + '/gone')
+            check_wait(restoring)
+        finally:
+            sharing.send_signal(signal.SIGINT)
+    check(restoring.wait(DEADLINE) == 0 and os.path.exists(top + '/gone'),
+          'it goes on when the share has ended')
+
+
+def scan_of_watch(lab: Lab) -> None:
+    anna, top = begin(lab, '--watch')
+    add_huge_file(top)
+    wait_for_hashing(anna)
+    anna.do('restore %s/gone' % top)
+    check(os.path.exists(top + '/gone'), 'a watch gives way')
+    os.remove(top + '/huge')
+    wait_for(lambda: listed(anna)['top']['size'] == 3, 'the watch to publish later')
+
+
+def publication_of_watch(lab: Lab) -> None:
+    gate = PublicationGate(lab)
+    anna, top = begin(lab, '--watch')
+    gate.is_armed.set()
+    add_long_names(lab, top)
+    wait_for(gate.is_held.is_set, 'the publication')
+    anna.do('restore %s/gone' % top)
+    check('Waiting for' not in anna.log(), 'restore does not wait for the tracker')
+    gate.may_pass.set()
+    wait_for(lambda: listed(anna)['top']['size'] == 23, 'the watch to publish all')
+
+
+def publication_of_command(lab: Lab) -> None:
+    gate = PublicationGate(lab)
+    anna, top = begin(lab)
+    gate.is_armed.set()
+    add_long_names(lab, top)
+    with start(anna, 'share', top, 'club') as sharing:
+        wait_for(gate.is_held.is_set, 'the publication')
+        for line in 'restore %s/gone' % top, 'remove club top --delete', 'undo':
+            anna.do(line)
+        check(sharing.poll() is None and {'gone', 'stays'} <= set(os.listdir(top)),
+              'restore, remove and undo do not wait for the tracker')
+        gate.may_pass.set()
+        check(sharing.wait(DEADLINE) == 0, 'the share succeeds when the tracker answers')
+
+
+def main() -> None:
+    for part in scan_of_command, scan_of_watch, publication_of_watch, publication_of_command:
+        with Lab() as lab:
+            part(lab)
+
+
+run(main)
