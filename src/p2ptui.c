@@ -164,9 +164,9 @@ static int add_line(struct options *o, const char *text, struct err *e)
     struct invitation line;
 
     if (invitation_find(text, &line, NULL) < 0) {
-        return err_set(
-            e, P2P_EUSAGE, "%s",
-            _("This tracker address is not complete. Copy it again."));
+        return err_set(e, P2P_EUSAGE, "%s",
+                       _("This tracker address is incomplete or mistyped. Copy "
+                         "it again."));
     }
     for (int i = 0;
          i < line.tracker_count && o->tracker_count < CONTACT_LIST_MAX; i++) {

@@ -89,7 +89,8 @@ struct row_file {
     char *holders; /* of a watched one: lines of others online who have it */
     char *holders_off;    /* the same of computers that are off */
     char *own_holders;    /* names of the user's other computers that have it */
-    uint32_t files_added; /* by this version, if that is known */
+    uint32_t files_added; /* only in recordings of older releases */
+    bool is_version;      /* known to follow an earlier one */
     uint32_t seeders, leechers;
     uint32_t piece_count, piece_length;
     bool is_directory;
@@ -104,6 +105,7 @@ struct row_file {
     uint32_t files_new, files_changed, files_removed; /* of an original, since
                                                          it was published */
     uint32_t update_removes; /* files that the update moves to the trash */
+    uint32_t update_adds, update_changes, update_renames; /* files */
     uint32_t files_own; /* added to this copy by its user, and not shared */
     char *adds_to;      /* the folder, if these are a member's additions */
     int64_t modified;   /* there: its own date, or the newest below it; or 0 */

@@ -24,7 +24,8 @@ struct row_lately {
     enum lately_kind kind;
     char *user, *group, *name; /* of several files the last */
     uint32_t files;
-    uint32_t removed; /* files, by an update */
+    uint32_t added, changed, renamed,
+        removed; /* by an update; all 0: unknown */
     uint64_t bytes;
     char *text; /* all of it as a translated sentence */
 };

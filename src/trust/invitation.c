@@ -226,9 +226,10 @@ static int read_line(const char *at, struct invitation *out, struct err *e)
                take_code(code, TRACKER_LETTERS, bytes, TRACKER)) {
         out->is_tracker = true;
     } else {
-        return err_set(e, P2P_EVERIFY,
-                       "this invitation is not complete; copy the whole "
-                       "message again");
+        return err_set(
+            e, P2P_EVERIFY,
+            "this invitation is incomplete or mistyped; copy the whole "
+            "message again");
     }
     memcpy(out->pin, bytes, INVITATION_HALF);
     return take_trackers(hosts, out, e);

@@ -37,6 +37,8 @@ def main() -> None:
         alice.do('host stop')
         alice.stop()
         screen.wait("alice's computer is offline")
+        check(screen.text().count('offline') == 1 and 'no tracker' not in screen.text(),
+              'that is said once')
         screen.keys('d')
         screen.wait(r'a\.bin .* waiting', wrapped(AWAY + '; ' + NEXT))
         screen.wait(r'(?m)^│ [^│\n]*reached +│')  # the pane has all of it, too

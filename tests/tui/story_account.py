@@ -24,7 +24,7 @@ def join_later(stage, line):
     bob = stage.screen('bob')
     bob.wait('alice invites you to choir')
     bob.keys('Tab', 'password of bob', 'Enter')
-    bob.wait('You are in. w Write down')
+    bob.wait('You are in. Press w for your')
     check(not os.path.exists(kept), 'until it is used')
     return bob
 

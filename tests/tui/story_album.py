@@ -40,8 +40,8 @@ def main() -> None:
 
         add_photos(ann.home + '/album', range(30, 31))
         wait_for(lambda: os.path.exists(ben.home + '/Downloads/album/30.jpg'), 'the new photo')
-        for screen in ann, ben:
-            screen.wait('Last changes', 'ann added 1 file', steps.row('album/', '2 +✓'))
+        for screen, change in (ann, 'ann: new version'), (ben, 'ann: 1 new'):
+            screen.wait('Last changes', change, steps.row('album/', '2 +✓'))
         steps.quit_all(ben)
         ann.wait('Has it +● you +○ ben', 'Offline +○ ben')
         ann.keys('5')

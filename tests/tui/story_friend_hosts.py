@@ -49,7 +49,7 @@ def main() -> None:
 
         ann.wait('carol')
         ann.keys('i')
-        check('only in' not in ann.wait('✓ Copied, if'), 'the next invitation has no limit')
+        check('only in' not in ann.wait('✓ Copied. If'), 'the next invitation has no limit')
         bob = lab.client('bob', host=net.host('bob', behind=net.router('bob-home')).without_ipv6())
         bob.do('join %s bob' % copied(stage, 'invites you').split()[0])
         check(bob.do('list_my_groups')[0]['owner'] == 'ann',

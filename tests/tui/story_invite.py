@@ -50,7 +50,7 @@ def take_back(alice):
 def maria_joins(maria, over, line):
     maria.wait('This is the first start')
     steps.paste(maria, bare(line)[:-9])
-    maria.wait('This invitation is not complete')
+    maria.wait('This invitation is incomplete or mistyped')
     steps.paste(maria, over)
     maria.wait('This invitation is no longer valid')
     steps.paste(maria, 'so, look:\n%s\nsee you\n' % line, as_typed=True)

@@ -17,7 +17,7 @@ def write(path, text):
 
 def colour_of_ann(screen):
     """That of her dot among the people, which the legend and the grid must have too."""
-    screen.wait('■ ann 100%', '● ann', '✓ complete')
+    screen.wait('■ from ann', '● ann', '✓ complete')
     text = screen.stage.tmux('capture-pane', '-ep', '-t', screen.pane)
     found = set(re.findall(r'38;5;(\d+)m[●■](?:\x1b\[[\d;]*m| )+ann', text))
     return len(found) == 1 and re.search('38;5;%sm[■█]{2}' % min(found), text) and min(found)

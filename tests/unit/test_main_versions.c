@@ -131,13 +131,52 @@ static void rest_shows_changes_and_people(void **state)
     rows_close(&here);
     e->rows.files->holders = mem_strdup("bob");
     e->rows.files->holders_off = mem_strdup("dave");
-    e->rows.files->files_added = 20;
+    e->rows.files->is_version = true;
     stage_post(&s, e);
     main_state_choose_file(screen_ui(s.screen), "songs");
     screen_tick(s.screen, s.now_ms += 60000);
-    assert_true(stage_shows(&s, "bob added 20 files"));
+    assert_true(stage_shows(&s, "bob: new version"));
     assert_true(stage_shows(&s, "Not yet  ● carol  ● erin"));
     stage_assert_size(&s, "rest", 80, 24);
+    stage_close(&s);
+}
+
+static void an_update_has_the_same_counts_in_row_and_pane(void **state)
+{
+    struct event *e = event_new(EVENT_ROWS);
+    struct rows here;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    e->group = mem_strdup(GROUP);
+    rows_init(&e->rows, ROWS_FILES);
+    rows_init(&here, ROWS_TRANSFERS);
+    add_item(1, &e->rows, &here);
+    rows_close(&here);
+    e->rows.files->update_adds = 3;
+    e->rows.files->update_changes = e->rows.files->update_removes = 1;
+    stage_post(&s, e);
+    e = event_new(EVENT_ROWS);
+    rows_init(&e->rows, ROWS_LATELY);
+    *(struct row_lately *)rows_add(&e->rows) =
+        (struct row_lately){.kind = LATELY_UPDATED,
+                            .user = mem_strdup("bob"),
+                            .group = mem_strdup(GROUP),
+                            .name = mem_strdup("recipes"),
+                            .text = mem_strdup(""),
+                            .files = 2,
+                            .added = 3,
+                            .changed = 1,
+                            .removed = 1};
+    stage_post(&s, e);
+    main_state_choose_file(screen_ui(s.screen), "recipes");
+    screen_tick(s.screen, s.now_ms += 60000);
+    assert_true(stage_shows(&s, "update: +3 ~1 -1"));
+    assert_true(
+        stage_shows_at(&s, 120, 36, "update: 3 new, 1 changed, 1 removed"));
+    assert_true(
+        stage_shows_at(&s, 120, 36, "bob: 3 new, 1 changed, 1 removed"));
     stage_close(&s);
 }
 
@@ -831,6 +870,7 @@ int main(void)
         cmocka_unit_test(a_rule_is_shown_and_stopped),
         cmocka_unit_test(following_is_offered_after_joining),
         cmocka_unit_test(the_last_copy_asks_despite_the_setting),
+        cmocka_unit_test(an_update_has_the_same_counts_in_row_and_pane),
         cmocka_unit_test(leaving_a_group_names_what_is_only_here),
         cmocka_unit_test(a_mass_change_is_shown_while_the_engine_lists_it),
         cmocka_unit_test(a_note_is_not_called_well),

@@ -427,7 +427,7 @@ static void page_names_all_friends_who_came(void **state)
     }
     pages_press(&s, "!");
     assert_true(stage_shows(&s, "ben is in. eva is in."));
-    assert_true(stage_shows(&s, "Remove eva"));
+    assert_true(stage_shows(&s, "Wrong person? x removes eva."));
 }
 
 static void page_start_names_the_router_only_if_it_is_asked(void **state)

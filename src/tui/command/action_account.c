@@ -101,7 +101,7 @@ static const char *why_not_concern(const struct ui *ui,
         return NULL;
     }
     if (s != NULL && s->session.problem != NULL &&
-        rows_value(&s->rows, "offline") == NULL) {
+        model_offline_host(&ui->model) == NULL) {
         return s->session.problem;
     }
     return model_rows(&ui->model, ROWS_STATUS)->count > 0

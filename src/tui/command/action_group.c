@@ -561,8 +561,8 @@ static char *leaving_text(const struct ui *ui, const char *group)
 
     if (stops == NULL && mine > 0) {
         stops = mem_printf(
-            ngettext("You stop serving %u file; other seeders continue.",
-                     "You stop serving %u files; other seeders continue.",
+            ngettext("You stop seeding %u file; other seeders continue.",
+                     "You stop seeding %u files; other seeders continue.",
                      mine),
             mine);
     }
@@ -883,7 +883,7 @@ static const struct action rows[] = {
      .done = N_("Your history of %s is the valid one"), .after = refresh_all},
     {"group.leave", ACTION_MENU_GROUP, N_("Leave..."), "L", N_("Leave"),
      "leave_group", "leave", "GROUP",
-     N_("leave a group, and stop serving its files"),
+     N_("leave a group, and stop seeding its files"),
      ACTION_IN_GROUPS | ACTION_IN_REQUESTS | ACTION_IN_MEMBERS, COMMAND_LEAVE_GROUP,
      .takes_away = true, .roles = MAY_LEAVE,
      .why_not = why_not_leave, .asks = SETTING_ASK_LEAVE, .ask = ask_to_leave,

@@ -37,7 +37,7 @@ static const struct action rows[] = {
      ACTION_ANYWHERE, COMMAND_SEEN, .done = N_("Marked as seen.")},
     {"news.status", ACTION_MENU_HELP, N_("Is all well?"), NULL, NULL,
      "status", NULL, "[GROUP] [--alive] [--metrics]",
-     N_("list problems and their fixes; fail while there is a problem"),
+     N_("list problems and their fixes"),
      ACTION_ANYWHERE, COMMAND_STATUS, .offline = true, .any_group = true,
      .form = ask_status, .answer = page_status},
     {"news.dismiss", ACTION_MENU_NONE, N_("Dismiss"), NULL, NULL,

@@ -100,8 +100,7 @@ char *leaving_copies(const struct ui *ui)
 
     for (size_t i = 0; text == NULL && i < all->count; i++) {
         if (all->transfers[i].state == TRANSFER_SHARING) {
-            text =
-                mem_strdup(_("No shared file exists only on this computer."));
+            text = mem_strdup(_("Others have all your files."));
         }
     }
     return text;

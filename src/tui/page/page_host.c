@@ -48,8 +48,7 @@ static const struct page_line ask_lines[] = {
      .flags = PAGE_EXTRA},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("Copied, if the terminal allows it; else press l. Paste it into a "
-        "message to one friend."),
+     N_("Copied. If not, press l. Paste it into a message to one friend."),
      .keys = "*1*",
      .when = "line !uncopied"},
     {.kind = PAGE_TEXT,

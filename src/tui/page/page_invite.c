@@ -193,15 +193,13 @@ static const struct page_line invite_lines[] = {
      .when = "vpn3"},
     {.kind = PAGE_BLANK, .when = "limit"},
     {.kind = PAGE_DONE,
-     N_("Copied, if the terminal allows it; else press l. Paste it into a "
-        "message to one friend."),
+     N_("Copied. If not, press l. Paste it into a message to one friend."),
      .when = "line !uncopied !several !advice"},
     {.kind = PAGE_DONE,
-     N_("Copied, if the terminal allows it; else press l. Paste it into a "
-        "message to your friends."),
+     N_("Copied. If not, press l. Paste it into a message to your friends."),
      .when = "line !uncopied several !advice"},
     {.kind = PAGE_TEXT,
-     N_("Copied, if the terminal allows it; else press l."),
+     N_("Copied. If not, press l."),
      .when = "line !uncopied advice"},
     {.kind = PAGE_TEXT,
      N_("This terminal cannot copy. Press l, select the text, and send it "

@@ -180,8 +180,8 @@ static void on_joined(struct page *p, const struct event *e)
     }
     page_forget_notices(p);
     if (model_has_note(&ui->model)) {
-        ui_notice(ui, NOTICE_WARNING, "%s",
-                  _("You are in. w Write down your recovery note"));
+        ui_notice(ui, NOTICE_DONE, "%s",
+                  _("You are in. Press w for your recovery note."));
     } else {
         ui_notice(ui, NOTICE_DONE, "%s", ui_reply_text(e));
     }
@@ -328,8 +328,8 @@ static const struct page_line hosting_lines[] = {
     {.kind = PAGE_TEXT, N_("*Send this reply*")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_DONE,
-     N_("Copied, if the terminal allows it; else press l. Paste it into a "
-        "message to the friend who asked."),
+     N_("Copied. If not, press l. Paste it into a message to the friend who "
+        "asked."),
      .when = "!uncopied"},
     {.kind = PAGE_TEXT,
      N_("This terminal cannot copy. Press l, select the text, and send it "

@@ -84,9 +84,7 @@ static const struct page_line made_lines[] = {
     {.kind = PAGE_BLANK, .when = "no_thumbnails"},
     {.kind = PAGE_TEXT, "{upload}", .when = "upload"},
     {.kind = PAGE_BLANK, .when = "upload"},
-    {.kind = PAGE_DONE,
-     N_("Copied, if the terminal allows it; else press l."),
-     .when = "!uncopied"},
+    {.kind = PAGE_DONE, N_("Copied. If not, press l."), .when = "!uncopied"},
     {.kind = PAGE_TEXT,
      N_("This terminal cannot copy. Press l, select the text, and send it "
         "where you usually write to each other."),

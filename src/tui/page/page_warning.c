@@ -140,7 +140,8 @@ static void take_line(struct page *p)
         page_close(p);
     } else if (!argument_is_invitation(page_get(p, "line"))) {
         page_say(p, NOTICE_ERROR, "%s",
-                 _("This tracker address is not complete. Copy it again."));
+                 _("This tracker address is incomplete or mistyped. Copy it "
+                   "again."));
     } else {
         struct command *c = command_new(COMMAND_TRACKER_ADD, 0);
 
@@ -187,9 +188,7 @@ static bool invites_key(struct page *p, int key)
 static const struct page_line friend_lines[] = {
     {.kind = PAGE_TEXT, "*{notice}*"},
     {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT, N_("Is {user} not the one you sent it to?")},
-    {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT, N_("Remove {user}"), .keys = "^x^", .key = 'x'},
+    {.kind = PAGE_TEXT, N_("Wrong person? ^x^ removes {user}."), .key = 'x'},
     {.kind = PAGE_KEYS, N_("Enter All is well  x Remove")},
     {.kind = PAGE_END},
 };

@@ -89,7 +89,9 @@ static void draw_relation(const struct spot *s)
     bool chosen = tables_chosen(tables_of(s->ui), GROUPS_ALL) == s->row;
     char text[PANE_TEXT_MAX];
 
-    columns_put(s, rowtext_relation(s->row, chosen, text, sizeof(text)), text);
+    columns_put(
+        s, rowtext_relation(&s->ui->model, s->row, chosen, text, sizeof(text)),
+        text);
 }
 
 static const struct column group_columns[] = {
@@ -107,7 +109,8 @@ static void draw_group_tight(struct ui *ui, struct canvas *c, int y, int table,
     const struct row_group *g = row;
     bool chosen = tables_chosen(tables_of(ui), table) == row;
     char text[PANE_TEXT_MAX];
-    enum theme_role role = rowtext_relation(g, chosen, text, sizeof(text));
+    enum theme_role role =
+        rowtext_relation(&ui->model, g, chosen, text, sizeof(text));
     int width = cell_text_width(text, strlen(text));
 
     draw_name(c, 1, y, c->width - width - 3, ROLE_TEXT, rows_group_title(g));

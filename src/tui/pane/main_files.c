@@ -311,8 +311,13 @@ static void say_now(const struct ui *ui, const struct main_item *item,
     const struct row_transfer *t = item->transfer;
     char text[WORDING_SENTENCE];
 
-    version_summary(item, ui->main->t.layout < LAYOUT_NARROW, text,
-                    sizeof(text));
+    /* An update's counts in words would leave a narrow list no room for names.
+     */
+    version_summary(item,
+                    ui->main->t.layout < LAYOUT_NARROW ||
+                        (!wide && version_has_update(item) &&
+                         item->file->update_removes > 0),
+                    text, sizeof(text));
     if (is_away(item)) {
         phrase_add(p, ROLE_WARNING, "%s", _("missing"));
     } else if (text[0] != '\0') {

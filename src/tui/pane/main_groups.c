@@ -38,7 +38,8 @@ static void draw_line(struct canvas *c, int x, int y, enum theme_role role,
 /* ---- Groups ------------------------------------------------------------- */
 
 /* The most urgent thing about a group; nothing when all is well. */
-static void say_mark(const struct row_group *g, bool words, struct phrase *p)
+static void say_mark(const struct model *m, const struct row_group *g,
+                     bool words, struct phrase *p)
 {
     char text[WORDING_MAX];
 
@@ -46,10 +47,11 @@ static void say_mark(const struct row_group *g, bool words, struct phrase *p)
         phrase_add(p, ROLE_ERROR, "!");
     } else if (g->role == GROUP_PENDING && !words) {
         phrase_sign(p, ROLE_FRAME, GLYPH_UNLIT); /* dots would mean a cut */
-    } else if (g->is_away && !words) {
+    } else if (g->is_away && (!words || model_offline_host(m) != NULL)) {
         phrase_sign(p, ROLE_WARNING, GLYPH_UNLIT);
     } else if (g->is_away || g->role < GROUP_READER) {
-        enum theme_role role = rowtext_relation(g, false, text, sizeof(text));
+        enum theme_role role =
+            rowtext_relation(m, g, false, text, sizeof(text));
 
         phrase_add(p, g->role == GROUP_PENDING ? ROLE_FRAME : role, "%s", text);
     } else if (g->requests > 0) {
@@ -75,7 +77,7 @@ static void draw_group(struct ui *ui, struct canvas *c, int y, int pane,
         g->role < GROUP_READER && tables_chosen(tables_of(ui), pane) != g;
     struct phrase mark = {0};
 
-    say_mark(g, c->width >= GROUPS_WORDS, &mark);
+    say_mark(&ui->model, g, c->width >= GROUPS_WORDS, &mark);
     draw_line(c, 1, y, is_out ? ROLE_FRAME : ROLE_TEXT,
               g == &ui->main->news.row ? _("What is new") : rows_group_title(g),
               &mark);

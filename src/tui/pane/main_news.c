@@ -10,6 +10,7 @@
 #include "tui/terminal/draw.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -101,7 +102,7 @@ static void draw_change(const struct ui *ui, const struct row_lately *l,
     const char *user = l->user != NULL ? l->user : "";
     int clock = wording_clock_width(false),
         x = 2 + (clock > NEWS_DAY ? clock : NEWS_DAY);
-    char when[WORDING_MAX];
+    char when[WORDING_MAX], changes[WORDING_SENTENCE];
     struct phrase p = {0};
 
     if (l->kind == LATELY_DONE) {
@@ -113,20 +114,12 @@ static void draw_change(const struct ui *ui, const struct row_lately *l,
                    l->name != NULL ? _("%s shared it")
                                    : _("%s shared this version"),
                    user);
-    } else if (l->removed > 0 && l->files > 0) {
-        phrase_add(&p, ROLE_TEXT, _("%s added %u and deleted %u"), user,
-                   l->files, l->removed);
-    } else if (l->removed > 0) {
-        phrase_add(
-            &p, ROLE_TEXT,
-            ngettext("%s deleted %u file", "%s deleted %u files", l->removed),
-            user, l->removed);
-    } else if (l->files == 0) {
-        phrase_add(&p, ROLE_TEXT, _("%s changed it"), user);
     } else {
-        phrase_add(&p, ROLE_TEXT,
-                   ngettext("%s added %u file", "%s added %u files", l->files),
-                   user, l->files);
+        version_list_changes((struct version_changes){l->added, l->changed,
+                                                      l->renamed, l->removed},
+                             false, changes, sizeof changes);
+        phrase_add(&p, ROLE_TEXT, _("%s: %s"), user,
+                   changes[0] != '\0' ? changes : _("new version"));
     }
     canvas_text(c, 1, y, x - 1, ROLE_FRAME,
                 wording_when(l->time, ui_wall(ui), when));
@@ -168,11 +161,11 @@ void main_news_of_item(const struct ui *ui, struct canvas *c)
         free(text);
     } else if (item->file != NULL && !item->file->is_relisted) {
         newest = (struct row_lately){.time = item->file->time,
-                                     .kind = item->file->files_added > 0
+                                     .kind = item->file->is_version ||
+                                                     item->file->files_added > 0
                                                  ? LATELY_UPDATED
                                                  : LATELY_SHARED,
-                                     .user = item->file->publisher,
-                                     .files = item->file->files_added};
+                                     .user = item->file->publisher};
     }
     for (size_t i = 0; i < r->count && y < c->height; i++) {
         const struct row_lately *l = &r->lately[i];

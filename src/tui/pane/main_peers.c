@@ -71,12 +71,10 @@ void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
     bool giving = band_is_giving(ui);
     unsigned busy = 0, overloaded = 0;
     const char *name = NULL;
-    bool yields = false;
 
     (void)pane;
     for (size_t i = 0; i < r->count; i++) {
         busy += (giving ? r->peers[i].rate_up : r->peers[i].rate_down) > 0;
-        yields |= giving ? r->peers[i].we_yield : r->peers[i].is_yielding;
         if (r->peers[i].load >= WORDING_BUSY) {
             overloaded++;
             name = r->peers[i].user;
@@ -94,10 +92,6 @@ void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
         snprintf(t->right, sizeof(t->right),
                  ngettext("%u of %zu sending", "%u of %zu sending", busy), busy,
                  r->count);
-    }
-    if (yields && overloaded == 0) {
-        phrase_add(&t->figures, ROLE_FRAME, "%s%s", _("throttled"),
-                   t->right[0] != '\0' ? ", " : "");
     }
 }
 

@@ -39,7 +39,7 @@ static void say_done(const struct ui *ui, const struct main_item *item,
     }
 
     if (version_has_update(item)) {
-        phrase_add(p, ROLE_FRAME, "%s", _("outdated copy"));
+        phrase_add(p, ROLE_FRAME, "%s", _("older version"));
         return;
     }
     if (t != NULL && t->is_partial ? !main_transfer_has_all(t)
@@ -174,12 +174,13 @@ void main_pieces_describe(const struct ui *ui, int pane, struct pane_title *t)
         say_progress(item, v->t.alone, &t->figures);
     } else {
         const int64_t ms = item->transfer->took_ms;
+        const bool has_details = v->t.wide && !version_has_update(item);
 
         say_done(ui, item, &t->figures);
-        if (v->t.wide) {
+        if (has_details) {
             say_since(ui, item->transfer, &t->figures);
         }
-        if (v->t.wide && ms >= 1000 && item->transfer->reused == 0) {
+        if (has_details && ms >= 1000 && item->transfer->reused == 0) {
             phrase_add(
                 &t->figures, ROLE_FRAME, ": %s, %s",
                 wording_time_left(ms / 1000, text),
@@ -202,7 +203,7 @@ void main_pieces_summary(const struct ui *ui, bool in_full, struct phrase *out)
                    wording_sentence(reason_of(item), text, sizeof(text)));
     } else if (main_item_is_complete(item)) {
         say_done(ui, item, out);
-        if (item->transfer != NULL) {
+        if (item->transfer != NULL && !version_has_update(item)) {
             say_since(ui, item->transfer, out);
             say_origin(item->transfer, in_full, out);
         }

@@ -64,8 +64,8 @@ char *askinvitation_read(const char *start, askinvitation_parser *parse,
         prose_print(1, "%s\n",
                     text[0] == '\0'
                         ? _("Paste the invitation, and press Enter.")
-                        : _("The invitation is not complete. Paste the whole "
-                            "message, and press Enter."));
+                        : _("The invitation is incomplete or mistyped. Paste "
+                            "the whole message, and press Enter."));
         goes_on = read_paste(text, signals, -1);
     }
     tcflush(0, TCIFLUSH); /* an unfinished last line is no answer or command */

@@ -68,7 +68,7 @@ static void say_reach(const struct rows *invitation, bool host_explains,
 
     if (knows_of_dht) {
         if (text_equal(dht, "published")) {
-            prose_print(1, _("Friends need p2ptui 0.6.\n"));
+            prose_print(1, _("Friends need p2ptui 0.6 or later.\n"));
         }
     } else if (text_equal(dht, "published") ||
                (is_new_host && dht != NULL && limit == NULL)) {

@@ -302,24 +302,13 @@ static void word_search(struct answer *a)
 
 static void add_changes(char **details, const struct row_version *v)
 {
-    if (v->added > 0) {
-        add_detail(details, mem_printf(ngettext("%u new", "%u new", v->added),
-                                       v->added));
-    }
-    if (v->changed > 0) {
-        add_detail(details,
-                   mem_printf(ngettext("%u changed", "%u changed", v->changed),
-                              v->changed));
-    }
-    if (v->renamed > 0) {
-        add_detail(details,
-                   mem_printf(ngettext("%u renamed", "%u renamed", v->renamed),
-                              v->renamed));
-    }
-    if (v->removed > 0) {
-        add_detail(details,
-                   mem_printf(ngettext("%u removed", "%u removed", v->removed),
-                              v->removed));
+    char text[WORDING_SENTENCE];
+
+    version_list_changes(
+        (struct version_changes){v->added, v->changed, v->renamed, v->removed},
+        false, text, sizeof text);
+    if (text[0] != '\0') {
+        add_detail(details, mem_strdup(text));
     }
 }
 

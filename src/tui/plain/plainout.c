@@ -275,27 +275,48 @@ static void put_report(struct buf *out, const struct row_transfer *row)
     }
 }
 
+/* NULL if the field is left out. On a terminal, `host` shows no raw states or
+ * counters: its sentences say what they mean. */
+static const char *label_of(const struct rows *r, const struct row_field *f)
+{
+    static const char *const raw[] = {
+        "tracker",      "reach",      "router",     "router_kind", "dht",
+        "dht_answered", "dht_stored", "relay_rate", "relay_links", "confined"};
+
+    if (prose_columns(1) == 0) {
+        return f->label;
+    }
+    for (size_t i = 0; i < sizeof raw / sizeof *raw; i++) {
+        if (text_equal(f->key, raw[i]) && rows_value(r, "confined") != NULL) {
+            return NULL;
+        }
+    }
+    return rowtext_label(f);
+}
+
 static void fields_table(struct buf *out, const struct rows *r)
 {
-    int widest = 0, width;
-    char *safe;
-    size_t i;
+    int widest = 0;
 
-    for (i = 0; i < r->count; i++) {
-        width = text_width(r->fields[i].label);
-        widest = width > widest ? width : widest;
+    for (size_t i = 0; i < r->count; i++) {
+        const char *label = label_of(r, &r->fields[i]);
+
+        if (label != NULL && text_width(label) > widest) {
+            widest = text_width(label);
+        }
     }
-    for (i = 0; i < r->count; i++) {
+    for (size_t i = 0; i < r->count; i++) {
+        const char *label = label_of(r, &r->fields[i]);
+        char *safe = rowtext_value(&r->fields[i]);
+
         if (text_equal(r->fields[i].key, LEFTOUT_KEY)) {
             put_left_out(out, r->fields[i].value, widest + 2);
-            continue;
-        }
-        safe = rowtext_value(&r->fields[i]);
-        if (is_narrow() && widest > prose_columns(1) / 3) {
-            put_labelled(out, r->fields[i].label, safe);
-        } else {
-            buf_append_text(out, r->fields[i].label);
-            pad(out, widest - text_width(r->fields[i].label) + 2);
+        } else if (label != NULL && is_narrow() &&
+                   widest > prose_columns(1) / 3) {
+            put_labelled(out, label, safe);
+        } else if (label != NULL) {
+            buf_append_text(out, label);
+            pad(out, widest - text_width(label) + 2);
             buf_printf(out, "%s\n", safe);
         }
         free(safe);

@@ -78,7 +78,7 @@ void timelimit_explain(const struct timelimit *t, enum command_kind kind,
         append(&reply->text, reply->text != NULL ? sequel : NULL);
         return;
     }
-    if (!is_timeout) { /* the engine's own text says "stopped" */
+    if (!is_timeout) { /* the engine's own text says "Paused" */
         text = mem_strdup(_("no longer waiting"));
     } else if (t->phase == TIMELIMIT_UNANSWERED) {
         text = mem_strdup(_("timed out; p2ptui does not answer, and may still "

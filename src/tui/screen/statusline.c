@@ -91,12 +91,6 @@ static void make_rates(const struct event *e, int columns, struct phrase *p)
     phrase_add(p, ROLE_TEXT, "%s", columns < STATUS_TIGHT ? "" : " ");
 }
 
-/* The engine's one line, if the only trouble is a host that is offline. */
-static const char *offline_host(const struct ui *ui)
-{
-    return rows_value(&ui->model.session->rows, "offline");
-}
-
 /* Members ask each other to relay just when the tracker is away. */
 static bool has_trouble(const struct ui *ui)
 {
@@ -138,7 +132,7 @@ static int toast_lines(const struct toast *t, int width)
 static int trouble_lines(const struct ui *ui, int width)
 {
     char *text = trouble_text(ui->model.session);
-    int lines = width < STATUS_TIGHT || offline_host(ui) != NULL
+    int lines = width < STATUS_TIGHT || model_offline_host(&ui->model) != NULL
                     ? 1
                     : draw_wrapped_lines(text_room(width) - STATUS_RATES, text);
 
@@ -381,10 +375,11 @@ static int draw_trouble(const struct ui *ui, struct canvas *c, int x, int y,
 static int draw_offline_host(const struct ui *ui, struct canvas *c, int x,
                              int y, const struct phrase *r)
 {
-    const int end = x + cell_width(offline_host(ui)) + 2;
+    const int end = x + cell_width(model_offline_host(&ui->model)) + 2;
     const char *key = _("! Details");
 
-    draw_clauses(c, x, y, c->width - x, ROLE_TEXT, offline_host(ui));
+    draw_clauses(c, x, y, c->width - x, ROLE_TEXT,
+                 model_offline_host(&ui->model));
     if (end + cell_width(key) <= c->width) {
         canvas_text(c, end, y, c->width - end, ROLE_FRAME, key);
     }
@@ -430,7 +425,7 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
             room = c->width; /* the rates are back in a moment */
         }
         draw_toast(ui, c, y, room);
-    } else if (has_trouble(ui) && offline_host(ui) != NULL) {
+    } else if (has_trouble(ui) && model_offline_host(&ui->model) != NULL) {
         room = draw_offline_host(ui, c, x, y, r);
     } else if (has_trouble(ui)) {
         room = draw_trouble(ui, c, x, y, r);

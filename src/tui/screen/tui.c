@@ -514,7 +514,7 @@ static void mention_copies(const struct ui *ui, const char *text)
     if (text != NULL && !ui->setup->is_demo && (o == NULL || !o->quiet)) {
         char *safe = text_safe_string(text);
 
-        fprintf(stderr, "%s\n", safe);
+        fprintf(stderr, ui_runs_on(ui) ? "%s\n" : _("Stopped. %s\n"), safe);
         free(safe);
     }
 }

@@ -150,11 +150,11 @@ void options_help(struct buf *out, const struct buf *overview)
         put_help_entry(out, &entries[i]);
     }
     buf_append_text(
-        out,
-        _("\nWithout a command, the TUI opens. See also 'p2ptui help all' and "
-          "'man p2ptui'.\nExit status: 0 done, 1 the command failed, 2 usage, "
-          "3 no tracker reachable,\n4 not authorised, 5 no such user, group or "
-          "file, 6 verification or disk\nfailure, 7 timed out.\n"));
+        out, _("\nWithout a command, the TUI opens. See also 'p2ptui help all' "
+               "and 'man p2ptui'.\nExit status: 0 done, 1 the command failed, "
+               "2 usage, 3 no tracker reachable,\n4 not authorised, 5 no such "
+               "user, group or file, 6 verification or disk\nfailure, 7 timed "
+               "out, 8 'status' found a problem.\n"));
 }
 
 void options_print_config(const struct options *o)

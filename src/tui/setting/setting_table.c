@@ -282,7 +282,7 @@ static const struct setting table[SETTING_COUNT] = {
         NULL, SECTION_SHARING, SETTING_BOOL, 0, 0, true},
     [SETTING_ASK_UNPUBLISH] = {
         "share.ask-unpublish", NULL, "on", N_("Ask before unpublishing"), "",
-        N_("Asks before a file is removed from the group for everyone."),
+        N_("Asks before a file is taken off the group's list."),
         NULL, SECTION_SHARING, SETTING_BOOL, 0, 0, true},
     [SETTING_NESTED_IGNORE] = {
         "share.nested-ignore", NULL, "off", N_("Nested .p2pignore"), "",

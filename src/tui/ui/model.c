@@ -288,6 +288,11 @@ bool model_has_lost_files(const struct model *m)
     return model_has_status(m, STATUS_FILES_LOST);
 }
 
+const char *model_offline_host(const struct model *m)
+{
+    return m->session != NULL ? rows_value(&m->session->rows, "offline") : NULL;
+}
+
 const struct row_status *model_no_tracker(const struct model *m,
                                           const char *group)
 {

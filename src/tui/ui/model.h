@@ -87,6 +87,9 @@ bool model_has_lost_files(const struct model *m);
 const struct row_status *model_no_tracker(const struct model *m,
                                           const char *group);
 
+/* The engine's one line, if the only trouble is a host that is offline. */
+const char *model_offline_host(const struct model *m);
+
 enum concern model_concern(const struct model *m);
 void model_end_concern(struct model *m, enum concern which);
 bool model_has_note(const struct model *m); /* a password to be written down */

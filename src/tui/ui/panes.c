@@ -189,9 +189,8 @@ void panes_lamp(const struct ui *ui, bool words, struct phrase *out)
         return;
     }
     away = e->session.trackers_total - e->session.trackers_up;
-    if (rows_value(&e->rows, "offline") != NULL) {
+    if (model_offline_host(&ui->model) != NULL) { /* the status line says it */
         phrase_sign(out, ROLE_FRAME, GLYPH_UNLIT);
-        phrase_add(out, ROLE_FRAME, " %s", _("host offline"));
     } else if (e->session.trackers_up == 0) {
         phrase_sign(out, ROLE_ERROR, GLYPH_UNLIT);
         phrase_add(out, ROLE_ERROR, " %s", _("no tracker"));

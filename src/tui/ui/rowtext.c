@@ -14,6 +14,7 @@
 #include "tui/setting/pathname.h"
 #include "tui/terminal/cell.h"
 #include "tui/ui/main_state.h"
+#include "tui/ui/model.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
@@ -41,7 +42,8 @@ const char *rowtext_role(int role)
     return "-";
 }
 
-enum theme_role rowtext_relation(const struct row_group *g, bool chosen,
+enum theme_role rowtext_relation(const struct model *m,
+                                 const struct row_group *g, bool chosen,
                                  char *out, size_t size)
 {
     if (g->is_damaged) {
@@ -52,7 +54,7 @@ enum theme_role rowtext_relation(const struct row_group *g, bool chosen,
         snprintf(out, size, "! %s", rowtext_role(g->role));
         return ROLE_ERROR;
     }
-    if (g->is_away) {
+    if (g->is_away && model_offline_host(m) == NULL) {
         snprintf(out, size, "%s", _("no tracker"));
         return ROLE_WARNING;
     }
@@ -473,11 +475,30 @@ char *rowtext_value(const struct row_field *f)
                      : text_safe_string(wording_value(f));
 }
 
+const char *rowtext_label(const struct row_field *f)
+{
+    static const char *const usual[][2] = {
+        {"litter", N_("Junk")},
+        {"dht_news", N_("Note")},
+        {"meetings", N_("Hole punches")},
+    };
+
+    for (size_t i = 0; i < sizeof usual / sizeof *usual; i++) {
+        if (text_equal(f->key, usual[i][0])) {
+            return _(usual[i][1]);
+        }
+    }
+    if (text_equal(f->label,
+                   _("Its line"))) { /* invitations have its key too */
+        return _("Address");
+    }
+    return f->label != NULL ? f->label : f->key;
+}
+
 static char *field_line(const struct row_field *f)
 {
     char *label =
-        add_column(mem_strdup(""), "", f->label != NULL ? f->label : f->key,
-                   ROWTEXT_VALUE - 2);
+        add_column(mem_strdup(""), "", rowtext_label(f), ROWTEXT_VALUE - 2);
     char *value = rowtext_value(f);
     char *line = mem_printf("%s  %s", label, value);
 

@@ -11,6 +11,7 @@
 #include "tui/terminal/theme.h"
 #include "tui/ui/wording.h"
 
+struct model;
 struct rowfield;
 
 enum { ROWTEXT_VALUE = 20 /* column where the value of a field begins */ };
@@ -26,6 +27,9 @@ char *rowtext_full(const struct rowfield *f, const void *row);
 /* The same for a named value. */
 char *rowtext_value(const struct row_field *f);
 
+/* Its label for a person. Piped output keeps the engine's older words. */
+const char *rowtext_label(const struct row_field *f);
+
 /* The titles of the columns, or NULL where they say themselves; free(). */
 char *rowtext_header(const struct rows *r);
 
@@ -36,7 +40,8 @@ char *rowtext_line(const struct rows *r, size_t i);
 const char *rowtext_role(int role);
 
 /* The same of a group, or how many ask to join, which is more urgent. */
-enum theme_role rowtext_relation(const struct row_group *g, bool chosen,
+enum theme_role rowtext_relation(const struct model *m,
+                                 const struct row_group *g, bool chosen,
                                  char *out, size_t size);
 
 /* The end of a path says the most: it is cut in front. For free(). */

@@ -332,7 +332,7 @@ static bool repeats_offline_host(const struct ui *ui, const struct event *e)
         return false;
     }
     if (text_equal(e->warning, "old_list")) {
-        return rows_value(&s->rows, "offline") != NULL;
+        return model_offline_host(&ui->model) != NULL;
     }
     return e->group == NULL && text_equal(rows_value(&e->rows, "brief"), "-");
 }

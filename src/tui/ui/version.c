@@ -51,49 +51,62 @@ bool version_is_damaged(const struct main_item *item)
             (item->transfer->changed != NULL && !item->transfer->is_original));
 }
 
-static void list_changes(const struct row_file *f, bool is_brief, char *out,
-                         size_t size)
+const char *version_list_changes(struct version_changes n, bool is_brief,
+                                 char *out, size_t size)
 {
-    const uint32_t counts[] = {f->files_new, f->files_changed,
-                               f->files_removed};
-    char words[3][WORDING_MAX];
+    const uint32_t counts[] = {n.added, n.changed, n.renamed, n.removed};
+    const char *gap = is_brief ? " " : ", ";
+    char words[4][WORDING_MAX];
 
     snprintf(words[0], WORDING_MAX,
-             is_brief ? "+%u" : ngettext("%u new", "%u new", counts[0]),
-             counts[0]);
+             is_brief ? "+%u" : ngettext("%u new", "%u new", n.added), n.added);
     snprintf(words[1], WORDING_MAX,
-             is_brief ? "~%u" : ngettext("%u changed", "%u changed", counts[1]),
-             counts[1]);
+             is_brief ? "~%u" : ngettext("%u changed", "%u changed", n.changed),
+             n.changed);
     snprintf(words[2], WORDING_MAX,
-             is_brief ? "-%u" : ngettext("%u removed", "%u removed", counts[2]),
-             counts[2]);
-    for (int i = 0; i < 3; i++) {
+             is_brief ? ">%u" : ngettext("%u renamed", "%u renamed", n.renamed),
+             n.renamed);
+    snprintf(words[3], WORDING_MAX,
+             is_brief ? "-%u" : ngettext("%u removed", "%u removed", n.removed),
+             n.removed);
+    out[0] = '\0';
+    for (int i = 0; i < 4; i++) {
         size_t used = strlen(out);
 
         if (counts[i] > 0) {
-            snprintf(out + used, size - used, "%s%s",
-                     used == 0  ? ""
-                     : is_brief ? " "
-                                : ", ",
+            snprintf(out + used, size - used, "%s%s", used > 0 ? gap : "",
                      words[i]);
         }
     }
+    return out;
+}
+
+static const char *list_update(const struct row_file *f, bool is_brief,
+                               char out[WORDING_SENTENCE])
+{
+    return version_list_changes(
+        (struct version_changes){f->update_adds, f->update_changes,
+                                 f->update_renames, f->update_removes},
+        is_brief, out, WORDING_SENTENCE);
 }
 
 const char *version_counts(const struct main_item *item, bool is_brief,
                            char *out, size_t size)
 {
-    char bytes[UNITS_TEXT];
+    char bytes[UNITS_TEXT], changes[WORDING_SENTENCE];
 
     out[0] = '\0';
     if (version_has_changes(item) && item->file->is_directory) {
-        list_changes(item->file, is_brief, out, size);
+        version_list_changes(
+            (struct version_changes){.added = item->file->files_new,
+                                     .changed = item->file->files_changed,
+                                     .removed = item->file->files_removed},
+            is_brief, out, size);
     } else if (version_has_changes(item)) {
         snprintf(out, size, "%s", _("changed"));
     } else if (version_has_update(item) && item->file->update_removes > 0) {
-        snprintf(out, size,
-                 is_brief ? _("update -%u") : _("update: %u removed"),
-                 item->file->update_removes);
+        snprintf(out, size, _("update: %s"),
+                 list_update(item->file, is_brief, changes));
     } else if (version_has_update(item)) {
         snprintf(out, size,
                  is_brief || item->file->update_bytes == 0 ? _("update")
@@ -110,16 +123,16 @@ const char *version_counts(const struct main_item *item, bool is_brief,
 
 char *version_describe_update(const struct row_file *f)
 {
-    char bytes[UNITS_TEXT];
+    char bytes[UNITS_TEXT], changes[WORDING_SENTENCE];
+    const bool is_counted =
+        f->is_directory && list_update(f, false, changes)[0] != '\0';
 
     if (f->update_bytes == 0) {
-        return f->update_removes > 0
-                   ? mem_printf(_("update: %u removed"), f->update_removes)
-                   : NULL;
+        return is_counted ? mem_printf(_("update: %s"), changes) : NULL;
     }
-    return mem_printf(f->update_removes > 0 ? _("update: %s, %u removed")
-                                            : _("update: %s"),
-                      units_size(f->update_bytes, bytes), f->update_removes);
+    units_size(f->update_bytes, bytes);
+    return is_counted ? mem_printf(_("update: %s, %s"), bytes, changes)
+                      : mem_printf(_("update: %s"), bytes);
 }
 
 const char *version_summary(const struct main_item *item, bool is_brief,

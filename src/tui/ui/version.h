@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct main_item;
 struct model;
@@ -24,7 +25,16 @@ bool version_is_behind(const struct row_file *f);       /* NULL is allowed */
 const char *version_counts(const struct main_item *item, bool is_brief,
                            char *out, size_t size);
 
-/* For the shell: "update: 2.1 MiB, 15 removed"; NULL while neither is known. */
+/* Numbers of files. */
+struct version_changes {
+    uint32_t added, changed, renamed, removed;
+};
+
+/* "3 new, 1 changed, 1 removed", or briefly "+3 ~1 -1"; "" if all are 0. */
+const char *version_list_changes(struct version_changes n, bool is_brief,
+                                 char *out, size_t size);
+
+/* For the shell: "update: 2.1 MiB, 3 new"; NULL while neither is known. */
 char *version_describe_update(const struct row_file *f); /* free() */
 
 /* The same, or a word for what keeps changes from being published. */

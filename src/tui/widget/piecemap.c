@@ -555,7 +555,11 @@ static void explain_people(struct legend *l, const struct grid_style *style)
         so_far += (double)order[i]->sent;
         share = sum > 0 ? (int)(so_far * 100 / sum + 0.5) - told : 0;
         told += share;
-        snprintf(text, sizeof text, "%s %d%%", order[i]->name, share);
+        if (count == 1) { /* "100%" would read as the download's progress */
+            snprintf(text, sizeof text, _("from %s"), order[i]->name);
+        } else {
+            snprintf(text, sizeof text, "%s %d%%", order[i]->name, share);
+        }
         if (!explain(l, grid_square(style, order[i], 100),
                      style->takers != NULL ? order[i]->name : text,
                      i + 1 < count && end > l->c->width

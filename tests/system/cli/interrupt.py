@@ -76,7 +76,7 @@ def command_line(lab, alice):
                   and answers[0]['error']['code'] == 'canceled',
                   'the command is answered, the next one not begun')
             said = answers[0]['error']['message']
-            check(re.search(r'\d%.*continues.*/big\.bin\.\w{8}\.part', said),
+            check(re.search(r'Paused at \d+%\. Run the same command to continue', said),
                   'what is there, and how to go on: ' + said)
             check_time(took, 4, 'the end')
     finally:

@@ -23,8 +23,8 @@ NOT_RUN |= {'tracker add ADDRESS', 'tracker use ADDRESS', 'login NAME'}
 
 def write_note_down(person: Computer, first_answer: Answer) -> str:
     words = first_answer.field('Password')
-    command = person.type('p2ptui status').take('note FOURTH-WORD')
-    person.type(command.replace('FOURTH-WORD', words.split()[3]))
+    person.type('p2ptui status').says("run 'note' with the password's fourth word")
+    person.type('p2ptui note ' + words.split()[3])
     return words
 
 
@@ -162,7 +162,7 @@ class Month:
         handed = ana.type('p2ptui transfer_group friends@ana ben', {'Make ben the owner': 'y'})
         left = ana.type('p2ptui leave friends@ana').says('who hosts no other "friends"')
         check(handed.commands == left.commands, 'both answers give the same advice')
-        line = cleo.type(left.take('host start')).field('Its line')
+        line = cleo.type(left.take('host start')).field('Address')
         ben.type(left.take('move_group').replace('TRACKER', line), {'Move "friends@ana"': ENTER})
         cleo.type('p2ptui move_group choir ' + line, {'Move "choir"': ENTER})
 

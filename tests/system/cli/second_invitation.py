@@ -63,7 +63,8 @@ def second_friend(gus: Shell, ida: Shell, join: list[str], get: list[str]) -> No
     check([Path(ida.home, album, 'a').read_text() for album in ('photos', 'photos (gus)')]
           == ['ida', 'gus'], 'and has both')
     talk(ida, *get)
-    check('then type: p2ptui note FOURTH-WORD' in gus.run('status').stdout, 'status has a command')
+    check("run 'note' with the password's fourth word" in gus.run('status').stdout,
+          'status has a command')
 
 
 def second_group(gus: Shell, ida: Shell) -> None:
@@ -142,7 +143,7 @@ def wrapped(gus: Shell, ida: Shell, ben: Shell, late: Shell) -> None:
     check('press Enter' not in talk(ben, 'join', start, typed_ahead=rest + ' && p2ptui ls\n'),
           'the line that the shell has left unread completes it')
     typo = line[:-5] + ('a' if line[-5] != 'a' else 'b') + line[-4:]
-    check('not complete' in talk(ben, 'join', typo, **{'not complete': line}), 'a wrong letter')
+    check('or mistyped' in talk(ben, 'join', typo, **{'or mistyped': line}), 'a wrong letter')
     talk(ben, 'join', status=2)
     ben.expect(2, 'join')
     ben.do('join', line[:7], line[7:-30], '>', rest, 'ben')

@@ -95,8 +95,8 @@ def interrupted(bob: Shell) -> None:
             wait_for(lambda: state(bob) != 'paused', 'the same command to continue')
             check(how(job) == status, '%r ends with %d' % (words, status))
             wait_for(lambda: job.shows('in the running p2ptui' if goes_on
-                                       else 'the same command continues'), 'the answer')
-            check(job.shows('stopped at') != goes_on, 'it says "stopped" only if that is so')
+                                       else 'same command to continue'), 'the answer')
+            check(job.shows('Paused at') != goes_on, 'it says "paused" only if that is so')
         wait_for(lambda: (state(bob) != 'paused') == goes_on, 'what the answer says')
 
     end(Job.ctrl_c, -signal.SIGINT, False, 'get', 'film')

@@ -55,7 +55,8 @@ def older_copy(ann: Shell, bob: Shell, eve: Shell) -> None:
 
     add_photo(ann, 'new.jpg')
     ann.do('share', 'my album')
-    wait_for(lambda: re.search(r', old, update: [\d.]+ KiB', said(bob, 'ls')), 'an old copy')
+    wait_for(lambda: re.search(r', old, update: [\d.]+ KiB, 1 new', said(bob, 'ls')),
+             'an old copy')
     check(said(bob, 'ls').count('update') == 1, 'that is said once')
     check('a.jpg 20 KiB, not here' not in said(bob, 'ls', 'my album'), 'nor are its files absent')
 
@@ -97,6 +98,20 @@ def taking_back(ann: Shell, bob: Shell) -> None:
     check_silent(ann.expect(0, 'unpublish', 'piped'))
 
 
+def replacing_without_a_copy(ann: Shell) -> None:
+    for place in 'old', 'new':
+        Path(ann.home, place, 'trip').mkdir(parents=True)
+        Path(ann.home, place, 'trip', 'a.txt').write_text(place)
+    ann.do('share', 'old/trip')
+    ann.do('remove', 'trip', '--delete')
+    text = said(ann, 'share', 'new/trip', '--replace')
+    check('replaces the listed version' in text and 'another computer' not in text,
+          'no second computer is blamed')
+    check('Junk' in said(ann, 'info', 'trip') and 'Litter' in ann.run('info', 'trip').stdout and
+          'Hole punches' in said(ann, 'whoami') and 'Meetings' in ann.run('whoami').stdout,
+          'a terminal has the usual terms, and a pipe keeps its labels')
+
+
 def check_silent(done: 'subprocess.CompletedProcess[str]') -> None:
     check(done.stdout + done.stderr == '', 'a pipe gets no sentence')
 
@@ -127,6 +142,16 @@ def removing_oneself(lab: Lab, owner: Client) -> None:
     admin = lab.member('dan', 'lab', owner)
     owner.do('set_role lab dan admin')
     check(admin.ask('remove_member lab dan')['ok'], 'an admin may remove himself')
+
+
+def own_withdrawal(lab: Lab, owner: Client) -> None:
+    member = lab.member('ida', 'lab', owner)
+    owner.do('share %s lab' % make_file(lab.path('draft'), 9))
+    member.do('get lab draft')
+    owner.do('unpublish lab draft')
+    wait_for(lambda: 'by cleo, says the tracker' in member.log(), 'ida to be told who it was')
+    wait_for(lambda: not owner.do('list'), 'the end of the share')
+    check('says the tracker' not in owner.log(), 'cleo is not told what she did')
 
 
 def interrupted(lab: Lab, owner: Client) -> None:
@@ -213,6 +238,7 @@ def main() -> None:
         owner = small.member('cleo', 'lab')
         del os.environ['P2P_TRACE']
         removing_oneself(small, owner)
+        own_withdrawal(small, owner)
         interrupted(small, owner)
         small.member('gil', 'lab', owner)
         gil = Shell(small, 'gil')
@@ -232,6 +258,7 @@ def main() -> None:
             older_copy(ann, bob, eve)
             small_answers(ann, bob)
             taking_back(ann, bob)
+            replacing_without_a_copy(ann)
             leaving(lab, ann, bob, eve)
         finally:
             for shell in ann, bob:

@@ -135,7 +135,7 @@ def main():
 
         home.renumber()
         check(passes(alice, bob, 'moved.bin'), 'a new address needs no command')
-        check('IP address' in on_terminal(alice, 'remove_member lab sister')[1],
+        check('your IP address' in on_terminal(alice, 'remove_member lab sister')[1],
               'a removal says what the former member still sees')
         restored(lab, alice, renamed(alice, bob))
 

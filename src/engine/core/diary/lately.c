@@ -245,6 +245,9 @@ void lately_fill(const struct lately *l, struct rows *rows)
         row->group = unless_empty(o->group);
         row->name = unless_empty(o->name);
         row->files = o->files;
+        row->added = o->changes.of[DIFF_NEW];
+        row->changed = o->changes.of[DIFF_CHANGED];
+        row->renamed = o->changes.of[DIFF_MOVED];
         row->removed = o->changes.of[DIFF_REMOVED];
         row->bytes = o->bytes;
         row->text = spelling_shown_in(text, o->name);

@@ -18,6 +18,7 @@
 #include "engine/group/history/formertracker.h"
 #include "engine/group/history/groupnews.h"
 #include "engine/group/history/groupplace.h"
+#include "engine/group/history/route.h"
 #include "engine/local/profile/profile.h"
 #include "msgq/status.h"
 #include "net/loop.h"
@@ -219,9 +220,15 @@ static void tell_taken_out(struct errand *e)
                   e->person.name, e->round);
     }
     if (groupplace_name(group_roster(e->group), name)) {
-        errand_end(e, 0,
-                   _("%s is removed, but can still see the host's IP address."),
-                   e->person.name);
+        const struct core *c = e->task.core;
+
+        errand_end(
+            e, 0,
+            text_equal(route_owner(c, group_pin(e->group)),
+                       profile_user(c->profile))
+                ? _("%s is removed, but can still see your IP address.")
+                : _("%s is removed, but can still see the host's IP address."),
+            e->person.name);
     } else {
         errand_done(e);
     }

@@ -50,7 +50,7 @@ const char *invitecmd_ways_out(void)
 
 const char *invitecmd_dht_news(void)
 {
-    return _("Friends need p2ptui 0.6; they find you through BitTorrent's "
+    return _("Friends need p2ptui 0.6 or later; they find you via BitTorrent's "
              "public DHT.");
 }
 
@@ -498,8 +498,8 @@ int invitecmd_read(const char *text, struct invitation *out, struct err *e)
 {
     if (text == NULL || invitation_find(text, out, NULL) < 0) {
         return err_set(e, P2P_EINVAL, "%s",
-                       _("This invitation is not complete. Copy the whole "
-                         "message again."));
+                       _("This invitation is incomplete or mistyped. Copy the "
+                         "whole message again."));
     }
     if (out->is_tracker) {
         return err_set(e, P2P_EINVAL, "%s",

@@ -416,7 +416,8 @@ static void add_line(struct core *c, const struct command *command)
 
     if (invitation_find(command->text, &line, NULL) < 0) {
         core_reply(c, command->request, P2P_EINVAL,
-                   _("This tracker address is not complete. Copy it again."));
+                   _("This tracker address is incomplete or mistyped. Copy it "
+                     "again."));
     } else {
         struct task *t = task_new(c, command, &task_stateless);
 

@@ -77,7 +77,7 @@ void hostfriend_reply(const struct hostnews *n,
                    _("I can host your group. In p2ptui, give this address to "
                      "Group > Manage > Move to a tracker, or to move_group."),
                    is_by_name ? " " : "",
-                   is_by_name ? _("It needs p2ptui 0.6.") : ""));
+                   is_by_name ? _("It needs p2ptui 0.6 or later.") : ""));
     core_add_field(rows, "line", _("Its line"), line);
     if (n->dht.state >= HOSTDHT_UNUSED) {
         hostdht_add_state(&n->dht, rows);

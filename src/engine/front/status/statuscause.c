@@ -78,8 +78,8 @@ static void add_profile(struct core *c, struct rows *list)
                 .count = (uint32_t)profile_identity(c->profile)->count - 1,
                 .message =
                     mem_strdup(_("Your recovery note is only on this computer. "
-                                 "'note' shows it. Write it down, then type: "
-                                 "p2ptui note FOURTH-WORD"))});
+                                 "'note' shows it. Write it down, then run "
+                                 "'note' with the password's fourth word."))});
     }
 }
 
@@ -304,8 +304,8 @@ static void add_group(struct core *c, const struct group *g, struct rows *list)
                              .cause = err_word(P2P_ENOMAJORITY),
                              .message = mem_printf(
                                  _("The trackers of %s have no majority. "
-                                   "Sharing and downloads continue; changes to "
-                                   "the group need more of them to run."),
+                                   "Transfers continue; changes to the group "
+                                   "need more of them to run."),
                                  name)});
     }
 }

@@ -40,6 +40,7 @@ struct estimate {
     uint8_t held[INDEX_HASH];
     char newest[CARD_HASH_SIZE];
     uint64_t bytes;
+    struct diff_counts changes;
     uint32_t removed;                 /* of the selected files */
     char computer[TEXT_NAME_MAX + 1]; /* that made it, or "" */
     bool is_queued;
@@ -132,6 +133,7 @@ static void end_job(struct newer *n, int code)
     } else if (e != NULL && !e->is_queued) {
         e->bytes = n->job.bytes;
         e->removed = n->job.removed;
+        e->changes = n->changes;
         (void)snprintf(e->computer, sizeof e->computer, "%s",
                        n->manifest != NULL && n->manifest->computer != NULL
                            ? n->manifest->computer
@@ -289,6 +291,7 @@ void newer_note(struct newer *n, const struct catalog_file *f,
     if (strcmp(e->newest, f->hash) != 0) {
         memcpy(e->newest, f->hash, sizeof e->newest);
         e->bytes = e->removed = 0;
+        e->changes = (struct diff_counts){0};
         e->computer[0] = '\0';
         if (!e->is_queued) {
             STAILQ_INSERT_TAIL(&n->queue, e, link);
@@ -301,6 +304,9 @@ void newer_note(struct newer *n, const struct catalog_file *f,
     if (row != NULL) {
         row->has_update = true;
         row->update_bytes = e->bytes;
+        row->update_adds = e->changes.of[DIFF_NEW];
+        row->update_changes = e->changes.of[DIFF_CHANGED];
+        row->update_renames = e->changes.of[DIFF_MOVED];
         row->update_removes = row->keeps_deleted ? 0 : e->removed;
     }
     if (row != NULL && original != NULL && !row->is_followed) {

@@ -101,12 +101,14 @@ static void on_parent(void *arg, int code, const char *text, struct manifest *m)
     }
 }
 
-static char *name_version(const struct manifest *m)
+/* Without a version of its own, this computer may have published that one from
+ * another path, so no other computer is blamed. */
+static char *name_version(const struct sharecmd *s, const char *hash,
+                          const char *computer)
 {
-    char hex[CARD_HASH_SIZE];
-
-    hex_encode(m->hash, MANIFEST_HASH, hex);
-    return original_name_version(hex, m->computer);
+    return s->has_old || computer != NULL
+               ? original_name_version(hash, computer)
+               : mem_printf("%.8s", hash);
 }
 
 /* What the version in the way has changed; free(). `newer` is its manifest, or
@@ -115,15 +117,16 @@ static char *describe_newer(const struct sharecmd *s,
                             const struct manifest *newer)
 {
     struct diff_counts counts;
-    char *version, *changes, *text;
+    char hex[CARD_HASH_SIZE], *version, *changes, *text;
     struct diff *d;
 
     if (newer == NULL) {
-        return original_name_version(s->in_the_way.hash, NULL);
+        return name_version(s, s->in_the_way.hash, NULL);
     }
     d = diff_new(s->base != NULL ? s->base : s->manifest, newer);
     counts = diff_count(d);
-    version = name_version(newer);
+    hex_encode(newer->hash, MANIFEST_HASH, hex);
+    version = name_version(s, hex, newer->computer);
     changes = diff_describe(&counts);
     text = mem_printf("%s: %s", version, changes);
     free(changes);
@@ -591,8 +594,10 @@ static void tell_published(const struct sharecmd *s)
         char *newer = describe_newer(s, s->parent);
 
         core_warn(s->core, s->request, "undone", s->group,
-                  _("This undoes a newer version of %s (%s); 'revert' brings "
-                    "it back"),
+                  s->has_old ? _("This undoes a newer version of %s (%s); "
+                                 "'revert' brings it back")
+                             : _("This replaces the listed version of %s (%s); "
+                                 "'revert' brings it back"),
                   name, newer);
         free(newer);
     }

@@ -734,7 +734,7 @@ static void fill_row(const struct group_list *list,
         core_json_text(json_object_get(s->holders, row->hash), "off");
     row->own_holders =
         core_json_text(json_object_get(s->holders, row->hash), "own");
-    row->files_added = f->added;
+    row->is_version = f->is_version;
     row->is_orphan = f->is_orphan;
     row->is_relisted = f->is_relisted;
     row->seeders = is_counted(s, f) ? f->seeders : f->near_seeders;

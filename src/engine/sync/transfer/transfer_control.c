@@ -370,6 +370,22 @@ static bool is_withdrawing(const struct core *c)
     return t != NULL;
 }
 
+/* The user's own `unpublish` on this computer has an answer that says it. */
+static void tell_withdrawn(struct core *c, const struct index_row *row,
+                           const char *by)
+{
+    if (!text_equal(by, profile_user(c->profile))) {
+        core_notice(c, NOTICE_INFO, row->group, row->name,
+                    _("%s was withdrawn from %s by %s, says the tracker; your "
+                      "copy stays on disk"),
+                    row->name, row->group, by);
+    } else if (!is_withdrawing(c)) {
+        core_notice(c, NOTICE_INFO, row->group, row->name,
+                    _("%s was withdrawn from %s; your copy stays on disk"),
+                    row->name, row->group);
+    }
+}
+
 void transfer_unpublished(struct core *c, const uint8_t hash[32],
                           const char *by, bool is_replaced)
 {
@@ -389,11 +405,7 @@ void transfer_unpublished(struct core *c, const uint8_t hash[32],
     /* The watch of additions says why it withdraws them. */
     if (!is_replaced && !(additions_is_row(row) && row->is_watched &&
                           text_equal(by, row->publisher))) {
-        core_notice(
-            c, NOTICE_INFO, row->group, row->name,
-            _("%s was withdrawn from %s by %s, says the tracker; your copy "
-              "stays on disk"),
-            row->name, row->group, by);
+        tell_withdrawn(c, row, by);
     }
     if (row->is_original && text_equal(row->by, profile_user_id(c->profile)) &&
         (!is_replaced || row->is_origin)) {

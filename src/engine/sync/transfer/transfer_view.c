@@ -396,10 +396,8 @@ char *transfer_stopped_text(const struct transfer *t)
     if (r->complete || t->content == NULL || sum.bytes == 0) {
         return mem_strdup(_("canceled"));
     }
-    return mem_printf(
-        _("stopped at %d%%; the same command continues with %s/%s"),
-        (int)((double)sum.bytes_here * 100 / (double)sum.bytes), r->directory,
-        r->staging);
+    return mem_printf(_("Paused at %d%%. Run the same command to continue."),
+                      (int)((double)sum.bytes_here * 100 / (double)sum.bytes));
 }
 
 /* Loading with nobody to load from is waiting. */
