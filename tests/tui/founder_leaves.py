@@ -26,8 +26,6 @@ def main() -> None:
         print(ann.text())
         ann.leave_dialog(ADVICE[0])
         ann.keys(':leave lab', 'Enter')
-        ann.wait(r'Leave lab\?')
-        press_until_gone(ann, 'y', r'Leave lab\?')
         ann.wait(*ADVICE)
         print(ann.text())
 

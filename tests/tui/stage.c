@@ -16,6 +16,7 @@
 #include "tests/tui/fixture.h"
 #include "tui/ui/main_state.h"
 #include "tui/screen/screen.h"
+#include "tui/setting/setting.h"
 #include "tui/ui/ui.h"
 #include "util/fd.h"
 
@@ -64,6 +65,23 @@ void stage_open_settings(struct stage *s, enum glyph_tier tier,
 void stage_open_with(struct stage *s, const struct tui_setup *setup)
 {
     open_empty(s, setup, GLYPH_FULL);
+}
+
+void stage_ask_when_typed(struct stage *s)
+{
+    static struct settings own;
+
+    if (s->setup.settings == NULL) {
+        settings_close(&own);
+        settings_init(&own);
+        s->setup.settings = &own;
+    }
+    assert_int_equal(settings_put(s->setup.settings, SETTING_ASK_STOP,
+                                  ORIGIN_FILE, "on", NULL),
+                     0);
+    assert_int_equal(settings_put(s->setup.settings, SETTING_ASK_LEAVE,
+                                  ORIGIN_FILE, "on", NULL),
+                     0);
 }
 
 void stage_close(struct stage *s)

@@ -34,6 +34,10 @@ void stage_open_settings(struct stage *s, enum glyph_tier tier,
 void stage_open_with(struct stage *s, const struct tui_setup *setup);
 void stage_close(struct stage *s);
 
+/* As if the user had turned on the questions before unshare and leave, so that
+ * the typed commands open them too. */
+void stage_ask_when_typed(struct stage *s);
+
 /* Take what the engine's side posted. */
 void stage_receive(struct stage *s);
 void stage_post(struct stage *s, struct event *e); /* takes `e` */

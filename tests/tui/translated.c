@@ -421,6 +421,7 @@ static void check_lines(void)
     };
     size_t i;
 
+    stage_ask_when_typed(&s);
     for (i = 0; i < sizeof(lines) / sizeof(lines[0]); i++) {
         stage_type(&s, ":");
         stage_type(&s, lines[i]);

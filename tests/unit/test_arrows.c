@@ -185,6 +185,7 @@ static void open_stage(const char *keys)
     settings_close(&settings);
     settings_init(&settings);
     stage_open_settings(&s, GLYPH_FULL, &settings);
+    stage_ask_when_typed(&s);
     s.setup.files = &files_source;
     s.setup.home = "/home/alice";
     s.setup.share_dir = "/home/alice/Public";

@@ -605,6 +605,7 @@ static void open_delete_group(void)
 
 static void open_leave(void)
 {
+    stage_ask_when_typed(&s);
     stage_type(&s, ":leave_group film-club");
     stage_key(&s, KEY_RETURN);
 }
@@ -742,6 +743,42 @@ static void dialogs_questions_are_guarded(void **state)
     screen_key(s.screen, KEY_ESCAPE, s.now_ms + DIALOG_GUARD_MS - 1);
     assert_int_equal(screen_ui(s.screen)->dialog_count, 0);
     assert_null(stage_take(&s, COMMAND_QUIT));
+}
+
+/* Whether the line is sent at once; otherwise it must open a question. */
+static bool runs_at_once(const char *line, enum command_kind kind)
+{
+    struct command *c;
+    bool is_sent;
+
+    stage_type(&s, line);
+    stage_key(&s, KEY_RETURN);
+    c = stage_take(&s, kind);
+    is_sent = c != NULL;
+    command_free(c);
+    if (screen_ui(s.screen)->dialog_count != !is_sent) {
+        fail_msg("%s is neither sent nor asked about", line);
+    }
+    if (!is_sent) {
+        stage_key(&s, KEY_ESCAPE);
+    }
+    return is_sent;
+}
+
+static void dialogs_spare_commands_typed_in_full(void **state)
+{
+    (void)state;
+    assert_true(runs_at_once(":stop_share dev_team design-notes.pdf",
+                             COMMAND_STOP_SHARE));
+    assert_true(runs_at_once(":unshare design-notes.pdf", COMMAND_STOP_SHARE));
+    assert_true(
+        runs_at_once(":reject_request dev_team heidi", COMMAND_REJECT_REQUEST));
+    assert_true(runs_at_once(":leave_group film-club", COMMAND_LEAVE_GROUP));
+    assert_false(
+        runs_at_once(":remove_member dev_team carol", COMMAND_REMOVE_MEMBER));
+    stage_ask_when_typed(&s);
+    assert_false(runs_at_once(":unshare design-notes.pdf", COMMAND_STOP_SHARE));
+    assert_false(runs_at_once(":leave film-club", COMMAND_LEAVE_GROUP));
 }
 
 /* ---- Errors ----------------------------------------------------------- */
@@ -1051,6 +1088,7 @@ int main(void)
         TEST(dialogs_stop_marked),
         TEST(dialogs_stop_or_remove),
         TEST(dialogs_questions_are_guarded),
+        TEST(dialogs_spare_commands_typed_in_full),
         TEST(dialogs_error_looks),
         TEST(dialogs_error_keys),
         TEST(dialogs_error_says_it_once),

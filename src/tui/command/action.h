@@ -94,6 +94,9 @@ struct action {
     void (*ask)(struct ui *ui, struct command *c);
     void (*ask_about)(struct ui *ui, struct command *const *c, size_t count);
     enum setting_id asks;
+    /* Typed in full it runs at once, or the next typed line would answer the
+     * question. It still asks if the user has turned its setting on. */
+    bool runs_if_typed;
 
     /* After it: N_(), with %s for the group, user or file it is about. */
     const char *done, *failed;

@@ -726,6 +726,7 @@ static const struct action rows[] = {
      ACTION_IN_FILES, COMMAND_STOP_SHARE, .takes_away = true,
      .why_not = why_not_stop, .marks = ACTION_MARKS_HERE,
      .means = stop_or_remove, .asks = SETTING_ASK_STOP, .ask_about = form_remove,
+     .runs_if_typed = true,
      .done = N_("%s is not shared by you any more"),
      .failed = N_("Cannot stop sharing %s")},
     {"file.unpublish", ACTION_MENU_FILE, N_("Unpublish..."), NULL, NULL,

@@ -313,6 +313,19 @@ void perform_command(struct ui *ui, struct command *c)
 
 /* ---- Typed lines -------------------------------------------------------- */
 
+static bool is_asked_when_typed(const struct ui *ui, const struct lineparse *p)
+{
+    const struct action *a = p->action;
+    const struct row_group *g = model_group(&ui->model, p->command->group);
+
+    if (!a->runs_if_typed ||
+        (a->kind == COMMAND_LEAVE_GROUP && g != NULL && g->only_here > 0)) {
+        return is_asked(ui, a);
+    }
+    return a->asks != 0 && is_asked(ui, a) &&
+           settings_origin(ui->setup->settings, a->asks) > ORIGIN_PROFILE;
+}
+
 static void run_typed(struct ui *ui, struct lineparse *p)
 {
     const struct action *a = p->action;
@@ -341,7 +354,7 @@ static void run_typed(struct ui *ui, struct lineparse *p)
         /* It is written down later. */
         p->command->options |= COMMAND_OPTION_KEEP_COPY;
     }
-    run(ui, a, is_asked(ui, a), p->command);
+    run(ui, a, is_asked_when_typed(ui, p), p->command);
     p->command = NULL;
 }
 
