@@ -463,7 +463,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     changes_open(c);
     weblinks_open(c, &setup->links, weblinkcmd_resume);
     e->restore = manifest_refetch_new(c);
-    e->news = trackernews_new(c, hostcmd_has_stopped);
+    e->news = trackernews_new(c);
     c->trackers = trackercmd_new(c, setup->trackers, setup->tracker_count);
     c->host = hostcmd_new(c);
     c->logout = logout_new(c);

@@ -753,6 +753,11 @@ void session_set_isolated(struct session *s, bool is_isolated)
     look_again(s);
 }
 
+void session_set_stopped(struct session *s, const char *pin)
+{
+    snprintf(s->list.stopped, sizeof s->list.stopped, "%s", pin);
+}
+
 void session_moved(struct session *s)
 {
     size_t i;

@@ -201,6 +201,12 @@ void session_moved(struct session *s);
 /* Members who can be called do not answer either; session_absence() says so. */
 void session_set_isolated(struct session *s, bool is_isolated);
 
+/* The user has stopped the tracker with this pin, which this profile hosts;
+ * once it is lost, session_absence() names `host start`. "": none is stopped.
+ */
+void session_set_stopped(struct session *s, const char *pin);
+bool session_is_stopped_at(const struct session *s, const char *pin);
+
 /* Dial all that are not connected, now. */
 void session_retry(struct session *s);
 

@@ -126,6 +126,11 @@ char *session_absence_summary(const struct session *s, const char *pin)
     return tracker_offline_summary(&s->list, pin);
 }
 
+bool session_is_stopped_at(const struct session *s, const char *pin)
+{
+    return tracker_offline_is_stopped(&s->list, pin);
+}
+
 const char *session_absence(const struct session *s, const char *pin)
 {
     const struct uplink *u = uplinks_serving(&s->list, pin);

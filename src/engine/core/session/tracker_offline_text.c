@@ -158,6 +158,11 @@ static void track(struct uplink_away *a, const struct uplink *u)
     }
 }
 
+bool tracker_offline_is_stopped(const struct uplinks *l, const char *pin)
+{
+    return l->stopped[0] != '\0' && text_equal(l->stopped, pin);
+}
+
 static void update(struct uplink_away *a, const struct uplinks *l,
                    const struct uplink *u)
 {
@@ -177,7 +182,10 @@ static void update(struct uplink_away *a, const struct uplinks *l,
     if (uplink_is_ready(u) || !uplink_is_silent(u)) {
         return;
     }
-    if (uplink_problem(u) != NULL && !has_route(l, u)) {
+    if (tracker_offline_is_stopped(l, u->known)) {
+        snprintf(a->text, sizeof a->text, "%s",
+                 _("your tracker is off; 'host start' starts it"));
+    } else if (uplink_problem(u) != NULL && !has_route(l, u)) {
         snprintf(a->text, sizeof a->text,
                  _("this computer has no route to the tracker %s; check "
                    "your network"),
@@ -246,6 +254,9 @@ char *tracker_offline_summary(const struct uplinks *l, const char *pin)
                                  ? uplinks_serving(l, pin)
                                  : NULL;
 
+    if (u != NULL && tracker_offline_is_stopped(l, u->known)) {
+        return mem_strdup(_("Your tracker is off; 'host start' starts it."));
+    }
     if (u == NULL || uplink_owner(u) == NULL ||
         text_equal(uplink_owner(u), profile_user(u->profile)) ||
         !has_route(l, u) ||

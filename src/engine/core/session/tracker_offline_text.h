@@ -8,6 +8,7 @@
 #ifndef P2P_ENGINE_TRACKER_OFFLINE_TEXT_H
 #define P2P_ENGINE_TRACKER_OFFLINE_TEXT_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct uplink;
@@ -15,6 +16,9 @@ struct uplinks;
 
 /* After every change of state; uplink_absence() has the result. */
 void tracker_offline_update(const struct uplinks *l);
+
+/* See session_set_stopped(). `pin` may be NULL. */
+bool tracker_offline_is_stopped(const struct uplinks *l, const char *pin);
 
 /* What to do if a tracker at somebody's home stays away, to be freed. NULL
  * otherwise, and for all of its addresses but the first. */
@@ -27,8 +31,8 @@ int64_t tracker_offline_seconds(const struct uplink *u);
  * it is known to be silent. */
 int64_t tracker_offline_seconds_at(const struct uplinks *l, const char *pin);
 
-/* One calm line if a friend hosts that tracker and nothing points to a fault on
- * this side; else NULL. free() it. */
+/* One calm line if the user has stopped that tracker, or if a friend hosts it
+ * and nothing points to a fault on this side; else NULL. free() it. */
 char *tracker_offline_summary(const struct uplinks *l, const char *pin);
 
 #endif /* P2P_ENGINE_TRACKER_OFFLINE_TEXT_H */

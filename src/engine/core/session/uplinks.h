@@ -27,7 +27,8 @@ struct uplinks {
     struct uplinks_place places[CONTACT_LIST_MAX];
     size_t count;
     size_t primary;
-    bool is_isolated; /* see session_set_isolated() */
+    bool is_isolated;                       /* see session_set_isolated() */
+    char stopped[2 * CONTACT_PIN_SIZE + 1]; /* see session_set_stopped() */
 };
 
 bool uplinks_is_in(const struct uplink *u);    /* connected and logged in */

@@ -34,7 +34,6 @@ struct seen {
 
 struct trackernews {
     struct core *core;
-    trackernews_is_off is_off;
     struct seen list[CONTACT_LIST_MAX];
     size_t count;
 };
@@ -102,7 +101,7 @@ static void tell_loss(const struct trackernews *n, const struct uplink *u)
 {
     const char *why = uplink_problem(u);
 
-    if (n->is_off(n->core, uplink_known_pin(u))) {
+    if (session_is_stopped_at(n->core->session, uplink_known_pin(u))) {
         return;
     }
     if (uplink_owner(u) != NULL && uplink_absence(u) != NULL) {
@@ -270,12 +269,11 @@ void trackernews_tell_dht_name(struct core *c, const char *group)
                       group));
 }
 
-struct trackernews *trackernews_new(struct core *c, trackernews_is_off is_off)
+struct trackernews *trackernews_new(struct core *c)
 {
     struct trackernews *n = mem_calloc(1, sizeof *n);
 
     n->core = c;
-    n->is_off = is_off;
     return n;
 }
 

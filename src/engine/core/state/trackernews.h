@@ -11,11 +11,8 @@
 struct core;
 struct trackernews;
 
-/* Has the user stopped the tracker with this pin? Then its loss is no news. */
-typedef bool (*trackernews_is_off)(const struct core *c, const char *pin);
-
 /* Keeps `c`. */
-struct trackernews *trackernews_new(struct core *c, trackernews_is_off is_off);
+struct trackernews *trackernews_new(struct core *c);
 void trackernews_free(struct trackernews *n);
 
 /* The session's state has changed: compare it with the last look. */

@@ -435,6 +435,18 @@ static void reach(struct hostjob *j)
     trackercmd_reach(j->task.core, &line, on_reached, j);
 }
 
+static void tell_session(struct core *c)
+{
+    char pin[SESSION_PIN_SIZE] = "";
+
+    if (!hostfiles_is_wanted(c)) {
+        hostfiles_read_pin(c, pin);
+    }
+    if (c->session != NULL) {
+        session_set_stopped(c->session, pin);
+    }
+}
+
 static void started(struct hostjob *j)
 {
     struct err e = {0};
@@ -443,6 +455,7 @@ static void started(struct hostjob *j)
         task_end(&j->task, e.code, e.text);
         return;
     }
+    tell_session(j->task.core);
     look(j->task.core->host);
     after_news(j, reach);
 }
@@ -463,11 +476,6 @@ void hostcmd_start(struct core *c, const struct command *command)
     after_child(j, &e, started);
 }
 
-bool hostcmd_has_stopped(const struct core *c, const char *pin)
-{
-    return text_equal(pin, c->host->pin) && !hostfiles_is_wanted(c);
-}
-
 static void stopped(struct hostjob *j)
 {
     task_end(&j->task, 0,
@@ -481,6 +489,7 @@ void hostcmd_stop(struct core *c, const struct command *command)
     struct err e = {0};
 
     if (hostfiles_want(c, false, &e) == 0) {
+        tell_session(c);
         hostrestart_cancel(c->host->restart);
         hostfiles_run(c, "stop", NULL, &j->child, &e);
     }
@@ -804,6 +813,7 @@ bool hostcmd_is_down(const struct hostcmd *h)
 
 void hostcmd_resume(struct hostcmd *h)
 {
+    tell_session(h->core);
     hostrestart_start(h->restart);
     hosting_look(h->hosting);
     hosting_await(h->hosting); /* no command is to fail at an earlier port */

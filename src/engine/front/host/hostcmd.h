@@ -43,9 +43,6 @@ void hostcmd_offers_changed(struct hostcmd *h, const char *group);
 void hostcmd_recovery_push(struct hostcmd *h, const char *pin,
                            const char *method, json_t *params);
 
-/* Is `pin` that of our own tracker, after 'host stop'? */
-bool hostcmd_has_stopped(const struct core *c, const char *pin);
-
 void hostcmd_show(struct core *c, const struct command *command);
 /* With `number` 1 it answers before the router does, and without rows. */
 void hostcmd_start(struct core *c, const struct command *command);

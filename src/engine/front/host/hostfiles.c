@@ -10,6 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "crypto/cert.h"
 #include "engine/core/state/core.h"
 #include "engine/front/host/hostport.h"
 #include "engine/local/profile/profile.h"
@@ -21,6 +22,7 @@
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/fd.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
@@ -33,7 +35,7 @@
 #define HOSTFILES_PROGRAM "p2p-tracker"
 #define HOSTFILES_RELAY "1M" /* a second: a part of a home's uplink */
 
-enum { HOSTFILES_WAIT_MS = 15000 };
+enum { HOSTFILES_WAIT_MS = 15000, HOSTFILES_CERT_MAX = 65536 };
 
 /* One account gets a fifth of the total, which has to hold a full group. */
 #define QUOTA_NOTE \
@@ -82,6 +84,23 @@ bool hostfiles_is_wanted(const struct core *c)
 
     free(path);
     return is_there;
+}
+
+void hostfiles_read_pin(const struct core *c, char *pin)
+{
+    char *path = mem_printf("%s/tracker/tracker.crt", c->state_dir),
+         *pem = NULL;
+    uint8_t bytes[CERT_PIN_SIZE];
+    struct cert *cert;
+
+    if (textfile_read(path, HOSTFILES_CERT_MAX, &pem, NULL, NULL) == 0 &&
+        cert_from_pem(pem, &cert, NULL) == 0) {
+        cert_pin(cert, bytes);
+        hex_encode(bytes, sizeof bytes, pin);
+        cert_free(cert);
+    }
+    free(pem);
+    free(path);
 }
 
 int hostfiles_want(const struct core *c, bool is_wanted, struct err *e)

@@ -21,6 +21,10 @@ char *hostfiles_dir(const struct core *c); /* free() it */
 bool hostfiles_is_wanted(const struct core *c);
 int hostfiles_want(const struct core *c, bool is_wanted, struct err *e);
 
+/* Its pin in hex, also while it is stopped. `pin` stays as it is if this
+ * profile has never hosted a tracker. */
+void hostfiles_read_pin(const struct core *c, char *pin);
+
 /* Of a tracker that does not run: did it end without being told to? */
 bool hostfiles_has_crashed(const struct core *c);
 

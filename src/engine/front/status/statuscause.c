@@ -210,6 +210,9 @@ static void add_no_tracker(struct core *c, const struct group *g,
                    .group = name,
                    .cause = needs_move ? STATUS_TRACKER_GONE : "silent",
                    .is_temporary = true,
+                   .command = session_is_stopped_at(c->session, group_pin(g))
+                                  ? mem_strdup("host start")
+                                  : NULL,
                    .message = has_address || may_move
                                   ? mem_printf(_("%s has no tracker: %s"), name,
                                                route_absence(c, name))
