@@ -877,8 +877,7 @@ static int give_order(struct tracker_options *o)
 static int prepare_local_member(struct tracker_options *o, struct err *e)
 {
     char *state_dir = trackerconf_default_data_dir();
-    const bool wants_third = !o->is_confined && isatty(STDOUT_FILENO) &&
-                             tcgetpgrp(STDIN_FILENO) == getpgrp();
+    const bool wants_third = !o->is_confined && service_is_started_by_hand();
     const int rv =
         state_dir != NULL
             ? localcluster_prepare(&o->setup.charter, state_dir, wants_third,

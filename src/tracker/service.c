@@ -13,6 +13,7 @@
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/un.h>
+#include <termios.h>
 #include <unistd.h>
 
 #include "net/bulletin.h"
@@ -59,6 +60,26 @@ static void redirect(int to, const char *path, int flags)
         dup2(fd, to);
         close(fd);
     }
+}
+
+bool service_is_in_foreground(void)
+{
+    return isatty(STDOUT_FILENO) && tcgetpgrp(STDIN_FILENO) == getpgrp();
+}
+
+bool service_is_started_by_hand(void)
+{
+    const pid_t session = getsid(0);
+
+    return service_is_in_foreground() ||
+           (getpgrp() == getpid() && session != getpid() &&
+            tcgetsid(STDIN_FILENO) == session &&
+            tcgetsid(STDOUT_FILENO) == session);
+}
+
+bool service_has_lost_terminal(void)
+{
+    return tcgetpgrp(STDIN_FILENO) < 0;
 }
 
 void service_leave_terminal(const char *data_dir)

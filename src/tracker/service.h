@@ -27,6 +27,17 @@ void service_report(const struct err *e);
 /* Tell the service manager (sd_notify(3)), when there is one. */
 void service_notify(const char *text);
 
+/* Whether this process is the foreground job of a terminal, and writes to it.
+ */
+bool service_is_in_foreground(void);
+
+/* Whether a person started this process at a shell's prompt: in the foreground,
+ * or with "&". A script's background job leads no process group. */
+bool service_is_started_by_hand(void);
+
+/* Whether the standard input has stopped being our controlling terminal. */
+bool service_has_lost_terminal(void);
+
 /* Detach this process, and send its output to the file "log" in `data_dir`. */
 void service_leave_terminal(const char *data_dir);
 

@@ -34,6 +34,7 @@
 #include "tracker/rpc/rpc_escrow.h"
 #include "tracker/rpc/rpc_reach.h"
 #include "tracker/rpc/rpc_status.h"
+#include "tracker/service.h"
 #include "tracker/signpost.h"
 #include "tracker/state/plan.h"
 #include "tracker/state/quota.h"
@@ -87,7 +88,8 @@ struct tracker {
     bool was_damaged;  /* its database, at the start */
     bool needs_repair; /* it is now */
     bool is_stopping;
-    struct err problem; /* the text that /healthz shows */
+    bool is_in_foreground; /* of a terminal, whose hangup ends it */
+    struct err problem;    /* the text that /healthz shows */
     void (*on_reload)(void *arg);
     void *reload_arg;
     void (*on_members)(void *arg, const struct replica_status *s);
@@ -384,9 +386,21 @@ static void on_hangup(void *arg, int number)
 {
     struct tracker *t = arg;
 
-    (void)number;
-    if (t->on_reload != NULL) {
+    if (t->is_in_foreground && service_has_lost_terminal()) {
+        on_stop(t, number);
+    } else if (t->on_reload != NULL) {
         t->on_reload(t->reload_arg);
+    }
+}
+
+/* After Ctrl-Z, `bg` or `fg` decides anew. A hangup sends SIGCONT too. */
+static void on_continue(void *arg, int number)
+{
+    struct tracker *t = arg;
+
+    (void)number;
+    if (!service_has_lost_terminal()) {
+        t->is_in_foreground = service_is_in_foreground();
     }
 }
 
@@ -732,6 +746,7 @@ int tracker_new(const struct tracker_setup *setup, struct tracker **out,
     int rv;
 
     t->setup = *setup;
+    t->is_in_foreground = service_is_in_foreground();
     t->rpc.data_dir = setup->data_dir;
     t->loop = loop_new();
     t->wake = wake_new(t->loop, on_turn, t);
@@ -745,6 +760,7 @@ int tracker_new(const struct tracker_setup *setup, struct tracker **out,
     loop_on_signal(t->loop, SIGTERM, on_stop, t);
     loop_on_signal(t->loop, SIGINT, on_stop, t);
     loop_on_signal(t->loop, SIGHUP, on_hangup, t);
+    loop_on_signal(t->loop, SIGCONT, on_continue, t);
     timer_start(t->tick, 0);
     *out = t;
     return 0;

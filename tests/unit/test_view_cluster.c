@@ -81,6 +81,22 @@ static void cluster_view_looks_as_agreed(void **state)
     stage_assert_looks("cluster", open_healthy);
 }
 
+static void cluster_of_two_is_not_healthy(void **state)
+{
+    struct event *e = fixture_cluster();
+    struct rows all = e->rows;
+    struct stage s;
+
+    (void)state;
+    all.count = 2;
+    rows_copy(&e->rows, &all);
+    all.count = 3;
+    rows_close(&all);
+    open_view(&s, GLYPH_FULL, e);
+    assert_true(stage_shows(&s, "no failover: 2 of 2 up, 2 needed"));
+    stage_close(&s);
+}
+
 /* One tracker is away and another catches up; and one that stands alone has no
  * columns of a log. */
 static void cluster_view_shows_trouble(void **state)
@@ -421,6 +437,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(cluster_view_looks_as_agreed),
+        cmocka_unit_test(cluster_of_two_is_not_healthy),
         cmocka_unit_test(cluster_view_shows_trouble),
         cmocka_unit_test(cluster_view_watches),
         cmocka_unit_test(cluster_events_stay_under_the_eye),

@@ -195,10 +195,15 @@ const char *cluster_health(const struct ui *ui, bool with_word,
                            char out[CLUSTER_TEXT])
 {
     struct cluster_facts f = cluster_facts(ui);
-    const char *word = f.up < f.needed              ? _("no changes:")
-                       : f.up < f.total || f.behind ? _("working:")
-                                                    : _("healthy:");
+    const char *word = _("healthy:");
 
+    if (f.up < f.needed) {
+        word = _("no changes:");
+    } else if (f.up < f.total || f.behind) {
+        word = _("working:");
+    } else if (f.total == f.needed) {
+        word = _("no failover:");
+    }
     out[0] = '\0';
     if (f.total == 0) {
         return out;

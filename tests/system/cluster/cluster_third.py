@@ -180,6 +180,16 @@ def without_terminal(user):
     user.run(CLIENT + 'register ann')
 
 
+def background_jobs(user):
+    """With -m, a shell starts its jobs as it does at a prompt."""
+    user.start_on_terminal("sh -m -c 'p2p-tracker two 1 & p2p-tracker two 2 & wait'")
+    ready(user)
+
+
+def background_of_script(user):
+    user.start_on_terminal("sh -c 'p2p-tracker two 1 & wait'").says('no automatic failover')
+
+
 def partner_with_data_dir(user):
     start(user, '1').says('listening')
     user.start_on_terminal('p2p-tracker --data-dir own two 2').says('ready')
@@ -197,7 +207,8 @@ def sandbox_first(user):
 
 def main():
     for part in (twenty_kills, later_starts, promotion, promotion_with_fourth, unrelated_file,
-                 without_terminal, partner_with_data_dir, data_dir_first, sandbox_first):
+                 without_terminal, background_jobs, background_of_script, partner_with_data_dir,
+                 data_dir_first, sandbox_first):
         with tempfile.TemporaryDirectory(prefix='p2p-') as home:
             user = User(os.path.realpath(home))
             user.write('two', LINES)
