@@ -222,7 +222,7 @@ enum {
 #define COMMAND_OPTION_AS_READER   (1LL << 30) /* ACCEPT_REQUEST: may not share */
 #define COMMAND_OPTION_PAUSE       (1LL << 31) /* CANCEL: pause a download that it began */
 #define COMMAND_OPTION_PARTIAL     (1LL << 32) /* REVERT: all but the files that nobody has */
-#define COMMAND_OPTION_BY_HAND     (1LL << 33) /* HOST_...: a person typed it on a terminal */
+#define COMMAND_OPTION_BY_HAND     (1LL << 33) /* a person typed it on a terminal */
 #define COMMAND_OPTION_KEEP        (1LL << 34) /* DOWNLOAD_FILE, FOLLOW: deleted files stay */
 #define COMMAND_OPTION_NO_KEEP     (1LL << 35) /* the same two: no longer */
 #define COMMAND_OPTION_FORCE       (1LL << 36) /* MOVE_GROUP: even if members are cut off */

@@ -474,6 +474,41 @@ char *spelling_key(const char *text)
     return key;
 }
 
+/* The plain form of a lower-case letter that does not decompose, or NULL. Each
+ * takes two bytes in UTF-8, so its plain form is never longer. */
+static const char *plain_letters(uint32_t c)
+{
+    static const struct {
+        uint32_t letter;
+        char plain[3];
+    } table[] = {{0xe6, "ae"},  {0xf0, "d"},  {0xf8, "o"},  {0xfe, "th"},
+                 {0x111, "d"},  {0x127, "h"}, {0x131, "i"}, {0x142, "l"},
+                 {0x153, "oe"}, {0x167, "t"}};
+    const size_t count = sizeof table / sizeof *table;
+
+    for (size_t i = 0; c <= table[count - 1].letter && i < count; i++) {
+        if (table[i].letter == c) {
+            return table[i].plain;
+        }
+    }
+    return NULL;
+}
+
+static void flatten_letters(char *key)
+{
+    const char *from = key;
+    uint32_t c;
+
+    for (size_t size; (size = decode(from, &c)) > 0; from += size) {
+        const char *plain = c >= 0x80 ? plain_letters(c) : NULL;
+        const size_t length = plain != NULL ? strlen(plain) : size;
+
+        memmove(key, plain != NULL ? plain : from, length);
+        key += length;
+    }
+    *key = '\0';
+}
+
 static uint32_t loose_character(uint32_t c, uint32_t previous)
 {
     const bool is_accent = c >= 0x300 && c <= 0x36f;
@@ -490,6 +525,7 @@ char *spelling_loose_key(const char *text)
     }
     folded = normalize(text, UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD);
     key = recode(folded, loose_character);
+    flatten_letters(key);
     free(folded);
     return key;
 }
@@ -507,7 +543,8 @@ static char *put_outline(char *to, uint32_t c)
         utf8proc_get_property((utf8proc_int32_t)c)->combining_class != 0) {
         return to;
     }
-    return to + text_encode(c, to);
+    return plain_letters(c) != NULL ? stpcpy(to, plain_letters(c))
+                                    : to + text_encode(c, to);
 }
 
 bool spelling_outline(const char *text, char *out, size_t size)

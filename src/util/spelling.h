@@ -70,7 +70,8 @@ bool spelling_is_equivalent(const char *a, const char *b);
  * in the kind of their blanks and apostrophes. */
 char *spelling_key(const char *text);
 
-/* The key without accents, for searches: "cafe" is to find "Café". */
+/* The key without accents, strokes and ligatures, for searches only: "cafe" is
+ * to find "Café", and "lodz" "Łódź". */
 char *spelling_loose_key(const char *text);
 
 /* The key without accents and punctuation, made many times faster and without

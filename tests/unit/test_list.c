@@ -84,6 +84,18 @@ static void list_matches_any_case(void **state)
     assert_false(list_matches(NULL, "a"));
 }
 
+static void list_matches_words_in_any_order(void **state)
+{
+    (void)state;
+    assert_true(list_matches("tax_return_2024.pdf", "tax return"));
+    assert_true(list_matches("tax_return_2024.pdf", " 2024  TAX "));
+    assert_false(list_matches("tax_advice.pdf", "tax return"));
+    assert_true(list_matches("Søren in Łódź", "lodz soren"));
+    assert_true(list_matches("Gr%FC%DFe aus Wien", "wien grusse"));
+    assert_false(list_matches("Søren in Łódź", "lodz anna"));
+    assert_int_equal(list_match_column("Cæsar, Łódź", "lodz"), 7);
+}
+
 static void list_compare_names_as_people_do(void **state)
 {
     static const char *const names[] = {
@@ -106,6 +118,7 @@ int main(void)
         cmocka_unit_test(list_scroll_shows_the_row),
         cmocka_unit_test(list_key_moves),
         cmocka_unit_test(list_matches_any_case),
+        cmocka_unit_test(list_matches_words_in_any_order),
         cmocka_unit_test(list_compare_names_as_people_do),
     };
     return cmocka_run_group_tests_name("tui/list", tests, NULL, NULL);

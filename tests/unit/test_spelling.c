@@ -199,6 +199,10 @@ static void every_character_has_the_outline_of_its_key(void **state)
         assert_true(spelling_outline(key, of_key, sizeof of_key));
         assert_string_equal(of_text, of_key);
         free(key);
+        key = spelling_loose_key(text);
+        assert_true(spelling_outline(key, of_key, sizeof of_key));
+        assert_string_equal(of_text, of_key);
+        free(key);
     }
     assert_true(spelling_outline("Café_2.JPG", of_text, sizeof of_text));
     assert_string_equal(of_text, "cafe2jpg");
@@ -206,6 +210,17 @@ static void every_character_has_the_outline_of_its_key(void **state)
     assert_false(spelling_outline("0123456789012345678901234567890123456789"
                                   "0123456789012345678901234567890123456789",
                                   of_text, 64));
+}
+
+static void only_searches_ignore_strokes_and_ligatures(void **state)
+{
+    char *key = spelling_loose_key("ŁłØøĐđŒœÆæ Ǿ Þórð Ħ ı Жук");
+
+    (void)state;
+    assert_string_equal(key, "llooddoeoeaeae o thord h i жук");
+    free(key);
+    assert_int_equal(fit("Lodz", "Łodz"), SPELLING_OTHER);
+    assert_int_equal(fit("Soren", "Søren"), SPELLING_OTHER);
 }
 
 int main(void)
@@ -218,6 +233,7 @@ int main(void)
         cmocka_unit_test(a_comma_is_decimal_unless_it_is_ambiguous),
         cmocka_unit_test(an_address_may_be_pasted),
         cmocka_unit_test(names_fit_by_degrees),
+        cmocka_unit_test(only_searches_ignore_strokes_and_ligatures),
         cmocka_unit_test(every_character_has_the_outline_of_its_key),
     };
 

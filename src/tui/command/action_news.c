@@ -29,7 +29,7 @@ static const struct action rows[] = {
      ACTION_ANYWHERE, COMMAND_NEWS, .show = show_news, .has_no_entry = true},
     {"news.search", ACTION_MENU_FILE, N_("Find in all groups"), NULL, NULL,
      "search", NULL, "TEXT... [--inside]",
-     N_("list the files of all your groups whose names contain a text"),
+     N_("list the files of all your groups whose names contain these words"),
      ACTION_ANYWHERE, COMMAND_SEARCH, .show = show_news},
     {"news.seen", ACTION_MENU_FILE, N_("Mark as seen"), NULL, NULL,
      "seen", NULL, "[GROUP]",

@@ -5,6 +5,7 @@
 #include "tui/pane/main.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -20,6 +21,7 @@
 #include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
+#include "util/mem.h"
 #include "util/text.h"
 #include "util/units.h"
 
@@ -149,6 +151,23 @@ void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
 
 /* ---- The columns -------------------------------------------------------- */
 
+/* `used` columns of `name` are drawn; a long one has lost its middle. */
+static void mark_words(const struct spot *s, const char *name, int used,
+                       const char *filter)
+{
+    char *words = mem_strdup(filter), *rest = words;
+
+    while (rest != NULL) {
+        const char *word = strsep(&rest, " ");
+        const int hit = list_match_column(name, word), width = cell_width(word);
+
+        if (hit >= 0 && (used == cell_width(name) || hit + width <= used / 2)) {
+            canvas_paint(s->c, s->x + hit, s->y, width, ROLE_WARNING);
+        }
+    }
+    free(words);
+}
+
 static void draw_file_name(const struct spot *s)
 {
     const struct row_file *f = s->row;
@@ -160,7 +179,7 @@ static void draw_file_name(const struct spot *s)
         f->is_new || item_at(s) == tables_chosen(&s->ui->main->t, MAIN_FILES)
             ? ROLE_TITLE
             : ROLE_TEXT;
-    int hit = filter != NULL ? list_match_column(name, filter) : -1, used;
+    int used;
     struct phrase after = {0};
 
     if (f->is_directory) {
@@ -175,10 +194,7 @@ static void draw_file_name(const struct spot *s)
             phrase_draw(&after, s->c, s->x + used, s->y, after.width);
         }
     }
-    if (hit >= 0 &&
-        (used == cell_width(name) || hit + cell_width(filter) <= used / 2)) {
-        canvas_paint(s->c, s->x + hit, s->y, cell_width(filter), ROLE_WARNING);
-    }
+    mark_words(s, name, used, filter);
     if (f->is_new) {
         canvas_sign(s->c, s->x - 2, s->y, GLYPH_LIT, ROLE_WARNING);
     }

@@ -356,7 +356,8 @@ static void run_remote(struct plain *p, const struct lineparse *line)
         p->typed->options |= COMMAND_OPTION_ALL;
     }
     if ((is_about_hosting(p->typed) && prose_columns(1) > 0 && isatty(0)) ||
-        (p->typed->kind == COMMAND_DOWNLOAD_FILE &&
+        ((p->typed->kind == COMMAND_DOWNLOAD_FILE ||
+          p->typed->kind == COMMAND_SEARCH) &&
          plainloop_is_interactive(p))) {
         p->typed->options |= COMMAND_OPTION_BY_HAND;
     }

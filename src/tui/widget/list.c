@@ -119,37 +119,62 @@ static bool is_plain(const char *text)
     return *text == '\0';
 }
 
-static bool has_plain(const char *text, const char *wanted)
+/* `word` ends at a space. Only ASCII case is ignored. */
+static bool has_word(const char *text, const char *word)
 {
     size_t n = 0;
 
-    while (wanted[n] != '\0' && text[n] != '\0') {
-        if (spelling_lower(text[n]) == spelling_lower(wanted[n])) {
+    while (word[n] != '\0' && word[n] != ' ') {
+        if (text[n] == '\0') {
+            return false;
+        }
+        if (spelling_lower(text[n]) == spelling_lower(word[n])) {
             n++;
         } else {
             n = 0;
             text++;
         }
     }
-    return wanted[n] == '\0';
+    return true;
+}
+
+static bool has_words(const char *text, const char *words)
+{
+    while (has_word(text, words)) {
+        words = strchr(words, ' ');
+        if (words++ == NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool key_has_words(const char *text, const char *wanted)
+{
+    char *key = spelling_loose_key(text), *words = spelling_loose_key(wanted);
+    const bool has = has_words(key, words);
+
+    free(words);
+    free(key);
+    return has;
 }
 
 bool list_matches(const char *text, const char *wanted)
 {
-    char *needle;
+    char *shown;
     bool matches;
 
     if (text == NULL) {
         return false;
     }
     if (is_plain(wanted) && is_plain(text)) {
-        return has_plain(text, wanted);
+        return has_words(text, wanted);
     }
-    needle = spelling_loose_key(wanted);
-    matches = find_key(text, needle) >= 0;
-    free(needle);
-    return matches ||
-           (strchr(text, '%') != NULL && list_match_column(text, wanted) >= 0);
+    shown = strchr(text, '%') != NULL ? spelling_shown(text) : NULL;
+    matches = key_has_words(text, wanted) ||
+              (shown != NULL && key_has_words(shown, wanted));
+    free(shown);
+    return matches;
 }
 
 static int take_letter(const char **text)

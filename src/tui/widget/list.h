@@ -20,10 +20,11 @@ void list_scroll(struct list *l, int count, int room);
 /* Arrows, j k, PgUp PgDn, g G, Home End; false for other keys. */
 bool list_key(struct list *l, int key, int count);
 
-/* Does `text` (NULL allowed) contain `wanted`, ignoring case and accents? */
+/* Does `text` (NULL allowed) contain every word of `wanted`, in any order,
+ * ignoring case and accents? */
 bool list_matches(const char *text, const char *wanted);
 
-/* The column of `text` at which that is; -1: nowhere. */
+/* The column of `text` at which the one word `wanted` is; -1: nowhere. */
 int list_match_column(const char *text, const char *wanted);
 
 /* As people order names: whatever the case, and 2 before 10. Total. */

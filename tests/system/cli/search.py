@@ -118,6 +118,29 @@ def names_work(lab, alice, bob, shell):
     check(sha256(tops[0] + '/twin.odd') in tree(shell.home).values(), 'are both here')
 
 
+def several_words(lab, alice, bob, shell):
+    share(lab, alice, 'lab', 'papers', {'a/tax_return_24.pdf': 1, 'return of tax.txt': 1,
+                                        'tax_advice.pdf': 1, '\u0141\u00f3d\u017a C\u0153ur.jpg': 1})
+    alice.do('share %s lab' % make_file(lab.path('Return-Tax.zip'), 1))
+    loose = {'papers/a/tax_return_24.pdf', 'papers/return of tax.txt', 'Return-Tax.zip'}
+    check(set(found(bob, 'tax return')) == loose, 'every word, in any order')
+    check([row['name'] for row in bob.do('search tax return')] == ['Return-Tax.zip'],
+          'also without --inside')
+    check(list(found(bob, 'papers/a 24')) == ['papers/a/tax_return_24.pdf'], 'words of a path')
+    check(len(found(bob, 'coeur lodz')) == 1, 'strokes and ligatures need not be typed')
+
+    # Looser results come before it: among the items, in a newer folder and in its own.
+    share(lab, alice, 'lab', 'scans', {'a return tax': 1, 'b tax return': 1, 'c return tax': 1})
+    share(lab, bob, 'lab', 'mine', {'tax-return': 1})
+    check(list(found(bob, 'tax return')) == ['scans/b tax return'],
+          'a script gets only the whole text, if a name has it')
+    check(len(printed_names(shell, 'tax return')) == 7, 'a person gets all')
+    alice.do('share "%s" lab' % make_file(lab.path('my tax return'), 2))
+    check(set(found(bob, 'tax return')) == {'my tax return', 'scans/b tax return'} and
+          [row['name'] for row in bob.do('search tax return')] == ['my tax return'],
+          'an item with the whole text counts too')
+
+
 def interrupted(lab, alice, bob, shell):
     top, source = lab.path('many'), make_file(lab.path('source'), 1)
     os.mkdir(top)
@@ -150,12 +173,13 @@ def without_tracker(lab, alice, bob, shell):
 
 
 def main():
-    with Lab() as lab:
-        alice = lab.member('alice', 'lab')
-        bob = lab.member('bob', 'lab', alice)
-        shell = Shell(lab, 'bob')
-        for part in here_or_not, names_work, interrupted, without_tracker:
-            part(lab, alice, bob, shell)
+    for parts in (here_or_not, names_work, interrupted, without_tracker), (several_words,):
+        with Lab() as lab:
+            alice = lab.member('alice', 'lab')
+            bob = lab.member('bob', 'lab', alice)
+            shell = Shell(lab, 'bob')
+            for part in parts:
+                part(lab, alice, bob, shell)
 
 
 run(main)

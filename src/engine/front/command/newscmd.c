@@ -265,6 +265,7 @@ struct news_hit {
 
 struct news_hits {
     const struct search_pattern *part; /* NULL: what is new is wanted */
+    enum search_fit best;              /* of those in the list */
     struct news_hit *list;
     size_t count;
 };
@@ -278,6 +279,19 @@ static void add_hit(struct news_hits *h, const char *group,
     h->list[h->count++] = (struct news_hit){group, f};
 }
 
+/* A better fit than those so far empties the list. */
+static bool fits_best(struct news_hits *h, const struct catalog_file *f)
+{
+    const enum search_fit fit =
+        search_pattern_fit_item(h->part, f->name, f->is_directory);
+
+    if (fit > h->best) {
+        h->best = fit;
+        h->count = 0;
+    }
+    return fit == h->best;
+}
+
 static void find_in(const struct catalog *k, const char *group,
                     struct news_hits *h)
 {
@@ -287,9 +301,7 @@ static void find_in(const struct catalog *k, const char *group,
     while ((h->part != NULL || catalog_totals(k)->news > 0) &&
            (f = catalog_next(k, &cursor)) != NULL) {
         if (f->publisher != NULL &&
-            (h->part != NULL
-                 ? search_pattern_fits_item(h->part, f->name, f->is_directory)
-                 : f->is_new)) {
+            (h->part != NULL ? fits_best(h, f) : f->is_new)) {
             add_hit(h, group, f);
         }
     }
@@ -347,16 +359,19 @@ static void find_newest(const struct catalog *k, const char *group,
     free(h.list);
 }
 
-static void fill(struct core *c, const char *part, bool ignores_accents,
-                 bool is_glob, bool is_for_screen, struct rows *rows)
+/* Returns how well the results of a search fit. */
+static enum search_fit fill(struct core *c, const char *part,
+                            bool ignores_accents, enum search_mode mode,
+                            bool is_for_screen, struct rows *rows)
 {
     struct search_pattern pattern = {0};
-    struct news_hits h = {.part = part != NULL ? &pattern : NULL};
+    struct news_hits h = {.part = part != NULL ? &pattern : NULL,
+                          .best = SEARCH_FIT_WORDS};
     const struct group *g;
     size_t cursor = 0;
 
     if (part != NULL) {
-        search_pattern_init(&pattern, part, ignores_accents, is_glob);
+        search_pattern_init(&pattern, part, ignores_accents, mode);
     }
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         struct news_count *count = map_get_text(c->news->counts, group_name(g));
@@ -391,6 +406,7 @@ static void fill(struct core *c, const char *part, bool ignores_accents,
     }
     free(h.list);
     search_pattern_close(&pattern);
+    return h.best;
 }
 
 /* ---- Screens ------------------------------------------------------------ */
@@ -479,7 +495,7 @@ static void on_soon(void *arg)
             timer_start(n->poll, NEWS_COPIES_MS);
         }
         keepers_ask(n->core);
-        fill(n->core, NULL, false, false, true, &rows);
+        fill(n->core, NULL, false, SEARCH_BY_WORDS, true, &rows);
         see_downloads(n, &rows);
         if (rows.count > 0 || !n->was_empty) {
             n->was_empty = rows.count == 0;
@@ -553,16 +569,18 @@ static void answer(struct core *c, const struct command *command)
     } else {
         const bool is_inside = command_has(command, COMMAND_OPTION_ALL);
         const bool is_screen = core_is_of_screen(c, command->request);
+        enum search_fit best;
         struct rows globbed;
 
         rows_init(&globbed, ROWS_FOUND);
-        fill(c, command->text, is_inside, false, is_screen, &rows);
+        best = fill(c, command->text, is_inside, searchcmd_mode(c, command),
+                    is_screen, &rows);
         if (rows.count == 0 && choice_has_wildcard(command->text)) {
-            fill(c, command->text, is_inside, true, is_screen,
+            fill(c, command->text, is_inside, SEARCH_BY_GLOB, is_screen,
                  is_inside ? &globbed : &rows);
         }
         if (rows.kind == ROWS_FOUND && is_inside) {
-            searchcmd_run(c, c->news->lists, command, &rows, &globbed);
+            searchcmd_run(c, c->news->lists, command, &rows, best, &globbed);
         } else {
             core_reply_rows(c, command->request, &rows);
         }

@@ -55,7 +55,8 @@ struct searchcmd {
     struct rows rows;     /* found, and not sent yet */
     struct rows globbed;  /* for the second pass */
     bool may_glob;        /* it has a wildcard, and nothing was found yet */
-    size_t room;          /* for further results */
+    size_t room, limit;   /* for further results, and for all */
+    enum search_fit best; /* of the results so far */
     int64_t sent_ms;
     unsigned unread; /* folders */
     bool is_for_screen, is_waiting, is_cut;
@@ -163,7 +164,7 @@ static void send_results(struct searchcmd *s)
 {
     struct event *e;
 
-    if (s->rows.count == 0) {
+    if (s->rows.count == 0 || s->best < SEARCH_FIT_FULLY) {
         return;
     }
     e = event_new(EVENT_ROWS);
@@ -254,6 +255,13 @@ static void step_done(void *task)
     const struct catalog_file *f =
         listed(s->task.core, folder->group, folder->hash);
 
+    if (f != NULL && s->job.best > s->best) {
+        rows_close(&s->rows);
+        rows_init(&s->rows, ROWS_FOUND);
+        s->best = s->job.best;
+        s->room = s->limit;
+        s->is_cut = false;
+    }
     if (f != NULL && s->job.rows.count > 0) {
         take_results(s, folder->group, f);
     }
@@ -266,7 +274,7 @@ static void step_done(void *task)
         return;
     }
     s->unread += s->job.has_failed && folder->is_here;
-    s->is_cut = s->job.is_cut;
+    s->is_cut |= s->job.is_cut;
     searchjob_close(&s->job);
     s->next++;
     go_on(s);
@@ -323,6 +331,8 @@ static void begin_job(void *task)
     }
     s->job.pattern = &s->pattern;
     s->job.room = s->room;
+    s->job.limit = s->limit;
+    s->job.best = s->best;
     task_read(&s->task, DISK_NORMAL, step_work, step_done);
 }
 
@@ -374,17 +384,19 @@ static bool fetch_next(struct searchcmd *s)
     return true;
 }
 
-static void begin_pass(struct searchcmd *s, struct rows *items, bool is_glob)
+static void begin_pass(struct searchcmd *s, struct rows *items,
+                       enum search_mode mode)
 {
     struct core *c = s->task.core;
     const char *text = s->task.command->text;
 
-    s->may_glob = !is_glob && items->count == 0 && choice_has_wildcard(text);
+    s->may_glob = mode != SEARCH_BY_GLOB && items->count == 0 &&
+                  choice_has_wildcard(text);
     s->next = s->unread = 0;
     search_pattern_close(&s->pattern);
     s->room -= items->count < s->room ? items->count : s->room;
     s->sent_ms = loop_now_ms(c->loop);
-    search_pattern_init(&s->pattern, text, true, is_glob);
+    search_pattern_init(&s->pattern, text, true, mode);
     for (size_t i = 0; !s->is_for_screen && i < items->count; i++) {
         struct row_file *row = &items->files[i];
         const struct catalog_file *f = listed(c, row->group, row->hash);
@@ -405,7 +417,8 @@ static void go_on(void *task)
     struct searchcmd *s = task;
     struct core *c = s->task.core;
 
-    for (; s->next < s->count && !s->is_cut; s->next++) {
+    for (; s->next < s->count && !(s->is_cut && s->best == SEARCH_FIT_FULLY);
+         s->next++) {
         const struct search_folder *folder = &s->folders[s->next];
         const struct catalog_file *f = listed(c, folder->group, folder->hash);
         struct index_row *row = f != NULL ? find_copy(c, f) : NULL;
@@ -429,7 +442,8 @@ static void go_on(void *task)
         return;
     }
     if (s->may_glob) {
-        begin_pass(s, &s->globbed, true);
+        s->best = SEARCH_FIT_FULLY;
+        begin_pass(s, &s->globbed, SEARCH_BY_GLOB);
         task_sleep(&s->task, 0, go_on);
     } else {
         finish(s);
@@ -490,9 +504,17 @@ static void add_folders(struct searchcmd *s, const char *group)
     }
 }
 
+enum search_mode searchcmd_mode(struct core *c, const struct command *command)
+{
+    return core_is_of_screen(c, command->request) ||
+                   command_has(command, COMMAND_OPTION_BY_HAND)
+               ? SEARCH_BY_WORDS
+               : SEARCH_WHOLE_FIRST;
+}
+
 void searchcmd_run(struct core *c, struct listcache *lists,
                    const struct command *command, struct rows *items,
-                   struct rows *globbed)
+                   enum search_fit best, struct rows *globbed)
 {
     struct searchcmd *s = task_new(c, command, &search_task);
     const struct group *g;
@@ -501,9 +523,10 @@ void searchcmd_run(struct core *c, struct listcache *lists,
     s->task.needs |= TASK_FRONT; /* also a screen's: nobody else reads it */
     s->lists = lists;
     s->is_for_screen = core_is_of_screen(c, command->request);
-    s->room = s->is_for_screen ? ROWS_NEWS_MAX : SEARCH_RESULTS_MAX;
+    s->room = s->limit = s->is_for_screen ? ROWS_NEWS_MAX : SEARCH_RESULTS_MAX;
+    s->best = best;
     rows_move(&s->globbed, globbed);
-    begin_pass(s, items, false);
+    begin_pass(s, items, searchcmd_mode(c, command));
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         add_folders(s, group_name(g));
     }

@@ -25,81 +25,135 @@ struct search_older {
 
 /* ---- Names -------------------------------------------------------------- */
 
-void search_pattern_init(struct search_pattern *p, const char *text,
-                         bool ignores_accents, bool is_glob)
+static void split_words(struct search_pattern *p)
 {
-    p->key_of = ignores_accents ? spelling_loose_key : spelling_key;
+    char *copy = mem_strdup(p->key), *rest = copy;
+    char outline[SEARCH_OUTLINE];
+
+    while (rest != NULL) {
+        const char *word = strsep(&rest, " ");
+
+        if (word[0] != '\0') {
+            p->words =
+                mem_resize(p->words, p->word_count + 1, sizeof *p->words);
+            p->words[p->word_count++] = (struct search_word){
+                mem_strdup(word),
+                mem_strdup(spelling_outline(word, outline, sizeof outline)
+                               ? outline
+                               : "")};
+        }
+    }
+    free(copy);
+}
+
+void search_pattern_init(struct search_pattern *p, const char *text,
+                         bool ignores_accents, enum search_mode mode)
+{
+    *p = (struct search_pattern){.key_of = ignores_accents ? spelling_loose_key
+                                                           : spelling_key,
+                                 .prefers_whole = mode == SEARCH_WHOLE_FIRST,
+                                 .has_slash = strchr(text, '/') != NULL};
     p->key = p->key_of(text);
-    p->glob = is_glob ? choice_compile(p->key) : NULL;
-    p->has_slash = strchr(text, '/') != NULL;
-    if (is_glob || !spelling_outline(p->key, p->outline, sizeof p->outline)) {
-        p->outline[0] = '\0';
+    if (mode == SEARCH_BY_GLOB) {
+        p->glob = choice_compile(p->key);
+    } else {
+        split_words(p);
     }
     spelling_search_init(&p->whole, text);
 }
 
 void search_pattern_close(struct search_pattern *p)
 {
+    for (size_t i = 0; i < p->word_count; i++) {
+        free(p->words[i].key);
+        free(p->words[i].outline);
+    }
+    free(p->words);
     free(p->key);
     ignore_free(p->glob);
     spelling_search_close(&p->whole);
 }
 
-static bool fits_name(const struct search_pattern *p, const char *name,
-                      bool is_directory)
+static enum search_fit fit_key(const struct search_pattern *p, const char *key,
+                               bool is_directory)
 {
-    char outline[SEARCH_OUTLINE], *key;
-    bool fits;
-
-    if (spelling_outline(name, outline, sizeof outline) &&
-        strstr(outline, p->outline) == NULL) {
-        return false;
+    if (p->glob != NULL) {
+        return ignore_match(p->glob, key, is_directory) == IGNORE_EXCLUDED
+                   ? SEARCH_FIT_FULLY
+                   : SEARCH_FIT_NONE;
     }
-    key = p->key_of(name);
-    fits = p->glob != NULL
-               ? ignore_match(p->glob, key, is_directory) == IGNORE_EXCLUDED
-               : strstr(key, p->key) != NULL;
-    free(key);
-    return fits;
+    if (strstr(key, p->key) != NULL) {
+        return SEARCH_FIT_FULLY;
+    }
+    for (size_t i = 0; i < p->word_count; i++) {
+        if (strstr(key, p->words[i].key) == NULL) {
+            return SEARCH_FIT_NONE;
+        }
+    }
+    if (p->word_count == 0) { /* the text is blank */
+        return SEARCH_FIT_NONE;
+    }
+    return p->prefers_whole ? SEARCH_FIT_WORDS : SEARCH_FIT_FULLY;
 }
 
-bool search_pattern_fits_item(const struct search_pattern *p, const char *name,
-                              bool is_directory)
+static enum search_fit fit_name(const struct search_pattern *p,
+                                const char *name, bool is_directory)
 {
+    char outline[SEARCH_OUTLINE], *key;
+    enum search_fit fit;
+
+    if (p->word_count > 0 && spelling_outline(name, outline, sizeof outline)) {
+        for (size_t i = 0; i < p->word_count; i++) {
+            if (strstr(outline, p->words[i].outline) == NULL) {
+                return SEARCH_FIT_NONE;
+            }
+        }
+    }
+    key = p->key_of(name);
+    fit = fit_key(p, key, is_directory);
+    free(key);
+    return fit;
+}
+
+enum search_fit search_pattern_fit_item(const struct search_pattern *p,
+                                        const char *name, bool is_directory)
+{
+    enum search_fit fit, escaped;
     char *true_key;
-    bool fits;
 
     for (size_t i = 0; i < sizeof p->whole.hashed / sizeof *p->whole.hashed;
          i++) {
         if (text_equal(p->whole.hashed[i], name)) {
-            return true;
+            return SEARCH_FIT_FULLY;
         }
     }
     if (strchr(name, '%') == NULL) {
-        return fits_name(p, name, is_directory);
+        return fit_name(p, name, is_directory);
     }
     true_key = spelling_name_key(name);
-    fits = fits_name(p, true_key, is_directory) ||
-           (strchr(p->key, '%') != NULL && fits_name(p, name, is_directory));
+    fit = fit_name(p, true_key, is_directory);
+    escaped = strchr(p->key, '%') != NULL ? fit_name(p, name, is_directory)
+                                          : SEARCH_FIT_NONE;
     free(true_key);
-    return fits;
+    return fit > escaped ? fit : escaped;
 }
 
-static bool fits_entry(const struct searchjob *j,
-                       const struct filetree_entry *e)
+static enum search_fit fit_entry(const struct searchjob *j,
+                                 const struct filetree_entry *e)
 {
+    enum search_fit fit;
     char *path;
-    bool fits;
 
     if (!j->pattern->has_slash) {
-        return fits_name(j->pattern, e->name, e->is_directory);
+        return fit_name(j->pattern, e->name, e->is_directory);
     }
     path = mem_join(j->name, e->file.true_path);
-    fits = fits_name(j->pattern, path, e->is_directory) ||
-           (j->pattern->glob != NULL &&
-            fits_name(j->pattern, e->file.true_path, e->is_directory));
+    fit = fit_name(j->pattern, path, e->is_directory);
+    if (fit == SEARCH_FIT_NONE && j->pattern->glob != NULL) {
+        fit = fit_name(j->pattern, e->file.true_path, e->is_directory);
+    }
     free(path);
-    return fits;
+    return fit;
 }
 
 /* ---- What is here ------------------------------------------------------- */
@@ -229,8 +283,9 @@ static void open_next_tree(struct searchjob *j)
 static void visit(struct searchjob *j, const struct filetree_entry *e)
 {
     const struct choice_sum sum = measure(j, e);
+    enum search_fit fit;
 
-    if (sum.files == 0 || !fits_entry(j, e)) {
+    if (sum.files == 0 || (fit = fit_entry(j, e)) < j->best) {
         return;
     }
     if (j->is_in_copy && j->older != NULL) {
@@ -238,8 +293,18 @@ static void visit(struct searchjob *j, const struct filetree_entry *e)
 
         memcpy(old.root, e->file.root, sizeof old.root);
         map_put_text(j->older, e->file.path, mem_dup(&old, sizeof old));
-    } else if (j->room == 0) {
-        j->is_cut = j->is_done = true;
+        return;
+    }
+    if (fit > j->best) {
+        rows_close(&j->rows);
+        rows_init(&j->rows, ROWS_FOUND);
+        j->best = fit;
+        j->room = j->limit;
+        j->is_cut = false;
+    }
+    if (j->room == 0) { /* a better fit may still come */
+        j->is_cut = true;
+        j->is_done = fit == SEARCH_FIT_FULLY;
     } else {
         j->room--;
         add_result(j, e, sum);

@@ -16,22 +16,39 @@ enum {
     SEARCHJOB_RESULTS = 500, /* of one step at most */
 };
 
+enum search_mode {
+    SEARCH_BY_WORDS,    /* each word, anywhere in the name */
+    SEARCH_WHOLE_FIRST, /* the same, but a name with the whole text fits better
+                         */
+    SEARCH_BY_GLOB,
+};
+
+/* Only the best fit that occurs anywhere gives results. One walk finds it, so
+ * results of SEARCH_FIT_WORDS must be kept back until the search ends. */
+enum search_fit { SEARCH_FIT_NONE, SEARCH_FIT_WORDS, SEARCH_FIT_FULLY };
+
+struct search_word {
+    char *key, *outline;
+};
+
 struct search_pattern {
     char *(*key_of)(const char *text);
     char *key;
-    char outline[SEARCH_OUTLINE];
-    struct ignore *glob;          /* the key as a wildcard pattern; or NULL */
+    struct search_word *words; /* of the key; none for a glob */
+    size_t word_count;
+    struct ignore *glob; /* the key as a wildcard pattern; or NULL */
+    bool prefers_whole;
     bool has_slash;               /* so it is compared with whole paths */
     struct spelling_search whole; /* for names that a stand-in has cut */
 };
 
 void search_pattern_init(struct search_pattern *p, const char *text,
-                         bool ignores_accents, bool is_glob);
+                         bool ignores_accents, enum search_mode mode);
 void search_pattern_close(struct search_pattern *p);
 
 /* For the name of an item in a list, which may be a stand-in. */
-bool search_pattern_fits_item(const struct search_pattern *p, const char *name,
-                              bool is_directory);
+enum search_fit search_pattern_fit_item(const struct search_pattern *p,
+                                        const char *name, bool is_directory);
 
 /* The copy of the folder that is on this computer. */
 struct searchjob_copy {
@@ -44,13 +61,15 @@ struct searchjob_copy {
     struct bitfield *chosen; /* choice.h; if it is idle, read from `db` */
 };
 
-/* The caller sets the first five members, and zeroes the others. */
+/* The caller sets the first seven members, and zeroes the others. */
 struct searchjob {
     const struct search_pattern *pattern; /* borrowed */
     char *name;                           /* of the folder */
     struct searchjob_copy copy;
     struct manifest *fetched; /* newer than the copy; NULL: search the copy */
     size_t room;              /* for so many more results */
+    size_t limit; /* the room after a better fit has voided all results */
+    enum search_fit best; /* so far; the job raises it */
 
     /* What was found, named by its path in the folder. The caller takes these
      * after each step, and adds what is the same for the whole folder. */
