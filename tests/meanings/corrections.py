@@ -12,6 +12,15 @@ CORRECTIONS: list[Correction] = [
 # Corrected results in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    'If no name contains the whole text, search lists the names that have all its words. With '
+    '--inside, letters with a stroke and ligatures match their plain form.':
+        'system/cli/search.py',
+    'A new cluster of two trackers gets its third node also when an interactive shell starts '
+    'them with &.':
+        'system/cluster/cluster_third.py',
+    'A tracker in the foreground of a terminal exits when that terminal is closed. 0.7.0 '
+    'reloaded its configuration and ran on.':
+        'system/tracker/tracker_hangup.py',
     "An item leaves its links for good when it is withdrawn, or when another item takes its name. "
     "A link with nothing left ends, and 'links' no longer lists it.": 'system/links/link_cover.py',
     'A link to a path inside a folder ends when a version lacks that path.':
