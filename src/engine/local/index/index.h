@@ -37,7 +37,7 @@ void index_set_key(struct index *x, struct index_row *row,
 void index_begin_load(struct index *x);
 void index_end_load(struct index *x);
 
-/* A version has at most one main row with a record. */
+/* roles.h says which rows may be main together. */
 void index_set_role(struct index *x, struct index_row *row,
                     enum index_role role);
 
@@ -114,8 +114,8 @@ bool index_is_of(const struct index_row *row, const struct listing *l);
 struct index_row *index_copy_at(struct index *x, const struct listing *l,
                                 const char *directory, const char *file_name);
 
-/* The main copy of the item of `l`, if it is of one of these kinds. If there
- * are several, the one with the newest version. */
+/* The main copy of the item of `l`, if it is of one of these kinds. Of an
+ * original and a download, or of two rows at one place, the newer. */
 enum { INDEX_DOWNLOAD = 1, INDEX_ORIGINAL = 2, INDEX_ANY_KIND = 3 };
 struct index_row *index_main(struct index *x, const struct listing *l,
                              unsigned kinds);

@@ -33,10 +33,11 @@ enum filejob_origin {
 struct filejob_wish {
     struct item_record *previous; /* what the copy's row has said; or NULL */
     struct bitfield *asked; /* NULL, or the only deleted files that come back */
-    /* The keys of the item's other rows. Afterwards: of those whose copy has
-     * moved to this place. */
+    /* The keys of the item's other rows. Afterwards: of those whose place is
+     * missing, and whether one of them may have moved to this place. */
     struct index_key *others;
     size_t other_count;
+    bool has_moved;
     bool is_by_author;   /* its listing; else it replaces no other version */
     bool needs_staging;  /* to go on; else P2P_ECANCELED */
     struct buf siblings; /* packed: root, directory and path of each source */

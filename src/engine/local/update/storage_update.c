@@ -51,7 +51,6 @@ struct opener {
     struct item_record **known; /* the item's other copies */
     size_t known_count;
     struct item_record *newer; /* of those that it may not replace; or NULL */
-    bool has_main; /* a download that is at its place, or this version */
     struct item_record *base;
     bool had_base;          /* one that is passed over */
     bool is_found, is_sure; /* of the base */
@@ -169,19 +168,14 @@ static void load_known(struct opener *o)
 
     for (size_t i = 0; i < o->w->other_count; i++) {
         struct item_record *r;
-        const int rv = item_load(o->db, o->w->others[i], &r, NULL);
 
-        if (rv < 0) {
-            o->has_main |= rv == P2P_EAGAIN; /* it is just being updated */
+        if (item_load(o->db, o->w->others[i], &r, NULL) < 0) {
             continue;
         }
         if (!r->is_original &&
             place_is_missing(o->db, r->directory, r->file_name, r->staging)) {
             o->w->others[missing++] = o->w->others[i];
-        } else {
-            o->has_main |= r->role == INDEX_MAIN && !r->is_original;
         }
-        o->has_main |= r->role == INDEX_MAIN && item_is_one_version(r, o->r);
         add_known(o, r);
     }
     o->w->other_count = missing;
@@ -379,16 +373,11 @@ static int find_base(struct opener *o)
                            merged_additions_is_possible(o->db, o->r) ||
                            (o->w->previous == NULL && !o->is_found);
     }
-    if (o->r->claim == ITEM_CLAIM_VACANT && !o->has_main) {
-        o->r->role = INDEX_MAIN;
-    }
     if (o->w->previous != NULL) {
         o->r->is_shared |= o->w->previous->is_shared;
     }
     o->r->entry = ITEM_ENTER_COPY; /* of the next opening */
-    if (!o->is_found) {
-        o->w->other_count = 0; /* none has moved here */
-    }
+    o->w->has_moved = o->is_found;
     return rv;
 }
 

@@ -32,16 +32,10 @@ bool original_is_mine(const struct core *c, const struct index_row *row)
 
 struct index_row *original_of(const struct core *c, const struct listing *l)
 {
-    struct index_row *row = NULL, *best = NULL;
+    struct index_row *row = index_main(c->index, l, INDEX_ORIGINAL);
 
-    while ((row = index_version(c->index, l->group, l->by, l->name, row)) !=
-           NULL) {
-        if (original_is_mine(c, row) && !transfer_is_going(row->transfer) &&
-            (best == NULL || row->serial > best->serial)) {
-            best = row;
-        }
-    }
-    return best;
+    return original_is_mine(c, row) && !transfer_is_going(row->transfer) ? row
+                                                                         : NULL;
 }
 
 static bool was_sent(const struct core *c, const struct listing *l)

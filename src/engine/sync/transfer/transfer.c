@@ -556,7 +556,6 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
     }
     if (result->record != NULL) {
         take_record(t, result->record);
-        transfer_secondary_check_claim(t);
     }
     t->is_reopening = false;
     t->row->is_away = t->row->is_away_told = false;

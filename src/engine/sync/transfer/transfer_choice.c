@@ -232,7 +232,6 @@ void transfer_choice_opened(struct transfer *t,
                             const struct filejob_opened *result)
 {
     struct core *c = t->core;
-    struct index_row *row;
 
     if (t->record->manifest->is_directory) {
         t->sum = choice_tally_new();
@@ -244,9 +243,21 @@ void transfer_choice_opened(struct transfer *t,
     transfer_tell_own_files(t->core, t->record, content_storage(t->content));
 
     for (size_t i = 0; i < result->wish->other_count; i++) {
-        row = index_find(c->index, &result->wish->others[i]);
-        if (row != NULL && is_of_item(row, t) &&
-            (row->role == INDEX_FURTHER || t->record->role == INDEX_MAIN)) {
+        struct index_row *row = index_find(c->index, &result->wish->others[i]);
+        const struct index_row *twin = index_get(c->index, t->hash);
+        bool is_vacant;
+
+        if (row == NULL || !is_of_item(row, t)) {
+            continue;
+        }
+        is_vacant = t->record->claim == ITEM_CLAIM_VACANT &&
+                    row->role == INDEX_MAIN && (twin == NULL || twin == row);
+        if (is_vacant) {
+            t->record->claim = ITEM_CLAIM_ALWAYS;
+        }
+        if (result->wish->has_moved &&
+            (row->role == INDEX_FURTHER || t->row->role == INDEX_MAIN ||
+             is_vacant)) {
             c->pool->forget(c, row, 0);
         }
     }

@@ -189,27 +189,6 @@ void transfer_secondary_assign(struct core *c, struct role_change change)
     free(all);
 }
 
-/* The item's main download at another place, unless it is being removed. */
-static struct index_row *find_other_main(const struct transfer *t)
-{
-    const struct listing *l = &t->record->listing;
-    struct index_row *row = NULL;
-
-    do {
-        row = index_version(t->core->index, l->group, l->by, l->name, row);
-    } while (row != NULL &&
-             (row->is_original || transfer_is_going(row->transfer) ||
-              memcmp(row->copy, t->row->copy, INDEX_HASH) == 0));
-    return row;
-}
-
-void transfer_secondary_check_claim(struct transfer *t)
-{
-    if (t->record->claim == ITEM_CLAIM_VACANT && find_other_main(t) == NULL) {
-        t->record->role = INDEX_FURTHER;
-    }
-}
-
 /* Whether this computer has another copy of its version. */
 static bool has_twin(const struct transfer *t)
 {
@@ -226,9 +205,7 @@ void transfer_secondary_opened(struct transfer *t, bool is_download)
 {
     struct item_record *r = t->record;
     const struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_COMPLETE]);
-    const bool claims =
-        r->claim == ITEM_CLAIM_ALWAYS ||
-        (r->claim == ITEM_CLAIM_VACANT && r->role == INDEX_MAIN);
+    const bool claims = r->claim == ITEM_CLAIM_ALWAYS;
     const struct index_row *rival;
 
     transfer_secondary_assign(t->core,
@@ -236,9 +213,6 @@ void transfer_secondary_opened(struct transfer *t, bool is_download)
                                                    w != NULL ? w->request : 0});
     if (!is_download) {
         return;
-    }
-    if (r->claim != ITEM_CLAIM_NONE) { /* the opening may have stored "main" */
-        (void)item_save_wish(profile_db(t->core->profile), t->row);
     }
     r->claim = ITEM_CLAIM_NONE;
     rival = index_get(t->core->index, t->hash);

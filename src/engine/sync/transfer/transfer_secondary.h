@@ -29,11 +29,6 @@ void transfer_secondary_demote(struct core *c, struct index_row *row);
 bool transfer_secondary_may_return(struct core *c, const struct index_row *row,
                                    const struct listing *l);
 
-/* A new copy stays a further one if the main copy was removed while it opened:
- * a pending download may be making that one again. Call this before
- * transfer_choice_opened(), which forgets a main copy that was moved. */
-void transfer_secondary_check_claim(struct transfer *t);
-
 /* Before a complete one is opened: give it the version that lies there. */
 void transfer_secondary_identify(struct transfer *t,
                                  void (*then)(struct transfer *t));
