@@ -499,6 +499,17 @@ static void adopt_nearby(struct sharecmd *s)
     adopt_published(s);
 }
 
+/* The row that has this version already, as after the user moved its files. */
+static const struct index_row *find_same(const struct sharecmd *s)
+{
+    const struct index_row *row = index_listed(s->core->index, &s->listing);
+
+    return row != NULL && strcmp(row->by, s->listing.by) == 0 &&
+                   strcmp(row->group_id, s->listing.group) == 0
+               ? row
+               : find_stopped(s);
+}
+
 /* Neighbours hear of all that is served, and upkeep.c brings to the tracker
  * what it lacks. So only the tracker's refusals are left to do. */
 static void share_nearby(struct sharecmd *s)
@@ -507,7 +518,7 @@ static void share_nearby(struct sharecmd *s)
     const struct catalog *k = filelist_catalog(s->core->files, s->group);
     const struct catalog_file *f = find_newest(s, k);
     const struct index_row *old =
-        s->has_old ? index_get(s->core->index, s->replaces) : find_stopped(s);
+        s->has_old ? index_get(s->core->index, s->replaces) : find_same(s);
     struct listing before;
     const bool is_shared = old != NULL && !old->is_withdrawn &&
                            transfer_row_listing(s->core, old, &before) &&
