@@ -3,7 +3,10 @@
 """Which changes end a link, which keep it, and what the user is told."""
 import os
 import shutil
+import socket
 import subprocess
+import time
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -13,11 +16,12 @@ from clientlib import BUILD, DEADLINE, Client, Lab, check, reserve_port, wait_fo
 from linklib import ended, get, gives, is_refused, write
 
 Link = dict[str, str]
+UPDATES = 20
 
 
 def share(client: Client, path: Path, option: str = '') -> dict[str, Any]:
     reply = client.ask('upload_file %s lab %s' % (path, option))
-    check(reply['ok'], 'shared ' + path.name)
+    check(reply['ok'], 'shared %s %s' % (path.name, reply.get('error', '')))
     return reply
 
 
@@ -127,7 +131,7 @@ def served(top: Path, alice: Client, bob: Client) -> None:
 
 def while_off(top: Path, alice: Client, bob: Client) -> None:
     trip = top / 'trip'
-    for name in 'edited/a', 'moved/a', 'deleted/b', 'spare/a':
+    for name in 'edited/a', 'edited/b', 'edited/c', 'moved/a', 'deleted/b', 'spare/a':
         write(trip / name, name)
     for path in trip, write(top / 'one/tax', '2024'), write(top / 'same', 'same'), \
             write(top / 'gone', 'gone'):
@@ -155,6 +159,108 @@ def while_off(top: Path, alice: Client, bob: Client) -> None:
         wait_for(lambda: one['id'] in notes(bob), 'the end of ' + one['name'])
     check(is_refused(group, 'tax'), "a group's link gives no new item of an old name")
     wait_for(lambda: gives(edited, 'a', 'edited again'), 'a folder that was only edited')
+
+
+def missed_versions(top: Path, alice: Client, bob: Client) -> None:
+    """Bob misses the version in which a path was absent, so he has to judge by the contents."""
+    work = top / 'work'
+    for name, text in {
+            'clientA/logo': 'logo', 'clientA/offer': 'A', 'clientB/logo': 'logo',
+            'clientB/offer': 'B', 'old/font': 'font', 'old/form': 'form', 'old/deal': 'deal',
+            'scans/0001': 'scan', 'latest/monday': 'monday', 'gone/a': 'gone',
+            'draft/text': 'twin', 'draft/notes': 'notes', 'final/text': 'twin',
+            'day/1': 'one', 'day/2': 'two', 'day/3': 'three'}.items():
+        write(work / name, text)
+    share(alice, work)
+    draft, day, gone, *doubtful = (link(bob, 'work/' + name) for name in (
+        'draft', 'day', 'gone', 'clientA', 'old', 'scans', 'latest'))
+    stop(bob)
+    (work / 'clientA').rename(work / 'archive')
+    (work / 'old').rename(work / 'older')
+    for name in 'scans', 'gone':
+        shutil.rmtree(work / name)
+    share(alice, work)
+    (work / 'clientB').rename(work / 'clientA')
+    (work / 'latest/monday').unlink()
+    for name, text in {
+            'old/font': 'font', 'old/form': 'form', 'old/deal': 'secret', 'scans/0001': 'private',
+            'latest/tuesday': 'tuesday', 'draft/text': 'edited', 'best/1': 'one',
+            'best/2': 'two'}.items():
+        write(work / name, text)
+    share(alice, work)
+    start(bob)
+    for one in doubtful:
+        wait_for(lambda: ended(bob, one), 'the end of the link to ' + one['name'], 20)
+        check(one['name'] + ' has ended: this computer missed versions' in notes(bob),
+              'its note admits the doubt')
+    wait_for(lambda: 'work/gone has ended: its path was renamed or removed' in notes(bob)
+             and ended(bob, gone), 'a note without doubt for a path that is absent')
+    check(gives(draft, 'text', 'edited'), 'an edited file may have had a twin elsewhere')
+    check(gives(day, '1', 'one'), 'files may have been copied elsewhere')
+
+
+def served_name_taken(top: Path, alice: Client) -> None:
+    def listed() -> list[str]:
+        return [row['name'] for row in alice.do('list_files lab')]
+    write(top / 'office/rota', 'rota')
+    bill = write(top / 'office/bill', 'bill')
+    alice.do('serve %s lab' % bill.parent)
+    own, group = link(alice, 'bill'), link(alice, '')
+    laptop = alice.lab.client('laptop')
+    laptop.do('login alice "password of alice"')
+    bill.unlink()
+    wait_for(lambda: 'bill' not in listed(), 'its withdrawal')
+    share(laptop, write(top / 'elsewhere/bill', 'secret'))
+    wait_for(lambda: own['id'] in notes(alice), "the end of a served file's link", 20)
+    check(is_refused(group, 'bill') and get(group['url'] + '?zip').status == 200,
+          "another computer's file of that name leaves the group's link")
+    laptop.stop()
+
+
+def moved_in_outage(top: Path, alice: Client, bob: Client) -> None:
+    """The tracker has no earlier listing of the folder, so it takes the last one signed."""
+    share(alice, write(top / 'hello', 'hello'))
+    bob.do('download_file lab hello')  # he learns her address
+    alice.lab.tracker.stop()
+    folder = write(top / 'one/songs/a', 'a').parent
+    share(alice, folder)
+    published = time.time()
+    made = wait_for(lambda: bob.ask('link lab songs --local').get('result'), "Alice's offer")
+    wait_for(lambda: time.time() > published + 1, 'a later serial')
+    (top / 'disk').mkdir()
+    share(alice, folder.rename(top / 'disk/songs'))
+    alice.lab.tracker.start()
+    for client in alice, bob:
+        client.do('tracker retry')
+    wait_for(lambda: 'songs' in str(bob.fresh('list_files lab')['result']), "the tracker's list")
+    check(gives(made, 'a', 'a'), 'moving a folder without the tracker is no withdrawal')
+
+
+def upload_during_updates(top: Path, alice: Client) -> None:
+    """A guest's request can learn of a version before its author's computer has stored it."""
+    def browse() -> None:
+        while not is_done:
+            get(made['url'])
+    party = write(top / 'party/list', 'nobody').parent
+    for number in range(2000):  # storing its history takes a while
+        write(party / ('old/%d' % number), str(number))
+    share(alice, party)
+    made, is_done = link(alice, 'party --upload'), False
+    url = urlsplit(made['url'])
+    with socket.create_connection((url.hostname, url.port), DEADLINE) as guest, \
+            ThreadPoolExecutor() as pool:
+        guest.sendall(('PUT %sGuest/film HTTP/1.1\r\nHost: %s\r\nContent-Length: %d\r\n\r\n'
+                       % (url.path, url.netloc, UPDATES)).encode())
+        browsing = pool.submit(browse)
+        try:
+            for number in range(UPDATES):
+                write(party / 'list', 'x' * number)
+                share(alice, party)
+                guest.sendall(b'x')
+        finally:
+            is_done = True
+        browsing.result()
+        check(guest.recv(12) == b'HTTP/1.1 201', 'an upload outlasts updates of its folder')
 
 
 def withdrawn_by_admin(top: Path, alice: Client, bob: Client) -> None:
@@ -232,11 +338,15 @@ def main() -> None:
         bob = lab.member('bob', 'lab', alice)
         name_reused(top, alice, bob)
         replaced(top, alice)
+        served_name_taken(top, alice)
         served(top, alice, bob)
         while_off(top, alice, bob)
+        missed_versions(top, alice, bob)
+        moved_in_outage(top, alice, bob)
         withdrawn_by_admin(top, alice, bob)
         stop(bob)
         paths(top, alice)
+        upload_during_updates(top, alice)
         tracker_trouble(top, alice)
         unlinked(alice)
         behind_proxy(alice)

@@ -27,6 +27,7 @@ from releaselib import RELEASE_0_7, release_build
 
 SEEDS, FULL_SEEDS, STEPS = 3, 40, 50
 DAYS = 'day1', 'day2', 'day3'
+NAMES = '1.txt', '2.txt', '3.txt'
 
 
 class Leak(Failure):
@@ -58,22 +59,31 @@ class Play:
         self.listed: dict[str, Path] = {}
         self.withdrawn: dict[str, Path] = {}
         self.links: list[Link] = []
-        # While Bob is off: for each of his links and items, the files when he left.
-        self.left: Optional[list[tuple[Link, str, set[Path]]]] = None
+        # While Bob is off: for each of his links and items, the unique contents when he left.
+        self.left: Optional[list[tuple[Link, str, set[bytes]]]] = None
         self.steps: list[str] = []
 
     def do(self, client: Client, line: str) -> dict[str, str]:
         self.steps.append('%s: %s' % (client.name, line))
         return client.do(line)
 
-    # ---- Alice's files. No content is used twice, and no file name inside a folder. ----
+    # ---- Alice's files. Inside a folder, names and contents are reused. ----
 
     def write(self, path: Path) -> None:
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text('content %d' % next(self.numbers))
 
     def add_file(self, folder: Path) -> None:
-        self.write(folder / ('%d.txt' % next(self.numbers)))
+        """Or edit one. It may become a copy of another file of the item."""
+        path, others = folder / self.random.choice(NAMES), sorted(contents(folder.parent))
+        self.write(path)
+        if others and self.random.random() < 0.3:
+            path.write_bytes(self.random.choice(others))
+
+    def fill(self, folder: Path) -> None:
+        self.write(folder / NAMES[0])
+        if self.random.random() < 0.5:
+            (folder / 'logo').write_text('logo')
 
     def new_item(self, name: str) -> Path:
         top = Path(self.lab.path('place%d' % next(self.numbers), name))
@@ -81,7 +91,7 @@ class Play:
             self.write(top)
         else:
             for day in DAYS[:2]:
-                self.add_file(top / day)
+                self.fill(top / day)
         return top
 
     def publish(self, top: Path, option: str = '') -> None:
@@ -116,6 +126,18 @@ class Play:
             if new.exists():
                 new.rename(old)
             (top / 'aside').rename(new)
+            self.publish(top)
+
+    def reuse_path(self, _: str) -> None:
+        """A folder is deleted, and the next version has a new one in its place."""
+        top = self.listed.get('album')
+        if top is not None:
+            folder = self.random.choice(sorted(top.iterdir()))
+            self.steps.append('delete and refill ' + folder.name)
+            shutil.rmtree(folder)
+            self.publish(top)
+            self.compare()
+            self.fill(folder)
             self.publish(top)
 
     def replace(self, name: str) -> None:
@@ -164,25 +186,31 @@ class Play:
         client.start()
         self.do(client, 'list_files lab')
 
-    def files_of(self, link: Link, name: str) -> set[Path]:
-        top = self.listed[name] / link.path if name in self.listed else None
-        return {Path(self.listed[name], p.name) for p in (top, *top.glob('**/*'))
-                if p.is_file()} if top else set()
+    def contents_of(self, link: Link, name: str) -> tuple[set[bytes], set[bytes]]:
+        """The contents at the link's path, and those of them that occur nowhere else."""
+        if name not in self.listed:
+            return set(), set()
+        top = self.listed[name]
+        inside = contents(top / link.path)
+        others = [day for day in top.iterdir() if day.name != link.path] if link.path else []
+        return inside, inside.difference(*map(contents, others))
 
     def switch_bob(self, _: str) -> None:
         if self.left is None:
             self.do(self.bob, 'links')
             self.steps.append('bob stops')
             self.bob.stop()
-            self.left = [(link, name, self.files_of(link, name)) for link in self.links
+            self.left = [(link, name, self.contents_of(link, name)[1]) for link in self.links
                          for name in link.items if link.maker is self.bob]
             return
         self.bob.start()
         self.do(self.bob, 'list_files lab')
-        # Bob cannot read the versions that he missed. His link may last if its own files are
-        # back at its path, and may end if other files have replaced them there.
-        for link, name, files in self.left:
-            is_same = bool(files & self.files_of(link, name))
+        self.wait_for_list()
+        # Bob cannot read the versions that he missed. His link may last if most of its unique
+        # contents are back at its path, and may end if they are not.
+        for link, name, before in self.left:
+            inside, unique = self.contents_of(link, name)
+            is_same = len(before & unique) > (len(before - inside) if link.path else 0)
             if is_same != (name in link.items) and (is_same or link.path):
                 link.items = {name} if self.fetch(link)[0] != 404 else set()
                 link.allowed |= contents(self.listed[name] / link.path) if link.items else set()
@@ -229,16 +257,27 @@ class Play:
         return self.is_release or (reads and is_listed == bool(link.items)
                                    and writes == (link.uploads and is_listed))
 
+    def wait_for_list(self) -> None:
+        def hashes(client: Client) -> set[str]:
+            return {row['hash'] for row in client.do('list_files lab')}
+        wait_for(lambda: self.is_release or hashes(self.bob) == hashes(self.alice), "Bob's list")
+
+    def compare(self) -> None:
+        if self.bob in self.online():  # then the requests show him every version
+            self.wait_for_list()
+        for link in self.links:
+            if link.maker in self.online():
+                wait_for(lambda: self.is_right(link), 'the model to fit %s' % (link,), 20)
+
     def run(self) -> None:
         steps = {self.share: 6, self.link: 6, self.rename: 4, self.unpublish: 3, self.replace: 1,
-                 self.remove_and_undo: 1, self.link_group: 1, self.restart: 2, self.switch_bob: 2}
+                 self.remove_and_undo: 1, self.link_group: 1, self.restart: 2, self.switch_bob: 3,
+                 self.reuse_path: 3}
         self.share('album')
         self.share('scan')
         for step in self.random.choices(list(steps), list(steps.values()), k=STEPS):
             step(self.random.choice(['album', 'album', 'scan']))
-            for link in self.links:
-                if link.maker in self.online():
-                    wait_for(lambda: self.is_right(link), 'the model to fit %s' % (link,), 20)
+            self.compare()
 
 
 def play(seed: int, build: Optional[str] = None) -> Optional[Leak]:

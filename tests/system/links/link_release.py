@@ -31,7 +31,14 @@ def main() -> None:
         kept, dead, day1, day2, group = (alice.do('link lab %s --local' % words) for words in (
             'kept', 'dead', 'album/day1', 'album/day2', ''))
         his_kept, his_later = (bob.do('link lab %s --local' % name) for name in ('kept', 'later'))
+        log = write(Path(lab.dir, 'served/log'), '1')
+        alice.do('serve %s lab' % log.parent)
+        his_log = wait_for(lambda: bob.ask('link lab log --local').get('result'), 'a served file')
+        own_log = alice.do('link lab log --local')
         bob.stop()
+        for text in '22', '333':
+            write(log, text)
+            wait_for(lambda: gives(own_log, '', text), 'an edit of a served file')
         alice.do('unpublish lab dead')
         Path(lab.dir, 'one/album/day1').rename(lab.path('one/album/Lisbon'))
         share('one/album/day2/b', 'b')
@@ -52,6 +59,9 @@ def main() -> None:
         bob.start()
         wait_for(lambda: gives(his_kept, '', 'new') and ended(bob, his_later),
                  'the same for a member who was off until his upgrade')
+        wait_for(lambda: ended(bob, his_log), 'the end of a link whose version has no ancestors')
+        check(any(his_log['id'] in entry['message'] and 'missed too many' in entry['message']
+                  for entry in bob.ask('status')['result']), 'its note names that cause')
 
         fresh = alice.do('link lab album/day1 --local --upload')
         switch(alice, release)

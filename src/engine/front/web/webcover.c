@@ -210,34 +210,55 @@ bool webcover_has(const struct weblink *l, const char *by, const char *name)
 
 /* ---- The rule ----------------------------------------------------------- */
 
-/* The sample maps Merkle roots to true, paths to false, and "/" to the number
- * of files. */
+static const char *root_of(const struct manifest_file *f,
+                           char out[CARD_HASH_SIZE])
+{
+    hex_encode(f->root, sizeof f->root, out);
+    return out;
+}
+
+/* Delete from `roots` the contents that `m` has outside the link's path. */
+static void drop_common(json_t *roots, const struct weblink *l,
+                        const struct manifest *m)
+{
+    size_t first, count = choice_find(m, l->path, strlen(l->path), &first);
+    char root[CARD_HASH_SIZE];
+
+    for (size_t i = 0; i < m->file_count; i++) {
+        if (i < first || i >= first + count) {
+            json_object_del(roots, root_of(&m->files[i], root));
+        }
+    }
+}
+
+/* The sample has Merkle roots that occur only at the path. Its key "/" tells
+ * whether the path has files. */
 void webcover_sample(struct weblink *l, const struct manifest *m)
 {
     size_t first, count = choice_find(m, l->path, strlen(l->path), &first);
     char root[CARD_HASH_SIZE];
 
     json_object_clear(l->sample);
-    json_object_set_new(l->sample, "/", json_integer((json_int_t)count));
-    for (size_t i = 0; i < count; i += 1 + count / SAMPLE_FILES) {
-        const struct manifest_file *f = &m->files[first + i];
-
-        hex_encode(f->root, sizeof f->root, root);
-        json_object_set_new(l->sample, root, json_boolean(f->size > 0));
-        json_object_set_new(l->sample, f->path, json_false());
+    json_object_set_new(l->sample, "/", json_boolean(count > 0));
+    for (size_t i = first; i < first + count; i += 1 + count / SAMPLE_FILES) {
+        if (m->files[i].size > 0) {
+            json_object_set(l->sample, root_of(&m->files[i], root),
+                            json_true());
+        }
     }
+    drop_common(l->sample, l, m);
 }
 
 bool webcover_is_empty(const struct weblink *l)
 {
-    return json_object_size(l->sample) == 1;
+    return json_is_false(json_object_get(l->sample, "/"));
 }
 
 /* A folder without files still has its path. */
-static bool has_extra(const struct manifest *m, const char *path)
+static bool has_path(const struct manifest *m, const char *path)
 {
-    const size_t length = strlen(path);
-    bool has = false;
+    size_t first, length = strlen(path);
+    bool has = choice_find(m, path, length, &first) > 0;
 
     for (size_t i = 0; !has && i < m->extra_count; i++) {
         has = strncmp(m->extras[i].path, path, length) == 0 &&
@@ -246,32 +267,27 @@ static bool has_extra(const struct manifest *m, const char *path)
     return has;
 }
 
-/* The manifests of missed versions are gone, so the sample must tell whether
- * they had the path: its contents are still there, or were edited in place. */
-static bool keeps_path(const struct weblink *l, const struct manifest *m,
-                       bool has_gap)
+/* Only the author may fetch missed versions, so the sample must tell whether
+ * the path was reused: most of it has to be there still. A content that is now
+ * both there and elsewhere counts for neither side. */
+static bool keeps_sample(const struct weblink *l, const struct manifest *m)
 {
     size_t first, count = choice_find(m, l->path, strlen(l->path), &first);
-    bool has_name = count == 0, has_moved = false;
+    json_t *kept = json_object();
     char root[CARD_HASH_SIZE];
+    size_t lost;
+    bool keeps;
 
-    if (count == 0 && !has_extra(m, l->path)) {
-        return false;
-    }
-    if (!has_gap || json_object_size(l->sample) <= 1) {
-        return true;
-    }
-    for (size_t i = 0; i < m->file_count; i++) {
-        hex_encode(m->files[i].root, sizeof m->files[i].root, root);
-        if (json_is_true(json_object_get(l->sample, root))) {
-            if (i >= first && i < first + count) {
-                return true;
-            }
-            has_moved = true;
+    for (size_t i = first; i < first + count; i++) {
+        if (json_object_get(l->sample, root_of(&m->files[i], root)) != NULL) {
+            json_object_set(kept, root, json_true());
         }
-        has_name |= json_is_false(json_object_get(l->sample, m->files[i].path));
     }
-    return has_name && !has_moved;
+    lost = json_object_size(l->sample) - 1 - json_object_size(kept);
+    drop_common(kept, l, m);
+    keeps = json_object_size(kept) > lost;
+    json_decref(kept);
+    return keeps;
 }
 
 /* How many versions `v` is ahead of the pin; SIZE_MAX if it is another item. */
@@ -325,13 +341,24 @@ bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
         /* An older version decides nothing. A served file that returns is
          * listed before it has the row that tells its path. */
         if ((json_int_t)v->serial > pin.serial &&
-            (pin.served[0] == '\0' || index_get_hex(c->index, v->hash))) {
-            leave(c, l, v, N_("another item has taken its name"), true);
+            (pin.served[0] == '\0' || index_get_hex(c->index, v->hash) ||
+             !sharing_is_publishing(c, v->hash))) {
+            leave(c, l, v,
+                  N_("another item has taken its name, or this computer missed "
+                     "too many versions"),
+                  true);
         }
         return false;
     }
-    if (l->path != NULL && !keeps_path(l, m, steps > 1)) {
+    if (l->path != NULL && !has_path(m, l->path)) {
         leave(c, l, v, N_("its path was renamed or removed"), true);
+        return false;
+    }
+    if (l->path != NULL && steps > 1 && !keeps_sample(l, m)) {
+        leave(c, l, v,
+              N_("this computer missed versions, in which its path may have "
+                 "been reused"),
+              true);
         return false;
     }
     if (l->path != NULL) {
@@ -341,14 +368,17 @@ bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
     return true;
 }
 
-bool webcover_admits_original(const struct weblink *l,
+bool webcover_admits_original(const struct core *c, const struct weblink *l,
                               const struct index_row *row)
 {
     struct listing v;
     struct pin pin;
 
+    /* A guest can move the pin to a version that has no row yet. */
     indexrow_listing(row, &v);
-    return get_pin(l, &v, &pin) && text_equal(pin.hash, v.hash);
+    return get_pin(l, &v, &pin) && (text_equal(pin.hash, v.hash) ||
+                                    (sharing_is_replaced(c, row->hash) &&
+                                     sharing_is_publishing(c, pin.hash)));
 }
 
 /* ---- Events ------------------------------------------------------------- */

@@ -23,7 +23,7 @@ struct weblink;
 
 /* Pin the item of `v` to its newest known version. */
 void webcover_add(struct core *c, struct weblink *l, const struct listing *v);
-/* Remember the names and contents of some files at the link's path. */
+/* Remember some contents that are unique to the link's path. */
 void webcover_sample(struct weblink *l, const struct manifest *m);
 bool webcover_is_empty(const struct weblink *l); /* its path has no file */
 /* Pin the items of a link that release 0.7 stored. */
@@ -35,7 +35,7 @@ bool webcover_has(const struct weblink *l, const char *by, const char *name);
 bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
                     const struct manifest *m);
 /* Whether guests may write to this original. */
-bool webcover_admits_original(const struct weblink *l,
+bool webcover_admits_original(const struct core *c, const struct weblink *l,
                               const struct index_row *row);
 
 /* This computer has published `v`. Unless `request` is 0, its answer names the

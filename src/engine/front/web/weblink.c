@@ -157,7 +157,7 @@ const struct index_row *weblink_original(struct core *c,
     return row != NULL && row->is_directory && !row->is_withdrawn &&
                    !row->is_away && !indexrow_is_stopped(row) &&
                    text_equal(row->by, c->web->user_id) &&
-                   webcover_admits_original(l, row)
+                   webcover_admits_original(c, l, row)
                ? row
                : NULL;
 }

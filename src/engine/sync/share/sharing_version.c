@@ -629,6 +629,17 @@ bool sharing_settle_note(struct core *c, const struct listing *l,
     return true;
 }
 
+bool sharing_is_publishing(const struct core *c, const char *hash)
+{
+    const struct sharecmd *s;
+    size_t cursor = 0;
+
+    do {
+        s = map_next(c->shares, &cursor, NULL, NULL);
+    } while (s != NULL && !text_equal(s->listing.hash, hash));
+    return s != NULL;
+}
+
 bool sharing_is_replaced(const struct core *c, const uint8_t hash[32])
 {
     const struct sharecmd *s;

@@ -86,6 +86,9 @@ void sharing_sign_again(struct sharecmd *s, void (*then)(struct sharecmd *s));
 /* Is this computer putting another version in its place? */
 bool sharing_is_replaced(const struct core *c, const uint8_t hash[32]);
 
+/* Is this computer sharing the version `hash` (hex, or NULL) just now? */
+bool sharing_is_publishing(const struct core *c, const char *hash);
+
 /* Store the version that it replaces (update/versions.h), and call `then`.
  * False when there is nothing left to do. */
 bool sharing_keep_history(struct sharecmd *s, void (*then)(struct sharecmd *s));
