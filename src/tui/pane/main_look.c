@@ -21,7 +21,7 @@
 #include "util/text.h"
 #include "util/units.h"
 
-enum { ABOUT_LABEL = 12, ENTRY_SIZE = 9 }; /* columns */
+enum { ABOUT_LABEL = 12, ENTRY_SIZE = 9, ENTRY_MOST = 64 }; /* columns */
 
 static const struct row_look *shown(const struct ui *ui)
 {
@@ -148,6 +148,7 @@ static void draw_type(const struct row_look *l, struct canvas *c)
 static void draw_entries(const struct rows *entries, uint32_t files,
                          struct canvas *c)
 {
+    const int end = MIN(c->width - 1, ENTRY_MOST);
     char size[UNITS_TEXT];
 
     for (int y = 0; y < c->height && (files > 0 || (size_t)y < entries->count);
@@ -163,10 +164,9 @@ static void draw_entries(const struct rows *entries, uint32_t files,
                 units_count(files, size));
             return;
         }
-        x = 1 +
-            draw_name(c, 1, y, c->width - ENTRY_SIZE - 4, ROLE_TEXT, f->name);
+        x = 1 + draw_name(c, 1, y, end - ENTRY_SIZE - 3, ROLE_TEXT, f->name);
         canvas_text(c, x, y, 1, ROLE_TEXT, f->is_directory ? "/" : "");
-        draw_right(c, c->width - 1, y, ENTRY_SIZE, ROLE_FRAME,
+        draw_right(c, end, y, ENTRY_SIZE, ROLE_FRAME,
                    units_size(f->size, size));
         files -= MIN(files, f->is_directory ? f->files : 1);
     }
