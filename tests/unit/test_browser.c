@@ -20,6 +20,7 @@
 #include "tui/terminal/cell.h"
 #include "tui/terminal/key.h"
 #include "tui/widget/browser.h"
+#include "tui/widget/dircount.h"
 #include "tui/widget/dirlist.h"
 #include "tui/widget/dropped.h"
 #include "util/map.h"
@@ -438,12 +439,40 @@ static void browser_sorts_numbers(void **state)
     free(ten);
 }
 
+/* A link to its own parent would never end. */
+static void dircount_follows_no_links(void **state)
+{
+    char top[] = "/tmp/p2p-test-count-XXXXXX";
+    struct dircount *d;
+    char *script;
+
+    (void)state;
+    assert_non_null(mkdtemp(top));
+    script =
+        mem_printf("cd %s && mkdir -p a/b empty && printf 123 >a/b/x && "
+                   "printf 12 >.y && ln -s .. a/up && ln -s .y z && mkfifo p",
+                   top);
+    assert_int_equal(system(script), 0);
+    free(script);
+    d = dircount_new(&dirlist, top);
+    for (int steps = 0; dircount_step(d); steps++) {
+        assert_true(steps < 50);
+    }
+    assert_int_equal(d->files, 2);
+    assert_int_equal(d->bytes, 5);
+    dircount_free(d);
+    script = mem_printf("rm -r %s", top);
+    assert_int_equal(system(script), 0);
+    free(script);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(dropped_next_reads_every_form),
         cmocka_unit_test(dropped_next_keeps_a_missing_path_whole),
+        cmocka_unit_test(dircount_follows_no_links),
         TEST(browser_sorts),
         TEST(browser_merges_slices),
         TEST(browser_huge_directory),
