@@ -606,9 +606,12 @@ static void draw_state_legend(const struct piecemap *m, struct canvas *c, int x,
     }
     if (m->kind == GRID_STATE && m->style.glows != NULL &&
         m->style.only == NULL) {
+        const struct grid_cell flash = {0, GLYPH_BLOCK, ROLE_FLASH, 100};
+
         l.is_bare = false;
-        explain(&l, (struct grid_cell){0, GLYPH_BLOCK, ROLE_FLASH, 100},
-                _("just now"), 0);
+        if (!explain(&l, flash, _("just now"), 0)) {
+            explain(&l, flash, _("new"), 0);
+        }
     }
 }
 
