@@ -16,7 +16,7 @@ from PIL import Image, ImageDraw, ImageFont
 
 WIDTH, HEIGHT, MARGIN = 10, 19, 10  # pixels of a cell, and around them all
 TEXT, BACK = 252, 233
-FIRST_S, STEP_S = 3, 2  # of the tape
+FIRST_S, STEP_S = 2, 2  # of the tape
 LAST_S, DONE = 90, 'Norway.mkv.*✓'  # the picture ends with the first download
 FRAME_MS, PAUSE_MS, COLOURS = 1000, 4000, 40
 FEW = ((0, 0, 0), (205, 49, 49), (13, 188, 121), (229, 229, 16),
