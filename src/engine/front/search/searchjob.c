@@ -104,7 +104,12 @@ static enum search_fit fit_name(const struct search_pattern *p,
 
     if (p->word_count > 0 && spelling_outline(name, outline, sizeof outline)) {
         for (size_t i = 0; i < p->word_count; i++) {
-            if (strstr(outline, p->words[i].outline) == NULL) {
+            const struct search_word word = p->words[i];
+
+            /* The next name probably lacks the same word: try that first. */
+            if (strstr(outline, word.outline) == NULL) {
+                p->words[i] = p->words[0];
+                p->words[0] = word;
                 return SEARCH_FIT_NONE;
             }
         }

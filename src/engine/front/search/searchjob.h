@@ -31,6 +31,7 @@ struct search_word {
     char *key, *outline;
 };
 
+/* Matching reorders its words, so only one thread may use it at a time. */
 struct search_pattern {
     char *(*key_of)(const char *text);
     char *key;
