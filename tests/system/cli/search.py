@@ -120,7 +120,8 @@ def names_work(lab, alice, bob, shell):
 
 def several_words(lab, alice, bob, shell):
     share(lab, alice, 'lab', 'papers', {'a/tax_return_24.pdf': 1, 'return of tax.txt': 1,
-                                        'tax_advice.pdf': 1, '\u0141\u00f3d\u017a C\u0153ur.jpg': 1})
+                                        'tax_advice.pdf': 1,
+                                        '\u0141\u00f3d\u017a C\u0153ur.jpg': 1})
     alice.do('share %s lab' % make_file(lab.path('Return-Tax.zip'), 1))
     loose = {'papers/a/tax_return_24.pdf', 'papers/return of tax.txt', 'Return-Tax.zip'}
     check(set(found(bob, 'tax return')) == loose, 'every word, in any order')
