@@ -224,7 +224,7 @@ def pipes(ann: Shell, bob: Shell) -> None:
             (ann, 'copies friends docs', copies, ''),
             (ann, 'wait docs --copies 1', copies, ''),
             (ann, 'versions docs', 'VERSION DATE ADDED CHANGED RENAMED REMOVED SIZE HERE\n.*', ''),
-            (ann, 'revert docs ' + newest, row, '[^\n]*\n'),
+            (ann, 'revert docs ' + newest, row, '(warning: The link [^\n]*\n)+[^\n]*\n'),
             (ann, 'trash', 'NAME SIZE SINCE UNTIL\n', ''),
             (ann, 'restore nothing', '', 'p0ptui: [^\n]*\n')):
         done = shell.run(*words.split())

@@ -186,7 +186,7 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
     }
 }
 
-/* Only the answer to --replace names the links that give the new files. */
+/* The answers to --replace and revert name the links that give the files. */
 static void tell_links(const struct sharecmd *s, const struct transfer *t)
 {
     if (s->core->on_published != NULL) {
