@@ -75,7 +75,7 @@ def story(alice, maria):
     alice.keys('Enter')
     alice.wait('▌holiday films')
     alice.keys('!')
-    alice.wait('Wrong person\? x removes maria')
+    alice.wait(r'Wrong person\? x removes maria')
     alice.keys('Enter', '!')
     alice.wait('nobody can choose admins', 'Make maria an owner')
     alice.keys('o')
