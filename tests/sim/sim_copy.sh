@@ -37,5 +37,7 @@ done
 "$sim" --all 2 820001735 || exit
 # 830000438: follow --continue finds a secondary copy at the orphan's place.
 "$sim" --all 2 830000438 || exit
+# 990505012: an update of a secondary copy begins while a repair checks it.
+"$sim" --all 2 990505012 || exit
 "$sim" --keep 24 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 147

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/core/state/core.h"
+#include "engine/local/index/index.h"
 #include "engine/local/store/storage.h"
 #include "engine/sync/transfer/transfer_check.h"
 #include "engine/sync/transfer/transfer_bitrot.h"
@@ -114,7 +115,10 @@ void transfer_heal(struct transfer *t)
 {
     struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_REPAIR]);
 
-    if (t->record->stamps == NULL) {
+    /* An update may have begun at its place, and has the copy's record now. */
+    if (t->record->stamps == NULL ||
+        index_copy_at(t->core->index, &t->record->listing, t->row->directory,
+                      t->row->file_name) != t->row) {
         core_reply(t->core, transfer_waiter_take(w), P2P_EBUSY,
                    _("it changed while it was checked; try again"));
     } else if (w->request == 0) { /* the check has found decay */
