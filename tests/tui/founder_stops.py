@@ -1,9 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """After the founder's own `host stop`, the shell and the TUI name `host start`, which helps."""
+import os
+from unittest import mock
+
 import steps
 from screenlib import Stage, clientlib, require_tmux
 from clientlib import Client, HomeLab, check, wait_for
+from samplelib import preload
 from shelllib import Shell, converse
 
 
@@ -13,6 +17,17 @@ def check_advice(ann: Client) -> None:
     for line in 'invite lab', 'create_group club', 'remove_member lab bob':
         check("'host start'" in ann.ask(line)['error']['message'], line + ' names it')
     ann.do('whoami')  # a client exits with the status of its last command
+
+
+def check_days_later(lab: HomeLab, ann: Client) -> None:
+    """A tracker that she stopped herself is not gone, so nothing offers to move the group."""
+    with mock.patch.dict(os.environ, LD_PRELOAD=preload(lab, 'clockshift'),
+                         CLOCKSHIFT=str(4 * 86400)):
+        ann.start()
+    check_advice(ann)
+    causes = [entry['cause'] for entry in ann.do('status') if entry['kind'] == 'no_tracker']
+    check(causes == ['silent'], 'the tracker is not called gone: %s' % causes)
+    ann.stop()
 
 
 def check_terminal(shell: Shell) -> None:
@@ -38,6 +53,7 @@ def main() -> None:
         ann.start()
         check_advice(ann)
         ann.stop()
+        check_days_later(lab, ann)
 
         screen = stage.screen('ann', options=('--state-dir', ann.state))
         print(screen.wait("Your tracker is off; 'host start' starts it"))

@@ -260,6 +260,7 @@ static int silent_days(const struct session *s, const char *pin)
 bool rescue_is_due(const struct core *c, const struct group *g)
 {
     return silent_days(c->session, group_pin(g)) >= RESCUE_DAYS &&
+           !session_is_stopped_at(c->session, group_pin(g)) &&
            group_me(g) != NULL && group_me(g)->role >= ROSTER_ADMIN;
 }
 
