@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "../lib/sample.h"
+#include "engine/front/command/lookjob.h"
 #include "engine/local/store/choice.h"
 #include "util/bitfield.h"
 #include "wire/manifest.h"
@@ -57,10 +58,33 @@ static void choice_tally_equals_a_full_count(void **state)
     manifest_free(m);
 }
 
+/* A preview follows the cursor, so its work must not grow with the folder. */
+static void preview_counts_a_subfolder_without_summing_it(void **state)
+{
+    static const struct sample_file files[] = {
+        {"a", 7}, {"raw/b", 100}, {"raw/c", 200}};
+
+    (void)state;
+    for (size_t most = 0; most <= 2; most += 2) {
+        struct lookjob j = {.m =
+                                sample_manifest("stuff", true, PIECE, files, 3),
+                            .most_rows = most};
+
+        assert_int_equal(lookjob_find(&j, NULL), 0);
+        lookjob_list(&j);
+        assert_int_equal(j.rows.count, 2);
+        assert_int_equal(j.rows.files[0].size, 7);
+        assert_int_equal(j.rows.files[1].files, 2);
+        assert_int_equal(j.rows.files[1].size, most == 0 ? 300 : 0);
+        lookjob_close(&j);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(choice_tally_equals_a_full_count),
+        cmocka_unit_test(preview_counts_a_subfolder_without_summing_it),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

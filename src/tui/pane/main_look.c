@@ -167,7 +167,7 @@ static void draw_entries(const struct rows *entries, uint32_t files,
         x = 1 + draw_name(c, 1, y, end - ENTRY_SIZE - 3, ROLE_TEXT, f->name);
         canvas_text(c, x, y, 1, ROLE_TEXT, f->is_directory ? "/" : "");
         draw_right(c, end, y, ENTRY_SIZE, ROLE_FRAME,
-                   units_size(f->size, size));
+                   f->is_directory ? "" : units_size(f->size, size));
         files -= MIN(files, f->is_directory ? f->files : 1);
     }
 }

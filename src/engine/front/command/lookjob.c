@@ -139,9 +139,13 @@ void lookjob_list(struct lookjob *j)
         row->name = choice_shown(&j->m->files[i], skip, skip + length);
         row->item_name = mem_strdup(j->m->name);
         row->is_directory = path[skip + length] == '/';
-        sum_up(j, first, count, row);
-        for (size_t k = first; k < first + count; k++) {
-            add_history(j, d, k, row);
+        if (j->most_rows > 0 && row->is_directory) {
+            row->files = (uint32_t)count; /* a preview reads none of them */
+        } else {
+            sum_up(j, first, count, row);
+            for (size_t k = first; k < first + count; k++) {
+                add_history(j, d, k, row);
+            }
         }
         if (j->rows.count == j->most_rows) {
             break;

@@ -24,7 +24,7 @@ struct lookjob {
     struct manifest *previous; /* the version before; or NULL */
     struct versionfiles *kept; /* of an earlier version; borrowed, or NULL */
     bool wants_picture;
-    size_t most_rows;               /* of a folder; 0: all */
+    size_t most_rows; /* of a preview, whose subfolders have no size; 0: all */
     const atomic_bool *is_canceled; /* for the picture */
 
     struct rows rows; /* the answer, unless there is an error */
