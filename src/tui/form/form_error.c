@@ -105,7 +105,7 @@ static bool on_error(struct ui *ui, struct dialog *d, int button)
 
     if (button == FORM_COPY) {
         ui_copy(ui, r->report);
-        dialog_set_note(d, _("Copied, if the terminal allows it."));
+        dialog_set_note(d, _("Copied. If not, open Details."));
     } else if (button == ERROR_DETAILS) {
         form_notice(ui, _("Details"), r->report);
     } else if (button == ERROR_LOG) {

@@ -38,7 +38,7 @@ static const struct choice {
     {COMMAND_REMOVE, N_("Delete from this computer"),
      N_("Others keep their copies. u restores it within 10 minutes."),
      N_("Delete")},
-    {COMMAND_UNPUBLISH, N_("Unpublish for everyone"),
+    {COMMAND_UNPUBLISH, N_("Unpublish"),
      N_("Leaves the group's list. Copies that exist stay where they are."),
      N_("Unpublish")},
 };

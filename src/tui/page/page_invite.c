@@ -293,9 +293,8 @@ static bool line_key(struct page *p, int key)
     switch (key) {
     case 'y':
         ui_copy(p->ui, page_get(p, "line"));
-        page_say(
-            p, NOTICE_INFO, "%s",
-            _("The invitation alone is copied, if the terminal allows that."));
+        page_say(p, NOTICE_INFO, "%s",
+                 _("Copied only the invitation. If not, press l."));
         return true;
     case 'l':
     case 'c':
