@@ -11,13 +11,16 @@
 #include "util/intl.h"
 #include "util/mem.h"
 
-static const char *const commands[][2] = {
-    {"follow", N_("Auto-download (F)")},
-    {"unfollow", N_("Auto-download (F)")},
-    {"follows", N_("File > Keep in sync > My auto-downloads")},
-    {"trash", N_("File > Restore > Trash")},
-    {"restore", N_("File > Restore")},
-    {"verify --repair", N_("File > Restore > Edited or damaged")},
+static const struct {
+    const char *command, *entry;
+    bool is_common_word; /* a reply may quote it as a name or a search */
+} commands[] = {
+    {"follow", N_("Auto-download (F)"), true},
+    {"unfollow", N_("Auto-download (F)"), false},
+    {"follows", N_("File > Keep in sync > My auto-downloads"), false},
+    {"trash", N_("File > Restore > Trash"), true},
+    {"restore", N_("File > Restore"), true},
+    {"verify --repair", N_("File > Restore > Edited or damaged"), false},
 };
 
 /* As the translations put them around a command. */
@@ -27,7 +30,7 @@ static const char *const quotes[][2] = {
 static void replace(char **text, const char *what, const char *with)
 {
     char *old = *text;
-    const char *at = old != NULL ? strstr(old, what) : NULL;
+    const char *at = strstr(old, what);
 
     if (at != NULL) {
         *text = mem_printf("%.*s%s%s", (int)(at - old), old, _(with),
@@ -36,26 +39,48 @@ static void replace(char **text, const char *what, const char *with)
     }
 }
 
-static void rewrite(char **text)
+/* Menu entries act on the main copy, so advice about another stays a command.
+ */
+static bool names_a_copy(const char *text)
 {
-    replace(text, " --keep", N_(" \"keep\" in Auto-download (F)"));
+    return text != NULL && strstr(text, "--at ") != NULL;
+}
+
+static void rewrite(char **text, bool is_reply)
+{
+    if (*text == NULL || names_a_copy(*text)) {
+        return;
+    }
+    if (!is_reply) {
+        replace(text, " --keep", N_(" \"keep\" in Auto-download (F)"));
+    }
     for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
+        if (is_reply && commands[i].is_common_word) {
+            continue;
+        }
         for (size_t k = 0; k < sizeof quotes / sizeof quotes[0]; k++) {
             char quoted[32];
 
             snprintf(quoted, sizeof quoted, "%s%s%s", quotes[k][0],
-                     commands[i][0], quotes[k][1]);
-            replace(text, quoted, commands[i][1]);
+                     commands[i].command, quotes[k][1]);
+            replace(text, quoted, commands[i].entry);
         }
     }
 }
 
 void advice_rewrite(struct event *e)
 {
-    if (e->kind == EVENT_NOTICE) {
-        rewrite(&e->text);
-    }
-    for (size_t i = 0; e->rows.kind == ROWS_STATUS && i < e->rows.count; i++) {
-        rewrite(&e->rows.status[i].message);
+    struct rows *r = &e->rows;
+
+    rewrite(&e->text, e->kind != EVENT_NOTICE);
+    for (size_t i = 0; i < r->count; i++) {
+        if (r->kind == ROWS_TRANSFERS) {
+            rewrite(&r->transfers[i].reason, false);
+        } else if (r->kind == ROWS_FOLLOWS) {
+            rewrite(&r->follows[i].reason, false);
+        } else if (r->kind == ROWS_STATUS &&
+                   !names_a_copy(r->status[i].command)) {
+            rewrite(&r->status[i].message, false);
+        }
     }
 }
