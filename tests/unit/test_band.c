@@ -16,6 +16,7 @@
 #include "tests/tui/stage.h"
 #include "tui/screen/screen.h"
 #include "tui/terminal/key.h"
+#include "tui/ui/advice.h"
 #include "tui/ui/band.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
@@ -428,6 +429,8 @@ static void notices_name_keys_instead_of_options(void **state)
          "With \"keep\" in Auto-download (F),"},
         {"'unfollow' ends one.", "Auto-download (F) ends one."},
         {"„trash“ zeigt sie.", "File > Restore > Trash zeigt sie."},
+        {"'verify --repair' helps; add --at /mnt/b to that command",
+         "'verify --repair' helps; add --at /mnt/b to that command"},
         {"follow--keep.txt is shared", "follow--keep.txt is shared"}};
 
     (void)state;
@@ -435,6 +438,95 @@ static void notices_name_keys_instead_of_options(void **state)
         stage_post(&s, fixture_notice(NOTICE_WARNING, 0, texts[i][0]));
         assert_non_null(strstr(model_notice(&ui->model, 0)->text, texts[i][1]));
     }
+}
+
+static void replies_and_reasons_name_menu_entries(void **state)
+{
+    static const char *const texts[][2] = {
+        {"'follows' lists them",
+         "File > Keep in sync > My auto-downloads lists them"},
+        {"no name has 'trash'", "no name has 'trash'"},
+        {"give either --keep or --no-keep", "give either --keep or --no-keep"}};
+    struct event *e = fixture_transfers(0);
+
+    (void)state;
+    mem_set_string(&e->rows.transfers[0].reason, "use 'verify --repair'");
+    mem_set_string(&e->rows.transfers[1].reason, "'verify --repair' --at /b");
+    advice_rewrite(e);
+    assert_string_equal(e->rows.transfers[0].reason,
+                        "use File > Restore > Edited or damaged");
+    assert_string_equal(e->rows.transfers[1].reason,
+                        "'verify --repair' --at /b");
+    event_free(e);
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        e = event_new(EVENT_REPLY);
+        e->text = mem_strdup(texts[i][0]);
+        advice_rewrite(e);
+        assert_string_equal(e->text, texts[i][1]);
+        event_free(e);
+    }
+}
+
+/* The message need not say which copy it is about; its command does. */
+static void status_of_a_backup_names_no_menu_entry(void **state)
+{
+    struct event *e = event_new(EVENT_ROWS);
+
+    (void)state;
+    rows_init(&e->rows, ROWS_STATUS);
+    *(struct row_status *)rows_add(&e->rows) = (struct row_status){
+        .message = mem_strdup("use 'verify --repair'"),
+        .command = mem_strdup("verify lab a --repair --at /b")};
+    advice_rewrite(e);
+    assert_string_equal(e->rows.status[0].message, "use 'verify --repair'");
+    event_free(e);
+}
+
+/* 60 items, of which every `step`th is a folder with one file. */
+static void post_long_list(int step)
+{
+    struct event *e = event_new(EVENT_ROWS);
+
+    e->group = mem_strdup("dev_team");
+    rows_init(&e->rows, ROWS_FILES);
+    for (int i = 1; i <= 60; i++) {
+        *(struct row_file *)rows_add(&e->rows) =
+            (struct row_file){.group = mem_strdup("dev_team"),
+                              .name = mem_printf("item %d", i),
+                              .publisher = mem_strdup("bob"),
+                              .size = 1000,
+                              .files = i % step == 0,
+                              .is_directory = i % step == 0};
+    }
+    stage_post(&s, e);
+}
+
+static void long_list_with_folders_keeps_rows_for_the_preview(void **state)
+{
+    static const int sizes[][2] = {{80, 24}, {120, 35}, {159, 50}};
+
+    (void)state;
+    post_long_list(3);
+    assert_true(band_is_open(ui));
+    assert_false(stage_shows_at(&s, 80, 24, "─ Preview"));
+    stage_post(&s, at_rest());
+    pass(BAND_CLOSES_MS);
+    for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
+        const int width = sizes[i][0], height = sizes[i][1];
+        int page;
+
+        main_state_choose_file(ui, "item 20");
+        page = files_in_sight(width, height);
+        assert_true(page >= 6);
+        for (int n = 0; n < 6; n++) {
+            stage_key(&s, KEY_ARROW_DOWN);
+            assert_int_equal(files_in_sight(width, height), page);
+            assert_true(stage_shows_at(&s, width, height, "─ Preview"));
+            assert_true(stage_shows_at(&s, width, height, "─ Pieces"));
+        }
+    }
+    post_long_list(100);
+    assert_false(stage_shows_at(&s, 80, 24, "─ Preview"));
 }
 
 int main(void)
@@ -462,6 +554,9 @@ int main(void)
         TEST(band_explains_flashes_and_reused_pieces),
         TEST(long_names_take_the_room_of_other_columns),
         TEST(notices_name_keys_instead_of_options),
+        TEST(replies_and_reasons_name_menu_entries),
+        TEST(status_of_a_backup_names_no_menu_entry),
+        TEST(long_list_with_folders_keeps_rows_for_the_preview),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -402,9 +402,9 @@ struct rowlist_sum main_state_weigh(const struct ui *ui, const void *row)
     const struct main_item *item = row;
     bool holds = main_state_is_inside(ui) && item->file->is_directory;
 
-    return (struct rowlist_sum){holds ? item->file->files
-                                      : main_item_files(item),
-                                main_item_size(item)};
+    return (struct rowlist_sum){
+        holds ? item->file->files : main_item_files(item), main_item_size(item),
+        main_item_is_folder(item) && !text_equal(item->name, TABLES_UP)};
 }
 
 bool main_state_is_cut(const struct ui *ui)

@@ -147,6 +147,7 @@ static void add(struct rowlist_sum *sum, const struct rowlist_slot *slot)
 {
     sum->files += slot->weight.files;
     sum->bytes += slot->weight.bytes;
+    sum->folders += slot->weight.folders;
 }
 
 void rowlist_collect(struct rowlist *l)

@@ -19,6 +19,7 @@ struct rowlist_source {
 
 struct rowlist_sum {
     uint64_t files, bytes;
+    uint32_t folders; /* rows that are one */
 };
 
 struct rowlist_slot {

@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "tui/pane/item_draw.h"
 #include "tui/pane/main.h"
@@ -372,15 +373,25 @@ static int draw_below_news(struct ui *ui, struct canvas *c, int x, int end)
 }
 
 /* Without a column for the preview, a selected folder is listed in the rows
- * above `end` that the files leave empty. Returns the first of them. */
+ * above `end` that the files leave empty. At rest, a long list with folders
+ * gives up rows for every row's preview, so that the cursor does not resize it.
+ * Returns the first row of the preview. */
 static int draw_listing(struct ui *ui, struct canvas *c, int x, int end)
 {
     const struct main_item *row = tables_chosen(&ui->main->t, MAIN_FILES);
-    const int y = 2 + PANES_FRAME + (int)main_state_count(ui);
+    int y = 2 + PANES_FRAME + (int)main_state_count(ui);
 
-    if (c->width >= MAIN_LOOK_FROM || ui->main->look.is_open || row == NULL ||
-        !main_item_is_folder(row) || text_equal(row->name, TABLES_UP) ||
-        end - y < MAIN_LISTING_LEAST) {
+    if (c->width >= MAIN_LOOK_FROM || ui->main->look.is_open) {
+        return end;
+    }
+    if (end - y < MAIN_LISTING_LEAST) {
+        y = end - MAX(end / 3, MAIN_LISTING_LEAST);
+        if (band_is_open(ui) || y <= MAIN_FILES_LEAST + 1 ||
+            ui->main->t.table[MAIN_FILES].kept.shown_sum.folders == 0) {
+            return end;
+        }
+    } else if (row == NULL || !main_item_is_folder(row) ||
+               text_equal(row->name, TABLES_UP)) {
         return end;
     }
     panes_place(ui, MAIN_LOOK, c, x, y, c->width - x, end - y);
