@@ -196,7 +196,8 @@ void transfer_discard(struct transfer *t)
     remove_as(t, TRANSFER_DATA_FINISHED, 0);
 }
 
-/* Is the same place shared or loaded as another item, too? */
+/* Is the same place shared or loaded as another item, too? A share that is
+ * under way has no row yet. */
 static bool is_used_by_other(const struct transfer *t)
 {
     const struct index_row *o = NULL;
@@ -207,7 +208,8 @@ static bool is_used_by_other(const struct transfer *t)
             return true;
         }
     }
-    return false;
+    return copylocks_holder(t->core->pool->locks, t->row->copy,
+                            COPYLOCK_SHARING) != NULL;
 }
 
 /* A folder for the download's own group leaves it out. */
