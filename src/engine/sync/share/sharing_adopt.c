@@ -312,6 +312,8 @@ static void wait_for(struct sharecmd *s, const struct index_row *row)
         row->copy, row->name,
         COPYLOCK_FILES | (row->role == INDEX_MAIN ? COPYLOCK_MAIN : 0)};
 
+    /* The holder may need a second lock at this place before it can finish. */
+    sharing_reserve(s, COPYLOCK_UPDATE | COPYLOCK_RECORD);
     copylock_take(transfer_pool_locks(s->core), &s->lock, target, on_locked, s);
 }
 
