@@ -290,10 +290,19 @@ static struct index_row *find_row(struct pending_item *o)
     return further;
 }
 
+static bool may_write(const struct pending_item *o, const struct index_row *row)
+{
+    return copylocks_may_write(transfer_pool_locks(o->all->core), row->copy,
+                               COPYLOCK_FILES | COPYLOCK_RECORD, o->request);
+}
+
+/* No share holds up an order that merely copies from an original. */
 static bool is_locked(const struct pending_item *o, const struct index_row *row)
 {
-    return !copylocks_may_write(transfer_pool_locks(o->all->core), row->copy,
-                                COPYLOCK_FILES | COPYLOCK_RECORD, o->request);
+    return (!row->is_original ||
+            copylocks_is_wanted(transfer_pool_locks(o->all->core), row->copy,
+                                COPYLOCK_FILES)) &&
+           !may_write(o, row);
 }
 
 /* An update without --only keeps its choice. */
@@ -303,6 +312,9 @@ static void wait_for(struct pending_item *o, const struct index_row *row)
     struct transfer *t = row->transfer;
     struct transfer_ask ask = {.order = o};
 
+    if (row->is_original && !may_write(o, row)) {
+        return; /* it would bring back the files that a share removes */
+    }
     if (choice_has_wildcard(o->only) && transfer_is_opening(t)) {
         return; /* the opening would overwrite the patterns in its record */
     }
