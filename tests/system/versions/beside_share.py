@@ -68,8 +68,9 @@ def scan_of_watch(lab: Lab) -> None:
     anna, top = begin(lab, '--watch')
     add_huge_file(top)
     wait_for_hashing(anna)
-    anna.do('restore %s/gone' % top)
-    check(os.path.exists(top + '/gone'), 'a watch gives way')
+    with start(anna, 'restore', top + '/gone') as restoring:
+        check_wait(restoring)
+        check(restoring.wait(DEADLINE) == 0 and os.path.exists(top + '/gone'), 'a watch gives way')
     os.remove(top + '/huge')
     wait_for(lambda: listed(anna)['top']['size'] == 3, 'the watch to publish later')
 

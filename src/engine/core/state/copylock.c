@@ -100,11 +100,11 @@ static bool must_wait(struct copylocks *all, struct copylock *share,
 {
     if (share != NULL) {
         share->is_awaited = true;
-        if (request != 0 &&
-            (share->give_way == NULL || !share->give_way(share->arg))) {
-            task_tell_wait(
-                all->core, request,
-                mem_printf(_("Waiting for the sharing of %s"), share->name));
+        task_tell_wait(
+            all->core, request,
+            mem_printf(_("Waiting for the sharing of %s"), share->name));
+        if (request != 0 && share->give_way != NULL) {
+            (void)share->give_way(share->arg);
         }
     } else if (holder != NULL) {
         task_tell_wait(
