@@ -407,6 +407,20 @@ def some_are_removed(lab: Lab, anna: Client, bob: Client) -> None:
     check(tree(bob.home + '/album') == good, 'the advice brings them back')
 
 
+def earlier_removal_stays(lab: Lab, anna: Client, bob: Client) -> None:
+    album = write(lab.path('album'), range(60), 1, dated=True)
+    bob.do('follow club --into ' + bob.home)
+    for gone in range(0), range(2), range(2, 22):
+        for n in gone:
+            os.remove('%s/%d.jpg' % (album, n))
+        anna.do('upload_file %s club' % album)
+        wait_for(lambda: tree(bob.home + '/album') == tree(album), 'the version')
+        if gone:
+            wait_for(lambda: ' %d files' % gone.stop in note(bob, 'files_removed')['message'],
+                     'the note to count all removals')
+    note(bob, 'files_lost')
+
+
 def single_files(lab: Lab, anna: Client, bob: Client) -> None:
     top = write(lab.path('served'), range(45), 1, dated=True)
     anna.do('serve %s club' % top)
@@ -551,7 +565,7 @@ def main() -> None:
     run_parts(recent_files, damage_after_dismissal, served, no_wolf, paused_download,
               pending_removal, damaged_records, served_wording, hidden_files_go_too)
     run_parts(ended_with_the_group, download_stands, some_are_lost, single_files, homework,
-              holder_stays_off, some_are_removed, single_files_removed)
+              holder_stays_off, some_are_removed, earlier_removal_stays, single_files_removed)
     dead_tracker()
     subprocess.run([sys.executable, MODEL, '--status'], check=True)
 

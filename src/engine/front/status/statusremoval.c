@@ -151,8 +151,13 @@ void statusremoval_add(struct core *c, struct rows *previous, struct rows *list)
 
         if (e->kind == STATUS_FILES_REMOVED &&
             text_equal(e->cause, UPDATENEWS_REMOVED)) {
-            complete_update_note(e, status_find(previous, e->id));
-            e->has_ended = is_covered(&w, e->group, e->name, true);
+            struct row_status *old = status_find(previous, e->id);
+
+            /* The entry of a new loss does not cover an earlier removal. */
+            e->has_ended =
+                (old == NULL || old->has_ended || old->is_dismissed) &&
+                is_covered(&w, e->group, e->name, true);
+            complete_update_note(e, old);
         }
     }
     removedfiles_each(profile_db(c->profile), visit, &w);
