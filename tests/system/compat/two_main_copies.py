@@ -85,7 +85,20 @@ def undo_beside_same_version() -> None:
         check(tree(bob.home + '/album') == tree(old) == tree(new), 'the other is still served')
 
 
+def share_from_new_path() -> None:
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        old, new = (fill(lab.path(x, 'album'), {x: 10}) for x in ('old', 'new'))
+        anna.do('share %s club' % old)
+        said = subprocess.check_output(
+            [BUILD + '/p2ptui', '--config', lab.config, '--state-dir', anna.state,
+             '-c', 'share %s club --replace' % new], stderr=subprocess.STDOUT, text=True)
+        check('album is updated in club' in said and old + ' is forgotten' in said,
+              'the answer names the update and the former original: ' + said)
+
+
 def main() -> None:
+    share_from_new_path()
     undo_beside_same_version()
     scenario(None)
     scenario(release_build(RELEASE_0_7))

@@ -178,8 +178,12 @@ void transfer_secondary_assign(struct core *c, struct role_change change)
     for (size_t i = count; i-- > 0;) {
         if (all[i].winner != NULL && all[i].row->role == INDEX_MAIN) {
             char *text = take_role(c, &all[i]);
+            const char *first = task_text(c, change.request);
+            char *both =
+                first != NULL ? mem_printf("%s; %s", first, text) : NULL;
 
-            task_set_text(c, change.request, text);
+            task_set_text(c, change.request, both != NULL ? both : text);
+            free(both);
             free(text);
         } else if (all[i].winner == NULL && all[i].claims) {
             index_set_role(c->index, all[i].row, INDEX_MAIN);
