@@ -518,6 +518,8 @@ static void fail(struct transfer *t, const struct filejob_opened *result)
     transfer_unavailable_mark(t, result->place, code, why);
     store_changes(t);
     transfer_touch(t);
+    transfer_secondary_assign(
+        t->core, (struct role_change){t->row->name, t->row, false, 0});
 }
 
 /* A copy has one row from now on. */

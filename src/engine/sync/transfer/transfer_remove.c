@@ -15,6 +15,7 @@
 #include "engine/local/store/item_base.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_internal.h"
+#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
@@ -137,6 +138,8 @@ static void on_forgotten(void *arg, int code, const char *why)
     core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
                 "%s: %s", t->record->name, why);
     transfer_move(t, STAGE_FAILED, why);
+    transfer_secondary_assign(
+        t->core, (struct role_change){t->row->name, t->row, false, 0});
 }
 
 void transfer_finish_removal(struct transfer *t)
