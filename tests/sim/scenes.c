@@ -6,18 +6,24 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "engine/core/state/copylock.h"
+#include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/removal.h"
 #include "engine/sync/share/sharecmd.h"
+#include "engine/sync/share/sharing.h"
+#include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "sim/sim.h"
 #include "util/err.h"
+#include "util/map.h"
 #include "wire/manifest.h"
 
 enum { HOME = 0, OTHER = 2, REST_MS = 30000 };
@@ -519,6 +525,143 @@ static void undo_beside_paused_get(void)
     expect(sim_await(get) == 0, "the get finds the restored copy");
 }
 
+static void removal_during_share(void)
+{
+    unsigned share;
+
+    download(HOME);
+    share = ask_share(HOME);
+    while (!sharing_is_at(sim_core(), apart_row(sim_core(), HOME))) {
+        run_steps(1);
+    }
+    sim_hang_jobs();
+    (void)ask_at(COMMAND_REMOVE, HOME);
+    sim_run_for(REST_MS);
+    sim_resume_jobs();
+    expect(sim_await(share) == 0 && place_is_taken(HOME),
+           "remove keeps the files that are being shared");
+}
+
+/* The played tracker would refuse it, so this share has its listing already. */
+static void share_orphan(void)
+{
+    struct manifest *m = album_manifest(0);
+    char *top = place_top(HOME);
+    const struct sharecmd_order order = {.group = SIM_GROUP,
+                                         .path = top,
+                                         .model = m,
+                                         .listing = &world->versions[0].listing,
+                                         .on_end = on_watch_end};
+
+    world->has_original = true;
+    expect(sharecmd_order(sim_core(), &order) != 0, "the share begins");
+    manifest_free(m);
+    free(top);
+}
+
+/* The handover has the orphan's lock, and waits for the successor's. The first
+ * life only fetches the folder; its author leaves while the engine is off. */
+static void share_during_handover(void)
+{
+    unsigned follow;
+
+    if (world->orphan_versions == 0) {
+        download(HOME);
+        _exit(SIM_KILLED);
+    }
+    download(OTHER);
+    begin_removal(OTHER);
+    sim_hang_jobs();
+    world->is_following = true;
+    follow = ask((struct command){.kind = COMMAND_FOLLOW,
+                                  .path = place_directory(HOME),
+                                  .options = COMMAND_OPTION_CONTINUE});
+    sim_run_for(REST_MS);
+    share_orphan();
+    sim_run_for(REST_MS);
+    expect(watch_result == 1, "the share waits for the handover");
+    sim_resume_jobs();
+    expect(sim_await(follow) == 0, "the handover passes the waiting share");
+    sim_run_for(REST_MS);
+    expect(watch_result != 1, "the share ends");
+}
+
+static void original_and_newer_download(unsigned original, unsigned newer)
+{
+    download(original);
+    expect(sim_await(ask_share(original)) == 0, "it becomes an original");
+    publish();
+    download(newer);
+}
+
+static void failed_removal_beside_new_original(void)
+{
+    unsigned removal, share;
+
+    original_and_newer_download(SIM_STICK, HOME);
+    removal = ask((struct command){.kind = COMMAND_REMOVE,
+                                   .at = place_top(SIM_STICK),
+                                   .options = COMMAND_OPTION_DELETE_ORIGINAL});
+    while (!transfer_is_going(apart_row(sim_core(), SIM_STICK)->transfer)) {
+        run_steps(1);
+    }
+    sim_hang_jobs();
+    share = ask_share(HOME);
+    sim_run_for(REST_MS);
+    stick_plug(false);
+    sim_resume_jobs();
+    (void)sim_await(removal);
+    expect(sim_await(share) == 0, "the newer copy is shared");
+    sim_run_for(REST_MS);
+    expect(apart_row(sim_core(), SIM_STICK) == NULL,
+           "the older original is forgotten");
+}
+
+static bool opens_as_original(unsigned place)
+{
+    const struct transfer *t = apart_row(sim_core(), place)->transfer;
+
+    return t != NULL && transfer_is_opening(t) && t->record->is_original;
+}
+
+static void new_original_fails_to_open(void)
+{
+    original_and_newer_download(HOME, SIM_STICK);
+    (void)ask_share(SIM_STICK);
+    while (!opens_as_original(SIM_STICK) && sim_awaits(COMMAND_UPLOAD_FILE)) {
+        run_steps(1);
+    }
+    stick_plug(false);
+    sim_run_for(REST_MS);
+    expect(apart_row(sim_core(), HOME) == NULL,
+           "the older original is forgotten");
+}
+
+static bool is_publishing(uint64_t request)
+{
+    const struct sharecmd *s =
+        map_get(sim_core()->shares, &request, sizeof request);
+
+    return s != NULL && s->publication != NULL;
+}
+
+static void backup_beside_silent_tracker(void)
+{
+    unsigned share;
+
+    download(HOME);
+    expect(sim_await(ask_share(HOME)) == 0, "it becomes an original");
+    user_write(HOME);
+    share = ask_share(HOME);
+    while (!is_publishing(share) && sim_awaits(COMMAND_UPLOAD_FILE)) {
+        run_steps(1);
+    }
+    sim_hang_jobs();
+    download(OTHER);
+    sim_resume_jobs();
+    expect(sim_await(share) == 0, "the share succeeds after the backup");
+}
+
 static void (*const scenes[])(void) = {
     undo_before_later_removal,
     restore_during_revert,
@@ -541,12 +684,19 @@ static void (*const scenes[])(void) = {
     restore_beside_watch,
     restore_beside_silent_tracker,
     undo_beside_newer_copy,
+    removal_during_share,
+    share_during_handover,
+    failed_removal_beside_new_original,
+    new_original_fails_to_open,
+    backup_beside_silent_tracker,
 };
 enum { SCENES = sizeof scenes / sizeof *scenes, MOMENTS = 24 };
 
 void scenes_prepare(void)
 {
-    world->role = ROLE_AUTHOR;
+    world->role = scenes[world->seed % SCENES] == share_during_handover
+                      ? ROLE_SURVIVOR
+                      : ROLE_AUTHOR;
     world->is_folder = world->has_stick = world->has_left_rule = true;
 }
 

@@ -40,4 +40,4 @@ done
 # 990505012: an update of a secondary copy begins while a repair checks it.
 "$sim" --all 2 990505012 || exit
 "$sim" --keep 24 || exit
-"$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 147
+"$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 182
