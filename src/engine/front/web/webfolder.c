@@ -120,7 +120,7 @@ int webfolder_check_names(const struct webfolder *f, struct profiledb *db,
     if (rv == 0 &&
         (exclusion_is_key_name(name) ||
          exclusion_is_temporary(listing_name_in(directory)) ||
-         exclusion_is_temporary(name) || strlen(path) > MANIFEST_PATH_MAX ||
+         exclusion_is_temporary(name) || strlen(path) >= MANIFEST_PATH_MAX ||
          is_left_out(&x, path))) {
         rv = P2P_EINVAL;
     }

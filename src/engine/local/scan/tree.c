@@ -212,7 +212,7 @@ static bool walk_link(const char *text, char *at, size_t length)
         text += part + (text[part] == '/');
     }
     at[length] = '\0';
-    return length > 0 && length <= MANIFEST_PATH_MAX;
+    return length > 0 && length < MANIFEST_PATH_MAX;
 }
 
 /* The path in the tree that the link at `path` leads to, or NULL. */
@@ -292,7 +292,7 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
         return rule;
     }
     storage_make_stamp(&x->status, &stamp);
-    return strlen(x->path) > MANIFEST_PATH_MAX     ? LEFTOUT_TOO_LONG
+    return strlen(x->path) >= MANIFEST_PATH_MAX    ? LEFTOUT_TOO_LONG
            : x->parent->depth > MANIFEST_DEPTH_MAX ? LEFTOUT_TOO_DEEP
            : setup->filter != NULL
                ? setup->filter(setup->arg, x->path,
@@ -431,7 +431,7 @@ static void give_standins(struct tree *t)
 
 static bool is_too_long(const char *standin)
 {
-    return standin != NULL && strlen(standin) > MANIFEST_PATH_MAX;
+    return standin != NULL && strlen(standin) >= MANIFEST_PATH_MAX;
 }
 
 static void free_extra(struct tree_extra *x)
