@@ -303,7 +303,14 @@ enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
     return verdict;
 }
 
-bool ignore_was_served_litter(const char *name)
+static const char *last_name(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+
+    return slash != NULL ? slash + 1 : path;
+}
+
+static bool is_nas_litter(const char *name)
 {
     return strcmp(name, "@eaDir") == 0 || strcmp(name, "#recycle") == 0 ||
            strcmp(name, ".@__thumb") == 0 || strcmp(name, "@Recycle") == 0 ||
@@ -338,17 +345,33 @@ bool ignore_is_litter(const char *name)
     }
     /* Windows writes these in either case. */
     return strcasecmp(name, "Thumbs.db") == 0 ||
-           strcasecmp(name, "desktop.ini") == 0 ||
-           ignore_was_served_litter(name);
+           strcasecmp(name, "desktop.ini") == 0 || is_nas_litter(name);
+}
+
+bool ignore_is_litter_path(const char *path)
+{
+    return ignore_is_litter(last_name(path)) || ignore_was_served_litter(path);
+}
+
+bool ignore_was_served_litter(const char *path)
+{
+    const char *name = last_name(path);
+
+    return is_nas_litter(name) || strcmp(name, ".stversions") == 0 ||
+           strcmp(name, ".stfolder") == 0 ||
+           strcmp(path, ".sync/Archive") == 0 ||
+           name_matches("*/.sync/Archive", path);
 }
 
 bool ignore_lies_in_litter(const char *path)
 {
-    char *copy = mem_strdup(path), *rest = copy;
-    const char *name;
+    char *copy = mem_strdup(path), *slash;
+    bool lies = ignore_is_litter_path(copy);
 
-    while ((name = strsep(&rest, "/")) != NULL && !ignore_is_litter(name)) {
+    while (!lies && (slash = strrchr(copy, '/')) != NULL) {
+        *slash = '\0';
+        lies = ignore_is_litter_path(copy);
     }
     free(copy);
-    return name != NULL;
+    return lies;
 }

@@ -35,10 +35,14 @@ enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
 
 /* Do file managers, editors or file systems leave files of this name? */
 bool ignore_is_litter(const char *name);
-bool ignore_lies_in_litter(const char *path); /* any of its components */
+
+/* Whether a relative path ends in such a name, or in the trash or marker of
+ * another sync program. Those still need consent as hidden names. */
+bool ignore_is_litter_path(const char *path);
+bool ignore_lies_in_litter(const char *path); /* it, or a directory above it */
 
 /* The part of it that earlier releases served: the thumbnails and recycle bins
- * of Synology, QNAP and Windows. */
-bool ignore_was_served_litter(const char *name);
+ * of Synology, QNAP and Windows, and what sync programs leave. */
+bool ignore_was_served_litter(const char *path);
 
 #endif /* P2P_WIRE_IGNORE_H */

@@ -130,6 +130,18 @@ static void ignore_is_litter_by_name(void **state)
     }
 }
 
+static void ignore_is_litter_path_of_sync_programs(void **state)
+{
+    (void)state;
+    assert_true(ignore_is_litter_path("a/.stfolder"));
+    assert_true(ignore_is_litter_path("a/.sync/Archive"));
+    assert_true(ignore_lies_in_litter(".sync/Archive/2025/a.jpg"));
+    assert_true(ignore_was_served_litter("a/.stversions"));
+    assert_false(ignore_lies_in_litter("Archive/a.jpg"));
+    assert_false(ignore_lies_in_litter("my.sync/Archive/a.jpg"));
+    assert_false(ignore_is_litter(".stversions")); /* it needs consent */
+}
+
 /* Much litter is counted, and does not push a failure out of the list. */
 static void leftout_add_past_the_limit(void **state)
 {
@@ -160,6 +172,7 @@ int main(void)
         cmocka_unit_test(ignore_match_as_git),
         cmocka_unit_test(ignore_match_other_spellings),
         cmocka_unit_test(ignore_is_litter_by_name),
+        cmocka_unit_test(ignore_is_litter_path_of_sync_programs),
         cmocka_unit_test(leftout_add_past_the_limit),
     };
 

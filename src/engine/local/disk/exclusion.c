@@ -189,10 +189,16 @@ static bool is_upload(const char *name)
     return strncmp(name, EXCLUSION_UPLOAD, strlen(EXCLUSION_UPLOAD)) == 0;
 }
 
-static bool is_scratch(const char *name)
+/* The usual one, or one with a user id: see staging_trash(). */
+static bool is_trash(const char *name)
 {
     return strcmp(name, EXCLUSION_TRASH) == 0 ||
-           strcmp(name, EXCLUSION_MOVE) == 0 ||
+           strncmp(name, EXCLUSION_TRASH "-", sizeof EXCLUSION_TRASH) == 0;
+}
+
+static bool is_scratch(const char *name)
+{
+    return is_trash(name) || strcmp(name, EXCLUSION_MOVE) == 0 ||
            strncmp(name, EXCLUSION_REPAIR, strlen(EXCLUSION_REPAIR)) == 0;
 }
 
@@ -224,8 +230,8 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
     if (verdict != IGNORE_NO_MATCH) {
         return verdict == IGNORE_EXCLUDED ? LEFTOUT_IGNORED : LEFTOUT_NONE;
     }
-    return !x->keeps_litter && ignore_is_litter(name) ? LEFTOUT_LITTER
-                                                      : LEFTOUT_NONE;
+    return !x->keeps_litter && ignore_is_litter_path(path) ? LEFTOUT_LITTER
+                                                           : LEFTOUT_NONE;
 }
 
 bool exclusion_is_ignored(const struct exclusion *x, const char *path,
@@ -310,7 +316,7 @@ int exclusion_check_place(const char *path, struct err *e)
                            "in it is ever shared"),
                          real);
         }
-        if (strcmp(strrchr(real, '/') + 1, EXCLUSION_TRASH) == 0) {
+        if (is_trash(strrchr(real, '/') + 1)) {
             rv = err_set(e, P2P_EINVAL,
                          _("%s is the trash, which is never shared; 'restore' "
                            "brings a file back"),

@@ -137,6 +137,9 @@ static bool has_litter(const struct manifest *m)
     for (size_t i = 0; !has && i < m->file_count; i++) {
         has = ignore_lies_in_litter(m->files[i].true_path);
     }
+    for (size_t i = 0; !has && i < m->extra_count; i++) {
+        has = ignore_lies_in_litter(m->extras[i].true_path);
+    }
     return has;
 }
 

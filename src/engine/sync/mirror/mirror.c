@@ -201,7 +201,7 @@ static void keep_litter_in(struct mirror *s, char *path)
         if (end != NULL) {
             *end = '\0';
         }
-        if (ignore_was_served_litter(name)) {
+        if (ignore_was_served_litter(path)) {
             treewatch_keep_path(s->watch, path);
         }
         if (end != NULL) {
