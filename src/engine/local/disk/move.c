@@ -140,19 +140,53 @@ int move_copy(struct move_path from, struct move_path to)
 }
 
 /* `old` is a name. */
-static int delete_unchanged(struct move_path old, const struct stat *before)
+static int check_unchanged(struct move_path old, const struct stat *before)
 {
     struct stat now;
 
     if (beneath_stat(old.dir, old.path, &now) < 0) {
-        return errno == ENOENT ? 0 : -1;
+        return -1;
     }
     if (now.st_ino != before->st_ino || !is_unchanged(before, &now) ||
         open_writers_is_active(old.dir, old.path)) {
         errno = EBUSY;
         return -1;
     }
+    return 0;
+}
+
+static int delete_unchanged(struct move_path old, const struct stat *before)
+{
+    if (check_unchanged(old, before) < 0) {
+        return errno == ENOENT ? 0 : -1;
+    }
     return unlinkat(old.dir, old.path, 0);
+}
+
+int move_break_link(struct move_path path)
+{
+    struct stat status;
+    int rv, number;
+
+    if (beneath_stat(path.dir, path.path, &status) < 0 ||
+        !S_ISREG(status.st_mode) || status.st_nlink <= 1) {
+        return 0;
+    }
+    path = open_parent(path, false);
+    if (path.dir < 0) {
+        return -1;
+    }
+    (void)unlinkat(path.dir, EXCLUSION_MOVE, 0); /* of a crash */
+    rv = copy_file(path, path.dir, &status);
+    rv = rv == 0 ? check_unchanged(path, &status) : rv;
+    rv = rv == 0 ? renameat(path.dir, EXCLUSION_MOVE, path.dir, path.path) : rv;
+    if (rv < 0) {
+        number = errno;
+        (void)unlinkat(path.dir, EXCLUSION_MOVE, 0);
+        errno = number;
+    }
+    fd_close(path.dir);
+    return rv;
 }
 
 int move_file(struct move_path from, struct move_path to)

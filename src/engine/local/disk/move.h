@@ -24,6 +24,10 @@ int move_file(struct move_path from, struct move_path to);
 /* Of a file or a symbolic link, with its attributes, times and holes. */
 int move_copy(struct move_path from, struct move_path to);
 
+/* Replace a file that has several names by a copy, so that a change of its
+ * attributes reaches no other name. Anything else is left alone. */
+int move_break_link(struct move_path path);
+
 /* Delete `from` if a crash has left it beside its whole copy `to`. */
 void move_finish(struct move_path from, struct move_path to);
 

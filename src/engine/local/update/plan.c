@@ -296,13 +296,17 @@ static void set_attributes(const struct execution *r, const struct plan_step *s,
 static int adjust(const struct execution *r, struct plan_step *s,
                   enum storage_likeness enough)
 {
+    const struct move_path at = at_home(r, s->new.path);
     struct storage_stamp now;
-    int state = examine(r, at_home(r, s->new.path), &s->new, enough, &now);
+    int state = examine(r, at, &s->new, enough, &now);
 
     if (state != PLANFILE_FITS) {
         return state < 0 ? -1 : 0;
     }
     if (s->sets_date || s->sets_mode) {
+        if (move_break_link(at) < 0) {
+            return errno == EBUSY ? 0 : -1; /* in use: it counts as edited */
+        }
         set_attributes(r, s, &now);
     }
     s->new.stamp = now;
@@ -497,7 +501,8 @@ static int run_step(struct execution *r, struct plan_step *s)
 }
 
 /* Before the first step, while all is where the user has set its attributes. */
-static void pass_attributes(const struct execution *r, struct unpack steps)
+static int pass_attributes(const struct execution *r, const char *home,
+                           struct unpack steps, struct err *e)
 {
     struct plan_step s;
 
@@ -517,12 +522,17 @@ static void pass_attributes(const struct execution *r, struct unpack steps)
             const struct move_path from = at_home(r, s.from),
                                    to = at_home(r, s.new.path);
 
+            if (move_break_link(from) < 0) { /* as one from the trash may be */
+                return err_set_errno(e, errno, _("cannot update %s/%s"), home,
+                                     s.new.path);
+            }
             attributes_prepare(from.dir, from.path, to.dir, to.path,
                                s.new.is_executable,
                                s.old.path != NULL &&
                                    s.old.is_executable == s.new.is_executable);
         }
     }
+    return 0;
 }
 
 static int run_steps(struct execution *r, const char *home, struct unpack u,
@@ -701,8 +711,8 @@ static int carry_out(struct profiledb *db, const uint8_t *copy,
                       : load(db, copy, ITEM_PLAN_DONE, &r->done, e);
     if (rv == 0) {
         r->root = open("/", O_PATH | O_DIRECTORY | O_CLOEXEC);
-        pass_attributes(r, u);
-        rv = run_steps(r, home, u, e);
+        rv = pass_attributes(r, home, u, e);
+        rv = rv == 0 ? run_steps(r, home, u, e) : rv;
         fd_close(r->root);
         rv = rv == 0 ? sync_steps(r, in_trash, trash, u, e) : rv;
         rv = rv == 0 ? sync_steps(r, at_home, home, u, e) : rv;
