@@ -3,10 +3,13 @@
 
 #include "attach/attach.h"
 
+#include <limits.h>
 #include <poll.h>
 #include <pthread.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/prctl.h>
+#include <unistd.h>
 
 #include "attach/background.h"
 #include "attach/front.h"
@@ -18,6 +21,7 @@
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum {
     ATTACH_LOCKED_MS = 15000, /* for an engine to begin or to end */
@@ -37,6 +41,31 @@ struct attach {
     struct err result;
 };
 
+/* The lock is held, and no socket answers. P2P_EAGAIN, unless the lock names
+ * another computer: a socket does not work across a network file system. */
+static int check_lock_host(const char *state_dir, struct err *e)
+{
+    char *path = mem_join(state_dir, "lock");
+    char own[HOST_NAME_MAX + 1] = "";
+    uint8_t *host = NULL;
+    int rv = P2P_EAGAIN;
+
+    if (fd_read_file(path, HOST_NAME_MAX, &host, NULL) == 0 && *host != '\0' &&
+        gethostname(own, sizeof own) == 0 && strcmp(own, (char *)host) != 0) {
+        char *safe = text_safe_string((char *)host);
+
+        rv = err_set(e, P2P_EBUSY,
+                     _("p2ptui is running on the computer %s with the profile "
+                       "in %s; run your command there, or end it there with "
+                       "'p2ptui quit'"),
+                     safe, state_dir);
+        free(safe);
+    }
+    free(host);
+    free(path);
+    return rv;
+}
+
 /* The lock of the profile alone decides who runs the engine. Its holder has no
  * socket while it begins and ends, and a lock cannot be waited for with a
  * limit: hence the tries. */
@@ -55,7 +84,10 @@ static int find_engine(struct attach *a, struct err *e)
         if (rv == P2P_EEXIST) {
             return ATTACH_IS_THERE;
         }
-        rv = rv == P2P_ENOENT ? hub_new(s, a->front, &a->hub, e) : rv;
+        if (rv == P2P_ENOENT) {
+            rv = hub_new(s, a->front, &a->hub, e);
+            rv = rv == P2P_EAGAIN ? check_lock_host(s->state_dir, e) : rv;
+        }
         if (rv != P2P_EAGAIN) {
             return rv;
         }

@@ -122,7 +122,8 @@ def one_file(lab, anna, bob, path, how):
 def each_file(lab, anna, bob, copy, home):
     paths = [os.path.relpath(os.path.join(folder, name), copy)
              for folder, _, names in os.walk(copy) for name in names
-             if os.path.getsize(os.path.join(folder, name))]
+             if os.path.getsize(os.path.join(folder, name))
+             and name != 'lock']  # each start writes it anew
     check({re.sub('.*[/.]', '', path) for path in paths} >=
           {'journal', 'leaves', 'db-wal', 'end', 'port', 'added-trackers'}, 'a full profile')
     for path in sorted(paths):

@@ -5,6 +5,7 @@
 
 #include <errno.h>
 #include <dirent.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +13,7 @@
 #include <unistd.h>
 
 #include "crypto/random.h"
+#include "engine/local/disk/mounts.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/groupfile.h"
 #include "engine/local/profile/identity.h"
@@ -331,6 +333,18 @@ static int open_db(struct profile *p, struct err *e)
     return profiledb_open(p->dir, &p->db, e);
 }
 
+/* For other computers that mount this home; they cannot reach our socket. */
+static void write_lock_host(int lock)
+{
+    char host[HOST_NAME_MAX + 1] = "";
+
+    if (ftruncate(lock, 0) == 0 && gethostname(host, sizeof host) == 0 &&
+        fd_pwrite_all(lock, host, strlen(host), 0) == 0 &&
+        mounts_has_server(lock)) {
+        (void)fsync(lock);
+    }
+}
+
 int profile_open(const char *state_dir, struct profile **out, struct err *e)
 {
     static const char *const small[] = {
@@ -366,6 +380,7 @@ int profile_open(const char *state_dir, struct profile **out, struct err *e)
                           _(err_text(p->lock)));
         goto out;
     }
+    write_lock_host(p->lock);
     rv = load_identity(p, e);
     rv = rv < 0 ? rv : open_db(p, e);
     if (rv < 0) {
@@ -391,6 +406,10 @@ void profile_close(struct profile *p)
         return;
     }
     profiledb_close(p->db);
+    /* The next holder may be an older release, which names no host. */
+    if (p->lock >= 0 && ftruncate(p->lock, 0) < 0) {
+        log_trace("profile", "cannot clear the lock: %s", strerror(errno));
+    }
     fd_close(p->lock);
     identity_free(p->identity);
     free(p->pins);
