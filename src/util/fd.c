@@ -443,7 +443,12 @@ int fd_sync_dir(const char *path)
 
     fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (fd < 0) {
-        return err_from_errno(errno);
+        rv = err_from_errno(errno);
+        /* A directory that we may only pass through has no change of ours. */
+        return errno == EACCES && access(path, X_OK) == 0 &&
+                       access(path, W_OK) < 0
+                   ? 0
+                   : rv;
     }
     if (fd_sync_open_dir(fd) < 0) {
         rv = err_from_errno(errno);

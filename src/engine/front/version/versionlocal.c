@@ -11,8 +11,8 @@
 #include "engine/core/state/core.h"
 #include "engine/front/version/versionjob.h"
 #include "engine/front/version/versionplace.h"
-#include "engine/local/disk/mounts.h"
 #include "engine/local/disk/naming.h"
+#include "engine/local/disk/staging.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/choice.h"
@@ -215,7 +215,7 @@ static void put_back(struct versionjob *j, const struct item_record *base)
                          .files = j->files,
                          .is_canceled = &j->task.is_stopped};
     char *disk = r->manifest->is_directory
-                     ? mounts_disk_of(r->directory, r->file_name)
+                     ? staging_parent(r->directory, r->file_name)
                      : mem_strdup(r->directory);
     char *notice = NULL;
 

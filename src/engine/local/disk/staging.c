@@ -12,6 +12,7 @@
 #include <sys/file.h>
 #include <sys/queue.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/mounts.h"
@@ -58,16 +59,71 @@ char *staging_name(const char *name, const char *group_id, const char *by,
     return with_tail(name, tail);
 }
 
-char *staging_choose(const char *directory, const char *name,
+static bool is_forbidden(const char *path)
+{
+    return access(path, W_OK) < 0 && (errno == EACCES || errno == EPERM);
+}
+
+char *staging_parent(const char *directory, const char *name)
+{
+    char *top = mem_join(directory, name);
+    struct stat status;
+
+    if (lstat(top, &status) == 0 && S_ISDIR(status.st_mode) &&
+        (status.st_uid != geteuid() || is_forbidden(directory))) {
+        return top;
+    }
+    free(top);
+    return mounts_disk_of(directory, name);
+}
+
+/* Once made, the personal name stays in use when the usual one is free again.
+ */
+static bool needs_personal(const char *parent, const char *usual,
+                           const char *personal)
+{
+    char *path = mem_join(parent, usual);
+    struct stat status;
+    const bool is_taken = lstat(path, &status) == 0 &&
+                          status.st_uid != geteuid() && is_forbidden(path);
+
+    free(path);
+    return is_taken || fd_exists_in(parent, personal);
+}
+
+static char *with_uid(const char *name)
+{
+    return mem_printf("%s-%lu", name, (unsigned long)geteuid());
+}
+
+char *staging_choose(const char *directory, const char *name, bool is_directory,
                      const char *group_id, const char *by, const char *item)
 {
-    char *disk = mounts_disk_of(directory, name);
-    const bool is_inside = strcmp(disk, directory) != 0;
-    char *own = staging_name(is_inside ? ".p2ptui" : name, group_id, by, item);
+    char *parent =
+        is_directory ? staging_parent(directory, name) : mem_strdup(directory);
+    const bool is_inside = strcmp(parent, directory) != 0;
+    const char *stem = is_inside ? ".p2ptui" : name;
+    char *personal_stem = with_uid(stem);
+    char *usual = staging_name(stem, group_id, by, item);
+    char *personal = staging_name(personal_stem, group_id, by, item);
+    const char *own =
+        needs_personal(parent, usual, personal) ? personal : usual;
     char *path = is_inside ? mem_join(name, own) : mem_strdup(own);
 
-    free(own);
-    free(disk);
+    free(personal);
+    free(usual);
+    free(personal_stem);
+    free(parent);
+    return path;
+}
+
+char *staging_trash(const char *parent, const char *usual)
+{
+    char *personal = with_uid(usual);
+    const bool is_personal = needs_personal(parent, usual, personal);
+    char *path = mem_join(parent, is_personal ? personal : usual);
+
+    free(personal);
     return path;
 }
 

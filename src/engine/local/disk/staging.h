@@ -13,10 +13,19 @@
 char *staging_name(const char *name, const char *group_id, const char *by,
                    const char *item);
 
-/* That name, relative to `directory`. A folder that is a file system of its own
- * has its staging inside: "NAME/.p2ptui.3fa9c1d2.part". Blocks. */
-char *staging_choose(const char *directory, const char *name,
+/* The directory for the staging and the trash of DIRECTORY/NAME. It is the
+ * folder itself if that is a file system of its own or another user's, or if
+ * `directory` is not writable; else `directory`. free(). Blocks. */
+char *staging_parent(const char *directory, const char *name);
+
+/* The staging, relative to `directory`. Inside a folder it is
+ * "NAME/.p2ptui.3fa9c1d2.part". Where another user has taken the usual name,
+ * ours has "-UID" before the digits. free(). Blocks. */
+char *staging_choose(const char *directory, const char *name, bool is_directory,
                      const char *group_id, const char *by, const char *item);
+
+/* The path of our trash in `parent`, by the same rule. free(). Blocks. */
+char *staging_trash(const char *parent, const char *usual);
 
 /* "NAME.part", as other programs and the releases up to 0.2 call it. */
 char *staging_plain_name(const char *name);

@@ -174,7 +174,7 @@ static void remove_empty(const struct manifest *m, const struct item_layout *l,
 
 /* ---- Places ------------------------------------------------------------- */
 
-enum { PLACE_STATE, PLACE_BESIDE, PLACES };
+enum { PLACE_STATE, PLACE_BESIDE, PLACE_INSIDE, PLACES };
 
 /* Where data may lie aside; free(). */
 static char *place_path(struct profiledb *db, const struct item_record *r,
@@ -186,7 +186,10 @@ static char *place_path(struct profiledb *db, const struct item_record *r,
         return item_aside_file(profiledb_dir(db), r->copy, "data");
     }
     hex_encode(r->manifest->hash, MANIFEST_HASH, hex);
-    return mem_printf("%s/" REMOVAL_PLACE "%.16s", r->directory, hex);
+    return place == PLACE_INSIDE
+               ? mem_printf("%s/%s/" REMOVAL_PLACE "%.16s", r->directory,
+                            r->file_name, hex)
+               : mem_printf("%s/" REMOVAL_PLACE "%.16s", r->directory, hex);
 }
 
 static int open_place(const char *path)
@@ -246,6 +249,7 @@ static bool is_on_other_disk(struct profiledb *db, const struct item_record *r)
 {
     return !is_kept_in(db, r, PLACE_STATE) &&
            !is_kept_in(db, r, PLACE_BESIDE) &&
+           !is_kept_in(db, r, PLACE_INSIDE) &&
            ((r->role == INDEX_FURTHER && r->complete) || is_unmounted(db, r));
 }
 
@@ -527,6 +531,9 @@ static int take(struct profiledb *db, const struct item_record *r,
     rv = rv > 0 ? -1 : take_to(db, r, from, placed, PLACE_STATE);
     if (rv < 0 && errno == EXDEV) {
         rv = take_to(db, r, from, placed, PLACE_BESIDE);
+        if (rv < 0 && errno == EACCES && r->manifest->is_directory) {
+            rv = take_to(db, r, from, placed, PLACE_INSIDE);
+        }
     }
     if (rv < 0 && cannot_be_kept(errno)) {
         rv = delete_all(r, placed, from);

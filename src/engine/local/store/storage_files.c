@@ -15,7 +15,6 @@
 #include "engine/local/disk/diskping.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/disk/mounts.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/storage_site.h"
@@ -60,7 +59,7 @@ struct storage *storage_new(const struct storage_site *at)
     s->touched = bitfield_new((uint32_t)m->file_count);
     s->assumed = bitfield_new((uint32_t)m->file_count);
     s->writers = mem_calloc(m->file_count + 1, sizeof *s->writers);
-    s->disk = m->is_directory ? mounts_disk_of(directory, s->name)
+    s->disk = m->is_directory ? staging_parent(directory, s->name)
                               : mem_strdup(directory);
     s->is_guarded = guard_works(s->disk);
     if (!s->is_guarded) {

@@ -177,11 +177,8 @@ static int stage(struct revert *r, struct checkout *k, struct storage *s,
 
 char *revert_choose_staging(const struct item_record *r)
 {
-    return r->manifest->is_directory
-               ? staging_choose(r->directory, r->file_name, r->listing.group,
-                                r->listing.by, r->name)
-               : staging_name(r->file_name, r->listing.group, r->listing.by,
-                              r->name);
+    return staging_choose(r->directory, r->file_name, r->manifest->is_directory,
+                          r->listing.group, r->listing.by, r->name);
 }
 
 /* The steps of a killed run may be about a record that was replaced since. */

@@ -11,7 +11,6 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/xattr_tag.h"
-#include "engine/local/disk/mounts.h"
 #include "engine/local/disk/naming.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/index/kept.h"
@@ -410,19 +409,21 @@ static int claim_key(struct opener *o, const char *asked)
                : 0;
 }
 
-/* One inside the folder has moved with it. */
+/* One inside the folder has moved with it. One beside it that could never be
+ * made is given up. */
 static char *choose_staging(const struct item_record *r,
                             const struct item_record *previous)
 {
-    if (previous != NULL && previous->staging != NULL &&
-        strchr(previous->staging, '/') == NULL) {
-        return mem_strdup(previous->staging);
+    const char *before = previous != NULL ? previous->staging : NULL;
+    char *path =
+        staging_choose(r->directory, r->file_name, r->manifest->is_directory,
+                       r->listing.group, r->listing.by, r->name);
+
+    if (before != NULL && strchr(before, '/') == NULL &&
+        (strchr(path, '/') == NULL || place_exists(r->directory, before))) {
+        mem_set_string(&path, before);
     }
-    return r->manifest->is_directory
-               ? staging_choose(r->directory, r->file_name, r->listing.group,
-                                r->listing.by, r->name)
-               : staging_name(r->file_name, r->listing.group, r->listing.by,
-                              r->name);
+    return path;
 }
 
 static int open_directory(struct opener *o)
@@ -437,7 +438,7 @@ static int open_directory(struct opener *o)
 
     if (rv == 0 && o->is_new) {
         char *disk = r->manifest->is_directory
-                         ? mounts_disk_of(r->directory, asked)
+                         ? staging_parent(r->directory, asked)
                          : mem_strdup(r->directory);
 
         layout_unref(r->layout);

@@ -21,6 +21,7 @@
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/keylock.h"
 #include "engine/local/disk/mounts.h"
+#include "engine/local/disk/staging.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/itemrecord.h"
@@ -256,7 +257,7 @@ int trash_open(const char *place, const char *home)
     const char *rest = trash_below(place, home);
     int dir, fd;
 
-    if (rest == NULL || strstr(rest, "/" EXCLUSION_TRASH "/") == NULL) {
+    if (rest == NULL || strstr(rest, "/" EXCLUSION_TRASH) == NULL) {
         errno = ENODEV;
         return is_one_disk(place, home)
                    ? open(place, O_PATH | O_DIRECTORY | O_CLOEXEC)
@@ -298,8 +299,10 @@ int trash_make(struct profiledb *db, const struct item_record *r, char **place,
     char *disk = mounts_disk_of(r->directory, r->file_name);
     bool is_near =
         strcmp(disk, r->directory) == 0 && is_one_disk(profiledb_dir(db), disk);
-    const char *base = is_near ? profiledb_dir(db) : disk;
-    char *top = mem_printf("%s/%s", base, is_near ? "trash" : EXCLUSION_TRASH);
+    char *base = is_near ? mem_strdup(profiledb_dir(db))
+                         : staging_parent(r->directory, r->file_name);
+    char *top = is_near ? mem_join(base, "trash")
+                        : staging_trash(base, EXCLUSION_TRASH);
     char date[TRASH_DATE_MAX];
     uint32_t random;
     int rv = P2P_ENOENT;
@@ -320,6 +323,7 @@ int trash_make(struct profiledb *db, const struct item_record *r, char **place,
                       err_text(rv));
     }
     free(top);
+    free(base);
     free(disk);
     return rv;
 }

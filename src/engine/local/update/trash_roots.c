@@ -19,7 +19,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/xattr_tag.h"
-#include "engine/local/disk/mounts.h"
+#include "engine/local/disk/staging.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
@@ -547,15 +547,16 @@ struct copy_search {
 /* A bin that is missing too may have moved with the disk of any copy. */
 static char *find_bin(const struct copy_search *s, const struct index_row *row)
 {
-    char *disk, *place;
+    char *parent, *top, *place;
 
     if (s->is_here) {
         return row->role == INDEX_MAIN ? mem_strdup(s->bin->place) : NULL;
     }
-    disk = mounts_disk_of(row->directory, row->file_name);
-    place = mem_printf("%s/" EXCLUSION_TRASH "%s", disk,
-                       strrchr(s->bin->place, '/'));
-    free(disk);
+    parent = staging_parent(row->directory, row->file_name);
+    top = staging_trash(parent, EXCLUSION_TRASH);
+    place = mem_printf("%s%s", top, strrchr(s->bin->place, '/'));
+    free(top);
+    free(parent);
     if (access(place, F_OK) < 0) {
         mem_set_string(&place, NULL);
     }

@@ -115,8 +115,17 @@ void follow_place_accept(struct profiledb *db, const char *directory)
     (void)is_on_its_disk(db, directory, true);
 }
 
+static bool is_writable_folder(const char *directory, const char *name)
+{
+    char *path = mem_printf("%s/%s/", directory, name);
+    const bool is = access(path, W_OK | X_OK) == 0;
+
+    free(path);
+    return is;
+}
+
 int follow_place_check_top(struct profiledb *db, const char *directory,
-                           struct err *e)
+                           const char *item, struct err *e)
 {
     if (place_check_mounted(db, directory, e) < 0) {
         return P2P_ENOENT;
@@ -126,6 +135,9 @@ int follow_place_check_top(struct profiledb *db, const char *directory,
                        _("%s is on another disk than before; 'follow' without "
                          "--once accepts that"),
                        directory);
+    }
+    if (item != NULL && is_writable_folder(directory, item)) {
+        return 0;
     }
     return access(directory, W_OK | X_OK) < 0 && errno != ENOENT
                ? err_set_errno(e, errno, _("cannot write %s"), directory)
@@ -138,7 +150,7 @@ static int check_disk(struct profiledb *db, const struct follow_place *p,
     struct err top = {0};
 
     if (mounts_is_below(p->directory, p->top) &&
-        follow_place_check_top(db, p->top, &top) == P2P_ENOENT) {
+        follow_place_check_top(db, p->top, NULL, &top) == P2P_ENOENT) {
         *e = top;
         return P2P_ENOENT;
     }

@@ -28,9 +28,9 @@ bool follow_place_begin(struct profiledb *db, const char *directory);
 void follow_place_accept(struct profiledb *db, const char *directory);
 
 /* A code when nothing can go into a rule's `directory`; P2P_ENOENT when its
- * disk is not there. */
+ * disk is not there. A rule for one `item` needs only that item's folder. */
 int follow_place_check_top(struct profiledb *db, const char *directory,
-                           struct err *e);
+                           const char *item, struct err *e);
 
 /* These two give P2P_EOCCUPIED for a directory that is not ours, and P2P_EAGAIN
  * when they need `known`. Calls must not overlap. */

@@ -152,7 +152,7 @@ static void look_work(void *arg)
             l->has_new_disk = true;
             return;
         }
-        if (follow_place_check_top(l->db, row->path, &l->err) < 0) {
+        if (follow_place_check_top(l->db, row->path, row->name, &l->err) < 0) {
             row->reason = others != NULL
                               ? mem_printf("%s; %s", l->err.text, others)
                               : mem_strdup(l->err.text);
