@@ -23,6 +23,8 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'system/tracker/tracker_hangup.py',
     "An item leaves its links for good when it is withdrawn, or when another item takes its name. "
     "A link with nothing left ends, and 'links' no longer lists it.": 'system/links/link_cover.py',
+    '.stversions, .stfolder and .sync/Archive are junk files, unless they are already published.':
+        'system/storage/shared_machines.py',
     'A link to a path inside a folder ends when a version lacks that path.':
         'system/links/link_cover.py',
     'An item has at most one original and one main download. Where 0.7.0 left two, as after '
