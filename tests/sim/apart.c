@@ -79,16 +79,17 @@ const struct index_row *apart_row(const struct core *c, unsigned place)
     return found;
 }
 
-/* The end of an opening settles the role, and no swarm runs before that. */
+/* The end of an opening settles the role, and no swarm runs before that.
+ * A copy that is being removed has ended its swarm and its offer. */
 static bool has_role(const struct index_row *row)
 {
-    return row->order == NULL &&
+    return row->order == NULL && !transfer_is_going(row->transfer) &&
            (row->transfer == NULL || !transfer_is_opening(row->transfer));
 }
 
 static bool is_main(const struct index_row *row)
 {
-    return row->role == INDEX_MAIN && !transfer_is_going(row->transfer);
+    return row->role == INDEX_MAIN;
 }
 
 static void check_pair(const struct index_row *a, const struct index_row *b)
