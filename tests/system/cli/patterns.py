@@ -33,6 +33,8 @@ def selection(anna: Client, bob: Shell) -> None:
                            ('!*', '!1.txt'), ('?.png', 'é.png')]:
         check(get(bob, 'mix', pattern) == set(files.split()), '--only ' + pattern)
         bob.do('remove', 'club', 'mix')
+    check(bob.do('lately')[0]['text'] == 'A part of mix is downloaded',
+          'recent activity does not call the folder downloaded')
     version = anna.do('list_files club')[0]['hash']
     check(not anna.ask('revert club mix %s --only *.jpg' % version)['ok'], 'revert stays literal')
 

@@ -158,6 +158,9 @@ static char *done_text(const struct lately_line *o, const char *size)
                                    o->files),
                           o->files, o->group, size);
     }
+    if (o->is_part) {
+        return mem_printf(_("A part of %s is downloaded"), o->name);
+    }
     if (o->detail[0] == '\0') {
         return mem_printf(_("%s is downloaded"), o->name);
     }

@@ -32,7 +32,7 @@ struct lately_news {
     uint64_t serial;            /* UPDATED */
     struct diff_counts changes; /* UPDATED; zeros: not known */
     int64_t took_ms;            /* DONE */
-    bool is_part;               /* TOOK: the taker does not have all of it */
+    bool is_part;               /* DONE, TOOK: not all of it was downloaded */
 };
 
 /* `kept` is what lately_to_json() gave, or NULL. */

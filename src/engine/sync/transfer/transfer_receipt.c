@@ -183,6 +183,7 @@ void transfer_receipt_finish(struct transfer *t)
                                    .name = t->record->name,
                                    .detail = row.givers,
                                    .bytes = transfer_sum(t).bytes,
+                                   .is_part = t->row->is_partial,
                                    .took_ms = row.took_ms});
     free(row.givers);
     free(row.last_holder);
