@@ -21,6 +21,7 @@
 #include "attach/reaper.h"
 #include "attach/remote.h"
 #include "crypto/tlsctx.h"
+#include "engine/core/hook/hook_process.h"
 #include "engine/core/session/localtracker.h"
 #include "engine/engine.h"
 #include "engine/group/list/storedlist.h"
@@ -904,6 +905,7 @@ int main(int argc, char **argv)
     router_take_over(argc, argv);
     nat_take_over(argc, argv);
     thumbnail_take_over(argc, argv);
+    hook_process_take_over(argc, argv);
     prepare_process();
     log_set_level(LOG_LEVEL_WARN);
     if (argc == 3 && strcmp(argv[1], "--complete") == 0) {

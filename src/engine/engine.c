@@ -10,7 +10,7 @@
 
 #include "crypto/random.h"
 #include "engine/core/diary/diary.h"
-#include "engine/core/diary/download_hook.h"
+#include "engine/core/hook/download_hook.h"
 #include "engine/core/session/session.h"
 #include "engine/core/session/session_dht.h"
 #include "engine/core/state/commit_wait.h"

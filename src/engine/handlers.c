@@ -5,7 +5,7 @@
 
 #include <stdlib.h>
 
-#include "engine/core/diary/download_hook.h"
+#include "engine/core/hook/download_hook.h"
 #include "engine/core/session/session_dht.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/commit_wait.h"

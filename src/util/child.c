@@ -24,8 +24,9 @@
 #include "util/mem.h"
 #include "util/log.h"
 
+/* 0 or an errno. */
 static int spawn(pid_t *pid, const char *program, const char *const *argv,
-                 char *const *envp, int input, int output)
+                 char *const *envp, const int fds[3])
 {
     union {
         const char *const *given;
@@ -38,8 +39,7 @@ static int spawn(pid_t *pid, const char *program, const char *const *argv,
 
     posix_spawn_file_actions_init(&files);
     for (int i = STDIN_FILENO; i <= STDERR_FILENO; i++) {
-        posix_spawn_file_actions_adddup2(&files,
-                                         i == STDIN_FILENO ? input : output, i);
+        posix_spawn_file_actions_adddup2(&files, fds[i], i);
     }
     posix_spawnattr_init(&how);
     sigemptyset(&set);
@@ -51,6 +51,15 @@ static int spawn(pid_t *pid, const char *program, const char *const *argv,
     number = posix_spawnp(pid, program, &files, &how, words.wanted, envp);
     posix_spawnattr_destroy(&how);
     posix_spawn_file_actions_destroy(&files);
+    return number;
+}
+
+static int spawn_plain(pid_t *pid, const char *program, const char *const *argv,
+                       int input, int output)
+{
+    const int number =
+        spawn(pid, program, argv, environ, (int[]){input, output, output});
+
     return number == 0 ? 0 : err_from_errno(number);
 }
 
@@ -63,7 +72,7 @@ int child_start(struct child *c, const char *program, const char *const *argv)
     if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, pair) != 0) {
         return err_from_errno(errno);
     }
-    rv = spawn(&c->pid, program, argv, environ, pair[1], pair[1]);
+    rv = spawn_plain(&c->pid, program, argv, pair[1], pair[1]);
     close(pair[1]);
     if (rv < 0) {
         close(pair[0]);
@@ -82,25 +91,29 @@ int child_start_with_input(pid_t *pid, const char *const *argv,
     int rv = out >= 0 ? fd_pwrite_all(in, input, strlen(input), 0)
                       : err_from_errno(errno);
 
-    rv = rv < 0 ? rv : spawn(pid, argv[0], argv, environ, in, out);
+    rv = rv < 0 ? rv : spawn_plain(pid, argv[0], argv, in, out);
     fd_close(out);
     fd_close(in);
     return rv;
 }
 
-int child_start_with_variables(pid_t *pid, const char *program,
-                               char *const *variables)
+int child_spawn(pid_t *pid, const char *program, const char *const *argv,
+                char *const *variables, const int fds[3])
 {
-    const int null = open("/dev/null", O_RDWR | O_CLOEXEC);
-    int rv = null >= 0 ? 0 : err_from_errno(errno);
+    /* P2PTUI_PASSWORD is removed when the options are read. */
+    static const char secret[] = "P2PTUI_NEW_PASSWORD=";
     char *const *const lists[] = {environ, variables};
-    char **all = NULL;
+    char **all = mem_calloc(1, sizeof *all);
     size_t count = 0;
+    int number;
 
     for (size_t n = 0; n < 2; n++) {
-        for (char *const *v = lists[n]; *v != NULL; v++) {
+        for (char *const *v = lists[n]; v != NULL && *v != NULL; v++) {
             size_t i = 0;
 
+            if (strncmp(*v, secret, strlen(secret)) == 0) {
+                continue;
+            }
             while (i < count &&
                    strncmp(all[i], *v, strcspn(*v, "=") + 1) != 0) {
                 i++;
@@ -111,12 +124,9 @@ int child_start_with_variables(pid_t *pid, const char *program,
             all[count] = NULL;
         }
     }
-    rv = rv < 0 ? rv
-                : spawn(pid, program, (const char *[]){program, NULL}, all,
-                        null, null);
-    fd_close(null);
+    number = spawn(pid, program, argv, all, fds);
     free(all);
-    return rv;
+    return number;
 }
 
 int child_read(struct child *c)

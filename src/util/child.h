@@ -27,10 +27,11 @@ int child_start(struct child *c, const char *program, const char *const *argv);
 int child_start_with_input(pid_t *pid, const char *const *argv,
                            const char *input);
 
-/* The same without arguments or input. `variables` are NAME=VALUE up to a NULL,
- * and override those of this process. */
-int child_start_with_variables(pid_t *pid, const char *program,
-                               char *const *variables);
+/* The same for a user's program, with `fds` as its standard descriptors and no
+ * password in its environment. `variables` are NAME=VALUE up to a NULL, or
+ * NULL, and override those of this process. 0 or an errno. */
+int child_spawn(pid_t *pid, const char *program, const char *const *argv,
+                char *const *variables, const int fds[3]);
 
 /* Add to `said` what it wrote. P2P_ECLOSED when it has ended, else 0. */
 int child_read(struct child *c);

@@ -16,6 +16,7 @@
 #include "tui/plain/plainset.h"
 #include "tui/plain/prose.h"
 #include "tui/setting/options.h"
+#include "tui/setting/setting_store.h"
 #include "tui/setting/trash_days.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -98,12 +99,28 @@ static void say_saved(struct plain *p, enum setting_id id)
                                  setting_at(id)->key, value, effect));
 }
 
+static void warn_of_value(struct plain *p, enum setting_id id)
+{
+    struct event *e = event_notice(NOTICE_WARNING);
+
+    e->text = setting_store_warning(&p->setup->options->settings, id);
+    if (e->text != NULL) {
+        e->warning = mem_strdup("no_program");
+        plainout_take_warning(&p->warnings, e);
+        if (!p->setup->quiet) {
+            plainwrite_notice(&p->out, e, false);
+        }
+    }
+    event_free(e);
+}
+
 static void do_set(struct plain *p, const struct lineparse *line)
 {
     const struct command *c = line->command;
     const bool confirms =
         plainloop_is_interactive(p) && c->name != NULL &&
         (c->text != NULL || line->action == action_find("setting.unset"));
+    struct event *answer;
     struct buf b;
 
     if (confirms && setting_find(c->name) == SETTING_TRASH_DAYS &&
@@ -111,8 +128,11 @@ static void do_set(struct plain *p, const struct lineparse *line)
         return;
     }
     buf_init(&b, PLAIN_OUTPUT_MAX);
-    plainloop_print(p, line->action->command,
-                    plainset_run(p->setup->options, p->link, line, &b));
+    answer = plainset_run(p->setup->options, p->link, line, &b);
+    if (answer->code == 0 && c->name != NULL && c->text != NULL) {
+        warn_of_value(p, setting_find(c->name));
+    }
+    plainloop_print(p, line->action->command, answer);
     plainwrite_buf(&p->out, 1, &b);
     if (confirms && p->status == 0 && plainwrite_is_prose(&p->out, 1)) {
         say_saved(p, setting_find(c->name));

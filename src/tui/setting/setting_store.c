@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "tui/setting/secret.h"
+#include "util/child.h"
 #include "util/conf.h"
 #include "util/contact.h"
 #include "util/err.h"
@@ -262,6 +263,24 @@ int setting_store(struct settings *s, enum setting_id id, const char *text,
     }
     free(value);
     return rv;
+}
+
+char *setting_store_warning(const struct settings *s, enum setting_id id)
+{
+    char *program =
+        id == SETTING_DOWNLOAD_COMMAND || id == SETTING_STATUS_COMMAND
+            ? spelling_path(settings_value(s, id))
+            : NULL;
+    char *text = NULL;
+
+    if (program != NULL && program[0] != '\0' &&
+        !child_is_executable(program)) {
+        text = mem_printf(_("%s cannot run: there is no executable file '%s'. "
+                            "For a command with arguments, write a script."),
+                          setting_at(id)->key, program);
+    }
+    free(program);
+    return text;
 }
 
 /* ---- Reading again ---------------------------------------------------- */

@@ -17,6 +17,9 @@ struct err;
 int setting_store(struct settings *s, enum setting_id id, const char *text,
                   struct err *e);
 
+/* Why the present value will not work, though it is valid; or NULL. free() */
+char *setting_store_warning(const struct settings *s, enum setting_id id);
+
 /* Read the user's file again, after somebody has edited it. A code with file,
  * line and reason, and nothing changed, when it has a mistake. */
 int setting_store_reload(struct settings *s, struct err *e);

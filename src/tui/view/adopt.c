@@ -111,6 +111,7 @@ static bool change(struct ui *ui, enum setting_id id, const char *text)
     struct settings *s = ui->setup->settings;
     char sentence[WORDING_SENTENCE];
     struct err e = {.code = 0};
+    char *warning;
     int rv;
 
     if (s == NULL) {
@@ -124,11 +125,13 @@ static bool change(struct ui *ui, enum setting_id id, const char *text)
     }
     adopt_on_screen(ui, false);
     tell_engine(ui, id);
-    if (rv < 0) {
-        ui_notice(ui, NOTICE_WARNING, "%s", e.text);
+    warning = rv < 0 ? mem_strdup(e.text) : setting_store_warning(s, id);
+    if (warning != NULL) {
+        ui_notice(ui, NOTICE_WARNING, "%s", warning);
     } else {
         say_saved(ui, id);
     }
+    free(warning);
     return true;
 }
 

@@ -9,6 +9,7 @@
 
 #include "engine/core/diary/diary.h"
 #include "engine/core/diary/updatenews.h"
+#include "engine/core/hook/download_hook.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/login.h"
@@ -201,7 +202,8 @@ static bool may_last(void *status, const struct row_status *entry)
     case STATUS_RECOVERY_NOTE:
         return entry->cause != NULL && !entry->is_dismissed;
     case STATUS_COMMAND_FAILED:
-        return !entry->is_dismissed;
+        return !entry->is_dismissed &&
+               !text_equal(entry->cause, DOWNLOAD_HOOK_BLOCKING);
     case STATUS_TRACKER_DOWN:
         return is_unseen && entry->is_dismissed;
     case STATUS_NO_TRACKER:
@@ -393,6 +395,7 @@ static bool find_causes(struct status *s, struct rows *found)
     }
     statuscause_add(c, found);
     statusalert_add(s->alert, found);
+    download_hook_add_status(c, found);
     s->has_mirrors_or_rules =
         mirrorstatus_add(c->mirrors, found) > 0 || followed != NULL;
     s->needs_engine = s->has_mirrors_or_rules || c->web->count > 0;

@@ -3,11 +3,10 @@
 
 #include "engine/front/status/statusalert.h"
 
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/wait.h>
 
+#include "engine/core/hook/hook_process.h"
 #include "engine/core/state/core.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
@@ -25,7 +24,6 @@
 enum {
     RUNNING_MAX = 16, /* further alerts wait */
     LIMIT_S = 60,
-    REAP_MS = 500,
     INPUT_MAX = 1 << 20,
 };
 
@@ -33,7 +31,8 @@ enum {
 static const char failure_key[] = "failed alert";
 
 struct alert_process {
-    pid_t pid;
+    struct statusalert *alert;
+    struct hook_process *process; /* NULL: the slot is free */
     int64_t began_ms;
 };
 
@@ -45,7 +44,6 @@ struct statusalert {
     int64_t failed_ms;
     struct alert_process running[RUNNING_MAX];
     size_t count;
-    struct timer *timer;
 };
 
 static void forget_failure(struct statusalert *a)
@@ -71,38 +69,19 @@ static void complain(struct statusalert *a, const char *why)
     free(value);
 }
 
-static void on_timer(void *arg)
+static void on_end(void *process, const char *failure)
 {
-    struct statusalert *a = arg;
+    struct alert_process *p = process;
+    struct statusalert *a = p->alert;
 
-    for (size_t i = a->count; i-- > 0;) {
-        struct alert_process *p = &a->running[i];
-        int status = 0;
-
-        if (waitpid(p->pid, &status, WNOHANG) != 0) {
-            if (status == 0 && p->began_ms > a->failed_ms) {
-                forget_failure(a);
-            }
-            *p = a->running[--a->count];
-            core_touch_status(a->core);
-        } else if (loop_now_ms(a->core->loop) - p->began_ms > LIMIT_S * 1000) {
-            (void)kill(-p->pid, SIGKILL);
-        }
-        if (status != 0 && a->program != NULL) {
-            char *why =
-                WIFEXITED(status)
-                    ? mem_printf(_("it ended with status %d"),
-                                 WEXITSTATUS(status))
-                    : mem_printf(_("it was killed; it may take %d seconds"),
-                                 LIMIT_S);
-
-            complain(a, why);
-            free(why);
-        }
+    p->process = NULL;
+    a->count--;
+    if (failure == NULL && p->began_ms > a->failed_ms) {
+        forget_failure(a);
+    } else if (failure != NULL && a->program != NULL) {
+        complain(a, failure);
     }
-    if (a->count > 0) {
-        timer_start(a->timer, REAP_MS);
-    }
+    core_touch_status(a->core);
 }
 
 static bool start(struct statusalert *a, struct row_status entry, bool has_come)
@@ -111,7 +90,8 @@ static bool start(struct statusalert *a, struct row_status entry, bool has_come)
     char *sentence = has_come ? mem_strdup(safe)
                               : mem_printf(_("Ended or dismissed: %s"), safe);
     char *argument = mem_printf("p2ptui: %s", sentence);
-    struct alert_process *p = &a->running[a->count];
+    struct alert_process *p = a->running;
+    struct err e = {0};
     struct jsonout j;
     struct buf input;
     int rv;
@@ -121,22 +101,34 @@ static bool start(struct statusalert *a, struct row_status entry, bool has_come)
     jsonout_init(&j, &input);
     status_json(&j, &entry);
     rv = buf_append(&input, "\n", 2);
-    rv = rv < 0 ? rv
-                : child_start_with_input(
-                      &p->pid, (const char *[]){a->program, argument, NULL},
-                      (const char *)buf_head(&input));
-    if (rv == 0) {
-        p->began_ms = loop_now_ms(a->core->loop);
+    while (p->process != NULL) {
+        p++;
+    }
+    *p = (struct alert_process){a, NULL, loop_now_ms(a->core->loop)};
+    if (rv < 0) {
+        err_set(&e, rv, "%s", _(err_text(rv)));
+    } else {
+        p->process = hook_process_start(
+            a->core->loop,
+            &(struct hook_setup){
+                .setting = "status.command",
+                .argv = (const char *[]){a->program, argument, NULL},
+                .input = (const char *)buf_head(&input),
+                .limit_s = LIMIT_S,
+                .on_end = on_end,
+                .arg = p},
+            &e);
+    }
+    if (p->process != NULL) {
         a->count++;
-        timer_start(a->timer, REAP_MS);
-    } else if (!text_equal(a->failure, _(err_file_text(rv)))) {
-        complain(a, _(err_file_text(rv)));
+    } else if (!text_equal(a->failure, e.text)) {
+        complain(a, e.text);
     }
     buf_close(&input);
     free(argument);
     free(sentence);
     free(safe);
-    return rv == 0;
+    return p->process != NULL;
 }
 
 void statusalert_run(struct statusalert *a, struct rows *list)
@@ -206,14 +198,15 @@ struct statusalert *statusalert_new(struct core *c)
 {
     struct statusalert *a = mem_alloc(sizeof *a);
 
-    *a = (struct statusalert){.core = c,
-                              .timer = timer_new(c->loop, on_timer, a)};
+    *a = (struct statusalert){.core = c};
     return a;
 }
 
 void statusalert_free(struct statusalert *a)
 {
-    timer_free(a->timer);
+    for (size_t i = 0; i < RUNNING_MAX; i++) {
+        hook_process_free(a->running[i].process);
+    }
     free(a->program);
     free(a->failure);
     free(a);

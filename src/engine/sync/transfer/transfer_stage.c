@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/diary/download_hook.h"
+#include "engine/core/hook/download_hook.h"
 #include "engine/core/diary/receipt.h"
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
