@@ -22,7 +22,7 @@ done
 # 333206529: a follow rule's download finds that another has made the main copy.
 "$sim" --all 2 333206529 || exit
 # 333209430: a local revert of a download that is being shared.
-"$sim" --all 2 333209430 || exit
+"$sim" --all 3 333209430 || exit
 # 333209302: a repair begins while a share stores the next version.
 "$sim" --all 2 333209302 || exit
 # 62194584: an undo finds one of its files in the way.
@@ -36,7 +36,7 @@ done
 # 820001735: undo restores an update whose place follow --continue has taken.
 "$sim" --all 2 820001735 || exit
 # 830000438: follow --continue finds a secondary copy at the orphan's place.
-"$sim" --all 2 830000438 || exit
+"$sim" --all 3 830000438 || exit
 # 990505012: an update of a secondary copy begins while a repair checks it.
 "$sim" --all 2 990505012 || exit
 "$sim" --keep 24 || exit

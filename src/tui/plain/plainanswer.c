@@ -660,6 +660,8 @@ static void word_follow(struct answer *a)
 
     if (command_has(a->command, COMMAND_OPTION_ONCE)) {
         SAY(a, _("{Updated} *%s* (%s).\n"), path, units_size(f->used, size));
+    } else if (f->name != NULL && text_equal(a->reply->warning, "no_consent")) {
+        SAY(a, _("Auto-download of *%s* waits for your consent.\n"), f->name);
     } else if (f->name != NULL) {
         word_follow_item(a, f);
     } else if (f->copies > 0) {

@@ -4,10 +4,12 @@
 person at a terminal, and refuses a script."""
 import os
 import subprocess
+from pathlib import Path
 
 from clientlib import DEADLINE, Client, Lab, check, run, wait_for
 from placelib import fill, tree
 from shelllib import Shell, converse
+from statuslib import entries
 
 HARMLESS = ['.directory', '.picasa.ini', '.nomedia', '.thumbnails/1.png', 'sub/.hidden',
             '.localized', '.gitignore', 'sub/.gitkeep', '.DS_Store', '._1.jpg']
@@ -98,6 +100,35 @@ def followed(alice: Client, client: Client, bob: Shell) -> None:
     check(refused(bob, 'trip'), 'a rule without --hidden gives no consent')
 
 
+def rule_with_consent(alice: Client, client: Client, bob: Shell) -> None:
+    for name, rule in ('thesis', 'club thesis'), ('study', 'club'):
+        share(alice, name, '.git/config')
+        bob.do('get', name, './')
+        client.do('follow ' + rule)
+        for added in '2.jpg', '.envrc':
+            top = share(alice, name, added)
+            wait_for(Path(bob.home, name, added).exists, 'an update of the copy that has consent')
+        wait_for(lambda name=name, top=top: tree(bob.home + '/' + name) == tree(top), 'all of it')
+        client.do('unfollow ' + rule)
+
+
+def rule_without_consent(alice: Client, client: Client, bob: Shell) -> None:
+    """`trip` is here with harmless names only, and `beneath` is not here."""
+    for name in 'trip', 'beneath':
+        said = converse(bob.program + ['follow', 'club', name], bob.home,
+                        dict(bob.environment, NO_COLOR='1'), {})[1]
+        check('--hidden' in said and 'Keeping' not in said, 'it says that it waits: ' + said)
+        client.do('unfollow club ' + name)
+    check('no_consent' in client.ask('follow club')['warnings'], 'a script is told too')
+    note, = wait_for(lambda: [row for row in entries(client, 'behind', 'hidden')
+                              if all(name in row['message'] for name in ('trip', 'beneath'))],
+                     'status to name the items')
+    check(not os.path.exists(bob.home + '/trip/.bashrc'), 'they wait')
+    top = share(alice, 'trip', '2.jpg')
+    client.do(note['command'])
+    wait_for(lambda: tree(bob.home + '/trip') == tree(top), 'its advice to work')
+
+
 def main() -> None:
     with Lab() as lab:
         alice = lab.member('alice', 'club')
@@ -108,6 +139,8 @@ def main() -> None:
         from_elsewhere(alice, bob)
         on_terminal(alice, bob)
         followed(alice, client, bob)
+        rule_with_consent(alice, client, bob)
+        rule_without_consent(alice, client, bob)
 
 
 run(main)

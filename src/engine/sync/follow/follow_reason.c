@@ -10,7 +10,9 @@
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "msgq/status.h"
 #include "net/loop.h"
+#include "util/commalist.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -74,6 +76,36 @@ char *follow_reason_of_item(const struct follow_item *i)
         why = why_stalled(i, row);
     }
     return why;
+}
+
+char *follow_reason_of_hidden(const struct follow_rule *r)
+{
+    const struct follow_item *i;
+    const char *why = NULL;
+    size_t cursor = 0;
+    unsigned count = 0;
+    char *names = NULL, *some, *text;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        if (i->state == FOLLOW_HIDDEN && count++ < NAMED_MAX) {
+            char *name = spelling_shown(i->name);
+
+            commalist_add(&names, name);
+            why = count == 1 ? i->why
+                             : _("they have hidden names; allow them when you "
+                                 "follow (--hidden)");
+            free(name);
+        }
+    }
+    if (names == NULL) {
+        return NULL;
+    }
+    some =
+        status_first_of(names, count > NAMED_MAX ? count - NAMED_MAX + 1 : 1);
+    text = mem_printf(_("Auto-download does not update %s: %s"), some, why);
+    free(some);
+    free(names);
+    return text;
 }
 
 char *follow_reason_of_rule(const struct follow_rule *r, bool with_removed)

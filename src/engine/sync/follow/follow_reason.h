@@ -14,4 +14,7 @@ char *follow_reason_of_item(const struct follow_item *i);
 /* "a: why; b: why; and 7 more" for what is not simply on its way; or NULL. */
 char *follow_reason_of_rule(const struct follow_rule *r, bool with_removed);
 
+/* A sentence that names the items which wait for --hidden; or NULL. */
+char *follow_reason_of_hidden(const struct follow_rule *r);
+
 #endif /* P2P_ENGINE_FOLLOW_REASON_H */

@@ -25,8 +25,9 @@ struct follow_item {
     unsigned failures;
     char *why; /* of the last failure */
     bool is_dirty, is_update, is_told;
-    bool needs_look; /* --once believes no copy without one */
-    bool may_adopt;  /* it was listed when --adopt was given */
+    bool needs_look;  /* --once believes no copy without one */
+    bool may_adopt;   /* it was listed when --adopt was given */
+    bool awaits_list; /* its file list may show that it needs consent */
     bool is_stuck; /* two downloads have failed, and none has succeeded since */
     int failure;   /* the code of its last download */
     char by[CARD_ID_SIZE];
@@ -46,6 +47,11 @@ struct follow_rule {
     bool updates_original; /* it is for one item of the user's own */
     bool is_leaving;       /* the user has asked to leave or delete its group */
     uint64_t once;         /* the command that it ends with; 0: it is stored */
+
+    /* The answer to `follow` waits a little for the items' file lists. */
+    uint64_t request;   /* 0 once it is answered */
+    struct rows answer; /* empty until the disk has been looked at */
+    int64_t answer_ms;  /* its deadline */
 
     struct map *items; /* `by` and name, joined -> follow_item */
     TAILQ_HEAD(, follow_item) dirty;

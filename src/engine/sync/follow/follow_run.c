@@ -222,6 +222,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
         return;
     }
     i->state = FOLLOW_COMING;
+    i->awaits_list = !r->takes_hidden && (f->is_directory || i->name[0] == '.');
     i->is_update = held != NULL;
     i->held_size = held != NULL ? held->chosen_size : 0;
     i->needs_look = false; /* the download examines each file */
@@ -929,9 +930,9 @@ static void admit(void *follows, const struct pending_request *w,
     struct index_row *held = main_copy(c->index, l);
     struct admission *a;
 
-    if (i == NULL ||
-        (!i->rule->takes_hidden && pending_hidden_needs_consent(m) &&
-         !original_is_mine(c, held))) {
+    /* `w` has the consent of the rule, or of the copy that it updates. */
+    if (i == NULL || (!w->takes_hidden && pending_hidden_needs_consent(m) &&
+                      !original_is_mine(c, held))) {
         if (i != NULL) {
             fail(i, FOLLOW_HIDDEN,
                  _("it has hidden names; allow them when you follow "
@@ -940,6 +941,7 @@ static void admit(void *follows, const struct pending_request *w,
         cb(arg, &(struct err){.code = P2P_ECANCELED}, NULL, NULL);
         return;
     }
+    i->awaits_list = false;
     a = mem_alloc(sizeof *a);
     *a = (struct admission){.all = all,
                             .db = profile_db(c->profile),

@@ -308,7 +308,8 @@ static void add_stall(struct rows *list, enum stall stall,
                                   (stall >= STALL_HIDDEN && r->goal == 0),
                   .cause = causes[stall],
                   .count = s->count,
-                  .message = describe(stall, s),
+                  .message = stall == STALL_HIDDEN ? follow_reason_of_hidden(r)
+                                                   : describe(stall, s),
                   .command = advise(stall, s)},
               list);
 }

@@ -16,6 +16,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
+#include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_continue.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_reason.h"
@@ -183,7 +184,7 @@ static void look_done(void *arg)
     if (l->needs_disk && l->err.code == P2P_ENOENT) {
         core_reply(l->core, l->request, P2P_EIO, l->err.text);
     } else if (l->request != 0) {
-        core_reply_rows(l->core, l->request, &l->rows);
+        follow_answer_give(follows_of(l->core), l->request, &l->rows);
     }
     look_drop(l);
 }
@@ -308,6 +309,7 @@ static void end_rule(struct follow_rule *r, int code, const char *text)
     struct catalog *k = filelist_loaded(all->core->files, r->group);
     struct follow_rule *other;
 
+    follow_answer_flush(r);
     core_reply(all->core, r->once, code, text);
     show(r);
     filelist_forget(all->core->files, r);
@@ -486,6 +488,7 @@ static void run_rules(struct follows *all, bool is_tick)
             is_waiting |= r->once != 0;
         }
     }
+    follow_answer_check(all);
     if ((items > 0 || is_waiting) && !timer_is_running(all->tick)) {
         timer_start(all->tick, TICK_MS + items / TICK_PER_MS);
     }
@@ -638,6 +641,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     }
     follow_rule_store(r);
     commit_wait_require(c, command->request);
+    follow_answer_expect(r, command->request);
     show(r);
     if (r->all->has_seen_places) {
         follow_run_changes(r);

@@ -80,7 +80,8 @@ static void on_admitted(void *arg, const struct err *e, const char *directory,
 static void ask_follower(struct pending_item *o)
 {
     const struct pending_request w = {.directory = o->target->directory,
-                                      .file_name = o->file_name};
+                                      .file_name = o->file_name,
+                                      .takes_hidden = o->takes_hidden};
 
     o->all->follower->admit(o->all->follower_arg, &w, &o->attempt->listing,
                             o->attempt->manifest, on_admitted,
