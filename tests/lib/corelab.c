@@ -180,6 +180,13 @@ bool session_is_writable_at(const struct session *s, const char *pin)
     return session_is_in_at(s, pin);
 }
 
+bool session_is_stopped_at(const struct session *s, const char *pin)
+{
+    (void)s;
+    (void)pin;
+    return false;
+}
+
 bool session_is_in_at(const struct session *s, const char *pin)
 {
     return s->lab->is_logged_in &&

@@ -175,6 +175,14 @@ bool sharecmd_cancel(struct core *c, uint64_t request)
     return true;
 }
 
+/* Only real shares take a lock. */
+struct copylocks *transfer_pool_locks(const struct core *c)
+{
+    (void)c;
+    fail();
+    return NULL;
+}
+
 void transfer_pool_forget(struct core *c, struct index_row *row,
                           uint64_t request)
 {
