@@ -112,6 +112,19 @@ def rule_with_consent(alice: Client, client: Client, bob: Shell) -> None:
         client.do('unfollow ' + rule)
 
 
+def harmless_is_no_consent(alice: Client, client: Client, bob: Shell) -> None:
+    share(alice, 'plain', '.gitignore')
+    bob.do('get', 'plain', './')
+    client.do('follow club plain')
+    share(alice, 'plain', '.git/hooks/post-checkout')
+    wait_for(lambda: [row for row in entries(client, 'behind', 'hidden')
+                      if 'plain' in row['message']],
+             'status to name the item')
+    check(not os.path.exists(bob.home + '/plain/.git'),
+          'a destination was no consent to later names')
+    client.do('unfollow club plain')
+
+
 def rule_without_consent(alice: Client, client: Client, bob: Shell) -> None:
     """`trip` is here with harmless names only, and `beneath` is not here."""
     for name in 'trip', 'beneath':
@@ -140,6 +153,7 @@ def main() -> None:
         on_terminal(alice, bob)
         followed(alice, client, bob)
         rule_with_consent(alice, client, bob)
+        harmless_is_no_consent(alice, client, bob)
         rule_without_consent(alice, client, bob)
 
 

@@ -930,9 +930,10 @@ static void admit(void *follows, const struct pending_request *w,
     struct index_row *held = main_copy(c->index, l);
     struct admission *a;
 
-    /* `w` has the consent of the rule, or of the copy that it updates. */
-    if (i == NULL || (!w->takes_hidden && pending_hidden_needs_consent(m) &&
-                      !original_is_mine(c, held))) {
+    /* `w` has the consent of the copy that it updates. */
+    if (i == NULL ||
+        (!i->rule->takes_hidden && !w->takes_hidden &&
+         pending_hidden_needs_consent(m) && !original_is_mine(c, held))) {
         if (i != NULL) {
             fail(i, FOLLOW_HIDDEN,
                  _("it has hidden names; allow them when you follow "

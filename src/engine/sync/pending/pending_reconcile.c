@@ -81,7 +81,8 @@ static void ask_follower(struct pending_item *o)
 {
     const struct pending_request w = {.directory = o->target->directory,
                                       .file_name = o->file_name,
-                                      .takes_hidden = o->takes_hidden};
+                                      .takes_hidden =
+                                          o->attempt->copy_has_consent};
 
     o->all->follower->admit(o->all->follower_arg, &w, &o->attempt->listing,
                             o->attempt->manifest, on_admitted,

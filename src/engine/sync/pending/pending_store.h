@@ -68,6 +68,7 @@ struct pending_attempt {
     bool has_resumed;           /* or was paused, or had all chosen files */
     bool is_update;             /* of an older version at its target */
     bool has_joined_rule;       /* transfer_is_of_rule() */
+    bool copy_has_consent;      /* it holds hidden names that needed it */
     bool is_stalled;
     bool is_late;                /* itemwindow_is_late() */
     char *words;                 /* as typed */
