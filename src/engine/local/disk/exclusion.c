@@ -189,16 +189,18 @@ static bool is_upload(const char *name)
     return strncmp(name, EXCLUSION_UPLOAD, strlen(EXCLUSION_UPLOAD)) == 0;
 }
 
-/* The usual one, or one with a user id: see staging_trash(). */
-static bool is_trash(const char *name)
+/* The usual name, or that name with "-UID", as in staging_trash(). */
+static bool is_named(const char *name, const char *usual)
 {
-    return strcmp(name, EXCLUSION_TRASH) == 0 ||
-           strncmp(name, EXCLUSION_TRASH "-", sizeof EXCLUSION_TRASH) == 0;
+    const size_t length = strlen(usual);
+
+    return strncmp(name, usual, length) == 0 &&
+           (name[length] == '\0' || name[length] == '-');
 }
 
 static bool is_scratch(const char *name)
 {
-    return is_trash(name) || strcmp(name, EXCLUSION_MOVE) == 0 ||
+    return is_named(name, EXCLUSION_TRASH) || is_named(name, EXCLUSION_MOVE) ||
            strncmp(name, EXCLUSION_REPAIR, strlen(EXCLUSION_REPAIR)) == 0;
 }
 
@@ -316,7 +318,7 @@ int exclusion_check_place(const char *path, struct err *e)
                            "in it is ever shared"),
                          real);
         }
-        if (is_trash(strrchr(real, '/') + 1)) {
+        if (is_named(strrchr(real, '/') + 1, EXCLUSION_TRASH)) {
             rv = err_set(e, P2P_EINVAL,
                          _("%s is the trash, which is never shared; 'restore' "
                            "brings a file back"),

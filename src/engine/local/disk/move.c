@@ -55,12 +55,13 @@ static int copy_data(int old, int new, off_t size)
     return rv < 0 ? -1 : ftruncate(new, size);
 }
 
-static int copy_file(struct move_path from, int dir, struct stat *status)
+static int copy_file(struct move_path from, int dir, const char *temporary,
+                     struct stat *status)
 {
     const int old = beneath_open_file(from.dir, from.path, O_RDONLY, status);
     const int new = old < 0
                         ? -1
-                        : openat(dir, EXCLUSION_MOVE,
+                        : openat(dir, temporary,
                                  O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     int rv = new < 0 ? -1 : copy_data(old, new, status->st_size);
 
@@ -102,9 +103,10 @@ static int copy(struct move_path from, struct move_path to, struct stat *status)
     }
     (void)unlinkat(to.dir, EXCLUSION_MOVE, 0); /* of a crash */
     errno = EXDEV;
-    rv = S_ISLNK(status->st_mode)   ? copy_link(from, to.dir)
-         : S_ISREG(status->st_mode) ? copy_file(from, to.dir, status)
-                                    : -1;
+    rv = S_ISLNK(status->st_mode) ? copy_link(from, to.dir)
+         : S_ISREG(status->st_mode)
+             ? copy_file(from, to.dir, EXCLUSION_MOVE, status)
+             : -1;
     rv = rv == 0 ? beneath_rename(to.dir, EXCLUSION_MOVE, to.dir, to.path) : rv;
     if (rv < 0) {
         number = errno;
@@ -165,6 +167,7 @@ static int delete_unchanged(struct move_path old, const struct stat *before)
 
 int move_break_link(struct move_path path)
 {
+    char temporary[NAME_MAX];
     struct stat status;
     int rv, number;
 
@@ -176,13 +179,16 @@ int move_break_link(struct move_path path)
     if (path.dir < 0) {
         return -1;
     }
-    (void)unlinkat(path.dir, EXCLUSION_MOVE, 0); /* of a crash */
-    rv = copy_file(path, path.dir, &status);
+    /* Another user may be updating the same folder. */
+    snprintf(temporary, sizeof temporary, EXCLUSION_MOVE "-%lu",
+             (unsigned long)geteuid());
+    (void)unlinkat(path.dir, temporary, 0); /* of a crash */
+    rv = copy_file(path, path.dir, temporary, &status);
     rv = rv == 0 ? check_unchanged(path, &status) : rv;
-    rv = rv == 0 ? renameat(path.dir, EXCLUSION_MOVE, path.dir, path.path) : rv;
+    rv = rv == 0 ? renameat(path.dir, temporary, path.dir, path.path) : rv;
     if (rv < 0) {
         number = errno;
-        (void)unlinkat(path.dir, EXCLUSION_MOVE, 0);
+        (void)unlinkat(path.dir, temporary, 0);
         errno = number;
     }
     fd_close(path.dir);
