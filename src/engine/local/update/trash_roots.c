@@ -557,6 +557,11 @@ static char *find_bin(const struct copy_search *s, const struct index_row *row)
     place = mem_printf("%s%s", top, strrchr(s->bin->place, '/'));
     free(top);
     free(parent);
+    if (access(place, F_OK) < 0) { /* release 0.7 made it beside the folder */
+        free(place);
+        place = mem_printf("%s/" EXCLUSION_TRASH "%s", row->directory,
+                           strrchr(s->bin->place, '/'));
+    }
     if (access(place, F_OK) < 0) {
         mem_set_string(&place, NULL);
     }
