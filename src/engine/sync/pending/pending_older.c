@@ -8,7 +8,6 @@
 
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
-#include "engine/sync/pending/pending_hidden.h"
 #include "engine/sync/pending/pending_store.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -108,7 +107,6 @@ int pending_older_check(struct pending_item *o, const struct transfer *older,
     if ((old->has_hidden && !row->lacks_consent) || row->is_original) {
         o->is_usual = false; /* hidden names were asked for */
         o->takes_hidden = true;
-        a->copy_has_consent = pending_hidden_needs_consent(old);
     }
     return 0;
 }

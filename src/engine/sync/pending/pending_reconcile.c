@@ -177,6 +177,9 @@ static bool is_checked(struct pending_item *o, const struct index_row *older,
                choice_parse(a->manifest, o->only, &files, &a->err) < 0) {
         pending_attempt_refuse(o);
     } else {
+        a->copy_has_consent =
+            replaces_main && o->takes_hidden &&
+            pending_hidden_needs_consent(transfer_manifest(older->transfer));
         bitfield_free(files);
         return true;
     }
