@@ -12,6 +12,9 @@
 #include <string.h>
 
 #include "engine/front/command/itemcmd.h"
+#include "engine/front/web/weblink.h"
+#include "engine/front/web/weblinkcmd.h"
+#include "engine/front/web/weblisten.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/pending/pending_store.h"
@@ -176,10 +179,26 @@ static void itemcmd_list_and_clear_stopped(void **state)
     pending_close(&lab.core);
 }
 
+/* Unpublishing ends the item's links. */
+static int set_up(void **state)
+{
+    const int rv = itemlab_set_up(state);
+
+    weblinks_open(&lab.core, &(struct weblisten_settings){0},
+                  weblinkcmd_resume);
+    return rv;
+}
+
+static int tear_down(void **state)
+{
+    itemlab_settle();
+    weblinks_close(&lab.core);
+    return itemlab_tear_down(state);
+}
+
 int main(void)
 {
-#define TEST(name) \
-    cmocka_unit_test_setup_teardown(name, itemlab_set_up, itemlab_tear_down)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
         TEST(itemcmd_list_files_by_signers),
         TEST(itemcmd_unpublish_one_of_two),
