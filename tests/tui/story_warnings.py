@@ -49,7 +49,7 @@ def wrong_friend(lab, screen, line):
     mallory.stop()
     screen.wait(r'mallory joined with your invitation of (\w+ )?\d\d:\d\d\.  ! Look')
     screen.keys('!')
-    screen.wait('Is mallory not the one')
+    screen.wait(r'Wrong person\? x removes mallory')
     screen.keys('x')
     screen.wait('ends 1 open invitation', 'n +Make new ones')
     screen.keys('n')
