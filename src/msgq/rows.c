@@ -564,6 +564,7 @@ static const char *const status_words[] = {
     [STATUS_FILES_REMOVED] = "files_removed",
     [STATUS_COMMAND_FAILED] = "command_failed",
     [STATUS_SLOW_DISK] = "slow_disk",
+    [STATUS_LARGE_ARCHIVE] = "large_archive",
 };
 
 /* status_json() writes these. */

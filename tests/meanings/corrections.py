@@ -89,4 +89,13 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'One loss gives one entry in status. An update that causes a files_lost or mass_change '
     'entry no longer adds a files_removed note.':
         'system/status/status_notes.py',
+    'In a copy with --keep, a replaced file that shares no block with its successor does not '
+    'expire from the trash, unless your trash settings say so.':
+        'system/versions/keep_archive.py',
+    'A new copy starts with --keep if its destination holds files that another copy keeps. '
+    '0.7.0 moved them to the trash.':
+        'system/versions/keep_archive.py',
+    'When an update only removes files that your copy keeps, status has a note instead of a '
+    'problem.':
+        'system/versions/keep_archive.py',
 }

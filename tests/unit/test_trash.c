@@ -25,6 +25,7 @@
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
 
 enum { NOON = 1700049600, DAY = 24 * 60 /* minutes */, LARGE = (1 << 20) + 1 };
 enum content { REPLACED, REMOVED, SMALL, EDITED };
@@ -49,8 +50,12 @@ static void start(int minute)
 static void update(int minute, enum content content)
 {
     char name[] = "log", *place, *path;
-    const struct item_record r = {
-        .group = name, .name = name, .directory = home, .file_name = name};
+    struct manifest manifest = {.name = name};
+    const struct item_record r = {.manifest = &manifest,
+                                  .group = name,
+                                  .name = name,
+                                  .directory = home,
+                                  .file_name = name};
     struct plan_step s = {
         .action = content == REMOVED ? PLAN_REMOVE : PLAN_PLACE,
         .old = {.path = name, .size = LARGE - (content == SMALL), .root = {1}},

@@ -40,6 +40,7 @@
 #include "msgq/rowfeed.h"
 #include "util/err.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "engine/group/history/group.h"
@@ -250,6 +251,39 @@ static void add_report(struct rows *rows, const struct receipt_report *r)
     }
 }
 
+static int by_path(const void *a, const void *b)
+{
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+/* A field for each file, since keys must differ: kept_1, kept_2 ... */
+static void add_kept(struct core *c, struct rows *rows,
+                     const struct index_row *row)
+{
+    struct map *list = map_new();
+    const struct kept_file *f;
+    const char **paths;
+    size_t count = 0;
+
+    (void)kept_load(profile_db(c->profile), row->copy, list);
+    paths = mem_calloc(map_count(list) + 1, sizeof *paths);
+    for (size_t at = 0; (f = map_next(list, &at, NULL, NULL)) != NULL;) {
+        paths[count++] = f->path;
+    }
+    qsort(paths, count, sizeof *paths, by_path);
+    if (count > 0) {
+        core_add_number(rows, "kept_files", _("Kept files"), count);
+    }
+    for (size_t i = 0; i < count; i++) {
+        char *key = mem_printf("kept_%zu", i + 1);
+
+        core_add_field(rows, key, _("Kept"), paths[i]);
+        free(key);
+    }
+    free(paths);
+    map_free(list, free);
+}
+
 void itemcmd_info(struct core *c, const struct command *command)
 {
     struct index_row *ordered = pending_control_named(c, command);
@@ -293,12 +327,7 @@ void itemcmd_info(struct core *c, const struct command *command)
     core_add_number(&rows, "bad_blocks", _("Bad blocks refused"),
                     row.bad_blocks);
     if (t != NULL) {
-        const struct kept_totals kept =
-            kept_totals(profile_db(c->profile), transfer_row(t)->copy);
-
-        if (kept.files > 0) {
-            core_add_number(&rows, "kept_files", _("Kept files"), kept.files);
-        }
+        add_kept(c, &rows, transfer_row(t));
         transfer_names_add_fields(t, &rows);
         add_report(&rows, transfer_receipt_report(t));
     }

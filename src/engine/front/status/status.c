@@ -15,6 +15,7 @@
 #include "engine/core/state/login.h"
 #include "engine/core/state/task.h"
 #include "engine/front/status/statusalert.h"
+#include "engine/front/status/statusarchive.h"
 #include "engine/front/status/statuscause.h"
 #include "engine/front/status/statuscensus.h"
 #include "engine/front/status/statuslist.h"
@@ -394,6 +395,7 @@ static bool find_causes(struct status *s, struct rows *found)
                       &s->census.entries.status[i]);
     }
     statuscause_add(c, found);
+    statusarchive_add(c, found);
     statusalert_add(s->alert, found);
     download_hook_add_status(c, found);
     s->has_mirrors_or_rules =

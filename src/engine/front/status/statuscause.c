@@ -22,10 +22,12 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/update/masschange.h"
+#include "engine/local/update/trash.h"
 #include "engine/local/update/versions.h"
 #include "engine/sync/mirror/mirrorstatus.h"
 #include "engine/sync/pending/original.h"
@@ -396,6 +398,11 @@ static char *advise_on_note(struct core *c, const struct index_row *row,
 {
     char date[UNITS_TEXT];
 
+    if (!row->is_original && trash_archive_override() == NULL &&
+        kept_choice(profile_db(c->profile), row->copy) == KEEP_ON) {
+        return mem_strdup(_("With --keep, removed files stay in your copy, and "
+                            "replaced ones are in its trash."));
+    }
     return has_no_way_back(c, row)
                ? mem_strdup(_("No other computer has the earlier version."))
                : mem_printf(

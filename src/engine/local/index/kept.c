@@ -17,6 +17,7 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "util/buf.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -74,7 +75,32 @@ enum keep_choice kept_choice(struct profiledb *db, const uint8_t *copy)
 void kept_set_choice(struct profiledb *db, const uint8_t *copy,
                      enum keep_choice choice)
 {
-    put(db, copy, CHOICE, &(uint8_t){(uint8_t)choice}, choice != KEEP_UNSET);
+    struct buf value;
+
+    if (choice == KEEP_OFF && kept_choice(db, copy) == KEEP_OFF) {
+        return; /* its time stays */
+    }
+    buf_init(&value, PACK_MAX);
+    if (choice != KEEP_UNSET) {
+        pack_number(&value, choice);
+    }
+    if (choice == KEEP_OFF) {
+        pack_number(&value, (uint64_t)clock_wall());
+    }
+    put(db, copy, CHOICE, buf_head(&value), buf_length(&value));
+    buf_close(&value);
+}
+
+int64_t kept_end_time(struct profiledb *db, const uint8_t *copy)
+{
+    struct unpack u;
+    uint8_t *value;
+    int64_t time;
+
+    (void)get(db, copy, CHOICE, &value, &u);
+    time = unpack_number(&u) == KEEP_OFF ? (int64_t)unpack_number(&u) : 0;
+    free(value);
+    return time;
 }
 
 void kept_add(struct map *list, const char *path, const uint8_t *root)

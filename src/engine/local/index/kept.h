@@ -33,6 +33,9 @@ enum keep_choice kept_choice(struct profiledb *db, const uint8_t *copy);
 void kept_set_choice(struct profiledb *db, const uint8_t *copy,
                      enum keep_choice choice);
 
+/* When --no-keep was given, in seconds since 1970; 0 unless it is in force. */
+int64_t kept_end_time(struct profiledb *db, const uint8_t *copy);
+
 /* A list maps paths to struct kept_file; release it with map_free(list, free).
  * Loading adds to it, and returns 0 or P2P_EIO. */
 int kept_load(struct profiledb *db, const uint8_t *copy, struct map *list);

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/uio.h>
 #include <unistd.h>
 
@@ -21,6 +22,7 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/log.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -183,4 +185,45 @@ bool leaves_hash_file(int fd, uint64_t length, uint8_t root[32])
     merkle_file_root(pieces, count, length, DISK_BUFFER, root);
     free(pieces);
     return i == count;
+}
+
+/* Remember the block of `fd` at `offset` in `own`. 1 if `other` has it too, 0
+ * if not, and -1 at the end of the file. */
+static int visit_block(int fd, uint64_t offset, struct map *own,
+                       const struct map *other)
+{
+    enum { TRAILER = 512 /* bytes */ };
+    uint8_t block[MERKLE_BLOCK], leaf[SHA256_SIZE];
+    const ssize_t size = pread(fd, block, sizeof block, (off_t)offset);
+
+    if (size <= 0 || disk_is_ending()) {
+        return -1;
+    }
+    if (size < TRAILER || memcmp(block, block + 1, (size_t)size - 1) == 0) {
+        return 0;
+    }
+    sha256_digest(block, (size_t)size, leaf);
+    (void)map_put(own, leaf, sizeof leaf, own);
+    return map_get(other, leaf, sizeof leaf) != NULL;
+}
+
+bool leaves_share_block(int a, int b)
+{
+    enum {
+        WINDOW = 1 << 30 /* bytes of each file whose leaves are in memory */
+    };
+    int in_a = 0, in_b = 0;
+
+    for (uint64_t at = 0; in_a == 0 && in_b == 0;) {
+        struct map *of_a = map_new(), *of_b = map_new();
+
+        do {
+            in_a = visit_block(a, at, of_a, of_b);
+            in_b = visit_block(b, at, of_b, of_a);
+            at += MERKLE_BLOCK;
+        } while (MAX(in_a, in_b) == 0 && at % WINDOW != 0);
+        map_free(of_a, NULL);
+        map_free(of_b, NULL);
+    }
+    return in_a > 0 || in_b > 0;
 }

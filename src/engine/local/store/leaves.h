@@ -41,4 +41,9 @@ int leaves_read_cached(int fd, const struct manifest *m, uint32_t piece,
  * Worker. */
 bool leaves_hash_file(int fd, uint64_t length, uint8_t root[32]);
 
+/* Whether two open files have a block in common, at offsets that are not far
+ * apart. Padding and short trailers do not count, since unrelated files share
+ * them too. Worker. */
+bool leaves_share_block(int a, int b);
+
 #endif /* P2P_ENGINE_LEAVES_H */

@@ -257,6 +257,7 @@ static void load_held(struct planner *p)
 static int load_kept(struct planner *p)
 {
     item_copy_key(p->t->old, p->copy);
+    p->keeps = !apply_is_revert(p) && kept_choice(p->t->db, p->copy) == KEEP_ON;
     if (kept_load(p->t->db, p->copy, p->kept) < 0) {
         return err_set(p->e, P2P_EIO, _("cannot read %s"), "profile.db");
     }
@@ -565,8 +566,10 @@ static void add_arrival(struct planner *p, size_t i)
         s.from = staged.path;
         w->f.stamp = p->built[i];
     }
+    /* With --keep, a file that is moved onto a name is no edit of the old one.
+     */
     if (is_file(&w->f) && w->old != NULL && is_file(&w->old->f) &&
-        w->old->fate == FATE_OPEN) {
+        w->old->fate == FATE_OPEN && (w->from == NULL || !p->keeps)) {
         w->old->fate = FATE_REPLACED;
         s.old = w->old->f;
     } else if (w->old != NULL && swaps(w->old)) {

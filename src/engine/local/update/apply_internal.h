@@ -51,6 +51,7 @@ struct planner {
                           NUL too, unless it is a directory */
     unsigned stay;     /* files that the user has changed */
     uint8_t copy[ITEM_COPY_KEY];
+    bool keeps;            /* --keep applies to this plan */
     struct map *kept;      /* the copy's list (kept.h) */
     bool has_kept_changed; /* since that was stored */
 };

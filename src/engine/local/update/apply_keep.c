@@ -144,13 +144,12 @@ static void save_list(struct planner *p)
 
 void apply_keep_deleted(struct planner *p, struct buf *steps, bool is_whole)
 {
-    const bool keeps =
-        !apply_is_revert(p) && kept_choice(p->t->db, p->copy) == KEEP_ON;
     struct map *renamed = map_new();
     struct storage_stamp now;
     const struct kept_file *f;
 
-    for (struct node *h = p->held; keeps && h < p->held + p->held_count; h++) {
+    for (struct node *h = p->held; p->keeps && h < p->held + p->held_count;
+         h++) {
         if (h->fate == FATE_OPEN && may_keep(p, &h->f) &&
             (is_whole || apply_find_conflict(p, h->f.path) > 0) &&
             planfile_examine(&p->home, h->f.path, &h->f, STAMP_ASSUMED, &now) !=

@@ -214,11 +214,18 @@ static bool find_files(const struct base_search *s, bool is_marked,
 {
     const struct item_record *r = s->wanted;
     struct beneath_cache cache = {0};
+    const struct kept_file *f;
     bool is_whole;
 
     found->top = (struct plan_top){
         s->dir, guard_works_at(r->directory, r->file_name), &cache};
     is_whole = find_version(found, r, r->file_name, NULL) == 0;
+    for (size_t at = 0; (f = map_next(s->kept, &at, NULL, NULL)) != NULL;) {
+        char *path = mem_join(r->file_name, f->path);
+
+        (void)map_put_text(found->paths, path, found);
+        free(path);
+    }
     for (size_t i = 0; i < s->known_count && r->entry != ITEM_ENTER_WHOLE;
          i++) {
         (void)find_version(found, s->known[i], r->file_name, NULL);

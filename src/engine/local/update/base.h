@@ -11,6 +11,7 @@
 
 struct err;
 struct item_record;
+struct map;
 struct profiledb;
 
 struct base_search {
@@ -19,10 +20,11 @@ struct base_search {
     int dir;                          /* its directory */
     struct item_record *const *known; /* versions that it may replace */
     size_t known_count;
-    bool is_by_author; /* so it may replace those of the history */
-    bool takes_newer;  /* also later ones, since it replaces none */
-    bool replaces_any; /* also one that is not known */
-    bool had_base;     /* the profile says that another version lies there */
+    const struct map *kept; /* files there that are no other content  */
+    bool is_by_author;      /* so it may replace those of the history */
+    bool takes_newer;       /* also later ones, since it replaces none */
+    bool replaces_any;      /* also one that is not known */
+    bool had_base; /* the profile says that another version lies there */
 };
 
 /* Stores the base that it finds (store/item_base.h), or refuses with

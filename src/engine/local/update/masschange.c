@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -18,12 +19,14 @@
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/fd.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/filetype.h"
 #include "wire/manifest.h"
 
 enum {
-    LOST_MIN = 5, /* files; fewer are ordinary work in any folder */
+    LOST_MIN = 5,    /* files; fewer are ordinary work in any folder */
+    OVERHEAD = 1024, /* bytes that encryption may add to a file */
     DAY_S = 86400,
     HELD_S = 90 * DAY_S,
     TURNS_MAX = 8, /* changes of all files; nothing older is better then */
@@ -36,7 +39,8 @@ struct mass_judge {
     struct masschange_row row;
     struct mass_loss step; /* from `old` */
     uint32_t same;         /* files of `new` that `old` has */
-    bool is_received;      /* `new` was published on another computer */
+    enum mass_source source;
+    bool is_harmful; /* also to a copy with --keep */
     bool was_open;
     bool loses_old;            /* most of what the step loses has an old date */
     struct manifest *way_back; /* of a change that has just been opened */
@@ -82,6 +86,61 @@ static uint32_t count_old(const struct mass_judge *j, const struct manifest *m,
     return count;
 }
 
+/* The length of a path up to the first dot in its name. */
+static size_t stem_length(const char *path)
+{
+    const char *name = strrchr(path, '/');
+
+    name = name != NULL ? name + 1 : path;
+    return (size_t)(strchrnul(name + 1, '.') - path);
+}
+
+/* The new files that may be removed ones, encrypted and renamed: they have the
+ * stem of one, or about its size. */
+static uint32_t count_disguised(const struct manifest *old,
+                                const struct manifest *m, const struct diff *d)
+{
+    struct map *stems = map_new(), *sizes = map_new();
+    uint32_t count = 0;
+
+    for (size_t i = 0; i < old->file_count; i++) {
+        const struct manifest_file *f = &old->files[i];
+
+        if (d->old_files[i].kind == DIFF_REMOVED) {
+            const uint64_t near[] = {f->size / OVERHEAD,
+                                     f->size / OVERHEAD + 1};
+
+            (void)map_put(stems, f->path, stem_length(f->path), stems);
+            (void)map_put(sizes, &near[0], sizeof *near, sizes);
+            (void)map_put(sizes, &near[1], sizeof *near, sizes);
+        }
+    }
+    for (size_t i = 0; i < m->file_count; i++) {
+        const struct manifest_file *f = &m->files[i];
+        const uint64_t size = f->size / OVERHEAD;
+
+        count += d->new_files[i].kind == DIFF_NEW &&
+                 (map_get(stems, f->path, stem_length(f->path)) != NULL ||
+                  map_get(sizes, &size, sizeof size) != NULL);
+    }
+    map_free(stems, NULL);
+    map_free(sizes, NULL);
+    return MIN(count, d->files[DIFF_REMOVED]);
+}
+
+/* Whether most files are overwritten, in place or under new names. */
+static bool harms_archive(const struct manifest *old, const struct manifest *m,
+                          const struct diff *d)
+{
+    const uint32_t all = (uint32_t)old->file_count,
+                   changed = d->files[DIFF_CHANGED];
+
+    return masschange_is_most((struct mass_loss){
+               .lost = changed, .all = all - d->files[DIFF_REMOVED]}) ||
+           masschange_is_most((struct mass_loss){
+               .lost = changed + count_disguised(old, m, d), .all = all});
+}
+
 /* The step is a repair if it takes most of its files from `m`, or only removes
  * the recent files that `m` lacks. */
 static struct mass_look compare(struct mass_judge *j, const struct manifest *m)
@@ -94,6 +153,8 @@ static struct mass_look compare(struct mass_judge *j, const struct manifest *m)
     memcpy(look.loss.hash, m->hash, MANIFEST_HASH);
     look.old_lost =
         count_old(j, m, d, DIFF_CHANGED) + count_old(j, m, d, DIFF_REMOVED);
+    j->is_harmful |=
+        j->source == MASS_ARCHIVED && harms_archive(m, j->new.manifest, d);
     j->loses_old |= m == j->old && look.old_lost > look.loss.lost / 2;
     j->row.verdict.is_repair |=
         masschange_is_most(j->step) &&
@@ -196,7 +257,8 @@ static void judge_day(struct mass_judge *j, const struct mass_loss *told)
             masschange_is_most(j->step) ||
             memcmp(told->hash, best.loss.hash, MANIFEST_HASH) != 0;
         row->verdict.way_back = best.loss;
-        row->is_open = best.old_lost > best.loss.lost / 2;
+        row->is_open = best.old_lost > best.loss.lost / 2 &&
+                       (j->source != MASS_ARCHIVED || j->is_harmful);
         row->may_be_work =
             best.loss.lost < MASSCHANGE_MANY && best.removed == 0;
         if (row->noted_until == 0) { /* it may have been work so far */
@@ -358,7 +420,8 @@ static bool judge(struct mass_judge *j)
     counts = diff_count(d);
     old_lost = count_old(j, j->old, d, DIFF_CHANGED);
     /* The publisher has another note for many removals; see removedfiles.h. */
-    if (j->is_received || counts.of[DIFF_REMOVED] < MASSCHANGE_MANY) {
+    if (j->source != MASS_PUBLISHED ||
+        counts.of[DIFF_REMOVED] < MASSCHANGE_MANY) {
         old_lost += count_old(j, j->old, d, DIFF_REMOVED);
     }
     diff_free(d);
@@ -396,13 +459,13 @@ struct mass_verdict masschange_preview(struct profiledb *db,
 }
 
 void masschange_judge(struct profiledb *db, const struct manifest *old,
-                      struct signed_manifest new, bool is_received)
+                      struct signed_manifest new, enum mass_source source)
 {
     bool is_done = false;
 
     while (!is_done) { /* the user may answer meanwhile */
         struct mass_judge j = {
-            .db = db, .old = old, .new = new, .is_received = is_received};
+            .db = db, .old = old, .new = new, .source = source};
 
         is_done = !judge(&j);
         if (j.row.is_open && j.way_back != NULL) {

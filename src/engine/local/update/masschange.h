@@ -30,12 +30,16 @@ struct item_layout;
 struct mass_loss masschange_loss(const struct diff_counts *changes);
 bool masschange_is_most(struct mass_loss loss);
 
+/* How this computer has got the new version. For a copy with --keep, files that
+ * are only removed are no reason to open a change. */
+enum mass_source { MASS_PUBLISHED, MASS_RECEIVED, MASS_ARCHIVED };
+
 /* Before versions_add() of the same pair. The second stores its verdict. */
 struct mass_verdict masschange_preview(struct profiledb *db,
                                        const struct manifest *old,
                                        struct signed_manifest new);
 void masschange_judge(struct profiledb *db, const struct manifest *old,
-                      struct signed_manifest new, bool is_received);
+                      struct signed_manifest new, enum mass_source source);
 
 /* When the files of `new` lie at `top`: a change of a few files is closed if
  * they were only edited. `layout` may be NULL, and so may `chosen` for a copy

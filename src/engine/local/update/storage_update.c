@@ -27,6 +27,7 @@
 #include "engine/local/update/diff.h"
 #include "engine/local/update/masschange.h"
 #include "engine/local/update/plan.h"
+#include "engine/local/update/planfile.h"
 #include "engine/local/update/sources.h"
 #include "engine/local/update/storage_update_internal.h"
 #include "engine/local/update/merged_additions.h"
@@ -35,6 +36,7 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -318,8 +320,8 @@ static int try_stored_base(struct opener *o, bool is_absent)
     return rv;
 }
 
-/* A copy that the user has moved here brings --keep along. */
-static void take_over_kept(const struct opener *o)
+/* A copy that the user has moved or copied here brings --keep along. */
+static void take_over_kept(const struct opener *o, struct map *kept)
 {
     for (size_t i = 0; i < o->known_count; i++) {
         const struct item_record *r = o->known[i];
@@ -330,15 +332,65 @@ static void take_over_kept(const struct opener *o)
             kept_move(o->db, r->copy, o->r->copy);
         }
     }
+    if (map_count(kept) > 0 && kept_load(o->db, o->r->copy, kept) == 0) {
+        kept_save(o->db, o->r->copy, kept);
+        if (kept_choice(o->db, o->r->copy) == KEEP_UNSET) {
+            kept_set_choice(o->db, o->r->copy, KEEP_ON);
+        }
+    }
+}
+
+/* Add to `found` the kept files of the copy `other` that lie here too. */
+static void find_kept(const struct opener *o, const struct item_record *other,
+                      struct map *found)
+{
+    const struct plan_top top = {.fd = o->dir};
+    struct map *list = map_new();
+    const struct kept_file *f;
+
+    (void)kept_load(o->db, other->copy, list);
+    for (size_t at = 0; (f = map_next(list, &at, NULL, NULL)) != NULL;) {
+        char *path = mem_join(o->r->file_name, f->path);
+        struct storage_stamp now;
+        struct stat status;
+
+        if (map_get_text(found, f->path) == NULL &&
+            beneath_stat(o->dir, path, &status) == 0) {
+            struct planfile here = {.size = (uint64_t)status.st_size};
+
+            memcpy(here.root, f->root, sizeof here.root);
+            if (planfile_examine(&top, path, &here, STAMP_PROVEN, &now) ==
+                PLANFILE_FITS) {
+                kept_add(found, f->path, f->root);
+            }
+        }
+        free(path);
+    }
+    map_free(list, free);
+}
+
+/* A new copy that holds kept files of another is that archive on a new disk. */
+static struct map *find_archive(const struct opener *o)
+{
+    const bool is_new = o->w->previous == NULL && !o->had_base &&
+                        kept_choice(o->db, o->r->copy) != KEEP_OFF;
+    struct map *found = map_new();
+
+    for (size_t i = 0; is_new && i < o->known_count; i++) {
+        find_kept(o, o->known[i], found);
+    }
+    return found;
 }
 
 static int search_base(struct opener *o)
 {
+    struct map *kept = find_archive(o);
     const struct base_search search = {.db = o->db,
                                        .wanted = o->r,
                                        .dir = o->dir,
                                        .known = o->known,
                                        .known_count = o->known_count,
+                                       .kept = kept,
                                        .is_by_author = o->w->is_by_author,
                                        .replaces_any = o->w->is_by_author &&
                                                        o->newer == NULL,
@@ -346,10 +398,13 @@ static int search_base(struct opener *o)
     bool is_ours;
     int rv = base_find(&search, &o->base, &is_ours, o->e);
 
+    if (rv == 0) {
+        take_over_kept(o, kept);
+    }
+    map_free(kept, free);
     if (rv < 0) {
         return rv;
     }
-    take_over_kept(o);
     o->is_found = o->is_sure = true;
     o->r->is_original |= o->r->entry == ITEM_ENTER_WHOLE && !is_ours;
     if (is_ours && !o->is_new) { /* a kill came right after the rename */
@@ -559,7 +614,11 @@ static void keep_version(const struct opener *o, const struct item_record *old)
     const struct signed_manifest new = {&o->r->listing, o->r->manifest};
 
     if (old != NULL && old->listing.serial < new.listing->serial) {
-        masschange_judge(o->db, old->manifest, new, true);
+        const bool keeps = o->r->role == INDEX_MAIN &&
+                           kept_choice(o->db, o->r->copy) == KEEP_ON;
+
+        masschange_judge(o->db, old->manifest, new,
+                         keeps ? MASS_ARCHIVED : MASS_RECEIVED);
         masschange_count_file(o->db, old->manifest, new);
         versions_add(
             o->db, (struct signed_manifest){&old->listing, old->manifest}, new);

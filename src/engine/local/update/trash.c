@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/statvfs.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -46,6 +47,7 @@ enum {
 
 static atomic_uint keep_days = 30;
 static atomic_bool is_yielding, keeps_all;
+static atomic_bool has_archives; /* a hint, which saves reading all rows */
 
 void trash_set_days(unsigned days, bool is_explicit)
 {
@@ -63,6 +65,13 @@ void trash_set_yielding(bool lets_oldest_go)
     atomic_store(&is_yielding, lets_oldest_go);
 }
 
+const char *trash_archive_override(void)
+{
+    return atomic_load(&keeps_all)     ? "download.trash-days"
+           : atomic_load(&is_yielding) ? "download.trash-yields"
+                                       : NULL;
+}
+
 /* ---- Rows --------------------------------------------------------------- */
 
 static void save(struct profiledb *db, const struct bin *b)
@@ -75,6 +84,11 @@ static void save(struct profiledb *db, const struct bin *b)
     pack_text(&value, b->name);
     pack_number(&value, (uint64_t)b->time_ms);
     pack_number(&value, b->bytes);
+    if (b->archived > 0) {
+        pack_number(&value, b->archived);
+        pack_number(&value, b->disk_size);
+        atomic_store(&has_archives, true);
+    }
     profiledb_put(db, PROFILEDB_TRASH, b->place, strlen(b->place),
                   buf_head(&value), buf_length(&value));
     buf_close(&value);
@@ -100,6 +114,11 @@ static void add_row(void *arg, const struct profiledb_row *row)
     b->name = mem_strdup(unpack_text(&u));
     b->time_ms = (int64_t)unpack_number(&u);
     b->bytes = unpack_number(&u);
+    b->archived = unpack_number(&u);
+    b->disk_size = unpack_number(&u);
+    if (b->archived > 0) {
+        atomic_store(&has_archives, true);
+    }
 }
 
 static int by_time(const void *a, const void *b)
@@ -150,9 +169,14 @@ const char *trash_below(const char *path, const char *top)
                : NULL;
 }
 
+static int64_t period(void)
+{
+    return (int64_t)atomic_load(&keep_days) * DAY_S;
+}
+
 static int64_t until(const struct bin *b)
 {
-    return b->time_ms / 1000 + (int64_t)atomic_load(&keep_days) * DAY_S;
+    return b->time_ms / 1000 + period();
 }
 
 static bool concerns(struct profiledb *db, const struct bin *b,
@@ -227,6 +251,7 @@ static bool lock_bin(struct keylock *l, struct profiledb *db, struct bin *b)
     has_moved = strcmp(b->home, now.all->home) != 0;
     mem_set_string(&b->home, now.all->home);
     b->bytes = now.all->bytes;
+    b->archived = now.all->archived;
     trash_free_bins(now);
     if (has_moved) {
         keylock_release(l);
@@ -317,7 +342,7 @@ int trash_make(struct profiledb *db, const struct item_record *r, char **place,
     rv = rv == 0 ? fd_sync_dir(base) : rv;
     if (rv == 0) {
         save(db, &(struct bin){*place, r->directory, r->group, r->name,
-                               trash_clock_stamp(db), 0});
+                               trash_clock_stamp(db), 0, 0, 0});
     } else {
         (void)err_set(e, rv, _("cannot make the trash %s: %s"), top,
                       err_text(rv));
@@ -388,10 +413,16 @@ static void forget(struct profiledb *db, struct bin *b)
 /* The user may have deleted some of it. */
 static void trash_count(struct profiledb *db, struct bin *b)
 {
-    uint64_t bytes = walk(b, AT_FDCWD, b->place, "", NULL);
+    const uint64_t bytes = walk(b, AT_FDCWD, b->place, "", NULL);
+    const uint64_t archived = bytes > 0 ? trash_roots_archive(db, b) : 0;
+    struct statvfs disk;
 
-    if (bytes != b->bytes) {
+    if (bytes != b->bytes || archived != b->archived) {
         b->bytes = bytes;
+        b->archived = archived;
+        b->disk_size = archived > 0 && statvfs(b->place, &disk) == 0
+                           ? (uint64_t)disk.f_blocks * disk.f_frsize
+                           : 0;
         save(db, b);
     }
 }
@@ -473,7 +504,7 @@ static void follow_copy(struct profiledb *db, struct bin *b)
 
 /* What a program has written to in the trash is the user's work. False, with
  * nothing deleted, when no file is to stay. With the cache `held`, a way back
- * stays too. */
+ * and archived files stay too. */
 static bool delete_some(struct profiledb *db, const struct bin *b,
                         struct map *held)
 {
@@ -483,7 +514,10 @@ static bool delete_some(struct profiledb *db, const struct bin *b,
     rows_init(&files, ROWS_TRASH);
     (void)walk(b, AT_FDCWD, b->place, "", &files);
     spares_any = trash_roots_mark_work(db, b, &files, 0);
-    spares_any |= held != NULL && trash_roots_mark_held(db, b, held, &files, 0);
+    if (held != NULL) {
+        spares_any |= trash_roots_mark_held(db, b, held, &files, 0);
+        spares_any |= trash_roots_mark_archived(db, b, period(), &files, 0);
+    }
     for (size_t i = 0; spares_any && i < files.count; i++) {
         const struct row_trash *row = rows_at(&files, i);
 
@@ -497,18 +531,19 @@ static bool delete_some(struct profiledb *db, const struct bin *b,
 
 static void delete_bin(struct profiledb *db, struct bin *b, struct map *held)
 {
-    bool is_here;
+    bool is_here, is_archive;
 
     if (is_in_use(db, b)) {
         return;
     }
     follow_copy(db, b);
     is_here = access(b->place, F_OK) == 0;
+    is_archive = held != NULL && trash_roots_archive(db, b) > 0;
     if (!delete_some(db, b, held)) {
         removal_delete_scratch(b->place);
     }
     if (is_here ? access(b->place, F_OK) < 0
-                : trash_clock_agreed() > until(b) + AWAY_S) {
+                : !is_archive && trash_clock_agreed() > until(b) + AWAY_S) {
         forget(db, b);
     } else {
         trash_count(db, b);
@@ -527,6 +562,24 @@ uint64_t trash_size(struct profiledb *db, const char *directory)
     }
     trash_free_bins(list);
     return sum;
+}
+
+void trash_each_archive(struct profiledb *db, trash_archive_cb found, void *arg)
+{
+    struct bins list = {0};
+
+    if (atomic_load(&has_archives) && !atomic_load(&keeps_all)) {
+        list = trash_load(db, "");
+    }
+    for (size_t i = 0; i < list.count; i++) {
+        const struct bin *b = &list.all[i];
+
+        if (b->archived > 0) {
+            found(arg, &(struct trash_archive){b->home, b->group, b->name,
+                                               b->archived, b->disk_size});
+        }
+    }
+    trash_free_bins(list);
 }
 
 static bool is_on_disk(const struct bin *b, const char *disk)
@@ -659,6 +712,7 @@ static bool list_bins(struct profiledb *db, const char *path, struct rows *out)
         if (!atomic_load(&keeps_all)) {
             trash_roots_set_until(db, b, out, first);
             (void)trash_roots_mark_held(db, b, held, out, first);
+            (void)trash_roots_mark_archived(db, b, period(), out, first);
         }
         (void)trash_roots_mark_work(db, b, out, first);
         keylock_release(&lock);

@@ -32,6 +32,21 @@ bool trash_keeps_nothing(void);  /* 0 days */
 int64_t trash_next_expiry(void); /* of a file that enters it now */
 void trash_set_yielding(bool lets_oldest_go);
 
+/* The setting by which archived files can be deleted after all, or NULL. In a
+ * copy with --keep, only revisions of edited files expire; the other files in
+ * its trash are archived. */
+const char *trash_archive_override(void);
+
+/* Each bin with archived files. `home` is the copy's directory, and `disk_size`
+ * the size of the bin's disk. Any thread. */
+struct trash_archive {
+    const char *home, *group, *name;
+    uint64_t bytes, disk_size;
+};
+typedef void (*trash_archive_cb)(void *arg, const struct trash_archive *a);
+void trash_each_archive(struct profiledb *db, trash_archive_cb found,
+                        void *arg);
+
 /* Bytes from items at or below `directory`; any thread. */
 uint64_t trash_size(struct profiledb *db, const char *directory);
 

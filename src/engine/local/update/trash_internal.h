@@ -20,6 +20,7 @@ struct bin {
     char *place, *home, *group, *name;
     int64_t time_ms;
     uint64_t bytes;
+    uint64_t archived, disk_size; /* of `bytes`, what --keep protects; if any */
 };
 
 struct bins {
@@ -72,6 +73,16 @@ bool trash_roots_mark_work(struct profiledb *db, const struct bin *b,
 bool trash_roots_mark_held(struct profiledb *db, const struct bin *b,
                            struct map *cache, struct rows *rows, size_t first);
 void trash_roots_free_cache(struct map *cache);
+
+/* In a copy with --keep, decide which of the bin's files are archived: all but
+ * the revisions of a file that is still there. Returns their bytes. */
+uint64_t trash_roots_archive(struct profiledb *db, const struct bin *b);
+
+/* Archived rows from `first` on get an `until` of 0, or after --no-keep one
+ * that is `period_s` later. False when none is protected any longer. */
+bool trash_roots_mark_archived(struct profiledb *db, const struct bin *b,
+                               int64_t period_s, struct rows *rows,
+                               size_t first);
 
 /* Shorten `until` of the rows from `first` on that the next update may thin. */
 void trash_roots_set_until(struct profiledb *db, const struct bin *b,

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT */
 /* trash_roots: which published contents a bin has, and which of them are only
- * interim states of a large file that keeps changing.
+ * interim states of a large file that keeps changing, or are archived by
+ * --keep.
  *
  * A row: group id, `by`, place, home, time; then for each file its `kept_ms`
- * and its step.
+ * and a step, whose `stays` holds its `enum retention`.
  */
 #include "config.h"
 
@@ -12,18 +13,23 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "crypto/sha256.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/exclusion.h"
+#include "engine/local/disk/sidecar.h"
 #include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
+#include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrecord.h"
+#include "engine/local/store/leaves.h"
 #include "engine/local/store/masschange_store.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/planfile.h"
@@ -48,11 +54,15 @@ enum {
 
 static const uint8_t stray_root[SHA256_SIZE] = "never published";
 
+/* The values are stored. Release 0.7 has left its files undecided. */
+enum retention { RETENTION_UNDECIDED, RETENTION_EXPIRES, RETENTION_ARCHIVED };
+
 struct trash_note {
     struct planfile file;
     /* 0: it was not brief. Else the time of its burst's last content that
      * stays, which may be this one. */
     int64_t kept_ms;
+    enum retention retention;
 };
 
 struct trash_roots {
@@ -95,6 +105,7 @@ static bool read_note(struct unpack *u, struct trash_note *out)
         return false;
     }
     out->file = s.old;
+    out->retention = (enum retention)s.stays;
     return s.old.path != NULL;
 }
 
@@ -172,7 +183,8 @@ static void begin_value(struct buf *value, const struct trash_roots *head)
 static void add_note(struct buf *value, const struct trash_note *note)
 {
     pack_number(value, (uint64_t)note->kept_ms);
-    planfile_pack(value, &(struct plan_step){.old = note->file});
+    planfile_pack(value, &(struct plan_step){.old = note->file,
+                                             .stays = note->retention});
 }
 
 /* Closes `value`. */
@@ -318,6 +330,7 @@ static bool is_interim(const struct trash_roots *roots, const char *path)
     const struct trash_note *note = map_get_text(roots->notes, path);
 
     return note != NULL && note->kept_ms != 0 &&
+           note->retention == RETENTION_EXPIRES &&
            note->kept_ms != roots->time_ms;
 }
 
@@ -398,9 +411,14 @@ void trash_note_roots(struct profiledb *db, const struct item_record *r,
                                     .time_ms = clock_wall_ms()};
     struct recent_bins recent = {db, r->group, r->name, &own, NULL, false};
     struct unpack u = {buf_head(steps), buf_length(steps), false};
+    uint8_t copy[ITEM_COPY_KEY];
+    enum retention retention;
     struct plan_step s;
     struct buf value;
 
+    item_copy_key(r, copy);
+    retention = kept_choice(db, copy) == KEEP_ON ? RETENTION_UNDECIDED
+                                                 : RETENTION_EXPIRES;
     begin_value(&value, &own);
     while (planfile_unpack(&u, &s)) {
         if (s.replaces_any) { /* the stamp may be that of an edit */
@@ -413,8 +431,8 @@ void trash_note_roots(struct profiledb *db, const struct item_record *r,
         if (s.old.path != NULL &&
             !(s.replaces_any && s.action == PLAN_PLACE &&
               memcmp(s.old.root, s.new.root, sizeof s.old.root) == 0)) {
-            add_note(&value,
-                     &(struct trash_note){s.old, choose_kept(&recent, &s)});
+            add_note(&value, &(struct trash_note){
+                                 s.old, choose_kept(&recent, &s), retention});
         }
     }
     save(db, r->group, r->name, place, &value);
@@ -489,12 +507,11 @@ static char *find_old_name(const struct trash_roots *roots, const struct bin *b,
     return mem_strndup(any->file.path, strcspn(any->file.path, "/"));
 }
 
-char *trash_roots_find_copy(struct profiledb *db, const struct bin *b)
+/* The same with the key of the copy. */
+static char *find_copy_key(const struct trash_roots *roots, const struct bin *b,
+                           uint8_t copy[INDEX_HASH])
 {
-    struct trash_roots *roots = trash_roots_load(db, b);
-    uint8_t copy[INDEX_HASH], *row = NULL;
     char *name = find_old_name(roots, b, copy);
-    char *path = name != NULL ? mem_join(b->home, name) : mem_strdup(b->home);
 
     if (name != NULL) {
         indexrow_copy_key(&(struct index_row){.group_id = roots->group_id,
@@ -503,10 +520,20 @@ char *trash_roots_find_copy(struct profiledb *db, const struct bin *b)
                                               .directory = b->home,
                                               .file_name = name},
                           copy);
-        if (profiledb_get(db, PROFILEDB_ITEMS, copy, sizeof copy, &row,
-                          &(size_t){0}) < 0) {
-            mem_set_string(&path, NULL);
-        }
+    }
+    return name;
+}
+
+char *trash_roots_find_copy(struct profiledb *db, const struct bin *b)
+{
+    struct trash_roots *roots = trash_roots_load(db, b);
+    uint8_t copy[INDEX_HASH], *row = NULL;
+    char *name = find_copy_key(roots, b, copy);
+    char *path = name != NULL ? mem_join(b->home, name) : mem_strdup(b->home);
+
+    if (name != NULL && profiledb_get(db, PROFILEDB_ITEMS, copy, sizeof copy,
+                                      &row, &(size_t){0}) < 0) {
+        mem_set_string(&path, NULL);
     }
     free(row);
     free(name);
@@ -624,4 +651,87 @@ bool trash_roots_follow_copy(struct profiledb *db, struct bin *b)
     free(name);
     trash_roots_free(roots);
     return has_moved;
+}
+
+/* ---- Archives ----------------------------------------------------------- */
+
+/* A file that shares a block with its successor was edited, not replaced by
+ * another. A database's journal shares none, but is no less temporary. */
+static enum retention choose_retention(int bin, int home, const char *path)
+{
+    char *database = mem_strndup(path, sidecar_stem(path));
+    struct stat status;
+    const int old = beneath_open_file(bin, path, O_RDONLY, &status);
+    const int new = beneath_open_file(home, path, O_RDONLY, &status);
+    const bool expires = (strcmp(database, path) != 0 &&
+                          beneath_stat(home, database, &status) == 0) ||
+                         (new >= 0 && leaves_share_block(old, new));
+
+    fd_close(old);
+    fd_close(new);
+    free(database);
+    return expires ? RETENTION_EXPIRES : RETENTION_ARCHIVED;
+}
+
+uint64_t trash_roots_archive(struct profiledb *db, const struct bin *b)
+{
+    struct trash_roots *roots = trash_roots_load(db, b);
+    uint8_t copy[INDEX_HASH];
+    char *name = find_copy_key(roots, b, copy);
+    const bool keeps = name != NULL && kept_choice(db, copy) == KEEP_ON;
+    const int bin = open(b->place, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    const int home = keeps ? open(b->home, O_PATH | O_CLOEXEC) : -1;
+    bool has_decided = false;
+    struct trash_note *note;
+    struct stat status;
+    uint64_t bytes = 0;
+
+    for (size_t at = 0;
+         (note = map_next(roots->notes, &at, NULL, NULL)) != NULL;) {
+        if (note->retention == RETENTION_EXPIRES || note->file.size == 0 ||
+            (bin >= 0 && beneath_stat(bin, note->file.path, &status) < 0)) {
+            continue;
+        }
+        if (note->retention == RETENTION_UNDECIDED && keeps) {
+            note->retention = choose_retention(bin, home, note->file.path);
+            has_decided = true;
+        }
+        bytes += note->retention == RETENTION_ARCHIVED ? note->file.size : 0;
+    }
+    if (has_decided) {
+        save_as(db, roots, b, name);
+    }
+    fd_close(bin);
+    fd_close(home);
+    free(name);
+    trash_roots_free(roots);
+    return bytes;
+}
+
+bool trash_roots_mark_archived(struct profiledb *db, const struct bin *b,
+                               int64_t period_s, struct rows *rows,
+                               size_t first)
+{
+    struct trash_roots *roots = trash_roots_load(db, b);
+    uint8_t copy[INDEX_HASH];
+    char *name = find_copy_key(roots, b, copy);
+    const int64_t ended = name != NULL ? kept_end_time(db, copy) : 0;
+    const int64_t until = ended != 0 ? ended + period_s : 0;
+    const bool is_over = until != 0 && until <= trash_clock_agreed();
+    bool has_any = false;
+
+    for (size_t i = first; !is_over && i < rows->count; i++) {
+        struct row_trash *row = rows_at(rows, i);
+        const struct trash_note *note =
+            map_get_text(roots->notes, row->place + strlen(b->place) + 1);
+
+        if (note != NULL && note->retention == RETENTION_ARCHIVED &&
+            row->until != 0) {
+            row->until = until != 0 ? MAX(until, row->until) : 0;
+            has_any = true;
+        }
+    }
+    free(name);
+    trash_roots_free(roots);
+    return has_any;
 }

@@ -580,8 +580,8 @@ static void pass_keeping(const struct follow_rule *r,
     struct listing l;
 
     indexrow_listing(row, &l);
-    if (row->is_directory && !row->is_original && row->order == NULL &&
-        !yields(r, &l) && kept_choice(db, row->copy) == KEEP_UNSET) {
+    if (!row->is_original && row->order == NULL && !yields(r, &l) &&
+        kept_choice(db, row->copy) == KEEP_UNSET) {
         kept_set_choice(db, row->copy, KEEP_ON);
     }
 }

@@ -580,7 +580,7 @@ static void choose_keeping(struct follow_rule *r, enum keep_choice choice,
     }
     r->keeps_deleted = choice == KEEP_ON;
     while ((row = index_next(c->index, r->group, &cursor)) != NULL) {
-        if (row->is_directory && (!row->is_original || choice == KEEP_OFF) &&
+        if ((!row->is_original || choice == KEEP_OFF) &&
             follow_rule_covers(r, row->group_id, row->by, row->name)) {
             kept_set_choice(profile_db(c->profile), row->copy, choice);
         }

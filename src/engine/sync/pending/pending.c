@@ -11,6 +11,7 @@
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/update/trash.h"
 #include "engine/sync/pending/newer.h"
 #include "engine/sync/pending/pending_attempt.h"
 #include "engine/sync/pending/pending_control.h"
@@ -38,6 +39,18 @@ enum keep_choice pending_keep_choice(const struct command *command)
     return command_has(command, COMMAND_OPTION_NO_KEEP) ? KEEP_OFF : KEEP_UNSET;
 }
 
+static void warn_of_expiry(struct core *c, const struct command *command)
+{
+    const char *setting = trash_archive_override();
+
+    if (setting != NULL) {
+        core_warn(c, command->request, "keep_overridden", command->group,
+                  _("You have set %s, so the trash may delete a file that its "
+                    "author replaces with another of the same name."),
+                  setting);
+    }
+}
+
 bool pending_refuse_keep(struct core *c, const struct command *command)
 {
     struct err e = {0};
@@ -48,6 +61,7 @@ bool pending_refuse_keep(struct core *c, const struct command *command)
     if (command_has(command, COMMAND_OPTION_NO_KEEP)) {
         (void)err_set(&e, P2P_EUSAGE, _("give either --keep or --no-keep"));
     } else if (profile_raise_format(c->profile, &e) == 0) {
+        warn_of_expiry(c, command);
         return false;
     }
     core_reply(c, command->request, e.code, e.text);

@@ -240,7 +240,7 @@ void pending_copy_start(struct pending_item *o, const struct index_row *older)
     r->is_ordered = o->is_stored && o->request == 0;
     r->manifest = a->manifest;
     a->manifest = NULL;
-    if (older == NULL && r->manifest->is_directory) {
+    if (older == NULL && (r->manifest->is_directory || o->keep != KEEP_UNSET)) {
         choose_keeping(o, r);
     }
     a->is_new = true;

@@ -410,7 +410,7 @@ static void history_work(void *arg)
 
     if (is_next_version(s)) {
         masschange_judge(profile_db(s->core->profile), sharing_base(s), new,
-                         false);
+                         MASS_PUBLISHED);
         removedfiles_record(profile_db(s->core->profile), s->path,
                             sharing_base(s), new);
         note_damage(profile_db(s->core->profile), &s->listing);
