@@ -18,15 +18,18 @@
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
 #include "engine/front/version/versionname.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/masschange.h"
 #include "engine/local/update/trash.h"
+#include "engine/sync/oldversion/oldversion_job.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/hex.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/units.h"
 #include "wire/manifest.h"
@@ -81,6 +84,8 @@ static struct made make(unsigned number, unsigned count, unsigned changed)
     return v;
 }
 
+static uint8_t held_copy[INDEX_HASH];
+
 static void hold(struct made *v)
 {
     char *name = v->listing.name;
@@ -92,6 +97,7 @@ static void hold(struct made *v)
                             .manifest = v->manifest};
 
     item_set_key(&r);
+    memcpy(held_copy, r.copy, INDEX_HASH);
     assert_int_equal(item_save(db, &r, NULL), 0);
 }
 
@@ -337,6 +343,58 @@ static void review_excuses_only_files_that_were_not_chosen(void **state)
     manifest_free(old.manifest);
 }
 
+/* The copy keeps the last file of `v`. */
+static void keep_last_file(const struct made *v)
+{
+    const struct manifest_file *f =
+        &v->manifest->files[v->manifest->file_count - 1];
+    char *top = mem_join(home, "photos"), *path = mem_join(top, "kept");
+    struct map *list = map_new();
+    FILE *file;
+
+    assert_int_equal(mkdir(top, 0700), 0);
+    assert_non_null(file = fopen(path, "w"));
+    assert_int_equal(fprintf(file, "%*s", (int)f->size, ""), f->size);
+    assert_int_equal(fclose(file), 0);
+    kept_add(list, "kept", f->root);
+    kept_save(db, held_copy, list);
+    map_free(list, free);
+    free(path);
+    free(top);
+}
+
+/* Each version changes a file, and the third is the last with a kept one. */
+static void list_a_long_archive_for_its_author(void **state)
+{
+    struct oldversion_job job = {.db = db, .query.kind = OLDVERSION_MSG_LIST};
+    struct made v = make(1, 51, 1);
+    json_t *answer, *rows, *last;
+
+    (void)state;
+    hold(&v);
+    kept_set_choice(db, held_copy, KEEP_ON);
+    keep_last_file(&v);
+    for (unsigned n = 2; n <= OLDVERSION_MSG_VERSIONS + 10; n++) {
+        update(&v, make(n, n <= 3 ? 51 : 50, 1));
+    }
+    start(400);
+    start(400);
+    memcpy(job.held.copy, held_copy, INDEX_HASH);
+    buf_init(&job.answer, OLDVERSION_MSG_JSON_MAX);
+    oldversion_job_run(&job);
+    answer =
+        json_loadb((const char *)buf_head(&job.answer) + OLDVERSION_MSG_HEADER,
+                   buf_length(&job.answer) - OLDVERSION_MSG_HEADER, 0, NULL);
+    rows = json_object_get(answer, "versions");
+    assert_int_equal(json_array_size(rows), OLDVERSION_MSG_VERSIONS);
+    last = json_array_get(rows, OLDVERSION_MSG_VERSIONS - 1);
+    assert_int_equal(
+        json_integer_value(json_object_get(last, "previous_serial")), NOON + 2);
+    json_decref(answer);
+    oldversion_job_close(&job);
+    manifest_free(v.manifest);
+}
+
 static int set_up(void **state)
 {
     (void)state;
@@ -363,6 +421,7 @@ int main(int argc, char **argv)
         TEST(add_after_an_update_that_was_given_up),
         TEST(add_a_hash_that_comes_again),
         TEST(expire_by_the_clock_of_the_trash),
+        TEST(list_a_long_archive_for_its_author),
         TEST(add_many_versions_in_little_room),
         TEST(find_by_hash_and_time),
         TEST(add_many_files_in_little_room),

@@ -100,6 +100,13 @@ static int choose_version(struct versionjob *j)
 {
     j->version = versionname_find(j->list, j->command->version,
                                   j->command->seconds, clock_wall(), &j->err);
+    if (j->err.code == P2P_ENOENT && j->past != NULL) {
+        return err_set(
+            &j->err, P2P_ENOENT,
+            _("version %s is not on this computer, and no member who is online "
+              "has offered it; 'versions' lists those that are known"),
+            j->command->version);
+    }
     if (j->version != NULL &&
         versionpast_load(j, j->version->hash, &j->manifest) < 0) {
         return j->past != NULL

@@ -14,6 +14,7 @@
 #include "engine/local/update/versionfiles.h"
 #include "engine/sync/pending/inquiry.h"
 #include "util/bitfield.h"
+#include "util/clock.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
@@ -378,6 +379,24 @@ static void choose_needed(struct versionjob *j, const struct map *missing,
     }
 }
 
+/* The holders to ask through entry `at`. An archive may list years of versions,
+ * so of the old ones only each holder's nearest to `own` are tried. */
+static uint64_t holders_to_try(const struct versionpast *p, size_t own,
+                               size_t at)
+{
+    enum { RECENT_S = 31 * 86400 };
+    const struct versionpast_entry *e = p->entries[at];
+    const bool is_old =
+        (int64_t)e->version.listing.serial < clock_wall() - RECENT_S;
+    uint64_t holders = e->holders;
+
+    for (size_t i = own; is_old && holders != 0 && i != at;
+         i = i < at ? i + 1 : i - 1) {
+        holders &= i < p->count ? ~p->entries[i]->holders : holders;
+    }
+    return holders;
+}
+
 /* First through the job's own version, then through older and newer ones. */
 bool versionpast_needs(struct versionjob *j, const struct bitfield *chosen)
 {
@@ -398,13 +417,13 @@ bool versionpast_needs(struct versionjob *j, const struct bitfield *chosen)
     }
     missing = find_missing(j, chosen);
     while (s->tried < p->count && !s->is_due && p->asked == NULL) {
-        const struct versionpast_entry *e =
-            p->entries[(own + s->tried) % p->count];
+        const size_t at = (own + s->tried) % p->count;
+        const struct versionpast_entry *e = p->entries[at];
         struct manifest *m;
 
         if (s->tried == 0) {
             choose_needed(j, missing, e, manifest_ref(j->manifest));
-        } else if (has_unasked(j, missing, e->holders) &&
+        } else if (has_unasked(j, missing, holders_to_try(p, own, at)) &&
                    versionpast_load(j, e->version.hash, &m) == 0) {
             choose_needed(j, missing, e, m);
         }

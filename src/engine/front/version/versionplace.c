@@ -147,14 +147,22 @@ static void tell_missing(struct versionjob *j, const struct checkout *k,
     char *names = versionplace_name_missing(j, k->missing);
 
     if (count == bitfield_count(k->record->chosen)) {
-        (void)err_set(&j->err, P2P_ENOENT,
-                      _("expired, or never kept on this computer (%u): %s"),
-                      count, names);
+        (void)err_set(
+            &j->err, P2P_ENOENT,
+            j->past != NULL
+                ? _("not on this computer, and no member who is online has "
+                    "supplied them (%u): %s")
+                : _("expired, or never kept on this computer (%u): %s"),
+            count, names);
     } else {
-        (void)err_set(&j->err, P2P_ENOENT,
-                      _("%s lacks the files that have expired, or were never "
-                        "kept on this computer (%u): %s"),
-                      path, count, names);
+        (void)err_set(
+            &j->err, P2P_ENOENT,
+            j->past != NULL
+                ? _("%s lacks the files that no member who is online has "
+                    "supplied (%u): %s")
+                : _("%s lacks the files that have expired, or were never "
+                    "kept on this computer (%u): %s"),
+            path, count, names);
     }
     free(names);
 }

@@ -324,3 +324,34 @@ void kept_scan_close(struct kept_scan *s)
     map_free(s->copies, free);
     map_free(s->paths, NULL);
 }
+
+struct archive_search {
+    struct profiledb *db;
+    int64_t end_ms;
+};
+
+static void add_archive(void *search, const struct profiledb_row *row)
+{
+    struct archive_search *s = search;
+    const uint8_t *copy = row->key + 1;
+
+    if (row->key_size == KEY) {
+        const int64_t end_ms = kept_choice(s->db, copy) == KEEP_ON ||
+                                       kept_totals(s->db, copy).files > 0
+                                   ? INT64_MAX / 2
+                                   : kept_end_time(s->db, copy) * 1000;
+
+        s->end_ms = end_ms > s->end_ms ? end_ms : s->end_ms;
+    }
+}
+
+int64_t kept_archive_end_ms(struct profiledb *db, const uint8_t *item)
+{
+    uint8_t prefix[1 + XATTR_TAG_ITEM] = {CHOICE};
+    struct archive_search s = {db, 0};
+
+    memcpy(prefix + 1, item, XATTR_TAG_ITEM);
+    (void)profiledb_each(db, PROFILEDB_COPIES, prefix, sizeof prefix,
+                         add_archive, &s);
+    return s.end_ms;
+}

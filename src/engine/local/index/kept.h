@@ -67,4 +67,8 @@ int kept_scan_enter(struct kept_scan *s, int fd, const char *path,
 bool kept_scan_has(const struct kept_scan *s, const char *path);
 void kept_scan_close(struct kept_scan *s);
 
+/* When the last copy of `item` (xattr_tag_item()) stopped being an archive: far
+ * in the future while one has --keep or kept files, and 0 if none ever had. */
+int64_t kept_archive_end_ms(struct profiledb *db, const uint8_t *item);
+
 #endif /* P2P_ENGINE_KEPT_H */

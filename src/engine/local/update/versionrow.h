@@ -20,6 +20,7 @@ struct version {
     uint8_t hash[32];
     uint32_t contents; /* files that are not empty */
     uint32_t here;     /* of those, on this computer; not stored */
+    bool has_own_here; /* of those, one that its successor may lack */
     /* Since the version before it here. Without one, all is new. */
     struct diff_counts changes;
     uint8_t previous[32];

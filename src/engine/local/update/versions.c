@@ -17,6 +17,7 @@
 #include "crypto/sha256.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/xattr_tag.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/item.h"
@@ -39,7 +40,8 @@ enum {
     BODY = 'w',
     PREFIX = 1 + XATTR_TAG_ITEM,
     KEY = PREFIX + MANIFEST_HASH,
-    GRACE_MS = 86400 * 1000, /* to name the files that have expired */
+    GRACE_MS = 86400 * 1000,  /* to name the files that have expired */
+    ARCHIVE_VERSIONS = 50000, /* so that a database cannot fill the disk */
 };
 
 static const char any_key[] = "has versions"; /* in the table meta */
@@ -479,7 +481,7 @@ struct versions versions_list(struct profiledb *db, const struct listing *item)
     return list;
 }
 
-static uint32_t count_by_patch(struct profiledb *db, const struct version *v,
+static uint32_t count_by_patch(struct profiledb *db, struct version *v,
                                uint32_t here, struct versionfiles *files)
 {
     struct unpack u;
@@ -495,13 +497,14 @@ static uint32_t count_by_patch(struct profiledb *db, const struct version *v,
         if (length == VERSIONFILES_SHORT_ROOT &&
             versionfiles_has(files, root, size)) {
             here = is_own ? here + 1 : here - (here > 0);
+            v->has_own_here |= is_own;
         }
     }
     free(value);
     return u.has_failed ? 0 : here;
 }
 
-static uint32_t count_by_manifest(struct profiledb *db, const struct version *v,
+static uint32_t count_by_manifest(struct profiledb *db, struct version *v,
                                   const struct manifest *near,
                                   struct versionfiles *files)
 {
@@ -514,6 +517,7 @@ static uint32_t count_by_manifest(struct profiledb *db, const struct version *v,
                 versionfiles_has(files, m->files[i].root, m->files[i].size);
     }
     manifest_free(m);
+    v->has_own_here = here > 0;
     return here;
 }
 
@@ -538,7 +542,7 @@ void versions_count_here(struct profiledb *db, struct versions list,
 
 /* ---- Expiry ------------------------------------------------------------- */
 
-static bool is_expired(const struct version *v)
+bool versions_is_old(const struct version *v)
 {
     return trash_is_expired(v->touched_ms + GRACE_MS);
 }
@@ -557,22 +561,32 @@ static void drop(struct profiledb_batch *batch, struct version_key key)
 }
 
 /* From the oldest on, since a patch needs its successor. A held one keeps its
- * entry, for the numbers. */
+ * entry, for the numbers. An archive keeps all, until its last copy is removed.
+ */
 static void expire_item(struct profiledb *db, const uint8_t prefix[PREFIX])
 {
     struct profiledb_batch *batch = profiledb_batch_new();
     struct map *needed = map_new();
     struct versions list = {0};
+    size_t spared = 0;
 
     pthread_mutex_lock(&writing);
     read_entries(db, prefix, &list);
+    if (!trash_is_expired(kept_archive_end_ms(db, prefix + 1))) {
+        for (size_t i = 0; i < list.count && spared == 0; i++) {
+            spared = is_held(db, &list.all[i].listing, list.all[i].hash)
+                         ? ARCHIVE_VERSIONS
+                         : 0;
+        }
+    }
     for (size_t i = list.count; i-- > 0;) {
         const struct version *v = &list.all[i];
 
         if (is_held(db, &v->listing, v->hash)) {
             continue;
         }
-        if (is_expired(v) && map_get(needed, v->hash, MANIFEST_HASH) == NULL &&
+        if (i >= spared && versions_is_old(v) &&
+            map_get(needed, v->hash, MANIFEST_HASH) == NULL &&
             !is_way_back(db, v)) {
             drop(batch, key_of(ENTRY, &v->listing, v->hash));
             drop(batch, key_of(BODY, &v->listing, v->hash));
@@ -597,7 +611,7 @@ static void expire_row(void *expiry, const struct profiledb_row *row)
     struct version v;
 
     if (row->key_size == KEY && !disk_is_ending() &&
-        versionrow_unpack(row->value, row->size, &v) && is_expired(&v) &&
+        versionrow_unpack(row->value, row->size, &v) && versions_is_old(&v) &&
         !find_row(x->db, &v.listing, v.hash, &(struct index_key){0}) &&
         map_put(x->done, row->key, PREFIX, x) == NULL) {
         expire_item(x->db, row->key);

@@ -52,8 +52,8 @@ struct versions {
 /* Those that versions_load() can give, with `item` itself if that is held. */
 struct versions versions_list(struct profiledb *db, const struct listing *item);
 
-/* Set `here` of each; the cost is that of one manifest and of the changes.
- * `near` as for versions_load(). */
+/* Set `here` and `has_own_here`; the cost is that of one manifest and of the
+ * changes. `near` as for versions_load(). */
 void versions_count_here(struct profiledb *db, struct versions list,
                          const struct manifest *near,
                          struct versionfiles *files);
@@ -69,7 +69,9 @@ int versions_load(struct profiledb *db, const struct listing *item,
                   const uint8_t hash[32], const struct manifest *near,
                   struct manifest **out, struct err *e);
 
-/* Drop those whose trash has expired. */
+bool versions_is_old(const struct version *v); /* its trash has expired */
+
+/* Drop the old ones, unless the item is an archive (kept.h). */
 void versions_expire(struct profiledb *db);
 bool versions_exist(struct profiledb *db); /* of any item; any thread */
 

@@ -18,14 +18,34 @@
 #include "wire/manifest.h"
 #include "wire/patch.h"
 
+static bool is_archived(const struct version *v)
+{
+    return v->has_own_here && versions_is_old(v);
+}
+
+/* If not all fit, those that lead to archived files get most of the room. */
 static void list_versions(struct oldversion_job *j,
                           const struct item_record *copy)
 {
     const struct versions list = versions_list(j->db, &copy->listing);
     json_t *rows = json_array();
+    size_t newest = OLDVERSION_MSG_VERSIONS;
 
-    for (size_t i = 0; i < list.count && i < OLDVERSION_MSG_VERSIONS; i++) {
-        if (!versions_is_inherited(&list.all[i].listing)) {
+    if (list.count > OLDVERSION_MSG_VERSIONS) {
+        struct versionfiles *files = versionfiles_open(j->db, copy);
+
+        versions_count_here(j->db, list, copy->manifest, files);
+        versionfiles_free(files);
+    }
+    for (size_t i = list.count;
+         i-- > newest && newest > OLDVERSION_MSG_VERSIONS / 4;) {
+        newest -= is_archived(&list.all[i]);
+    }
+    for (size_t i = 0;
+         i < list.count && json_array_size(rows) < OLDVERSION_MSG_VERSIONS;
+         i++) {
+        if ((i < newest || is_archived(&list.all[i])) &&
+            !versions_is_inherited(&list.all[i].listing)) {
             json_array_append_new(rows,
                                   oldversion_msg_write_version(&list.all[i]));
         }
