@@ -5,9 +5,9 @@ import os
 from collections.abc import Callable
 from pathlib import Path
 
-from clientlib import Client, Lab, check, is_running, run, wait_for
+from clientlib import DEADLINE, Client, Lab, check, is_running, run, wait_for
 from shelllib import Shell
-from statuslib import entries, jump, restart, script, use_jumping_clock
+from statuslib import entries, jump, restart, script, shell, use_jumping_clock
 
 NOISY = '''env >"$0.env"
 yes "progress $(printf %0999d 0)" | head -n 20000 >/dev/stderr
@@ -125,6 +125,21 @@ def cut_off(anna: Client, bob: Client) -> None:
               'it is reported once, and not repeated')
 
 
+def holds_up_the_end(anna: Client, bob: Client) -> None:
+    hold, clock = Path(bob.home, 'hold'), bob.state + '.jump'
+    hold.touch()
+    download(anna, bob)
+    bob.process.stdin.close()
+
+    def is_explained() -> bool:
+        os.truncate(clock, os.path.getsize(clock) + 3600)
+        shell(bob, 'p2ptui status')
+        return 'holds up the end of p2ptui' in bob.log()
+    wait_for(is_explained, 'a word about the wait')
+    hold.unlink()
+    check(bob.process.wait(DEADLINE) == 0, 'p2ptui ends with the run')
+
+
 def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -145,6 +160,7 @@ def main() -> None:
             bob.do('login bob')
         hanging(lab, anna, bob)
         cut_off(anna, bob)
+        holds_up_the_end(anna, bob)
 
 
 run(main)

@@ -176,7 +176,8 @@ static void advance(void *core)
     if (h->running == NULL && h->queued > 0 && !c->is_stopping) {
         start_run(c);
     }
-    if (h->running != NULL && h->queued > 0 && !h->is_blocking &&
+    if (h->running != NULL && !h->is_blocking &&
+        (h->queued > 0 || tasks_next(c, &wait_task, NULL) != NULL) &&
         !timer_is_running(h->patience)) {
         timer_start(h->patience, HOOK_PATIENCE_MS);
     }
@@ -189,7 +190,8 @@ static void advance(void *core)
 /* free() */
 static char *describe_blocking(const struct download_hook *h)
 {
-    char *queued = name_queued(h);
+    char *queued =
+        h->queued > 0 ? name_queued(h) : mem_strdup(_("the end of p2ptui"));
     char *text = mem_printf(_("download.command is still running for %s "
                               "(process %d), which holds up %s."),
                             path_of(h->running),
