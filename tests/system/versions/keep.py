@@ -54,7 +54,10 @@ def background_removal(lab: Lab, anna: Client, bob: Client) -> None:
 
 def what_stays(lab: Lab, anna: Client, bob: Client) -> None:
     stay = {'0.jpg', 'trip/a.jpg', '.nomedia', 'travel-journal'}
-    album = Album(lab, anna, *stay, '.git/lock', 'tags.db', 'tags.db-wal')
+    album = Album(lab, anna, *stay, '.git/lock', 'travel', 'tags.db-wal')
+    with open(album.path + '/tags.db', 'wb') as database:
+        database.write(b'SQLite format 3\0')
+    album.change()
     copy = get(bob, bob.home + ' --keep')
     restart(bob)
     os.rename(album.path + '/1.jpg', album.path + '/renamed.jpg')

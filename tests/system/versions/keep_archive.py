@@ -35,21 +35,22 @@ def deadlines(bob: Client) -> dict[str, int]:
 
 
 def reused_names(lab: Lab, anna: Client, bob: Client) -> None:
-    album = Album(lab, anna, '.git/pack', 'tags.db-wal')
+    album = Album(lab, anna, '.git/pack', 'tags.db-wal', 'trip', 'trip-journal')
     for name in 'tags.db', 'shifted', 'padded.raw':
         write(album.path, name, 1, 4 * BLOCK)
     overwrite(album.path + '/padded.raw', bytes(2 * BLOCK), BLOCK)
+    overwrite(album.path + '/tags.db', b'SQLite format 3\0')
     album.change()
     copy = get(bob, lab.path('archive') + '/ --keep')
     first = tree(copy)['0.jpg']
-    overwrite(album.path + '/tags.db', b'edited')
+    overwrite(album.path + '/tags.db', b'edited', 100)
     shifted = Path(album.path, 'shifted')
     shifted.write_bytes(os.urandom(BLOCK) + shifted.read_bytes())
     write(album.path, 'padded.raw', 2, 4 * BLOCK)
     overwrite(album.path + '/padded.raw', bytes(2 * BLOCK), BLOCK)
-    album.change(delete=['.git'], add=['0.jpg', 'tags.db-wal'])
+    album.change(delete=['.git'], add=['0.jpg', 'tags.db-wal', 'trip-journal'])
     get(bob)
-    archived = {'0.jpg', 'padded.raw', '.git/pack'}
+    archived = {'0.jpg', 'padded.raw', '.git/pack', 'trip-journal'}
     check({name for name, until in deadlines(bob).items() if not until} == archived,
           'replaced files have no date of expiry: %s' % deadlines(bob))
     check(trashed(bob) == archived | {'tags.db', 'tags.db-wal', 'shifted'}, 'revisions have one')
@@ -60,7 +61,7 @@ def reused_names(lab: Lab, anna: Client, bob: Client) -> None:
     bob.do('follow club --no-keep')
     later(lab, bob, 425)
     bob.do('follow club --no-keep')
-    check(len(deadlines(bob)) == 2 and all(deadlines(bob).values()), '--no-keep begins 30 days')
+    check(len(deadlines(bob)) == 3 and all(deadlines(bob).values()), '--no-keep begins 30 days')
     later(lab, bob, 435)
     check(not trashed(bob), 'after which they expire')
 
@@ -173,6 +174,21 @@ def alarm(name: str, is_problem: bool) -> Callable[[Lab, Client, Client], None]:
     return part
 
 
-run(lambda: run_parts(reused_names, rapid_replacements, own_settings, renumbered, new_disk,
-                      disk_with_its_trash, alarm('june%d.jpg', False), alarm('%d.jpg', True),
-                      alarm('%d.jpg.locked', True), alarm('random%d.bin', True)))
+def keep_comes_late(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(lab, anna)
+    recent = ['new%d.jpg' % n for n in range(30)]
+    for name in recent:
+        Path(album.path, name).write_bytes(os.urandom(3000))
+    album.change()
+    get(bob)
+    album.change(delete=recent)
+    get(bob)
+    get(bob, '--keep')
+    message = entries(bob, 'files_lost')[0]['message']
+    check('until about' in message, 'what was lost before --keep still has its date: ' + message)
+
+
+run(lambda: run_parts(keep_comes_late, reused_names, rapid_replacements, own_settings, renumbered,
+                      new_disk, disk_with_its_trash, alarm('june%d.jpg', False),
+                      alarm('%d.jpg', True), alarm('%d.jpg.locked', True),
+                      alarm('random%d.bin', True)))

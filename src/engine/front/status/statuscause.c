@@ -396,10 +396,13 @@ static char *way_back(struct core *c, const struct index_row *row,
 static char *advise_on_note(struct core *c, const struct index_row *row,
                             const struct masschange_row *mass)
 {
+    struct profiledb *db = profile_db(c->profile);
     char date[UNITS_TEXT];
 
+    /* A --keep that came after the loss has kept nothing. */
     if (!row->is_original && trash_archive_override() == NULL &&
-        kept_choice(profile_db(c->profile), row->copy) == KEEP_ON) {
+        kept_choice(db, row->copy) == KEEP_ON &&
+        kept_totals(db, row->copy).files > 0) {
         return mem_strdup(_("With --keep, removed files stay in your copy, and "
                             "replaced ones are in its trash."));
     }

@@ -75,13 +75,9 @@ void apply_unkeep(struct planner *p, const char *path)
 static bool may_keep(const struct planner *p, const struct planfile *f)
 {
     const char *hidden = strstr(f->path, "/.");
-    const size_t stem = sidecar_stem(f->path);
-    char *database = mem_strndup(f->path, stem);
-    const bool is_journal =
-        f->path[stem] != '\0' &&
-        beneath_stat(p->home.fd, database, &(struct stat){0}) == 0;
+    const bool is_journal = f->path[sidecar_stem(f->path)] != '\0' &&
+                            sidecar_has_database(p->home.fd, f->path);
 
-    free(database);
     return !is_journal && f->link == NULL && !f->is_directory &&
            *relative(f->path) != '\0' &&
            (hidden == NULL || strchr(hidden + 1, '/') == NULL);

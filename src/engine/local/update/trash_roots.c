@@ -659,17 +659,15 @@ bool trash_roots_follow_copy(struct profiledb *db, struct bin *b)
  * another. A database's journal shares none, but is no less temporary. */
 static enum retention choose_retention(int bin, int home, const char *path)
 {
-    char *database = mem_strndup(path, sidecar_stem(path));
     struct stat status;
     const int old = beneath_open_file(bin, path, O_RDONLY, &status);
     const int new = beneath_open_file(home, path, O_RDONLY, &status);
-    const bool expires = (strcmp(database, path) != 0 &&
-                          beneath_stat(home, database, &status) == 0) ||
+    const bool expires = (path[sidecar_stem(path)] != '\0' &&
+                          sidecar_has_database(home, path)) ||
                          (new >= 0 && leaves_share_block(old, new));
 
     fd_close(old);
     fd_close(new);
-    free(database);
     return expires ? RETENTION_EXPIRES : RETENTION_ARCHIVED;
 }
 

@@ -176,10 +176,12 @@ static bool is_place_locked(const struct pending_item *o,
 static void choose_keeping(const struct pending_item *o, struct item_record *r)
 {
     struct profiledb *db = profile_db(o->all->core->profile);
+    enum keep_choice before;
 
     item_set_key(r);
-    if (o->keep != KEEP_UNSET || kept_choice(db, r->copy) == KEEP_OFF ||
-        (kept_totals(db, r->copy).files == 0 &&
+    before = kept_choice(db, r->copy);
+    if (o->keep != KEEP_UNSET || before == KEEP_OFF ||
+        (before == KEEP_ON && kept_totals(db, r->copy).files == 0 &&
          item_base_load(db, r->copy, NULL) == P2P_ENOENT)) {
         kept_set_choice(db, r->copy, o->keep);
     }
@@ -240,7 +242,7 @@ void pending_copy_start(struct pending_item *o, const struct index_row *older)
     r->is_ordered = o->is_stored && o->request == 0;
     r->manifest = a->manifest;
     a->manifest = NULL;
-    if (older == NULL && (r->manifest->is_directory || o->keep != KEEP_UNSET)) {
+    if (older == NULL) {
         choose_keeping(o, r);
     }
     a->is_new = true;
