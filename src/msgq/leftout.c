@@ -23,6 +23,7 @@ static const struct {
     [LEFTOUT_DECAYED] =
         {"decayed",
          N_("it has bit rot; use 'verify --repair', or a member's copy")},
+    [LEFTOUT_ARRIVING] = {"arriving", N_("a new folder that keeps changing")},
     [LEFTOUT_CHANGED] = {"changed", N_("it changed while it was hashed")},
     [LEFTOUT_VANISHED] = {"vanished", N_("it was removed meanwhile")},
     [LEFTOUT_TOO_DEEP] = {"too_deep",
@@ -77,6 +78,8 @@ void leftout_close(struct leftout *l)
     }
     free(l->entries);
     free(l->warning);
+    free(l->vanished);
+    free(l->withdrawn);
     memset(l, 0, sizeof *l);
 }
 

@@ -20,6 +20,7 @@ enum leftout_cause {
     LEFTOUT_PERMISSION,
     LEFTOUT_UNREADABLE,
     LEFTOUT_DECAYED,
+    LEFTOUT_ARRIVING,
     LEFTOUT_CHANGED,
     LEFTOUT_VANISHED,
     LEFTOUT_TOO_DEEP,
@@ -58,7 +59,9 @@ struct leftout {
     size_t count, room;
     uint32_t total, totals[LEFTOUT_CAUSES]; /* with those past the limits */
     size_t bytes[LEFTOUT_CAUSES];
-    char *warning; /* that a nested .p2pignore is not obeyed; or NULL */
+    char *warning;   /* that a nested .p2pignore is not obeyed; or NULL */
+    char *vanished;  /* a directory that has lost its .p2pignore; or NULL */
+    char *withdrawn; /* a published path that a pattern excludes; or NULL */
 };
 
 void leftout_add(struct leftout *l, const char *path, enum leftout_cause cause);

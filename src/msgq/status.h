@@ -23,6 +23,9 @@ struct jsonout;
 #define STATUS_SERVED "served"       /* files_lost */
 #define STATUS_WITHDRAWN "withdrawn" /* unpublished */
 
+/* The cause of a files_removed note about what a new pattern withdraws. */
+#define STATUS_IGNORED "ignored"
+
 /* As struct row_status. */
 struct status_entry {
     enum status_kind kind;

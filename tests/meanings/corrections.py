@@ -98,4 +98,6 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'When an update only removes files that your copy keeps, status has a note instead of a '
     'problem.':
         'system/versions/keep_archive.py',
+    'A watch does not publish what a vanished nested .p2pignore excluded, until you run share.':
+        'system/sharing/moving_ignore.py',
 }

@@ -95,9 +95,9 @@ def use_jumping_clock(lab: Lab, client: Client) -> None:
     restart(client)
 
 
-def jump(client: Client, hours: int) -> None:
+def jump(client: Client, hours: float) -> None:
     path = client.state + '.jump'
-    os.truncate(path, os.path.getsize(path) + 3600 * hours)
+    os.truncate(path, os.path.getsize(path) + round(3600 * hours))
     client.do('status')
 
 

@@ -58,7 +58,8 @@ static bool get_backlog(const struct core *c, const struct index_row *row,
 
 static bool is_held_back(const struct leftout_entry *x)
 {
-    return x->cause == LEFTOUT_BUSY || x->cause == LEFTOUT_MOVED;
+    return x->cause == LEFTOUT_BUSY || x->cause == LEFTOUT_MOVED ||
+           x->cause == LEFTOUT_ARRIVING;
 }
 
 /* Does it differ from its version only by newer files that are held back? */
@@ -67,7 +68,7 @@ static bool is_ahead(struct core *c, const struct index_row *row)
     struct backlog_state b = {0};
     const uint32_t *n = b.left_out.totals;
     bool is = get_backlog(c, row, &b) && !row->is_paused && !row->is_away &&
-              n[LEFTOUT_BUSY] + n[LEFTOUT_MOVED] > 0 &&
+              n[LEFTOUT_BUSY] + n[LEFTOUT_MOVED] + n[LEFTOUT_ARRIVING] > 0 &&
               n[LEFTOUT_DECAYED] + n[LEFTOUT_UNREADABLE] == 0;
 
     leftout_close(&b.left_out);
@@ -116,8 +117,9 @@ void backlog_fill_row(struct core *c, const struct catalog_file *f,
         out->reason = mem_strdup(_("postponed: files were moved to a hidden "
                                    "name; 'share' publishes that"));
     } else if (out->held_back != NULL) {
-        out->reason =
-            describe_held(out->held_back, b.left_out.totals[LEFTOUT_BUSY]);
+        out->reason = describe_held(out->held_back,
+                                    b.left_out.totals[LEFTOUT_BUSY] +
+                                        b.left_out.totals[LEFTOUT_ARRIVING]);
     }
     buf_close(&lines);
     leftout_close(&b.left_out);

@@ -197,7 +197,8 @@ static bool may_last(void *status, const struct row_status *entry)
                map_get_text(s->unseen, entry->id) != NULL &&
                clock_wall() < entry->since + MASSCHANGE_NOTE_S;
     case STATUS_FILES_REMOVED:
-        return text_equal(entry->cause, UPDATENEWS_REMOVED) &&
+        return (text_equal(entry->cause, UPDATENEWS_REMOVED) ||
+                text_equal(entry->cause, STATUS_IGNORED)) &&
                !entry->is_dismissed &&
                clock_wall() < entry->since + MASSCHANGE_NOTE_S;
     case STATUS_RECOVERY_NOTE:

@@ -21,6 +21,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/jsonrow.h"
 #include "engine/local/profile/profile.h"
+#include "engine/sync/mirror/watches_arrivals.h"
 #include "engine/sync/transfer/filelist.h"
 #include "net/loop.h"
 #include "util/clock.h"
@@ -325,6 +326,8 @@ static void on_upload(void *arg, uint64_t id, const char *added, int code)
 
     if (g != NULL && added != NULL) {
         l->told = l->told == P2P_EBUSY ? 0 : l->told;
+        watches_arrivals_add_upload(w->core, group_name(g), l->name, l->path,
+                                    added);
         tell_added(w->core, group_name(g), l->name, added);
     } else if (g != NULL && code < 0 && !is_guests_own && code != l->told) {
         l->told = code;

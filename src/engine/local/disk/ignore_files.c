@@ -30,6 +30,7 @@ struct ignore_directory {
     size_t prefix;                         /* length of its path with a slash */
     struct ignore *patterns;               /* or NULL */
     bool is_old;                           /* they are older than the setting */
+    bool has_vanished;                     /* they are recalled */
     enum nested_verdict inherited;         /* if it is excluded itself */
 };
 
@@ -41,6 +42,9 @@ struct ignore_files {
     struct err err;
     char *names; /* for the warning; or NULL */
     unsigned count;
+    ignore_files_recall_cb recall; /* or NULL */
+    void *recall_arg;
+    char *vanished; /* or NULL */
 };
 
 /* When the setting was turned on, in seconds; 0 while it is off. */
@@ -145,6 +149,18 @@ struct ignore_files *ignore_files_new(const char *top)
     return mem_dup(&n, sizeof n);
 }
 
+void ignore_files_set_recall(struct ignore_files *n, ignore_files_recall_cb cb,
+                             void *arg)
+{
+    n->recall = cb;
+    n->recall_arg = arg;
+}
+
+char *ignore_files_get_vanished(const struct ignore_files *n)
+{
+    return mem_strdup(n->vanished);
+}
+
 static void directory_free(void *directory)
 {
     ignore_free(((struct ignore_directory *)directory)->patterns);
@@ -155,6 +171,7 @@ void ignore_files_free(struct ignore_files *n)
 {
     if (n != NULL) {
         map_free(n->directories, directory_free);
+        free(n->vanished);
         free(n->names);
         free(n->top);
         free(n);
@@ -176,7 +193,7 @@ static bool may_exist(const char *top, const char *name)
 }
 
 static void load_patterns(struct ignore_files *n, struct ignore_directory *d,
-                          const char *name)
+                          const char *directory, const char *name)
 {
     char *path = mem_join(n->top, name), *text = NULL;
     struct stat status = {0};
@@ -188,6 +205,9 @@ static void load_patterns(struct ignore_files *n, struct ignore_directory *d,
         (void)stat(path, &status);
         n->bytes += strlen(text);
         d->patterns = ignore_parse(text);
+        if (n->recall != NULL) {
+            (void)n->recall(n->recall_arg, n->top, directory, text);
+        }
         /* The mtime may lie in the future. */
         d->is_old = to_seconds(status.st_mtim) <= n->since ||
                     to_seconds(status.st_ctim) <= n->since;
@@ -207,7 +227,8 @@ static void load_patterns(struct ignore_files *n, struct ignore_directory *d,
     free(path);
 }
 
-static enum nested_verdict match_in(const struct ignore_directory *d,
+static enum nested_verdict match_in(struct ignore_files *n,
+                                    const struct ignore_directory *d,
                                     const char *path, bool is_directory)
 {
     enum nested_verdict verdict = d->inherited;
@@ -218,6 +239,9 @@ static enum nested_verdict match_in(const struct ignore_directory *d,
 
         if (own == IGNORE_EXCLUDED) {
             verdict = d->is_old ? NESTED_UNLESS_PUBLISHED : NESTED_EXCLUDED;
+            if (d->has_vanished && n->vanished == NULL) {
+                n->vanished = name_escape_printable(path, d->prefix - 1);
+            }
         } else if (own == IGNORE_INCLUDED && verdict == NESTED_NO_MATCH) {
             verdict = NESTED_INCLUDED;
         }
@@ -246,12 +270,18 @@ static const struct ignore_directory *find_parent(struct ignore_files *n,
     d = mem_calloc(1, sizeof *d);
     d->parent = find_parent(n, directory);
     d->prefix = strlen(directory) + 1;
-    d->inherited = match_in(d->parent, directory, true);
+    d->inherited = match_in(n, d->parent, directory, true);
     if (d->inherited == NESTED_INCLUDED) {
         d->inherited = NESTED_NO_MATCH;
     }
     if (n->bytes <= IGNORE_FILES_TOTAL_MAX && may_exist(n->top, name)) {
-        load_patterns(n, d, name);
+        load_patterns(n, d, directory, name);
+    }
+    if (d->patterns == NULL && n->recall != NULL) {
+        const char *text = n->recall(n->recall_arg, n->top, directory, NULL);
+
+        d->patterns = text != NULL ? ignore_parse(text) : NULL;
+        d->has_vanished = d->is_old = text != NULL; /* it withdraws nothing */
     }
     (void)map_put_text(n->directories, directory, d);
     free(name);
@@ -275,11 +305,11 @@ enum nested_verdict ignore_files_match(struct ignore_files *n, const char *path,
         return NESTED_NO_MATCH;
     }
     d = find_parent(n, path);
-    if (d->patterns == NULL && n->err.code == 0 &&
+    if ((d->patterns == NULL || d->has_vanished) && n->err.code == 0 &&
         ignore_files_is_renamed(slash + 1)) {
         (void)ignore_files_check_text(n->top, path, &n->err);
     }
-    return match_in(d, path, is_directory);
+    return match_in(n, d, path, is_directory);
 }
 
 int ignore_files_check(const struct ignore_files *n, struct err *e)

@@ -35,9 +35,20 @@ bool ignore_files_is_nested_on(void);
 /* Whether a relative path names a nested .p2pignore, and the setting is on. */
 bool ignore_files_is_nested(const char *path);
 
-/* Except in ignore_files_note_published(), `n` may be NULL below. */
+/* `n` may be NULL below, except where something is noted, set or got. */
 struct ignore_files *ignore_files_new(const char *top);
 void ignore_files_free(struct ignore_files *n);
+
+/* Is told the patterns of each directory below `top`. If it has no .p2pignore,
+ * `text` is NULL, and the result (or NULL) takes its place. */
+typedef const char *(*ignore_files_recall_cb)(void *arg, const char *top,
+                                              const char *directory,
+                                              const char *text);
+void ignore_files_set_recall(struct ignore_files *n, ignore_files_recall_cb cb,
+                             void *arg);
+
+/* The first directory whose recalled patterns have matched; or NULL. free(). */
+char *ignore_files_get_vanished(const struct ignore_files *n);
 
 /* For a relative path and the directories above it. */
 enum nested_verdict ignore_files_match(struct ignore_files *n, const char *path,

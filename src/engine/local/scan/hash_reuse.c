@@ -603,6 +603,7 @@ static void keep_if_moved(struct absence *a, const char *path,
 {
     const struct item_record *r = a->carry->record;
     const uint32_t n = *find_slot(a->carry, status->st_ino);
+    const bool is_arriving = tree_is_below(a->tree->held, path);
     const struct manifest_file *old;
     struct storage_stamp now;
 
@@ -620,8 +621,13 @@ static void keep_if_moved(struct absence *a, const char *path,
         struct tree_file *f = hash_reuse_add_file(a->carry, a->tree, n - 1);
 
         f->stamp = now;
-        tree_leave_out(a->tree, f->path, LEFTOUT_MOVED);
+        if (!is_arriving) {
+            tree_leave_out(a->tree, f->path, LEFTOUT_MOVED);
+        }
         free(map_put(a->carry->hidden, &n, sizeof n, mem_strdup(path)));
+        bitfield_clear(a->missing, n);
+    } else if (is_arriving) { /* moved and edited */
+        (void)hash_reuse_add_file(a->carry, a->tree, n - 1);
         bitfield_clear(a->missing, n);
     }
 }

@@ -32,7 +32,9 @@
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/sidecar_set.h"
 #include "engine/local/scan/hidden_names.h"
+#include "engine/local/scan/lastnested.h"
 #include "engine/local/scan/published.h"
+#include "engine/local/scan/watch_filter.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/hasher.h"
 #include "engine/local/store/item.h"
@@ -70,7 +72,7 @@ struct share {
     uint32_t piece_length;
     enum lastignore_mode ignore_mode;
     bool keeps_litter, accepts_decay, is_for_old_tracker;
-    bool refuses_secrets, has_scanned;
+    bool refuses_secrets, has_scanned, is_watch, forgets_nested;
     struct manifest *model, *parsed;
     const struct share_ops *ops;
     void *arg;
@@ -83,9 +85,9 @@ struct share {
     struct hash_reuse *known; /* or NULL */
     struct manifest *parent;
     char *computer, *continues;
-    struct map *recent;
+    struct watch_filter watch;
+    struct lastnested nested;
     struct rescan *rescan;
-    bool (*is_private)(const char *name);
 
     struct tree tree;
     struct map *local; /* of published_restore() */
@@ -125,7 +127,8 @@ static void share_unref(struct share *s)
     manifest_free(s->parsed);
     hash_reuse_free(s->known);
     map_free(s->local, free);
-    map_free(s->recent, NULL);
+    watch_filter_close(&s->watch);
+    lastnested_close(&s->nested);
     rescan_free(s->rescan);
     manifest_free(s->parent);
     free(s->computer);
@@ -233,18 +236,8 @@ static enum leftout_cause filter(void *arg, const char *path,
                                  const struct storage_stamp *stamp)
 {
     const struct share *s = arg;
-    const char *slash = strrchr(path, '/');
 
-    if (s->is_private(slash != NULL ? slash + 1 : path) &&
-        !hash_reuse_has(s->known, path) &&
-        !hash_reuse_has_moved(s->known, s->path, path)) {
-        return LEFTOUT_TEMPORARY;
-    }
-    return map_get_text(s->recent, path) != NULL ||
-                   (stamp != NULL &&
-                    hash_reuse_is_fresh(s->known, stamp, SHARE_QUIET_MS))
-               ? LEFTOUT_CHANGED
-               : LEFTOUT_NONE;
+    return watch_filter_judge(&s->watch, s->known, s->path, path, stamp);
 }
 
 static void on_mount(void *arg, const char *point)
@@ -273,31 +266,35 @@ static void scan_work(void *arg)
         .path = s->path,
         .top = s->top,
         .keeps_litter = s->keeps_litter,
-        .is_automatic = s->recent != NULL,
+        .is_automatic = s->watch.recent != NULL,
         .is_shared = true,
         .downloads = s->downloads,
         .db = s->db,
         .ignore_db = s->only == NULL ? s->db : NULL,
         .ignore_mode = s->ignore_mode,
-        .may_be_reused = !s->has_scanned && s->recent == NULL &&
+        .may_be_reused = !s->has_scanned && s->watch.recent == NULL &&
                          s->ignore_mode == LASTIGNORE_DECIDE,
+        .nested = &s->nested,
         .only = s->only,
         .model = s->model,
         .keeps = is_in_base,
         .cancel = &s->is_cancelled,
-        .filter = s->recent != NULL ? filter : NULL,
+        .filter = s->watch.recent != NULL ? filter : NULL,
         .on_mount = s->db != NULL && s->top == NULL ? on_mount : NULL,
         .arg = s};
 
+    if (s->is_watch && !s->has_scanned) {
+        lastnested_load(&s->nested, s->db, s->group, s->name);
+    }
     s->has_scanned = true;
-    if (s->recent != NULL && !is_again &&
+    if (s->watch.recent != NULL && !is_again &&
         (!s->is_base || (s->known = hash_reuse_load(s->db, s->known_item,
                                                     s->parsed)) == NULL)) {
         (void)err_set(&c->err, P2P_ENOENT,
                       _("its last version is not stored; share it again"));
         return;
     }
-    if (is_again || s->recent == NULL || s->rescan == NULL ||
+    if (is_again || s->watch.recent == NULL || s->rescan == NULL ||
         !rescan_run(s->rescan, s->known, &s->tree, &setup)) {
         (void)tree_scan(&s->tree, &setup, &c->err);
     }
@@ -733,10 +730,11 @@ static int keep_entries(struct share *s, struct err *e)
 {
     int rv = sidecar_set_hold(&s->tree,
                               has_base(s) ? s->known->record->manifest : NULL,
-                              s->recent, e);
+                              s->watch.recent, e);
 
     if (rv == 0 && has_base(s)) {
-        rv = hash_reuse_keep(s->known, &s->tree, s->only ? NULL : s->recent, e);
+        rv = hash_reuse_keep(s->known, &s->tree,
+                             s->only ? NULL : s->watch.recent, e);
     }
     for (size_t i = 0; i < s->tree.count && rv == 0; i++) {
         if (s->tree.files[i].source > 0 && !has_known_pieces(s)) {
@@ -761,6 +759,10 @@ static void finish_work(void *arg)
     }
     hold_decayed(s);
     if (tree_finish(&s->tree, &c->err) == 0 && keep_entries(s, &c->err) == 0) {
+        if (s->tree.is_directory && (s->is_watch || s->forgets_nested)) {
+            lastnested_store(&s->nested, s->db, s->group, item_name(s),
+                             s->tree.path, s->forgets_nested);
+        }
         if (has_base(s) && s->is_all_known && s->parent == NULL &&
             hash_reuse_is_same(s->known, &s->tree)) {
             s->manifest = manifest_ref(s->known->record->manifest);
@@ -942,19 +944,6 @@ static void scan_done(void *arg)
     share_unref(s);
 }
 
-static void take_watch(struct share *s, const struct share_setup *setup)
-{
-    const void *path;
-    size_t size, cursor = 0;
-
-    s->recent = map_new();
-    while (map_next(setup->recent, &cursor, &path, &size) != NULL) {
-        (void)map_put(s->recent, path, size, s);
-    }
-    s->is_private = setup->is_private;
-    find_base(s, s->path);
-}
-
 struct share *share_start(const struct share_setup *setup)
 {
     struct share *s = mem_calloc(1, sizeof *s);
@@ -967,6 +956,8 @@ struct share *share_start(const struct share_setup *setup)
     s->group = mem_strdup(setup->group);
     s->ignore_mode = setup->ignore_mode;
     s->downloads = setup->downloads;
+    s->is_watch = setup->is_private != NULL;
+    s->forgets_nested = setup->forgets_nested;
     s->only = setup->only;
     s->rescan = setup->rescan;
     s->root_pem = mem_strdup(setup->root_pem);
@@ -988,7 +979,8 @@ struct share *share_start(const struct share_setup *setup)
     s->computer = mem_strdup(setup->computer);
     s->continues = mem_strdup(setup->continues);
     if (setup->recent != NULL) {
-        take_watch(s, setup);
+        watch_filter_open(&s->watch, setup);
+        find_base(s, s->path);
     }
     submit(s, mem_calloc(1, sizeof(struct chunk)), scan_work, scan_done);
     return s;

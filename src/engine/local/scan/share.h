@@ -90,6 +90,7 @@ struct share_setup {
     const struct map *only;  /* the same; borrowed until on_done */
     enum lastignore_mode ignore_mode;
     bool keeps_litter;
+    bool forgets_nested;           /* as lastnested_store() does */
     bool refuses_secrets;          /* as hidden_names_check() does */
     bool accepts_decay;            /* as a change (index/bitrot.h) */
     bool is_for_old_tracker;       /* refuse what tree_check_old() does */
@@ -103,6 +104,9 @@ struct share_setup {
      * copied. They stay as they are in the base; new names that `is_private`
      * are left out. */
     const struct map *recent;
+    /* A set of printable paths, also copied: new directories that need not be
+     * quiet; "" stands for all. Or NULL. */
+    const struct map *urgent;
     bool (*is_private)(const char *name);
     struct rescan *rescan; /* taken; NULL: every directory is read */
     const struct share_ops *ops;

@@ -17,6 +17,7 @@
 #include "engine/local/disk/treewalk.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/scan/downloads.h"
+#include "engine/local/scan/lastnested.h"
 #include "engine/local/store/removal.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -55,7 +56,8 @@ void tree_leave_out(struct tree *t, const char *path, enum leftout_cause cause)
     leftout_add(&t->left_out, path, cause);
     if (cause <= LEFTOUT_CHANGED) {
         tree_hold(t, path);
-    } else if (cause == LEFTOUT_TEMPORARY) {
+    }
+    if (cause == LEFTOUT_TEMPORARY || cause == LEFTOUT_ARRIVING) {
         t->temporary = t->temporary != NULL ? t->temporary : map_new();
         (void)map_put_text(t->temporary, path, &present);
     }
@@ -289,6 +291,11 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
         !(rule != LEFTOUT_IGNORED && !exclusion_is_own_name(x->name) &&
           is_published(arg, x->path)) &&
         (s->kept == NULL || map_get_text(s->kept, x->path) == NULL)) {
+        if (s->t->left_out.withdrawn == NULL && rule == LEFTOUT_IGNORED &&
+            is_published(arg, x->path)) {
+            s->t->left_out.withdrawn =
+                name_escape_printable(x->path, strlen(x->path));
+        }
         return rule;
     }
     storage_make_stamp(&x->status, &stamp);
@@ -485,8 +492,10 @@ static int refuse_empty(struct tree *t, struct err *e)
     rv = err_set(e,
                  entry.cause == LEFTOUT_PERMISSION   ? P2P_EACCES
                  : entry.cause == LEFTOUT_UNREADABLE ? P2P_EIO
-                 : entry.cause == LEFTOUT_CHANGED    ? P2P_EVERIFY
-                                                     : P2P_EINVAL,
+                 : entry.cause == LEFTOUT_CHANGED ||
+                         entry.cause == LEFTOUT_ARRIVING
+                     ? P2P_EVERIFY
+                     : P2P_EINVAL,
                  _("no file of %s can be shared; %u left out, such as %s"),
                  t->name, (unsigned)t->left_out.total, first);
     free(first);
@@ -706,6 +715,10 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
         s->kept_files.db = setup->db != NULL ? setup->db : setup->ignore_db;
         s->kept_files.top = s->top;
     }
+    if (setup->nested != NULL) {
+        ignore_files_set_recall(s->walk.exclusion.nested, lastnested_recall,
+                                setup->nested);
+    }
     rv = treewalk_run(&s->walk, fd);
     kept_scan_close(&s->kept_files);
     rv = rv == P2P_ECANCELED ? err_set(e, rv, _("canceled")) : rv;
@@ -716,6 +729,7 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
         note_size(s, rv == 0);
     }
     t->left_out.warning = ignore_files_warning(s->walk.exclusion.nested);
+    t->left_out.vanished = ignore_files_get_vanished(s->walk.exclusion.nested);
     map_free(s->kept, NULL);
     exclusion_close(&s->walk.exclusion);
     return rv == 0 ? arrange(t, s->needs_standins, e) : rv;

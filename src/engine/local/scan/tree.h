@@ -17,6 +17,7 @@
 #include "wire/manifest.h"
 
 struct err;
+struct lastnested;
 struct map;
 struct profiledb;
 struct rescan;
@@ -57,7 +58,7 @@ struct tree {
         extent; /* at least; info and layers are the user's */
     struct leftout left_out;
     struct map *held;      /* a set: left out for what may pass; or NULL */
-    struct map *temporary; /* a set: LEFTOUT_TEMPORARY; or NULL */
+    struct map *temporary; /* a set: new names that wait; or NULL */
     uint32_t hidden;       /* names below the top that begin with a dot */
     enum lastignore_state ignore;
 };
@@ -73,6 +74,7 @@ struct tree_setup {
     struct profiledb *db;
     struct profiledb *ignore_db; /* these two for lastignore_apply() */
     enum lastignore_mode ignore_mode;
+    struct lastnested *nested;    /* or NULL */
     bool may_be_reused;           /* lastignore_release() applies */
     const struct manifest *model; /* no rule leaves its paths out; or NULL */
     /* A set of paths and their directories: the rest is not even reported. Or

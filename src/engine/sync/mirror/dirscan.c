@@ -131,6 +131,12 @@ static int on_directory(void *arg, struct treewalk_dir *dir)
             watch_directory(w->d, w->request->notify, dir->fd, dir->path);
         }
     }
+    if (w->request->nested != NULL && dir->depth > 1) { /* read its patterns */
+        char *name = mem_join(dir->path, EXCLUSION_FILE);
+
+        (void)ignore_files_match(w->walk.exclusion.nested, name, false);
+        free(name);
+    }
     if (kept_scan_enter(&w->kept_files, dir->fd, dir->path, w->walk.err) < 0) {
         return P2P_EIO;
     }
@@ -325,6 +331,10 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
     }
     if (r->ignore_db != NULL) {
         out->ignore = apply_last_patterns(r, &w.walk.exclusion);
+    }
+    if (r->nested != NULL) {
+        ignore_files_set_recall(w.walk.exclusion.nested, lastnested_recall,
+                                r->nested);
     }
     rv = treewalk_run(&w.walk, fd);
     kept_scan_close(&w.kept_files);

@@ -15,6 +15,7 @@
 
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/scan/lastignore.h"
+#include "engine/local/scan/lastnested.h"
 #include "engine/local/store/storage_stamp.h"
 #include "msgq/leftout.h"
 
@@ -55,6 +56,7 @@ struct dirscan_request {
     struct profiledb *ignore_db; /* these two for lastignore_apply() */
     enum lastignore_mode ignore_mode;
     bool is_new; /* it may be a copy of a directory with patterns */
+    struct lastnested *nested; /* or NULL */
     bool keeps_litter;
     struct map *kept; /* a set: litter that is kept all the same; or NULL */
     struct map *published; /* a set, for struct treewalk; or NULL */

@@ -7,10 +7,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/diary/diary.h"
 #include "engine/core/state/core.h"
 #include "engine/sync/mirror/dirscan.h"
 #include "engine/sync/mirror/watches_parts.h"
 #include "msgq/leftout.h"
+#include "msgq/status.h"
+#include "net/loop.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -102,6 +105,37 @@ void mirrornews_tell(struct core *c, const char *group,
     }
     shared->count = 0;
     withdrawn->count = 0;
+}
+
+void mirrornews_renew_warnings(struct item_watch *w, const struct leftout *l)
+{
+    /* A partial scan may have skipped the cause of the last ones. */
+    const struct leftout *old =
+        timer_is_running(w->whole_scan) ? &w->left_out : l;
+    const struct leftout next = {
+        .warning = mem_strdup(l->warning != NULL ? l->warning : old->warning),
+        .vanished =
+            mem_strdup(l->vanished != NULL ? l->vanished : old->vanished)};
+
+    leftout_close(&w->left_out);
+    w->left_out = next;
+    if (l->withdrawn != NULL) {
+        char *key = mem_join(w->key, l->withdrawn);
+
+        diary_keep_note(
+            w->core->diary,
+            (struct status_entry){
+                .kind = STATUS_FILES_REMOVED,
+                .key = key,
+                .cause = STATUS_IGNORED,
+                .group = w->group,
+                .name = name_of(w),
+                .message = mem_printf(
+                    _("A new pattern in .p2pignore withdraws published files "
+                      "from %s, such as %s. Members may already have them."),
+                    w->path, l->withdrawn)});
+        free(key);
+    }
 }
 
 void mirrornews_tell_of_watch(struct item_watch *w,

@@ -33,8 +33,12 @@ void mirrornews_tell(struct core *c, const char *group,
 
 /* Warn once that a watch leaves out this path. */
 struct item_watch;
+struct leftout;
 struct leftout_entry;
 void mirrornews_tell_of_watch(struct item_watch *w,
                               const struct leftout_entry *x);
+
+/* Empty `left_out` of a watch, except for the warnings of the scan's report. */
+void mirrornews_renew_warnings(struct item_watch *w, const struct leftout *l);
 
 #endif /* P2P_ENGINE_MIRRORNEWS_H */

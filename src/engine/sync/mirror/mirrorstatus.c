@@ -16,12 +16,14 @@
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/watches.h"
+#include "engine/sync/mirror/watches_arrivals.h"
 #include "engine/sync/mirror/watches_parts.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "msgq/status.h"
+#include "net/loop.h"
 #include "util/clock.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -227,6 +229,36 @@ static void add_stall(const struct item_watch *w, const struct index_row *row,
     free(name);
 }
 
+/* `e` has the key, the group and the name. */
+static void add_vanished_patterns(const struct item_watch *w,
+                                  struct status_entry e, struct rows *list)
+{
+    char *key =
+        mem_printf("vanished_patterns/%s/%s", e.key, w->left_out.vanished);
+
+    e.kind = STATUS_UNPUBLISHED;
+    e.cause = "vanished_patterns";
+    e.key = key;
+    e.message = mem_printf(
+        _("%s/%s has lost its .p2pignore. The files that it excluded stay "
+          "private until you share the folder again."),
+        w->path, w->left_out.vanished);
+    e.command = has_additions(w)
+                    ? NULL
+                    : status_command("share", w->path, w->group, NULL);
+    status_add(list, e);
+    free(key);
+}
+
+/* Has this new directory waited long enough for a note? */
+static bool is_overdue(const struct item_watch *w, const char *path)
+{
+    const int64_t *since = map_get_text(w->arrivals, path);
+
+    return since != NULL &&
+           loop_now_ms(w->core->loop) - *since >= ARRIVAL_NOTE_MS;
+}
+
 /* The census has the states of its row, such as paused or behind. */
 static void add_watch(const struct item_watch *w, struct rows *list)
 {
@@ -239,6 +271,9 @@ static void add_watch(const struct item_watch *w, struct rows *list)
     struct left_out_count n = {0};
 
     add_nested_ignore(list, e, &w->left_out);
+    if (w->left_out.vanished != NULL) {
+        add_vanished_patterns(w, e, list);
+    }
     if (w->left_out.totals[LEFTOUT_IGNORED] > 0) {
         add_lost_patterns(
             list, e, w->path,
@@ -251,7 +286,9 @@ static void add_watch(const struct item_watch *w, struct rows *list)
     for (size_t i = 0; i < w->left_out.count; i++) {
         const struct leftout_entry *x = &w->left_out.entries[i];
 
-        if (x->cause == LEFTOUT_TEMPORARY && ignore_files_is_nested(x->path)) {
+        if ((x->cause == LEFTOUT_TEMPORARY &&
+             ignore_files_is_nested(x->path)) ||
+            (x->cause == LEFTOUT_ARRIVING && !is_overdue(w, x->path))) {
             continue;
         }
         /* A file that was busy only for a moment has had no notice. */

@@ -49,6 +49,9 @@ struct treewatch_setup {
      * scan finds only directories; with `is_flat` only the top. */
     void (*on_change)(void *arg, const char *path);
     bool is_flat;
+    /* If set, a scan stores this item's nested patterns (scan/lastnested.h). */
+    struct profiledb *nested_db;
+    const char *group, *name; /* borrowed */
     /* Makes `published` of struct dirscan_request. Or NULL. */
     struct map *(*list_published)(void *arg, bool is_whole_scan);
     struct profiledb *ignore_db; /* as in struct dirscan_request */

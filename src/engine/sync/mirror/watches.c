@@ -23,6 +23,7 @@
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/relocate.h"
 #include "engine/sync/mirror/treewatch.h"
+#include "engine/sync/mirror/watches_arrivals.h"
 #include "engine/sync/mirror/watches_record.h"
 #include "engine/sync/mirror/watches_strays.h"
 #include "engine/sync/pending/original.h"
@@ -143,6 +144,8 @@ static void watch_free(void *watch)
     rescan_free(w->rescan);
     map_free(w->recent, free);
     map_free(w->told, NULL);
+    map_free(w->arrivals, free);
+    map_free(w->urgent, NULL);
     leftout_close(&w->left_out);
     free(w->problem);
     free(w->top);
@@ -323,14 +326,9 @@ static void on_end(void *arg, int code, const char *text)
 static void on_left_out(void *arg, const struct leftout *l)
 {
     struct item_watch *w = arg;
-    /* A partial scan may have skipped the cause of the last warning. */
-    char *warning =
-        mem_strdup(l->warning == NULL && timer_is_running(w->whole_scan)
-                       ? w->left_out.warning
-                       : l->warning);
 
-    leftout_close(&w->left_out);
-    w->left_out.warning = warning;
+    mirrornews_renew_warnings(w, l);
+    watches_arrivals_note(w, l);
     rescan_add_left_out(w->rescan, l);
     for (size_t i = 0; i < l->count; i++) {
         struct leftout_entry x = l->entries[i];
@@ -338,7 +336,11 @@ static void on_left_out(void *arg, const struct leftout *l)
         bool is_news = x.cause != LEFTOUT_IGNORED &&
                        x.cause != LEFTOUT_LITTER && x.cause != LEFTOUT_VANISHED;
 
-        if (x.cause == LEFTOUT_CHANGED) {
+        if (x.cause == LEFTOUT_ARRIVING) {
+            w->is_partial = true;
+            is_news = false;
+            note_change(w, "/"); /* look again; this names no path */
+        } else if (x.cause == LEFTOUT_CHANGED) {
             x.cause = LEFTOUT_BUSY;
             w->is_partial = true;
             is_news = b != NULL && b->is_long;
@@ -422,20 +424,21 @@ static void publish(struct item_watch *w, const struct index_row *row)
 {
     const bool is_undone = watches_record_is_undone(w);
     const bool is_confirmed = treewatch_is_deletion_confirmed(w->tree);
-    const struct sharecmd_order order = {.group = w->group,
-                                         .path = w->path,
-                                         .name = name_of(w),
-                                         .recent =
-                                             row != NULL ? w->recent : NULL,
-                                         .on_empty = on_empty,
-                                         .rescan = w->rescan,
-                                         .is_private = exclusion_is_temporary,
-                                         .keeps_litter = w->keeps_litter,
-                                         .accepts_deletion = is_confirmed,
-                                         .refuses_changes = is_undone,
-                                         .on_left_out = on_left_out,
-                                         .on_end = on_end,
-                                         .arg = w};
+    const struct sharecmd_order order = {
+        .group = w->group,
+        .path = w->path,
+        .name = name_of(w),
+        .recent = row != NULL ? w->recent : NULL,
+        .urgent = watches_arrivals_get_urgent(w),
+        .on_empty = on_empty,
+        .rescan = w->rescan,
+        .is_private = exclusion_is_temporary,
+        .keeps_litter = w->keeps_litter,
+        .accepts_deletion = is_confirmed,
+        .refuses_changes = is_undone,
+        .on_left_out = on_left_out,
+        .on_end = on_end,
+        .arg = w};
 
     w->is_due = false;
     w->only_checks = is_undone;
@@ -648,17 +651,20 @@ static void set_path(struct item_watch *w, const char *path)
     w->top = w->is_directory ? mem_strdup(w->path)
                              : mem_strndup(w->path, parent > 0 ? parent : 1);
     w->is_away = true; /* until it is seen */
-    w->tree =
-        treewatch_new(&(struct treewatch_setup){.hub = c->mirrors->hub,
-                                                .loop = c->loop,
-                                                .port = c->port,
-                                                .top = w->top,
-                                                .state_dir = c->state_dir,
-                                                .on_change = on_change,
-                                                .is_flat = !w->is_directory,
-                                                .on_scan = on_scan,
-                                                .on_failure = on_failure,
-                                                .arg = w});
+    w->tree = treewatch_new(&(struct treewatch_setup){
+        .hub = c->mirrors->hub,
+        .loop = c->loop,
+        .port = c->port,
+        .top = w->top,
+        .state_dir = c->state_dir,
+        .on_change = on_change,
+        .is_flat = !w->is_directory,
+        .nested_db = w->is_directory ? profile_db(c->profile) : NULL,
+        .group = w->group,
+        .name = name_of(w),
+        .on_scan = on_scan,
+        .on_failure = on_failure,
+        .arg = w});
     treewatch_keep_litter(w->tree, w->keeps_litter);
     treewatch_scan(w->tree, NULL, 0);
 }
@@ -676,6 +682,8 @@ static struct item_watch *begin(struct watches *all,
     w->path = NULL;
     w->recent = map_new();
     w->told = map_new();
+    w->arrivals = map_new();
+    w->urgent = map_new();
     w->timer = timer_new(c->loop, on_timer, w);
     w->whole_scan = timer_new(c->loop, on_whole_scan, w);
     w->rescan = rescan_new();
@@ -943,8 +951,12 @@ bool watches_flush(struct watches *all, const struct index_row *row,
         (w->is_away && w->problem != NULL) ||
         w->checked_ms >=
             (w->is_partial || w->order != 0 ? late_ms : since_ms)) {
+        if (w != NULL) {
+            w->flush_ms = 0;
+        }
         return true;
     }
+    w->flush_ms = now;
     rescan_add_all(w->rescan);
     if (w->order != 0) {
         return false;

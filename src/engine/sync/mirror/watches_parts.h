@@ -37,6 +37,9 @@ struct item_watch {
     struct relocate *search; /* under way, or NULL */
     struct map *recent;      /* path -> struct burst */
     struct map *told;        /* a set: paths that were left out */
+    struct map *arrivals;    /* new directory -> since when it waits, in ms */
+    struct map *urgent;      /* as in struct share_setup */
+    int64_t flush_ms;        /* when a `wait` last asked; 0: none is waiting */
     struct timer *timer;
     struct timer *whole_scan;
     struct rescan *rescan; /* the changes since the last order */

@@ -17,6 +17,7 @@
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/layout.h"
+#include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/hidden_names.h"
@@ -427,7 +428,13 @@ static void hash_files(struct sharecmd *s, const char *root_pem)
         .computer =
             s->is_served ? NULL : profile_computer_name(s->core->profile),
         .continues = sharing_find_continued(s),
+        .forgets_nested =
+            s->on_end == NULL && s->model == NULL &&
+            (s->only == NULL ||
+             additions_lie_in(s->item_name, profile_user(s->core->profile),
+                              s->path)),
         .recent = s->recent,
+        .urgent = s->urgent,
         .rescan = s->rescan,
         .is_private = s->is_private,
         .ops = &sharing_ops,
@@ -601,6 +608,7 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     s->item_name = mem_strdup(order->name);
     s->is_served = order->top != NULL;
     s->recent = order->recent;
+    s->urgent = order->urgent;
     s->rescan = order->rescan;
     s->accepts_decay = order->accepts_decay;
     s->accepts_deletion = order->accepts_deletion;

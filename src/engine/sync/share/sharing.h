@@ -99,8 +99,9 @@ struct sharecmd {
     /* Of an order; NULL when a command asked for it. */
     char *top;
     bool is_served;
-    const struct map *recent; /* of a watch, as in struct share_setup */
-    struct rescan *rescan;    /* the same, until the scan takes it */
+    const struct map *recent,
+        *urgent;           /* of a watch, as in struct share_setup */
+    struct rescan *rescan; /* the same, until the scan takes it */
     bool accepts_decay, accepts_deletion, refuses_changes;
     void (*on_left_out)(void *arg, const struct leftout *l);
     bool (*is_private)(const char *name);
