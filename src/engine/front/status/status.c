@@ -144,6 +144,22 @@ static bool may_lag(const struct status *s, const struct row_status *entry,
              !filelist_is_current(s->core->files, entry->group)));
 }
 
+/* Does another entry, such as a follow rule's, say why the item is behind? */
+static bool is_explained(const struct status *s, const struct row_status *note)
+{
+    for (size_t i = 0; note->name != NULL && i < s->list.count; i++) {
+        const struct row_status *e = &s->list.status[i];
+
+        if (e->kind == STATUS_BEHIND && note->kind == STATUS_BEHIND &&
+            !text_equal(e->cause, UPDATENEWS_ENDED) && !e->has_ended &&
+            !e->is_dismissed && text_equal(e->name, note->name) &&
+            text_equal(e->group, note->group)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Has the user begun again what this note says has ended? */
 static bool is_renewed(const struct status *s, const struct row_status *entry)
 {
@@ -172,7 +188,8 @@ static bool may_last(void *status, const struct row_status *entry)
         entry->group != NULL && group_find(c, entry->group) != NULL;
 
     if (text_equal(entry->cause, UPDATENEWS_ENDED)) {
-        return !entry->is_dismissed && !is_renewed(s, entry);
+        return !entry->is_dismissed && !is_renewed(s, entry) &&
+               !is_explained(s, entry);
     }
     if (text_equal(entry->cause, WEBCOVER_ENDED)) {
         return !entry->is_dismissed &&
