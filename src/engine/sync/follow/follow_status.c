@@ -314,7 +314,7 @@ static void add_stall(struct rows *list, enum stall stall,
               list);
 }
 
-/* The one item of a rule may have been withdrawn. */
+/* The one item of a rule may have been withdrawn, or its signer has left. */
 static void add_unlisted(const struct follow_rule *r, struct rows *list)
 {
     struct core *c = r->all->core;
@@ -322,7 +322,9 @@ static void add_unlisted(const struct follow_rule *r, struct rows *list)
     const struct catalog_file *f = k != NULL ? catalog_named(k, r->name) : NULL;
     char *name;
 
-    while (f != NULL && r->by != NULL && strcmp(f->by, r->by) != 0) {
+    while (f != NULL &&
+           ((r->by != NULL && strcmp(f->by, r->by) != 0) ||
+            (f->check >= CATALOG_SIGNED && f->publisher == NULL))) {
         f = catalog_next_named(f);
     }
     if (f != NULL || !filelist_is_current(c->files, r->group) ||
