@@ -193,7 +193,7 @@ static void assert_rescued(uint64_t offset)
 {
     char *from = mem_join(home, r->staging), *to = mem_join(home, "back");
     struct trash_choice c;
-    char *notice = storage_update_take_notice(s);
+    char *notice = storage_update_take_notice(s, NULL);
     char text[5] = "";
     int fd;
 
@@ -297,7 +297,7 @@ static void base_find_with_adopt_keeps_all(void **unused)
     assert_int_equal(storage_wanted_bytes(s), 5 + 1);
     assert_int_equal(size_of("top/b"), 5);
     assert_int_equal(size_of("top/stranger"), 1);
-    assert_non_null(notice = storage_update_take_notice(s));
+    assert_non_null(notice = storage_update_take_notice(s, NULL));
     assert_int_equal(size_of(strstr(notice, "top/b (my changes")), 9);
     free(notice);
 }
@@ -317,7 +317,7 @@ static void base_find_by_a_known_version(void **unused)
     wish.is_by_author = true;
     download();
     assert_int_equal(size_of("top/c"), 2);
-    assert_null(storage_update_take_notice(s));
+    assert_null(storage_update_take_notice(s, NULL));
     assert_int_equal(count_trash(), 1);
 }
 
@@ -339,7 +339,7 @@ static void base_find_by_the_mark(void **unused)
     r->listing.by[0] = '\0';
     download();
     assert_int_equal(storage_wanted_bytes(s), 2);
-    assert_non_null(notice = storage_update_take_notice(s));
+    assert_non_null(notice = storage_update_take_notice(s, NULL));
     assert_int_equal(size_of(strstr(notice, "top/c (my changes")), 1);
     free(notice);
 }

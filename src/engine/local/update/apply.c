@@ -18,6 +18,7 @@
 #include "engine/local/disk/open_writers.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
 #include "engine/local/scan/unchanged.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
@@ -707,6 +708,9 @@ static int run_plan(struct planner *p)
     if (rv == 0 && buf_length(&all) > 0) {
         rv = make_top(p);
         rv = rv == 0 ? plan_run(p->t->db, p->t->old, &all, p->e) : rv;
+    } else if (rv == 0 && map_count(p->kept) > 0) {
+        /* A plan would commit the list. The folder's mark must not be first. */
+        rv = profiledb_flush(p->t->db, p->e);
     }
     buf_close(&all);
     return rv;
@@ -780,6 +784,8 @@ static int take_results(struct planner *p)
         plan_save_done(p->t->db, p->t->old, &p->steps);
     }
     p->out->notice = make_notice(p, kept, first);
+    p->out->is_conflict =
+        p->stay > 0 || (kept > 0 && !apply_is_kept(p, first, NULL));
     apply_update_kept(p);
     return rv;
 }

@@ -39,6 +39,7 @@ struct apply_result {
     struct bitfield *good;  /* the pieces of `in_place`; NULL: all */
     struct bitfield *added; /* not chosen, but held, and so wanted too */
     char *notice; /* about the user's own files, for core_notice(); or NULL */
+    bool is_conflict; /* it is not only about files that --keep has kept */
     unsigned trashed; /* files in the staging that we did not write */
     unsigned removed; /* deleted by their author, and now in the trash */
 };

@@ -405,7 +405,7 @@ int revert_finish(struct revert *r, struct checkout *k, char **notice,
         plan_save_done(k->db, k->record, NULL);
         fd_close(dir);
     }
-    *notice = storage_update_take_notice(s);
+    *notice = storage_update_take_notice(s, NULL);
     return rv;
 }
 
@@ -497,7 +497,7 @@ int revert_download(struct checkout *k, const struct item_record *update,
     rv = rv < 0 ? rv : copy_pending(k, s, e);
     rv = rv < 0 ? rv : apply_staged(s, e);
     filecache_forget(s);
-    *notice = storage_update_take_notice(s);
+    *notice = storage_update_take_notice(s, NULL);
     release(s);
     return rv;
 }

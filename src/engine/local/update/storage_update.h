@@ -42,7 +42,7 @@ bool storage_update_changes(const struct storage *s, struct diff_counts *out,
 unsigned storage_update_removed(const struct storage *s);
 
 /* What the user is to be told about his own files, once; free(). Or NULL. Any
- * thread. */
-char *storage_update_take_notice(struct storage *s);
+ * thread. With a notice, `is_conflict` (may be NULL) says if he has edited. */
+char *storage_update_take_notice(struct storage *s, bool *is_conflict);
 
 #endif /* P2P_ENGINE_STORAGE_UPDATE_H */

@@ -13,7 +13,8 @@ struct apply_result;
 struct storage_update {
     struct profiledb *db;
     struct item_record *wanted, *base; /* the latter: NULL for nothing */
-    char *notice;                      /* these two under the storage's lock */
+    char *notice; /* these three under the storage's lock */
+    bool is_conflict;
     unsigned trashed;
     unsigned rescues;               /* under its claim_lock */
     uint64_t changes;               /* of the profile, with its row */

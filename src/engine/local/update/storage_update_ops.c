@@ -54,6 +54,7 @@ void storage_update_take(struct storage *s, const struct apply_result *result)
     if (result->notice != NULL) {
         mem_set_string(&u->notice, result->notice);
     }
+    u->is_conflict |= result->is_conflict;
     u->trashed += result->trashed;
     pthread_mutex_unlock(&s->lock);
 }
@@ -273,7 +274,7 @@ unsigned storage_update_removed(const struct storage *s)
     return s->update != NULL ? s->update->removed : 0;
 }
 
-char *storage_update_take_notice(struct storage *s)
+char *storage_update_take_notice(struct storage *s, bool *is_conflict)
 {
     struct storage_update *u = s->update;
     char *notice, *both;
@@ -285,7 +286,11 @@ char *storage_update_take_notice(struct storage *s)
     pthread_mutex_lock(&s->lock);
     notice = u->notice;
     trashed = u->trashed;
+    if (is_conflict != NULL) {
+        *is_conflict = u->is_conflict || trashed > 0;
+    }
     u->notice = NULL;
+    u->is_conflict = false;
     u->trashed = 0;
     pthread_mutex_unlock(&s->lock);
     if (trashed > 0) {

@@ -63,11 +63,12 @@ static void note_conflict(struct core *c, const struct item_record *r,
 void transfer_tell_own_files(struct core *c, const struct item_record *r,
                              struct storage *s)
 {
-    char *notice = storage_update_take_notice(s);
+    bool is_conflict = false;
+    char *notice = storage_update_take_notice(s, &is_conflict);
 
     if (notice != NULL) {
         core_notice(c, NOTICE_WARNING, r->group, r->name, "%s", notice);
-        if (r->is_original) {
+        if (r->is_original && is_conflict) {
             note_conflict(c, r, notice);
         }
         free(notice);
