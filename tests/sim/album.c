@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "crypto/merkle.h"
 #include "sim/sim.h"
@@ -15,12 +16,13 @@
 enum {
     PIECE = 2 * MERKLE_BLOCK,
     PIECES_MAX = 3,
+    SHORT_TAIL = 512, /* bytes */
     FAMILY = 16, /* contents that differ only in their first block and size */
 };
 
 /* Some are a file in one version, and a directory in another. */
-const char *const album_paths[SIM_PATHS] = {"a",   "b",   "c",     "a/k", "d",
-                                            "d/x", "d/y", "e/f/z", "e/f"};
+const char *album_paths[SIM_PATHS] = {"a",   "b",   "c",     "a/k", "d",
+                                      "d/x", "d/y", "e/f/z", "e/f"};
 
 unsigned album_path_count(void)
 {
@@ -35,11 +37,27 @@ int album_new_content(void)
     return ++world->last_content;
 }
 
+static int shape_of(int content)
+{
+    return world->shapes[content] != 0 ? world->shapes[content] : content;
+}
+
+static int fill_byte(int content, uint32_t at)
+{
+    return 1 + (shape_of(content) / FAMILY + (int)at / MERKLE_BLOCK) % 255;
+}
+
+/* Otherwise all blocks but the first are uniform, as padding is. */
+static bool has_data_blocks(int content)
+{
+    return world->plays_months && shape_of(content) % 7 != 0;
+}
+
 uint32_t album_size(int content)
 {
     static const uint32_t sizes[] = {100, 100, 20000, 2 * PIECE + 5, 100};
 
-    return content == CONTENT_EMPTY ? 0 : sizes[content % 5];
+    return content == CONTENT_EMPTY ? 0 : sizes[shape_of(content) % 5];
 }
 
 void album_fill(int content, uint8_t *out)
@@ -47,13 +65,57 @@ void album_fill(int content, uint8_t *out)
     const uint32_t size = album_size(content);
 
     for (uint32_t at = 0; at < size; at += MERKLE_BLOCK) {
-        memset(out + at,
-               1 + (content / FAMILY + (int)(at / MERKLE_BLOCK)) % 255,
-               size - at < MERKLE_BLOCK ? size - at : MERKLE_BLOCK);
+        memset(out + at, fill_byte(content, at), MIN(size - at, MERKLE_BLOCK));
+        if (has_data_blocks(content)) {
+            out[at] = 0;
+        }
     }
     if (size > 0) {
         memcpy(out, &content, sizeof content);
     }
+}
+
+/* Without padding, and without a short last block. */
+static uint32_t comparable_size(int content)
+{
+    const uint32_t size = content > CONTENT_EMPTY && has_data_blocks(content)
+                              ? album_size(content)
+                              : 0;
+
+    return size % MERKLE_BLOCK < SHORT_TAIL ? size - size % MERKLE_BLOCK : size;
+}
+
+bool album_shares_block(int a, int b)
+{
+    const uint32_t size_a = comparable_size(a), size_b = comparable_size(b);
+    bool shares = false;
+
+    for (uint32_t x = MERKLE_BLOCK; x < size_a; x += MERKLE_BLOCK) {
+        for (uint32_t y = MERKLE_BLOCK; y < size_b; y += MERKLE_BLOCK) {
+            shares |=
+                fill_byte(a, x) == fill_byte(b, y) &&
+                MIN(size_a - x, MERKLE_BLOCK) == MIN(size_b - y, MERKLE_BLOCK);
+        }
+    }
+    return shares;
+}
+
+int album_new_revision(int content)
+{
+    const int revision = album_new_content();
+
+    world->shapes[revision] = shape_of(content);
+    return revision;
+}
+
+int album_new_unrelated(int content)
+{
+    const int other = album_new_content();
+
+    do {
+        world->shapes[other] = 1 + (int)sim_below(255 * FAMILY);
+    } while (album_shares_block(content, other));
+    return other;
 }
 
 /* ---- Manifests ---------------------------------------------------------- */
@@ -203,30 +265,34 @@ static bool is_above(const char *above, const char *path)
     return strncmp(above, path, length) == 0 && path[length] == '/';
 }
 
-static void put(struct sim_version *v, unsigned path, int content)
+void album_put(int *contents, unsigned path, int content)
 {
+    if (world->plays_months && path == SIM_HIDDEN_PATH && !world->has_hidden) {
+        path--;
+    }
     for (unsigned i = 0; i < SIM_PATHS; i++) {
         if (is_above(album_paths[i], album_paths[path]) ||
             is_above(album_paths[path], album_paths[i])) {
-            v->contents[i] = CONTENT_NONE;
+            contents[i] = CONTENT_NONE;
         }
     }
-    v->contents[path] = content;
+    contents[path] = content;
 }
 
-static void change(struct sim_version *v)
+static void change(int *contents)
 {
     const unsigned from = sim_below(SIM_PATHS), to = sim_below(SIM_PATHS);
-    const int content = v->contents[from];
+    const int content = contents[from];
     const unsigned kind = sim_below(10);
 
     if (kind < 5) { /* removed, or the first half of a rename */
-        v->contents[from] = CONTENT_NONE;
+        contents[from] = CONTENT_NONE;
     }
     if (kind > 1 && kind < 7 && content != CONTENT_NONE) {
-        put(v, to, content);
+        album_put(contents, to, content);
     } else if (kind > 6) {
-        put(v, to, kind == 9 ? CONTENT_EMPTY : album_new_content());
+        album_put(contents, to,
+                  kind == 9 ? CONTENT_EMPTY : album_new_content());
     }
 }
 
@@ -253,7 +319,21 @@ uint64_t album_newest_serial(void)
     return count > 0 ? world->versions[count - 1].listing.serial : 0;
 }
 
+static void change_some(int *contents)
+{
+    for (unsigned n = world->version_count > 0 ? sim_below(4) : 12;
+         n > 0 && world->is_folder; n--) {
+        change(contents);
+    }
+    album_put(contents, sim_below(album_path_count()), album_new_content());
+}
+
 void album_publish(void)
+{
+    album_publish_change(change_some);
+}
+
+void album_publish_change(void (*edit)(int *contents))
 {
     const unsigned number = world->version_count;
     struct sim_version *v = &world->versions[number];
@@ -262,11 +342,7 @@ void album_publish(void)
     if (number > 0) {
         memcpy(v->contents, v[-1].contents, sizeof v->contents);
     }
-    for (unsigned n = number > 0 ? sim_below(4) : 12; n > 0 && world->is_folder;
-         n--) {
-        change(v);
-    }
-    put(v, sim_below(album_path_count()), album_new_content());
+    edit(v->contents);
     m = album_manifest(number);
     hex_encode(m->hash, MANIFEST_HASH, v->listing.hash);
     v->listing.size = m->size;

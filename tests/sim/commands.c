@@ -396,7 +396,7 @@ static void send_restore(const struct core *c, struct command command)
 
 static void send_dismiss(const struct core *c, struct command command)
 {
-    command.text = sim_status_last_id();
+    command.text = sim_status_choose_dismissal();
     send_nameless(c, command);
 }
 

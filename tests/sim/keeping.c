@@ -72,7 +72,12 @@ static void settle_pending(unsigned place, uint8_t state)
 
 void keeping_note_removal(const struct item_record *r)
 {
-    settle_pending(find_place(r), FREE);
+    const unsigned place = find_place(r);
+
+    settle_pending(place, FREE);
+    if (place < SIM_PLACES) {
+        archive_release_place(place);
+    }
 }
 
 static bool has_path(const struct manifest *m, const char *path)
@@ -107,7 +112,7 @@ static void expect_deleted_to_stay(unsigned place, const struct item_record *r)
         const int c = place_content(top, i);
 
         if (c > CONTENT_EMPTY && was_published_before(c, &r->listing) &&
-            world->kept[place][c] == FREE &&
+            world->kept[place][c] == FREE && album_paths[i][0] != '.' &&
             !has_path(r->manifest, album_paths[i])) {
             world->kept[place][c] = PENDING;
         }
@@ -125,12 +130,18 @@ int wrap_apply_update(const struct apply_task *t,
     const bool is_local_revert = t->omitted != NULL;
     int rv;
 
+    if (place < SIM_PLACES &&
+        (is_local_revert || t->new->mode == ITEM_REPAIR)) {
+        archive_begin_repair(place, m);
+    }
     if (!world->keeps || place == SIM_PLACES) {
         return real_apply_update(t, built, out, e);
     }
     keeping_check();
+    archive_begin_update(place, t);
     settle_pending(place, FREE);
-    if (!is_local_revert && !world->has_original && !world->has_imported) {
+    if (!is_local_revert && !world->has_original && !world->has_imported &&
+        !world->has_stopped_keeping) {
         expect_deleted_to_stay(place, t->new);
     }
     for (size_t i = 0; !is_local_revert && i < m->file_count; i++) {

@@ -42,7 +42,7 @@ static char *path_in(const char *top, unsigned path)
                             : mem_strdup(top);
 }
 
-static int read_content(const char *path)
+int places_read_content(const char *path)
 {
     static uint8_t found[SIZE_MAX_KNOWN], expected[SIZE_MAX_KNOWN];
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
@@ -66,7 +66,7 @@ static int read_content(const char *path)
 int place_content(const char *top, unsigned path)
 {
     char *full = path_in(top, path);
-    const int content = read_content(full);
+    const int content = places_read_content(full);
 
     free(full);
     return content;
@@ -108,13 +108,14 @@ static void give_up(int content)
 {
     if (content > CONTENT_EMPTY && content < SIM_CONTENTS) {
         world->is_own[content] = false;
+        archive_release_content(content);
     }
 }
 
 static void write_below(const char *top)
 {
     char *path = path_in(top, sim_below(album_path_count()));
-    const int before = read_content(path), content = album_new_content();
+    const int before = places_read_content(path), content = album_new_content();
 
     if (access(top, F_OK) == 0 && user_write_to(path, content)) {
         sim_trace("the user writes %d over %d: %s", content, before, path);
@@ -161,7 +162,7 @@ int user_open(unsigned place)
 void user_save(int fd)
 {
     char *path = mem_printf("/proc/self/fd/%d", fd);
-    const int before = read_content(path), content = album_new_content();
+    const int before = places_read_content(path), content = album_new_content();
     struct stat status;
 
     if (fstat(fd, &status) == 0 && status.st_nlink > 0 &&
@@ -182,6 +183,7 @@ void user_write_in_staging(void)
 
     if (glob(pattern, 0, NULL, &found) == 0) {
         write_below(found.gl_pathv[0]);
+        archive_allow_own_expiry(world->last_content);
         globfree(&found);
     }
     free(pattern);
@@ -191,7 +193,7 @@ void user_delete(unsigned place)
 {
     char *top = place_top(place);
     char *path = path_in(top, sim_below(album_path_count()));
-    const int before = read_content(path);
+    const int before = places_read_content(path);
 
     if (unlink(path) == 0) {
         sim_trace("the user deletes %d: %s", before, path);
@@ -233,6 +235,7 @@ void user_move(unsigned from, unsigned to)
     if (!place_is_taken(to) && rename(old, new) == 0) {
         sim_trace("the user moves %s to %s", old, new);
         world->has_left_rule = world->has_moved = true;
+        archive_move(from, to);
     }
     free(new);
     free(old);
@@ -272,6 +275,7 @@ void user_lose_profile(void)
     }
     world->has_lost_profile = true;
     memset(world->kept, 0, sizeof world->kept);
+    memset(world->deadlines, 0, sizeof world->deadlines);
     world->is_following = false;
 }
 
@@ -283,7 +287,8 @@ static size_t found_files;
 static int note_content(const char *path, const struct stat *status, int kind,
                         struct FTW *where)
 {
-    const int content = kind == FTW_F ? read_content(path) : CONTENT_NONE;
+    const int content =
+        kind == FTW_F ? places_read_content(path) : CONTENT_NONE;
 
     (void)status, (void)where;
     found_files += kind == FTW_F;
@@ -311,7 +316,7 @@ bool place_equals(const char *top, const struct manifest *m)
 
         is_equal &= disks_is_fat() && disks_is_oddity(&m->files[i])
                         ? is_found[content]
-                        : read_content(path) == content;
+                        : places_read_content(path) == content;
         free(path);
     }
     return is_equal && found_files == m->file_count;
@@ -320,6 +325,7 @@ bool place_equals(const char *top, const struct manifest *m)
 void check_nothing_lost(void)
 {
     keeping_check();
+    archive_check();
     (void)places_find_contents(world->root);
     for (int content = 0; content <= world->last_content; content++) {
         if (world->is_own[content] && !is_found[content]) {
@@ -488,8 +494,8 @@ static int note_older_file(const char *path, const struct stat *status,
     (void)status, (void)where;
     if (kind == FTW_F && places_know_past() &&
         !is_of_newest(path, strchr(path + strlen(world->root) + 1, '/')) &&
-        is_published(read_content(path)) &&
-        !is_unpublished_addition(read_content(path)) &&
+        is_published(places_read_content(path)) &&
+        !is_unpublished_addition(places_read_content(path)) &&
         (older_file == NULL || strcmp(path, older_file) < 0)) {
         mem_set_string(&older_file, path);
     }
@@ -501,7 +507,7 @@ static int note_false_edit(const char *path, const struct stat *status,
 {
     (void)status, (void)where;
     return kind == FTW_F && strstr(path, " (my changes ") != NULL &&
-           is_published(read_content(path));
+           is_published(places_read_content(path));
 }
 
 void check_no_false_edits(const char *top)

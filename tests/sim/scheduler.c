@@ -263,6 +263,11 @@ void sim_resume_jobs(void)
     TAILQ_CONCAT(&jobs, &hung, link);
 }
 
+bool sim_has_jobs(void)
+{
+    return job_count > 0 || !TAILQ_EMPTY(&hung);
+}
+
 void disk_submit(struct disk_port *p, const struct disk_job *job)
 {
     struct job *j = mem_calloc(1, sizeof *j);

@@ -14,19 +14,23 @@
 #include <stdint.h>
 
 #include "msgq/command.h"
+#include "msgq/rows_status.h"
 #include "trust/listing.h"
 
+struct apply_task;
 struct core;
 struct event;
 struct index_row;
 struct item_record;
 struct manifest;
 struct manifest_file;
+struct rows;
 
 #define SIM_GROUP "family"
 #define SIM_ITEM "album"
 #define SIM_ADDITIONS SIM_ITEM " (+anna)"
 #define SIM_ROOT_PEM "a root\n"
+#define SIM_DAY_MS INT64_C(86400000)
 
 /* Declares real_NAME and wrap_NAME with the type of NAME. */
 #define WRAP(name)                                         \
@@ -34,7 +38,9 @@ struct manifest_file;
     __typeof__(name) wrap_##name __asm__("__wrap_" #name)
 
 enum {
+    SIM_ACTS = 40, /* of a seed */
     SIM_PATHS = 9,
+    SIM_HIDDEN_PATH = 2, /* with --months it needs consent */
     SIM_PLACES = 3,
     SIM_STICK = 1,     /* one of them */
     SIM_COMPUTERS = 3, /* two of the author's, and a follower */
@@ -67,9 +73,33 @@ enum role {
     ROLES
 };
 
+/* counters.c has their labels. */
+enum counter {
+    COUNT_REUSED_AT_ONCE,
+    COUNT_REUSED_LATER,
+    COUNT_RENUMBERED,
+    COUNT_EDITED,
+    COUNT_CLEARED,
+    COUNT_HIDDEN,
+    COUNT_NO_KEEP,
+    COUNT_JUMPS,
+    COUNT_EXPIRED,
+    COUNT_HELD,
+    COUNT_OUTLASTED,
+    COUNT_EDIT_EXPIRED,
+    COUNT_RESTS,
+    COUNT_NEWEST,
+    COUNT_BEHIND,
+    COUNT_NO_CONSENT,
+    COUNT_EVENTS,
+    COUNT_EVENT_ENTRIES,
+    COUNTERS
+};
+
 /* Of all seeds of a run. */
 struct tally {
     unsigned long sent[COMMAND_KIND_COUNT], succeeded[COMMAND_KIND_COUNT];
+    unsigned long counts[COUNTERS];
 };
 
 /* What outlives the engine: memory that all its processes share. */
@@ -85,6 +115,7 @@ struct world {
     struct sim_version versions[SIM_VERSIONS];
     unsigned version_count;
     int last_content;
+    int shapes[SIM_CONTENTS];  /* size and later blocks; 0: by its number */
     bool is_own[SIM_CONTENTS]; /* the user wrote it, and has not undone that */
 
     /* The past, as far as the manual lets it change a result. */
@@ -124,6 +155,17 @@ struct world {
     uint8_t kept[SIM_PLACES][SIM_CONTENTS];
     unsigned long kept_count; /* of all seeds */
 
+    /* Of archive.c: when a content may expire; 0 if the place owes none. */
+    int64_t deadlines[SIM_PLACES][SIM_CONTENTS];
+    int64_t own_deadlines[SIM_CONTENTS]; /* the same for the user's; 0: never */
+    bool was_edited[SIM_CONTENTS];
+
+    /* Of months.c, author.c and following.c. */
+    bool plays_months, has_hidden, has_stopped_keeping, has_dismissed_lag;
+    bool has_reverted;
+    unsigned freed_path; /* the author has just deleted `freed_content` there */
+    int freed_content;
+
     /* Of apart.c. */
     bool is_held[SIM_PLACES];
     int held[SIM_PLACES][SIM_PATHS];
@@ -158,6 +200,7 @@ bool sim_step(int64_t until_ms);
  */
 void sim_hang_jobs(void);
 void sim_resume_jobs(void);
+bool sim_has_jobs(void); /* also hung ones */
 
 /* ---- scenes.c ---- */
 
@@ -186,15 +229,19 @@ void sim_status_open(struct core *c);
 void sim_status_ask(void);
 void sim_status_take_reply(const struct event *e);
 void sim_status_await(void);
-char *sim_status_last_id(void); /* of an entry that was shown; borrowed */
+void sim_status_check_rest(void);        /* takes no step */
+char *sim_status_choose_dismissal(void); /* the id of an entry; borrowed */
 
 /* Have the user continue the orphan herself. False if she has no copy of it. */
 bool sim_status_try_continuing(void);
 
 /* ---- sim_copy.c ---- */
 
+void sim_live(void);
+void sim_live_scene(void);
 struct core *sim_core(void);
-void sim_run_for(int64_t ms);
+void sim_run_for(int64_t ms); /* and check the invariants, if it rests then */
+void sim_take_events(void);
 struct core *sim_start_engine(void);
 bool sim_run_step(int64_t until_ms);            /* sim_step(), and its events */
 int sim_command(const struct command *command); /* its code; takes its path */
@@ -248,6 +295,40 @@ void keeping_check(void);
 void keeping_accept_changes(void); /* that the user has just made */
 void keeping_note_removal(const struct item_record *r);
 
+/* ---- archive.c ---- */
+
+void archive_check(void);
+void archive_check_rest(void); /* also notes what the copies hold */
+void archive_begin_update(unsigned place, const struct apply_task *t);
+void archive_count_outlasted(void);
+void archive_allow_own_expiry(int content); /* once it is in the trash */
+
+/* An edit that `revert` or a download's repair overwrites with a file of `m`
+ * expires as usual. */
+void archive_begin_repair(unsigned place, const struct manifest *m);
+
+/* The user has deleted or moved it. */
+void archive_release_content(int content);
+void archive_release_place(unsigned place);
+void archive_move(unsigned from, unsigned to);
+
+/* ---- following.c ---- */
+
+void following_check(const struct rows *list); /* of `status`, at rest */
+void following_note_dismissal(enum status_kind kind);
+
+/* Around one event. Nothing is checked unless each call follows a rest. */
+void following_begin_event(void);
+void following_end_event(void);
+
+/* ---- months.c, author.c and counters.c ---- */
+
+void months_act(void);
+void months_finish(void);
+void author_change(int *contents);
+void counters_add(enum counter counter, unsigned count);
+bool counters_print(bool expects_all); /* false if an expected one is 0 */
+
 /* ---- turns.c ---- */
 
 void turns_run_seed(void);
@@ -283,13 +364,20 @@ void played_group_catch_up(bool is_told);
 
 /* ---- album.c ---- */
 
-extern const char *const album_paths[SIM_PATHS];
+extern const char *album_paths[SIM_PATHS];
 
 unsigned album_path_count(void);
 int album_new_content(void);
+int album_new_revision(int content);  /* differs in the first block */
+int album_new_unrelated(int content); /* shares no block */
+
+/* At any offset. The first block is unique, and is not compared. */
+bool album_shares_block(int a, int b);
 uint32_t album_size(int content);
 void album_fill(int content, uint8_t *out); /* album_size() bytes */
+void album_put(int *contents, unsigned path, int content);
 void album_publish(void);
+void album_publish_change(void (*edit)(int *contents));
 struct manifest *album_manifest(unsigned version);
 struct manifest *album_additions(void);
 
@@ -306,6 +394,7 @@ bool album_piece(const struct manifest *m, uint32_t piece, uint8_t *out);
 
 char *place_directory(unsigned place); /* free() */
 char *place_top(unsigned place);
+int places_read_content(const char *path);
 int place_content(const char *top, unsigned path);
 bool place_is_taken(unsigned place);
 

@@ -1,23 +1,11 @@
 /* SPDX-License-Identifier: MIT */
-/* sim_copy [--turns | --all | --scenes | --keep] [SEEDS [FIRST]]: an author
- * publishes versions, while a user gives commands, changes her copies, unplugs
- * one and has the engine killed. No byte of hers is lost, success is true, no
- * command changes a place that it does not name, a rule catches up by itself,
- * and in the end each place gives the same result, whatever its past. One seed
- * alone shows its log, and keeps its files. With --turns the author has two
- * computers (turns.c). With --all the user gives every command that can be
- * played (commands.c). With --scenes each seed plays one rare order of events
- * (scenes.c). --keep is --all with that option on each download (keeping.c).
- */
+/* sim_copy: one life of the engine, from its start to a kill or the last
+ * checks. main.c plays the lives of a seed. */
 #include "config.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "engine/core/diary/diary.h"
@@ -43,21 +31,15 @@
 #include "net/loop.h"
 #include "sim/sim.h"
 #include "util/err.h"
-#include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
 
 enum {
-    ACTS = 40,
     PATIENCE_MS = 30 * 60 * 1000,
     REST_MS = 30000,
     LIFE_S = 600, /* of real time, against an endless loop */
     NO_ANSWER = 1,
-    TALLY_SEEDS = 300, /* in so many, each command succeeds */
-    OFF_VERSIONS = 24, /* none is published between two lives after so many */
 };
-
-struct world *world;
 
 static struct core core;
 static struct request {
@@ -198,20 +180,10 @@ static void take_reply(const struct event *e)
     }
 }
 
-bool sim_run_step(int64_t until_ms)
+void sim_take_events(void)
 {
-    const bool has_moved = sim_step(until_ms);
-    char *damage = profiledb_take_damage(profile_db(core.profile));
     struct event *e;
 
-    if (damage != NULL && !world->has_lost_profile) {
-        sim_fail("%s", damage);
-    }
-    free(damage);
-    apart_check_roles(&core);
-    if (sim_chance(2)) {
-        (void)profiledb_flush(profile_db(core.profile), NULL);
-    }
     while ((e = link_receive(core.link)) != NULL) {
         if (e->kind == EVENT_REPLY && e->request >= SIM_REQUESTS) {
             sim_status_take_reply(e);
@@ -224,6 +196,22 @@ bool sim_run_step(int64_t until_ms)
         }
         event_free(e);
     }
+}
+
+bool sim_run_step(int64_t until_ms)
+{
+    const bool has_moved = sim_step(until_ms);
+    char *damage = profiledb_take_damage(profile_db(core.profile));
+
+    if (damage != NULL && !world->has_lost_profile) {
+        sim_fail("%s", damage);
+    }
+    free(damage);
+    apart_check_roles(&core);
+    if (sim_chance(2)) {
+        (void)profiledb_flush(profile_db(core.profile), NULL);
+    }
+    sim_take_events();
     return has_moved && world->now_ms < until_ms;
 }
 
@@ -232,6 +220,10 @@ void sim_run_for(int64_t ms)
     const int64_t until_ms = world->now_ms + ms;
 
     while (sim_run_step(until_ms)) {
+    }
+    if (world->sends_all && ms >= REST_MS && !sim_has_jobs()) {
+        archive_check_rest();
+        sim_status_check_rest();
     }
 }
 
@@ -263,8 +255,10 @@ unsigned sim_send(struct command command)
         world->has_original &&
         (command.kind == COMMAND_REMOVE || command.kind == COMMAND_FORGET ||
          command.kind == COMMAND_CLEAR);
+    world->has_reverted |= command.kind == COMMAND_REVERT;
     world->has_imported |= command.kind == COMMAND_IMPORT;
     if (world->keeps && !world->has_original && command.version == NULL &&
+        !command_has(&command, COMMAND_OPTION_NO_KEEP) &&
         (command.kind == COMMAND_DOWNLOAD_FILE ||
          command.kind == COMMAND_FOLLOW)) {
         command.options |= COMMAND_OPTION_KEEP;
@@ -566,7 +560,9 @@ static void act(void)
     const bool may_control = (world->seed & 2) != 0;
 
     hold_further_copies();
-    if (world->sends_all && sim_chance(45)) {
+    if (world->plays_months && sim_chance(50)) {
+        months_act();
+    } else if (world->sends_all && sim_chance(45)) {
         commands_send_some(&core);
     } else if (world->sends_all && sim_chance(2)) {
         listing_try_silence();
@@ -756,6 +752,9 @@ static void finish(void)
         hold_further_copies();
     }
     apart_check();
+    if (world->plays_months) {
+        months_finish();
+    }
 }
 
 static void follow(void)
@@ -769,7 +768,7 @@ static void follow(void)
     world->is_following = r->code == 0;
 }
 
-static void live(void)
+void sim_live(void)
 {
     static const unsigned pauses[] = {4, 30, 30, 300};
 
@@ -777,7 +776,8 @@ static void live(void)
     world->kill_in = sim_chance(85) ? 1 + sim_below(800) : 0;
     start_engine(&core);
     sim_trace_rows();
-    if ((world->seed & 4) != 0 && !world->is_following) {
+    if (((world->seed & 4) != 0 || world->plays_months) &&
+        !world->is_following) {
         follow();
     }
     while (world->acts_left > 0) {
@@ -785,7 +785,7 @@ static void live(void)
 
         world->acts_left--;
         if (world->sends_all) { /* a change of the engine keeps the next act */
-            world->random = world->seed * ACTS + world->acts_left;
+            world->random = world->seed * SIM_ACTS + world->acts_left;
         }
         act();
         if (world->sends_all) {
@@ -798,165 +798,9 @@ static void live(void)
     finish();
 }
 
-static void live_scene(void)
+void sim_live_scene(void)
 {
     (void)sim_start_engine();
     scenes_play();
     finish();
-}
-
-/* ---- A seed ------------------------------------------------------------- */
-
-/* The exit status of `run` in a process of its own. */
-static int in_child(void (*run)(void))
-{
-    const pid_t pid = fork();
-    int status = 0;
-
-    if (pid == 0) {
-        run();
-        _exit(EXIT_SUCCESS);
-    }
-    if (pid < 0 || waitpid(pid, &status, 0) < 0 || !WIFEXITED(status)) {
-        sim_fail("the engine has ended by signal %d", WTERMSIG(status));
-    }
-    return WEXITSTATUS(status);
-}
-
-static void run_seed(void)
-{
-    int status;
-
-    for (unsigned place = 0; place < SIM_PLACES; place++) {
-        char *directory = place_directory(place);
-
-        (void)mkdir(directory, 0700);
-        free(directory);
-    }
-    world->is_folder = sim_chance(80) || world->keeps;
-    world->has_stick = (world->seed & 16) != 0;
-    world->role = world->sends_all ? world->seed % ROLES : ROLE_MEMBER;
-    if (world->plays_scenes) {
-        scenes_prepare();
-    }
-    for (unsigned i = 0; world->role == ROLE_AUTHOR && i < SIM_ADDED_FILES;
-         i++) {
-        world->added[i] = album_new_content();
-    }
-    album_publish();
-    while ((status = in_child(world->plays_scenes ? live_scene : live)) ==
-           SIM_KILLED) {
-        world->kills++;
-        check_nothing_lost();
-        check_files_whole();
-        apart_release_all();
-        if ((world->seed & 8) != 0 && sim_chance(15)) {
-            stick_plug(true);
-            world->is_stick_known = false;
-            user_lose_profile();
-        }
-        if (world->role == ROLE_SURVIVOR && world->orphan_versions == 0 &&
-            world->is_folder) {
-            sim_trace("carl leaves, and bob continues his folder");
-            world->orphan_versions = world->version_count;
-            world->has_left_rule = true;
-            album_publish();
-        } else if (sim_chance(20) && world->version_count < OFF_VERSIONS) {
-            album_publish();
-        }
-    }
-    if (status != EXIT_SUCCESS) {
-        _exit(status);
-    }
-    check_nothing_lost();
-}
-
-/* The keys of copies depend on the path, and so does the course of a seed,
- * except with --all. */
-static void make_top(const char *parent, uint64_t seed)
-{
-    for (unsigned attempt = 0;; attempt++) {
-        (void)snprintf(world->top, sizeof world->top, "%s/p2p-sim-%llun%u",
-                       parent, (unsigned long long)seed, attempt);
-        if (mkdir(world->top, 0700) == 0) {
-            return;
-        }
-        if (errno != EEXIST) {
-            sim_fail("cannot make %s", world->top);
-        }
-    }
-}
-
-static void begin_world(const char *parent, uint64_t seed, bool is_verbose)
-{
-    *world = (struct world){.seed = seed,
-                            .random = seed,
-                            .is_verbose = is_verbose,
-                            .takes_turns = world->takes_turns,
-                            .sends_all = world->sends_all,
-                            .plays_scenes = world->plays_scenes,
-                            .keeps = world->keeps,
-                            .kept_count = world->kept_count,
-                            .tally = world->tally,
-                            .acts_left = ACTS,
-                            .last_content = CONTENT_EMPTY,
-                            .kills = world->kills,
-                            .successes = world->successes,
-                            .holds = world->holds,
-                            .steps = world->steps};
-    make_top(parent, seed);
-    memcpy(world->root, world->top, sizeof world->top);
-}
-
-int main(int argc, char **argv)
-{
-    const bool takes_turns = argc > 1 && strcmp(argv[1], "--turns") == 0;
-    const bool plays_scenes = argc > 1 && strcmp(argv[1], "--scenes") == 0;
-    const bool keeps = argc > 1 && strcmp(argv[1], "--keep") == 0;
-    const bool sends_all =
-        keeps || plays_scenes || (argc > 1 && strcmp(argv[1], "--all") == 0);
-    const int at = takes_turns || sends_all ? 2 : 1;
-    const unsigned long seeds = argc > at ? strtoul(argv[at], NULL, 10) : 1;
-    const unsigned long first =
-        argc > at + 1 ? strtoul(argv[at + 1], NULL, 10) : 0;
-    const char *parent = access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp";
-    unsigned long failures = 0;
-
-    world = mmap(NULL, sizeof *world, PROT_READ | PROT_WRITE,
-                 MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    if (world == MAP_FAILED) {
-        return EXIT_FAILURE;
-    }
-    world->takes_turns = takes_turns;
-    world->sends_all = sends_all;
-    world->keeps = keeps;
-    world->plays_scenes = plays_scenes;
-    commands_check_table();
-    if (sends_all) {
-        parent = repeatable_start();
-    }
-    log_set_level(LOG_LEVEL_WARN);
-    played_group_init();
-    for (unsigned long seed = first; seed < first + seeds; seed++) {
-        begin_world(parent, seed, seeds == 1);
-        failures +=
-            in_child(takes_turns ? turns_run_seed : run_seed) != EXIT_SUCCESS;
-        world->kill_in = 0;
-        if (seeds > 1) {
-            places_delete_all();
-        }
-    }
-    if (sends_all && !plays_scenes && seeds >= TALLY_SEEDS &&
-        !commands_check_tally()) {
-        return EXIT_FAILURE;
-    }
-    printf("%lu seeds, %lu failed: %lu steps, %lu kills, %lu successes and %lu "
-           "untouched places checked\n",
-           seeds, failures, world->steps, world->kills, world->successes,
-           world->holds);
-    if (keeps) {
-        printf("%lu kept files checked\n", world->kept_count);
-        failures += world->kept_count == 0;
-    }
-    return failures == 0 && world->successes > 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }

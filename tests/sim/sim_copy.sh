@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
-# The life of a copy in virtual time. sim_copy.c says how to run more seeds, or one.
+# The life of a copy in virtual time. main.c says how to run more seeds, or one.
 sim=${builddir:-.}/tests/sim/sim_copy
 # 1446: a selection leaves out a file that an ended update has placed.
 # 3043: a repair of a version that was replaced while the engine was off.
@@ -40,4 +40,5 @@ done
 # 990505012: an update of a secondary copy begins while a repair checks it.
 "$sim" --all 2 990505012 || exit
 "$sim" --keep 24 || exit
+"$sim" --months --keep 30 && "$sim" --months --all 20 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 182

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "engine/core/diary/updatenews.h"
 #include "engine/core/state/core.h"
 #include "engine/front/status/status.h"
 #include "engine/front/web/weblink.h"
@@ -16,11 +17,13 @@
 #include "engine/local/index/index.h"
 #include "msgq/status.h"
 #include "sim/sim.h"
+#include "util/text.h"
 
 enum { REST_MS = 30000 };
 
 static unsigned asked, answered;
-static bool has_continued;
+static bool has_continued, is_resting;
+static enum status_kind last_kind;
 static char last_id[256] = "none";
 
 /* Not in played_group.c, since its header shows the real struct group. */
@@ -53,10 +56,18 @@ static void check_entry(const struct row_status *entry)
     if (entry->kind == STATUS_DAMAGED && is_untouched) {
         sim_fail("status reports damage that nobody did: %s", entry->message);
     }
+    if (text_equal(entry->cause, UPDATENEWS_CONFLICT) &&
+        strstr(entry->message, " kept file") != NULL && !world->has_edited &&
+        places_know_past() && !places_keep_deletions()) {
+        sim_fail("status calls a kept file a conflict: %s", entry->message);
+    }
     if (entry->kind == STATUS_CONTINUED && has_continued) {
         sim_fail("status advises the user to give up her own continuation");
     }
-    (void)snprintf(last_id, sizeof last_id, "%s", entry->id);
+    if (!is_resting) {
+        (void)snprintf(last_id, sizeof last_id, "%s", entry->id);
+        last_kind = entry->kind;
+    }
 }
 
 void sim_status_take_reply(const struct event *e)
@@ -68,6 +79,21 @@ void sim_status_take_reply(const struct event *e)
     for (size_t i = 0; i < e->rows.count; i++) {
         check_entry(&e->rows.status[i]);
     }
+    if (is_resting) {
+        following_check(&e->rows);
+    }
+}
+
+/* With an option, `status` answers without asking the tracker. */
+void sim_status_check_rest(void)
+{
+    is_resting = true;
+    handlers_run(sim_core(),
+                 &(struct command){.kind = COMMAND_STATUS,
+                                   .options = COMMAND_OPTION_ALL,
+                                   .request = SIM_REQUESTS + asked++});
+    sim_take_events();
+    is_resting = false;
 }
 
 void sim_status_await(void)
@@ -81,8 +107,9 @@ void sim_status_await(void)
     }
 }
 
-char *sim_status_last_id(void)
+char *sim_status_choose_dismissal(void)
 {
+    following_note_dismissal(last_kind);
     return last_id;
 }
 
@@ -108,6 +135,7 @@ bool sim_status_try_continuing(void)
     }
     apart_release_all();
     user_write(place);
+    keeping_accept_changes();
     world->takes_namesake = true;
     (void)sim_send((struct command){.kind = COMMAND_UPLOAD_FILE,
                                     .path = place_top(place)});

@@ -1,0 +1,161 @@
+/* SPDX-License-Identifier: MIT */
+/* following: invariant 4. At rest each followed item is at its newest version,
+ * or `status` has an entry for it. One event gives one entry. */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/index/index.h"
+#include "engine/sync/follow/follow_rule.h"
+#include "engine/sync/pending/pending.h"
+#include "msgq/status.h"
+#include "sim/sim.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+static struct rows last, before_event;
+static int64_t last_ms = -1; /* when `last` was answered */
+static bool has_event;
+
+static bool is_of_item(const struct row_status *entry)
+{
+    return text_equal(entry->name, SIM_ITEM);
+}
+
+/* A note about an earlier loss does not say that the copy is out of date. */
+static bool explains_lag(enum status_kind kind)
+{
+    switch (kind) {
+    case STATUS_STALLED:
+    case STATUS_BEHIND:
+    case STATUS_DAMAGED:
+    case STATUS_CHANGED:
+    case STATUS_CONTINUED:
+    case STATUS_UNLISTED:
+    case STATUS_UNPUBLISHED:
+        return true;
+    case STATUS_MASS_CHANGE: /* `revert --local` pauses the update */
+        return world->has_reverted;
+    default:
+        return false;
+    }
+}
+
+/* The files are compared too, unless the user may have changed them unseen, or
+ * the copy has only some. */
+static bool has_files(const struct index_row *row, unsigned version)
+{
+    char *top = mem_join(row->directory, row->file_name);
+    const bool has =
+        !places_know_past() || world->is_unplugged || row->is_partial ||
+        place_has(top, version, world->has_edited || places_keep_deletions());
+
+    free(top);
+    return has;
+}
+
+static bool is_at_newest(const struct follow_rule *rule)
+{
+    unsigned version = world->version_count - 1;
+    const struct index_row *row;
+
+    if (strcmp(rule->by, world->versions[version].listing.by) != 0) {
+        version = world->orphan_versions - 1;
+    }
+    row = index_listed(sim_core()->index, &world->versions[version].listing);
+    return row != NULL && row->state != INDEX_INCOMPLETE &&
+           has_files(row, version);
+}
+
+static void trace_entries(const struct rows *list)
+{
+    for (size_t i = 0; i < list->count; i++) {
+        sim_trace("status: %s: %s", list->status[i].id,
+                  list->status[i].message);
+    }
+}
+
+static void check_rule(const struct follow_rule *rule)
+{
+    const struct row_status *found = NULL;
+
+    for (size_t i = 0; i < last.count && found == NULL; i++) {
+        if (is_of_item(&last.status[i]) && explains_lag(last.status[i].kind)) {
+            found = &last.status[i];
+        }
+    }
+    if (is_at_newest(rule)) {
+        counters_add(COUNT_NEWEST, 1);
+    } else if (found != NULL) {
+        counters_add(COUNT_BEHIND, 1);
+        counters_add(COUNT_NO_CONSENT, text_equal(found->cause, "hidden"));
+    } else if (!world->has_dismissed_lag) {
+        sim_trace("rule for %s by %.8s in %s", rule->name, rule->by,
+                  rule->directory);
+        sim_trace_rows();
+        trace_entries(&last);
+        sim_fail("invariant 4: a followed item is behind, and status has no "
+                 "entry for it");
+    }
+}
+
+void following_check(const struct rows *list)
+{
+    const struct follows *all = pending_follower_arg(sim_core());
+    const struct follow_rule *rule;
+
+    rows_close(&last);
+    rows_copy(&last, list);
+    last_ms = world->now_ms;
+    counters_add(COUNT_RESTS, 1);
+    TAILQ_FOREACH(rule, &all->rules, link)
+    {
+        if (rule->once == 0) {
+            check_rule(rule);
+        }
+    }
+}
+
+void following_note_dismissal(enum status_kind kind)
+{
+    world->has_dismissed_lag |= explains_lag(kind);
+}
+
+void following_begin_event(void)
+{
+    has_event = last_ms == world->now_ms;
+    rows_close(&before_event);
+    rows_copy(&before_event, &last);
+}
+
+/* The user's edits, the size of the trash, a missing seeder and the number of
+ * copies on other computers have causes of their own. */
+static bool is_of_event(const struct row_status *entry)
+{
+    return is_of_item(entry) && entry->kind != STATUS_LARGE_ARCHIVE &&
+           entry->kind != STATUS_ONLY_COPY &&
+           !text_equal(entry->cause, "no_holder") &&
+           !(entry->kind == STATUS_CHANGED && world->has_edited) &&
+           status_find(&before_event, entry->id) == NULL;
+}
+
+void following_end_event(void)
+{
+    unsigned count = 0;
+
+    if (!has_event || last_ms != world->now_ms) {
+        return;
+    }
+    for (size_t i = 0; i < last.count; i++) {
+        count += is_of_event(&last.status[i]);
+    }
+    if (count > 1) {
+        trace_entries(&before_event);
+        sim_trace("and then:");
+        trace_entries(&last);
+        sim_fail("invariant 4: one version gives %u entries", count);
+    }
+    counters_add(COUNT_EVENTS, 1);
+    counters_add(COUNT_EVENT_ENTRIES, count);
+}
