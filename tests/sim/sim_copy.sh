@@ -39,6 +39,8 @@ done
 "$sim" --all 3 830000438 || exit
 # 990505012: an update of a secondary copy begins while a repair checks it.
 "$sim" --all 2 990505012 || exit
+# 1050000098: follow --continue, after a kill has lost what the trash knew of an archived file.
+"$sim" --months --keep 2 1050000098 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 182

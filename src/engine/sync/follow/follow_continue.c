@@ -78,7 +78,13 @@ static void convert(void *task)
         plan_save_done(h->db, r, &steps);
         versions_inherit(h->db, &old->listing, &r->listing);
         if (item_save(h->db, r, &h->err) == 0) {
+            const enum keep_choice before = kept_choice(h->db, h->copy);
+
             kept_move(h->db, h->copy, r->copy);
+            if (before ==
+                KEEP_ON) { /* its files in the trash have the old key */
+                kept_set_choice(h->db, h->copy, KEEP_ON);
+            }
             item_base_drop(h->db, old);
             h->record = item_record_copy(r);
         }
