@@ -18,6 +18,8 @@ static const struct index_row paused = {.state = INDEX_INCOMPLETE,
 static const struct index_row replaced = {
     .state = INDEX_INCOMPLETE, .is_paused = true, .is_withdrawn = true};
 static const struct index_row original = {.is_original = true};
+static const struct index_row lost_original = {.is_original = true,
+                                               .is_away = true};
 static const struct index_row deleted = {.is_away = true};
 static const struct index_row unplugged = {.is_away = true,
                                            .is_unmounted = true};
@@ -49,6 +51,8 @@ static void follow_decide_table(void **state)
          FOLLOW_COMING},
         {{.held = &original, .is_own = true}, FOLLOW_DONE},
         {{.held = &original}, FOLLOW_ORIGINAL},
+        {{.held = &lost_original, .is_newest = true}, FOLLOW_DONE},
+        {{.held = &lost_original}, FOLLOW_REMOVED},
         {{.held = &deleted}, FOLLOW_REMOVED},
         {{.held = &unplugged, .is_newest = true}, FOLLOW_AWAY},
     };

@@ -11,7 +11,7 @@ enum follow_state follow_decide(const struct follow_facts *f)
     const bool is_fixed =
         held != NULL && held->is_original && !f->updates_original;
 
-    if (is_fixed && (f->is_own || held->is_away)) {
+    if (is_fixed && (f->is_own || (held->is_away && f->is_newest))) {
         return FOLLOW_DONE;
     }
     if (f->is_checking || f->is_damaged) {
