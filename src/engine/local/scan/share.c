@@ -979,7 +979,9 @@ struct share *share_start(const struct share_setup *setup)
     s->computer = mem_strdup(setup->computer);
     s->continues = mem_strdup(setup->continues);
     if (setup->recent != NULL) {
-        watch_filter_open(&s->watch, setup);
+        watch_filter_open(&s->watch, setup->recent, setup->urgent);
+        s->watch.is_private = setup->is_private;
+        s->watch.quiet_ms = SHARE_QUIET_MS;
         find_base(s, s->path);
     }
     submit(s, mem_calloc(1, sizeof(struct chunk)), scan_work, scan_done);

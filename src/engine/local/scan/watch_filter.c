@@ -17,6 +17,7 @@
 struct change_search {
     struct treewalk walk;
     const struct hash_reuse *base;
+    int quiet_ms;
 };
 
 static struct map *copy_set(const struct map *set, struct map *directories)
@@ -37,12 +38,12 @@ static struct map *copy_set(const struct map *set, struct map *directories)
     return copy;
 }
 
-void watch_filter_open(struct watch_filter *f, const struct share_setup *setup)
+void watch_filter_open(struct watch_filter *f, const struct map *recent,
+                       const struct map *urgent)
 {
     f->restless = map_new();
-    f->recent = copy_set(setup->recent, f->restless);
-    f->urgent = copy_set(setup->urgent, NULL);
-    f->is_private = setup->is_private;
+    f->recent = copy_set(recent, f->restless);
+    f->urgent = copy_set(urgent, NULL);
 }
 
 void watch_filter_close(struct watch_filter *f)
@@ -57,7 +58,7 @@ static bool is_fresh(const struct change_search *s, const struct stat *status)
     struct storage_stamp stamp;
 
     storage_make_stamp(status, &stamp);
-    return hash_reuse_is_fresh(s->base, &stamp, SHARE_QUIET_MS);
+    return hash_reuse_is_fresh(s->base, &stamp, s->quiet_ms);
 }
 
 static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
@@ -84,7 +85,8 @@ static int on_directory(void *arg, struct treewalk_dir *d)
 }
 
 /* No event tells of changes from before a directory was watched. */
-static bool has_fresh_entry(const struct hash_reuse *base, const char *top,
+static bool has_fresh_entry(const struct watch_filter *f,
+                            const struct hash_reuse *base, const char *top,
                             const char *path)
 {
     static const atomic_bool never;
@@ -93,7 +95,8 @@ static bool has_fresh_entry(const struct hash_reuse *base, const char *top,
                                .on_file = on_file,
                                .on_directory = on_directory,
                                .arg = &s},
-                              base};
+                              base,
+                              f->quiet_ms};
     char *full = mem_join(top, path);
     const int fd = open(full, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 
@@ -114,7 +117,7 @@ static bool is_arriving(const struct watch_filter *f,
                     map_get_text(f->urgent, "") == NULL &&
                     map_get_text(f->urgent, shown) == NULL &&
                     (map_get_text(f->restless, path) != NULL ||
-                     has_fresh_entry(base, top, path));
+                     has_fresh_entry(f, base, top, path));
 
     free(shown);
     free(parent);
@@ -137,7 +140,7 @@ enum leftout_cause watch_filter_judge(const struct watch_filter *f,
     }
     return map_get_text(f->recent, path) != NULL ||
                    (stamp != NULL &&
-                    hash_reuse_is_fresh(base, stamp, SHARE_QUIET_MS))
+                    hash_reuse_is_fresh(base, stamp, f->quiet_ms))
                ? LEFTOUT_CHANGED
                : LEFTOUT_NONE;
 }

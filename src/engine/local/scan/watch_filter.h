@@ -5,19 +5,25 @@
 #ifndef P2P_ENGINE_WATCH_FILTER_H
 #define P2P_ENGINE_WATCH_FILTER_H
 
-#include "engine/local/scan/share.h"
+#include <stdbool.h>
+
 #include "msgq/leftout.h"
 
 struct hash_reuse;
+struct map;
+struct storage_stamp;
 
 /* As in struct share_setup. */
 struct watch_filter {
     struct map *recent, *urgent;
     struct map *restless; /* a set: the directories above `recent` */
     bool (*is_private)(const char *name);
+    int quiet_ms;
 };
 
-void watch_filter_open(struct watch_filter *f, const struct share_setup *setup);
+/* The sets are copied. The caller sets the last two fields. */
+void watch_filter_open(struct watch_filter *f, const struct map *recent,
+                       const struct map *urgent);
 void watch_filter_close(struct watch_filter *f);
 
 /* As `filter` in struct tree_setup. Blocks. */

@@ -144,8 +144,7 @@ static void watch_free(void *watch)
     rescan_free(w->rescan);
     map_free(w->recent, free);
     map_free(w->told, NULL);
-    map_free(w->arrivals, free);
-    map_free(w->urgent, NULL);
+    watches_arrivals_close(w);
     leftout_close(&w->left_out);
     free(w->problem);
     free(w->top);
@@ -682,8 +681,7 @@ static struct item_watch *begin(struct watches *all,
     w->path = NULL;
     w->recent = map_new();
     w->told = map_new();
-    w->arrivals = map_new();
-    w->urgent = map_new();
+    watches_arrivals_open(w);
     w->timer = timer_new(c->loop, on_timer, w);
     w->whole_scan = timer_new(c->loop, on_whole_scan, w);
     w->rescan = rescan_new();

@@ -16,6 +16,18 @@
 
 enum { FLUSH_GAP_MS = 1000 /* without a call, `wait` has been canceled */ };
 
+void watches_arrivals_open(struct item_watch *w)
+{
+    w->arrivals = map_new();
+    w->urgent = map_new();
+}
+
+void watches_arrivals_close(struct item_watch *w)
+{
+    map_free(w->arrivals, free);
+    map_free(w->urgent, NULL);
+}
+
 void watches_arrivals_note(struct item_watch *w, const struct leftout *l)
 {
     const int64_t now = loop_now_ms(w->core->loop);

@@ -11,6 +11,9 @@ struct map;
 
 enum { ARRIVAL_NOTE_MS = 60000, ARRIVAL_MAX_MS = 3600000 };
 
+void watches_arrivals_open(struct item_watch *w);
+void watches_arrivals_close(struct item_watch *w);
+
 /* Takes in the report of a scan. */
 void watches_arrivals_note(struct item_watch *w, const struct leftout *l);
 
