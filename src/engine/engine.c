@@ -645,6 +645,7 @@ int engine_new(const struct engine_setup *setup, struct engine **out,
         return rv;
     }
     e->core.limits = limits_new(&e->core, &setup->limits);
+    limits_watch(e->core.limits, engine_on_budget);
     open_session(e);
     oldversion_listen(e->core.oldversion);
     e->core.lan = lan_new(&e->core, server_host(e->core.server),

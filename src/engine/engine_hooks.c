@@ -23,6 +23,7 @@
 #include "engine/front/recovery/rescue.h"
 #include "engine/front/status/status.h"
 #include "engine/front/web/webcover.h"
+#include "engine/core/state/limits.h"
 #include "engine/front/web/weblink.h"
 #include "engine/group/history/certify.h"
 #include "engine/group/history/gossip.h"
@@ -445,6 +446,23 @@ static void describe_place(void *arg, const char *pin, json_t *params)
     if (reach_consent_may_ask(c)) {
         json_object_set_new(params, "may_ask", json_true());
     }
+}
+
+void engine_on_budget(struct core *c)
+{
+    const struct budget *b = limits_budget(c->limits);
+
+    if (c->is_stopping) {
+        return;
+    }
+    if (reach_pause_relay(
+            c->reach,
+            budget_find_pause(b, SPEED_DOWN, NULL, NULL, NULL) != NULL ||
+                budget_find_pause(b, SPEED_UP, NULL, NULL, NULL) != NULL)) {
+        announce_moved(c->announce);
+    }
+    weblinks_recheck(c);
+    core_touch_status(c);
 }
 
 static bool helps_others(void *arg)

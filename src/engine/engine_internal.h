@@ -41,5 +41,6 @@ void engine_on_moved(void *arg);
 void engine_set_hooks(struct core *c);
 void engine_show_lists(struct core *c);
 void engine_on_reach(struct core *c);
+void engine_on_budget(struct core *c);
 
 #endif /* P2P_ENGINE_ENGINE_INTERNAL_H */

@@ -279,6 +279,15 @@ static const struct command_row *row_of(const struct command *command)
 
 static void run_respelled(struct core *c, const struct command *command)
 {
+    if ((command->kind == COMMAND_PAUSE || command->kind == COMMAND_RESUME) &&
+        command_has(command, COMMAND_OPTION_ALL)) {
+        char *relay = hostcmd_describe_relay(c->host);
+
+        limitcmd_switch(c, command, relay);
+        free(relay);
+        return;
+    }
+    limitcmd_warn_of_pause(c, command);
     follows_note_command(c, command);
     if (command->kind == COMMAND_STOP_SHARE) {
         itemcmd_note_stop(c, command);

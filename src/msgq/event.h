@@ -74,6 +74,7 @@ struct event_limit {
     uint64_t rate;     /* that is set */
     uint16_t from, to; /* for these minutes of the day; equal: all day */
     uint64_t measured; /* the highest rate since the start */
+    bool is_paused;    /* at this time of day */
 };
 
 /* A piece on its way; with all blocks here it is being checked, or waits for
@@ -142,6 +143,7 @@ struct event {
     struct event_session session;
     struct event_pieces pieces;
     struct event_limit limit_down, limit_up; /* RATES */
+    bool is_all_paused;                      /* RATES: by `pause --all` */
     uint64_t rate_down, rate_up;             /* RATES: bytes per second */
     uint64_t disk_free;                      /* RATES: bytes, 0 unknown */
 };

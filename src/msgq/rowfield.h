@@ -41,6 +41,7 @@ enum rowfield_unit {
     UNIT_FIGURE,  /* a count that may be large, or not known */
     UNIT_BYTES,
     UNIT_RATE,
+    UNIT_LIMIT, /* a rate; 0: paused */
     UNIT_MS,
     UNIT_SECONDS,
     UNIT_PERCENT,

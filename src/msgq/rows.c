@@ -565,6 +565,7 @@ static const char *const status_words[] = {
     [STATUS_COMMAND_FAILED] = "command_failed",
     [STATUS_SLOW_DISK] = "slow_disk",
     [STATUS_LARGE_ARCHIVE] = "large_archive",
+    [STATUS_PAUSED] = "paused",
 };
 
 /* status_json() writes these. */
@@ -601,12 +602,13 @@ static const struct rowfield trash_fields[] = {
 static const struct rowfield limit_fields[] = {
     FIELD(TEXT, limit, direction, "direction",
           SHOWN(TEXT, N_("Way"), N_("WAY"))),
-    FIELD(U64, limit, rate, "rate", SHOWN(RATE, N_("Limit"), N_("LIMIT"))),
+    FIELD(U64, limit, rate, "rate", SHOWN(LIMIT, N_("Limit"), N_("LIMIT"))),
     FIELD(TEXT, limit, group, "group", SHOWN(NAME, N_("Group"), N_("GROUP"))),
     FIELD(TEXT, limit, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),
     FIELD(TEXT, limit, user, "user", SHOWN(NAME, N_("Who"), N_("USER"))),
     FIELD(TEXT, limit, hours, "hours", SHOWN(TEXT, N_("When"), N_("WHEN"))),
     FIELD(BOOL, limit, holds, "holds", SHOWN(YES, NULL, N_("NOW"))),
+    FIELD(BOOL, limit, is_paused, "paused"),
     END,
 };
 

@@ -56,8 +56,9 @@ struct row_limit {
     char *direction; /* "down" or "up" */
     char *group, *name, *user;
     char *hours;   /* "08:00-18:00"; NULL: all day */
-    uint64_t rate; /* bytes per second */
-    bool holds;    /* at this time of day */
+    uint64_t rate; /* bytes per second; 0 if paused */
+    bool holds;    /* now, as the lowest of its scope */
+    bool is_paused;
 };
 
 #endif /* P2P_MSGQ_ROWS_DIARY_H */

@@ -36,6 +36,7 @@ enum status_kind {
     STATUS_COMMAND_FAILED,
     STATUS_SLOW_DISK,
     STATUS_LARGE_ARCHIVE,
+    STATUS_PAUSED,
     STATUS_KINDS,
 };
 

@@ -71,6 +71,7 @@ struct relay {
     TAILQ_HEAD(, relay_end) line;
     struct timer *turn;
     uint64_t rate, bytes;
+    bool is_paused;
     struct ratelimit budget;
     size_t portion;
     uint8_t *buffer;         /* of two portions */
@@ -442,7 +443,7 @@ void relay_expect(struct relay *r, const struct relay_ticket *t)
 {
     struct relay_link *k, *early;
 
-    if (r->rate == 0 || find(&r->expected, t->ticket) != NULL) {
+    if (r->rate == 0 || r->is_paused || find(&r->expected, t->ticket) != NULL) {
         return;
     }
     k = link_new(r, &r->expected);
@@ -519,11 +520,17 @@ void relay_set_rate(struct relay *r, uint64_t rate)
     r->buffer = mem_resize(r->buffer, r->portion, 2);
     ratelimit_init(&r->budget, (double)rate, (double)rate / BURSTS_A_SECOND + 1,
                    loop_now_ms(r->loop));
-    if (rate == 0) {
+    if (rate == 0 || r->is_paused) {
         clear(&r->early, NULL, NULL);
         clear(&r->expected, NULL, NULL);
         clear(&r->joined, NULL, NULL);
     }
+}
+
+void relay_set_paused(struct relay *r, bool is_paused)
+{
+    r->is_paused = is_paused;
+    relay_set_rate(r, r->rate);
 }
 
 void relay_set_gate(struct relay *r, const struct gate *gate)
@@ -535,8 +542,9 @@ struct relay_stats relay_stats(const struct relay *r)
 {
     unsigned links = r->joined.count;
 
-    return (struct relay_stats){r->rate, (r->rate + links) / (links + 1),
-                                r->bytes, links};
+    return (struct relay_stats){
+        r->rate, r->is_paused ? 0 : (r->rate + links) / (links + 1), r->bytes,
+        links};
 }
 
 void relay_free(struct relay *r)

@@ -45,6 +45,8 @@ void relay_free(struct relay *r); /* NULL is allowed */
 
 /* Bytes a second, of both directions together; 0 ends all links. */
 void relay_set_rate(struct relay *r, uint64_t rate);
+/* A pause ends all links too, and keeps the rate. Its `share` is then 0. */
+void relay_set_paused(struct relay *r, bool is_paused);
 struct relay_stats relay_stats(const struct relay *r);
 
 /* Before the first link: `gate` paces what goes to each end. */

@@ -24,14 +24,17 @@ int speed_parse_rate(const char *text, struct speed *out, struct err *e)
     if (length > 2 && spelling_is(size + length - 2, "/s")) {
         size[length - 2] = '\0';
     }
-    if (units_is_ambiguous(size)) {
+    if (spelling_is(size, "paused")) {
+        out->rate = SPEED_PAUSED;
+    } else if (units_is_ambiguous(size)) {
         (void)units_read_size(size, &rate, e);
         rv = err_set(e, P2P_EUSAGE, "%s", e != NULL ? e->text : "");
     } else if (!is_none &&
                (units_parse_size(size, &rate) < 0 || rate > SPEED_MOST ||
                 (rate > 0 && rate < SPEED_LEAST))) {
-        rv = err_set(e, P2P_EUSAGE,
-                     _("a limit is like 500K or 2M, at least 1K; or none"));
+        rv = err_set(
+            e, P2P_EUSAGE,
+            _("a limit is like 500K or 2M, at least 1K; or none, or paused"));
     } else {
         out->rate = rate;
     }
@@ -71,10 +74,14 @@ static bool take_time(const char **at, char end, uint16_t *out)
 
 int speed_parse_hours(const char *text, struct speed *out, struct err *e)
 {
+    const char *at = text;
     uint16_t from, to;
 
-    if (!take_time(&text, '-', &from) || !take_time(&text, '\0', &to)) {
-        return err_set(e, P2P_EUSAGE, _("hours are like 8-18 or 22:30-6"));
+    if (!take_time(&at, '-', &from) || !take_time(&at, '\0', &to)) {
+        return err_set(e, P2P_EUSAGE,
+                       _("\"%.40s\" is not two times from 0 to 24; hours are "
+                         "like 8-18 or 22:30-6"),
+                       text);
     }
     out->from = from;
     out->to = to;
@@ -107,7 +114,7 @@ const char *speed_hours(const struct speed *s, char out[SPEED_TEXT])
 const char *speed_text(const struct speed *s, char out[SPEED_TEXT])
 {
     static const char *const units[] = {"", "K", "M", "G"};
-    char hours[SPEED_TEXT];
+    char hours[SPEED_TEXT], number[SPEED_TEXT / 2];
     bool has_hours = speed_hours(s, hours) != NULL;
     uint64_t rate = s->rate;
     size_t unit = 0;
@@ -118,7 +125,9 @@ const char *speed_text(const struct speed *s, char out[SPEED_TEXT])
     for (; unit < 3 && rate % 1024 == 0; unit++) {
         rate /= 1024;
     }
-    (void)snprintf(out, SPEED_TEXT, "%" PRIu64 "%s%s%.11s", rate, units[unit],
+    (void)snprintf(number, sizeof number, "%" PRIu64 "%s", rate, units[unit]);
+    (void)snprintf(out, SPEED_TEXT, "%s%s%.11s",
+                   s->rate == SPEED_PAUSED ? "paused" : number,
                    has_hours ? " " : "", has_hours ? hours : "");
     return out;
 }
@@ -128,9 +137,23 @@ bool speed_is_equal(const struct speed *a, const struct speed *b)
     return a->rate == b->rate && a->from == b->from && a->to == b->to;
 }
 
+bool speed_has_hours(const struct speed *s)
+{
+    return s->from != s->to;
+}
+
+static bool has_minute(const struct speed *s, int minute)
+{
+    return s->from < s->to ? minute >= s->from && minute < s->to
+                           : minute >= s->from || minute < s->to;
+}
+
 bool speed_holds(const struct speed *s, int minute)
 {
-    return s->rate > 0 &&
-           (s->from < s->to ? minute >= s->from && minute < s->to
-                            : minute >= s->from || minute < s->to);
+    return s->rate > 0 && has_minute(s, minute);
+}
+
+bool speed_overlaps(const struct speed *a, const struct speed *b)
+{
+    return has_minute(a, b->from) || has_minute(b, a->from);
 }

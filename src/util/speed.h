@@ -9,6 +9,7 @@
 struct err;
 
 enum {
+    SPEED_PAUSED = 1,   /* the lowest rate: nothing moves */
     SPEED_LEAST = 1024, /* bytes per second: a block in 16 s */
     SPEED_DAY = 1440,   /* minutes */
     SPEED_TEXT = 48,    /* bytes of any text made here */
@@ -22,8 +23,8 @@ struct speed {
     uint16_t from, to; /* minutes of the day; equal: all day */
 };
 
-/* "500K", "1.5MiB/s" or "none"; "8-18" or "22:30-6"; the first, or both with a
- * blank between. P2P_EUSAGE with a sentence. */
+/* "500K", "1.5MiB/s", "paused" or "none"; "8-18" or "22:30-6"; the first, or
+ * both with a blank between. P2P_EUSAGE with a sentence. */
 int speed_parse_rate(const char *text, struct speed *out, struct err *e);
 int speed_parse_hours(const char *text, struct speed *out, struct err *e);
 int speed_parse(const char *text, struct speed *out, struct err *e);
@@ -33,6 +34,9 @@ const char *speed_hours(const struct speed *s, char out[SPEED_TEXT]);
 const char *speed_text(const struct speed *s, char out[SPEED_TEXT]);
 
 bool speed_is_equal(const struct speed *a, const struct speed *b);
+bool speed_has_hours(const struct speed *s);
 bool speed_holds(const struct speed *s, int minute);
+/* Whether their hours have a minute in common, whatever the rates. */
+bool speed_overlaps(const struct speed *a, const struct speed *b);
 
 #endif /* P2P_UTIL_SPEED_H */

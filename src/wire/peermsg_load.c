@@ -34,6 +34,9 @@ int peermsg_put_load(struct buf *b, uint8_t id, const struct peermsg_load *l)
     if (l->has_own) {
         put(&text, "own", l->own);
     }
+    if (l->is_paused) {
+        put(&text, "paused", 1);
+    }
     put(&text, "queue", l->queue);
     if (l->is_queued) {
         put(&text, "queued", 1);
@@ -85,6 +88,7 @@ int peermsg_read_load(const uint8_t *data, size_t size,
     }
     l.has_own = get(&dict, "own", &l.own) == 0;
     l.is_spreading = get(&dict, "spreading", &flag) == 0 && flag > 0;
+    l.is_paused = get(&dict, "paused", &flag) == 0 && flag > 0;
     l.is_queued = get(&dict, "queued", &flag) == 0 && flag > 0;
     l.is_yielding = get(&dict, "yielding", &flag) == 0 && flag > 0;
     l.has_use = get(&dict, "use", &l.use) == 0;

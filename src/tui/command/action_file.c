@@ -430,22 +430,13 @@ static bool show_transfers(struct ui *ui, struct command *c)
     return true;
 }
 
-/* Everything that loads is paused; when nothing does, all goes on. */
 static void pause_all(struct ui *ui)
 {
-    const struct rows *r = model_rows(&ui->model, ROWS_TRANSFERS);
-    enum command_kind kind = COMMAND_RESUME;
-    size_t i;
+    struct command *c = command_new(
+        model_is_all_paused(&ui->model) ? COMMAND_RESUME : COMMAND_PAUSE, 0);
 
-    for (i = 0; i < r->count; i++) {
-        const struct row_transfer *t = &r->transfers[i];
-
-        if (t->name != NULL && !main_transfer_has_all(t) &&
-            t->state != TRANSFER_PAUSED && t->state != TRANSFER_FAILED) {
-            kind = COMMAND_PAUSE;
-        }
-    }
-    ui_send(ui, command_new(kind, 0), NULL);
+    c->options = COMMAND_OPTION_ALL;
+    ui_send(ui, c, NULL);
 }
 
 static void see_all(struct ui *ui)
@@ -764,14 +755,14 @@ static const struct action rows[] = {
      ACTION_ANYWHERE, COMMAND_SHOW_DOWNLOADS, .offline = true,
      .show = show_transfers, .shows_rows = true, .has_no_entry = true},
     {"transfer.pause", ACTION_MENU_TRANSFER, N_("Pause or resume"), "p", N_("Pause"),
-     "pause", NULL, "[GROUP] [FILE]",
-     N_("pause a download until you resume it; without a file, all"),
+     "pause", NULL, "[GROUP] [FILE] [--all]",
+     N_("pause a download, or all present ones; --all stops all file traffic"),
      ACTION_IN_FILES, COMMAND_PAUSE, .why_not = why_not_here,
      .marks = ACTION_MARKS_ALL, .means = pause_or_resume,
      .done = N_("%s is paused"), .failed = N_("Cannot pause %s")},
     {"transfer.resume", ACTION_MENU_NONE, N_("Resume"), NULL, N_("Resume"),
-     "resume", NULL, "[GROUP] [FILE]",
-     N_("resume downloading or seeding a file; without a file, all"),
+     "resume", NULL, "[GROUP] [FILE] [--all]",
+     N_("resume a file, or all that are paused singly; --all ends 'pause --all'"),
      ACTION_IN_FILES, COMMAND_RESUME, .why_not = why_not_resume,
      .marks = ACTION_MARKS_ALL, .done = N_("%s is resumed"),
      .failed = N_("Cannot resume %s"), .is_said = is_said},
@@ -782,8 +773,8 @@ static const struct action rows[] = {
      .answer = tell_order},
     {"transfer.pause_all", ACTION_MENU_TRANSFER, N_("Pause all"), "P", NULL,
      NULL, NULL, "",
-     N_("pause all downloads; when all are paused, resume them"),
-     ACTION_IN_FILES | ACTION_IN_TAKERS, ACTION_LOCAL, .act = pause_all},
+     N_("stop all downloads and uploads, or let them go on again"),
+     ACTION_ANYWHERE, ACTION_LOCAL, .act = pause_all},
     {"transfer.pieces", ACTION_MENU_TRANSFER, N_("Next view of pieces"), "o", N_("View"),
      "picture", NULL, "[PICTURE]",
      N_("show pieces by state, copies, sources or percent"),

@@ -87,6 +87,7 @@ static struct command *command_for(const struct ui *ui, enum speed_direction d)
         command_new(d == SPEED_UP ? COMMAND_LIMIT_UP : COMMAND_LIMIT_DOWN, 0);
     char hours[SPEED_TEXT];
 
+    c->options = COMMAND_OPTION_EXACT; /* this limit, and no other */
     c->number = (int64_t)ui->limits.now[d].rate;
     c->text = mem_strdup(speed_hours(&ui->limits.now[d], hours));
     return c;
@@ -155,7 +156,7 @@ static int draw_arrow(struct canvas *c, int x, int y, enum glyph sign, int key)
 
 static bool has_hours(const struct speed *s)
 {
-    return s->rate > 0 && s->from != s->to;
+    return s->rate > 0 && speed_has_hours(s);
 }
 
 /* Returns the column behind it. */
@@ -176,7 +177,9 @@ static int draw_limit(const struct ui *ui, struct canvas *c, int x, int y,
         canvas_cursor(c, x, y, false);
     }
     x += 1 + canvas_text(c, x, y, c->width, is_chosen ? ROLE_KEY : ROLE_TEXT,
-                         s->rate > 0 ? units_round(text) : _("none"));
+                         s->rate == SPEED_PAUSED ? _("paused")
+                         : s->rate > 0           ? units_round(text)
+                                                 : _("none"));
     if (is_chosen) {
         x += draw_arrow(c, x, y, GLYPH_INTO, KEY_ARROW_RIGHT);
     } else {

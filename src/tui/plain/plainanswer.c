@@ -697,7 +697,10 @@ static void word_pause(struct answer *a)
 {
     const char *name = a->command->name;
 
-    if (name == NULL) {
+    if (command_has(a->command, COMMAND_OPTION_ALL)) {
+        SAY(a,
+            _("{Paused} all downloads and uploads, until `'resume --all'`.\n"));
+    } else if (name == NULL) {
         SAY(a, _("{Paused} the unfinished downloads, until `'resume'`.\n"));
     } else if (a->rows->kind == ROWS_TRANSFERS && a->rows->count > 0 &&
                a->rows->transfers->state == TRANSFER_STOPPED) {
@@ -712,7 +715,9 @@ static void word_pause(struct answer *a)
 
 static void word_resume(struct answer *a)
 {
-    if (a->command->name == NULL) {
+    if (command_has(a->command, COMMAND_OPTION_ALL)) {
+        SAY(a, _("{Resumed} downloads and uploads.\n"));
+    } else if (a->command->name == NULL) {
         SAY(a, _("{Resumed} the unfinished downloads.\n"));
     } else {
         SAY(a, _("{Resumed} *%s*.\n"), a->command->name);

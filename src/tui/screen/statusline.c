@@ -46,18 +46,23 @@ static int draw_level(struct canvas *c, int x, int y, enum notice_level level)
 }
 
 static void add_rate(struct phrase *p, int columns, bool up, uint64_t rate,
-                     uint64_t limit)
+                     const struct event_limit *limit)
 {
     const char *(*say)(uint64_t, char *) =
         columns >= STATUS_WIDE ? units_rate : units_short;
     char text[UNITS_TEXT];
 
     phrase_sign(p, up ? ROLE_OUT : ROLE_HAVE, up ? GLYPH_UP : GLYPH_DOWN);
+    if (limit->is_paused) {
+        phrase_add(p, ROLE_WARNING, "%s%s", columns < STATUS_TIGHT ? "" : " ",
+                   columns < STATUS_TIGHT ? "-" : _("paused"));
+        return;
+    }
     phrase_add(p, rate > 0 ? ROLE_TEXT : ROLE_FRAME, "%s%s",
                columns < STATUS_TIGHT ? "" : " ",
                rate > 0 ? say(rate, text) : "0");
-    if (limit > 0 && columns >= STATUS_MICRO) {
-        say(limit, text);
+    if (limit->now > 0 && columns >= STATUS_MICRO) {
+        say(limit->now, text);
         phrase_add(p, ROLE_FRAME, _(" of %s"), units_round(text));
     }
 }
@@ -78,13 +83,13 @@ static void make_rates(const struct event *e, int columns, struct phrase *p)
     if (e == NULL) {
         return;
     }
-    add_rate(p, columns, false, e->rate_down, e->limit_down.now);
+    add_rate(p, columns, false, e->rate_down, &e->limit_down);
     phrase_add(p, ROLE_TEXT, "%*s",
                columns >= STATUS_WIDE    ? 3
                : columns >= STATUS_TIGHT ? 2
                                          : 1,
                "");
-    add_rate(p, columns, true, e->rate_up, e->limit_up.now);
+    add_rate(p, columns, true, e->rate_up, &e->limit_up);
     if (columns >= STATUS_WIDE) {
         add_free_space(p, e);
     }

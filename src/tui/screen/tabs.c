@@ -123,7 +123,11 @@ static int make_corner(const struct ui *ui, bool in_full, struct phrase *who,
     const struct event *e = ui->model.session;
 
     *who = *lamp = (struct phrase){0};
-    if (e != NULL && e->session.tracker != NULL) {
+    if (model_is_all_paused(&ui->model)) {
+        phrase_sign(lamp, ROLE_WARNING, GLYPH_PAUSED);
+        phrase_add(lamp, ROLE_WARNING, " %s",
+                   in_full ? _("All paused; P resumes") : _("paused"));
+    } else if (e != NULL && e->session.tracker != NULL) {
         say_who(ui, in_full, who);
         panes_lamp(ui, in_full, lamp);
     } else if (e != NULL) {

@@ -424,6 +424,11 @@ struct speed model_limit(const struct model *m, enum speed_direction d)
     return (struct speed){l->rate, l->from, l->to};
 }
 
+bool model_is_all_paused(const struct model *m)
+{
+    return m->rates != NULL && m->rates->is_all_paused;
+}
+
 bool model_is_logged_in(const struct model *m)
 {
     return m->session != NULL && m->session->session.logged_in;

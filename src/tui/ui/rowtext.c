@@ -117,6 +117,8 @@ const char *rowtext_brief(const struct rowfield *f, const void *row,
         return units_size((uint64_t)n, out);
     case UNIT_RATE:
         return units_short((uint64_t)n, out);
+    case UNIT_LIMIT:
+        return n == 0 ? _("paused") : units_short((uint64_t)n, out);
     case UNIT_SECONDS:
         return wording_time_left(n, out);
     case UNIT_PART:
@@ -225,6 +227,8 @@ char *rowtext_full(const struct rowfield *f, const void *row)
         return way_text(row);
     case UNIT_RATE:
         return mem_strdup(n == 0 ? "-" : units_rate((uint64_t)n, text));
+    case UNIT_LIMIT:
+        return mem_strdup(n == 0 ? _("paused") : units_rate((uint64_t)n, text));
     case UNIT_MS:
         return n < 0 ? mem_strdup("-") : mem_printf("%d ms", (int)n);
     case UNIT_PART:

@@ -27,65 +27,62 @@ static const char *const directions[] = {"down", "up"};
 struct limits {
     struct core *core;
     struct limits_settings settings;
-    /* The first two are those for all, by direction; their rate may be 0. */
+    /* The first two are the overall ones that a setting replaces, by direction;
+     * their rate may be 0. */
     struct budget_rule rules[LIMITS_MAX];
     size_t count;
     struct budget *budget;
     bool holds_uploads;
-    struct timer *timer; /* until hours begin or end */
+    bool is_paused; /* by `pause --all` */
+    void (*on_change)(struct core *c);
+    struct timer *timer; /* runs while a limit has hours */
     int minute;          /* of the day, that the budget is made for */
     uint64_t measured[SPEED_DIRECTIONS];
 };
 
 /* ---- Rules ------------------------------------------------------------- */
 
-static bool is_same(const char *a, const char *b)
+const struct budget_rule *limits_rules(const struct limits *l, size_t *count)
 {
-    return a == b || text_equal(a, b);
+    *count = l->count;
+    return l->rules;
 }
 
-static size_t find(const struct limits *l, const struct budget_rule *r)
+static bool is_overall(const struct budget_rule *r)
 {
-    for (size_t i = 0; i < l->count; i++) {
-        const struct budget_rule *o = &l->rules[i];
+    return r->group == NULL && r->name == NULL && r->user == NULL &&
+           r->priority == 0;
+}
 
-        if (o->direction == r->direction &&
-            (o->priority > 0) == (r->priority > 0) &&
-            is_same(o->group, r->group) && is_same(o->name, r->name) &&
-            is_same(o->user, r->user)) {
-            return i;
+/* False: there is no room. `is_first` as in limits_put(). */
+static bool put(struct limits *l, const struct budget_rule *r, bool is_first)
+{
+    struct budget_rule *first = &l->rules[r->direction];
+    const bool is_removal = r->speed.rate == 0 && r->priority <= 1;
+
+    for (size_t i = l->count; i-- > SPEED_DIRECTIONS;) {
+        if (budget_rule_replaces(r, &l->rules[i]) &&
+            !(is_first && is_removal)) {
+            budget_rule_close(&l->rules[i]);
+            l->count--;
+            memmove(l->rules + i, l->rules + i + 1, (l->count - i) * sizeof *r);
         }
     }
-    return l->count;
-}
-
-bool limits_have(const struct limits *l, const struct budget_rule *r)
-{
-    return find(l, r) < l->count;
-}
-
-/* False: there is no room. */
-static bool put(struct limits *l, const struct budget_rule *r)
-{
-    size_t i = find(l, r);
-
-    if (i < SPEED_DIRECTIONS) {
-        l->rules[i].speed = r->speed;
-        return true;
-    }
-    if (i < l->count) {
-        budget_rule_close(&l->rules[i]);
-        l->count--;
-        memmove(l->rules + i, l->rules + i + 1, (l->count - i) * sizeof *r);
-    }
-    if (r->speed.rate == 0 && r->priority <= 1) {
-        return true;
-    }
-    if (l->count == LIMITS_MAX) {
+    if (is_overall(r) && (is_first || first->speed.rate == 0 ||
+                          budget_rule_replaces(r, first))) {
+        first->speed = is_removal ? (struct speed){0} : r->speed;
+    } else if (!is_removal && l->count == LIMITS_MAX) {
         return false;
+    } else if (!is_removal) {
+        l->rules[l->count++] = budget_rule_copy(r);
     }
-    l->rules[l->count++] = budget_rule_copy(r);
     return true;
+}
+
+static void put_setting(struct limits *l, enum speed_direction d,
+                        struct speed speed)
+{
+    (void)put(l, &(struct budget_rule){.direction = d, .speed = speed}, true);
 }
 
 /* ---- Hours ------------------------------------------------------------- */
@@ -99,34 +96,30 @@ static int second_of_day(void)
     return 3600 * tm.tm_hour + 60 * tm.tm_min + tm.tm_sec;
 }
 
-static void await_hours(struct limits *l, int second)
+/* A longer timer would miss a change to summer time, or a night's sleep. */
+static void await_minute(struct limits *l, int second)
 {
-    int least = 0; /* minutes */
-
-    for (size_t i = 0; i < l->count; i++) {
-        const struct speed *s = &l->rules[i].speed;
-        int next = speed_holds(s, second / 60) ? s->to : s->from;
-        int left = (next - second / 60 + SPEED_DAY) % SPEED_DAY;
-
-        if (s->rate > 0 && s->from != s->to && (least == 0 || left < least)) {
-            least = left;
-        }
-    }
     timer_stop(l->timer);
-    if (least > 0) {
-        timer_start(l->timer, INT64_C(1000) * (60 * least - second % 60));
+    for (size_t i = 0; i < l->count; i++) {
+        if (speed_has_hours(&l->rules[i].speed)) {
+            timer_start(l->timer, INT64_C(1000) * (60 - second % 60));
+        }
     }
 }
 
-static void hand_out(void *arg)
+static void hand_out(struct limits *l)
 {
-    struct limits *l = arg;
     struct core *c = l->core;
-    struct budget_rule now[LIMITS_MAX] = {0};
+    struct budget_rule now[SPEED_DIRECTIONS + LIMITS_MAX] = {0};
     int second = second_of_day();
     size_t count = 0;
 
     l->minute = second / 60;
+    for (enum speed_direction d = 0; l->is_paused && d < SPEED_DIRECTIONS;
+         d++) {
+        now[count++] =
+            (struct budget_rule){.direction = d, .speed.rate = SPEED_PAUSED};
+    }
     for (size_t i = 0; i < l->count; i++) {
         if (l->rules[i].priority > 0 ||
             speed_holds(&l->rules[i].speed, l->minute)) {
@@ -139,10 +132,34 @@ static void hand_out(void *arg)
     l->budget->holds_uploads = l->holds_uploads;
     throttle_set_budget(c->throttle, l->budget);
     server_set_budget(c->server, l->budget);
-    await_hours(l, second);
+    await_minute(l, second);
     c->seen.rates = 0; /* screens are told */
     core_touch_transfer(c, NULL);
     core_stir(c);
+    if (l->on_change != NULL) {
+        l->on_change(c);
+    }
+}
+
+static void check_hours(void *arg)
+{
+    struct limits *l = arg;
+    const int second = second_of_day();
+
+    for (size_t i = 0; i < l->count; i++) {
+        if (speed_holds(&l->rules[i].speed, second / 60) !=
+            speed_holds(&l->rules[i].speed, l->minute)) {
+            hand_out(l);
+            return;
+        }
+    }
+    await_minute(l, second);
+}
+
+void limits_watch(struct limits *l, void (*on_change)(struct core *c))
+{
+    l->on_change = on_change;
+    on_change(l->core);
 }
 
 void limits_hold_uploads(struct limits *l, bool is_held)
@@ -154,18 +171,12 @@ void limits_hold_uploads(struct limits *l, bool is_held)
 void limits_tick(struct limits *l)
 {
     const uint64_t rates[] = {l->core->rate_down, l->core->rate_up};
-    int minute = timer_is_running(l->timer) ? second_of_day() / 60 : l->minute;
 
     for (size_t d = 0; d < SPEED_DIRECTIONS; d++) {
         l->measured[d] = rates[d] > l->measured[d] ? rates[d] : l->measured[d];
     }
-    /* The timer knows nothing of summer time, or of a computer that slept. */
-    for (size_t i = 0; i < l->count; i++) {
-        if (speed_holds(&l->rules[i].speed, minute) !=
-            speed_holds(&l->rules[i].speed, l->minute)) {
-            hand_out(l);
-            return;
-        }
+    if (timer_is_running(l->timer)) {
+        check_hours(l);
     }
 }
 
@@ -183,12 +194,36 @@ static json_t *rule_json(const struct limits *l, size_t i)
         i < SPEED_DIRECTIONS ? speed_text(&l->settings.all[i], setting) : NULL);
 }
 
+static bool is_readable_by_0_7(const struct limits *l)
+{
+    for (size_t i = 0; i < l->count; i++) {
+        const struct budget_rule *r = &l->rules[i];
+
+        for (const struct budget_rule *o = l->rules; o < r; o++) {
+            if (o->speed.rate > 0 && budget_rule_has_same_scope(r, o)) {
+                return false;
+            }
+        }
+        if (r->speed.rate == SPEED_PAUSED) {
+            return false;
+        }
+    }
+    return !l->is_paused;
+}
+
 static void save(const struct limits *l)
 {
     json_t *all = json_array();
 
+    if (!is_readable_by_0_7(l)) {
+        (void)profile_raise_format(l->core->profile, PROFILE_FORMAT_CHOICES,
+                                   NULL);
+    }
     for (size_t i = 0; i < l->count; i++) {
         json_array_append_new(all, rule_json(l, i));
+    }
+    if (l->is_paused) {
+        json_array_append_new(all, json_pack("{s:b}", "all_paused", 1));
     }
     jsonrow_put(profile_db(l->core->profile), PROFILEDB_LIMITS, LIMITS_KEY,
                 all);
@@ -213,8 +248,10 @@ static void read_rule(struct limits *l, json_t *one)
         .priority = (unsigned)priority};
     struct speed setting;
 
-    if (priority < 0 || priority > ROWS_PRIORITY_MAX ||
-        !read_speed(one, "limit", &r.speed) || !put(l, &r)) {
+    if (json_is_true(json_object_get(one, "all_paused"))) {
+        l->is_paused = true;
+    } else if (priority < 0 || priority > ROWS_PRIORITY_MAX ||
+               !read_speed(one, "limit", &r.speed) || !put(l, &r, false)) {
         log_warn("limits", "a stored rule is left out");
     } else if (read_speed(one, "setting", &setting)) {
         l->settings.all[r.direction] = setting;
@@ -245,11 +282,11 @@ static void configure(struct limits *l, const struct limits_settings *s)
 {
     bool ends_command = false;
 
-    for (size_t d = 0; d < SPEED_DIRECTIONS; d++) {
+    for (enum speed_direction d = 0; d < SPEED_DIRECTIONS; d++) {
         if (!speed_is_equal(&l->settings.all[d], &s->all[d])) {
             ends_command |=
                 !speed_is_equal(&l->rules[d].speed, &l->settings.all[d]);
-            l->rules[d].speed = s->all[d];
+            put_setting(l, d, s->all[d]);
         }
     }
     l->settings = *s;
@@ -265,7 +302,7 @@ struct limits *limits_new(struct core *c, const struct limits_settings *s)
     struct limits *l = mem_calloc(1, sizeof *l);
 
     l->core = c;
-    l->timer = timer_new(c->loop, hand_out, l);
+    l->timer = timer_new(c->loop, check_hours, l);
     l->rules[SPEED_UP].direction = SPEED_UP;
     l->count = SPEED_DIRECTIONS;
     c->throttle = throttle_new(c->loop);
@@ -312,7 +349,7 @@ void limits_setting(struct limits *l, const char *key, const char *value,
 
     if (is_up || strcmp(key, "limit.down") == 0) {
         (void)speed_parse(value, &s.all[is_up], NULL);
-        l->rules[is_up].speed = s.all[is_up];
+        put_setting(l, is_up ? SPEED_UP : SPEED_DOWN, s.all[is_up]);
         l->settings = s;
         save(l);
     } else if (strcmp(key, "limit.lan") == 0) {
@@ -328,10 +365,10 @@ void limits_setting(struct limits *l, const char *key, const char *value,
     configure(l, &s);
 }
 
-void limits_put(struct limits *l, const struct budget_rule *r, uint64_t request,
-                const char *sentence)
+void limits_put(struct limits *l, const struct budget_rule *r, bool is_first,
+                uint64_t request, const char *sentence)
 {
-    if (!put(l, r)) {
+    if (!put(l, r, is_first)) {
         struct err e = {0};
 
         err_set(&e, P2P_EFULL,
@@ -346,7 +383,34 @@ void limits_put(struct limits *l, const struct budget_rule *r, uint64_t request,
     core_reply(l->core, request, 0, sentence);
 }
 
+void limits_set_paused(struct limits *l, bool is_paused)
+{
+    if (is_paused != l->is_paused) {
+        l->is_paused = is_paused;
+        hand_out(l);
+        save(l);
+    }
+}
+
+bool limits_is_paused(const struct limits *l)
+{
+    return l != NULL && l->is_paused;
+}
+
 /* ---- For people -------------------------------------------------------- */
+
+/* Of the limits of a scope that are in force, the lowest applies. */
+static bool applies_now(const struct limits *l, const struct budget_rule *r)
+{
+    for (const struct budget_rule *o = l->rules; o < l->rules + l->count; o++) {
+        if (budget_rule_has_same_scope(r, o) &&
+            speed_holds(&o->speed, l->minute) &&
+            o->speed.rate < r->speed.rate) {
+            return false;
+        }
+    }
+    return speed_holds(&r->speed, l->minute);
+}
 
 void limits_fill_rows(const struct limits *l, struct rows *rows)
 {
@@ -363,19 +427,23 @@ void limits_fill_rows(const struct limits *l, struct rows *rows)
                 .name = mem_strdup(r->name),
                 .user = mem_strdup(r->user),
                 .hours = mem_strdup(speed_hours(&r->speed, hours)),
-                .rate = r->speed.rate,
-                .holds = speed_holds(&r->speed, l->minute)};
+                .rate = r->speed.rate > SPEED_PAUSED ? r->speed.rate : 0,
+                .is_paused = r->speed.rate == SPEED_PAUSED,
+                .holds = applies_now(l, r)};
         }
     }
 }
 
 void limits_fill_rates(const struct limits *l, struct event *e)
 {
-    for (size_t d = 0; l != NULL && d < SPEED_DIRECTIONS; d++) {
+    e->is_all_paused = limits_is_paused(l);
+    for (enum speed_direction d = 0; l != NULL && d < SPEED_DIRECTIONS; d++) {
         struct event_limit *out = d == SPEED_UP ? &e->limit_up : &e->limit_down;
         const struct speed *s = &l->rules[d].speed;
 
-        out->now = speed_holds(s, l->minute) ? s->rate : 0;
+        out->now = budget_lowest(l->budget, d, NULL, NULL);
+        out->is_paused =
+            budget_find_pause(l->budget, d, NULL, NULL, NULL) != NULL;
         out->rate = s->rate;
         out->from = s->from;
         out->to = s->to;

@@ -3,8 +3,8 @@
  * in profile.db; those that hold at this time of day make the
  * budget of both threads.
  *
- * The limit for all is a setting, too. Of the setting and the command, the one
- * that was changed last counts.
+ * The first limit for all is a setting, too. Of the setting and the command,
+ * the one that was changed last counts.
  */
 #ifndef P2P_ENGINE_LIMITS_H
 #define P2P_ENGINE_LIMITS_H
@@ -42,12 +42,22 @@ bool limits_is_at_once_set(const struct limits *l);
 void limits_setting(struct limits *l, const char *key, const char *value,
                     bool is_set);
 
-/* Is there a rule about the same? Put one in its place (copied); rate 0 and
- * priority 1 only take that away. `request` is answered with `sentence` once
- * that is on the disk. */
-bool limits_have(const struct limits *l, const struct budget_rule *r);
-void limits_put(struct limits *l, const struct budget_rule *r, uint64_t request,
-                const char *sentence);
+/* All rules. The first two may have the rate 0. */
+const struct budget_rule *limits_rules(const struct limits *l, size_t *count);
+
+/* Put a copy of `r` in place of those that it replaces; rate 0 and priority 1
+ * only take them away. With `is_first`, it edits the first limit for all, as a
+ * setting does. `request` is answered with `sentence` once that is on the disk.
+ */
+void limits_put(struct limits *l, const struct budget_rule *r, bool is_first,
+                uint64_t request, const char *sentence);
+
+/* The stored switch of `pause --all`. */
+void limits_set_paused(struct limits *l, bool is_paused);
+bool limits_is_paused(const struct limits *l); /* NULL is allowed. */
+
+/* `on_change` is called now, and after each new budget. */
+void limits_watch(struct limits *l, void (*on_change)(struct core *c));
 
 /* Send no block to anybody, or do so again. */
 void limits_hold_uploads(struct limits *l, bool is_held);

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/core/state/limits.h"
+#include "engine/core/state/pause_text.h"
 #include "engine/core/state/task.h"
 #include "engine/front/command/fetches.h"
 #include "engine/front/command/itemcmd.h"
@@ -19,6 +20,7 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "trust/roster.h"
+#include "util/buf.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -50,35 +52,73 @@ static void clear(void *task)
 static const struct task_type limit_task = {.size = sizeof(struct limitcmd),
                                             .clear = clear};
 
-static char *describe(const struct budget_rule *r)
+static void put_speed(struct buf *out, const struct speed *s)
 {
-    const char *what = r->user != NULL    ? r->user
-                       : r->name != NULL  ? r->name
-                       : r->group != NULL ? r->group
-                                          : _("all");
     char rate[UNITS_TEXT], hours[SPEED_TEXT];
-    bool has_hours = r->speed.rate > 0 && speed_hours(&r->speed, hours) != NULL;
 
-    if (r->priority > 0) {
-        return mem_printf(_("%s has priority %u"), what, r->priority);
+    buf_append_text(out, s->rate == 0              ? _("none")
+                         : s->rate == SPEED_PAUSED ? _("paused")
+                                                   : units_rate(s->rate, rate));
+    if (speed_hours(s, hours) != NULL) {
+        buf_printf(out, ", %s", hours);
     }
-    return mem_printf(
-        r->direction == SPEED_UP ? _("Upload limit for %s: %s%s%s")
-                                 : _("Download limit for %s: %s%s%s"),
-        what, r->speed.rate > 0 ? units_rate(r->speed.rate, rate) : _("none"),
-        has_hours ? ", " : "", has_hours ? hours : "");
+}
+
+/* Before `r` is put: what it is, what it replaces, and whether it matters. */
+static void describe_limit(struct buf *out, const struct limits *l,
+                           const struct budget_rule *r, const char *what)
+{
+    size_t count, replaced = 0;
+    const struct budget_rule *all = limits_rules(l, &count);
+
+    buf_printf(out,
+               r->direction == SPEED_UP ? _("Upload limit for %s: ")
+                                        : _("Download limit for %s: "),
+               what);
+    put_speed(out, &r->speed);
+    for (const struct budget_rule *o = all; o < all + count; o++) {
+        if (o->speed.rate > 0 && budget_rule_replaces(r, o) &&
+            !speed_is_equal(&r->speed, &o->speed)) {
+            buf_append_text(out, replaced++ == 0 ? _(" (replaces ") : "; ");
+            put_speed(out, &o->speed);
+        }
+    }
+    buf_append_text(out, replaced > 0 ? ")" : "");
+    if (r->speed.rate == 0 && speed_has_hours(&r->speed)) {
+        buf_printf(
+            out, ". %s",
+            _("To stop transfers during these hours, use the rate 'paused'."));
+    } else if (budget_rule_is_redundant(r, all, count)) {
+        buf_printf(out, ". %s",
+                   _("It has no effect, because other limits are at least as "
+                     "strict at all its hours; 'limits' lists them."));
+    }
 }
 
 static void finish(struct limitcmd *k, int code, const char *why)
 {
-    if (task_resume(&k->task, code, why)) {
-        char *sentence = describe(&k->rule);
+    const struct budget_rule *r = &k->rule;
+    const char *what = r->user != NULL    ? r->user
+                       : r->name != NULL  ? r->name
+                       : r->group != NULL ? r->group
+                                          : _("all");
+    struct buf sentence;
 
-        limits_put(k->task.core->limits, &k->rule, k->task.command->request,
-                   sentence);
-        free(sentence);
-        task_free(&k->task);
+    if (!task_resume(&k->task, code, why)) {
+        return;
     }
+    buf_init(&sentence, ERR_TEXT_MAX * LIMITS_MAX);
+    if (r->priority > 0) {
+        buf_printf(&sentence, _("%s has priority %u"), what, r->priority);
+    } else {
+        describe_limit(&sentence, k->task.core->limits, r, what);
+    }
+    buf_append(&sentence, "", 1);
+    limits_put(k->task.core->limits, r,
+               command_has(k->task.command, COMMAND_OPTION_EXACT),
+               k->task.command->request, (const char *)buf_head(&sentence));
+    buf_close(&sentence);
+    task_free(&k->task);
 }
 
 static void on_catalog(void *arg, int code, const char *text,
@@ -172,6 +212,17 @@ static int read_numbers(const struct command *command, struct budget_rule *r,
                : speed_parse_hours(command->text, &r->speed, e);
 }
 
+static bool has_scope(const struct limits *l, const struct budget_rule *r)
+{
+    size_t count;
+    const struct budget_rule *all = limits_rules(l, &count);
+
+    while (count > 0 && !budget_rule_has_same_scope(r, &all[count - 1])) {
+        count--;
+    }
+    return count > 0;
+}
+
 void limitcmd_set(struct core *c, const struct command *command)
 {
     struct limitcmd *k = task_new(c, command, &limit_task);
@@ -184,11 +235,69 @@ void limitcmd_set(struct core *c, const struct command *command)
     }
     /* One that exists can be taken away when what it names is gone. */
     if (read_numbers(command, &k->rule, &e) < 0 ||
-        limits_have(c->limits, &k->rule)) {
+        has_scope(c->limits, &k->rule)) {
         finish(k, e.code, e.text);
     } else {
         look_up(k);
     }
+}
+
+/* ---- Pauses ------------------------------------------------------------ */
+
+void limitcmd_switch(struct core *c, const struct command *command,
+                     const char *relay)
+{
+    const bool pauses = command->kind == COMMAND_PAUSE;
+
+    if (command->group != NULL || command->name != NULL) {
+        core_reply(c, command->request, P2P_EUSAGE,
+                   _("--all takes no group or file"));
+        return;
+    }
+    limits_set_paused(c->limits, pauses);
+    if (pauses && relay != NULL) {
+        core_warn(c, command->request, "still_relays", NULL, "%s", relay);
+    }
+    limitcmd_warn_of_pause(c, command);
+    core_reply(c, command->request, 0, NULL);
+}
+
+/* The direction in which a command needs file data to move; or
+ * SPEED_DIRECTIONS. */
+static enum speed_direction direction_needed(const struct limits *l,
+                                             const struct command *command)
+{
+    switch (command->kind) {
+    case COMMAND_DOWNLOAD_FILE:
+    case COMMAND_FOLLOW:
+    case COMMAND_RESUME:
+    case COMMAND_REVERT:
+    case COMMAND_OPEN:
+    case COMMAND_TAKE_ADDED:
+        return SPEED_DOWN;
+    case COMMAND_LINK:
+        return command_has(command, COMMAND_OPTION_LOCAL) ? SPEED_DIRECTIONS
+                                                          : SPEED_UP;
+    case COMMAND_WAIT:
+        return SPEED_UP;
+    case COMMAND_LIMITS: /* it lists all but the switch */
+        return limits_is_paused(l) ? SPEED_UP : SPEED_DIRECTIONS;
+    default:
+        return SPEED_DIRECTIONS;
+    }
+}
+
+void limitcmd_warn_of_pause(struct core *c, const struct command *command)
+{
+    char *text =
+        pause_text_find(c->limits, direction_needed(c->limits, command),
+                        command->group, command->name, NULL);
+
+    if (text != NULL && command->request != 0) {
+        core_warn(c, command->request, "paused", NULL, _("Transfers wait: %s."),
+                  text);
+    }
+    free(text);
 }
 
 /* ---- One transfer ------------------------------------------------------ */

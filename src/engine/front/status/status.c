@@ -16,6 +16,7 @@
 #include "engine/core/state/task.h"
 #include "engine/front/status/statusalert.h"
 #include "engine/front/status/statusarchive.h"
+#include "engine/front/status/statuspause.h"
 #include "engine/front/status/statuscause.h"
 #include "engine/front/status/statuscensus.h"
 #include "engine/front/status/statuslist.h"
@@ -414,6 +415,7 @@ static bool find_causes(struct status *s, struct rows *found)
     }
     statuscause_add(c, found);
     statusarchive_add(c, found);
+    statuspause_add(c, found);
     statusalert_add(s->alert, found);
     download_hook_add_status(c, found);
     s->has_mirrors_or_rules =

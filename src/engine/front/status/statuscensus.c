@@ -110,8 +110,9 @@ static bool is_one_of(const char *word, const char *const *words)
 static bool stands_still(struct census_pass *p, const struct index_row *row,
                          const struct row_transfer *t)
 {
-    static const char *const queued[] = {
-        "queue", "choked", "priority", "own_limit", "clock", "fetching", NULL};
+    static const char *const queued[] = {"queue",     "choked", "priority",
+                                         "own_limit", "clock",  "fetching",
+                                         "own_pause", NULL};
     static const char *const alone[] = {"no_holder", "no_tracker",
                                         "unreachable", "banned_source", NULL};
     const struct download_progress *last =

@@ -226,7 +226,7 @@ static void take_progress(struct versionfetch *f)
         tell_progress(&f->job->task);
     }
     if (stats.total_down != f->received ||
-        stats.reason == SWARM_REASON_CHOKED) {
+        stats.reason == SWARM_REASON_CHOKED || swarm_awaits_resume(&stats)) {
         f->received = stats.total_down;
         f->moved_ms = f->awaited_ms = now;
         f->poll_ms = f->poll_ms != INT64_MAX ? now + POLL_MS : INT64_MAX;

@@ -32,9 +32,13 @@ struct web_ratelimit {
     unsigned users;
 };
 
-static bool is_held(const struct web_ratelimits *all)
+static bool is_held(const struct web_ratelimit *s)
 {
-    return all->direction == SPEED_UP && all->budget->holds_uploads;
+    const struct web_ratelimits *all = s->all;
+
+    return (all->direction == SPEED_UP && all->budget->holds_uploads) ||
+           budget_find_pause(all->budget, all->direction, s->group,
+                             s->item->name, NULL) != NULL;
 }
 
 static void open_valve(struct web_ratelimit *s)
@@ -51,7 +55,7 @@ static size_t allowance(struct web_ratelimit *s)
     int64_t now = loop_now_ms(s->all->loop);
     size_t blocks;
 
-    if (s->all->budget == NULL || is_held(s->all)) {
+    if (s->all->budget == NULL || is_held(s)) {
         return s->all->budget == NULL ? WEB_RATELIMIT_PORTION : 0;
     }
     blocks =
@@ -131,7 +135,7 @@ static bool is_exempt(const struct web_ratelimit_user *u)
     const struct budget *budget = u->valve->all->budget;
 
     return u->is_near && budget != NULL && budget->exempts_lan &&
-           !is_held(u->valve->all);
+           !is_held(u->valve);
 }
 
 static struct gate_facts measure(void *arg)

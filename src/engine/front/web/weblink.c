@@ -273,6 +273,13 @@ void weblinks_refresh(struct core *c)
     timer_start(c->web->refresh, 0);
 }
 
+void weblinks_recheck(struct core *c)
+{
+    if (c->web->count > 0) {
+        timer_start(c->web->tick, 0);
+    }
+}
+
 static void on_sent(void *arg, uint64_t id, const char *address, uint64_t bytes)
 {
     struct weblink *l = find(arg, id);

@@ -38,6 +38,9 @@ void weblinks_settle(struct core *c);
 /* A group's tracker is connected: ask what the links have missed. */
 void weblinks_refresh(struct core *c);
 
+/* Apply new speed limits to the guests' transfers at once. */
+void weblinks_recheck(struct core *c);
+
 /* I am out of some group: its links stay ended even if I come back. */
 void weblinks_group_lost(struct core *c);
 

@@ -68,6 +68,14 @@ void reach_set_relay(struct reach *r, uint64_t rate)
     relay_set_rate(r->relay, rate);
 }
 
+bool reach_pause_relay(struct reach *r, bool is_paused)
+{
+    const uint64_t share = relay_stats(r->relay).share;
+
+    relay_set_paused(r->relay, is_paused);
+    return relay_stats(r->relay).share != share;
+}
+
 bool reach_is_relay(const struct reach *r)
 {
     return relay_stats(r->relay).rate > 0;
@@ -124,7 +132,7 @@ int reach_help(struct reach *r, const struct group *g, const char *method,
     if (strcmp(method, "reach.meet") == 0) {
         return rendezvous_expect(r->rendezvous, ticket, asker) ? 0 : P2P_EEXIST;
     }
-    if (!reach_is_relay(r)) {
+    if (relay_stats(r->relay).share == 0) {
         return P2P_ENOTSUP;
     }
     reach_expect(r, g, notice);

@@ -33,6 +33,8 @@ void reach_free(struct reach *r); /* after all asks; NULL is allowed */
 
 /* Bytes a second that are carried for other members; 0: none. */
 void reach_set_relay(struct reach *r, uint64_t rate);
+/* True if that changes what the trackers were told. */
+bool reach_pause_relay(struct reach *r, bool is_paused);
 bool reach_is_relay(const struct reach *r);
 
 /* We are logged in anew, perhaps with another key or from elsewhere. */

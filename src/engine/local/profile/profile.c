@@ -33,7 +33,7 @@ enum {
     PROFILE_PORT_MAX = 16,         /* bytes of the file "port" */
     /* Raise it with any change to a file of the profile that the release before
      * would misread, drop or overwrite. */
-    PROFILE_FORMAT = 5,
+    PROFILE_FORMAT = PROFILE_FORMAT_CHOICES,
     USUAL_FORMAT = 4, /* until profile_raise_format() */
     UNRELEASED_FORMAT = 1,
     FIRST_DB_FORMAT = 2,
@@ -209,9 +209,10 @@ int profile_mark_format(struct profile *p, struct err *e)
     return write_format(p, USUAL_FORMAT, e);
 }
 
-int profile_raise_format(struct profile *p, struct err *e)
+int profile_raise_format(struct profile *p, enum profile_format format,
+                         struct err *e)
 {
-    return write_format(p, PROFILE_FORMAT, e);
+    return write_format(p, (int)format, e);
 }
 
 /* Whether `test` holds for an entry of the directory. */

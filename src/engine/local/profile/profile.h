@@ -41,8 +41,14 @@ void profile_close(struct profile *p); /* NULL is allowed. */
 
 /* No older version may use it from now on. */
 int profile_mark_format(struct profile *p, struct err *e);
-/* Lock out release 0.6 too. Call before storing what it would misread. */
-int profile_raise_format(struct profile *p, struct err *e);
+/* Lock out later releases too. Call before storing what they would misread. */
+enum profile_format {
+    PROFILE_FORMAT_KEEP = 5, /* 0.6 refuses it */
+    PROFILE_FORMAT_CHOICES =
+        6, /* 0.7 too: exclusions, pauses, several limits */
+};
+int profile_raise_format(struct profile *p, enum profile_format format,
+                         struct err *e);
 /* Close it after a failed upgrade; a database that was made for it goes. */
 void profile_abandon(struct profile *p);
 

@@ -32,10 +32,61 @@ static bool covers(const struct budget_rule *r, const char *group,
            (r->name == NULL || text_equal(r->name, name));
 }
 
+static bool covers_user(const struct budget_rule *r, const char *user)
+{
+    return r->user == NULL || text_equal(r->user, user);
+}
+
+static bool is_same(const char *a, const char *b)
+{
+    return a == b || text_equal(a, b);
+}
+
+bool budget_rule_has_same_scope(const struct budget_rule *a,
+                                const struct budget_rule *b)
+{
+    return a->direction == b->direction &&
+           (a->priority > 0) == (b->priority > 0) &&
+           is_same(a->group, b->group) && is_same(a->name, b->name) &&
+           is_same(a->user, b->user);
+}
+
+bool budget_rule_replaces(const struct budget_rule *r,
+                          const struct budget_rule *old)
+{
+    return budget_rule_has_same_scope(r, old) &&
+           (speed_has_hours(&r->speed)
+                ? speed_has_hours(&old->speed) &&
+                      speed_overlaps(&r->speed, &old->speed)
+                : r->speed.rate == 0 || !speed_has_hours(&old->speed));
+}
+
+bool budget_rule_is_redundant(const struct budget_rule *r,
+                              const struct budget_rule *others, size_t count)
+{
+    for (int minute = 0; minute < SPEED_DAY; minute++) {
+        bool is_covered = !speed_holds(&r->speed, minute);
+
+        for (const struct budget_rule *o = others;
+             !is_covered && o < others + count; o++) {
+            is_covered =
+                speed_holds(&o->speed, minute) &&
+                o->speed.rate <= r->speed.rate &&
+                o->direction == r->direction && !budget_rule_replaces(r, o) &&
+                covers(o, r->group, r->name) && covers_user(o, r->user);
+        }
+        if (!is_covered) {
+            return false;
+        }
+    }
+    return r->speed.rate > 0;
+}
+
 bool budget_rule_limits(const struct budget_rule *r, enum speed_direction d,
                         const char *group, const char *name)
 {
-    return r->speed.rate > 0 && r->direction == d && covers(r, group, name);
+    return r->speed.rate > SPEED_PAUSED && r->direction == d &&
+           covers(r, group, name);
 }
 
 struct budget *budget_new(const struct budget_rule *rules, size_t count,
@@ -96,6 +147,22 @@ uint64_t budget_lowest(const struct budget *b, enum speed_direction d,
         }
     }
     return lowest;
+}
+
+const struct budget_rule *budget_find_pause(const struct budget *b,
+                                            enum speed_direction d,
+                                            const char *group, const char *name,
+                                            const char *user)
+{
+    for (size_t i = 0; b != NULL && i < b->count; i++) {
+        const struct budget_rule *r = &b->buckets[i].rule;
+
+        if (r->speed.rate == SPEED_PAUSED && r->direction == d &&
+            covers(r, group, name) && covers_user(r, user)) {
+            return r;
+        }
+    }
+    return NULL;
 }
 
 static int64_t cost_us(const struct budget_bucket *k, int64_t bytes)

@@ -49,7 +49,20 @@ struct budget {
 struct budget_rule budget_rule_copy(const struct budget_rule *r);
 void budget_rule_close(struct budget_rule *r);
 
-/* Is it a limit for this item, at least with some people? */
+/* Whether both are priorities, or limits of one direction, for the same. */
+bool budget_rule_has_same_scope(const struct budget_rule *a,
+                                const struct budget_rule *b);
+
+/* A scope has one limit without hours, and others whose hours do not overlap.
+ * The rate 0 without hours replaces them all. */
+bool budget_rule_replaces(const struct budget_rule *r,
+                          const struct budget_rule *old);
+
+/* Whether at each minute of its hours one of `others` is at least as strict. */
+bool budget_rule_is_redundant(const struct budget_rule *r,
+                              const struct budget_rule *others, size_t count);
+
+/* Is it a limit for this item, at least with some people? A pause is none. */
 bool budget_rule_limits(const struct budget_rule *r, enum speed_direction d,
                         const char *group, const char *name);
 
@@ -57,13 +70,21 @@ bool budget_rule_limits(const struct budget_rule *r, enum speed_direction d,
 struct budget *budget_new(const struct budget_rule *rules, size_t count,
                           int64_t now_ms);
 struct budget *budget_ref(struct budget *b);
-void budget_unref(struct budget *b); /* NULL is allowed, as in the next two. */
+void budget_unref(
+    struct budget *b); /* NULL is allowed, as in the next three. */
 
 /* Of an item: its priority, and the lowest limit with everybody (0: none). */
 unsigned budget_priority(const struct budget *b, const char *group,
                          const char *name);
 uint64_t budget_lowest(const struct budget *b, enum speed_direction d,
                        const char *group, const char *name);
+
+/* The rule that pauses this item with this person; or NULL. A NULL argument
+ * stands for all: the rule must then cover them all. */
+const struct budget_rule *budget_find_pause(const struct budget *b,
+                                            enum speed_direction d,
+                                            const char *group, const char *name,
+                                            const char *user);
 
 /* When these bytes may be used; that may be in the past. */
 int64_t budget_book(struct budget_bucket *k, int64_t bytes, int64_t now_ms);

@@ -138,6 +138,35 @@ static void rank_silence(const struct swarm *s, struct swarm_stats *out)
     }
 }
 
+void bottleneck_find_pause(const struct swarm *s, struct swarm_stats *out)
+{
+    const struct member *paused = NULL;
+
+    if (throttle_is_paused(s, SPEED_DOWN, NULL)) {
+        out->reason = SWARM_REASON_OWN_PAUSE;
+        return;
+    }
+    for (uint32_t i = 0; i < s->slots; i++) {
+        const struct member *m = s->members[i];
+
+        if (m == NULL || !m->in_picker || !peer_we_want(m->peer)) {
+            continue;
+        }
+        if (!m->throttle.is_paused[SPEED_DOWN] &&
+            !(m->load.is_paused && peer_chokes_us(m->peer))) {
+            return;
+        }
+        paused = m;
+    }
+    if (paused != NULL) {
+        out->reason = paused->throttle.is_paused[SPEED_DOWN]
+                          ? SWARM_REASON_OWN_PAUSE
+                          : SWARM_REASON_THEIR_PAUSE;
+        (void)snprintf(out->cause.user, sizeof out->cause.user, "%s",
+                       s->parties[paused->party].user);
+    }
+}
+
 void bottleneck_find_yield(const struct swarm *s, struct swarm_stats *out)
 {
     const struct member *most = NULL;

@@ -13,6 +13,9 @@ struct swarm_stats;
 /* Sets `reason` and `cause`, when there is one. */
 void bottleneck_find(const struct swarm *s, struct swarm_stats *out);
 
+/* Whether a download waits for our pause, or all its seeders have paused. */
+void bottleneck_find_pause(const struct swarm *s, struct swarm_stats *out);
+
 /* The least of all causes: we hold back, or the peer that sends most does. */
 void bottleneck_find_yield(const struct swarm *s, struct swarm_stats *out);
 

@@ -63,6 +63,7 @@ static bool is_item_news(const struct peermsg_load *l,
     /* Who waits for our limit hears each second that we are still there. */
     return l->is_spreading != b->told.is_spreading ||
            l->is_queued != b->told.is_queued ||
+           l->is_paused != b->told.is_paused ||
            (now_ms - b->told_ms >= SWARM_TICK_MS &&
             (l->limit > 0 || b->told.limit > 0 ||
              (l->slots == 0) != (b->told.slots == 0)));
@@ -76,8 +77,10 @@ static struct peermsg_load measure(const struct member *m, int64_t now_ms)
                              .slots = choke_free(m->swarm),
                              .own = m->meter.computer->queue,
                              .has_own = true,
-                             .is_queued =
-                                 m->swarm->is_queued && m->load.is_spreading,
+                             .is_queued = (m->swarm->is_queued ||
+                                           m->throttle.is_paused[SPEED_DOWN]) &&
+                                          m->load.is_spreading,
+                             .is_paused = m->throttle.is_paused[SPEED_UP],
                              .is_spreading = m->swarm->is_spreading};
     uint64_t limit = throttle_upload_limit(m);
     int use = bandwidth_use(&line, limit);
@@ -110,7 +113,8 @@ static bool is_of_use(const struct member *m)
     return peer_wants_us(m->peer) &&
            (!upload_is_choked(peer_upload(m->peer)) ||
             (m->swarm->picker == NULL && !m->busy.told.has_own) ||
-            m->swarm->is_spreading != m->busy.told.is_spreading);
+            m->swarm->is_spreading != m->busy.told.is_spreading ||
+            m->throttle.is_paused[SPEED_UP] != m->busy.told.is_paused);
 }
 
 void busy_tell(struct member *m)

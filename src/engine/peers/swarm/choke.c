@@ -54,6 +54,20 @@ static bool is_leaving(const struct member *m, int64_t now_ms)
            upload_is_sending(u);
 }
 
+/* A choke rejects their requests, so they ask other seeders at once. */
+static void end_paused_turns(struct swarm *s)
+{
+    for (uint32_t i = 0; i < s->slots; i++) {
+        struct member *m = s->members[i];
+        const struct upload *u = m != NULL ? peer_upload(m->peer) : NULL;
+
+        if (u != NULL && m->throttle.is_paused[SPEED_UP] &&
+            !upload_is_choked(u)) {
+            end_turn(s, m);
+        }
+    }
+}
+
 static size_t list_takers(const struct swarm *s, struct turns_taker *takers,
                           struct member **members, int64_t now_ms)
 {
@@ -64,7 +78,7 @@ static size_t list_takers(const struct swarm *s, struct turns_taker *takers,
         struct member *m = s->members[i];
         const struct upload *u = m != NULL ? peer_upload(m->peer) : NULL;
 
-        if (u != NULL) {
+        if (u != NULL && !m->throttle.is_paused[SPEED_UP]) {
             uint32_t its = bitfield_count(peer_have(m->peer));
 
             takers[count] = (struct turns_taker){
@@ -94,6 +108,7 @@ void choke_look(struct swarm *s)
     size_t count, i;
     uint32_t places = count_places(s);
 
+    end_paused_turns(s);
     count = list_takers(s, takers, members, now);
     i = turns_next(takers, count, places, now);
     while (i != TURNS_NOBODY) {
@@ -123,7 +138,8 @@ void choke_joined(struct swarm *s, struct member *m)
         loadmeter_read(&line, loop_now_ms(s->loop)) > m->meter.computer->queue;
 
     m->turn_ms = loop_now_ms(s->loop);
-    if (choke_free(s) > 0 && (s->picker != NULL || !has_others)) {
+    if (choke_free(s) > 0 && !m->throttle.is_paused[SPEED_UP] &&
+        (s->picker != NULL || !has_others)) {
         begin_turn(s, m);
     }
 }

@@ -275,9 +275,10 @@ void fetch_fill(struct swarm *s, struct member *m)
     size_t under_way, want, step, count, first;
     uint64_t bytes = 0;
 
-    if (!is_loading(s) || s->is_queued || room_is_in_doubt(s) ||
-        !m->in_picker || !peer_is_active(m->peer) || peer_chokes_us(m->peer) ||
-        !peer_we_want(m->peer) || loop_now_ms(s->loop) < m->rest_until_ms) {
+    if (!is_loading(s) || s->is_queued || m->throttle.is_paused[SPEED_DOWN] ||
+        room_is_in_doubt(s) || !m->in_picker || !peer_is_active(m->peer) ||
+        peer_chokes_us(m->peer) || !peer_we_want(m->peer) ||
+        loop_now_ms(s->loop) < m->rest_until_ms) {
         return;
     }
     if (intake_is_full(s->intake)) {
@@ -431,7 +432,8 @@ void fetch_lacks(struct swarm *s, struct member *m, uint32_t piece)
 
 void fetch_suggested(struct swarm *s, struct member *m, uint32_t piece)
 {
-    if (s->picker != NULL && m->in_picker && !s->is_queued) {
+    if (s->picker != NULL && m->in_picker && !s->is_queued &&
+        !m->throttle.is_paused[SPEED_DOWN]) {
         m->has_suggested = true;
         picker_suggest(s->picker, m->slot, piece);
     }

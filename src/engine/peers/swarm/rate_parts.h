@@ -28,7 +28,8 @@ struct throttle_member {
     uint64_t spent[SPEED_DIRECTIONS]; /* lately; who had least comes first */
     struct stopwatch held;            /* its requests wait for our limit */
     bool is_exempt, is_following;
-    uint64_t followed; /* the lead's progress that is used up */
+    bool is_paused[SPEED_DIRECTIONS]; /* by us, with this person */
+    uint64_t followed;                /* the lead's progress that is used up */
 };
 
 /* The part of a load report that holds for all items. Both threads write it; a

@@ -138,6 +138,8 @@ enum swarm_reason {
     SWARM_REASON_SILENT,    /* nobody who was asked says anything */
     SWARM_REASON_OWN_YIELD, /* uploads hold back for our home's other traffic */
     SWARM_REASON_THEIR_YIELD,
+    SWARM_REASON_OWN_PAUSE, /* a limit, or `pause --all` */
+    SWARM_REASON_THEIR_PAUSE,
 };
 
 struct swarm_cause {
@@ -161,6 +163,12 @@ struct swarm_stats {
     struct swarm_cause cause;
 };
 void swarm_get_stats(const struct swarm *s, struct swarm_stats *out);
+
+static inline bool swarm_awaits_resume(const struct swarm_stats *s)
+{
+    return s->reason == SWARM_REASON_OWN_PAUSE ||
+           s->reason == SWARM_REASON_THEIR_PAUSE;
+}
 
 /* The keys of computers that may have what is missing, and were tried in vain;
  * `cursor` begins at 0, NULL is the end. */

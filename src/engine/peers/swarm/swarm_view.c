@@ -109,6 +109,9 @@ static enum swarm_reason reason_of(const struct swarm *s)
 static void find_cause(const struct swarm *s, struct swarm_stats *out)
 {
     out->reason = reason_of(s);
+    if (s->state.now == SWARM_LOADING && !s->paused) {
+        bottleneck_find_pause(s, out);
+    }
     if (out->reason == SWARM_REASON_NONE) {
         bottleneck_find(s, out);
     }
@@ -221,8 +224,12 @@ static const char *peer_reason(const struct swarm *s, const struct member *m)
     if (!peer_we_want(m->peer)) {
         return _("has no missing piece");
     }
+    if (m->throttle.is_paused[SPEED_DOWN]) {
+        return _("paused");
+    }
     if (peer_chokes_us(m->peer)) {
-        return _("does not upload to us now");
+        return m->load.is_paused ? _("has paused uploads")
+                                 : _("does not upload to us now");
     }
     if (m->rejects > 0) {
         return _("rejects requests");

@@ -163,7 +163,8 @@ static unsigned may_send(void *arg, unsigned blocks)
     struct member *m = arg;
     const struct throttle *t = m->swarm->throttle.owner;
 
-    if (t != NULL && t->budget->holds_uploads) {
+    if ((t != NULL && t->budget->holds_uploads) ||
+        m->throttle.is_paused[SPEED_UP]) {
         return 0;
     }
     blocks = (unsigned)allow(m, SPEED_UP, blocks);
@@ -312,6 +313,9 @@ uint32_t throttle_window(const struct member *m, uint32_t blocks)
         (rate * (THROTTLE_AHEAD_MS + m->rtt_ms) / 1000 + PACE_LEAST) /
         BUDGET_BLOCK;
 
+    if (m->throttle.is_paused[SPEED_DOWN]) {
+        return 0;
+    }
     return rate > 0 && most < blocks ? (uint32_t)most : blocks;
 }
 
@@ -344,10 +348,20 @@ void throttle_refused(struct member *m, uint64_t bytes)
 
 /* ---- Swarms ------------------------------------------------------------ */
 
+bool throttle_is_paused(const struct swarm *s, enum speed_direction d,
+                        const char *user)
+{
+    return s->throttle.owner != NULL &&
+           budget_find_pause(s->throttle.owner->budget, d,
+                             membership_group(s->membership), s->m->name,
+                             user) != NULL;
+}
+
 void throttle_joined(struct swarm *s, struct member *m)
 {
     static const struct upload_gate gate = {may_send, on_send};
     struct upload *u = peer_upload(m->peer);
+    const struct throttle_member old = m->throttle;
     const struct budget *b;
 
     if (s->throttle.owner == NULL) {
@@ -355,10 +369,16 @@ void throttle_joined(struct swarm *s, struct member *m)
     }
     b = s->throttle.owner->budget;
     m->throttle = (struct throttle_member){
-        .held = m->throttle.held, /* for `why`, until it is measured anew */
+        .held = old.held, /* for `why`, until it is measured anew */
         .is_exempt = b->exempts_lan && b->count > 0 &&
                      m->way.kind != WAY_RELAY &&
                      interfaces_are_near(peer_address(m->peer))};
+    for (enum speed_direction d = 0; d < SPEED_DIRECTIONS; d++) {
+        m->throttle.is_paused[d] = throttle_is_paused(s, d, user_of(m));
+        if (m->throttle.is_paused[d] != old.is_paused[d]) {
+            timer_start(s->tick, 0); /* it chokes, and withdraws requests */
+        }
+    }
     upload_set_gate(u, &gate, m);
 }
 

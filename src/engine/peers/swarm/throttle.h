@@ -38,6 +38,10 @@ void throttle_enter(struct swarm *s, struct throttle *t); /* NULL is allowed */
 void throttle_leave(struct swarm *s);
 void throttle_joined(struct swarm *s, struct member *m);
 
+/* With this person; NULL: with everybody. */
+bool throttle_is_paused(const struct swarm *s, enum speed_direction d,
+                        const char *user);
+
 /* How many of `blocks` may be under way at `m`, and be asked for now. When it
  * is fewer now, fill() of struct swarm_above is called later. */
 uint32_t throttle_window(const struct member *m, uint32_t blocks);

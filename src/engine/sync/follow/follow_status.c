@@ -85,6 +85,7 @@ static enum stall classify_download(const struct row_transfer *t)
         /* These have entries of their own. */
         {"disk_full", STALLS},
         {"quota", STALLS},
+        {"own_pause", STALLS},
         {"no_tracker", STALLS},
         {"damaged_history", STALLS},
     };

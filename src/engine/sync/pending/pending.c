@@ -60,7 +60,7 @@ bool pending_refuse_keep(struct core *c, const struct command *command)
     }
     if (command_has(command, COMMAND_OPTION_NO_KEEP)) {
         (void)err_set(&e, P2P_EUSAGE, _("give either --keep or --no-keep"));
-    } else if (profile_raise_format(c->profile, &e) == 0) {
+    } else if (profile_raise_format(c->profile, PROFILE_FORMAT_KEEP, &e) == 0) {
         warn_of_expiry(c, command);
         return false;
     }

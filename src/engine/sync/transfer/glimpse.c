@@ -146,7 +146,9 @@ static void on_timer(void *arg)
     swarm_get_stats(g->swarm, &stats);
     if (stats.total_down == g->bytes) {
         decide(g, P2P_ETIMEDOUT,
-               _("no seeder is sending it now; try again later"));
+               stats.reason == SWARM_REASON_OWN_PAUSE
+                   ? _("your downloads are paused")
+                   : _("no seeder is sending it now; try again later"));
     } else {
         g->bytes = stats.total_down;
         timer_start(g->timer, GLIMPSE_SILENT_MS);

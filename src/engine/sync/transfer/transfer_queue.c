@@ -163,7 +163,8 @@ static void give_turns(const struct core *c, struct transfer **line,
             t->turn.starts_in = (int64_t)soonest;
             soonest = 0;
         } else if (t->turn.is_large &&
-                   t->loaded.reason != SWARM_REASON_CHOKED) {
+                   t->loaded.reason != SWARM_REASON_CHOKED &&
+                   !swarm_awaits_resume(&t->loaded)) {
             loading++;
             note_holders(busy, t);
             soonest = sooner(soonest, t);

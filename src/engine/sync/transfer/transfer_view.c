@@ -403,8 +403,9 @@ char *transfer_stopped_text(const struct transfer *t)
 /* Loading with nobody to load from is waiting. */
 static enum transfer_state shown_state(const struct transfer *t)
 {
-    if (transfer_is_in(t, STAGE_LOADING) && t->loaded.rate_down == 0 &&
-        transfer_why_is_alone(&t->loaded)) {
+    if (transfer_is_in(t, STAGE_LOADING) &&
+        (swarm_awaits_resume(&t->loaded) ||
+         (t->loaded.rate_down == 0 && transfer_why_is_alone(&t->loaded)))) {
         return TRANSFER_WAITING;
     }
     if (transfer_is_in(t, STAGE_LOADING) && t->turn.is_queued) {

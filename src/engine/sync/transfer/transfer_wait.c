@@ -683,7 +683,7 @@ static void explain(struct transfer *t, const char *why)
     if (tell_host_away(t)) {
         return;
     }
-    if (t->record->publisher[0] == '\0' ||
+    if (t->record->publisher[0] == '\0' || swarm_awaits_resume(&t->loaded) ||
         !route_is_open(c, t->record->group)) {
         tell(t, why, 0);
         return;

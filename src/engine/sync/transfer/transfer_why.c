@@ -8,6 +8,7 @@
 #include <stdlib.h>
 
 #include "engine/core/state/core.h"
+#include "engine/core/state/pause_text.h"
 #include "engine/group/history/groupdamage.h"
 #include "engine/group/history/route.h"
 #include "engine/group/reach/reach_text.h"
@@ -147,6 +148,19 @@ static void say_own_limit(const struct swarm_cause *c, struct row_transfer *row)
     }
 }
 
+static bool say_own_pause(const struct transfer *t, enum speed_direction d,
+                          const char *user, struct row_transfer *row)
+{
+    char *text = pause_text_find(t->core->limits, d, t->record->group,
+                                 t->record->name, user);
+
+    if (text != NULL) {
+        row->cause = mem_strdup("own_pause");
+        row->reason = text;
+    }
+    return text != NULL;
+}
+
 static void say_queued(const struct transfer *t, struct row_transfer *row)
 {
     char span[UNITS_TEXT];
@@ -192,6 +206,11 @@ static void say_slow(const struct core *core, const struct swarm_stats *s,
         say(row, "their_limit",
             _("at the limit that %s has set, %s; other seeders are asked too"),
             s->cause.user, units_rate(s->cause.limit.rate, rate));
+    } else if (s->reason == SWARM_REASON_THEIR_PAUSE) {
+        say(row, "their_pause",
+            _("member %s has paused uploads; it continues when they resume, or "
+              "another seeder comes online"),
+            s->cause.user);
     } else if (s->reason == SWARM_REASON_OWN_YIELD) {
         say(row, "own_yield", "%s",
             _("your uplink is full, so uploads are throttled to keep latency "
@@ -332,10 +351,18 @@ void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
     } else if (transfer_stage_shown(t) == TRANSFER_PAUSED) {
         say_paused(t->row, row);
     } else if (transfer_is_in(t, STAGE_SHARING)) {
-        say_slow(t->core,
-                 t->served.reason != SWARM_REASON_NONE ? &t->served : loaded,
-                 row);
-    } else if (!transfer_is_in(t, STAGE_LOADING)) {
+        if (!say_own_pause(t, SPEED_UP, NULL, row)) {
+            say_slow(t->core,
+                     t->served.reason != SWARM_REASON_NONE ? &t->served
+                                                           : loaded,
+                     row);
+        }
+    } else if (!transfer_is_in(t, STAGE_LOADING) ||
+               say_own_pause(t, SPEED_DOWN,
+                             loaded->reason == SWARM_REASON_OWN_PAUSE
+                                 ? loaded->cause.user
+                                 : NULL,
+                             row)) {
         return;
     } else if (transfer_why_is_alone(loaded) && refusal != NULL) {
         say(row, "too_many_items", "%s", refusal);
