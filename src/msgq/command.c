@@ -32,6 +32,7 @@ static const struct rowfield fields[] = {
     PART(TEXT, "version", version),
     PART(TEXT, "at", at),
     PART(TEXT, "only", only),
+    PART(TEXT, "exclude", exclude),
     PART(TEXT, "names", names),
     PART(TEXT, "name_as_path", name_as_path),
     PART(TEXT, "group_as_path", group_as_path),

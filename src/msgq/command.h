@@ -245,6 +245,7 @@ struct command {
     char *version; /* CHANGES, CONTENTS, DOWNLOAD_FILE: which one; likewise */
     char *at;      /* the copy at this place (absolute); likewise */
     char *only;    /* the wanted paths of a folder, one a line; likewise */
+    char *exclude; /* the same for --exclude; an empty line clears; likewise */
     char *names;   /* DOWNLOAD_FILE: several items, one a line; likewise */
     /* Other readings of typed words; engine/operands.h chooses. Likewise. */
     char *name_as_path;     /* absolute */

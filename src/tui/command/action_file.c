@@ -639,7 +639,7 @@ static const struct action rows[] = {
      ACTION_ANYWHERE, ACTION_LOCAL, .act = show_hashing},
     {"file.download", ACTION_MENU_FILE, N_("Download"), "d F5", N_("Download"),
      "download_file", "download get",
-     "[GROUP] FILE [TO] [--only=INSIDE] [--sequential] [--adopt] [--keep] [--no-keep] [--version=VERSION]",
+     "[GROUP] FILE [TO] [--only=INSIDE] [--exclude=PATTERN] [--sequential] [--adopt] [--keep] [--no-keep] [--version=VERSION]",
      N_("download a file from the members who have it"),
      ACTION_IN_FILES, COMMAND_DOWNLOAD_FILE, .why_not = why_not_load,
      .form = download, .show = choose_place,

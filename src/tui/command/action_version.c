@@ -201,7 +201,7 @@ static const struct action rows[] = {
      .why_not = why_not_unwatch, .done = N_("Auto-share is off for %s")},
     {"file.follow", ACTION_MENU_FILE, N_("Auto-download..."), "F", N_("Auto-download"),
      "follow", NULL,
-     "GROUP [FILE] [--into=DIRECTORY] [--max=SIZE] [--copies=N] [--hidden] [--once] [--adopt] [--keep] [--no-keep] [--continue]",
+     "GROUP [FILE] [--into=DIRECTORY] [--only=INSIDE] [--exclude=PATTERN] [--max=SIZE] [--copies=N] [--hidden] [--once] [--adopt] [--keep] [--no-keep] [--continue]",
      N_("download new files and new versions automatically"),
      ACTION_IN_GROUPS | ACTION_IN_FILES, COMMAND_FOLLOW, .group_in_use = true,
      .or_group = true, .why_not = action_why_not_read, .form = form_follow,

@@ -257,16 +257,16 @@ static int misplaced(struct err *e)
                    _("this is an invitation; type 'join' in front of it"));
 }
 
-/* "--only" may be given many times. Its paths travel as lines. */
-static void add_only(struct command *c, const char *word, bool is_literal)
+/* "--only" and "--exclude" may be given many times, and travel as lines. */
+static void add_line(char **lines, const char *word, bool is_literal)
 {
-    char *before = c->only, *standin = NULL;
+    char *before = *lines, *standin = NULL;
 
     if (strchr(word, '\n') != NULL && is_literal) {
         name_escape_paths(&word, 1, 1, &standin);
         word = standin != NULL ? standin : word;
     }
-    c->only =
+    *lines =
         before != NULL ? mem_printf("%s\n%s", before, word) : mem_strdup(word);
     free(standin);
     free(before);
@@ -279,7 +279,8 @@ static int set_field(struct lineparse *p, const char *name, const char *word,
     char **field = argument_field(c, name);
 
     if (!text_is_utf8(word, strlen(word)) && !argument_is_path(name) &&
-        strcmp(name, "FILE") != 0 && strcmp(name, "INSIDE") != 0) {
+        strcmp(name, "FILE") != 0 && strcmp(name, "INSIDE") != 0 &&
+        field != &c->exclude) {
         return err_set(e, P2P_EUSAGE, _("%s is not valid UTF-8"), name);
     }
     /* An unset "$path" must not mean the whole directory. */
@@ -300,8 +301,8 @@ static int set_field(struct lineparse *p, const char *name, const char *word,
                : strcmp(name, "TIME") == 0 ? set_time(c, word, e)
                                            : set_number(c, name, word, e);
     }
-    if (field == &c->only) {
-        add_only(c, word, p->is_literal);
+    if (field == &c->only || field == &c->exclude) {
+        add_line(field, word, p->is_literal);
         return 0;
     }
     if (is_role_bit(p->action, name)) {

@@ -13,6 +13,7 @@
 #include "tui/setting/setting.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/setup.h"
+#include "tui/ui/rowtext.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/version.h"
 #include "tui/ui/wording.h"
@@ -67,6 +68,26 @@ static int64_t read_keeping(struct dialog *d)
     return was_on ? COMMAND_OPTION_NO_KEEP : 0;
 }
 
+/* `*lines` has the rule's patterns. An edited list replaces them. */
+static void read_patterns(struct dialog *d, const char *field, char **lines)
+{
+    char *before = rowtext_patterns(*lines),
+         *typed = mem_strdup(dialog_text(d, field)), *rest = typed;
+    const char *word;
+
+    mem_set_string(lines, text_equal(before, typed) ? NULL : "");
+    while (*lines != NULL && (word = strsep(&rest, ",")) != NULL) {
+        char *earlier = *lines, *pattern = spelling_value(word);
+
+        *lines = mem_printf("%s%s%s", earlier, *pattern != '\0' ? "\n" : "",
+                            pattern);
+        free(pattern);
+        free(earlier);
+    }
+    free(typed);
+    free(before);
+}
+
 static bool read_limits(struct dialog *d, struct command *c)
 {
     const char *max = dialog_text(d, "max"), *copies = dialog_text(d, "copies");
@@ -85,6 +106,8 @@ static bool read_limits(struct dialog *d, struct command *c)
         (copies[0] != '\0' && c->number == 0)) {
         return refuse(d, "copies", _("Type a number from 1 on, or nothing."));
     }
+    read_patterns(d, "only", &c->only);
+    read_patterns(d, "exclude", &c->exclude);
     return true;
 }
 
@@ -147,6 +170,8 @@ static void add_limits(struct dialog *d, const struct row_follow *rule)
 {
     char *path = wording_path(rule->path), *max = exact_size(rule->max);
     char *copies = mem_printf("%.0u", rule->copies);
+    char *only = rowtext_patterns(rule->only),
+         *exclude = rowtext_patterns(rule->exclude);
 
     dialog_add_field(d, "PATH", _("Into"), path, 0);
     dialog_add_text(d, _("Files that their author deletes"));
@@ -157,6 +182,8 @@ static void add_limits(struct dialog *d, const struct row_follow *rule)
     dialog_add_blank(d); /* or typing a limit would choose "keep" */
     dialog_add_field(d, "max", _("Size limit"), max, FOLLOW_NUMBER_MAX);
     dialog_add_field(d, "copies", _("Copies"), copies, 4);
+    dialog_add_field(d, "only", _("Only"), only, 0);
+    dialog_add_field(d, "exclude", _("Exclude"), exclude, 0);
     dialog_add_text(d, _("Items with hidden names, such as .git"));
     dialog_add_radio(d, "hidden", "no", _("skip"))->indent = 2;
     dialog_add_radio(d, "hidden", "yes", _("download"))->beside = true;
@@ -165,7 +192,9 @@ static void add_limits(struct dialog *d, const struct row_follow *rule)
     dialog_add_blank(d);
     dialog_add_text(d, _("The limit is a size such as 20G. With a number of "
                          "copies, only files that have fewer are downloaded. "
-                         "Empty fields set no limit."));
+                         "Patterns are like *.raw, drafts."));
+    free(only);
+    free(exclude);
     free(path);
     free(max);
     free(copies);
@@ -181,6 +210,8 @@ static struct dialog *follow_new(const struct row_follow *rule)
 
     c->group = mem_strdup(rule->group);
     c->name = mem_strdup(rule->label);
+    c->only = mem_strdup(rule->only);
+    c->exclude = mem_strdup(rule->exclude);
     c->options = rule->keeps_deleted ? COMMAND_OPTION_KEEP : 0;
     dialog_set_data(d, c, command_drop);
     d->width = FOLLOW_WIDTH;
@@ -225,7 +256,8 @@ static void ask_to_follow(struct ui *ui, struct row_follow *rule, bool exists)
     dialog_add_button(d, FORM_BROWSE, _("Browse"), 0);
     dialog_add_button(d, FOLLOW_MORE, _("More"), 0);
     dialog_add_button(d, FORM_CLOSE, _("Cancel"), 0);
-    show_limits(d, rule->max > 0 || rule->copies > 0 || rule->takes_hidden);
+    show_limits(d, rule->max > 0 || rule->copies > 0 || rule->takes_hidden ||
+                       rule->only != NULL || rule->exclude != NULL);
     ui_open(ui, d);
 }
 

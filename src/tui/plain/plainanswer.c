@@ -464,8 +464,8 @@ static void advise_rest(struct answer *a, const struct row_transfer *t)
 {
     const struct command *c = a->command;
 
-    if (t->is_partial && t->files_here < t->files && c->only == NULL &&
-        c->version == NULL && !names_part(c, t)) {
+    if (t->is_partial && t->files_here + t->excluded_files < t->files &&
+        c->only == NULL && c->version == NULL && !names_part(c, t)) {
         SAY(a, _("These are the files that you chose before. Repeat the "
                  "command to get the rest.\n"));
     }
@@ -494,6 +494,18 @@ static void confirm_keep(struct answer *a, bool keeps)
     } else if (command_has(a->command, COMMAND_OPTION_NO_KEEP)) {
         SAY(a, _("From now on, updates remove the files that their author "
                  "deletes.\n"));
+    }
+}
+
+static void tell_excluded(struct answer *a, uint32_t files, uint64_t bytes)
+{
+    char size[UNITS_TEXT];
+
+    if (files > 0) {
+        SAY(a,
+            ngettext("%u file (%s) is excluded.\n",
+                     "%u files (%s) are excluded.\n", files),
+            (unsigned)files, units_size(bytes, size));
     }
 }
 
@@ -528,6 +540,7 @@ static void word_download(struct answer *a)
             is_old ? _("{You have} *%s* (%s).\n") : _("{Saved} *%s* (%s).\n"),
             path, details);
     }
+    tell_excluded(a, t->excluded_files, t->excluded_size);
     confirm_keep(a,
                  t->files > 0 && command_has(a->command, COMMAND_OPTION_KEEP));
     drop_place(a, t);
@@ -679,6 +692,7 @@ static void word_follow(struct answer *a)
     if (f->max > 0) {
         SAY(a, _("It may take up to %s.\n"), units_size(f->max, size));
     }
+    tell_excluded(a, f->excluded_files, f->excluded_size);
     confirm_keep(a, f->keeps_deleted);
     if (f->reason != NULL) {
         SAY(a, _("<Note:> %s\n"), f->reason);

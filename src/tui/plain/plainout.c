@@ -29,8 +29,8 @@
 #include "util/units.h"
 
 enum {
-    PLAINOUT_COLUMNS = 9, /* most columns of a table */
-    PLAINOUT_WIDE = 70,   /* a narrower terminal gets blocks, not wide tables */
+    PLAINOUT_COLUMNS = 10, /* most columns of a table */
+    PLAINOUT_WIDE = 70, /* a narrower terminal gets blocks, not wide tables */
     PLAINOUT_ALL_PEERS = 110, /* columns that the whole table of peers needs */
 };
 
@@ -110,6 +110,9 @@ static const char *const *columns_of(const struct rows *r)
         "copies", "keeps_deleted", "pending", "reason", NULL};
     static const char *const holders[] = {"name",  "user",          "is_online",
                                           "heard", "computer_name", NULL};
+    static const char *const selective_follows[] = {
+        "group", "name",    "path",    "used",   "max", "keeps_deleted",
+        "only",  "exclude", "pending", "reason", NULL};
     bool has_local = false;
 
     if (r->kind == ROWS_PEERS && prose_columns(1) > 0) {
@@ -128,6 +131,12 @@ static const char *const *columns_of(const struct rows *r)
     for (size_t i = 0; r->kind == ROWS_TRANSFERS && i < r->count; i++) {
         if (!r->transfers[i].is_main) {
             return copies;
+        }
+    }
+    for (size_t i = 0; r->kind == ROWS_FOLLOWS && i < r->count; i++) {
+        if ((r->follows[i].only != NULL || r->follows[i].exclude != NULL) &&
+            prose_columns(1) > 0) {
+            return selective_follows;
         }
     }
     for (size_t i = 0; r->kind == ROWS_FOLLOWS && i < r->count; i++) {

@@ -69,8 +69,9 @@ bool argument_has(const char *text, const char *name)
 
 char **argument_field(struct command *c, const char *name)
 {
-    const bool takes_only =
-        c->kind == COMMAND_DOWNLOAD_FILE || c->kind == COMMAND_REVERT;
+    const bool takes_only = c->kind == COMMAND_DOWNLOAD_FILE ||
+                            c->kind == COMMAND_REVERT ||
+                            c->kind == COMMAND_FOLLOW;
     const struct {
         const char *name;
         char **field;
@@ -82,6 +83,7 @@ char **argument_field(struct command *c, const char *name)
         {"NAME", c->kind == COMMAND_UPLOAD_FILE ? &c->as : &c->text},
         {"VERSION", &c->version},
         {"INSIDE", takes_only ? &c->only : &c->text},
+        {"PATTERN", &c->exclude},
         {"PATH", command_takes_place(c->kind) ? &c->at : &c->path},
         {"TO", &c->path},
         {"DIRECTORY", &c->path},

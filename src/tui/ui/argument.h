@@ -9,7 +9,8 @@
  *   PASSWORD NEW_PASSWORD  secret, secret2
  *   MESSAGE REASON ROLE TEXT COMMAND VALUE THEME PICTURE   text
  *   INVITATION WORD NUMBERS ID   text
- *   INSIDE              only, of download_file and revert; else text
+ *   INSIDE              only, of download_file, revert and follow; else text
+ *   PATTERN             exclude
  *   DATA NEW_PATH       text (made absolute)
  *   PIECE PIECE_SIZE N  number
  *   PLACE RATE          number ("2M", "none")

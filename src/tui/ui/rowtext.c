@@ -15,6 +15,7 @@
 #include "tui/terminal/cell.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/model.h"
+#include "util/commalist.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
@@ -200,6 +201,26 @@ static char *name_text(const char *standin)
     return safe;
 }
 
+char *rowtext_patterns(const char *lines)
+{
+    char *copy = mem_strdup(lines), *rest = copy, *list = NULL, *safe;
+    const char *line;
+
+    while ((line = strsep(&rest, "\n")) != NULL) {
+        commalist_add(&list, line);
+    }
+    safe = text_safe_string(list != NULL ? list : "");
+    free(list);
+    free(copy);
+    return safe;
+}
+
+static bool has_patterns(const char *key)
+{
+    return text_equal(key, "only") || text_equal(key, "exclude") ||
+           text_equal(key, "exceptions");
+}
+
 char *rowtext_full(const struct rowfield *f, const void *row)
 {
     const struct row_transfer *t = row;
@@ -210,6 +231,10 @@ char *rowtext_full(const struct rowfield *f, const void *row)
     if (f->type == ROWFIELD_TEXT && text_equal(f->json, "name") &&
         text_of(f, row) != NULL) {
         return name_text(text_of(f, row));
+    }
+    if (f->type == ROWFIELD_TEXT && has_patterns(f->key) &&
+        text_of(f, row) != NULL) {
+        return rowtext_patterns(text_of(f, row));
     }
     if (f->type == ROWFIELD_TEXT) {
         return text_safe_string(text_of(f, row) != NULL ? text_of(f, row)
@@ -431,8 +456,9 @@ char *rowtext_header(const struct rows *r)
 /* Is the value of this field a number of bytes? */
 static bool is_size(const struct row_field *f)
 {
-    static const char *const keys[] = {"size", "have", "piece_length",
-                                       "downloaded", "uploaded"};
+    static const char *const keys[] = {"size",         "have",
+                                       "piece_length", "downloaded",
+                                       "uploaded",     "excluded_size"};
     size_t i;
 
     for (i = 0; f->key != NULL && i < sizeof(keys) / sizeof(keys[0]); i++) {
@@ -470,6 +496,9 @@ char *rowtext_value(const struct row_field *f)
     }
     if (text_equal(f->key, LEFTOUT_KEY)) {
         return left_out_value(f->value);
+    }
+    if (has_patterns(f->key)) {
+        return rowtext_patterns(f->value);
     }
     if (text_equal(f->key, "relay_rate") && f->value != NULL) {
         return mem_strdup(units_rate(strtoull(f->value, NULL, 10), size));

@@ -47,4 +47,7 @@ enum theme_role rowtext_relation(const struct model *m,
 /* The end of a path says the most: it is cut in front. For free(). */
 char *rowtext_path(const char *path, int width);
 
+/* Lines (or NULL) as a list with commas; free(). */
+char *rowtext_patterns(const char *lines);
+
 #endif /* P2P_TUI_ROWTEXT_H */

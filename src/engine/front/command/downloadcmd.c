@@ -10,6 +10,7 @@
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
+#include "engine/local/store/choice.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -41,7 +42,19 @@ char *downloadcmd_split(const char *path, const char **name)
     return mem_strndup(path, length);
 }
 
-/* Returns `w->directory`, for free(). */
+/* Here --exclude '' also ends what --only of a follow rule has left. */
+static char *read_filter(const struct command *command)
+{
+    char *changes = NULL;
+
+    choice_filter_add(&changes, FILTER_EXCLUDE, command->exclude);
+    if (changes != NULL && strstr(changes, "\n-\n") != NULL) {
+        choice_filter_add(&changes, FILTER_ONLY, "");
+    }
+    return changes;
+}
+
+/* Returns `w->directory`, for free(); so is `w->filter`. */
 static char *read_wish(struct core *c, const struct command *command,
                        struct pending_request *w)
 {
@@ -55,6 +68,7 @@ static char *read_wish(struct core *c, const struct command *command,
         .group = command->group,
         .words = command->name,
         .only = command->only,
+        .filter = read_filter(command),
         .keep = pending_keep_choice(command),
         .is_usual = command->path == NULL ||
                     command_has(command, COMMAND_OPTION_USUAL_PLACE),
@@ -81,6 +95,7 @@ void downloadcmd_known(struct core *c, const struct command *command,
     char *directory = read_wish(c, command, &w);
 
     pending_start_known(c, &w, l, publisher, m, command->request);
+    free(w.filter);
     free(directory);
 }
 
@@ -101,6 +116,7 @@ static void place(struct core *c, const struct command *command)
     }
     directory = read_wish(c, command, &w);
     pending_start(c, &w, command->request);
+    free(w.filter);
     free(directory);
 }
 
@@ -124,6 +140,7 @@ static unsigned enqueue_all(struct core *c, struct command *command,
             *first = e;
         }
     }
+    free(w.filter);
     free(directory);
     return refused;
 }
@@ -195,7 +212,7 @@ void downloadcmd_run(struct core *c, const struct command *command)
 {
     bool is_many = command->names != NULL;
 
-    if (pending_refuse_keep(c, command)) {
+    if (pending_refuse_options(c, command)) {
         return;
     }
     if ((is_many ? command->group == NULL : command->name == NULL) ||

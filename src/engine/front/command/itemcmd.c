@@ -19,6 +19,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/choice.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/pending/pending_control.h"
@@ -284,6 +285,35 @@ static void add_kept(struct core *c, struct rows *rows,
     map_free(list, free);
 }
 
+static void add_filter_lines(struct rows *rows, const char *key,
+                             const char *label, const char *filter,
+                             enum choice_filter_kind kind)
+{
+    char *lines = choice_filter_lines(filter, kind);
+
+    if (lines != NULL) {
+        core_add_field(rows, key, label, lines);
+    }
+    free(lines);
+}
+
+static void add_filter(struct rows *rows, const struct transfer *t)
+{
+    char *filter = transfer_choice_filter(t);
+    const struct choice_sum sum =
+        choice_sum_excluded(transfer_manifest(t), filter);
+
+    add_filter_lines(rows, "only", _("Only"), filter, FILTER_ONLY);
+    add_filter_lines(rows, "exclude", _("Exclude"), filter, FILTER_EXCLUDE);
+    add_filter_lines(rows, "exceptions", _("Exceptions"), filter,
+                     FILTER_EXCEPTION);
+    if (filter != NULL) {
+        core_add_number(rows, "excluded_files", _("Excluded files"), sum.files);
+        core_add_number(rows, "excluded_size", _("Excluded size"), sum.bytes);
+    }
+    free(filter);
+}
+
 void itemcmd_info(struct core *c, const struct command *command)
 {
     struct index_row *ordered = pending_control_named(c, command);
@@ -327,6 +357,7 @@ void itemcmd_info(struct core *c, const struct command *command)
     core_add_number(&rows, "bad_blocks", _("Bad blocks refused"),
                     row.bad_blocks);
     if (t != NULL) {
+        add_filter(&rows, t);
         add_kept(c, &rows, transfer_row(t));
         transfer_names_add_fields(t, &rows);
         add_report(&rows, transfer_receipt_report(t));

@@ -202,18 +202,37 @@ static void tell_built(struct versionjob *j, const struct checkout *k,
     free(built);
 }
 
+static int choose_files(const struct command *c, struct item_record *r,
+                        struct err *e)
+{
+    const int rv = choice_parse(r->manifest, c->only, &r->chosen, e);
+    char *typed = NULL, *filter;
+
+    choice_filter_add(&typed, FILTER_EXCLUDE, c->exclude);
+    filter = mem_strdup(typed);
+    choice_filter_admit(&filter, r->manifest, typed, c->only);
+    if (rv == 0) {
+        struct bitfield *excluded = choice_excluded(r->manifest, filter);
+
+        choice_remove(r->chosen, excluded);
+        bitfield_free(excluded);
+    }
+    free(typed);
+    free(filter);
+    return rv;
+}
+
 void versionplace_build(struct versionjob *j)
 {
     const struct command *c = j->command;
-    const char *only = c->only;
     struct item_record *r = versionjob_make_record(j);
     struct checkout k = {.db = j->db,
                          .record = r,
                          .files = j->files,
                          .is_canceled = &j->task.is_stopped};
 
-    if (choice_parse(r->manifest, only, &r->chosen, &j->err) == 0 &&
-        choose_place(j, r) == 0 && !versionpast_needs(j, r->chosen)) {
+    if (choose_files(c, r, &j->err) == 0 && choose_place(j, r) == 0 &&
+        !versionpast_needs(j, r->chosen)) {
         j->err.code = checkout_run(&k, &j->err);
     }
     if (j->err.code == 0 && k.missing != NULL) {

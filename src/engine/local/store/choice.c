@@ -189,23 +189,30 @@ struct ignore *choice_compile(const char *patterns)
     return g;
 }
 
+/* Whether it matches, or a directory above it does. */
+static bool path_matches(const struct ignore *g, const char *whole,
+                         bool is_directory)
+{
+    char *path = mem_strdup(whole), *slash;
+    bool matches = ignore_match(g, path, is_directory) == IGNORE_EXCLUDED;
+
+    while (!matches && (slash = strrchr(path, '/')) != NULL) {
+        *slash = '\0';
+        matches = ignore_match(g, path, true) == IGNORE_EXCLUDED;
+    }
+    free(path);
+    return matches;
+}
+
 struct bitfield *choice_match(const struct manifest *m, const char *patterns)
 {
     struct bitfield *files = bitfield_new((uint32_t)m->file_count);
     struct ignore *g = patterns != NULL ? choice_compile(patterns) : NULL;
 
     for (uint32_t i = 0; g != NULL && i < m->file_count; i++) {
-        char *path = mem_strdup(m->files[i].true_path), *slash;
-        bool matches = ignore_match(g, path, false) == IGNORE_EXCLUDED;
-
-        while (!matches && (slash = strrchr(path, '/')) != NULL) {
-            *slash = '\0';
-            matches = ignore_match(g, path, true) == IGNORE_EXCLUDED;
-        }
-        if (matches) {
+        if (path_matches(g, m->files[i].true_path, false)) {
             (void)bitfield_set(files, i);
         }
-        free(path);
     }
     ignore_free(g);
     return files;
@@ -234,6 +241,21 @@ static void add_line(char **lines, const char *text)
     free(line);
 }
 
+/* Add the pattern that matches just this path. */
+static void add_path(char **lines, const char *path)
+{
+    char *escaped = mem_calloc(2, strlen(path) + 1), *to = escaped;
+
+    *to++ = '/';
+    for (const char *at = path; *at != '\0'; *to++ = *at++) {
+        if (strchr("\\*?[ ", *at) != NULL) {
+            *to++ = '\\';
+        }
+    }
+    add_line(lines, escaped);
+    free(escaped);
+}
+
 /* A named directory is stored too: if all its files match a pattern, the chosen
  * files do not show that it was wanted as a whole. */
 static void add_directory(char **lines, const struct manifest *m,
@@ -245,16 +267,7 @@ static void add_directory(char **lines, const struct manifest *m,
     (void)choice_resolve(m, typed, strlen(typed), &path, &(struct err){0});
     if (path != NULL && choice_find(m, path, strlen(path), &first) > 0 &&
         !text_equal(m->files[first].path, path)) {
-        char *escaped = mem_calloc(2, strlen(path) + 1), *to = escaped;
-
-        *to++ = '/';
-        for (const char *at = path; *at != '\0'; *to++ = *at++) {
-            if (strchr("\\*?[ ", *at) != NULL) {
-                *to++ = '\\';
-            }
-        }
-        add_line(lines, escaped);
-        free(escaped);
+        add_path(lines, path);
     }
     free(path);
 }
@@ -351,6 +364,14 @@ void choice_add(struct bitfield *to, const struct bitfield *more)
     for (uint32_t i = bitfield_next_set(more, 0); i != BITFIELD_NONE;
          i = bitfield_next_set(more, i + 1)) {
         (void)bitfield_set(to, i);
+    }
+}
+
+void choice_remove(struct bitfield *from, const struct bitfield *less)
+{
+    for (uint32_t i = bitfield_next_set(less, 0); i != BITFIELD_NONE;
+         i = bitfield_next_set(less, i + 1)) {
+        bitfield_clear(from, i);
     }
 }
 
@@ -492,4 +513,208 @@ struct choice_sum choice_tally(struct choice_tally *t, const struct manifest *m,
         piece = tally_file(t, m, chosen, have, piece);
     }
     return t->sum;
+}
+
+/* ---- Filters ------------------------------------------------------------ */
+
+static void add_change(char **changes, enum choice_filter_kind kind,
+                       const char *text)
+{
+    char *before = *changes;
+
+    *changes =
+        mem_printf("%s%c%s\n", before != NULL ? before : "\n", kind, text);
+    free(before);
+}
+
+void choice_filter_add(char **changes, enum choice_filter_kind kind,
+                       const char *typed)
+{
+    char *copy = mem_strdup(typed), *rest = copy;
+    const char *line;
+
+    while ((line = strsep(&rest, "\n")) != NULL) {
+        add_change(changes, kind, line);
+    }
+    free(copy);
+}
+
+void choice_filter_admit(char **changes, const struct manifest *m,
+                         const char *filter, const char *only)
+{
+    char *copy = filter != NULL ? mem_strdup(only) : NULL, *rest = copy;
+    struct bitfield *excluded =
+        choice_excluded(m, copy != NULL ? filter : NULL);
+    const char *line;
+
+    while ((line = strsep(&rest, "\n")) != NULL) {
+        char *path = NULL;
+        size_t first;
+
+        (void)choice_resolve(m, line, strlen(line), &path, &(struct err){0});
+        if (path != NULL && choice_find(m, path, strlen(path), &first) > 0 &&
+            text_equal(m->files[first].path, path)) {
+            if (bitfield_test(excluded, (uint32_t)first)) {
+                add_change(changes, FILTER_EXCEPTION, path);
+            }
+        } else if (*line != '\0' && strstr(filter, "\n+") != NULL) {
+            add_change(changes, FILTER_ONLY, line);
+        }
+        free(path);
+    }
+    bitfield_free(excluded);
+    free(copy);
+}
+
+/* Remove the lines that begin with `start`, which may end with a newline. */
+static void drop_lines(char *lines, const char *start)
+{
+    char *pattern = mem_printf("\n%s", start), *at;
+
+    while ((at = strstr(lines, pattern)) != NULL) {
+        const char *next = strchr(at + 1, '\n');
+
+        memmove(at, next, strlen(next) + 1);
+    }
+    free(pattern);
+}
+
+char *choice_filter_merge(const char *filter, const char *changes)
+{
+    char *all = mem_printf("%s\n%s", filter != NULL ? filter : "",
+                           changes != NULL ? changes : "");
+    char *rest = all, *merged = mem_strdup("\n");
+    const char *line;
+
+    while ((line = strsep(&rest, "\n")) != NULL) {
+        char *whole = mem_printf("\n%s\n", line);
+
+        if (strlen(line) == 1) {
+            drop_lines(merged, line);
+        } else if (*line != '\0') {
+            add_line(&merged, line);
+        }
+        /* A new exclusion of a file's own path ends its exception. */
+        if (*line == FILTER_EXCLUDE &&
+            (filter == NULL || strstr(filter, whole) == NULL)) {
+            whole[1] = FILTER_EXCEPTION;
+            drop_lines(merged, whole + 1);
+        }
+        free(whole);
+    }
+    free(all);
+    if (strstr(merged, "\n-") == NULL && strstr(merged, "\n+") == NULL) {
+        mem_set_string(&merged, NULL);
+    }
+    return merged;
+}
+
+char *choice_filter_lines(const char *filter, enum choice_filter_kind kind)
+{
+    char *copy = mem_strdup(filter), *rest = copy, *lines = NULL;
+    const char *line;
+
+    while ((line = strsep(&rest, "\n")) != NULL) {
+        if (line[0] == (char)kind && line[1] != '\0') {
+            char *before = lines;
+
+            lines = before != NULL ? mem_printf("%s\n%s", before, line + 1)
+                                   : mem_strdup(line + 1);
+            free(before);
+        }
+    }
+    free(copy);
+    return lines;
+}
+
+/* A word means the path that --only would take it for. NULL without lines. */
+static struct ignore *compile_kind(const struct manifest *m, const char *filter,
+                                   enum choice_filter_kind kind)
+{
+    char *lines = choice_filter_lines(filter, kind), *rest = lines,
+         *patterns = NULL;
+    const char *line;
+    struct ignore *g;
+
+    while ((line = strsep(&rest, "\n")) != NULL) {
+        const char *word =
+            line + (strncmp(line, "./", 2) == 0 ? 2 : strspn(line, "/"));
+        char *path = NULL;
+
+        if (kind != FILTER_EXCEPTION && is_pattern(m, line)) {
+            add_line(&patterns, line);
+        } else {
+            (void)choice_resolve(m, word, strlen(word), &path,
+                                 &(struct err){0});
+            add_path(&patterns, path != NULL ? path : word);
+        }
+        free(path);
+    }
+    g = patterns != NULL ? choice_compile(patterns) : NULL;
+    free(patterns);
+    free(lines);
+    return g;
+}
+
+/* `other` is a second path of the same entry, or NULL. */
+static bool either_matches(const struct ignore *g, const char *path,
+                           const char *other, bool is_directory)
+{
+    return g != NULL && (path_matches(g, path, is_directory) ||
+                         (other != NULL && !text_equal(path, other) &&
+                          path_matches(g, other, is_directory)));
+}
+
+static struct bitfield *find_excluded(const struct manifest *m,
+                                      const char *filter, bool are_extras)
+{
+    const uint32_t count =
+        (uint32_t)(are_extras ? m->extra_count : m->file_count);
+    struct bitfield *found = bitfield_new(count);
+    struct ignore *exclude = compile_kind(m, filter, FILTER_EXCLUDE);
+    struct ignore *only = compile_kind(m, filter, FILTER_ONLY);
+    struct ignore *exception = compile_kind(m, filter, FILTER_EXCEPTION);
+
+    for (uint32_t i = 0; filter != NULL && i < count; i++) {
+        const char *path = are_extras ? m->extras[i].path : m->files[i].path;
+        const char *other = are_extras               ? NULL
+                            : m->served_path != NULL ? m->served_path
+                                                     : m->files[i].true_path;
+        const bool is_directory = are_extras && m->extras[i].target == NULL;
+
+        if ((either_matches(exclude, path, other, is_directory) ||
+             (only != NULL &&
+              !either_matches(only, path, other, is_directory))) &&
+            !either_matches(exception, path, NULL, is_directory)) {
+            (void)bitfield_set(found, i);
+        }
+    }
+    ignore_free(exclude);
+    ignore_free(only);
+    ignore_free(exception);
+    return found;
+}
+
+struct bitfield *choice_excluded(const struct manifest *m, const char *filter)
+{
+    return find_excluded(m, filter, false);
+}
+
+struct bitfield *choice_excluded_extras(const struct manifest *m,
+                                        const char *filter)
+{
+    return find_excluded(m, filter, true);
+}
+
+struct choice_sum choice_sum_excluded(const struct manifest *m,
+                                      const char *filter)
+{
+    struct bitfield *excluded =
+        filter != NULL ? choice_excluded(m, filter) : NULL;
+    const struct choice_sum sum = excluded != NULL
+                                      ? sum_all(m, excluded, NULL, false)
+                                      : (struct choice_sum){0};
+
+    bitfield_free(excluded);
+    return sum;
 }

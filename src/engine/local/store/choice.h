@@ -47,9 +47,13 @@ size_t choice_find(const struct manifest *m, const char *path, size_t length,
  */
 char *choice_shown(const struct manifest_file *f, size_t from, size_t to);
 
+/* The patterns of a choice that only a filter keeps from being all. */
+#define CHOICE_EVERYTHING "\n*\n"
+
 bool choice_has(const struct bitfield *chosen, size_t file);
 struct bitfield *choice_copy(const struct bitfield *chosen);
 void choice_add(struct bitfield *to, const struct bitfield *more);
+void choice_remove(struct bitfield *from, const struct bitfield *less);
 
 /* Set or clear the pieces of one file; are all of them set? */
 void choice_put_pieces(const struct manifest_file *f, struct bitfield *pieces,
@@ -84,5 +88,36 @@ void choice_tally_free(struct choice_tally *t); /* NULL is allowed. */
 struct choice_sum choice_tally(struct choice_tally *t, const struct manifest *m,
                                const struct bitfield *chosen,
                                const struct bitfield *have, bool is_complete);
+
+/* A filter takes files out of a choice, in every version. It is a list of
+ * lines, each a kind and then a pattern, or a path from the item's top. NULL is
+ * none. Changes have the same form; a kind alone removes the lines of that
+ * kind. */
+enum choice_filter_kind {
+    FILTER_EXCLUDE = '-',
+    FILTER_ONLY = '+',      /* if there are any, all else is excluded */
+    FILTER_EXCEPTION = '=', /* a file that neither of them excludes */
+};
+
+/* Add to `*changes` (NULL: none yet) the lines of `typed` (or NULL). */
+void choice_filter_add(char **changes, enum choice_filter_kind kind,
+                       const char *typed);
+
+/* Add to `*changes` what lets the files of `get --only` pass `filter`: a file's
+ * exact path beats an exclusion, and a pattern or directory does not. */
+void choice_filter_admit(char **changes, const struct manifest *m,
+                         const char *filter, const char *only);
+
+/* These two return NULL if no line is left; free(). */
+char *choice_filter_merge(const char *filter, const char *changes);
+char *choice_filter_lines(const char *filter, enum choice_filter_kind kind);
+
+/* A bit for each excluded file, or for each link and empty directory;
+ * bitfield_free(). A single file is matched by its name and its served path. */
+struct bitfield *choice_excluded(const struct manifest *m, const char *filter);
+struct bitfield *choice_excluded_extras(const struct manifest *m,
+                                        const char *filter);
+struct choice_sum choice_sum_excluded(const struct manifest *m,
+                                      const char *filter);
 
 #endif /* P2P_ENGINE_CHOICE_H */

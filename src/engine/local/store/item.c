@@ -366,12 +366,25 @@ void item_record_free(struct item_record *r)
     free(r->file_name);
     free(r->staging);
     free(r->patterns);
+    free(r->filter);
     manifest_free(r->manifest);
     layout_unref(r->layout);
     free(r->stamps);
     bitfield_free(r->chosen);
     bitfield_free(r->good);
     free(r);
+}
+
+struct bitfield *item_unchosen_extras(const struct item_record *r)
+{
+    struct bitfield *unchosen = choice_excluded_extras(r->manifest, r->filter);
+
+    if (r->chosen != NULL && !bitfield_is_full(r->chosen) &&
+        (r->filter == NULL || r->patterns == NULL ||
+         strstr(r->patterns, CHOICE_EVERYTHING) == NULL)) {
+        bitfield_set_all(unchosen);
+    }
+    return unchosen;
 }
 
 struct item_record *item_record_copy(const struct item_record *r)
@@ -384,6 +397,7 @@ struct item_record *item_record_copy(const struct item_record *r)
     copy->file_name = mem_strdup(r->file_name);
     copy->staging = mem_strdup(r->staging);
     copy->patterns = mem_strdup(r->patterns);
+    copy->filter = mem_strdup(r->filter);
     copy->manifest = manifest_ref(r->manifest);
     copy->layout = layout_ref(r->layout);
     copy->chosen = choice_copy(r->chosen);
@@ -467,6 +481,7 @@ static void put_details(const struct stored *s, const struct item_record *r,
     pack_number(&out, (r->complete ? IS_COMPLETE : 0U) |
                           (r->chosen != NULL ? HAS_CHOICE : 0U) |
                           (r->patterns != NULL ? HAS_PATTERNS : 0U) |
+                          (r->filter != NULL ? HAS_FILTER : 0U) |
                           (r->layout != NULL ? HAS_NAMES : 0U) |
                           (r->staging != NULL ? HAS_STAGING : 0U));
     pack_number(&out, r->listing.entries);
@@ -478,6 +493,9 @@ static void put_details(const struct stored *s, const struct item_record *r,
     }
     if (r->patterns != NULL) {
         pack_text(&out, r->patterns);
+    }
+    if (r->filter != NULL) {
+        pack_text(&out, r->filter);
     }
     put_buf(s, DETAILS, &out);
 }

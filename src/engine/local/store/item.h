@@ -47,6 +47,11 @@ struct err;
 
 void item_record_free(struct item_record *r); /* NULL is allowed. */
 struct item_record *item_record_copy(const struct item_record *r);
+
+/* Links and empty directories come with a choice of all files, except those
+ * that its filter excludes. A bit for each that does not come; bitfield_free().
+ */
+struct bitfield *item_unchosen_extras(const struct item_record *r);
 bool item_is_one_version(const struct item_record *a,
                          const struct item_record *b);
 

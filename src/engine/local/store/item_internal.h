@@ -41,6 +41,7 @@ enum {
     HAS_STAGING = 64,
     WAS_FURTHER = 256, /* of release 0.3 */
     HAS_PATTERNS = 512,
+    HAS_FILTER = 1024,
 };
 
 /* The last two are the tables aside and copies. */

@@ -98,6 +98,9 @@ static int read_details(const struct stored *s, struct item_record *r,
         if ((*flags & HAS_PATTERNS) != 0) {
             mem_set_string(&r->patterns, unpack_text(&u));
         }
+        if ((*flags & HAS_FILTER) != 0) {
+            mem_set_string(&r->filter, unpack_text(&u));
+        }
         if (old_base != NULL && (*flags & HAS_BASE) != 0) {
             size_t size;
             const uint8_t *base = unpack_bytes(&u, &size);

@@ -60,6 +60,7 @@ struct item_record {
         *chosen;    /* files that `complete` is about; NULL: all; owned */
     uint32_t rank;  /* in the queue, lowest first; 0: none yet */
     char *patterns; /* of --only, one a line, for later versions; or NULL */
+    char *filter;   /* see choice.h; before an opening, its changes; or NULL */
     struct manifest *manifest;    /* owned */
     struct item_layout *layout;   /* owned; like `manifest` it never changes */
     struct storage_stamp *stamps; /* file_count, when complete; owned */

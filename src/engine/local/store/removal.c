@@ -459,7 +459,7 @@ static int take_to(struct profiledb *db, const struct item_record *r, int from,
     if (rv == 0) {
         (void)fd_sync_dir(path);
     }
-    if (rv == 0 && has_extras(r->chosen) &&
+    if (rv == 0 && (has_extras(r->chosen) || r->filter != NULL) &&
         (r->complete || placed == NULL || bitfield_count(placed) > 0)) {
         extras_delete(r->manifest, r->layout, from,
                       r->file_name); /* they are easily made again */

@@ -44,13 +44,15 @@ enum { WATCHED_FILES = 1000 /* a smaller folder is cheap to examine */ };
 
 /* ---- Entries ------------------------------------------------------------ */
 
-/* Links and empty directories come with the last file. */
-static bool is_chosen(const struct item_record *r, const struct planfile *f,
+/* `unchosen` is of item_unchosen_extras(). */
+static bool is_chosen(const struct item_record *r,
+                      const struct bitfield *unchosen, const struct planfile *f,
                       size_t i)
 {
     return i < r->manifest->file_count
                ? choice_has(r->chosen, i)
-               : (r->chosen == NULL || bitfield_is_full(r->chosen)) &&
+               : !bitfield_test(unchosen,
+                                (uint32_t)(i - r->manifest->file_count)) &&
                      (f->is_directory || !layout_omits_links(r->layout));
 }
 
@@ -200,6 +202,7 @@ static void load_held(struct planner *p)
         &(struct merged_additions_update){p->t->db, r, p->t->new}, &p->home,
         &own);
     size_t count = m->file_count + m->extra_count + own_count;
+    struct bitfield *unchosen = item_unchosen_extras(r);
     struct plan_step s;
 
     for (struct unpack all = u; planfile_unpack(&all, &s);) {
@@ -232,7 +235,7 @@ static void load_held(struct planner *p)
             f.stamp = r->stamps[i];
             memset(f.root, 0, sizeof f.root); /* as an older content */
         }
-        if (is_chosen(r, &f, i) && !is_spared(p, &f)) {
+        if (is_chosen(r, unchosen, &f, i) && !is_spared(p, &f)) {
             hold(p, &f);
         } else {
             planfile_close(&f);
@@ -251,6 +254,7 @@ static void load_held(struct planner *p)
             hold(p, &s.new);
         }
     }
+    bitfield_free(unchosen);
     item_record_free(ancestor);
 }
 
@@ -320,7 +324,7 @@ static bool is_wanted(struct planner *p, size_t i)
     const struct node *w = &p->wanted[i];
     struct stat status;
 
-    if (is_chosen(p->t->new, &w->f, i)) {
+    if (is_chosen(p->t->new, p->unchosen_extras, &w->f, i)) {
         return true;
     }
     if (w->old == NULL || !is_file(&w->f) ||
@@ -479,6 +483,7 @@ static int survey(struct planner *p)
     const struct item_record *r = p->t->new;
     int rv = 0;
 
+    p->unchosen_extras = item_unchosen_extras(r);
     p->wanted_count = r->manifest->file_count + r->manifest->extra_count;
     p->wanted = mem_calloc(p->wanted_count + 1, sizeof *p->wanted);
     for (size_t i = 0; (i = apply_next_node(p, i)) < p->wanted_count; i++) {
@@ -916,6 +921,7 @@ static int end(struct planner *p, int rv)
     }
     bitfield_free(p->unchanged);
     bitfield_free(p->vouched);
+    bitfield_free(p->unchosen_extras);
     free(p->held);
     free(p->wanted);
     map_free(p->paths, NULL);

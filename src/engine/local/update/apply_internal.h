@@ -38,9 +38,10 @@ struct planner {
     struct node *held, *wanted; /* files first, then extras */
     size_t held_count, wanted_count;
     struct bitfield *unchanged; /* wanted files whose nodes stay untouched */
-    struct bitfield *vouched;   /* held files that unchanged_find() confirms */
-    size_t next;                /* of the wanted files, for take_unchanged() */
-    struct map *paths;          /* of `held` */
+    struct bitfield *unchosen_extras; /* of the new version */
+    struct bitfield *vouched; /* held files that unchanged_find() confirms */
+    size_t next;              /* of the wanted files, for take_unchanged() */
+    struct map *paths;        /* of `held` */
     struct map
         *databases; /* a set: paths that have a journal in either version */
     struct map *movable, *deleted; /* of `held`, by root */

@@ -312,6 +312,8 @@ struct item_record *base_empty(const struct item_record *wanted)
 
     bitfield_free(base->chosen);
     base->chosen = bitfield_new((uint32_t)base->manifest->file_count);
+    mem_set_string(&base->filter,
+                   NULL); /* or it would seem to have had links */
     return base;
 }
 

@@ -53,6 +53,7 @@ struct opener {
     size_t known_count;
     struct item_record *newer; /* of those that it may not replace; or NULL */
     struct item_record *base;
+    char *filter_changes;
     bool had_base;          /* one that is passed over */
     bool is_found, is_sure; /* of the base */
     struct apply_result survey;
@@ -61,10 +62,11 @@ struct opener {
 /* ---- The choice --------------------------------------------------------- */
 
 /* Was all wanted in the nearest directory above `path` that `old` has, and not
- * just because it all `matched` a pattern? */
+ * just because it all `matched` a pattern? Excluded files do not count. */
 static bool is_in_choice(const struct manifest *old,
                          const struct bitfield *wanted,
-                         const struct bitfield *matched, const char *path)
+                         const struct bitfield *matched,
+                         const struct bitfield *excluded, const char *path)
 {
     for (size_t length = strlen(path); length-- > 0;) {
         size_t first, count = path[length] == '/'
@@ -72,10 +74,12 @@ static bool is_in_choice(const struct manifest *old,
                                   : 0;
 
         if (count > 0) {
-            return bitfield_count_range(wanted, (uint32_t)first,
-                                        (uint32_t)(first + count)) == count &&
-                   bitfield_count_range(matched, (uint32_t)first,
-                                        (uint32_t)(first + count)) < count;
+            const uint32_t from = (uint32_t)first,
+                           to = (uint32_t)(first + count);
+
+            count -= bitfield_count_range(excluded, from, to);
+            return bitfield_count_range(wanted, from, to) >= count &&
+                   bitfield_count_range(matched, from, to) < count;
         }
     }
     return false;
@@ -87,11 +91,10 @@ static bool was_wanted(const struct bitfield *wanted, uint32_t file)
 }
 
 /* Choices add up, as they do for one version. */
-void storage_update_inherit_choice(struct item_record *r,
-                                   const struct item_record *old)
+static void inherit_choice(struct item_record *r, const struct item_record *old)
 {
     const struct bitfield *wanted = old->chosen;
-    struct bitfield *matched, *matching;
+    struct bitfield *matched, *matching, *excluded;
     struct diff *d;
 
     if (wanted == NULL || (bitfield_is_full(wanted) && old->patterns == NULL) ||
@@ -107,13 +110,16 @@ void storage_update_inherit_choice(struct item_record *r,
     choice_add_patterns(&r->patterns, NULL, old->patterns);
     matched = choice_match(old->manifest, old->patterns);
     matching = choice_match(r->manifest, old->patterns);
+    excluded = choice_excluded(old->manifest, old->filter);
+    choice_remove(matched, excluded);
     d = diff_new(old->manifest, r->manifest);
     for (uint32_t i = 0; i < r->manifest->file_count; i++) {
         const struct diff_file *f = &d->new_files[i];
 
         if (was_wanted(wanted, f->at_path) || was_wanted(wanted, f->content) ||
-            (f->at_path == DIFF_NONE && bitfield_test(matching, i)) ||
-            is_in_choice(old->manifest, wanted, matched,
+            ((f->at_path == DIFF_NONE || bitfield_test(excluded, f->at_path)) &&
+             bitfield_test(matching, i)) ||
+            is_in_choice(old->manifest, wanted, matched, excluded,
                          r->manifest->files[i].path)) {
             (void)bitfield_set(r->chosen, i);
         }
@@ -121,6 +127,62 @@ void storage_update_inherit_choice(struct item_record *r,
     diff_free(d);
     bitfield_free(matching);
     bitfield_free(matched);
+    bitfield_free(excluded);
+}
+
+static void choose_everything(struct item_record *r)
+{
+    bitfield_free(r->chosen);
+    r->chosen = bitfield_new((uint32_t)r->manifest->file_count);
+    bitfield_set_all(r->chosen);
+    mem_set_string(&r->patterns, CHOICE_EVERYTHING);
+}
+
+/* No update touches a file outside the choice, so what is excluded stays. */
+static void drop_excluded(struct item_record *r)
+{
+    struct bitfield *excluded = choice_excluded(r->manifest, r->filter);
+
+    if (r->chosen == NULL ||
+        (bitfield_is_full(r->chosen) && r->patterns == NULL)) {
+        choose_everything(r);
+    }
+    choice_remove(r->chosen, excluded);
+    bitfield_free(excluded);
+}
+
+/* Give `r` the filter of `old` (or NULL) with `changes`, and apply it. */
+static void apply_filter(struct item_record *r, const struct item_record *old,
+                         const char *changes)
+{
+    const char *before = old != NULL ? old->filter : NULL;
+
+    free(r->filter);
+    r->filter = r->manifest->is_directory && !r->is_original
+                    ? choice_filter_merge(before, changes)
+                    : NULL;
+    if (r->filter != NULL && strstr(r->filter, "\n+") != NULL) {
+        choose_everything(r); /* the rule's --only replaces the copy's own */
+    } else if (before != NULL && r->chosen != NULL &&
+               item_is_one_version(old, r)) {
+        inherit_choice(r, old); /* files that are no longer excluded return */
+    }
+    if (r->filter != NULL) {
+        drop_excluded(r);
+    } else if (before != NULL && r->chosen != NULL &&
+               bitfield_is_full(r->chosen) && r->patterns != NULL &&
+               strstr(r->patterns, CHOICE_EVERYTHING) != NULL) {
+        bitfield_free(r->chosen);
+        r->chosen = NULL;
+        mem_set_string(&r->patterns, NULL);
+    }
+}
+
+void storage_update_inherit_choice(struct item_record *r,
+                                   const struct item_record *old)
+{
+    inherit_choice(r, old);
+    apply_filter(r, old, NULL);
 }
 
 /* Files that the user has deleted, and does not ask for now, leave the choice.
@@ -200,7 +262,7 @@ static int survey(struct opener *o)
 
     if (old != NULL && !item_is_one_version(old, o->r) &&
         (old == previous || old->complete)) {
-        storage_update_inherit_choice(o->r, old);
+        inherit_choice(o->r, old);
     } else if (old != NULL && old != previous && old->complete &&
                o->r->chosen != NULL) {
         if (old->chosen != NULL) {
@@ -210,6 +272,11 @@ static int survey(struct opener *o)
             bitfield_set_all(o->r->chosen);
             mem_set_string(&o->r->patterns, NULL);
         }
+    }
+    apply_filter(o->r, old, o->filter_changes);
+    if (o->base != NULL && o->r->filter != NULL) {
+        mem_set_string(&o->base->filter, o->r->filter);
+        drop_excluded(o->base);
     }
     return o->base != NULL ? apply_survey(&task, &o->survey, o->e) : 0;
 }
@@ -677,7 +744,11 @@ int storage_update_open(struct profiledb *db, struct item_record *r,
                         struct filejob_wish *w, struct storage **out,
                         struct err *e)
 {
-    struct opener o = {.db = db, .r = r, .w = w, .e = e};
+    struct opener o = {.db = db,
+                       .r = r,
+                       .w = w,
+                       .e = e,
+                       .filter_changes = mem_strdup(r->filter)};
     int rv;
 
     o.is_new = w->previous == NULL || !item_is_one_version(w->previous, r);
@@ -703,6 +774,7 @@ int storage_update_open(struct profiledb *db, struct item_record *r,
         item_record_free(o.known[--o.known_count]);
     }
     free(o.known);
+    free(o.filter_changes);
     item_record_free(o.newer);
     apply_result_free(&o.survey);
     fd_close(o.dir);

@@ -8,27 +8,11 @@
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "net/loop.h"
+#include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 
 enum { ANSWER_MS = 3000 };
-
-static void send_answer(struct follow_rule *r)
-{
-    char *hidden = follow_reason_of_hidden(r);
-    struct event *e = event_new(EVENT_REPLY);
-
-    if (hidden != NULL) {
-        e->warning = mem_strdup("no_consent");
-        core_warn(r->all->core, r->request, e->warning, r->group, "%s", hidden);
-    }
-    e->request = r->request;
-    e->rows = r->answer;
-    rows_init(&r->answer, ROWS_NONE);
-    r->request = 0;
-    core_post(r->all->core, e);
-    free(hidden);
-}
 
 static bool awaits_lists(const struct follow_rule *r)
 {
@@ -39,7 +23,34 @@ static bool awaits_lists(const struct follow_rule *r)
         i = map_next(r->items, &cursor, NULL, NULL);
     } while (i != NULL && !i->is_dirty &&
              !(i->state == FOLLOW_COMING && i->awaits_list));
-    return !r->takes_hidden && (i != NULL || !r->is_walked);
+    return (!r->takes_hidden || r->filter != NULL) &&
+           (i != NULL || !r->is_walked);
+}
+
+static void send_answer(struct follow_rule *r)
+{
+    const bool excludes = r->answer.follows->exclude != NULL;
+    char *hidden = follow_reason_of_hidden(r);
+    struct event *e = event_new(EVENT_REPLY);
+
+    if (hidden != NULL) {
+        e->warning = mem_strdup("no_consent");
+        core_warn(r->all->core, r->request, e->warning, r->group, "%s", hidden);
+    }
+    if (excludes && r->excluded_files == 0 && !awaits_lists(r)) {
+        core_warn(
+            r->all->core, r->request, "nothing_excluded", r->group, "%s",
+            _("No file matches --exclude now. Patterns are case-sensitive, and "
+              "a word without * or ? is a path from the item's top."));
+    }
+    r->answer.follows->excluded_files = r->excluded_files;
+    r->answer.follows->excluded_size = r->excluded_size;
+    e->request = r->request;
+    e->rows = r->answer;
+    rows_init(&r->answer, ROWS_NONE);
+    r->request = 0;
+    core_post(r->all->core, e);
+    free(hidden);
 }
 
 static void answer_when_ready(struct follow_rule *r)
@@ -57,6 +68,15 @@ void follow_answer_expect(struct follow_rule *r, uint64_t request)
 {
     r->request = request;
     r->answer_ms = loop_now_ms(r->all->core->loop) + ANSWER_MS;
+}
+
+void follow_answer_count(struct follow_item *i, uint32_t files, uint64_t bytes)
+{
+    if (i->awaits_list) {
+        i->rule->excluded_files += files;
+        i->rule->excluded_size += bytes;
+    }
+    i->awaits_list = false;
 }
 
 void follow_answer_give(struct follows *all, uint64_t request,

@@ -17,6 +17,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
+#include "engine/local/store/choice.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/pending/pending.h"
 #include "msgq/status.h"
@@ -151,7 +152,21 @@ void follow_rule_free(struct follow_rule *r)
     free(r->by);
     free(r->name);
     free(r->directory);
+    free(r->filter);
     free(r);
+}
+
+void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
+                        const char *only, const char *exclude)
+{
+    char *changes = NULL;
+
+    choice_filter_add(&changes, FILTER_ONLY, only);
+    choice_filter_add(&changes, FILTER_EXCLUDE, exclude);
+    r->filter =
+        choice_filter_merge(model != NULL ? model->filter : NULL, changes);
+    r->has_new_selection = changes != NULL || r->filter != NULL;
+    free(changes);
 }
 
 /* ---- In the profile ----------------------------------------------------- */
@@ -199,6 +214,9 @@ void follow_rule_store(const struct follow_rule *r)
     pack_number(&value, r->takes_hidden);
     pack_number(&value, r->updates_original);
     pack_number(&value, r->keeps_deleted);
+    if (r->filter != NULL) {
+        pack_text(&value, r->filter);
+    }
     set(r->all->core, rule_key(r), buf_head(&value), buf_length(&value));
     buf_close(&value);
 }
@@ -247,7 +265,8 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     r->goal = (uint32_t)goal;
     r->takes_hidden = takes_hidden;
     r->updates_original = updates_original;
-    r->keeps_deleted = unpack_number(&u) != 0;  /* absent up to 0.6 */
+    r->keeps_deleted = unpack_number(&u) != 0; /* absent up to 0.6 */
+    r->filter = u.left > 0 ? mem_strdup(unpack_text(&u)) : NULL;
     (void)place_resolve_parents(&r->directory); /* as oldpaths.h does */
 }
 

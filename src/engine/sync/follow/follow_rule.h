@@ -25,9 +25,11 @@ struct follow_item {
     unsigned failures;
     char *why; /* of the last failure */
     bool is_dirty, is_update, is_told;
-    bool needs_look;  /* --once believes no copy without one */
-    bool may_adopt;   /* it was listed when --adopt was given */
-    bool awaits_list; /* its file list may show that it needs consent */
+    bool needs_look;      /* --once believes no copy without one */
+    bool may_adopt;       /* it was listed when --adopt was given */
+    bool awaits_list;     /* its file list may show that it needs consent */
+    bool is_skipped;      /* the selection leaves nothing of this version */
+    bool needs_selection; /* its copy has yet to get the rule's new one */
     bool is_stuck; /* two downloads have failed, and none has succeeded since */
     int failure;   /* the code of its last download */
     char by[CARD_ID_SIZE];
@@ -40,7 +42,9 @@ struct follow_rule {
     char *key, *group; /* group_key(), and its last known label */
     char *by, *name;   /* NULL: the whole group */
     char *directory;
-    uint64_t max; /* 0: none */
+    char *filter;           /* --only and --exclude (store/choice.h); or NULL */
+    bool has_new_selection; /* until the first walk */
+    uint64_t max;           /* 0: none */
     uint32_t goal;
     bool takes_hidden;
     bool keeps_deleted;    /* for its copies that have no choice yet */
@@ -49,9 +53,11 @@ struct follow_rule {
     uint64_t once;         /* the command that it ends with; 0: it is stored */
 
     /* The answer to `follow` waits a little for the items' file lists. */
-    uint64_t request;   /* 0 once it is answered */
-    struct rows answer; /* empty until the disk has been looked at */
-    int64_t answer_ms;  /* its deadline */
+    uint64_t request;        /* 0 once it is answered */
+    struct rows answer;      /* empty until the disk has been looked at */
+    int64_t answer_ms;       /* its deadline */
+    uint32_t excluded_files; /* in the lists that have arrived */
+    uint64_t excluded_size;
 
     struct map *items; /* `by` and name, joined -> follow_item */
     TAILQ_HEAD(, follow_item) dirty;
@@ -83,6 +89,11 @@ struct follow_rule *follow_rule_new(struct follows *all, const char *key,
                                     const char *group, const char *by,
                                     const char *name);
 void follow_rule_free(struct follow_rule *r);
+
+/* It gets the selection of `model`, and the command's lines; each may be NULL.
+ */
+void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
+                        const char *only, const char *exclude);
 void follow_rule_store(const struct follow_rule *r);
 void follow_rule_delete(const struct follow_rule *r);
 void follow_rule_load_all(struct follows *all);

@@ -14,11 +14,10 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/update/diff.h"
 #include "engine/local/update/trash.h"
+#include "engine/local/store/choice.h"
+#include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_known.h"
-#include "engine/sync/follow/follow_place.h"
-#include "engine/sync/pending/pending_hidden.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/location/location_monitor.h"
@@ -86,7 +85,7 @@ static const struct catalog_file *newest(const struct follow_item *i)
 }
 
 /* An original counts first. */
-static struct index_row *main_copy(struct index *x, const struct listing *l)
+struct index_row *follow_run_main_copy(struct index *x, const struct listing *l)
 {
     struct index_row *original = index_main(x, l, INDEX_ORIGINAL);
 
@@ -172,7 +171,7 @@ uint64_t follow_run_count(struct follow_rule *r)
 }
 
 /* The rows are counted again only when the running sum leaves too little. */
-static uint64_t room_for(struct follow_rule *r, uint64_t cost)
+uint64_t follow_run_room(struct follow_rule *r, uint64_t cost)
 {
     if (r->max == 0) {
         return UINT64_MAX;
@@ -185,8 +184,8 @@ static uint64_t room_for(struct follow_rule *r, uint64_t cost)
 
 /* ---- Ordering ----------------------------------------------------------- */
 
-static void fail(struct follow_item *i, enum follow_state state,
-                 const char *why)
+void follow_run_fail(struct follow_item *i, enum follow_state state,
+                     const char *why)
 {
     struct follow_rule *r = i->rule;
     unsigned doublings =
@@ -205,7 +204,14 @@ static void order(struct follow_item *i, const struct catalog_file *f,
                   const struct index_row *held)
 {
     struct follow_rule *r = i->rule;
+    struct index_row *same = index_get(core_of(r)->index, i->hash);
+    const bool selects = (r->filter != NULL || i->needs_selection) &&
+                         (held == NULL || !held->is_original);
     const struct pending_request w = {
+        /* The rule's selection replaces the copy's, except for exceptions. */
+        .filter = selects ? mem_printf("\n-\n+%s",
+                                       r->filter != NULL ? r->filter : "\n")
+                          : NULL,
         .group = r->group,
         .words = i->name,
         .directory = held != NULL ? held->directory : r->directory,
@@ -216,13 +222,24 @@ static void order(struct follow_item *i, const struct catalog_file *f,
         .takes_hidden = r->takes_hidden,
         .is_followed = true};
     struct err e = {0};
+    const int rv = pending_enqueue(core_of(r), &w, f, &e);
 
-    if (pending_enqueue(core_of(r), &w, f, &e) < 0) {
-        fail(i, FOLLOW_FAILED, e.text);
+    free(w.filter);
+    if (rv < 0) {
+        follow_run_fail(i, FOLLOW_FAILED, e.text);
         return;
     }
     i->state = FOLLOW_COMING;
-    i->awaits_list = !r->takes_hidden && (f->is_directory || i->name[0] == '.');
+    i->awaits_list =
+        r->filter != NULL ||
+        (!r->takes_hidden && (f->is_directory || i->name[0] == '.'));
+    if (selects && same != NULL && same == held &&
+        transfer_of(core_of(r), same) != NULL) { /* no admission follows */
+        const struct choice_sum sum =
+            choice_sum_excluded(transfer_manifest(held->transfer), r->filter);
+
+        follow_answer_count(i, sum.files, sum.bytes);
+    }
     i->is_update = held != NULL;
     i->held_size = held != NULL ? held->chosen_size : 0;
     i->needs_look = false; /* the download examines each file */
@@ -288,12 +305,13 @@ static void want(struct follow_item *i, const struct catalog_file *f,
     }
     if (!listing_is_by_author(&l, roster) &&
         (held != NULL || roster_find(roster, i->by) != NULL)) {
-        fail(i, FOLLOW_BLOCKED,
-             _("its newest version is not signed by the member who shared it"));
+        follow_run_fail(
+            i, FOLLOW_BLOCKED,
+            _("its newest version is not signed by the member who shared it"));
     } else if (r->goal > 0 && held == NULL &&
                f->seeders + f->near_seeders == 0) {
         if (was_blocked || now - i->since_ms >= COUNTED_MS) {
-            fail(i, FOLLOW_BLOCKED, _("nobody online has it"));
+            follow_run_fail(i, FOLLOW_BLOCKED, _("nobody online has it"));
         }
     } else if (i->due_ms <= now && (i->urgency == 0 || has_turn)) {
         order(i, f, held);
@@ -311,7 +329,7 @@ static void begin_version(struct follow_item *i, const uint8_t hash[INDEX_HASH])
     i->state = FOLLOW_DONE;
     i->cost = i->failures = 0;
     i->resume_ms = 0;
-    i->is_told = false;
+    i->is_told = i->is_skipped = false;
 }
 
 /* A rule for the item comes before one for its group. */
@@ -388,7 +406,7 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
                          (behind == NULL || same->state != INDEX_COMPLETE);
     struct follow_facts facts = {
         .is_newest = is_here,
-        .held = is_here ? same : main_copy(c->index, l),
+        .held = is_here ? same : follow_run_main_copy(c->index, l),
         .is_ordered = same != NULL && same->order != NULL,
         .updates_original = behind != NULL || (r->updates_original && is_here &&
                                                same->state == INDEX_INCOMPLETE),
@@ -418,14 +436,21 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
             &i->why, _("most of its files were overwritten, or replaced by "
                        "unknown ones; 'verify --repair' downloads them again"));
     }
-    if (facts.held == NULL ||
-        !mounts_is_below(facts.held->directory, r->directory)) {
-        i->cost = f->size; /* that of an update is known with its manifest */
+    /* The cost of an update or a selection is known with the manifest. */
+    if (r->filter == NULL &&
+        (facts.held == NULL ||
+         !mounts_is_below(facts.held->directory, r->directory))) {
+        i->cost = f->size;
     }
     facts.is_declined = facts.held == NULL && follow_rule_is_declined(c, l);
     facts.cost = i->cost;
-    facts.room = room_for(r, is_here ? 0 : i->cost);
+    facts.room = follow_run_room(r, is_here ? 0 : i->cost);
     state = follow_decide(&facts);
+    if (i->needs_selection && is_here && same->is_directory &&
+        !same->is_original && !same->is_paused && !facts.is_checking &&
+        (state == FOLLOW_DONE || state == FOLLOW_COMING)) {
+        state = FOLLOW_WANTED;
+    }
     log_trace("decide", "following %s: %s", i->name, verdicts[state]);
     if (state == FOLLOW_DONE ||
         (facts.is_declined &&
@@ -463,7 +488,8 @@ static void examine(struct follow_item *i, bool has_turn)
     if (memcmp(hash, i->hash, sizeof hash) != 0) {
         begin_version(i, hash);
     }
-    if (map_get(i->rule->all->ordered, hash, sizeof hash) != i) {
+    if (!i->is_skipped &&
+        map_get(i->rule->all->ordered, hash, sizeof hash) != i) {
         decide(i, f, &l, has_turn);
     }
 }
@@ -526,7 +552,9 @@ static void walk(struct follow_rule *r, const struct catalog *k)
     }
     for (cursor = 0; (i = map_next(r->items, &cursor, NULL, NULL)) != NULL;) {
         i->needs_look = r->once != 0;
+        i->needs_selection |= r->has_new_selection;
     }
+    r->has_new_selection = false;
 }
 
 void follow_run_adopt(struct follow_rule *r, const struct catalog *k)
@@ -541,7 +569,7 @@ void follow_run_adopt(struct follow_rule *r, const struct catalog *k)
     }
 }
 
-static void expire_known(struct follow_rule *r)
+void follow_run_expire_known(struct follow_rule *r)
 {
     if (now_of(r) - r->known_ms >= KNOWN_MS || map_count(r->items) == 0) {
         follow_known_unref(r->known);
@@ -569,7 +597,7 @@ void follow_run_changes(struct follow_rule *r)
     if (!TAILQ_EMPTY(&r->dirty)) {
         timer_start(r->all->soon, 1);
     }
-    expire_known(r);
+    follow_run_expire_known(r);
 }
 
 /* Pass --keep on to a copy, also to one that `get` has made. */
@@ -746,255 +774,3 @@ void follow_run_due(struct follow_rule *r)
     }
     free(due);
 }
-
-/* ---- With the manifest -------------------------------------------------- */
-
-struct admission {
-    struct follows *all;
-    struct profiledb *db;
-    struct manifest *manifest, *base; /* `base`: only for the cost */
-    struct follow_place place;
-    char author[CARD_ID_SIZE];
-    bool is_update, needs_known;
-    uint64_t cost;
-    struct err err;
-    pending_admitted_cb cb;
-    void *arg;
-};
-
-static void admission_free(void *arg)
-{
-    struct admission *a = arg;
-
-    manifest_free(a->manifest);
-    manifest_free(a->base);
-    free(a->place.top);
-    free(a->place.directory);
-    free(a->place.file_name);
-    free(a->place.cleared);
-    free(a->place.aside);
-    follow_known_unref(a->place.known);
-    free(a);
-}
-
-static void admission_work(void *arg)
-{
-    struct admission *a = arg;
-    struct diff *d = a->base != NULL ? diff_new(a->base, a->manifest) : NULL;
-
-    a->cost = d != NULL ? d->bytes : a->cost;
-    diff_free(d);
-    a->needs_known =
-        (a->is_update ? follow_place_check : follow_place_prepare)(
-            a->db, a->manifest, &a->place, &a->err) == P2P_EAGAIN &&
-        a->err.code == 0;
-}
-
-/* False when an update turns out too large. */
-static bool take_room(struct follow_item *i, uint64_t cost)
-{
-    const uint64_t more = cost > i->cost ? cost - i->cost : 0;
-    bool fits;
-
-    if (i->is_update && i->rule->keeps_deleted) {
-        i->rule->is_counted = false; /* count_kept() may know more now */
-    }
-    fits = more <= room_for(i->rule, more);
-    i->cost = cost;
-    i->rule->used += fits ? more : 0;
-    return fits;
-}
-
-/* What has moved aside is the user's now; its item may return as a new one. */
-static void note_aside(struct core *c, const struct follow_place *p)
-{
-    struct index_row *row;
-    size_t cursor = 0;
-
-    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
-        const struct catalog *k = filelist_loaded(c->files, row->group);
-        char *path = k != NULL && follow_known_is_withdrawn(k, row)
-                         ? mem_join(row->directory, row->file_name)
-                         : NULL;
-
-        if (path != NULL && mounts_is_below(path, p->cleared)) {
-            transfer_pool_forget(c, row, 0);
-        }
-        free(path);
-    }
-    core_notice(c, NOTICE_WARNING, NULL, NULL,
-                _("%s was in the way of a new file, and is now called %s"),
-                p->cleared, p->aside);
-}
-
-static struct follow_known *known_of(struct follow_rule *r)
-{
-    struct core *c = core_of(r);
-
-    expire_known(r);
-    if (r->known == NULL) {
-        r->known = follow_known_new(filelist_catalog(c->files, r->group),
-                                    c->index, r->group);
-        r->known_ms = now_of(r);
-    }
-    return follow_known_ref(r->known);
-}
-
-static void tell_other_name(const struct follow_item *i,
-                            const struct admission *a)
-{
-    const struct follow_place *p = &a->place;
-    char *name = follow_place_top_name(a->manifest);
-
-    if (a->manifest->served_path == NULL && !text_equal(name, p->file_name)) {
-        core_notice(a->all->core, NOTICE_INFO, i->rule->group, i->name,
-                    _("%s from %s goes to %s/%s, since its name is taken"),
-                    name, p->user, p->directory, p->file_name);
-    }
-    free(name);
-}
-
-static void submit_admission(struct admission *a);
-
-static void admission_done(void *arg)
-{
-    struct admission *a = arg;
-    struct follow_item *i =
-        map_get(a->all->ordered, a->manifest->hash, INDEX_HASH);
-
-    if (a->place.aside != NULL && !a->all->core->is_stopping) {
-        note_aside(a->all->core, &a->place);
-    }
-    if (i != NULL && a->needs_known) {
-        a->place.known = known_of(i->rule);
-        submit_admission(a);
-        return;
-    }
-    if (i == NULL || (a->err.code == 0 && !take_room(i, a->cost))) {
-        err_set(&a->err, P2P_ECANCELED, "%s", _("canceled"));
-    }
-    if (i != NULL && a->err.code == 0 && !a->is_update) {
-        tell_other_name(i, a);
-    }
-    a->cb(a->arg, &a->err, a->place.directory, a->place.file_name);
-    admission_free(a);
-}
-
-static void admission_drop(void *arg)
-{
-    struct admission *a = arg;
-
-    a->cb(a->arg, NULL, NULL, NULL);
-    admission_free(a);
-}
-
-static void submit_admission(struct admission *a)
-{
-    disk_submit(a->all->core->port, &(struct disk_job){.work = admission_work,
-                                                       .done = admission_done,
-                                                       .drop = admission_drop,
-                                                       .arg = a,
-                                                       .lane = a->all,
-                                                       .class = DISK_NORMAL});
-}
-
-/* Only its author's signature puts an item among his others. */
-static void set_owner(struct follow_place *p, struct follow_rule *r,
-                      const struct listing *l)
-{
-    const struct group *g = follow_rule_group(r);
-    const struct roster_member *m =
-        g != NULL ? roster_find_key(group_roster(g), l->signer) : NULL;
-
-    snprintf(p->by, sizeof p->by, "%s", m != NULL ? m->card.id : "");
-    snprintf(p->user, sizeof p->user, "%s", m != NULL ? m->card.name : "");
-}
-
-static bool has_namesake(struct index *x, const struct follow_place *p,
-                         const struct manifest *m)
-{
-    char *name = follow_place_top_name(m);
-    const struct index_row *row = index_at_copy(x, p->directory, name, NULL);
-
-    free(name);
-    return row != NULL && strcmp(row->by, p->author) != 0;
-}
-
-static void admit(void *follows, const struct pending_request *w,
-                  const struct listing *l, const struct manifest *m,
-                  pending_admitted_cb cb, void *arg)
-{
-    struct follows *all = follows;
-    struct core *c = all->core;
-    struct follow_item *i = map_get(all->ordered, m->hash, INDEX_HASH);
-    struct index_row *held = main_copy(c->index, l);
-    struct admission *a;
-
-    /* `w` has the consent of the copy that it updates. */
-    if (i == NULL ||
-        (!i->rule->takes_hidden && !w->takes_hidden &&
-         pending_hidden_needs_consent(m) && !original_is_mine(c, held))) {
-        if (i != NULL) {
-            fail(i, FOLLOW_HIDDEN,
-                 _("it has hidden names; allow them when you follow "
-                   "(--hidden)"));
-        }
-        cb(arg, &(struct err){.code = P2P_ECANCELED}, NULL, NULL);
-        return;
-    }
-    i->awaits_list = false;
-    a = mem_alloc(sizeof *a);
-    *a = (struct admission){.all = all,
-                            .db = profile_db(c->profile),
-                            .manifest = manifest_ref(m),
-                            .place.top = mem_strdup(i->rule->directory),
-                            .place.directory = mem_strdup(w->directory),
-                            .place.file_name = mem_strdup(w->file_name),
-                            .place.author = a->author,
-                            .place.adopts = i->may_adopt,
-                            .is_update = i->is_update,
-                            .cost = m->size,
-                            .cb = cb,
-                            .arg = arg};
-    memcpy(a->author, i->by, sizeof a->author);
-    set_owner(&a->place, i->rule, l);
-    a->place.has_namesake = has_namesake(c->index, &a->place, m);
-    if (held != NULL && mounts_is_below(held->directory, i->rule->directory) &&
-        transfer_of(c, held) != NULL) {
-        a->base = manifest_ref(transfer_manifest(held->transfer));
-    }
-    submit_admission(a);
-}
-
-static void on_end(void *follows, const uint8_t hash[32], int code,
-                   const char *why)
-{
-    struct follows *all = follows;
-    struct follow_item *i = map_remove(all->ordered, hash, INDEX_HASH);
-
-    if (i == NULL) {
-        return;
-    }
-    i->rule->is_counted &= code == 0;
-    i->failure = code;
-    i->is_stuck &= code != 0;
-    i->may_adopt &= code != 0;
-    if (code != 0 && i->state != FOLLOW_HIDDEN) {
-        fail(i, FOLLOW_FAILED, why != NULL ? why : _(err_text(code)));
-    }
-    follow_rule_touch(i);
-}
-
-static bool has_rule(void *follows, const struct index_row *row)
-{
-    const struct follow_rule *r =
-        TAILQ_FIRST(&((struct follows *)follows)->rules);
-
-    while (r != NULL &&
-           !follow_rule_covers(r, row->group_id, row->by, row->name)) {
-        r = TAILQ_NEXT(r, link);
-    }
-    return r != NULL;
-}
-
-const struct pending_follower follow_run_follower = {admit, on_end, has_rule};

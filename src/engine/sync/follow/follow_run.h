@@ -2,7 +2,7 @@
 /* follow_run: from changes of catalogs and rows to downloads.
  *
  *   changed item -> follow_decide() -> pending download -> its manifest ->
- *   hidden names, --max, follow_place_prepare() -> transfer -> result
+ *   follow_admit.h -> transfer -> result
  *
  * A catalog is walked once for each rule; after that only changes are seen.
  */
@@ -14,7 +14,6 @@
 
 struct catalog;
 
-extern const struct pending_follower follow_run_follower;
 void follow_run_on_row(void *follows, const struct index_row *row,
                        bool is_removed);
 
@@ -37,5 +36,13 @@ bool follow_run_is_moving(const struct follow_item *i);
 /* Sets `used`: bytes below its directory, those on their way, and their trash.
  * The result leaves out running updates, whose old files may count twice. */
 uint64_t follow_run_count(struct follow_rule *r);
+
+/* For follow_admit.c. */
+uint64_t follow_run_room(struct follow_rule *r, uint64_t cost);
+struct index_row *follow_run_main_copy(struct index *x,
+                                       const struct listing *l);
+void follow_run_fail(struct follow_item *i, enum follow_state state,
+                     const char *why);
+void follow_run_expire_known(struct follow_rule *r);
 
 #endif /* P2P_ENGINE_FOLLOW_RUN_H */

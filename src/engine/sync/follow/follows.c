@@ -16,6 +16,8 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
+#include "engine/local/store/choice.h"
+#include "engine/sync/follow/follow_admit.h"
 #include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_continue.h"
 #include "engine/sync/follow/follow_place.h"
@@ -116,6 +118,8 @@ static void add_row(struct rows *rows, struct follow_rule *r)
                           filelist_has_neighbours(r->all->core->files, r->group)
                       ? reason_or_advice(r)
                       : mem_strdup(route_state_text(r->all->core, r->group)),
+        .only = choice_filter_lines(r->filter, FILTER_ONLY),
+        .exclude = choice_filter_lines(r->filter, FILTER_EXCLUDE),
         .max = r->max,
         .used = follow_run_count(r),
         .copies = r->goal,
@@ -617,6 +621,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
                   own->directory, own->file_name);
     }
     choose_keeping(r, pending_keep_choice(command), model);
+    follow_rule_select(r, model, command->only, command->exclude);
     r->max = (uint64_t)command->bytes;
     r->goal =
         command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
@@ -684,6 +689,10 @@ static void on_continued(struct pending_follow *p, const struct listing *orphan)
         command->bytes =
             command->bytes != 0 ? command->bytes : (int64_t)old->max;
         command->options |= old->takes_hidden ? COMMAND_OPTION_HIDDEN : 0;
+        if (command->only == NULL && command->exclude == NULL) {
+            command->only = choice_filter_lines(old->filter, FILTER_ONLY);
+            command->exclude = choice_filter_lines(old->filter, FILTER_EXCLUDE);
+        }
         if (old->keeps_deleted && pending_keep_choice(command) == KEEP_UNSET) {
             command->options |= COMMAND_OPTION_KEEP;
         }
@@ -755,7 +764,7 @@ void follows_follow(struct core *c, const struct command *command)
         core_reply(c, command->request, P2P_EUSAGE,
                    _("name a group and a file"));
     } else if (!core_refuse_without_tracker(c, command->request) &&
-               !pending_refuse_keep(c, command)) {
+               !pending_refuse_options(c, command)) {
         p = task_new(c, command, &follow_task);
         p->usual = mem_strdup(core_download_dir(c, command->request));
         if (command->path != NULL) {
@@ -937,7 +946,7 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c),
     all->ordered = map_new();
     all->soon = timer_new(c->loop, on_soon, all);
     all->tick = timer_new(c->loop, on_tick, all);
-    pending_set_follower(c, &follow_run_follower, all);
+    pending_set_follower(c, &follow_admit_follower, all);
     index_observe(c->index, follow_run_on_row, all);
     filelist_set_followed(c->files, is_followed, all);
     follow_rule_load_all(all);

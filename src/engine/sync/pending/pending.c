@@ -51,10 +51,21 @@ static void warn_of_expiry(struct core *c, const struct command *command)
     }
 }
 
-bool pending_refuse_keep(struct core *c, const struct command *command)
+static bool has_pattern(const char *lines)
+{
+    return lines != NULL && lines[strspn(lines, "\n")] != '\0';
+}
+
+bool pending_refuse_options(struct core *c, const struct command *command)
 {
     struct err e = {0};
 
+    if ((has_pattern(command->exclude) ||
+         (command->kind == COMMAND_FOLLOW && has_pattern(command->only))) &&
+        profile_raise_format(c->profile, PROFILE_FORMAT_CHOICES, &e) < 0) {
+        core_reply(c, command->request, e.code, e.text);
+        return true;
+    }
     if (!command_has(command, COMMAND_OPTION_KEEP)) {
         return false;
     }
@@ -76,6 +87,7 @@ static struct pending_item *order_of(struct core *c,
 
     o->file_name = mem_strdup(w->file_name);
     o->only = mem_strdup(w->only);
+    o->filter = mem_strdup(w->filter);
     o->is_usual = w->is_usual;
     o->anew_directory =
         w->is_usual && w->is_of_script ? mem_strdup(w->directory) : NULL;

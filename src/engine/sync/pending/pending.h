@@ -58,9 +58,10 @@ void pending_unpublished(struct core *c, const uint8_t hash[32]);
 void pending_group_lost(struct core *c, const char *group);
 void pending_user_changed(struct core *c);
 
-/* The option --keep or --no-keep of `get` or `follow`. pending_refuse_keep()
- * prepares the profile for it; true means that it has replied with an error. */
+/* The option --keep or --no-keep of `get` or `follow`. */
 enum keep_choice pending_keep_choice(const struct command *command);
-bool pending_refuse_keep(struct core *c, const struct command *command);
+
+/* Prepare the profile for --keep and selections. True: it has sent an error. */
+bool pending_refuse_options(struct core *c, const struct command *command);
 
 #endif /* P2P_ENGINE_PENDING_H */

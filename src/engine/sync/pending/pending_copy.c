@@ -18,6 +18,7 @@
 #include "engine/sync/pending/pending_hidden.h"
 #include "engine/sync/pending/pending_location.h"
 #include "engine/sync/pending/pending_older.h"
+#include "engine/sync/pending/pending_selection.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_update.h"
@@ -195,6 +196,12 @@ bool pending_copy_set_keep(struct pending_item *o, const struct index_row *row)
             _("--keep is for downloads, and this is an original"));
         return false;
     }
+    if (o->filter != NULL && !o->is_followed && row->is_original) {
+        pending_attempt_fail(
+            o, P2P_EINVAL,
+            _("--exclude is for downloads, and this is an original"));
+        return false;
+    }
     if (o->keep != KEEP_UNSET) {
         kept_set_choice(profile_db(o->all->core->profile), row->copy, o->keep);
     }
@@ -211,6 +218,10 @@ void pending_copy_start(struct pending_item *o, const struct index_row *older)
     if (!choose_place(o, older) || is_place_locked(o, older)) {
         return;
     }
+    if (!pending_selection_check(o, a->manifest)) {
+        pending_attempt_refuse(o);
+        return;
+    }
     pending_replace_selection(o, older, NULL);
     if (older != NULL && !transfer_update_prepare(older->transfer)) {
         a->look = (struct pending_look){0}; /* the next waits for its files */
@@ -223,6 +234,11 @@ void pending_copy_start(struct pending_item *o, const struct index_row *older)
     r->mode = o->is_followed || is_original ? ITEM_FOLLOW : ITEM_FETCH;
     r->chosen = choose_files(o);
     inherit_choice(o, r);
+    r->filter = pending_selection_changes(o, a->manifest, older);
+    if (r->filter != NULL &&
+        r->chosen != NULL) { /* so that directories are stored */
+        r->patterns = mem_strdup("\n");
+    }
     choice_add_patterns(&r->patterns, a->manifest, o->only);
     if (r->patterns != NULL) { /* release 0.6 would drop them */
         (void)profile_raise_format(c->profile, PROFILE_FORMAT_KEEP, NULL);

@@ -9,6 +9,9 @@
 #include "engine/core/state/core.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/sync/pending/pending_attempt.h"
+#include "engine/local/store/choice.h"
+#include "engine/sync/pending/pending_selection.h"
+#include "util/bitfield.h"
 #include "util/commalist.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -62,20 +65,29 @@ static void note_path(struct hidden_names *h, const char *path, bool is_link)
 }
 
 /* The first names that need consent, with commas; NULL if none does. free() */
-static char *list_names(const struct manifest *m)
+static char *list_names(const struct manifest *m, const char *filter)
 {
     struct hidden_names h = {0};
+    struct bitfield *files, *extras;
     char *list = NULL;
 
     if (!m->has_hidden || m->name[0] == '.') {
         return m->has_hidden ? mem_strdup(m->name) : NULL;
     }
-    for (size_t i = 0; i < m->file_count; i++) {
-        note_path(&h, m->files[i].path, false);
+    files = choice_excluded(m, filter);
+    extras = choice_excluded_extras(m, filter);
+    for (uint32_t i = 0; i < m->file_count; i++) {
+        if (!bitfield_test(files, i)) {
+            note_path(&h, m->files[i].path, false);
+        }
     }
-    for (size_t i = 0; i < m->extra_count; i++) {
-        note_path(&h, m->extras[i].path, m->extras[i].target != NULL);
+    for (uint32_t i = 0; i < m->extra_count; i++) {
+        if (!bitfield_test(extras, i)) {
+            note_path(&h, m->extras[i].path, m->extras[i].target != NULL);
+        }
     }
+    bitfield_free(files);
+    bitfield_free(extras);
     for (size_t i = 0; i < h.count; i++) {
         commalist_add(&list, i < NAMES_SHOWN ? h.paths[i] : "...");
         free(h.paths[i]);
@@ -83,9 +95,9 @@ static char *list_names(const struct manifest *m)
     return list;
 }
 
-bool pending_hidden_needs_consent(const struct manifest *m)
+bool pending_hidden_needs_consent(const struct manifest *m, const char *filter)
 {
-    char *names = list_names(m);
+    char *names = list_names(m, filter);
     const bool has_any = names != NULL;
 
     free(names);
@@ -101,30 +113,44 @@ static bool has_consent(const struct pending_item *o,
                                (older == NULL || !older->lacks_consent));
 }
 
+/* The names that need consent, among those that the copy will get. */
+static char *list_coming(const struct pending_item *o, const struct manifest *m,
+                         const struct index_row *older)
+{
+    char *filter = pending_selection_filter(o, m, older),
+         *names = list_names(m, filter);
+
+    free(filter);
+    return names;
+}
+
 bool pending_hidden_are_unasked(const struct pending_item *o,
                                 const struct index_row *older)
 {
     const struct manifest *m = o->attempt->manifest;
+    char *names = list_coming(o, m, older);
+    const bool are = m->has_hidden && !has_consent(o, older) && names == NULL;
 
-    return m->has_hidden && !has_consent(o, older) &&
-           !pending_hidden_needs_consent(m);
+    free(names);
+    return are;
 }
 
-bool pending_hidden_refuse(struct pending_item *o,
+bool pending_hidden_refuse(struct pending_item *o, const struct manifest *m,
                            const struct index_row *older)
 {
     struct err *e = &o->attempt->err;
-    char *names = !o->is_followed && !has_consent(o, older)
-                      ? list_names(o->attempt->manifest)
-                      : NULL;
+    char *names = !has_consent(o, older) ? list_coming(o, m, older) : NULL;
 
     if (names == NULL) {
         return false;
     }
-    err_set(e, P2P_EINVAL,
-            _("%s has names that begin with a dot; say where to put "
-              "it: get GROUP FILE DIRECTORY/"),
-            o->name);
+    err_set(
+        e, P2P_EINVAL,
+        o->is_followed
+            ? _("%s has hidden names; allow them when you follow (--hidden)")
+            : _("%s has names that begin with a dot; say where to put "
+                "it: get GROUP FILE DIRECTORY/"),
+        o->name);
     if (o->request == 0) {
         pending_attempt_refuse(o);
     } else {

@@ -14,7 +14,8 @@ struct index_row;
 struct manifest;
 struct pending_item;
 
-bool pending_hidden_needs_consent(const struct manifest *m);
+/* Names that `filter` (store/choice.h, or NULL) excludes need none. */
+bool pending_hidden_needs_consent(const struct manifest *m, const char *filter);
 
 /* Will the download bring hidden names that nobody has agreed to, since they
  * need no consent? `older` is the copy that it updates, or NULL. */
@@ -24,7 +25,7 @@ bool pending_hidden_are_unasked(const struct pending_item *o,
 /* End the download if its manifest lacks that consent. The refusal has the
  * first few names in the field "hidden". Returns false if the download goes on.
  * A follow rule checks its downloads itself. */
-bool pending_hidden_refuse(struct pending_item *o,
+bool pending_hidden_refuse(struct pending_item *o, const struct manifest *m,
                            const struct index_row *older);
 
 #endif /* P2P_ENGINE_PENDING_HIDDEN_H */

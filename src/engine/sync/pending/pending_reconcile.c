@@ -22,6 +22,7 @@
 #include "engine/sync/pending/pending_hidden.h"
 #include "engine/sync/pending/pending_location.h"
 #include "engine/sync/pending/pending_older.h"
+#include "engine/sync/pending/pending_selection.h"
 #include "engine/sync/pending/pending_target.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_ask.h"
@@ -77,16 +78,19 @@ static void on_admitted(void *arg, const struct err *e, const char *directory,
     }
 }
 
-static void ask_follower(struct pending_item *o)
+static void ask_follower(struct pending_item *o, const struct index_row *older)
 {
+    char *filter = pending_selection_filter(o, o->attempt->manifest, older);
     const struct pending_request w = {.directory = o->target->directory,
                                       .file_name = o->file_name,
+                                      .filter = filter,
                                       .takes_hidden =
                                           o->attempt->copy_has_consent};
 
     o->all->follower->admit(o->all->follower_arg, &w, &o->attempt->listing,
                             o->attempt->manifest, on_admitted,
                             pending_attempt_await(o, false));
+    free(filter);
 }
 
 static void on_group(void *arg, int code, const char *text, struct group *g)
@@ -169,7 +173,8 @@ static bool is_checked(struct pending_item *o, const struct index_row *older,
     } else if (replaces_main &&
                pending_older_check(o, older->transfer, ready) < 0) {
         pending_attempt_refuse(o);
-    } else if (source == NULL && pending_hidden_refuse(o, older)) {
+    } else if (source == NULL && !o->is_followed &&
+               pending_hidden_refuse(o, a->manifest, older)) {
         return false;
     } else if ((source != NULL ? index_check_room(o->all->core->index,
                                                   older == NULL, &a->err)
@@ -177,9 +182,9 @@ static bool is_checked(struct pending_item *o, const struct index_row *older,
                choice_parse(a->manifest, o->only, &files, &a->err) < 0) {
         pending_attempt_refuse(o);
     } else {
-        a->copy_has_consent =
-            replaces_main && o->takes_hidden &&
-            pending_hidden_needs_consent(transfer_manifest(older->transfer));
+        a->copy_has_consent = replaces_main && o->takes_hidden &&
+                              pending_hidden_needs_consent(
+                                  transfer_manifest(older->transfer), NULL);
         bitfield_free(files);
         return true;
     }
@@ -197,7 +202,7 @@ static void fetch(struct pending_item *o, const struct index_row *older,
                !is_checked(o, older, ready)) {
         return;
     } else if (o->is_followed && o->attempt->directory == NULL) {
-        ask_follower(o);
+        ask_follower(o, older);
     } else {
         pending_copy_start(o, older);
     }
@@ -310,6 +315,40 @@ static bool is_locked(const struct pending_item *o, const struct index_row *row)
            !may_write(o, row);
 }
 
+/* False if the download has ended. `ask` gets the changes, for free(). */
+static bool choose_at(struct pending_item *o, const struct index_row *row,
+                      struct transfer_ask *ask)
+{
+    struct transfer *t = row->transfer;
+    const struct manifest *m = transfer_manifest(t);
+    char *filter;
+
+    if ((!o->is_followed && (o->only != NULL || !transfer_is_update(t)) &&
+         choice_parse(m, o->only, &ask->files, &o->attempt->err) < 0) ||
+        !pending_selection_check(o, m)) {
+        pending_attempt_refuse(o);
+        return false;
+    }
+    if (row->lacks_consent && pending_hidden_refuse(o, m, row)) {
+        return false; /* an exclusion has kept those names away */
+    }
+    filter = pending_selection_filter(o, m, row);
+    ask->filter_changes = pending_selection_changes(o, m, row);
+    if (row->lacks_consent && pending_hidden_needs_consent(m, filter)) {
+        transfer_choice_note_consent(t);
+    }
+    if (ask->files != NULL) {
+        struct bitfield *excluded = choice_excluded(m, filter);
+
+        choice_remove(ask->files, excluded);
+        bitfield_free(excluded);
+        pending_replace_selection(o, row, ask->files);
+        transfer_choice_note_patterns(t, o->only, filter != NULL);
+    }
+    free(filter);
+    return true;
+}
+
 /* An update without --only keeps its choice. */
 static void wait_for(struct pending_item *o, const struct index_row *row)
 {
@@ -320,17 +359,14 @@ static void wait_for(struct pending_item *o, const struct index_row *row)
     if (row->is_original && !may_write(o, row)) {
         return; /* it would bring back the files that a share removes */
     }
-    if (choice_has_wildcard(o->only) && transfer_is_opening(t)) {
+    if ((choice_has_wildcard(o->only) || o->filter != NULL ||
+         row->is_partial) &&
+        transfer_is_opening(t)) {
         return; /* the opening would overwrite the patterns in its record */
     }
-    if (!o->is_followed && (o->only != NULL || !transfer_is_update(t)) &&
-        choice_parse(transfer_manifest(t), o->only, &ask.files, &a->err) < 0) {
-        pending_attempt_refuse(o);
+    if (!choose_at(o, row, &ask)) {
+        bitfield_free(ask.files);
         return;
-    }
-    if (ask.files != NULL) {
-        pending_replace_selection(o, row, ask.files);
-        transfer_choice_note_patterns(t, o->only);
     }
     if (o->is_sequential) {
         transfer_choice_in_order(t, 0);
@@ -343,6 +379,7 @@ static void wait_for(struct pending_item *o, const struct index_row *row)
     a->has_resumed = row->is_paused || row->state == INDEX_COMPLETE;
     a->has_joined_rule = transfer_is_of_rule(t);
     transfer_wait_for(t, &ask, o->request);
+    free(ask.filter_changes);
     bitfield_free(ask.files);
 }
 

@@ -171,6 +171,7 @@ void pending_store_free(struct pending_item *o)
     free(o->name);
     free(o->file_name);
     free(o->only);
+    free(o->filter);
     free(o->anew_directory);
     free(o->detail);
     free(o);
@@ -305,6 +306,9 @@ static void store(const struct pending_item *o, const struct index_row *row)
     pack_text(&value, o->cause == PENDING_FAILED ? o->detail : NULL);
     pack_bytes(&value, encoded, size);
     pack_text(&value, o->anew_directory);
+    if (o->filter != NULL) {
+        pack_text(&value, o->filter);
+    }
     profiledb_put(db_of(o->all), PROFILEDB_ORDERS, row->copy, INDEX_HASH,
                   buf_head(&value), buf_length(&value));
     buf_close(&value);
@@ -390,6 +394,13 @@ static void inherit(struct pending_item *o, const struct pending_item *twin)
 
     free(o->only);
     o->only = only;
+    if (twin->filter != NULL) {
+        char *later = o->filter;
+
+        o->filter =
+            mem_printf("%s%s", twin->filter, later != NULL ? later : "");
+        free(later);
+    }
     o->is_sequential |= twin->is_sequential;
     o->rank = twin->rank;
     pending_store_inherit_place(o);
@@ -525,7 +536,7 @@ void pending_store_bind(struct pending_item *o, const struct listing *l)
 
 struct stored_pending {
     uint64_t flags;
-    const char *words, *only, *failure, *anew_directory; /* or NULL */
+    const char *words, *only, *failure, *anew_directory, *filter; /* or NULL */
     struct index_row row;
 };
 
@@ -558,6 +569,7 @@ static void restore(struct pending_set *all, struct stored_pending *s)
         o->file_name = mem_strdup(row->file_name);
     }
     o->only = mem_strdup(s->only);
+    o->filter = mem_strdup(s->filter);
     o->anew_directory = mem_strdup(s->anew_directory);
     o->detail = mem_strdup(s->failure);
     o->cause = o->detail != NULL ? PENDING_FAILED : PENDING_NO_CAUSE;
@@ -583,6 +595,7 @@ static bool read_order(struct pending_set *all, const struct profiledb_row *r)
     s.failure = unpack_text(&u);
     encoded = unpack_bytes(&u, &size);
     s.anew_directory = u.left > 0 ? unpack_text(&u) : NULL; /* since 0.3 */
+    s.filter = u.left > 0 ? unpack_text(&u) : NULL;
     if (r->is_damaged || r->key_size != INDEX_HASH || u.has_failed ||
         !indexrow_decode(r->key, encoded, size, &s.row) ||
         s.row.state != INDEX_INCOMPLETE) {

@@ -95,6 +95,7 @@ struct pending_item {
     struct pending_target *target;
     char *file_name; /* NULL: the item's own */
     char *only;      /* paths in a folder, one a line; NULL: all */
+    char *filter;    /* changes (store/choice.h); or NULL */
     /* For an item whose manifest names no base; NULL: that updates too. */
     char *anew_directory;
     uint32_t rank;

@@ -24,6 +24,7 @@
 #include "util/bitfield.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 static void set_order(struct transfer *t, bool is_sequential, uint64_t request)
 {
@@ -69,20 +70,58 @@ bool transfer_choice_add(struct transfer *t, const struct bitfield *files)
     return true;
 }
 
-void transfer_choice_note_patterns(struct transfer *t, const char *only)
+void transfer_choice_note_patterns(struct transfer *t, const char *only,
+                                   bool is_filtered)
 {
     struct item_record *r = t->record;
     const bool had_any = r->patterns != NULL;
 
     if (only == NULL) {
-        mem_set_string(&r->patterns, NULL);
+        mem_set_string(&r->patterns, is_filtered ? CHOICE_EVERYTHING : NULL);
     } else if (had_any || transfer_is_partial(t)) {
+        if (is_filtered && !had_any) { /* so that directories are stored */
+            r->patterns = mem_strdup("\n");
+        }
         choice_add_patterns(&r->patterns, r->manifest, only);
     }
     if (had_any || r->patterns != NULL) {
         (void)profile_raise_format(t->core->profile, PROFILE_FORMAT_KEEP, NULL);
         transfer_remember(t);
     }
+}
+
+void transfer_choice_note_consent(struct transfer *t)
+{
+    t->record->lacks_consent = t->row->lacks_consent = false;
+    transfer_remember(t);
+}
+
+char *transfer_choice_filter(const struct transfer *t)
+{
+    return choice_filter_merge(t->record->filter, t->filter_changes);
+}
+
+bool transfer_choice_change_filter(struct transfer *t, const char *changes)
+{
+    char *before = transfer_choice_filter(t),
+         *after = choice_filter_merge(before, changes);
+    const bool differs = before != after && !text_equal(before, after) &&
+                         t->record->manifest->is_directory &&
+                         !transfer_is_going(t);
+
+    if (differs) {
+        char *earlier = t->filter_changes;
+
+        t->filter_changes =
+            mem_printf("%s%s", earlier != NULL ? earlier : "", changes);
+        free(earlier);
+        transfer_choice_renew(t, t->more != NULL       ? t->mode
+                                 : t->record->complete ? ITEM_FOLLOW
+                                                       : t->record->mode);
+    }
+    free(before);
+    free(after);
+    return differs;
 }
 
 /* Whether a shell still waits for it; a killed one leaves its command behind.
@@ -217,6 +256,9 @@ void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
     t->more = NULL;
     t->is_reopening = true;
     next = item_record_copy(t->record);
+    free(next->filter);
+    next->filter = t->filter_changes;
+    t->filter_changes = NULL;
     if (next->chosen != NULL) {
         choice_add(next->chosen, asked);
     }

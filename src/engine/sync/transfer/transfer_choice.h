@@ -27,7 +27,16 @@ bool transfer_choice_add(struct transfer *t, const struct bitfield *files);
 void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened);
 
 /* Store the patterns of a later `get --only`. NULL asks for all files. */
-void transfer_choice_note_patterns(struct transfer *t, const char *only);
+void transfer_choice_note_patterns(struct transfer *t, const char *only,
+                                   bool is_filtered);
+
+/* Its user has now agreed to its hidden names. */
+void transfer_choice_note_consent(struct transfer *t);
+
+/* Its filter (store/choice.h), with the changes that wait; or NULL. free(). */
+char *transfer_choice_filter(const struct transfer *t);
+/* False if they change nothing; else it is opened again. NULL is allowed. */
+bool transfer_choice_change_filter(struct transfer *t, const char *changes);
 
 /* Whether this open download was never complete, no command waits for it, and
  * it is paused, out of space or known to be interrupted. */

@@ -214,6 +214,7 @@ void transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
 
     has_more = ask->files != NULL && !transfer_is_going(t) &&
                transfer_choice_add(t, ask->files);
+    has_more |= transfer_choice_change_filter(t, ask->filter_changes);
     t->lacks_files = false;
     if (!has_more) {
         wait_as_chosen(t, ask, w);

@@ -40,6 +40,7 @@ void transfer_drop(struct transfer *t)
     bitfield_free(t->known);
     receipt_free(t->receipt);
     bitfield_free(t->more);
+    free(t->filter_changes);
     timer_free(t->report);
     timer_free(t->stall.timer);
     free(t->stall.advice);

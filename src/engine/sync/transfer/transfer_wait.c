@@ -137,6 +137,13 @@ static void reply_row(struct transfer *t, uint64_t request,
         row->first_hidden =
             hidden_names_list(t->record->manifest, HIDDEN_NAMES_SHOWN);
     }
+    if (kind == ANSWER_DOWNLOAD) {
+        const struct choice_sum sum =
+            choice_sum_excluded(t->record->manifest, t->record->filter);
+
+        row->excluded_files = sum.files;
+        row->excluded_size = sum.bytes;
+    }
     if (kind != ANSWER_AT_ONCE) {
         const char *first = task_text(t->core, request);
         char *differs = transfer_names_fill_row(t, row);

@@ -1,0 +1,304 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/follow/follow_admit.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/group/history/group.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/update/diff.h"
+#include "engine/sync/follow/follow_answer.h"
+#include "engine/sync/follow/follow_known.h"
+#include "engine/sync/follow/follow_place.h"
+#include "engine/sync/follow/follow_run.h"
+#include "engine/sync/pending/original.h"
+#include "engine/sync/pending/pending_hidden.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+struct admission {
+    struct follows *all;
+    struct profiledb *db;
+    struct manifest *manifest, *base; /* `base`: only for the cost */
+    struct bitfield *excluded;        /* or NULL */
+    struct follow_place place;
+    char author[CARD_ID_SIZE];
+    bool is_update, needs_known;
+    uint64_t cost;
+    struct err err;
+    pending_admitted_cb cb;
+    void *arg;
+};
+
+static void admission_free(void *arg)
+{
+    struct admission *a = arg;
+
+    manifest_free(a->manifest);
+    manifest_free(a->base);
+    bitfield_free(a->excluded);
+    free(a->place.top);
+    free(a->place.directory);
+    free(a->place.file_name);
+    free(a->place.cleared);
+    free(a->place.aside);
+    follow_known_unref(a->place.known);
+    free(a);
+}
+
+static void admission_work(void *arg)
+{
+    struct admission *a = arg;
+    struct diff *d = a->base != NULL ? diff_new(a->base, a->manifest) : NULL;
+
+    a->cost = a->excluded != NULL ? 0 : d != NULL ? d->bytes : a->cost;
+    for (uint32_t i = 0; a->excluded != NULL && i < a->manifest->file_count;
+         i++) {
+        if (!bitfield_test(a->excluded, i) &&
+            (d == NULL || d->new_files[i].content == DIFF_NONE)) {
+            a->cost += a->manifest->files[i].size;
+        }
+    }
+    diff_free(d);
+    a->needs_known =
+        (a->is_update ? follow_place_check : follow_place_prepare)(
+            a->db, a->manifest, &a->place, &a->err) == P2P_EAGAIN &&
+        a->err.code == 0;
+}
+
+/* False when an update turns out too large. */
+static bool take_room(struct follow_item *i, uint64_t cost)
+{
+    const uint64_t more = cost > i->cost ? cost - i->cost : 0;
+    bool fits;
+
+    if (i->is_update && i->rule->keeps_deleted) {
+        i->rule->is_counted = false; /* count_kept() may know more now */
+    }
+    fits = more <= follow_run_room(i->rule, more);
+    i->cost = cost;
+    i->rule->used += fits ? more : 0;
+    return fits;
+}
+
+/* What has moved aside is the user's now; its item may return as a new one. */
+static void note_aside(struct core *c, const struct follow_place *p)
+{
+    struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
+        const struct catalog *k = filelist_loaded(c->files, row->group);
+        char *path = k != NULL && follow_known_is_withdrawn(k, row)
+                         ? mem_join(row->directory, row->file_name)
+                         : NULL;
+
+        if (path != NULL && mounts_is_below(path, p->cleared)) {
+            transfer_pool_forget(c, row, 0);
+        }
+        free(path);
+    }
+    core_notice(c, NOTICE_WARNING, NULL, NULL,
+                _("%s was in the way of a new file, and is now called %s"),
+                p->cleared, p->aside);
+}
+
+static struct follow_known *known_of(struct follow_rule *r)
+{
+    struct core *c = r->all->core;
+
+    follow_run_expire_known(r);
+    if (r->known == NULL) {
+        r->known = follow_known_new(filelist_catalog(c->files, r->group),
+                                    c->index, r->group);
+        r->known_ms = loop_now_ms(c->loop);
+    }
+    return follow_known_ref(r->known);
+}
+
+static void tell_other_name(const struct follow_item *i,
+                            const struct admission *a)
+{
+    const struct follow_place *p = &a->place;
+    char *name = follow_place_top_name(a->manifest);
+
+    if (a->manifest->served_path == NULL && !text_equal(name, p->file_name)) {
+        core_notice(a->all->core, NOTICE_INFO, i->rule->group, i->name,
+                    _("%s from %s goes to %s/%s, since its name is taken"),
+                    name, p->user, p->directory, p->file_name);
+    }
+    free(name);
+}
+
+static void submit_admission(struct admission *a);
+
+static void admission_done(void *arg)
+{
+    struct admission *a = arg;
+    struct follow_item *i =
+        map_get(a->all->ordered, a->manifest->hash, INDEX_HASH);
+
+    if (a->place.aside != NULL && !a->all->core->is_stopping) {
+        note_aside(a->all->core, &a->place);
+    }
+    if (i != NULL && a->needs_known) {
+        a->place.known = known_of(i->rule);
+        submit_admission(a);
+        return;
+    }
+    if (i == NULL || (a->err.code == 0 && !take_room(i, a->cost))) {
+        err_set(&a->err, P2P_ECANCELED, "%s", _("canceled"));
+    }
+    if (i != NULL && a->err.code == 0 && !a->is_update) {
+        tell_other_name(i, a);
+    }
+    a->cb(a->arg, &a->err, a->place.directory, a->place.file_name);
+    admission_free(a);
+}
+
+static void admission_drop(void *arg)
+{
+    struct admission *a = arg;
+
+    a->cb(a->arg, NULL, NULL, NULL);
+    admission_free(a);
+}
+
+static void submit_admission(struct admission *a)
+{
+    disk_submit(a->all->core->port, &(struct disk_job){.work = admission_work,
+                                                       .done = admission_done,
+                                                       .drop = admission_drop,
+                                                       .arg = a,
+                                                       .lane = a->all,
+                                                       .class = DISK_NORMAL});
+}
+
+/* Only its author's signature puts an item among his others. */
+static void set_owner(struct follow_place *p, struct follow_rule *r,
+                      const struct listing *l)
+{
+    const struct group *g = follow_rule_group(r);
+    const struct roster_member *m =
+        g != NULL ? roster_find_key(group_roster(g), l->signer) : NULL;
+
+    snprintf(p->by, sizeof p->by, "%s", m != NULL ? m->card.id : "");
+    snprintf(p->user, sizeof p->user, "%s", m != NULL ? m->card.name : "");
+}
+
+static bool has_namesake(struct index *x, const struct follow_place *p,
+                         const struct manifest *m)
+{
+    char *name = follow_place_top_name(m);
+    const struct index_row *row = index_at_copy(x, p->directory, name, NULL);
+
+    free(name);
+    return row != NULL && strcmp(row->by, p->author) != 0;
+}
+
+static void admit(void *follows, const struct pending_request *w,
+                  const struct listing *l, const struct manifest *m,
+                  pending_admitted_cb cb, void *arg)
+{
+    struct follows *all = follows;
+    struct core *c = all->core;
+    struct follow_item *i = map_get(all->ordered, m->hash, INDEX_HASH);
+    struct index_row *held = follow_run_main_copy(c->index, l);
+    const struct choice_sum excluded = choice_sum_excluded(m, w->filter);
+    struct admission *a;
+
+    if (i != NULL) {
+        follow_answer_count(i, excluded.files, excluded.bytes);
+        i->is_skipped = excluded.files > 0 && excluded.files == m->file_count &&
+                        (held == NULL || !m->is_directory);
+    }
+    if (i != NULL && i->is_skipped) {
+        i->state = FOLLOW_DONE;
+        i = NULL;
+    }
+    /* `w` has the consent of the copy that it updates. */
+    if (i == NULL || (!i->rule->takes_hidden && !w->takes_hidden &&
+                      pending_hidden_needs_consent(m, w->filter) &&
+                      !original_is_mine(c, held))) {
+        if (i != NULL) {
+            follow_run_fail(i, FOLLOW_HIDDEN,
+                            _("it has hidden names; allow them when you follow "
+                              "(--hidden)"));
+        }
+        cb(arg, &(struct err){.code = P2P_ECANCELED}, NULL, NULL);
+        return;
+    }
+    a = mem_alloc(sizeof *a);
+    *a = (struct admission){
+        .all = all,
+        .db = profile_db(c->profile),
+        .manifest = manifest_ref(m),
+        .excluded = w->filter != NULL ? choice_excluded(m, w->filter) : NULL,
+        .place.top = mem_strdup(i->rule->directory),
+        .place.directory = mem_strdup(w->directory),
+        .place.file_name = mem_strdup(w->file_name),
+        .place.author = a->author,
+        .place.adopts = i->may_adopt,
+        .is_update = i->is_update,
+        .cost = m->size,
+        .cb = cb,
+        .arg = arg};
+    memcpy(a->author, i->by, sizeof a->author);
+    set_owner(&a->place, i->rule, l);
+    a->place.has_namesake = has_namesake(c->index, &a->place, m);
+    if (held != NULL && mounts_is_below(held->directory, i->rule->directory) &&
+        transfer_of(c, held) != NULL) {
+        a->base = manifest_ref(transfer_manifest(held->transfer));
+    }
+    submit_admission(a);
+}
+
+static void on_end(void *follows, const uint8_t hash[32], int code,
+                   const char *why)
+{
+    struct follows *all = follows;
+    struct follow_item *i = map_remove(all->ordered, hash, INDEX_HASH);
+
+    if (i == NULL) {
+        return;
+    }
+    i->rule->is_counted &= code == 0;
+    i->failure = code;
+    i->is_stuck &= code != 0;
+    i->may_adopt &= code != 0;
+    i->needs_selection &= code != 0;
+    if (code != 0 && i->state != FOLLOW_HIDDEN && !i->is_skipped) {
+        follow_run_fail(i, FOLLOW_FAILED,
+                        why != NULL ? why : _(err_text(code)));
+    }
+    follow_rule_touch(i);
+}
+
+static bool has_rule(void *follows, const struct index_row *row)
+{
+    const struct follow_rule *r =
+        TAILQ_FIRST(&((struct follows *)follows)->rules);
+
+    while (r != NULL &&
+           !follow_rule_covers(r, row->group_id, row->by, row->name)) {
+        r = TAILQ_NEXT(r, link);
+    }
+    return r != NULL;
+}
+
+const struct pending_follower follow_admit_follower = {admit, on_end, has_rule};

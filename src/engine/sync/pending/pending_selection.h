@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: MIT */
+/* pending_selection: how --exclude, and --only of a follow rule, change the
+ * filter of the copy that a download is about (store/choice.h). `row` is that
+ * copy, or NULL. */
+#ifndef P2P_ENGINE_PENDING_SELECTION_H
+#define P2P_ENGINE_PENDING_SELECTION_H
+
+#include <stdbool.h>
+
+struct index_row;
+struct manifest;
+struct pending_item;
+
+/* The changes, with the exceptions that --only makes; or NULL. free(). */
+char *pending_selection_changes(const struct pending_item *o,
+                                const struct manifest *m,
+                                const struct index_row *row);
+
+/* The filter after those changes; or NULL. free(). */
+char *pending_selection_filter(const struct pending_item *o,
+                               const struct manifest *m,
+                               const struct index_row *row);
+
+/* Warn a command whose exclusions match nothing. False, with the error in the
+ * attempt, if they match an item that is a single file. */
+bool pending_selection_check(const struct pending_item *o,
+                             const struct manifest *m);
+
+#endif /* P2P_ENGINE_PENDING_SELECTION_H */
