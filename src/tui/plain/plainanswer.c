@@ -25,6 +25,7 @@
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
+#include "tui/plain/plainanswer_lists.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -32,396 +33,13 @@
 #include "util/text.h"
 #include "util/units.h"
 
-enum {
-    ANSWER_KEEPERS = 5, /* that `unpublish` names */
-    ANSWER_NAMES = 40,  /* columns of the results of a search */
-    ANSWER_WIDE = 70,   /* columns */
-};
-
-/* One answer while it is worded. */
-struct answer {
-    struct plainanswer *run;
-    const struct command *command;
-    struct event *reply; /* its text, unless taken, follows the sentences */
-    const struct rows *rows;
-    struct buf *out;
-};
-
-#define SAY(a, ...) put((a)->out, prose_format(__VA_ARGS__))
-
-/* Takes `safe`. */
-static void put(struct buf *out, char *safe)
-{
-    buf_append_text(out, safe);
-    mem_free_secret(safe);
-}
-
-static struct event *ask(const struct plainanswer *run, enum command_kind kind,
-                         const char *group)
-{
-    struct command *c = command_new(kind, 0);
-
-    c->group = mem_strdup(group);
-    return run->call(run->arg, c);
-}
-
-/* Takes `more`. */
-static void add_detail(char **details, char *more)
-{
-    char *before = *details;
-
-    *details = mem_printf(_("%s, %s"), before, more);
-    free(before);
-    free(more);
-}
-
-static void put_engine_text(struct answer *a)
-{
-    char *text = mem_strdup(a->reply->text);
-
-    if (text != NULL && text[0] != '\0') {
-        const size_t length =
-            strlen(wording_paths(a->reply->text, text, strlen(text) + 1));
-
-        SAY(a, "%s%s\n", text,
-            isalnum((unsigned char)text[length - 1]) ? "." : "");
-    }
-    mem_set_string(&a->reply->text, NULL);
-    free(text);
-}
-
-/* Drops the engine's text if it is `known`, which the sentences say too. Takes
- * `known`. */
-static bool drop_engine_text(struct answer *a, char *known)
-{
-    const bool is_same = text_equal(a->reply->text, known);
-
-    if (is_same) {
-        mem_set_string(&a->reply->text, NULL);
-    }
-    free(known);
-    return is_same;
-}
-
-/* ---- Lists -------------------------------------------------------------- */
-
-/* Collects an entry for put_list(). Takes both texts. */
-static void add_entry(struct rows *list, char *name, char *details)
-{
-    *(struct row_field *)rows_add(list) =
-        (struct row_field){.label = name, .value = details};
-}
-
-/* Names in bold, and their details in a column. Closes `list`. */
-static void put_list(struct answer *a, struct rows *list)
-{
-    int widest = 0;
-
-    for (size_t i = 0; i < list->count; i++) {
-        const int width = text_width(list->fields[i].label);
-
-        widest =
-            width > widest && width < prose_columns(1) / 2 - 4 ? width : widest;
-    }
-    for (size_t i = 0; i < list->count; i++) {
-        const struct row_field *f = &list->fields[i];
-        const int gap = widest - text_width(f->label);
-
-        SAY(a, "  *%s*%*s  %s\n", f->label, gap > 0 ? gap : 0, "", f->value);
-    }
-    rows_close(list);
-}
-
-/* An older copy is not called absent; the words are the screen's. free() */
-static char *describe_state(const struct row_file *f, uint32_t sources)
-{
-    char *text, *update;
-
-    if (!f->has_update || f->state != TRANSFER_NONE) {
-        return mem_strdup(wording_state(f->state, sources));
-    }
-    text = mem_strdup(_("old"));
-    update = version_describe_update(f);
-    if (update != NULL) {
-        add_detail(&text, update);
-    }
-    return text;
-}
-
-/* As on the screen, computers that are off count too. free() */
-static char *describe_copies(const struct row_file *f)
-{
-    const unsigned all = f->copies + f->copies_off;
-    char *count = mem_printf(ngettext("%u copy", "%u copies", all), all);
-    char *off = mem_printf(_(", %u offline"), (unsigned)f->copies_off);
-    char *text = mem_printf("%s%s", count, f->copies_off > 0 ? off : "");
-
-    free(off);
-    free(count);
-    return text;
-}
-
-static void word_files(struct answer *a)
-{
-    char size[UNITS_TEXT], when[WORDING_MAX];
-    struct rows list;
-    uint64_t sum = 0;
-    int width = 0; /* of sizes; they are aligned where lines are not wrapped */
-
-    rows_sort(&a->reply->rows, "name");
-    for (size_t i = 0; prose_columns(1) >= ANSWER_WIDE && i < a->rows->count;
-         i++) {
-        const int length =
-            (int)strlen(units_size(a->rows->files[i].size, size));
-
-        width = length > width ? length : width;
-    }
-    rows_init(&list, ROWS_FIELDS);
-    for (size_t i = 0; i < a->rows->count; i++) {
-        const struct row_file *f = &a->rows->files[i];
-        char *details =
-            mem_printf(_("%*s from %s"), width, units_size(f->size, size),
-                       f->publisher != NULL ? f->publisher : "?");
-
-        add_detail(&details,
-                   mem_strdup(wording_day(f->time, clock_wall(), when)));
-        add_detail(&details, describe_state(f, f->seeders));
-        if (f->have > 0 && f->have < f->size) {
-            add_detail(&details,
-                       mem_strdup(wording_percent(f->have, f->size, when)));
-        }
-        if (f->copies + f->copies_off > 0) { /* else perhaps nobody counts */
-            add_detail(&details, describe_copies(f));
-        }
-        add_entry(&list, spelling_shown(f->name), details);
-        sum += f->size;
-        if (f->state == TRANSFER_NONE) { /* no note is to say it again */
-            a->reply->rows.files[i].has_update = false;
-        }
-    }
-    if (list.count == 0) {
-        SAY(a, _("Nothing is shared in *%s* yet.\n"), a->command->group);
-    } else {
-        SAY(a,
-            ngettext("*%s* has %zu item (%s):\n", "*%s* has %zu items (%s):\n",
-                     list.count),
-            a->command->group, list.count, units_size(sum, size));
-    }
-    put_list(a, &list);
-}
-
-static void word_contents(struct answer *a)
-{
-    char size[UNITS_TEXT];
-    struct rows list;
-
-    rows_init(&list, ROWS_FIELDS);
-    for (size_t i = 0; i < a->rows->count; i++) {
-        const struct row_file *f = &a->rows->files[i];
-        char *details = mem_strdup(units_size(f->size, size));
-
-        if (f->is_directory) {
-            add_detail(&details,
-                       mem_printf(ngettext("%u file", "%u files", f->files),
-                                  (unsigned)f->files));
-        }
-        add_detail(&details, describe_state(f, 1));
-        add_entry(&list, spelling_shown(f->name), details);
-    }
-    SAY(a, list.count > 0 ? _("*%s* has:\n") : _("*%s* is empty.\n"),
-        a->command->text != NULL ? a->command->text : a->command->name);
-    put_list(a, &list);
-}
-
-static bool is_here(const struct row_file *f)
-{
-    return !f->has_update && f->have == f->size &&
-           (f->state == TRANSFER_SHARING || f->state == TRANSFER_STOPPED);
-}
-
-static const char *found_state(const struct row_file *f)
-{
-    if (f->has_update) {
-        return _("old");
-    }
-    if (is_here(f)) {
-        return _("on this computer");
-    }
-    if (f->files_here > 0 && f->state == TRANSFER_SHARING) {
-        return _("partly downloaded");
-    }
-    return wording_state(f->state, f->seeders);
-}
-
-/* Each name is written as `get` takes it in a shell. The results come in parts,
- * so the width of their column cannot depend on them. */
-void plainanswer_found(struct plainanswer *run, const struct rows *rows,
-                       struct buf *out)
-{
-    const int half = prose_columns(1) / 2 - 4;
-    const int width = half < ANSWER_NAMES ? half : ANSWER_NAMES;
-
-    for (size_t i = 0; i < rows->count; i++) {
-        const struct row_file *f = &rows->files[i];
-        char *path = mem_printf("%s%s", f->name, f->is_directory ? "/" : "");
-        char *name = spelling_escaped(path), size[UNITS_TEXT];
-        char *details =
-            mem_printf(_("%s from %s in %s"), units_size(f->size, size),
-                       f->publisher, f->group);
-        const int gap = width - text_width(name);
-
-        run->found_here += is_here(f);
-        add_detail(&details, mem_strdup(found_state(f)));
-        put(out, prose_format("  *%s*%*s  %s\n", name, gap > 0 ? gap : 0, "",
-                              details));
-        free(details);
-        free(name);
-        free(path);
-    }
-    run->found += rows->count;
-}
-
-static void word_search(struct answer *a)
-{
-    char count[UNITS_TEXT];
-
-    plainanswer_found(a->run, a->rows, a->out);
-    if (a->run->found > a->run->found_here) {
-        SAY(a,
-            ngettext("%s result. To download it: `p2ptui get NAME`\n",
-                     "%s results. To download one: `p2ptui get NAME`\n",
-                     a->run->found),
-            units_count(a->run->found, count));
-    } else if (a->run->found > 0) {
-        SAY(a, ngettext("%s result.\n", "%s results.\n", a->run->found),
-            units_count(a->run->found, count));
-    } else {
-        SAY(a, "%s\n", _("No such name was found."));
-    }
-}
-
-static void add_changes(char **details, const struct row_version *v)
-{
-    char text[WORDING_SENTENCE];
-
-    version_list_changes(
-        (struct version_changes){v->added, v->changed, v->renamed, v->removed},
-        false, text, sizeof text);
-    if (text[0] != '\0') {
-        add_detail(details, mem_strdup(text));
-    }
-}
-
-static void word_versions(struct answer *a)
-{
-    char size[UNITS_TEXT], when[UNITS_TEXT];
-    struct rows list;
-
-    rows_init(&list, ROWS_FIELDS);
-    for (size_t i = 0; i < a->rows->count; i++) {
-        const struct row_version *v = rows_at(a->rows, i);
-        char *details = mem_strdup(units_timestamp(v->date, when));
-
-        add_detail(&details, mem_strdup(units_size(v->size, size)));
-        add_changes(&details, v);
-        add_detail(&details,
-                   rowtext_full(rows_field(ROWS_VERSIONS, "here"), v));
-        add_entry(&list, mem_strdup(v->id), details);
-    }
-    SAY(a,
-        ngettext("*%s* has %zu version:\n",
-                 "*%s* has %zu versions, newest first:\n", list.count),
-        a->command->name, list.count);
-    put_list(a, &list);
-}
-
-static void word_trash(struct answer *a)
-{
-    char size[UNITS_TEXT], since[WORDING_MAX], until[UNITS_TEXT];
-    struct rows list;
-
-    if (a->rows->count == 0 && !command_has(a->command, COMMAND_OPTION_EMPTY)) {
-        mem_set_string(&a->reply->text, _("The trash is empty."));
-    }
-    put_engine_text(a);
-    rows_init(&list, ROWS_FIELDS);
-    for (size_t i = 0; i < a->rows->count; i++) {
-        const struct row_trash *t = &a->rows->trash[i];
-        char *details = mem_strdup(units_size(t->size, size));
-
-        add_detail(&details,
-                   mem_strdup(wording_day(t->time, clock_wall(), since)));
-        if (t->until != 0) {
-            add_detail(&details, mem_printf(_("kept until %s"),
-                                            units_date(t->until, until)));
-        }
-        add_entry(&list, wording_path(t->path), details);
-    }
-    put_list(a, &list);
-}
-
-/* "this computer, bob and eve (off since Tue)"; free(). */
-static char *name_holders(const struct row_copy *copies, size_t count,
-                          bool skips_own)
-{
-    char *names = NULL, when[WORDING_MAX];
-    size_t left = count;
-
-    for (size_t i = 0; i < count; i++) {
-        left -= skips_own && copies[i].is_own;
-    }
-    for (const struct row_copy *c = copies; c < copies + count; c++) {
-        char *name = mem_strdup(c->is_own ? _("this computer") : c->user),
-             *before;
-        size_t namesakes = 0;
-
-        for (size_t i = 0; i < count; i++) {
-            namesakes += text_equal(copies[i].user, c->user);
-        }
-        if (!c->is_own && namesakes > 1 && c->computer_name != NULL) {
-            before = name;
-            name = mem_printf(_("%s on %s"), before, c->computer_name);
-            free(before);
-        }
-        if (!c->is_online && !skips_own) {
-            before = name;
-            name = mem_printf(_("%s (last online %s)"), before,
-                              wording_day(c->heard, clock_wall(), when));
-            free(before);
-        }
-        if (!skips_own || !c->is_own) {
-            prose_add_to_list(&names, name, --left == 0);
-        }
-        free(name);
-    }
-    return names;
-}
-
-static void word_copies(struct answer *a)
-{
-    const struct row_copy *copies = a->rows->copies;
-    struct rows list;
-
-    rows_init(&list, ROWS_FIELDS);
-    for (size_t i = 0, end = 0; i < a->rows->count; i = end) {
-        while (end < a->rows->count &&
-               text_equal(copies[end].name, copies[i].name)) {
-            end++;
-        }
-        add_entry(&list, spelling_shown(copies[i].name),
-                  name_holders(copies + i, end - i, false));
-    }
-    SAY(a, "%s\n",
-        list.count > 0 ? _("These have a complete copy:")
-                       : _("Nobody has a complete copy."));
-    put_list(a, &list);
-}
+enum { ANSWER_KEEPERS = 5 /* that `unpublish` names */ };
 
 /* ---- Sentences ---------------------------------------------------------- */
 
 static void word_wait(struct answer *a)
 {
-    char *names = name_holders(a->rows->copies, a->rows->count, true);
+    char *names = answer_name_holders(a->rows->copies, a->rows->count, true);
     size_t others = 0;
 
     for (size_t i = 0; i < a->rows->count; i++) {
@@ -441,8 +59,8 @@ static void drop_place(struct answer *a, const struct row_transfer *t)
 
     if (slash != NULL) {
         *slash = '\0';
-        drop_engine_text(a, mem_printf(_("%s is up to date: %s/%s"), name,
-                                       directory, slash + 1));
+        answer_drop_engine_text(a, mem_printf(_("%s is up to date: %s/%s"),
+                                              name, directory, slash + 1));
     }
     free(directory);
     free(name);
@@ -518,17 +136,17 @@ static void word_download(struct answer *a)
     char *path = wording_path(t->path != NULL ? t->path : t->name);
 
     if (t->is_partial) {
-        add_detail(
+        answer_add_detail(
             &details,
             mem_printf(ngettext("%u of %u file", "%u of %u files", t->files),
                        (unsigned)t->files_here, (unsigned)t->files));
     }
     if (!is_old && t->took_ms >= 1000) {
-        add_detail(&details,
-                   mem_strdup(units_duration(t->took_ms / 1000, text)));
+        answer_add_detail(&details,
+                          mem_strdup(units_duration(t->took_ms / 1000, text)));
     }
     if (!is_old && t->givers != NULL) {
-        add_detail(&details, plainlive_senders(t->givers));
+        answer_add_detail(&details, plainlive_senders(t->givers));
     }
     /* The row of a local copy has the size of its source. */
     if (!t->is_main &&
@@ -557,7 +175,7 @@ static void word_share(struct answer *a)
     const struct row_transfer *t = a->rows->transfers;
     char size[UNITS_TEXT], *name = spelling_shown(t->name);
 
-    if (drop_engine_text(
+    if (answer_drop_engine_text(
             a, mem_printf(_("%s is up to date in %s: nothing has changed"),
                           t->name, t->group))) {
         SAY(a, _("*%s* is shared already, and has not changed.\n"), name);
@@ -596,7 +214,7 @@ static long count_watched(const struct plainanswer *run)
     }
     count = (long)(shared->count - map_count(unknown));
     if (map_count(unknown) > 0) {
-        e = ask(run, COMMAND_LIST_FILES, shared->files->group);
+        e = answer_ask(run, COMMAND_LIST_FILES, shared->files->group);
         count = e->rows.kind == ROWS_FILES ? count : -1;
     }
     for (size_t i = 0; count >= 0 && e != NULL && i < e->rows.count; i++) {
@@ -740,7 +358,7 @@ static void word_resume(struct answer *a)
 
 static void word_remove(struct answer *a)
 {
-    put_engine_text(a);
+    answer_put_engine_text(a);
     SAY(a, _("Friends still see what is in the group's list, until its author "
              "runs `'unpublish'`.\n"));
 }
@@ -766,7 +384,7 @@ static char *find_keepers(const struct plainanswer *run,
                                    "%zu other computers keep it", others),
                           others);
     } else if (others > 0) {
-        char *names = name_holders(e->rows.copies, e->rows.count, true);
+        char *names = answer_name_holders(e->rows.copies, e->rows.count, true);
 
         text = mem_printf(ngettext("%s keeps it", "%s keep it", others), names);
         free(names);
@@ -819,15 +437,15 @@ static void word_link(struct answer *a)
     if (message[0] == '\0') {
         SAY(a, "    `%s`\n", rows_value(a->rows, "url"));
     }
-    put(a->out, message);
+    answer_put(a->out, message);
 }
 
 static void word_join(struct answer *a)
 {
-    put_engine_text(a);
+    answer_put_engine_text(a);
     if (rows_value(a->rows, "password") != NULL ||
         rows_value(a->rows, "spare") != NULL) {
-        put(a->out, guidesay_note(a->rows));
+        answer_put(a->out, guidesay_note(a->rows));
     }
     SAY(a, _("See what is shared: `p2ptui %s`\n"), "ls");
 }
@@ -837,7 +455,7 @@ static void word_note(struct answer *a)
     if (a->command->text != NULL) {
         SAY(a, "%s\n", _("The copy is deleted. Keep your recovery note safe."));
     } else {
-        put(a->out, guidesay_note(a->rows));
+        answer_put(a->out, guidesay_note(a->rows));
     }
 }
 
@@ -867,7 +485,7 @@ static void word_status(struct answer *a)
         a->rows->count == 0 || a->rows->status->kind != STATUS_NOT_RUNNING;
 
     if (runs) {
-        put(a->out, plainstatus_headline(a->rows));
+        answer_put(a->out, plainstatus_headline(a->rows));
     }
     for (char *rest = a->reply->text; rest != NULL;) {
         const char *line = strsep(&rest, "\n"), *last = strrchr(line, ' ');
@@ -878,7 +496,7 @@ static void word_status(struct answer *a)
         }
     }
     if (a->reply->text != NULL) {
-        struct event *e = ask(a->run, COMMAND_SHOW_DOWNLOADS, NULL);
+        struct event *e = answer_ask(a->run, COMMAND_SHOW_DOWNLOADS, NULL);
 
         plainlive_list(&e->rows, a->command->group, a->out);
         event_free(e);
@@ -902,9 +520,9 @@ static const struct wording_row {
     [COMMAND_JOIN] = {word_join, ROWS_FIELDS, true},
     [COMMAND_NOTE] = {word_note},
     [COMMAND_JOIN_GROUP] = {word_request},
-    [COMMAND_LIST_FILES] = {word_files, ROWS_FILES, false, true},
-    [COMMAND_CONTENTS] = {word_contents, ROWS_CONTENTS},
-    [COMMAND_SEARCH] = {word_search, ROWS_FOUND},
+    [COMMAND_LIST_FILES] = {answer_word_files, ROWS_FILES, false, true},
+    [COMMAND_CONTENTS] = {answer_word_contents, ROWS_CONTENTS},
+    [COMMAND_SEARCH] = {answer_word_search, ROWS_FOUND},
     [COMMAND_DOWNLOAD_FILE] = {word_download, ROWS_TRANSFERS, true, true},
     [COMMAND_FOLLOW] = {word_follow, ROWS_FOLLOWS, true, true},
     [COMMAND_UNFOLLOW] = {word_unfollow},
@@ -917,11 +535,11 @@ static const struct wording_row {
     [COMMAND_LEAVE_GROUP] = {word_leave},
     [COMMAND_LINK] = {word_link, ROWS_FIELDS, true, true},
     [COMMAND_STATUS] = {word_status, ROWS_STATUS},
-    [COMMAND_COPIES] = {word_copies, ROWS_COPIES, false, true},
+    [COMMAND_COPIES] = {answer_word_copies, ROWS_COPIES, false, true},
     [COMMAND_WAIT] = {word_wait, ROWS_COPIES, true, true},
-    [COMMAND_VERSIONS] = {word_versions, ROWS_VERSIONS, false, true},
+    [COMMAND_VERSIONS] = {answer_word_versions, ROWS_VERSIONS, false, true},
     [COMMAND_REVERT] = {word_revert, ROWS_NONE, false, true},
-    [COMMAND_TRASH] = {word_trash, ROWS_TRASH},
+    [COMMAND_TRASH] = {answer_word_trash, ROWS_TRASH},
     [COMMAND_RESTORE] = {word_restore, ROWS_FIELDS, true},
 };
 
@@ -947,7 +565,7 @@ bool plainanswer_success(struct plainanswer *run, const struct command *c,
         return false;
     }
     row->word(&a);
-    put_engine_text(&a);
+    answer_put_engine_text(&a);
     plainout_notes(out, &e->rows);
     return true;
 }
@@ -984,7 +602,7 @@ void plainanswer_failure(struct plainanswer *run, const char *name,
         return;
     }
     if (is_refused || e->code == P2P_EUSAGE || e->code == P2P_ENOENT) {
-        groups = ask(run, COMMAND_LIST_MY_GROUPS, NULL);
+        groups = answer_ask(run, COMMAND_LIST_MY_GROUPS, NULL);
     }
     if ((run->is_new && e->code == P2P_ENOTRACKER) ||
         (groups != NULL && groups->code == 0 && groups->rows.count == 0)) {

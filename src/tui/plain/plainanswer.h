@@ -6,27 +6,8 @@
 #define P2P_TUI_PLAINANSWER_H
 
 #include <stdbool.h>
-#include <stdint.h>
 
-#include "msgq/rows.h"
-
-struct buf;
-struct command;
-struct event;
-
-struct plainanswer {
-    /* Asks the engine what an answer lacks; as in struct guide. */
-    struct event *(*call)(void *arg, struct command *c);
-    void *arg;
-    int64_t began;      /* seconds since 1970 */
-    char *keepers;      /* a sentence on the copies of what is unpublished */
-    bool is_new;        /* no account, no tracker */
-    bool was_running;   /* the engine, before this run */
-    bool hosts;         /* the profile's own tracker runs */
-    struct rows shared; /* ROWS_FILES: what this run has shared */
-    size_t found;       /* results of a search that are printed */
-    size_t found_here;  /* those of them that need no download */
-};
+#include "tui/plain/plainanswer_lists.h"
 
 /* Before `c` is sent: find out what its answer can no longer ask for. */
 void plainanswer_prepare(struct plainanswer *a, struct command *c);
@@ -35,10 +16,6 @@ void plainanswer_prepare(struct plainanswer *a, struct command *c);
  * False if that command has none. */
 bool plainanswer_success(struct plainanswer *a, const struct command *c,
                          struct event *e, struct buf *out);
-
-/* Append a line for each of these results of a search. */
-void plainanswer_found(struct plainanswer *a, const struct rows *rows,
-                       struct buf *out);
 
 /* What is said once, after the last path of `share`; free(). It
  * releases `a`. */
