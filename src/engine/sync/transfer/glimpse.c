@@ -30,6 +30,9 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
+/* A new version is listed a moment before its author announces it. */
+enum { ASK_AGAIN_MS = 500 };
+
 struct glimpse {
     struct core *core;
     char *group, *directory;
@@ -48,7 +51,7 @@ struct glimpse {
     struct timer *timer;
     uint64_t bytes;  /* that had come at the last look */
     bool is_waiting; /* for a worker or the tracker */
-    bool is_decided, is_ended;
+    bool is_decided, is_ended, has_asked_again;
     glimpse_cb cb;
     void *arg;
 };
@@ -134,6 +137,8 @@ static void on_complete(void *arg)
     decide(arg, 0, "");
 }
 
+static void locate(struct glimpse *g);
+
 static void on_timer(void *arg)
 {
     struct glimpse *g = arg;
@@ -141,6 +146,10 @@ static void on_timer(void *arg)
 
     if (g->is_decided) {
         g->cb(g->arg, g->err.code, g->err.text, g->content);
+        return;
+    }
+    if (g->swarm == NULL) {
+        locate(g);
         return;
     }
     swarm_get_stats(g->swarm, &stats);
@@ -257,11 +266,26 @@ static void on_located(void *arg, int code, const char *text, json_t *result)
         decide(g, code, text);
     } else if (group == NULL || group_membership(group) == NULL) {
         decide(g, P2P_EACCES, _("you are not in its group"));
-    } else if (json_array_size(peers) + g->holder_count == 0) {
+    } else if (json_array_size(peers) + g->holder_count > 0) {
+        load(g, group_membership(group), peers);
+    } else if (g->has_asked_again) {
         decide(g, P2P_EAGAIN, _("nobody online has it; try again later"));
     } else {
-        load(g, group_membership(group), peers);
+        g->has_asked_again = true;
+        timer_start(g->timer, ASK_AGAIN_MS);
     }
+}
+
+static void locate(struct glimpse *g)
+{
+    char hash[2 * MANIFEST_HASH + 1];
+
+    g->is_waiting = true;
+    hex_encode(g->m->hash, MANIFEST_HASH, hash);
+    route_call(
+        g->core, g->group, "swarm.locate",
+        json_pack("{s:s,s:I}", "hash", hash, "piece", (json_int_t)g->first),
+        on_located, g);
 }
 
 /* ---- The beginning ------------------------------------------------------ */
@@ -306,18 +330,13 @@ static void make_work(void *arg)
 static void make_done(void *arg)
 {
     struct glimpse *g = arg;
-    char hash[2 * MANIFEST_HASH + 1];
     struct err e = g->err;
 
     if (g->content == NULL || g->is_ended || g->holder_count > 0) {
         on_located(g, e.code, e.text, NULL);
-        return;
+    } else {
+        locate(g);
     }
-    hex_encode(g->m->hash, MANIFEST_HASH, hash);
-    route_call(
-        g->core, g->group, "swarm.locate",
-        json_pack("{s:s,s:I}", "hash", hash, "piece", (json_int_t)g->first),
-        on_located, g);
 }
 
 static struct glimpse *glimpse_new(struct core *c, const char *group,
