@@ -167,8 +167,8 @@ struct row_transfer {
     /* Of a folder that was shared here. The list (msgq/leftout.h) is only in
      * the answer to that command; else NULL. */
     char *left_out, *left_out_summary;
-    uint32_t excluded_files; /* these two only in the answer to a download */
-    uint64_t excluded_size;
+    uint64_t excluded_size; /* these two only in the answer to a download */
+    uint32_t excluded_files;
     uint32_t left_out_count, litter; /* the litter is part of the count */
     uint32_t hidden;                 /* such names that are included */
     char *first_hidden;              /* a few of them; only with the list */

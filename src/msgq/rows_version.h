@@ -37,16 +37,16 @@ struct row_version {
 };
 
 struct row_follow {
-    char *group, *name;      /* NULL: the whole group */
-    char *label;             /* the item as the list of files calls it */
-    char *path;              /* the directory that it downloads to */
-    char *reason;            /* why it is behind: a sentence, or NULL */
-    char *only, *exclude;    /* one a line; or NULL */
-    uint32_t excluded_files; /* these two only in the answer to `follow` */
-    uint64_t excluded_size;
-    uint64_t max, used; /* bytes; `max` 0: no limit */
-    uint32_t copies;    /* the goal; 0: everything is downloaded */
-    uint32_t pending;   /* items that are not up to date yet */
+    char *group, *name;     /* NULL: the whole group */
+    char *label;            /* the item as the list of files calls it */
+    char *path;             /* the directory that it downloads to */
+    char *reason;           /* why it is behind: a sentence, or NULL */
+    char *only, *exclude;   /* one a line; or NULL */
+    uint64_t max, used;     /* bytes; `max` 0: no limit */
+    uint64_t excluded_size; /* these two only in the answer to `follow` */
+    uint32_t excluded_files;
+    uint32_t copies;  /* the goal; 0: everything is downloaded */
+    uint32_t pending; /* items that are not up to date yet */
     bool takes_hidden;
     bool keeps_deleted; /* --keep */
     bool is_adoptable;  /* --adopt would let an item in that is refused */

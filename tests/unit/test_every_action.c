@@ -765,6 +765,7 @@ static const struct {
     {"--hidden", "--hidden"},
     {"INSIDE", "a.txt"},
     {"--only=INSIDE", "--only a.txt"},
+    {"--exclude=PATTERN", "--exclude b.txt"},
     {"--sequential", "--sequential"},
     {"--off", "--off"},
     {"--all", "--all"},

@@ -491,7 +491,7 @@ static void hidden_names_are_allowed_at_40_columns(void **state)
     press_on(&s, "recipes", 'F');
     press_more(&s);
     assert_true(stage_shows_at(&s, 40, 24, "[Cancel]"));
-    for (int i = 0; i < 3; i++) {
+    for (int i = 0; i < 5; i++) {
         stage_key(&s, KEY_ARROW_DOWN);
     }
     stage_key(&s, ' ');
@@ -524,7 +524,7 @@ static void a_rule_is_shown_and_stopped(void **state)
     assert_true(stage_shows(&s, "1500M"));
     assert_true(stage_shows(&s, "(o) download"));
     assert_true(stage_shows_at(&s, 40, 24, "[Cancel]"));
-    for (int i = 0; i < 8; i++) {
+    for (int i = 0; i < 10; i++) {
         stage_key(&s, KEY_ARROW_DOWN);
     }
     stage_key(&s, KEY_RETURN);

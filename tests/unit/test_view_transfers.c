@@ -170,26 +170,23 @@ static void transfers_view_pauses_all(void **state)
     struct stage s;
     struct command *c;
     struct event *e;
-    size_t i;
 
     (void)state;
     open_view(&s, GLYPH_FULL);
     stage_key(&s, 'P');
     c = stage_take(&s, COMMAND_PAUSE);
     assert_non_null(c);
-    assert_null(c->name);
+    assert_int_equal(c->options, COMMAND_OPTION_ALL);
     command_free(c);
-    e = fixture_all_transfers(0);
-    for (i = 0; i < e->rows.count; i++) {
-        if (e->rows.transfers[i].have < e->rows.transfers[i].size) {
-            e->rows.transfers[i].state = TRANSFER_PAUSED;
-        }
-    }
+    e = event_new(EVENT_RATES);
+    e->is_all_paused = true;
     stage_post(&s, e);
+    assert_true(stage_shows(&s, "║ paused"));
+    assert_true(stage_shows_at(&s, 120, 36, "All paused; P resumes"));
     stage_key(&s, 'P');
     c = stage_take(&s, COMMAND_RESUME);
     assert_non_null(c);
-    assert_null(c->name);
+    assert_int_equal(c->options, COMMAND_OPTION_ALL);
     command_free(c);
     stage_close(&s);
 }

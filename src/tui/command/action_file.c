@@ -762,7 +762,7 @@ static const struct action rows[] = {
      .done = N_("%s is paused"), .failed = N_("Cannot pause %s")},
     {"transfer.resume", ACTION_MENU_NONE, N_("Resume"), NULL, N_("Resume"),
      "resume", NULL, "[GROUP] [FILE] [--all]",
-     N_("resume a file, or all that are paused singly; --all ends 'pause --all'"),
+     N_("resume one paused file, or each; --all ends 'pause --all'"),
      ACTION_IN_FILES, COMMAND_RESUME, .why_not = why_not_resume,
      .marks = ACTION_MARKS_ALL, .done = N_("%s is resumed"),
      .failed = N_("Cannot resume %s"), .is_said = is_said},

@@ -149,7 +149,7 @@ void tabs_draw(const struct ui *ui, struct canvas *c)
     }
     while (named > 0 && draw_tabs(ui, &unseen, named) + corner > c->width) {
         named--;
-        if (c->width >= TABS_NAMED_FROM) {
+        if (c->width >= TABS_NAMED_FROM && !model_is_all_paused(&ui->model)) {
             corner = TABS_USER_LEAST + 3;
         }
     }

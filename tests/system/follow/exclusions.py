@@ -104,6 +104,34 @@ def hidden_names(lab: Lab, anna: Client, bob: Client) -> None:
     wait_has(bob, {'a', 'b', 'c', '.git/config'})
 
 
+def links(lab: Lab, anna: Client, bob: Client) -> None:
+    top, copy = Path(lab.path('shoot')), Path(bob.home, 'shoot')
+    for name in '.git', 'empty':
+        (top / name).mkdir(parents=True)
+    for name in 'cover', 'latest':
+        (top / name).symlink_to('a.jpg')
+    publish(anna, bob, top, {'a.jpg': 1})
+    bob.do('download_file club shoot --exclude .git --exclude latest')
+    rest = {'a.jpg', 'cover', 'empty'}
+    check(set(os.listdir(copy)) == rest, 'links and empty directories are excluded too')
+    check(not bob.do('changes club shoot'), 'and do not count as missing')
+    bob.do('remove club shoot --delete')
+    check(not copy.exists(), 'removing takes those that came')
+    bob.do('undo')
+    check(set(os.listdir(copy)) == rest, 'and undo brings just those back')
+
+
+def while_paused(lab: Lab, anna: Client, bob: Client) -> None:
+    publish(anna, bob, Path(lab.path('shoot')), SHOOT)
+    bob.do("follow club --exclude '*.raw' --into " + bob.home)
+    wait_has(bob, {'a.jpg', 'raw/notes', 'day/raw'})
+    bob.do('pause club shoot')
+    bob.do("follow club --exclude ''")
+    restart(bob)
+    bob.do('resume club shoot')
+    wait_has(bob, set(SHOOT))
+
+
 def following(lab: Lab, anna: Client, bob: Client) -> None:
     top = Path(lab.path('shoot'))
     publish(anna, bob, top, {**SHOOT, 'big.raw': 1 << 20})
@@ -139,5 +167,5 @@ def under_way(lab: Lab, anna: Client, bob: Client) -> None:
     wait_has(bob, {'a.jpg'})
 
 
-PARTS = (all_but_raw, choosing_less, answers, hidden_names, following, under_way)
+PARTS = (all_but_raw, choosing_less, answers, hidden_names, links, while_paused, following, under_way)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

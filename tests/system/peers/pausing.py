@@ -65,6 +65,9 @@ def coexisting(lab: Lab, anna: Client, bob: Client) -> None:
     check(limits(anna) == {(800, None), (2048, '17:00-19:00')}, 'each replaces its own kind')
     anna.do('limit up none')
     check(not limits(anna), 'none removes them all')
+    anna.do('limit up paused --hours 8-18')
+    anna.do('set limit.up 1M')
+    check(limits(anna) == {(1024, None), ('paused', '08:00-18:00')}, 'so does the setting')
 
 
 def summer_time(lab: Lab, anna: Client, bob: Client) -> None:

@@ -79,10 +79,18 @@ static bool put(struct limits *l, const struct budget_rule *r, bool is_first)
     return true;
 }
 
+/* A command's limit that the setting does not replace only leaves the slot. */
 static void put_setting(struct limits *l, enum speed_direction d,
                         struct speed speed)
 {
-    (void)put(l, &(struct budget_rule){.direction = d, .speed = speed}, true);
+    const struct budget_rule r = {.direction = d, .speed = speed};
+    const struct budget_rule before = l->rules[d];
+
+    (void)put(l, &r, true);
+    if (before.speed.rate > 0 && !budget_rule_replaces(&r, &before) &&
+        !speed_is_equal(&before.speed, &l->settings.all[d])) {
+        (void)put(l, &before, false);
+    }
 }
 
 /* ---- Hours ------------------------------------------------------------- */

@@ -75,6 +75,7 @@ static void refuse(struct versionjob *j)
 static void choose_removed(const struct versionjob *j, struct item_record *r)
 {
     struct diff *d = diff_new(r->manifest, j->copy->manifest);
+    struct bitfield *excluded = choice_excluded(r->manifest, r->filter);
 
     for (uint32_t i = 0; i < r->manifest->file_count; i++) {
         const struct manifest_file *f = &r->manifest->files[i];
@@ -84,6 +85,8 @@ static void choose_removed(const struct versionjob *j, struct item_record *r)
             (void)bitfield_set(r->chosen, i);
         }
     }
+    choice_remove(r->chosen, excluded);
+    bitfield_free(excluded);
     diff_free(d);
 }
 

@@ -218,7 +218,7 @@ static int choose_files(const struct command *c, struct item_record *r,
         bitfield_free(excluded);
     }
     free(typed);
-    free(filter);
+    r->filter = filter;
     return rv;
 }
 

@@ -15,6 +15,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/layout.h"
 #include "util/err.h"
+#include "util/bitfield.h"
 #include "util/fd.h"
 #include "util/log.h"
 #include "util/mem.h"
@@ -73,8 +74,14 @@ int extras_make_one(int dir, const char *path, const char *link)
     return rv;
 }
 
+static bool is_omitted(const struct bitfield *omitted, size_t i)
+{
+    return omitted != NULL && bitfield_test(omitted, (uint32_t)i);
+}
+
 static int make_all(const struct manifest *m, const struct item_layout *l,
-                    int dir, const char *top, bool links)
+                    const struct bitfield *omitted, int dir, const char *top,
+                    bool links)
 {
     int rv = 0;
 
@@ -84,7 +91,7 @@ static int make_all(const struct manifest *m, const struct item_layout *l,
         const char *name;
         char *path, *text;
 
-        if ((target != NULL) != links) {
+        if ((target != NULL) != links || is_omitted(omitted, i)) {
             continue;
         }
         path = mem_printf("%s/%s", top, local);
@@ -106,15 +113,20 @@ static int make_all(const struct manifest *m, const struct item_layout *l,
 /* Put on disk what the directories got. Neighbours share one, and the extras
  * are in order. */
 static int sync_directories(const struct manifest *m,
-                            const struct item_layout *l, int dir,
+                            const struct item_layout *l,
+                            const struct bitfield *omitted, int dir,
                             const char *top)
 {
     char *before = mem_strdup("");
     int rv = 0;
 
     for (size_t i = 0; i < m->extra_count && rv == 0; i++) {
-        char *path = mem_printf("%s/%s", top, layout_extra(l, m, i));
+        char *path;
 
+        if (is_omitted(omitted, i)) {
+            continue;
+        }
+        path = mem_printf("%s/%s", top, layout_extra(l, m, i));
         rv = beneath_sync_parents(dir, path, before);
         free(before);
         before = path;
@@ -123,15 +135,15 @@ static int sync_directories(const struct manifest *m,
     return rv;
 }
 
-int extras_make(const struct manifest *m, const struct item_layout *l, int dir,
-                const char *top)
+int extras_make(const struct manifest *m, const struct item_layout *l,
+                const struct bitfield *omitted, int dir, const char *top)
 {
-    int rv = make_all(m, l, dir, top, false);
+    int rv = make_all(m, l, omitted, dir, top, false);
 
     if (rv == 0) {
-        rv = make_all(m, l, dir, top, true);
+        rv = make_all(m, l, omitted, dir, top, true);
     }
-    return rv == 0 ? sync_directories(m, l, dir, top) : rv;
+    return rv == 0 ? sync_directories(m, l, omitted, dir, top) : rv;
 }
 
 bool extras_is_link(int dir, const char *path, const char *text)
@@ -146,7 +158,7 @@ bool extras_is_link(int dir, const char *path, const char *text)
 }
 
 void extras_delete(const struct manifest *m, const struct item_layout *l,
-                   int dir, const char *top)
+                   const struct bitfield *omitted, int dir, const char *top)
 {
     for (size_t i = m->extra_count; i > 0; i--) {
         const struct manifest_extra *x = &m->extras[i - 1];
@@ -154,7 +166,7 @@ void extras_delete(const struct manifest *m, const struct item_layout *l,
         const char *name;
         int parent = beneath_open_parent(dir, path, false, &name);
 
-        if (parent >= 0) {
+        if (parent >= 0 && !is_omitted(omitted, i - 1)) {
             if (x->target == NULL) {
                 (void)unlinkat(parent, name, AT_REMOVEDIR);
             } else {
@@ -166,8 +178,8 @@ void extras_delete(const struct manifest *m, const struct item_layout *l,
                 }
                 free(text);
             }
-            close(parent);
         }
+        fd_close(parent);
         beneath_remove_parents(dir, path);
         free(path);
     }

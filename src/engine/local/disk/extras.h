@@ -9,13 +9,15 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+struct bitfield;
 struct item_layout;
 struct manifest;
 
 /* Make what is not there yet, and put it on disk. A file system without links
- * goes without them. -1 with errno. */
-int extras_make(const struct manifest *m, const struct item_layout *l, int dir,
-                const char *top);
+ * goes without them. `omitted` has a bit for each to leave out, or is NULL. -1
+ * with errno. */
+int extras_make(const struct manifest *m, const struct item_layout *l,
+                const struct bitfield *omitted, int dir, const char *top);
 
 /* What a link at `path` has to say to lead to `target`; both are paths in the
  * item. free() it. */
@@ -28,7 +30,7 @@ bool extras_is_link(int dir, const char *path, const char *text);
 /* Delete links, and directories that are empty. What has taken the place of
  * one stays. */
 void extras_delete(const struct manifest *m, const struct item_layout *l,
-                   int dir, const char *top);
+                   const struct bitfield *omitted, int dir, const char *top);
 
 /* Let those run a file who may read it. Where that is not possible it stays as
  * it is. */

@@ -44,8 +44,8 @@ int profile_mark_format(struct profile *p, struct err *e);
 /* Lock out later releases too. Call before storing what they would misread. */
 enum profile_format {
     PROFILE_FORMAT_KEEP = 5, /* 0.6 refuses it */
-    PROFILE_FORMAT_CHOICES =
-        6, /* 0.7 too: exclusions, pauses, several limits */
+    /* 0.7 refuses it too: exclusions, pauses, several limits in a scope. */
+    PROFILE_FORMAT_CHOICES = 6,
 };
 int profile_raise_format(struct profile *p, enum profile_format format,
                          struct err *e);

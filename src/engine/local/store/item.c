@@ -387,6 +387,16 @@ struct bitfield *item_unchosen_extras(const struct item_record *r)
     return unchosen;
 }
 
+bool item_is_whole(const struct item_record *r)
+{
+    struct bitfield *unchosen = item_unchosen_extras(r);
+    const bool is_whole = (r->chosen == NULL || bitfield_is_full(r->chosen)) &&
+                          bitfield_count(unchosen) == 0;
+
+    bitfield_free(unchosen);
+    return is_whole;
+}
+
 struct item_record *item_record_copy(const struct item_record *r)
 {
     struct item_record *copy = mem_dup(r, sizeof *r);

@@ -52,6 +52,9 @@ struct item_record *item_record_copy(const struct item_record *r);
  * that its filter excludes. A bit for each that does not come; bitfield_free().
  */
 struct bitfield *item_unchosen_extras(const struct item_record *r);
+
+/* Is every file, link and empty directory chosen? */
+bool item_is_whole(const struct item_record *r);
 bool item_is_one_version(const struct item_record *a,
                          const struct item_record *b);
 

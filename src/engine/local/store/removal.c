@@ -61,12 +61,6 @@ static size_t next_file(const struct bitfield *chosen, size_t from)
     return chosen == NULL ? from : bitfield_next_set(chosen, (uint32_t)from);
 }
 
-/* Links and empty directories come with the last file. */
-static bool has_extras(const struct bitfield *chosen)
-{
-    return chosen == NULL || bitfield_is_full(chosen);
-}
-
 static int delete_files(const struct manifest *m, const struct item_layout *l,
                         const struct bitfield *chosen, int dir, const char *top)
 {
@@ -87,8 +81,8 @@ static int delete_files(const struct manifest *m, const struct item_layout *l,
         beneath_remove_parents(dir, path);
         free(path);
     }
-    if (has_extras(chosen)) {
-        extras_delete(m, l, dir, top);
+    if (chosen == NULL || bitfield_is_full(chosen)) {
+        extras_delete(m, l, NULL, dir, top);
     }
     errno = number;
     return number == 0 ? 0 : -1;
@@ -459,10 +453,13 @@ static int take_to(struct profiledb *db, const struct item_record *r, int from,
     if (rv == 0) {
         (void)fd_sync_dir(path);
     }
-    if (rv == 0 && (has_extras(r->chosen) || r->filter != NULL) &&
+    if (rv == 0 &&
         (r->complete || placed == NULL || bitfield_count(placed) > 0)) {
-        extras_delete(r->manifest, r->layout, from,
+        struct bitfield *unchosen = item_unchosen_extras(r);
+
+        extras_delete(r->manifest, r->layout, unchosen, from,
                       r->file_name); /* they are easily made again */
+        bitfield_free(unchosen);
     } else if (rv < 0 && dir >= 0) { /* it goes as a whole or stays */
         (void)move_all(r, placed, dir, from);
         remove_empty(r->manifest, r->layout, dir, r->file_name);
@@ -623,6 +620,7 @@ static int bring_back(struct profiledb *db, const struct item_record *r,
 {
     int rv = fd_make_dirs(r->directory);
     int to = rv < 0 ? -1 : open_home(r);
+    struct bitfield *unchosen;
     int place;
 
     if (to < 0) {
@@ -635,11 +633,12 @@ static int bring_back(struct profiledb *db, const struct item_record *r,
         rv = bring_back_from(r, path, to, e);
         free(path);
     }
-    if (rv == 0 && r->complete && r->manifest->extra_count > 0 &&
-        has_extras(r->chosen) &&
-        extras_make(r->manifest, r->layout, to, r->file_name) < 0) {
+    unchosen = item_unchosen_extras(r);
+    if (rv == 0 && r->complete &&
+        extras_make(r->manifest, r->layout, unchosen, to, r->file_name) < 0) {
         log_warn("removal", "%s: %s", r->name, err_text(err_from_errno(errno)));
     }
+    bitfield_free(unchosen);
     (void)fd_sync_dir(r->directory); /* before the record says they are here */
     close(to);
     return rv;

@@ -437,7 +437,7 @@ static int place_whole(struct storage *s, int dir, struct err *e)
     int rv = 0;
 
     if (s->m->extra_count > 0 && !s->omits_extras &&
-        extras_make(s->m, s->layout, dir, s->part) < 0) {
+        extras_make(s->m, s->layout, NULL, dir, s->part) < 0) {
         return STORAGE_FAIL(s, _("cannot make %s/%s"), s->part, e);
     }
     pthread_mutex_lock(&s->lock); /* readers see both or neither */

@@ -312,8 +312,9 @@ struct item_record *base_empty(const struct item_record *wanted)
 
     bitfield_free(base->chosen);
     base->chosen = bitfield_new((uint32_t)base->manifest->file_count);
-    mem_set_string(&base->filter,
-                   NULL); /* or it would seem to have had links */
+    /* With these it would seem to have had links. */
+    mem_set_string(&base->filter, NULL);
+    mem_set_string(&base->patterns, NULL);
     return base;
 }
 

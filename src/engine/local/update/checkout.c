@@ -144,7 +144,7 @@ int checkout_run(struct checkout *k, struct err *e)
     s->chosen = choice_copy(r->chosen);
     s->sources = mem_calloc(s->m->file_count, sizeof *s->sources);
     s->may_clone = true;
-    s->omits_extras = !bitfield_is_full(r->chosen);
+    s->omits_extras = !item_is_whole(r);
     s->mark = xattr_tag_of_checkout;
     dir = storage_open_directory(s, e);
     rv = dir < 0 ? dir : stage(k, s, dir, e);

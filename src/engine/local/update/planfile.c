@@ -16,6 +16,7 @@
 #include "engine/local/disk/fs_names.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/leaves.h"
 #include "util/bitfield.h"
@@ -207,8 +208,7 @@ static bool should_have_links(const struct item_record *r)
 {
     struct fs_names *p = fs_names_new(r->directory);
     const bool should =
-        (r->chosen == NULL || bitfield_is_full(r->chosen)) &&
-        !layout_omits_links(r->layout) &&
+        item_is_whole(r) && !layout_omits_links(r->layout) &&
         (guard_is_native(r->directory) || fs_names_links(p) > 0);
 
     fs_names_free(p);

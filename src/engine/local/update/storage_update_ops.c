@@ -145,7 +145,8 @@ static int apply(struct storage *s, struct err *e)
     struct storage_update *u = s->update;
     struct stat status;
 
-    if (u->base == NULL && bitfield_is_full(s->chosen)) {
+    if (u->base == NULL && bitfield_is_full(s->chosen) &&
+        item_is_whole(u->wanted)) {
         if (profiledb_durable(u->db) <
             u->changes) { /* or a kill would leave it as somebody's own */
             (void)profiledb_flush(u->db, NULL);

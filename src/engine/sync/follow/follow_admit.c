@@ -14,7 +14,6 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/update/diff.h"
-#include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_run.h"
@@ -223,7 +222,7 @@ static void admit(void *follows, const struct pending_request *w,
     struct admission *a;
 
     if (i != NULL) {
-        follow_answer_count(i, excluded.files, excluded.bytes);
+        follow_rule_count_excluded(i, excluded.files, excluded.bytes);
         i->is_skipped = excluded.files > 0 && excluded.files == m->file_count &&
                         (held == NULL || !m->is_directory);
     }

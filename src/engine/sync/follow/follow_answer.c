@@ -70,15 +70,6 @@ void follow_answer_expect(struct follow_rule *r, uint64_t request)
     r->answer_ms = loop_now_ms(r->all->core->loop) + ANSWER_MS;
 }
 
-void follow_answer_count(struct follow_item *i, uint32_t files, uint64_t bytes)
-{
-    if (i->awaits_list) {
-        i->rule->excluded_files += files;
-        i->rule->excluded_size += bytes;
-    }
-    i->awaits_list = false;
-}
-
 void follow_answer_give(struct follows *all, uint64_t request,
                         struct rows *rows)
 {

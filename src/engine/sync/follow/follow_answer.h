@@ -23,8 +23,4 @@ void follow_answer_check(struct follows *all);
 /* The rule ends, so its answer cannot wait. */
 void follow_answer_flush(struct follow_rule *r);
 
-/* The item's list has arrived, and the selection excludes so much of it. */
-struct follow_item;
-void follow_answer_count(struct follow_item *i, uint32_t files, uint64_t bytes);
-
 #endif /* P2P_ENGINE_FOLLOW_ANSWER_H */

@@ -92,6 +92,16 @@ void follow_rule_touch(struct follow_item *i)
     }
 }
 
+void follow_rule_count_excluded(struct follow_item *i, uint32_t files,
+                                uint64_t bytes)
+{
+    if (i->awaits_list) {
+        i->rule->excluded_files += files;
+        i->rule->excluded_size += bytes;
+    }
+    i->awaits_list = false;
+}
+
 void follow_rule_drop_item(struct follow_item *i)
 {
     struct follow_rule *r = i->rule;
@@ -214,8 +224,9 @@ void follow_rule_store(const struct follow_rule *r)
     pack_number(&value, r->takes_hidden);
     pack_number(&value, r->updates_original);
     pack_number(&value, r->keeps_deleted);
-    if (r->filter != NULL) {
+    if (r->filter != NULL || r->has_new_selection) {
         pack_text(&value, r->filter);
+        pack_number(&value, r->has_new_selection);
     }
     set(r->all->core, rule_key(r), buf_head(&value), buf_length(&value));
     buf_close(&value);
@@ -267,6 +278,7 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     r->updates_original = updates_original;
     r->keeps_deleted = unpack_number(&u) != 0; /* absent up to 0.6 */
     r->filter = u.left > 0 ? mem_strdup(unpack_text(&u)) : NULL;
+    r->has_new_selection = unpack_number(&u) != 0;
     (void)place_resolve_parents(&r->directory); /* as oldpaths.h does */
 }
 

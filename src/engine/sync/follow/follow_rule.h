@@ -43,7 +43,7 @@ struct follow_rule {
     char *by, *name;   /* NULL: the whole group */
     char *directory;
     char *filter;           /* --only and --exclude (store/choice.h); or NULL */
-    bool has_new_selection; /* until the first walk */
+    bool has_new_selection; /* some copies have yet to get it */
     uint64_t max;           /* 0: none */
     uint32_t goal;
     bool takes_hidden;
@@ -120,5 +120,9 @@ struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
 void follow_rule_touch(struct follow_item *i); /* NULL is allowed */
 void follow_rule_drop_item(struct follow_item *i);
 void follow_rule_drop_items(struct follow_rule *r);
+
+/* The item's list has arrived, and the selection excludes so much of it. */
+void follow_rule_count_excluded(struct follow_item *i, uint32_t files,
+                                uint64_t bytes);
 
 #endif /* P2P_ENGINE_FOLLOW_RULE_H */

@@ -16,7 +16,6 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/update/trash.h"
 #include "engine/local/store/choice.h"
-#include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/oldversion/continuation.h"
@@ -238,7 +237,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
         const struct choice_sum sum =
             choice_sum_excluded(transfer_manifest(held->transfer), r->filter);
 
-        follow_answer_count(i, sum.files, sum.bytes);
+        follow_rule_count_excluded(i, sum.files, sum.bytes);
     }
     i->is_update = held != NULL;
     i->held_size = held != NULL ? held->chosen_size : 0;
@@ -446,13 +445,15 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     facts.cost = i->cost;
     facts.room = follow_run_room(r, is_here ? 0 : i->cost);
     state = follow_decide(&facts);
-    if (i->needs_selection && is_here && same->is_directory &&
-        !same->is_original && !same->is_paused && !facts.is_checking &&
+    i->needs_selection &=
+        !is_here || (same->is_directory && !same->is_original);
+    if (i->needs_selection && is_here && !same->is_paused &&
+        !facts.is_checking &&
         (state == FOLLOW_DONE || state == FOLLOW_COMING)) {
         state = FOLLOW_WANTED;
     }
     log_trace("decide", "following %s: %s", i->name, verdicts[state]);
-    if (state == FOLLOW_DONE ||
+    if ((state == FOLLOW_DONE && !(i->needs_selection && is_here)) ||
         (facts.is_declined &&
          continuation_find(c, r->group, i->by, i->name) != NULL)) {
         follow_rule_drop_item(i);
@@ -554,7 +555,20 @@ static void walk(struct follow_rule *r, const struct catalog *k)
         i->needs_look = r->once != 0;
         i->needs_selection |= r->has_new_selection;
     }
-    r->has_new_selection = false;
+}
+
+static void note_selected(struct follow_rule *r)
+{
+    const struct follow_item *i;
+    size_t cursor = 0;
+
+    do {
+        i = map_next(r->items, &cursor, NULL, NULL);
+    } while (i != NULL && (!i->needs_selection || i->is_skipped));
+    r->has_new_selection = i != NULL;
+    if (i == NULL && r->once == 0) {
+        follow_rule_store(r);
+    }
 }
 
 void follow_run_adopt(struct follow_rule *r, const struct catalog *k)
@@ -596,6 +610,8 @@ void follow_run_changes(struct follow_rule *r)
     }
     if (!TAILQ_EMPTY(&r->dirty)) {
         timer_start(r->all->soon, 1);
+    } else if (r->has_new_selection) {
+        note_selected(r);
     }
     follow_run_expire_known(r);
 }

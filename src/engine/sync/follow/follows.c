@@ -673,6 +673,19 @@ static const struct task_type follow_task = {
 
 static void ask_first_list(void *arg);
 
+static void inherit_lines(char **typed, const struct follow_rule *old,
+                          enum choice_filter_kind kind)
+{
+    char *lines = choice_filter_lines(old->filter, kind), *later = *typed;
+
+    if (lines != NULL) {
+        *typed = later != NULL ? mem_printf("%s\n%s", lines, later)
+                               : mem_strdup(lines);
+        free(later);
+    }
+    free(lines);
+}
+
 /* The new rule takes the place and the limits of the orphan's. */
 static void on_continued(struct pending_follow *p, const struct listing *orphan)
 {
@@ -689,10 +702,8 @@ static void on_continued(struct pending_follow *p, const struct listing *orphan)
         command->bytes =
             command->bytes != 0 ? command->bytes : (int64_t)old->max;
         command->options |= old->takes_hidden ? COMMAND_OPTION_HIDDEN : 0;
-        if (command->only == NULL && command->exclude == NULL) {
-            command->only = choice_filter_lines(old->filter, FILTER_ONLY);
-            command->exclude = choice_filter_lines(old->filter, FILTER_EXCLUDE);
-        }
+        inherit_lines(&command->only, old, FILTER_ONLY);
+        inherit_lines(&command->exclude, old, FILTER_EXCLUDE);
         if (old->keeps_deleted && pending_keep_choice(command) == KEEP_UNSET) {
             command->options |= COMMAND_OPTION_KEEP;
         }

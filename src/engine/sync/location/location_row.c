@@ -132,6 +132,7 @@ static void set_place(struct item_record *r,
     bitfield_free(r->chosen);
     r->good = choice_copy(at->good);
     r->chosen = NULL;
+    mem_set_string(&r->filter, NULL);
 }
 
 /* item_save() begins anew, but who sent the item and when is still true. */

@@ -235,9 +235,8 @@ void pending_copy_start(struct pending_item *o, const struct index_row *older)
     r->chosen = choose_files(o);
     inherit_choice(o, r);
     r->filter = pending_selection_changes(o, a->manifest, older);
-    if (r->filter != NULL &&
-        r->chosen != NULL) { /* so that directories are stored */
-        r->patterns = mem_strdup("\n");
+    if (r->filter != NULL && r->chosen != NULL) {
+        r->patterns = mem_strdup("\n"); /* so that directories are stored */
     }
     choice_add_patterns(&r->patterns, a->manifest, o->only);
     if (r->patterns != NULL) { /* release 0.6 would drop them */
