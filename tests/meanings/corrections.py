@@ -100,4 +100,7 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'system/versions/keep_archive.py',
     'A watch does not publish what a vanished nested .p2pignore excluded, until you run share.':
         'system/sharing/moving_ignore.py',
+    'Limits with different hours coexist. A limit with hours, also none, replaces only limits '
+    'whose hours overlap its own; a rate without hours leaves them.':
+        'system/peers/pausing.py',
 }

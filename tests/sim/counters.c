@@ -15,6 +15,7 @@ static const char *const labels[COUNTERS] = {
     [COUNT_CLEARED] = "deletions of most files",
     [COUNT_HIDDEN] = "hidden names added",
     [COUNT_NO_KEEP] = "downloads with --no-keep",
+    [COUNT_EXCLUDED] = "excluded paths that an update left alone",
     [COUNT_JUMPS] = "jumps of the clock",
     [COUNT_EXPIRED] = "files expired from the trash",
     [COUNT_HELD] = "invariant 2: contents found",

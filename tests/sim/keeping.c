@@ -11,6 +11,7 @@
 #include "engine/local/update/apply.h"
 #include "sim/sim.h"
 #include "util/bitfield.h"
+#include "util/mem.h"
 #include "wire/manifest.h"
 
 /* While an update is unfinished, a later version may still overwrite a file. */
@@ -121,6 +122,43 @@ static void expect_deleted_to_stay(unsigned place, const struct item_record *r)
 }
 
 WRAP(apply_update);
+
+/* By the first name of a path, which is all that months.c excludes. */
+static bool is_excluded(const struct item_record *r, const char *path)
+{
+    char *line = mem_printf("\n-%.*s\n", (int)strcspn(path, "/"), path);
+    const bool is = r->filter != NULL && strstr(r->filter, line) != NULL &&
+                    strstr(r->filter, "\n=") == NULL;
+
+    free(line);
+    return is;
+}
+
+/* An update neither brings, changes nor removes an excluded file. */
+static int apply_checked(const struct apply_task *t,
+                         const struct storage_stamp *built,
+                         struct apply_result *out, struct err *e)
+{
+    char *top = mem_join(t->new->directory, t->new->file_name);
+    int before[SIM_PATHS], rv;
+
+    for (unsigned i = 0; t->new->filter != NULL &&i < SIM_PATHS; i++) {
+        before[i] = place_content(top, i);
+    }
+    rv = real_apply_update(t, built, out, e);
+    for (unsigned i = 0; i < SIM_PATHS; i++) {
+        if (t->omitted == NULL && is_excluded(t->new, album_paths[i])) {
+            counters_add(COUNT_EXCLUDED, 1);
+            if (place_content(top, i) != before[i]) {
+                sim_fail("an update has changed the excluded %s in %s",
+                         album_paths[i], top);
+            }
+        }
+    }
+    free(top);
+    return rv;
+}
+
 int wrap_apply_update(const struct apply_task *t,
                       const struct storage_stamp *built,
                       struct apply_result *out, struct err *e)
@@ -135,7 +173,7 @@ int wrap_apply_update(const struct apply_task *t,
         archive_begin_repair(place, m);
     }
     if (!world->keeps || place == SIM_PLACES) {
-        return real_apply_update(t, built, out, e);
+        return apply_checked(t, built, out, e);
     }
     keeping_check();
     archive_begin_update(place, t);
@@ -147,7 +185,7 @@ int wrap_apply_update(const struct apply_task *t,
     for (size_t i = 0; !is_local_revert && i < m->file_count; i++) {
         world->kept[place][album_content_of(&m->files[i])] = FREE;
     }
-    rv = real_apply_update(t, built, out, e);
+    rv = apply_checked(t, built, out, e);
     keeping_check();
     if (rv == 0 && bitfield_count(out->missing) == 0 &&
         !world->has_lost_profile && !world->has_copied) {

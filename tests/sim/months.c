@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* months: the additional acts of `sim_copy --months`. The author reuses names
- * (author.c), and the clock jumps so far that the trash expires. Other modes
- * draw no random number here, so their pinned seeds keep their meaning. */
+ * (author.c), the user excludes files, and the clock jumps so far that the
+ * trash expires. Other modes draw no random number here, so their pinned seeds
+ * keep their meaning. */
 #include "config.h"
 
 #include "sim/sim.h"
@@ -68,11 +69,41 @@ static void stop_keeping(void)
                                     .options = COMMAND_OPTION_NO_KEEP});
 }
 
+/* Choose less, or all again, for one copy or for the rule. */
+static void exclude(void)
+{
+    static char words[][sizeof ".git"] = {"d", "a", "b", ".git", ""};
+    const bool follows = sim_chance(40);
+    const unsigned place = follows ? 0 : sim_below(SIM_PLACES);
+
+    apart_release(place);
+    world->has_selected = world->has_excluded = true;
+    world->has_left_rule |= follows;
+    (void)sim_send((struct command){
+        .kind = follows ? COMMAND_FOLLOW : COMMAND_DOWNLOAD_FILE,
+        .name = commands_item_name(),
+        .path = place_directory(place),
+        .exclude = words[sim_below(sizeof words / sizeof *words)]});
+}
+
+void months_end_exclusions(unsigned place)
+{
+    char none[] = "";
+
+    apart_release(place);
+    (void)sim_send((struct command){.kind = COMMAND_DOWNLOAD_FILE,
+                                    .name = commands_item_name(),
+                                    .path = place_directory(place),
+                                    .exclude = none});
+}
+
 void months_act(void)
 {
     const unsigned kind = sim_below(20);
 
-    if (kind < 4) {
+    if (world->seed % 4 == 1 && sim_chance(20)) {
+        exclude();
+    } else if (kind < 4) {
         publish();
     } else if (kind < 14) {
         publish_at_rest();

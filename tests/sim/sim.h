@@ -82,6 +82,7 @@ enum counter {
     COUNT_CLEARED,
     COUNT_HIDDEN,
     COUNT_NO_KEEP,
+    COUNT_EXCLUDED,
     COUNT_JUMPS,
     COUNT_EXPIRED,
     COUNT_HELD,
@@ -120,6 +121,7 @@ struct world {
 
     /* The past, as far as the manual lets it change a result. */
     bool is_following, has_left_rule, has_edited, has_selected, has_adopted;
+    bool has_excluded;
     bool has_moved, has_copied, has_lost_profile;
     bool has_adopted_orphan[SIM_PLACES];
     unsigned open_removals; /* in the end: those that a kill has cut short */
@@ -325,6 +327,7 @@ void following_end_event(void);
 
 void months_act(void);
 void months_finish(void);
+void months_end_exclusions(unsigned place);
 void author_change(int *contents);
 void counters_add(enum counter counter, unsigned count);
 bool counters_print(bool expects_all); /* false if an expected one is 0 */

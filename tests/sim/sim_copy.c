@@ -272,7 +272,9 @@ unsigned sim_send(struct command command)
               command.path != NULL ? command.path
               : command.at != NULL ? command.at
                                    : "",
-              command.only != NULL ? command.only : "",
+              command.only != NULL      ? command.only
+              : command.exclude != NULL ? command.exclude
+                                        : "",
               (unsigned long long)command.options);
     commit_wait_watch(&core, command.request);
     handlers_run(&core, &command);
@@ -668,6 +670,10 @@ static void check_place(unsigned place)
     int code;
 
     forget_shared_download(place);
+    if (world->has_excluded) {
+        months_end_exclusions(place);
+        await_answers();
+    }
     code = download_and_wait(place, false);
     if (code == P2P_EOCCUPIED &&
         (world->has_dropped_original || world->has_lost_profile ||
@@ -690,7 +696,7 @@ static void check_place(unsigned place)
         sim_fail("%s is not the newest version", top);
     }
     sim_run_for(REST_MS);
-    if (code == 0) {
+    if (code == 0 && !world->has_excluded) { /* what was excluded stays */
         check_no_leftovers(place);
     }
     free(top);
