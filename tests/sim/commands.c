@@ -597,7 +597,7 @@ static void note_originals(const struct core *c)
 
         if (row != NULL && row->is_original) {
             world->original_places |= 1U << i;
-        } else if (row == NULL) {
+        } else { /* a follow rule may have a new row there already */
             world->dropped_places |= world->original_places & 1U << i;
         }
     }
