@@ -12,7 +12,7 @@
 
 Environment:
   BENCH_SCALE   divides every count, for a quick look (1)
-  BENCH_RIVALS  "0.1 0.2", or fewer
+  BENCH_RIVALS  "0.1 0.2", or fewer; with "0.7", the large folder is compared with that release
 """
 import contextlib
 import os
@@ -256,6 +256,7 @@ def folder(title: str, build: Optional[str], count: int) -> dict[str, float]:
         print('MB read from the disk: %.0f to share, %.0f to give'
               % (read / MB, (bytes_from_disk(anna) - read) / MB))
         figures['download, most memory, MB'] = memory(bob.process, 'VmHWM')
+        figures['download, most memory of the seeder, MB'] = memory(anna.process, 'VmHWM')
         subprocess.check_call(['diff', '-r', top, bob.home + '/photos'])
         if build is None and shutil.which('rsync'):  # what the kernel makes of as many files
             figures['rsync, copy, CPU s'] = rsync_cost(top, lab.path('copy'))
@@ -275,6 +276,9 @@ def bench_folder(old: dict[str, str]) -> None:
             print('  %s, ten times the files as a multiple: %.1f' % (what, many[what] / few[what]))
         else:
             goals.at_most(what + ', ten times the files as a multiple', many[what] / few[what], 12)
+    for what, theirs in (folder('0.7', old['0.7'], 10 * count) if '0.7' in old else {}).items():
+        if what.startswith('download'):
+            goals.at_most(what + ', against 0.7', many[what] / theirs, 1.1)
 
 
 def main() -> None:

@@ -12,6 +12,8 @@ Environment:
   BENCH_ROUNDS  rounds of each (5)
   BENCH_RIVALS  who is measured besides
                 ("0.1 0.2 ssh syncthing floor libtorrent rsync")
+  BENCH_EQUAL   how many files of 256 KiB, each under three names (1000; 0: none)
+  BENCH_NO_AES  1: hide the AES instructions of x86 from all programs
   BENCH_OTHER   build directory of another version, measured as well
 Wall times depend on what else the machine does; CPU seconds and ratios are what
 to quote. Python's start (about 0.1 s of CPU) is inside libtorrent's rows.
@@ -41,6 +43,8 @@ FILES = int(os.environ.get('BENCH_FILES', 10000))
 ROUNDS = int(os.environ.get('BENCH_ROUNDS', 5))
 RIVALS = os.environ.get('BENCH_RIVALS', '0.1 0.2 ssh syncthing floor libtorrent rsync').split()
 OTHER = os.environ.get('BENCH_OTHER')
+EQUAL = int(os.environ.get('BENCH_EQUAL', 1000))
+NO_AES = os.environ.get('BENCH_NO_AES') == '1'
 LIBTORRENT_MIB = 512  # smaller files would measure Python's start
 
 
@@ -245,6 +249,9 @@ def measure(title, path, gib, contenders):
               % (name, wall, gib * 1073.741824 / wall, send / gib,
                  receive / gib, (send + receive) / gib, first[0] / wall,
                  first[1] / (send + receive)), flush=True)
+        if name == RsyncOverSsh.name and os.path.isfile(path):
+            goals.at_most('wall time of %s against rsync over ssh' % title, first[0] / wall,
+                          0.9 if NO_AES else 0.62)
         if name == 'floor':
             goals.at_most('wall time of %s against the floor' % title, first[0] / wall, 1.2)
     peaks = {one.name: statistics.median(one.peaks) for one in contenders if isinstance(one, Ours)}
@@ -281,6 +288,24 @@ def judge(title, rows):
                           rows['p2ptui'] / rows[name], limit)
 
 
+def measure_equal(ours):
+    top = ours.lab.path('album')
+    for folder in 'all', 'best', 'print':
+        os.makedirs('%s/%s' % (top, folder))
+        for i in range(EQUAL):
+            make_file('%s/%s/%d.jpg' % (top, folder, i), 256 << 10, i)
+    ours.share(top)
+    before = loopback_bytes()
+    ours.load(top)
+    goals.at_most('bytes sent for files under three names, against the distinct bytes',
+                  (loopback_bytes() - before) / (EQUAL << 18), 1.1)
+
+
+def loopback_bytes():
+    with open('/proc/net/dev') as f:
+        return int(f.read().split('lo:')[1].split()[0])
+
+
 def compare(ours, others):
     for mib in SIZES:
         path = make_file(ours.lab.path('%d.bin' % mib), mib << 20)
@@ -300,6 +325,8 @@ def compare(ours, others):
 
 def main():
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # end what was started
+    if NO_AES:
+        os.environ['OPENSSL_ia32cap'] = '~0x200000200000000'
     builds = {**build_releases(RIVALS), 'other': OTHER}
     with contextlib.ExitStack() as stack:
         ours = stack.enter_context(Ours('p2ptui', clientlib.BUILD))
@@ -310,6 +337,8 @@ def main():
         if has('syncthing', shutil.which('syncthing')):
             others.append(stack.enter_context(Syncthing(ours.lab.path('syncthing'))))
         compare(ours, others)
+        if EQUAL > 0:
+            measure_equal(ours)
     goals.finish()
 
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """Throughput and added latency on links whose rate, delay, loss and reordering change.
-All TCP is CUBIC. Needs root and python3-libtorrent.
+All TCP begins with CUBIC. Needs root and python3-libtorrent.
 
 A LINK is one of:
   a name      see below; "named" is all of them
@@ -34,12 +34,14 @@ import netlab  # noqa: E402
 import varying_links  # noqa: E402
 import varying_trial  # noqa: E402
 from swarm_runs import LTSWARM  # noqa: E402
-from varying_trial import WARM_S, Figures, Trial  # noqa: E402
+from varying_trial import Figures, Trial  # noqa: E402
 
 Row = dict[str, Figures]  # by contender
 
 CONTENDERS = ['plain', 'utp', 'tcp', 'udp', 'tcp-off', 'udp-off']
-EXACT_LINKS = ['reordering']  # delivery in batches hides how BBR collapses here
+EXACT_LINKS = ['reordering']  # delivery in batches would hide it
+WARM_S, MEASURED_S = 3, 20
+LOSSY_WARM_S, LOSSY_S = 15, 45  # on the named lossy links, after the change of controller
 MIN_FILE_MB = 100
 # Trials start at intervals that fit their CPU time, with a margin.
 SETUP_CPU_S, CPU_S_PER_MBIT = 3, 0.009
@@ -79,7 +81,7 @@ next_start = multiprocessing.get_context('fork').Value('d')
 
 def attempt(trial: Trial) -> Figures | str:
     """The figures, or why the trial failed."""
-    seconds = WARM_S + trial.seconds
+    seconds = trial.warm_s + trial.seconds
     cpu_s = SETUP_CPU_S + CPU_S_PER_MBIT * trial.link.mean_mbit(0, seconds) * seconds
     with next_start.get_lock():
         start = max(next_start.value, time.time())
@@ -93,8 +95,8 @@ def attempt(trial: Trial) -> Figures | str:
 
 def make_source(path: str, trials: list[Trial]) -> None:
     """A file that outlasts every trial."""
-    seconds = WARM_S + trials[0].seconds + 2
-    megabytes = max(trial.link.mean_mbit(0, seconds) for trial in trials) * seconds / 8
+    spans = [trial.warm_s + trial.seconds + 2 for trial in trials]
+    megabytes = max(trial.link.mean_mbit(0, span) * span for trial, span in zip(trials, spans)) / 8
     with open(path, 'wb') as f:
         for _ in range(max(MIN_FILE_MB, round(megabytes))):
             f.write(os.urandom(10**6))
@@ -102,11 +104,33 @@ def make_source(path: str, trials: list[Trial]) -> None:
         netlab.run(sys.executable, LTSWARM, 'make', path + '.torrent', path)
 
 
-def describe(figures: Figures, plain: Figures | None) -> str:
+def capacity(trial: Trial) -> float:
+    return trial.link.mean_mbit(trial.warm_s, trial.warm_s + trial.seconds)
+
+
+def describe(trial: Trial, figures: Figures, plain: Figures | None) -> str:
     ratios = '  %5.2f of plain (wire %.2f)' % (
         figures.mbit / plain.mbit, figures.wire_mbit / plain.wire_mbit) if plain else ''
-    return '%5.1f Mbit/s%s  added ms: median %3.0f, p95 %3.0f' % (
-        figures.mbit, ratios, figures.median_ms, figures.p95_ms)
+    rival = '  the other upload: %.2f of the link' % (figures.rival_mbit / capacity(trial))
+    return '%5.1f Mbit/s  %.2f of the link%s  added ms: median %3.0f, p95 %3.0f%s' % (
+        figures.mbit, figures.mbit / capacity(trial), ratios, figures.median_ms, figures.p95_ms,
+        rival * trial.link.has_rival)
+
+
+def is_lossy(name: str) -> bool:
+    return name.startswith('loss')
+
+
+def is_noisy(name: str) -> bool:
+    return is_lossy(name) or name == 'shared'
+
+
+def judge_share(trial: Trial, figures: Figures) -> None:
+    what = '%s, %s, ' % (trial.name, trial.contender)
+    if trial.contender in ('tcp', 'udp') and is_lossy(trial.name):
+        goals.at_least(what + 'share of the link', figures.mbit / capacity(trial), 0.75)
+    elif trial.contender in ('tcp', 'udp') and trial.link.has_rival:
+        goals.at_least(what + "the other upload's share", figures.rival_mbit / capacity(trial), 0.4)
 
 
 def measure(trials: list[Trial], jobs: int) -> dict[str, Row]:
@@ -115,24 +139,24 @@ def measure(trials: list[Trial], jobs: int) -> dict[str, Row]:
         meter = CpuMeter()
         for trial, result in zip(trials, pool.imap(attempt, trials)):
             if trial.name not in table:
-                print('%s: %s; mean %.1f Mbit/s' % (
-                    trial.name, trial.link, trial.link.mean_mbit(WARM_S, WARM_S + trial.seconds)))
+                print('%s: %s; mean %.1f Mbit/s' % (trial.name, trial.link, capacity(trial)))
             row = table.setdefault(trial.name, {})
             if isinstance(result, str):
                 goals.missed.append('%s, %s failed' % (trial.name, trial.contender))
                 text = 'FAILED: ' + result
             else:
                 row[trial.contender] = result
-                text = describe(result, row.get('plain'))
+                text = describe(trial, result, row.get('plain'))
+                judge_share(trial, result)
             print('    %-8s%s' % (trial.contender, text), flush=True)
+        pool.close()  # a worker that is just starting would miss the pool's SIGTERM
+        pool.join()
     meter.report()
     return table
 
 
-def speed_goal(name: str, contender: str) -> float:
-    if contender.endswith('-off'):
-        return 0.9
-    return 0.75 if name == 'mobile' else 0.85
+def speed_goal(contender: str) -> float:
+    return 0.9 if contender.endswith('-off') else 0.85
 
 
 def judge_speed(contender: str, table: dict[str, Row]) -> None:
@@ -140,11 +164,8 @@ def judge_speed(contender: str, table: dict[str, Row]) -> None:
               for name, row in table.items() if 'plain' in row}
     for name, ratio in ratios.items():
         what = '%s, %s, speed against plain TCP' % (name, contender)
-        if name == 'loss':
-            if contender.startswith('udp'):
-                goals.at_least(what, ratio, 1)
-        elif name in varying_links.NAMED:
-            goals.at_least(what, ratio, speed_goal(name, contender))
+        if name in varying_links.NAMED and not is_noisy(name):
+            goals.at_least(what, ratio, speed_goal(contender))
     drawn = sorted((ratio, name) for name, ratio in ratios.items() if name.isdigit())
     if drawn:
         what = 'random links, %s, ' % contender
@@ -190,7 +211,8 @@ def read_options() -> argparse.Namespace:
                         help=' '.join(varying_links.NAMED) + ' (default: named 1-20)')
     parser.add_argument('-c', '--contenders', type=contenders, metavar='NAME,...')
     parser.add_argument('-j', '--jobs', type=int, default=12, help='most at once (%(default)s)')
-    parser.add_argument('--seconds', type=int, default=20, help='to measure (%(default)s)')
+    parser.add_argument('--seconds', type=int,
+                        help='to measure (%d; %d on lossy or shared links)' % (MEASURED_S, LOSSY_S))
     parser.add_argument('--exact', action='store_true',
                         help='deliver packets on time, not every 2 ms; use with --jobs 4')
     parser.add_argument('--build', metavar='DIR', default=clientlib.BUILD,
@@ -212,7 +234,9 @@ def main() -> None:
         os.makedirs(options.keep, exist_ok=True)
     with tempfile.TemporaryDirectory(prefix='p2p-bench.') as directory:
         source = directory + '/film'
-        trials = [Trial(name, varying_links.parse(name), contender, options.seconds, source,
+        trials = [Trial(name, varying_links.parse(name), contender,
+                        LOSSY_WARM_S if is_lossy(name) else WARM_S,
+                        options.seconds or (LOSSY_S if is_noisy(name) else MEASURED_S), source,
                         options.sender or options.build, options.receiver or options.build,
                         options.exact or name in EXACT_LINKS, options.keep)
                   for names in options.links for name in names

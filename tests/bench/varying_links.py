@@ -26,6 +26,7 @@ class Link:
     states: list[State]
     queue_kib: int = 500
     kind: str = ''  # of a random link
+    has_rival: bool = False  # another computer in the home uploads with plain TCP
 
     def schedule(self, seconds: float) -> Iterator[tuple[float, State]]:
         """The states that begin within that time, each with its start."""
@@ -51,7 +52,8 @@ class Link:
             if any(values):
                 ends = sorted({min(values), max(values)})
                 parts.append('%s %s' % ('-'.join('%.3g' % end for end in ends), unit))
-        return ', '.join(parts + ['queue %d KiB' % self.queue_kib])
+        parts.append('queue %d KiB' % self.queue_kib)
+        return ', '.join(parts + ['beside a TCP upload'] * self.has_rival)
 
 
 NAMED = {
@@ -66,6 +68,10 @@ NAMED = {
     'far': Link([State(60, 20, 300)]),
     'rate-step': Link([State(8, 2, 20), State(60, 30, 20)]),
     'loss': Link([State(60, 20, 40, loss=0.5)]),
+    'loss-50': Link([State(60, 50, 40, loss=0.1)]),
+    'loss-100': Link([State(60, 100, 40, loss=0.5)]),
+    'loss-varying': Link([State(5, 40, 35, 0.5), State(5, 25, 70, 1), State(5, 50, 45, 0.3)]),
+    'shared': Link([State(60, 20, 40)], queue_kib=50, has_rival=True),
 }
 
 

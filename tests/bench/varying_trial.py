@@ -10,6 +10,7 @@ import statistics
 import struct
 import subprocess
 import sys
+import threading
 import time
 from typing import Callable
 
@@ -21,7 +22,7 @@ from varying_links import Link, State
 
 PEER = os.path.join(os.path.dirname(os.path.abspath(__file__)), 'varying_peer.py')
 FLOWING_BYTES = 300_000  # the schedule starts when these have arrived
-WARM_S = 3
+RIVAL_PORT = 7100
 MIN_BURST, FRAME = 8000, 1514  # bytes
 POLL_US = 2000
 PING_S = 0.047
@@ -37,6 +38,7 @@ class Trial:
     name: str
     link: Link
     contender: str
+    warm_s: int  # before the measurement
     seconds: int
     source: str  # the file to send; its torrent is beside it
     sender_build: str
@@ -50,6 +52,7 @@ class Sample:
     seconds: float
     payload: int
     wire: int
+    rival: int  # bytes of the other upload
 
 
 @dataclasses.dataclass
@@ -58,6 +61,7 @@ class Figures:
     wire_mbit: float  # with headers and duplicates
     median_ms: float
     p95_ms: float
+    rival_mbit: float
 
 
 @dataclasses.dataclass
@@ -71,7 +75,8 @@ class Recording:
         scale = 8e-6 / (last.seconds - first.seconds)
         added = sorted(ms for sent, ms in self.pings if begin <= sent < end) or [float('inf')]
         return Figures((last.payload - first.payload) * scale, (last.wire - first.wire) * scale,
-                       statistics.median(added), added[len(added) * 95 // 100])
+                       statistics.median(added), added[len(added) * 95 // 100],
+                       (last.rival - first.rival) * scale)
 
     def write(self, path: str, link: Link) -> None:
         with open(path, 'w') as f:
@@ -81,7 +86,7 @@ class Recording:
                 print('%s.%03d %6d %7.1f %7.0f %7.1f %7.1f %7.0f %7.0f' % (
                     clock, self.began % 1 * 1000, second, link.mean_mbit(second, second + 1),
                     link.state_at(second + 0.5).rtt_ms,
-                    *dataclasses.astuple(self.figures(second, second + 1))), file=f)
+                    *dataclasses.astuple(self.figures(second, second + 1))[:4]), file=f)
 
 
 class Internet(meetlib.Internet):
@@ -107,7 +112,7 @@ class Testbed:
     that already wait. netswitch adds delay, loss and reordering."""
 
     def __init__(self, net: Internet, trial: Trial) -> None:
-        self.net, self.link, self.seconds = net, trial.link, WARM_S + trial.seconds
+        self.net, self.link, self.seconds = net, trial.link, trial.warm_s + trial.seconds
         self.sender = net.home('sender').use_congestion('cubic')
         self.receiver = net.home('receiver').use_congestion('cubic')
         self.bystander = net.host('bystander', behind=self.sender.router)
@@ -117,6 +122,7 @@ class Testbed:
                                    stdin=subprocess.PIPE, bufsize=0)
         net.order('exact' if trial.is_exact else 'poll %d' % POLL_US)
         self.apply(self.link.states[0])
+        self.rival_bytes = 0
 
     def forward_ports(self, protocol: str) -> None:
         meetlib.nft(self.sender.router, 'add rule ip nat pre iifname wan0 ip protocol %s dnat to %s'
@@ -155,9 +161,35 @@ class Testbed:
         answered = arrived - self.link.state_at(arrived).rtt_ms / 2000
         return max(0, 1000 * (arrived - sent) - self.link.state_at(answered).rtt_ms)
 
+    def start_rival(self) -> None:
+        """The bystander uploads to the receiver until this process ends."""
+        def send() -> None:
+            self.bystander.enter()
+            with socket.create_connection((sink.public, RIVAL_PORT)) as out:
+                while True:
+                    out.sendall(bytes(1 << 16))
+
+        def receive(listener: socket.socket) -> None:
+            with listener, listener.accept()[0] as source:
+                while data := source.recv(1 << 16):
+                    self.rival_bytes += len(data)
+
+        sink = self.receiver
+        meetlib.nft(sink.router, 'add rule ip nat pre iifname wan0 tcp dport %d dnat to %s'
+                    % (RIVAL_PORT, sink.address))
+        meetlib.nft(self.sender.router, 'insert rule inet filter forward tcp dport %d accept; '
+                    'insert rule inet filter forward tcp sport %d accept' % (RIVAL_PORT, RIVAL_PORT))
+        self.bystander.use_congestion('cubic')
+        self.bystander.ip('link', 'set', 'eth0', 'gso_max_segs', str(MIN_BURST // FRAME))
+        listener = socket.create_server(('', RIVAL_PORT))
+        threading.Thread(target=receive, args=(listener,), daemon=True).start()
+        threading.Thread(target=send, daemon=True).start()
+
     def record(self, payload_bytes: Callable[[], int]) -> Recording:
         self.receiver.enter()
         wait_for(lambda: wire_bytes() > FLOWING_BYTES, 'data to flow', 30)
+        if self.link.has_rival:
+            self.start_rival()
         began = time.time()
         samples = []
         with concurrent.futures.ThreadPoolExecutor(2) as pool:
@@ -165,7 +197,7 @@ class Testbed:
             for second in range(self.seconds + 1):
                 sleep_until(began + second)
                 payload = payload_bytes()
-                samples.append(Sample(time.time() - began, payload, wire_bytes()))
+                samples.append(Sample(time.time() - began, payload, wire_bytes(), self.rival_bytes))
         varying.result()
         if self.tc.poll() is not None:
             raise Failure('tc could not shape the link')
@@ -253,4 +285,4 @@ def run(trial: Trial) -> Figures:
         recording = transfer(Testbed(net, trial), lab, trial)
     if trial.keep:
         recording.write(kept_path(trial, 'series'), trial.link)
-    return recording.figures(WARM_S, WARM_S + trial.seconds)
+    return recording.figures(trial.warm_s, trial.warm_s + trial.seconds)

@@ -67,6 +67,8 @@ struct port {
 };
 
 /* On its way through the sender's cable, then through the receiver's. */
+enum { DISORDER_US = 4000 }; /* how late a reordered frame is */
+
 struct frame {
     int64_t due_us;
     uint64_t number; /* keeps the order of equals */
@@ -180,7 +182,8 @@ static bool enter(struct port *p, struct lane *l, struct frame *f,
     }
     f->due_us = sent_us + p->delay_us + jitter;
     if (roll() < p->disorder) {
-        f->due_us = sent_us; /* it overtakes the others */
+        f->due_us = MAX(f->due_us, l->last_due_us) +
+                    DISORDER_US; /* others overtake it */
     } else if (p->is_fifo) {
         f->due_us = MAX(f->due_us, l->last_due_us);
         l->last_due_us = f->due_us;
