@@ -84,6 +84,9 @@ static void make_index(void)
 
 /* ---- What all contexts share ------------------------------------------- */
 
+#define AES_SUITES "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384"
+#define CHACHA_SUITE "TLS_CHACHA20_POLY1305_SHA256"
+
 /* OpenSSL has the post-quantum key exchange from 3.5 on, and refuses a list
  * with it before. A star sends a key share at once: older peers need no second
  * try. */
@@ -99,15 +102,41 @@ static bool set_groups(SSL_CTX *c, const char *classic)
     return is_set;
 }
 
+/* By what OpenSSL has found and will use. True on processors that it does not
+ * describe in one of these two ways. */
+static bool has_aes_instructions(void)
+{
+    static const struct {
+        const char *name;
+        unsigned bit;
+    } vectors[] = {{"OPENSSL_ia32cap=", 57}, {"OPENSSL_armcap=", 2}};
+    const char *settings = OPENSSL_info(OPENSSL_INFO_CPU_SETTINGS);
+
+    for (size_t i = 0; settings != NULL && i < sizeof vectors / sizeof *vectors;
+         i++) {
+        const char *at = strstr(settings, vectors[i].name);
+
+        if (at != NULL) {
+            return (strtoull(at + strlen(vectors[i].name), NULL, 16) >>
+                        vectors[i].bit &
+                    1) != 0;
+        }
+    }
+    return true;
+}
+
 static SSL_CTX *new_ssl_ctx(void)
 {
     SSL_CTX *c = SSL_CTX_new(TLS_method());
 
     must(c != NULL && SSL_CTX_set_min_proto_version(c, TLS1_3_VERSION) == 1 &&
          SSL_CTX_set_max_proto_version(c, TLS1_3_VERSION) == 1);
-    must(SSL_CTX_set_ciphersuites(c, "TLS_AES_128_GCM_SHA256:"
-                                     "TLS_AES_256_GCM_SHA384:"
-                                     "TLS_CHACHA20_POLY1305_SHA256") == 1);
+    /* In software ChaCha20 is much faster. A server takes it if either end puts
+     * it first. */
+    must(SSL_CTX_set_ciphersuites(c, has_aes_instructions()
+                                         ? AES_SUITES ":" CHACHA_SUITE
+                                         : CHACHA_SUITE ":" AES_SUITES) == 1);
+    SSL_CTX_set_options(c, SSL_OP_PRIORITIZE_CHACHA);
     must(set_groups(c, "X25519:P-256"));
 
     /* A resumed session skips the proof that one has the key. In TLS 1.3
@@ -343,8 +372,11 @@ static struct tlsctx *new_web(void)
     /* TLS 1.2 needs the key's own curve. */
     must(SSL_CTX_set_min_proto_version(t->ssl_ctx, TLS1_2_VERSION) == 1 &&
          set_groups(t->ssl_ctx, "X25519:P-256:P-384") &&
-         SSL_CTX_set_cipher_list(t->ssl_ctx, "ECDHE+AES128+AESGCM:ECDHE+AESGCM:"
-                                             "ECDHE+CHACHA20") == 1);
+         SSL_CTX_set_cipher_list(
+             t->ssl_ctx,
+             has_aes_instructions()
+                 ? "ECDHE+AES128+AESGCM:ECDHE+AESGCM:ECDHE+CHACHA20"
+                 : "ECDHE+CHACHA20:ECDHE+AES128+AESGCM:ECDHE+AESGCM") == 1);
     return t;
 }
 
