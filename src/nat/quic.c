@@ -147,6 +147,99 @@ static uint64_t bytes_in_flight(const struct quic *q)
     return info.bytes_in_flight;
 }
 
+/* From 1.15 on, ngtcp2 closes a connection that gets too many duplicate frames.
+ * Reordering causes them: 5 % on 400 Mbit/s gives about a tenth of this. */
+enum { DUPLICATES_PER_SECOND = 100000 };
+
+static void make_settings(const struct quic *q, ngtcp2_settings *s)
+{
+    ngtcp2_settings_default(s);
+    s->initial_ts = q->heard;
+    s->initial_rtt = INITIAL_RTT_MS * MS;
+    s->handshake_timeout =
+        (q->state.now == QUIC_OPEN ? PATH_IDLE_MS : HANDSHAKE_MS) * MS;
+    s->cc_algo =
+        q->controller.wants_bbr ? NGTCP2_CC_ALGO_BBR : NGTCP2_CC_ALGO_CUBIC;
+#ifdef NGTCP2_SETTINGS_V3
+    s->glitch_ratelim_burst = DUPLICATES_PER_SECOND;
+    s->glitch_ratelim_rate = DUPLICATES_PER_SECOND;
+#endif
+    s->max_stream_window = QUIC_STREAM_WINDOW_MAX;
+    s->max_tx_udp_payload_size = QUIC_PACKET_MAX;
+    s->pmtud_probes = packet_sizes;
+    s->pmtud_probeslen = sizeof packet_sizes / sizeof *packet_sizes;
+}
+
+static void make_parameters(ngtcp2_transport_params *p)
+{
+    ngtcp2_transport_params_default(p);
+    p->initial_max_streams_bidi = PATH_STREAMS_MAX;
+    p->initial_max_stream_data_bidi_local = STREAM_WINDOW;
+    p->initial_max_stream_data_bidi_remote = STREAM_WINDOW;
+    p->initial_max_streams_uni = 1;
+    p->initial_max_stream_data_uni = QUIC_LIST_BYTES;
+    p->initial_max_data = QUIC_CONNECTION_WINDOW;
+    p->max_idle_timeout = PATH_IDLE_MS * MS;
+    p->disable_active_migration = 1;
+}
+
+static int make_connection(struct quic *q)
+{
+    const struct quic_config *c = &q->config;
+    struct sockaddr_in nowhere = {.sin_family = AF_INET};
+    ngtcp2_cid own = {.datalen = QUIC_ID_SIZE}, other = own;
+    ngtcp2_cid first = {.datalen = FIRST_ID_SIZE};
+    ngtcp2_callbacks callbacks = {0};
+    ngtcp2_transport_params parameters;
+    ngtcp2_settings settings;
+
+    memcpy(own.data, c->own_id, PROBE_ID_SIZE);
+    memcpy(other.data, c->other_id, PROBE_ID_SIZE);
+    memcpy(first.data, c->is_server ? c->own_id : c->other_id, PROBE_ID_SIZE);
+    memcpy(first.data + PROBE_ID_SIZE, c->cookie, PROBE_COOKIE_SIZE);
+    quic_crypto_set_callbacks(&callbacks);
+    quic_stream_set_callbacks(&callbacks);
+    make_settings(q, &settings);
+    make_parameters(&parameters);
+    ngtcp2_path_storage_init(&q->path, (struct sockaddr *)&nowhere,
+                             sizeof nowhere, (struct sockaddr *)&nowhere,
+                             sizeof nowhere, NULL);
+    if (!c->is_server) {
+        return ngtcp2_conn_client_new(&q->conn, &first, &own, &q->path.path,
+                                      NGTCP2_PROTO_VER_V1, &callbacks,
+                                      &settings, &parameters, NULL, q);
+    }
+    parameters.original_dcid = first;
+    parameters.original_dcid_present = 1;
+    return ngtcp2_conn_server_new(&q->conn, &other, &own, &q->path.path,
+                                  NGTCP2_PROTO_VER_V1, &callbacks, &settings,
+                                  &parameters, NULL, q);
+}
+
+/* The server passes the client's first packet. False: nothing has changed. */
+static bool restart(struct quic *q, const uint8_t *packet, size_t size)
+{
+    ngtcp2_conn *old = q->conn;
+
+    q->config.secrets = q->next_secrets;
+    q->level = NGTCP2_ENCRYPTION_LEVEL_INITIAL;
+    q->message_size = 0;
+    if (make_connection(q) != 0) {
+        q->conn = NULL;
+    }
+    if (q->conn != NULL &&
+        (packet == NULL || (ngtcp2_conn_read_pkt(q->conn, &q->path.path, NULL,
+                                                 packet, size, q->heard) == 0 &&
+                            q->level != NGTCP2_ENCRYPTION_LEVEL_INITIAL))) {
+        quic_restart_finish(q, old);
+        return true;
+    }
+    ngtcp2_conn_del(q->conn);
+    q->conn = old;
+    q->level = NGTCP2_ENCRYPTION_LEVEL_1RTT;
+    return false;
+}
+
 void quic_receive(struct quic *q, const uint8_t *data, size_t size)
 {
     ngtcp2_tstamp now = now_ns();
@@ -161,7 +254,13 @@ void quic_receive(struct quic *q, const uint8_t *data, size_t size)
     }
     q->heard = now;
     q->packets_since_trim++;
+    if (q->config.is_server && quic_restart_is_ready(q) &&
+        quic_packet_cookie(data, size) != NULL) {
+        (void)restart(q, data, size);
+        return;
+    }
     ngtcp2_conn_get_conn_info(q->conn, &before);
+    quic_restart_observe(q, &before);
     rv = ngtcp2_conn_read_pkt(q->conn, &q->path.path, NULL, data, size,
                               q->heard);
     if (rv != 0) {
@@ -268,7 +367,7 @@ static bool must_drop_packet(struct quic *q, ngtcp2_tstamp now)
     ngtcp2_conn_info info;
 
     ngtcp2_conn_get_conn_info(q->conn, &info);
-    if (info.ssthresh != q->hystart_ssthresh ||
+    if (q->controller.uses_bbr || info.ssthresh != q->hystart_ssthresh ||
         info.bytes_in_flight < info.cwnd || now < q->next_drop ||
         ngtcp2_version(CUBIC_FIXED_VERSION) != NULL) {
         return false;
@@ -290,7 +389,8 @@ static void send_packets(struct quic *q, ngtcp2_tstamp now)
     q->last_flush = now;
     for (size_t sent = 0; sent < allowance; sent += (size_t)size) {
         quic_crypto_renew(q, now);
-        size = quic_streams_write(q, batch.bytes + batch.size, room, now);
+        size = (q->restart.has_begun ? quic_restart_write : quic_streams_write)(
+            q, batch.bytes + batch.size, room, now);
         if (size <= 0) {
             break;
         }
@@ -390,7 +490,14 @@ static void flush_once(struct quic *q, ngtcp2_tstamp now)
     if (is_alive(q)) {
         handle_deadlines(q, now);
     }
-    quic_streams_pump(q);
+    quic_streams_pump(q); /* which opens the streams that a restart must list */
+    if (q->state.now == QUIC_OPEN) {
+        quic_restart_begin_if_due(q);
+        if (!q->config.is_server && quic_restart_is_ready(q) &&
+            !restart(q, NULL, 0)) {
+            fail(q, NGTCP2_ERR_NOMEM);
+        }
+    }
     if (is_alive(q)) {
         send_packets(q, now);
     }
@@ -437,73 +544,6 @@ static void on_timer(void *arg)
     quic_flush(q);
 }
 
-/* From 1.15 on, ngtcp2 closes a connection that gets too many duplicate frames.
- * Reordering causes them: 5 % on 400 Mbit/s gives about a tenth of this. */
-enum { DUPLICATES_PER_SECOND = 100000 };
-
-static void make_settings(ngtcp2_settings *s, ngtcp2_tstamp now)
-{
-    ngtcp2_settings_default(s);
-    s->initial_ts = now;
-    s->initial_rtt = INITIAL_RTT_MS * MS;
-    s->handshake_timeout = HANDSHAKE_MS * MS;
-    /* BBR is faster under random loss, but sizes its window by the shortest
-     * round trip of ten seconds, and starves when the latency varies. */
-    s->cc_algo = NGTCP2_CC_ALGO_CUBIC;
-#ifdef NGTCP2_SETTINGS_V3
-    s->glitch_ratelim_burst = DUPLICATES_PER_SECOND;
-    s->glitch_ratelim_rate = DUPLICATES_PER_SECOND;
-#endif
-    s->max_stream_window = QUIC_STREAM_WINDOW_MAX;
-    s->max_tx_udp_payload_size = QUIC_PACKET_MAX;
-    s->pmtud_probes = packet_sizes;
-    s->pmtud_probeslen = sizeof packet_sizes / sizeof *packet_sizes;
-}
-
-static void make_parameters(ngtcp2_transport_params *p)
-{
-    ngtcp2_transport_params_default(p);
-    p->initial_max_streams_bidi = PATH_STREAMS_MAX;
-    p->initial_max_stream_data_bidi_local = STREAM_WINDOW;
-    p->initial_max_stream_data_bidi_remote = STREAM_WINDOW;
-    p->initial_max_data = QUIC_CONNECTION_WINDOW;
-    p->max_idle_timeout = PATH_IDLE_MS * MS;
-    p->disable_active_migration = 1;
-}
-
-static int make_connection(struct quic *q)
-{
-    const struct quic_config *c = &q->config;
-    struct sockaddr_in nowhere = {.sin_family = AF_INET};
-    ngtcp2_cid own = {.datalen = QUIC_ID_SIZE}, other = own;
-    ngtcp2_cid first = {.datalen = FIRST_ID_SIZE};
-    ngtcp2_callbacks callbacks = {0};
-    ngtcp2_transport_params parameters;
-    ngtcp2_settings settings;
-
-    memcpy(own.data, c->own_id, PROBE_ID_SIZE);
-    memcpy(other.data, c->other_id, PROBE_ID_SIZE);
-    memcpy(first.data, c->is_server ? c->own_id : c->other_id, PROBE_ID_SIZE);
-    memcpy(first.data + PROBE_ID_SIZE, c->cookie, PROBE_COOKIE_SIZE);
-    quic_crypto_set_callbacks(&callbacks);
-    quic_stream_set_callbacks(&callbacks);
-    make_settings(&settings, q->heard);
-    make_parameters(&parameters);
-    ngtcp2_path_storage_init(&q->path, (struct sockaddr *)&nowhere,
-                             sizeof nowhere, (struct sockaddr *)&nowhere,
-                             sizeof nowhere, NULL);
-    if (!c->is_server) {
-        return ngtcp2_conn_client_new(&q->conn, &first, &own, &q->path.path,
-                                      NGTCP2_PROTO_VER_V1, &callbacks,
-                                      &settings, &parameters, NULL, q);
-    }
-    parameters.original_dcid = first;
-    parameters.original_dcid_present = 1;
-    return ngtcp2_conn_server_new(&q->conn, &other, &own, &q->path.path,
-                                  NGTCP2_PROTO_VER_V1, &callbacks, &settings,
-                                  &parameters, NULL, q);
-}
-
 int quic_new(struct loop *l, const struct quic_config *config,
              struct quic **out)
 {
@@ -511,6 +551,7 @@ int quic_new(struct loop *l, const struct quic_config *config,
     int rv;
 
     q->config = *config;
+    quic_crypto_plan_restart(q);
     q->loop = l;
     q->on_socket_ready = quic_flush;
     q->heard = now_ns();
@@ -577,6 +618,8 @@ void quic_get_facts(const struct quic *q, struct quic_facts *out)
             q->is_stalled && !q->has_outlived_silence &&
             q->unacked >= q->heard + q->config.keep_alive_ms / 2 * MS,
         .streams = q->stream_count,
+        .restarts = q->restarts,
+        .uses_bbr = q->controller.uses_bbr,
         .key_updates = q->key_generations > 0 ? q->key_generations - 1 : 0,
         .round_trip_us = (int64_t)(info.smoothed_rtt / NGTCP2_MICROSECONDS),
         .silence_ms = (int64_t)((now - q->heard) / MS),

@@ -60,6 +60,8 @@ struct quic_facts {
     bool is_forgotten;
     unsigned streams;
     unsigned key_updates;
+    unsigned restarts; /* see quic_restart.c */
+    bool uses_bbr;
     int64_t round_trip_us, silence_ms, unacked_ms;
 };
 

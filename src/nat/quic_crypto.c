@@ -19,6 +19,7 @@
 #include "util/mem.h"
 
 #define KEYS_LABEL "p2p path keys"
+#define RESTART_LABEL "p2p path restart"
 
 enum { INITIAL, HANDSHAKE, APPLICATION }; /* in struct traffic_secrets */
 
@@ -290,6 +291,18 @@ void quic_crypto_renew(struct quic *q, ngtcp2_tstamp now)
         ngtcp2_conn_initiate_key_update(q->conn, now) == 0) {
         q->key_use = 0;
     }
+}
+
+void quic_crypto_plan_restart(struct quic *q)
+{
+    const struct traffic_secrets *now = &q->config.secrets;
+    struct traffic_secrets *next = &q->next_secrets;
+
+    hkdf(NULL, 0, now->sending, sizeof now->sending, RESTART_LABEL,
+         sizeof RESTART_LABEL, (uint8_t *)next->sending, sizeof next->sending);
+    hkdf(NULL, 0, now->receiving, sizeof now->receiving, RESTART_LABEL,
+         sizeof RESTART_LABEL, (uint8_t *)next->receiving,
+         sizeof next->receiving);
 }
 
 static void on_free_key(ngtcp2_conn *conn, ngtcp2_crypto_aead_ctx *key,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* quic_internal: what quic.c, quic_crypto.c and quic_stream.c share. ngtcp2's
+/* quic_internal: what the files quic*.c share. ngtcp2's
  * callbacks get the struct quic as their user data.
  */
 #ifndef P2P_NAT_QUIC_INTERNAL_H
@@ -8,6 +8,7 @@
 #include <ngtcp2/ngtcp2.h>
 
 #include "nat/quic.h"
+#include "net/loss/detector.h"
 #include "util/state.h"
 
 struct quic_stream;
@@ -15,6 +16,29 @@ struct quic_stream;
 enum {
     QUIC_ID_SIZE = PROBE_ID_SIZE + 1, /* the id and a serial number */
     QUIC_PACKET_MAX = 1472,           /* fills Ethernet's MTU over IPv4 */
+    QUIC_LIST_ENTRY = 16, /* a stream's id and acknowledged bytes, big-endian */
+    QUIC_LIST_BYTES = 2 * PATH_STREAMS_MAX * QUIC_LIST_ENTRY,
+};
+
+struct quic_stream_list {
+    size_t size;
+    uint8_t bytes[QUIC_LIST_BYTES];
+};
+
+struct quic_restart {
+    bool has_begun, is_sent, is_acked, has_other;
+    int64_t id; /* of the stream for `own` */
+    size_t sent;
+    struct quic_stream_list own, other;
+};
+
+struct quic_controller {
+    struct loss_detector detector;
+    uint64_t window;     /* CUBIC: at the last sample; BBR: the largest */
+    int64_t distrust_ms; /* until then the detector is ignored */
+    int64_t bbr_until_ms, fed_ms;
+    bool is_starved;
+    bool uses_bbr, wants_bbr; /* else CUBIC */
 };
 
 struct quic {
@@ -40,7 +64,13 @@ struct quic {
     uint64_t hystart_ssthresh; /* where HyStart ended slow start; or 0 */
     ngtcp2_tstamp next_drop;   /* see must_drop_packet() */
 
+    /* quic_restart.c */
+    struct quic_controller controller;
+    struct quic_restart restart;
+    unsigned restarts;
+
     /* quic_crypto.c */
+    struct traffic_secrets next_secrets; /* for a restart */
     uint8_t message[1 + UINT8_MAX]; /* of the handshake, as far as it came */
     size_t message_size;
     ngtcp2_encryption_level level; /* of that message */
@@ -52,7 +82,8 @@ struct quic {
     /* quic_stream.c */
     struct quic_stream *streams[2 * PATH_STREAMS_MAX];
     unsigned stream_count, own_stream_count;
-    unsigned turn; /* the stream that sends next */
+    uint64_t ended_streams; /* bits: ended here, but listed by the other side */
+    unsigned turn;          /* the stream that sends next */
     void (*on_socket_ready)(struct quic *q);
 };
 
@@ -60,6 +91,29 @@ void quic_crypto_set_callbacks(ngtcp2_callbacks *c);
 
 /* Update the keys if they are due and QUIC allows it. */
 void quic_crypto_renew(struct quic *q, ngtcp2_tstamp now);
+
+/* Derive `next_secrets`, so that a restart repeats no key. */
+void quic_crypto_plan_restart(struct quic *q);
+
+/* Choose the controller, by the state before each packet that comes. */
+void quic_restart_observe(struct quic *q, const ngtcp2_conn_info *info);
+void quic_restart_begin_if_due(struct quic *q);
+
+/* A part of the other side's list. False if it is too long. */
+bool quic_restart_take(struct quic *q, const uint8_t *data, size_t size,
+                       bool is_end);
+
+/* In place of quic_streams_write(), once it has begun. */
+ngtcp2_ssize quic_restart_write(struct quic *q, uint8_t *out, size_t room,
+                                ngtcp2_tstamp now);
+
+/* Whether `conn` may be replaced; and what follows when it has been. */
+bool quic_restart_is_ready(const struct quic *q);
+void quic_restart_finish(struct quic *q, ngtcp2_conn *old);
+
+void quic_streams_list(const struct quic *q, struct quic_stream_list *out);
+void quic_streams_carry_over(struct quic *q,
+                             const struct quic_stream_list *other);
 
 void quic_stream_set_callbacks(ngtcp2_callbacks *c);
 int quic_stream_open(struct quic *q);

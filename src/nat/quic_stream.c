@@ -12,9 +12,11 @@
 
 #include "nat/quic_internal.h"
 
+#include <endian.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -32,13 +34,16 @@ enum {
     DELIVER_PARTS = 8,
     /* Read little ahead, so that urgent messages do not wait behind data. */
     READ_BURSTS = 3,
+    NO_ID = -1,
+    IDS_APART = 4, /* of the streams that one side opens */
 };
 
 struct quic_stream {
     struct quic *quic;
     int64_t id;
     bool is_own;
-    bool is_closed; /* ngtcp2 has forgotten it */
+    bool is_attached; /* to the present connection; see quic_restart.c */
+    bool is_closed;   /* ngtcp2 has forgotten it */
     int fd;
     int write_fd; /* a copy, since the loop watches a descriptor only once */
     int user_fd;  /* the other end, until it is handed over */
@@ -56,6 +61,8 @@ struct quic_stream {
     struct stream_progress progress; /* as last reported */
 
     struct chunkq in;
+    uint64_t in_total;  /* bytes that have come */
+    uint64_t in_repeat; /* of those, how many come again after a restart */
     bool is_socket_full;
     bool has_in_end;
     bool is_in_done; /* nothing more will be delivered */
@@ -132,6 +139,27 @@ static int hand_over(struct quic_stream *s)
     return fd;
 }
 
+/* A new connection has to learn again which directions have ended. */
+static void attach(struct quic_stream *s)
+{
+    if (s->is_closed || s->is_in_done) {
+        (void)ngtcp2_conn_shutdown_stream_read(s->quic->conn, 0, s->id, 0);
+    }
+    if (s->is_closed || (s->is_out_done && !s->has_read_end)) {
+        (void)ngtcp2_conn_shutdown_stream_write(s->quic->conn, 0, s->id, 0);
+    } else {
+        s->is_out_done = false;
+    }
+    s->is_attached = true;
+    s->is_closed = false;
+}
+
+static bool may_open(const struct quic *q)
+{
+    return !q->restart.has_begun &&
+           ngtcp2_conn_get_handshake_completed(q->conn);
+}
+
 int quic_stream_open(struct quic *q)
 {
     struct quic_stream *s;
@@ -143,10 +171,11 @@ int quic_stream_open(struct quic *q)
     if (s == NULL) {
         return P2P_EMFILE;
     }
-    if (ngtcp2_conn_open_bidi_stream(q->conn, &s->id, s) != 0) {
+    if (may_open(q) && ngtcp2_conn_get_streams_bidi_left(q->conn) == 0) {
         stream_free(s);
         return P2P_EFULL;
     }
+    s->id = NO_ID; /* until quic_streams_pump() opens it */
     s->is_own = true;
     q->own_stream_count++;
     q->streams[q->stream_count++] = s;
@@ -184,19 +213,43 @@ bool quic_next_progress(struct quic *q, struct stream_progress *out)
     return false;
 }
 
-/* ngtcp2 keeps the other side within PATH_STREAMS_MAX. */
+static struct quic_stream *find(const struct quic *q, int64_t id,
+                                bool is_attached)
+{
+    for (unsigned i = 0; i < q->stream_count; i++) {
+        if (q->streams[i]->id == id &&
+            q->streams[i]->is_attached == is_attached) {
+            return q->streams[i];
+        }
+    }
+    return NULL;
+}
+
 static int on_open(ngtcp2_conn *conn, int64_t id, void *arg)
 {
     struct quic *q = arg;
-    struct quic_stream *s = stream_new(q);
+    struct quic_stream *s = find(q, id, false);
 
-    if (s == NULL) {
-        return NGTCP2_ERR_CALLBACK_FAILURE;
+    if (!ngtcp2_is_bidi_stream(id)) {
+        return 0;
     }
-    s->id = id;
+    if (s == NULL) {
+        s = q->stream_count - q->own_stream_count < PATH_STREAMS_MAX
+                ? stream_new(q)
+                : NULL;
+        if (s == NULL) {
+            return NGTCP2_ERR_CALLBACK_FAILURE;
+        }
+        if (id / IDS_APART < PATH_STREAMS_MAX &&
+            (q->ended_streams >> id / IDS_APART & 1) != 0) {
+            fd_close(hand_over(s));
+        }
+        s->id = id;
+        q->streams[q->stream_count++] = s;
+        q->config.on_change(q->config.arg);
+    }
     s->is_announced = true;
-    q->streams[q->stream_count++] = s;
-    q->config.on_change(q->config.arg);
+    attach(s);
     return ngtcp2_conn_set_stream_user_data(conn, id, s);
 }
 
@@ -205,17 +258,35 @@ static int on_data(ngtcp2_conn *conn, uint32_t flags, int64_t id,
                    void *stream)
 {
     struct quic_stream *s = stream;
+    const bool is_end = (flags & NGTCP2_STREAM_DATA_FLAG_FIN) != 0;
+    size_t repeated;
 
-    (void)id, (void)offset, (void)arg;
+    (void)offset;
+    if (!ngtcp2_is_bidi_stream(id)) {
+        return quic_restart_take(arg, data, size, is_end)
+                   ? 0
+                   : NGTCP2_ERR_CALLBACK_FAILURE;
+    }
     if (s == NULL) { /* ngtcp2 may open a stream without on_open */
         return NGTCP2_ERR_CALLBACK_FAILURE;
     }
+    if (s->in.size > QUIC_CONNECTION_WINDOW) { /* restarts give fresh credit */
+        return NGTCP2_ERR_CALLBACK_FAILURE;
+    }
+    repeated = (size_t)MIN(s->in_repeat, size);
+    s->in_repeat -= repeated;
+    s->in_total += size - repeated;
     if (s->is_in_done) {
         ngtcp2_conn_extend_max_offset(conn, size);
         return 0;
     }
-    chunkq_append(&s->in, data, size);
-    s->has_in_end = (flags & NGTCP2_STREAM_DATA_FLAG_FIN) != 0;
+    if (repeated > 0) {
+        ngtcp2_conn_extend_max_offset(conn, repeated);
+        (void)ngtcp2_conn_extend_max_stream_offset(conn, id, repeated);
+        data += repeated;
+    }
+    chunkq_append(&s->in, data, size - repeated);
+    s->has_in_end |= is_end;
     return 0;
 }
 
@@ -225,6 +296,9 @@ static int on_acked(ngtcp2_conn *conn, int64_t id, uint64_t offset,
     struct quic_stream *s = stream;
 
     (void)conn, (void)id, (void)offset, (void)arg;
+    if (s == NULL || s->quic->restart.has_begun) {
+        return 0; /* its offset is in our list */
+    }
     chunkq_drop(&s->out, (size_t)size);
     s->out_sent -= (size_t)size;
     if (size > 0) {
@@ -262,8 +336,12 @@ static void mark_closed(struct quic_stream *s)
 static int on_close(ngtcp2_conn *conn, uint32_t flags, int64_t id,
                     uint64_t code, void *arg, void *stream)
 {
-    (void)conn, (void)flags, (void)id, (void)code, (void)arg;
-    if (stream != NULL) {
+    struct quic_restart *r = &((struct quic *)arg)->restart;
+
+    (void)conn, (void)flags, (void)code;
+    if (r->has_begun) { /* a listed stream closes on the new connection */
+        r->is_acked |= id == r->id;
+    } else if (stream != NULL) {
         mark_closed(stream);
     }
     return 0;
@@ -288,6 +366,8 @@ static void consume(struct quic_stream *s, size_t size)
     chunkq_drop(&s->in, size);
     if (is_open(s->quic)) {
         ngtcp2_conn_extend_max_offset(s->quic->conn, size);
+    }
+    if (is_open(s->quic) && s->is_attached) {
         (void)ngtcp2_conn_extend_max_stream_offset(s->quic->conn, s->id, size);
     }
 }
@@ -298,7 +378,7 @@ static void stop_receiving(struct quic_stream *s)
     s->is_in_done = true;
     s->is_socket_full = false;
     consume(s, s->in.size);
-    if (!s->is_closed) {
+    if (!s->is_closed && s->is_attached) {
         (void)ngtcp2_conn_shutdown_stream_read(s->quic->conn, 0, s->id, 0);
     }
 }
@@ -353,10 +433,16 @@ static void retire(struct quic *q, struct quic_stream *s)
 {
     if (s->is_own) {
         q->own_stream_count--;
-    } else if (is_open(q)) {
+    } else if (is_open(q) && s->is_attached) {
         ngtcp2_conn_extend_max_streams_bidi(q->conn, 1);
     }
     stream_free(s);
+}
+
+/* The other side has listed it, and will open it on the new connection. */
+static bool awaits_reopening(const struct quic_stream *s)
+{
+    return !s->is_attached && s->id != NO_ID && is_open(s->quic);
 }
 
 void quic_streams_pump(struct quic *q)
@@ -366,9 +452,14 @@ void quic_streams_pump(struct quic *q)
     for (unsigned i = 0; i < q->stream_count; i++) {
         struct quic_stream *s = q->streams[i];
 
+        if (s->is_own && s->id == NO_ID && !s->is_closed && may_open(q) &&
+            ngtcp2_conn_open_bidi_stream(q->conn, &s->id, s) == 0) {
+            attach(s);
+        }
         s->is_blocked = false;
         deliver(s);
-        if (s->is_closed && s->is_in_done && s->user_fd < 0) {
+        if (s->is_closed && s->is_in_done && s->user_fd < 0 &&
+            !awaits_reopening(s)) {
             retire(q, s);
         } else {
             q->streams[kept++] = s;
@@ -379,7 +470,7 @@ void quic_streams_pump(struct quic *q)
 
 static bool wants_to_send(const struct quic_stream *s)
 {
-    return !s->is_out_done && !s->is_blocked &&
+    return s->is_attached && !s->is_out_done && !s->is_blocked &&
            (s->out_sent < s->out.size || s->has_read_end || !s->is_announced);
 }
 
@@ -389,16 +480,17 @@ static ngtcp2_ssize write_stream(struct quic_stream *s, uint8_t *out,
     struct iovec parts[2];
     ngtcp2_vec data[2];
     size_t count = chunkq_peek(&s->out, s->out_sent, parts, 2);
+    size_t rest = s->out.size - s->out_sent;
     ngtcp2_ssize size, taken = -1;
 
     for (size_t i = 0; i < count; i++) {
+        rest -= parts[i].iov_len;
         data[i] = (ngtcp2_vec){parts[i].iov_base, parts[i].iov_len};
     }
-    /* The end is read when under a packet is left, so `data` has all of it. */
     size = ngtcp2_conn_writev_stream(
         s->quic->conn, NULL, NULL, out, room, &taken,
-        s->has_read_end ? NGTCP2_WRITE_STREAM_FLAG_FIN : 0, s->id, data, count,
-        now);
+        s->has_read_end && rest == 0 ? NGTCP2_WRITE_STREAM_FLAG_FIN : 0, s->id,
+        data, count, now);
     if (s->out_sent == 0) {
         s->out_since = now;
     }
@@ -439,7 +531,8 @@ ngtcp2_duration quic_streams_wait(const struct quic *q, ngtcp2_tstamp now)
 {
     ngtcp2_tstamp since = now;
 
-    for (unsigned i = 0; i < q->stream_count; i++) {
+    /* During a restart, acknowledgements are ignored. */
+    for (unsigned i = 0; !q->restart.has_begun && i < q->stream_count; i++) {
         const struct quic_stream *s = q->streams[i];
 
         if (s->out_sent > 0 && !s->is_closed) {
@@ -457,6 +550,66 @@ void quic_streams_watch(struct quic *q)
         readable_set(s->readable,
                      !s->may_read && !s->has_read_end && !s->is_out_done);
         readable_set(s->writable, s->is_socket_full);
+    }
+}
+
+void quic_streams_list(const struct quic *q, struct quic_stream_list *out)
+{
+    for (unsigned i = 0; i < q->stream_count; i++) {
+        const struct quic_stream *s = q->streams[i];
+        const uint64_t entry[] = {htobe64((uint64_t)s->id),
+                                  htobe64(s->out_acked)};
+
+        if (!s->is_closed && s->id != NO_ID) {
+            memcpy(out->bytes + out->size, entry, QUIC_LIST_ENTRY);
+            out->size += QUIC_LIST_ENTRY;
+        }
+    }
+}
+
+/* Each side opens its listed streams again, in the order of its list. */
+void quic_streams_carry_over(struct quic *q,
+                             const struct quic_stream_list *other)
+{
+    int64_t ids[2 * PATH_STREAMS_MAX], next = !q->config.is_server;
+
+    q->ended_streams = 0;
+    for (unsigned i = 0; i < q->stream_count; i++) {
+        ids[i] = NO_ID;
+        q->streams[i]->in_repeat = 0;
+    }
+    for (size_t at = 0; at + QUIC_LIST_ENTRY <= other->size;
+         at += QUIC_LIST_ENTRY) {
+        uint64_t entry[2];
+        unsigned i = 0;
+
+        memcpy(entry, other->bytes + at, QUIC_LIST_ENTRY);
+        const int64_t id = (int64_t)be64toh(entry[0]);
+        const uint64_t acked = be64toh(entry[1]);
+        const bool is_theirs = (id & 1) != q->config.is_server;
+
+        while (i < q->stream_count && q->streams[i]->id != id) {
+            i++;
+        }
+        if (i < q->stream_count) {
+            q->streams[i]->in_repeat =
+                q->streams[i]->in_total - MIN(acked, q->streams[i]->in_total);
+            ids[i] = is_theirs ? next : NO_ID;
+        } else if (is_theirs && acked > 0 &&
+                   next / IDS_APART < PATH_STREAMS_MAX) {
+            q->ended_streams |= UINT64_C(1) << next / IDS_APART;
+        }
+        next += is_theirs ? IDS_APART : 0;
+    }
+    for (unsigned i = 0; i < q->stream_count; i++) {
+        struct quic_stream *s = q->streams[i];
+
+        s->id = ids[i];
+        s->is_attached = s->is_announced = false;
+        s->out_sent = 0;
+        if (!s->is_own && s->id == NO_ID) {
+            mark_closed(s);
+        }
     }
 }
 

@@ -142,6 +142,9 @@ uint16_t conn_own_port(const struct conn *c);
 bool conn_is_unheard(const struct conn *c, uint32_t ms);
 bool conn_is_stranded(const struct conn *c); /* see interfaces_have() */
 uint32_t conn_rtt_us(const struct conn *c);
+
+/* Whether random packet loss limits what it sends (loss/tcp_loss.h). */
+bool conn_is_lossy(const struct conn *c);
 bool conn_is_trunk(const struct conn *c); /* see tlsctx_is_trunk() */
 
 /* WAY_DIRECT, until who knows better says so. */
@@ -168,6 +171,7 @@ enum conn_measure {
     CONN_RTT_US,
     CONN_STRANDED,
     CONN_HEARD_MS,
+    CONN_LOSSY,
 };
 
 /* What the functions above come to. close() is the last call, and comes also

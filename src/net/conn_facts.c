@@ -19,6 +19,7 @@
 #include "net/conn_parts.h"
 #include "net/address.h"
 #include "net/interfaces.h"
+#include "net/loss/tcp_loss.h"
 #include "util/clock.h"
 #include "util/mem.h"
 
@@ -279,6 +280,12 @@ uint32_t conn_rtt_us(const struct conn *c)
         return (uint32_t)c->via->measure(c->via_arg, CONN_RTT_US);
     }
     return carried_rtt_us(c->stream.fd);
+}
+
+bool conn_is_lossy(const struct conn *c)
+{
+    return c->via != NULL ? c->via->measure(c->via_arg, CONN_LOSSY) != 0
+                          : tcp_loss_is_limit(c->stream.loss);
 }
 
 int64_t conn_shared_heard_ms(const struct conn *c)

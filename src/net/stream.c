@@ -19,11 +19,13 @@
 
 #include "crypto/tlsctx.h"
 #include "net/gather.h"
+#include "net/loss/tcp_loss.h"
 #include "util/err.h"
 #include "util/intl.h"
 
 enum {
     STREAM_DISCARD = 65536, /* bytes thrown away in one call */
+    STREAM_BULK = 8192,     /* a write of so many bytes is no mere message */
 };
 
 static atomic_uint chosen_dscp;
@@ -91,6 +93,8 @@ void stream_close(struct stream *s)
     s->ssl = NULL;
     gather_free(s->gather);
     s->gather = NULL;
+    free(s->loss);
+    s->loss = NULL;
     stream_close_fd(s);
 }
 
@@ -182,6 +186,9 @@ enum stream_result stream_write(struct stream *s, const void *data, size_t size,
     int number;
     int rv;
 
+    if (size >= STREAM_BULK) {
+        tcp_loss_check(&s->loss, s->fd);
+    }
     if (s->ssl == NULL) {
         put = send(s->fd, data, size, MSG_NOSIGNAL);
         if (put >= 0) {

@@ -28,6 +28,7 @@ struct stream {
     int fd;                /* owned; -1 when closed */
     struct ssl_st *ssl;    /* owned; NULL: clear text */
     struct gather *gather; /* what `ssl` writes to; owned */
+    struct tcp_loss *loss; /* owned; NULL until much was sent */
     uint64_t clear_bytes;  /* written without TLS */
     int number;            /* errno of the last failure, 0: OpenSSL's own */
     bool is_lean;          /* OpenSSL gives its buffers back between records */

@@ -204,6 +204,7 @@ struct peermsg_load {
     bool is_yielding;  /* it holds back for its home's other traffic */
     bool has_own;      /* since 0.5 */
     bool is_queued;    /* it would not request a suggested piece now */
+    bool is_lossy;     /* packet loss limits what it sends to the receiver */
     bool is_paused;    /* its user has paused uploads to the receiver */
     bool is_spreading; /* request only the pieces that it suggests */
 };

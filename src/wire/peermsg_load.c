@@ -31,6 +31,9 @@ int peermsg_put_load(struct buf *b, uint8_t id, const struct peermsg_load *l)
     if (l->line > 0) {
         put(&text, "line", l->line);
     }
+    if (l->is_lossy) {
+        put(&text, "lossy", 1);
+    }
     if (l->has_own) {
         put(&text, "own", l->own);
     }
@@ -89,6 +92,7 @@ int peermsg_read_load(const uint8_t *data, size_t size,
     l.has_own = get(&dict, "own", &l.own) == 0;
     l.is_spreading = get(&dict, "spreading", &flag) == 0 && flag > 0;
     l.is_paused = get(&dict, "paused", &flag) == 0 && flag > 0;
+    l.is_lossy = get(&dict, "lossy", &flag) == 0 && flag > 0;
     l.is_queued = get(&dict, "queued", &flag) == 0 && flag > 0;
     l.is_yielding = get(&dict, "yielding", &flag) == 0 && flag > 0;
     l.has_use = get(&dict, "use", &l.use) == 0;

@@ -15,7 +15,7 @@
 
 #include <cmocka.h>
 
-#include "nat/quic.h"
+#include "nat/quic_internal.h"
 #include "net/readable.h"
 #include "tests/lib/streamlab.h"
 #include "util/clock.h"
@@ -290,6 +290,80 @@ static void streams_with_loss(void **state)
     close_stream(ends);
 }
 
+struct conversation {
+    int ends[2]; /* the opener's first; -1 before and after */
+    size_t size[2], written[2], received[2];
+    bool is_shut[2], has_ended[2];
+};
+
+/* Each end writes its bytes, shuts down, reads all, and closes. True when done.
+ */
+static bool converse(struct conversation *c)
+{
+    for (size_t i = 0; i < 2; i++) {
+        if (c->ends[i] < 0) {
+            continue;
+        }
+        if (!c->is_shut[i] &&
+            streamlab_write(c->ends[i], &c->written[i], c->size[i])) {
+            c->is_shut[i] = shutdown(c->ends[i], SHUT_WR) == 0;
+        }
+        if (streamlab_read(c->ends[i], &c->received[i], c->size[!i]) &&
+            c->is_shut[i] && streamlab_has_ended(c->ends[i])) {
+            close(c->ends[i]);
+            c->ends[i] = -1;
+            c->has_ended[i] = true;
+        }
+    }
+    return c->has_ended[0] && c->has_ended[1];
+}
+
+/* Either side changes its controller at random moments, while packets get lost
+ * and streams open, carry data and end. */
+static void streams_survive_restarts(void **state)
+{
+    enum { RESTARTS = 40 };
+    struct side *sides[] = {&client, &server};
+    struct conversation talks[2] = {0};
+    bool is_over[2] = {true, true};
+    unsigned seed = 1;
+
+    (void)state;
+    connect_both(QUIC_KEY_PACKETS);
+    client.lose_every = 17;
+    server.lose_every = 19;
+    while (facts_of(&client).restarts < RESTARTS || !is_over[0] ||
+           !is_over[1]) {
+        const bool goes_on = facts_of(&client).restarts < RESTARTS;
+
+        for (size_t i = 0; i < 2; i++) {
+            struct conversation *c = &talks[i];
+            struct quic_controller *controller = &sides[i]->quic->controller;
+
+            if (is_over[i] && goes_on) {
+                *c = (struct conversation){
+                    {quic_open_stream(sides[i]->quic), -1},
+                    .size = {(size_t)1 << rand_r(&seed) % 19,
+                             (size_t)1 << rand_r(&seed) % 19}};
+                assert_true(c->ends[0] >= 0);
+            }
+            if (c->ends[1] < 0 && !c->has_ended[1]) {
+                c->ends[1] = quic_accept_stream(sides[!i]->quic);
+            }
+            is_over[i] = converse(c);
+            if (goes_on && rand_r(&seed) % 40 == 0) {
+                controller->bbr_until_ms = controller->uses_bbr ? 0 : INT64_MAX;
+            }
+            assert_int_equal(facts_of(sides[i]).state, QUIC_OPEN);
+        }
+        clock_freeze(clock_now_us() + 5000, 0);
+        on_wire(&client);
+        on_wire(&server);
+        streamlab_turn();
+    }
+    assert_true(facts_of(&server).restarts >= RESTARTS);
+}
+
 /* The percentage of the link's capacity that one stream gets. A paced writer
  * adds a block only while the link's queue is short. */
 static int64_t measure_link(const struct link_model *model, bool is_paced)
@@ -348,6 +422,7 @@ static void speed_when_latency_rises(void **state)
 {
     (void)state;
     assert_link_is_full(&latency_step, false);
+    assert_false(facts_of(&client).uses_bbr);
 }
 
 static void paced_speed_when_latency_rises(void **state)
@@ -360,6 +435,7 @@ static void speed_when_the_rate_varies(void **state)
 {
     (void)state;
     assert_link_is_full(&mobile, false);
+    assert_false(facts_of(&client).uses_bbr);
     assert_in_range(client.largest_batch, 2 * client.mtu, 4 * client.mtu);
 }
 
@@ -408,18 +484,32 @@ static void fast_link_survives_reordering(void **state)
 
     (void)state;
     assert_in_range(measure_link(&model, false), 10, 110);
+    assert_false(facts_of(&client).uses_bbr);
     assert_int_equal(facts_of(&client).state, QUIC_OPEN);
     assert_int_equal(facts_of(&server).state, QUIC_OPEN);
 }
 
-/* By the Mathis formula TCP gets 5 Mbit/s here. */
+/* By the Mathis formula CUBIC gets 5 Mbit/s here. */
 static void speed_with_random_loss(void **state)
 {
     static const struct link_model model = {
-        1000, {20, 20, 20, 20}, {20, 20, 20, 20}, 5, 0};
+        5000, {20, 20, 20, 20}, {20, 20, 20, 20}, 5, 0};
 
     (void)state;
-    assert_in_range(measure_link(&model, false), 25, 100);
+    assert_in_range(measure_link(&model, false), 60, 100);
+    assert_true(facts_of(&client).uses_bbr);
+    assert_false(facts_of(&server).uses_bbr);
+}
+
+/* BBR alone would keep the window of the short round trip for ten seconds. */
+static void speed_with_loss_when_latency_rises(void **state)
+{
+    static const struct link_model model = {
+        5000, {20, 20, 20, 20}, {10, 10, 70, 70}, 5, 0};
+
+    (void)state;
+    assert_in_range(measure_link(&model, false), 60, 100);
+    assert_true(facts_of(&client).restarts > 1);
 }
 
 /* Short batches would cost a fast link too many system calls. */
@@ -686,6 +776,8 @@ int main(void)
         TEST(speed_with_reordering),
         TEST(fast_link_survives_reordering),
         TEST(speed_with_random_loss),
+        TEST(speed_with_loss_when_latency_rises),
+        TEST(streams_survive_restarts),
         TEST(batches_grow_with_the_rate),
         TEST(progress_counts_acknowledged_bytes),
         TEST(streams_half_closed),

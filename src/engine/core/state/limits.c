@@ -14,6 +14,7 @@
 #include "engine/peers/swarm/throttle.h"
 #include "engine/peers/peer/upload_control_shared.h"
 #include "net/loop.h"
+#include "net/loss/tcp_loss.h"
 #include "net/stream.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -315,6 +316,7 @@ struct limits *limits_new(struct core *c, const struct limits_settings *s)
     l->count = SPEED_DIRECTIONS;
     c->throttle = throttle_new(c->loop);
     stream_set_dscp(s->dscp);
+    tcp_loss_enable();
     load(l);
     configure(l, s);
     return l;

@@ -537,6 +537,11 @@ void upload_set_choked(struct upload *u, bool choked)
     }
 }
 
+bool upload_is_lossy(const struct upload *u)
+{
+    return u->conn != NULL && conn_is_lossy(u->conn);
+}
+
 bool upload_is_choked(const struct upload *u)
 {
     return u->choked;

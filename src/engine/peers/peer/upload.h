@@ -79,6 +79,7 @@ void upload_set_gate(struct upload *u, const struct upload_gate *gate,
 
 /* Choking rejects what waits. A new upload is choked. */
 void upload_set_choked(struct upload *u, bool choked);
+bool upload_is_lossy(const struct upload *u); /* as conn_is_lossy() */
 bool upload_is_choked(const struct upload *u);
 
 /* A request arrived. 0, or P2P_EPROTO when the other side asks too much that

@@ -43,6 +43,7 @@ struct ferry_gauge {
     uint32_t rtt_us;
     size_t unacked;
     int64_t heard_ms;
+    bool is_lossy;
 };
 
 struct ferry_arrival {
@@ -158,9 +159,9 @@ static void ship_gauged(const struct pier *p, struct cargo *c)
 {
     size_t out = conn_queued(p->channel) + conn_unacked(p->channel);
 
-    c->gauge = (struct ferry_gauge){conn_rtt_us(p->channel),
-                                    out > p->lent ? out - p->lent : 0,
-                                    conn_shared_heard_ms(p->channel)};
+    c->gauge = (struct ferry_gauge){
+        conn_rtt_us(p->channel), out > p->lent ? out - p->lent : 0,
+        conn_shared_heard_ms(p->channel), conn_is_lossy(p->channel)};
     ship(p->ferry, c);
 }
 
@@ -353,6 +354,8 @@ static int64_t landing_measure(void *arg, enum conn_measure what)
         return l->gauge.unacked > 0 ? (int64_t)read_gauge(l)->unacked : 0;
     case CONN_RTT_US:
         return l->gauge.rtt_us;
+    case CONN_LOSSY:
+        return l->gauge.is_lossy;
     case CONN_HEARD_MS:
         return read_gauge(l)->heard_ms;
     case CONN_STRANDED:

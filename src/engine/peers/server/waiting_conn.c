@@ -119,6 +119,8 @@ static int64_t outer_measure(void *arg, enum conn_measure what)
         return conn_rtt_us(c);
     case CONN_STRANDED:
         return conn_is_stranded(c);
+    case CONN_LOSSY:
+        return conn_is_lossy(c);
     case CONN_HEARD_MS:
         break;
     }

@@ -176,13 +176,17 @@ void bottleneck_find_yield(const struct swarm *s, struct swarm_stats *out)
 
         most = weight_of(m) > weight_of(most) ? m : most;
         if (s->state.now == SWARM_SERVING && m != NULL && m->was_active &&
-            loadmeter_yields(m)) {
+            upload_is_lossy(peer_upload(m->peer))) {
+            out->reason = SWARM_REASON_OWN_LOSS;
+        } else if (s->state.now == SWARM_SERVING && m != NULL &&
+                   m->was_active && loadmeter_yields(m)) {
             out->reason = SWARM_REASON_OWN_YIELD;
         }
     }
     if (s->state.now == SWARM_LOADING && most != NULL &&
-        most->load.is_yielding) {
-        out->reason = SWARM_REASON_THEIR_YIELD;
+        (most->load.is_yielding || most->load.is_lossy)) {
+        out->reason = most->load.is_lossy ? SWARM_REASON_THEIR_LOSS
+                                          : SWARM_REASON_THEIR_YIELD;
         (void)snprintf(out->cause.user, sizeof out->cause.user, "%s",
                        s->parties[most->party].user);
     }

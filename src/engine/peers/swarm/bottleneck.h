@@ -16,7 +16,8 @@ void bottleneck_find(const struct swarm *s, struct swarm_stats *out);
 /* Whether a download waits for our pause, or all its seeders have paused. */
 void bottleneck_find_pause(const struct swarm *s, struct swarm_stats *out);
 
-/* The least of all causes: we hold back, or the peer that sends most does. */
+/* The least of all causes: we, or the peer that sends most, hold back or lose
+ * packets. */
 void bottleneck_find_yield(const struct swarm *s, struct swarm_stats *out);
 
 #endif /* P2P_ENGINE_BOTTLENECK_H */

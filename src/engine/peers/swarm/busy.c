@@ -64,6 +64,7 @@ static bool is_item_news(const struct peermsg_load *l,
     return l->is_spreading != b->told.is_spreading ||
            l->is_queued != b->told.is_queued ||
            l->is_paused != b->told.is_paused ||
+           l->is_lossy != b->told.is_lossy ||
            (now_ms - b->told_ms >= SWARM_TICK_MS &&
             (l->limit > 0 || b->told.limit > 0 ||
              (l->slots == 0) != (b->told.slots == 0)));
@@ -88,6 +89,7 @@ static struct peermsg_load measure(const struct member *m, int64_t now_ms)
     l.rate = (uint64_t)line.best;
     l.line = (uint64_t)bandwidth_most(&line, limit);
     l.is_yielding = r == NULL && loadmeter_yields(m);
+    l.is_lossy = r == NULL && upload_is_lossy(peer_upload(m->peer));
     if (r != NULL) {
         l.limit = r->speed.rate;
         l.held = m->throttle.held.percent;

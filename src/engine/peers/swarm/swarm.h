@@ -140,6 +140,8 @@ enum swarm_reason {
     SWARM_REASON_THEIR_YIELD,
     SWARM_REASON_OWN_PAUSE, /* a limit, or `pause --all` */
     SWARM_REASON_THEIR_PAUSE,
+    SWARM_REASON_OWN_LOSS, /* of packets that we send */
+    SWARM_REASON_THEIR_LOSS,
 };
 
 struct swarm_cause {

@@ -546,6 +546,8 @@ static int64_t channel_measure(void *arg, enum conn_measure what)
         return conn_rtt_us(t->carrier);
     case CONN_STRANDED:
         return trunk_is_stranded(t);
+    case CONN_LOSSY:
+        return conn_is_lossy(t->carrier);
     case CONN_HEARD_MS:
         return t->heard_ms;
     }

@@ -211,6 +211,15 @@ static void say_slow(const struct core *core, const struct swarm_stats *s,
             _("member %s has paused uploads; it continues when they resume, or "
               "another seeder comes online"),
             s->cause.user);
+    } else if (s->reason == SWARM_REASON_OWN_LOSS) {
+        say(row, "packet_loss", "%s",
+            _("packet loss slows this upload; BBR would cope with it, but the "
+              "kernel refuses; try 'modprobe tcp_bbr' as root"));
+    } else if (s->reason == SWARM_REASON_THEIR_LOSS) {
+        say(row, "packet_loss",
+            _("packets from %s get lost on the way, which slows TCP; other "
+              "seeders are asked too"),
+            s->cause.user);
     } else if (s->reason == SWARM_REASON_OWN_YIELD) {
         say(row, "own_yield", "%s",
             _("your uplink is full, so uploads are throttled to keep latency "
