@@ -113,10 +113,14 @@ int storage_write_next(struct storage *s, int *dir, uint32_t piece,
 
 bool storage_has_source(const struct storage *s, size_t file);
 
-/* Write the blocks of a piece that are zeros, or that the source of its file
- * has too, and set them in `blocks`. Unless `leaves` are known that is all or
- * none, and all sets the leaves. 1, or 0 when leaves would not help, or a code.
- * Worker. */
+/* For each file, the first wanted one with the same content, which may be
+ * itself. NULL if all differ. Call it before any storage_reuse_piece(). */
+const uint32_t *storage_find_twins(struct storage *s);
+
+/* Write the blocks of a piece that are zeros, or that the source or the twin of
+ * its file has too, and set them in `blocks`. Unless `leaves` are known that is
+ * all or none, and all sets the leaves. 1, or 0 when leaves would not help, or
+ * a code. Worker. */
 int storage_reuse_piece(struct storage *s, uint32_t piece,
                         uint8_t (*leaves)[32], bool knows_leaves,
                         struct bitfield *blocks, struct err *e);

@@ -99,6 +99,7 @@ void storage_free(struct storage *s)
         free(s->sources[i].path);
     }
     free(s->sources);
+    free(s->twins);
     for (size_t i = 0; s->aliases != NULL && i < s->m->file_count; i++) {
         free(s->aliases[i]);
     }

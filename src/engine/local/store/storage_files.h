@@ -81,7 +81,8 @@ struct storage {
     const struct storage_ops *ops;  /* or NULL */
     struct storage_update *update;  /* theirs */
     struct storage_source *sources; /* for each file; or NULL */
-    char **aliases; /* for each file, NULL or its relative path; or NULL */
+    char **aliases;  /* for each file, NULL or its relative path; or NULL */
+    uint32_t *twins; /* of storage_find_twins(), set before the first reuse */
     bool has_base, is_update; /* the latter: of another version */
     bool may_clone;
 

@@ -8,8 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/uio.h>
 
 #include "crypto/merkle.h"
+#include "crypto/random.h"
 #include "crypto/sha256.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/store/storage_files.h"
@@ -18,6 +20,7 @@
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -65,7 +68,7 @@ static bool read_old(struct old_piece *o, int64_t start)
     return true;
 }
 
-static bool guess_zeros(const struct storage *s, struct old_piece *o)
+static bool guess_zeros(struct storage *s, struct old_piece *o)
 {
     if (!zeros_is_near(s->m, o->file, o->piece)) {
         return false;
@@ -76,14 +79,75 @@ static bool guess_zeros(const struct storage *s, struct old_piece *o)
     return true;
 }
 
-static bool guess_in_place(const struct storage *s, struct old_piece *o)
+static bool is_equal(const struct manifest_file *a,
+                     const struct manifest_file *b)
+{
+    return a->size == b->size && memcmp(a->root, b->root, sizeof a->root) == 0;
+}
+
+const uint32_t *storage_find_twins(struct storage *s)
+{
+    const size_t count = s->m->file_count, slots = 2 * count + 1;
+    uint32_t *table, *twins;
+    uint64_t key[2];
+    bool has_any = false;
+
+    if (s->twins != NULL) {
+        return s->twins;
+    }
+    random_fill(key, sizeof key); /* the roots are the author's choice */
+    table = mem_calloc(slots, sizeof *table); /* by root: a file's index + 1 */
+    twins = mem_calloc(count + 1, sizeof *twins);
+    for (uint32_t i = 0; i < count; i++) {
+        const struct manifest_file *f = &s->m->files[i];
+        size_t slot;
+
+        twins[i] = i;
+        if (f->size == 0 ||
+            (s->skipped != NULL && bitfield_test(s->skipped, f->first_piece))) {
+            continue;
+        }
+        slot = siphash(key, f->root, sizeof f->root) % slots;
+        while (table[slot] != 0 &&
+               !is_equal(&s->m->files[table[slot] - 1], f)) {
+            slot = (slot + 1) % slots;
+        }
+        table[slot] = table[slot] != 0 ? table[slot] : i + 1;
+        twins[i] = table[slot] - 1;
+        has_any |= twins[i] != i;
+    }
+    free(table);
+    s->twins = has_any ? twins : NULL;
+    free(has_any ? NULL : twins);
+    return s->twins;
+}
+
+static bool guess_twin(struct storage *s, struct old_piece *o)
+{
+    const struct manifest_file *twin =
+        s->twins != NULL ? &s->m->files[s->twins[o->file - s->m->files]]
+                         : o->file;
+    struct iovec part = {o->data, o->length};
+
+    if (twin == o->file ||
+        storage_read_unchecked(
+            s, twin->first_piece + (o->piece - o->file->first_piece), 0, &part,
+            1, &(struct err){0}) < 0) {
+        return false;
+    }
+    o->is_in_place = false;
+    sha256_leaves(o->data, o->length, o->found);
+    return true;
+}
+
+static bool guess_in_place(struct storage *s, struct old_piece *o)
 {
     (void)s;
     return read_old(o, (int64_t)o->offset);
 }
 
 /* Behind an insertion or a cut, all has moved by the change of size. */
-static bool guess_shifted(const struct storage *s, struct old_piece *o)
+static bool guess_shifted(struct storage *s, struct old_piece *o)
 {
     const int64_t shift = o->status.st_size - (int64_t)o->file->size;
 
@@ -163,9 +227,8 @@ int storage_reuse_piece(struct storage *s, uint32_t piece,
                         uint8_t (*leaves)[32], bool knows_leaves,
                         struct bitfield *blocks, struct err *e)
 {
-    static bool (*const guesses[])(const struct storage *,
-                                   struct old_piece *) = {
-        guess_zeros, guess_in_place, guess_shifted, NULL};
+    static bool (*const guesses[])(struct storage *, struct old_piece *) = {
+        guess_zeros, guess_in_place, guess_shifted, guess_twin, NULL};
     struct old_piece o = {.piece = piece, .fd = -1};
     int rv = 0;
 

@@ -336,6 +336,14 @@ static int compare_turns(const void *left, const void *right)
     return (a->due_ms > b->due_ms) - (a->due_ms < b->due_ms);
 }
 
+static void work_locally(struct swarm *s)
+{
+    if (is_loading(s) && s->reuse != NULL && !s->is_queued &&
+        !room_is_in_doubt(s)) {
+        reuse_work(s);
+    }
+}
+
 /* Those who bring it soonest are asked first. */
 void fetch_fill_all(struct swarm *s)
 {
@@ -346,9 +354,7 @@ void fetch_fill_all(struct swarm *s)
     if (!is_loading(s)) {
         return;
     }
-    if (s->reuse != NULL && !s->is_queued && !room_is_in_doubt(s)) {
-        reuse_work(s);
-    }
+    work_locally(s);
     for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
@@ -435,7 +441,7 @@ void fetch_suggested(struct swarm *s, struct member *m, uint32_t piece)
     if (s->picker != NULL && m->in_picker && !s->is_queued &&
         !m->throttle.is_paused[SPEED_DOWN]) {
         m->has_suggested = true;
-        picker_suggest(s->picker, m->slot, piece);
+        picker_suggest(s->picker, m->slot, reuse_piece_to_request(s, piece));
     }
 }
 
@@ -598,6 +604,10 @@ static void on_piece(void *arg, uint32_t piece)
         }
     }
     tell_of_piece(s, piece);
+    if (s->reuse != NULL) {
+        reuse_verified(s, piece);
+        work_locally(s);
+    }
     if (reused > 0 && is_loading(s)) {
         swarm_wake_tick(s);
     }
@@ -917,10 +927,28 @@ static void judge(struct swarm *s, struct member *m, int64_t now_ms)
     }
 }
 
+/* No holder is asked for anything, or would be. */
+static bool is_starved(const struct swarm *s)
+{
+    for (uint32_t i = 0; i < s->slots; i++) {
+        const struct member *m = s->members[i];
+
+        if (m != NULL && m->in_picker &&
+            (peer_requests(m->peer) > 0 ||
+             bitfield_is_full(peer_have(m->peer)))) {
+            return false;
+        }
+    }
+    return true;
+}
+
 void fetch_tick(struct swarm *s, int64_t now_ms)
 {
     if (!is_loading(s)) {
         return;
+    }
+    if (s->reuse != NULL && is_starved(s)) {
+        reuse_release_twins(s);
     }
     hash_requests_expire(s, now_ms);
     late_tick(s, now_ms);

@@ -9,6 +9,8 @@
  * again: the blocks that fit are written, and the picker gets the rest
  *
  * Pieces of zeros and their neighbours go the same way in any download.
+ * Of equal files only the first is requested. A piece of the others, its twins,
+ * is due when the same piece of the first is verified.
  * A peer that gives no leaves is asked for whole pieces.
  */
 #ifndef P2P_ENGINE_REUSE_H
@@ -30,6 +32,17 @@ void reuse_free(struct swarm *s);
 void reuse_work(struct swarm *s); /* give due pieces to workers */
 void reuse_ask_leaves(struct swarm *s, struct member *m);
 void reuse_done(struct swarm *s, uint32_t piece, enum intake_reuse result);
+
+/* A piece is verified: its twins are due. */
+void reuse_verified(struct swarm *s, uint32_t piece);
+
+/* For a piece that waits for its first twin, that twin; else itself. */
+uint32_t reuse_piece_to_request(const struct swarm *s, uint32_t piece);
+
+/* Stop waiting for the first file: with these pieces, or with those of which a
+ * peer has only the twin. */
+void reuse_release_range(struct swarm *s, uint32_t from, uint32_t end);
+void reuse_release_twins(struct swarm *s);
 
 /* The part of `offer` that `m` may be asked for; valid until the next call. */
 const struct bitfield *reuse_mask(struct swarm *s, const struct member *m,

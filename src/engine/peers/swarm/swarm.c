@@ -22,6 +22,7 @@
 #include "engine/peers/swarm/loadmeter.h"
 #include "engine/peers/swarm/meet.h"
 #include "engine/peers/swarm/member.h"
+#include "engine/peers/swarm/reuse.h"
 #include "engine/peers/swarm/stream_priority.h"
 #include "engine/peers/swarm/room.h"
 #include "engine/peers/swarm/spread.h"
@@ -198,6 +199,12 @@ void swarm_set_sequential(struct swarm *s, bool is_sequential)
 
 void swarm_read(struct swarm *s, const void *who, uint64_t from, uint64_t end)
 {
+    const uint32_t length = s->m->piece_length;
+
+    if (s->reuse != NULL) {
+        reuse_release_range(s, (uint32_t)(from / length),
+                            (uint32_t)((end + length - 1) / length));
+    }
     if (s->picker != NULL && stream_priority_set(s, who, from, end)) {
         fetch_fill_all(s);
     }
