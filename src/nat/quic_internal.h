@@ -99,10 +99,6 @@ void quic_crypto_plan_restart(struct quic *q);
 void quic_restart_observe(struct quic *q, const ngtcp2_conn_info *info);
 void quic_restart_begin_if_due(struct quic *q);
 
-/* A part of the other side's list. False if it is too long. */
-bool quic_restart_take(struct quic *q, const uint8_t *data, size_t size,
-                       bool is_end);
-
 /* In place of quic_streams_write(), once it has begun. */
 ngtcp2_ssize quic_restart_write(struct quic *q, uint8_t *out, size_t room,
                                 ngtcp2_tstamp now);

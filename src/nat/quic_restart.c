@@ -85,22 +85,6 @@ void quic_restart_begin_if_due(struct quic *q)
     }
 }
 
-bool quic_restart_take(struct quic *q, const uint8_t *data, size_t size,
-                       bool is_end)
-{
-    struct quic_stream_list *l = &q->restart.other;
-
-    if (size > sizeof l->bytes - l->size) {
-        return false;
-    }
-    if (size > 0) {
-        memcpy(l->bytes + l->size, data, size);
-    }
-    l->size += size;
-    q->restart.has_other = is_end;
-    return true;
-}
-
 ngtcp2_ssize quic_restart_write(struct quic *q, uint8_t *out, size_t room,
                                 ngtcp2_tstamp now)
 {

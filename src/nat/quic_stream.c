@@ -253,6 +253,23 @@ static int on_open(ngtcp2_conn *conn, int64_t id, void *arg)
     return ngtcp2_conn_set_stream_user_data(conn, id, s);
 }
 
+/* A part of the other side's list for a restart. False if it is too long. */
+static bool take_list(struct quic *q, const uint8_t *data, size_t size,
+                      bool is_end)
+{
+    struct quic_stream_list *l = &q->restart.other;
+
+    if (size > sizeof l->bytes - l->size) {
+        return false;
+    }
+    if (size > 0) {
+        memcpy(l->bytes + l->size, data, size);
+    }
+    l->size += size;
+    q->restart.has_other = is_end;
+    return true;
+}
+
 static int on_data(ngtcp2_conn *conn, uint32_t flags, int64_t id,
                    uint64_t offset, const uint8_t *data, size_t size, void *arg,
                    void *stream)
@@ -263,9 +280,8 @@ static int on_data(ngtcp2_conn *conn, uint32_t flags, int64_t id,
 
     (void)offset;
     if (!ngtcp2_is_bidi_stream(id)) {
-        return quic_restart_take(arg, data, size, is_end)
-                   ? 0
-                   : NGTCP2_ERR_CALLBACK_FAILURE;
+        return take_list(arg, data, size, is_end) ? 0
+                                                  : NGTCP2_ERR_CALLBACK_FAILURE;
     }
     if (s == NULL) { /* ngtcp2 may open a stream without on_open */
         return NGTCP2_ERR_CALLBACK_FAILURE;

@@ -177,8 +177,9 @@ class Testbed:
         sink = self.receiver
         meetlib.nft(sink.router, 'add rule ip nat pre iifname wan0 tcp dport %d dnat to %s'
                     % (RIVAL_PORT, sink.address))
-        meetlib.nft(self.sender.router, 'insert rule inet filter forward tcp dport %d accept; '
-                    'insert rule inet filter forward tcp sport %d accept' % (RIVAL_PORT, RIVAL_PORT))
+        for side in 'dport', 'sport':
+            meetlib.nft(self.sender.router,
+                        'insert rule inet filter forward tcp %s %d accept' % (side, RIVAL_PORT))
         self.bystander.use_congestion('cubic')
         self.bystander.ip('link', 'set', 'eth0', 'gso_max_segs', str(MIN_BURST // FRAME))
         listener = socket.create_server(('', RIVAL_PORT))

@@ -273,7 +273,8 @@ void wrap_kept_set_choice(struct profiledb *db, const uint8_t *copy,
 
 void archive_allow_own_expiry(int content)
 {
-    if (content > CONTENT_EMPTY && world->own_deadlines[content] == 0) {
+    if (content > CONTENT_EMPTY && content < SIM_CONTENTS &&
+        world->own_deadlines[content] == 0) {
         world->own_deadlines[content] = world->now_ms + TRASH_MS;
     }
 }

@@ -86,7 +86,8 @@ def answers(lab: Lab, anna: Client, bob: Client) -> None:
     check(has(bob, '3/shoot') == {'raw/notes'}, 'together with --only')
     anna.do('upload_file %s club' % make_file(lab.path('one.raw'), 5))
     bob.refused("download_file club one.raw --exclude '*.raw'", 'not_found')
-    check(bob.do('show_downloads') and 'one.raw' not in has(bob, ''), 'a single file is matched by its name')
+    check(bob.do('show_downloads') and 'one.raw' not in has(bob, ''),
+          'a single file is matched by its name')
     anna.refused("download_file club shoot --exclude '*.raw'", 'invalid')
     check('exclude' not in anna.do('info club shoot'), 'an original has all its files')
 
@@ -167,5 +168,6 @@ def under_way(lab: Lab, anna: Client, bob: Client) -> None:
     wait_has(bob, {'a.jpg'})
 
 
-PARTS = (all_but_raw, choosing_less, answers, hidden_names, links, while_paused, following, under_way)
+PARTS = (all_but_raw, choosing_less, answers, hidden_names, links, while_paused, following,
+         under_way)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

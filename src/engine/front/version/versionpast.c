@@ -412,7 +412,8 @@ bool versionpast_needs(struct versionjob *j, const struct bitfield *chosen)
     if (s->asked == NULL) {
         s->asked = mem_calloc(j->manifest->file_count + 1, sizeof *s->asked);
     }
-    while (own < p->count && p->entries[own] != find(p, j->version->hash)) {
+    while (own < p->count && memcmp(p->entries[own]->version.hash,
+                                    j->version->hash, MANIFEST_HASH) != 0) {
         own++;
     }
     missing = find_missing(j, chosen);
