@@ -49,6 +49,15 @@ def from_a_partial_copy(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: tree(bob.transfer('album')['path']) == tree(top), 'the rest')
 
 
+def time_left(lab: Lab, anna: Client, bob: Client) -> None:
+    publish(lab, anna, bob)
+    anna.do('limit up 256K')
+    bob.do('follow club album')
+    row = wait_for(lambda: (one := bob.transfer('album')) and one['have'] and one['eta'] and one,
+                   'an estimate', 60)
+    check(row['eta'] * row['rate_down'] < 2 * DISTINCT, 'copies do not count in the time left')
+
+
 def after_a_kill(lab: Lab, anna: Client, bob: Client) -> None:
     top = publish(lab, anna, bob)
     anna.do('limit up 512K')
@@ -61,4 +70,5 @@ def after_a_kill(lab: Lab, anna: Client, bob: Client) -> None:
     check(tree(row['path']) == tree(top) and row['total_down'] <= DISTINCT, 'it goes on')
 
 
-run(lambda: run_parts(fresh_and_updated, selected, from_a_partial_copy, after_a_kill))
+run(lambda: run_parts(fresh_and_updated, selected, from_a_partial_copy, time_left,
+                      after_a_kill))

@@ -30,6 +30,7 @@ struct reuse {
     struct bitfield *differing; /* waiting for their leaves */
     struct bitfield *scratch;
     uint32_t first, jobs;
+    uint64_t waiting_bytes;
     const uint32_t *twins; /* of storage_find_twins() */
     uint32_t *next_twin;   /* by file, beginning at the first; 0: no more */
 };
@@ -39,6 +40,25 @@ static void make_due(struct reuse *r, uint32_t piece)
     (void)bitfield_set(r->held, piece);
     (void)bitfield_set(r->due, piece);
     r->first = piece < r->first ? piece : r->first;
+}
+
+static void set_waiting(struct swarm *s, uint32_t piece, bool waits)
+{
+    uint32_t length;
+
+    (void)manifest_piece(s->m, piece, &(uint64_t){0}, &length);
+    if (waits) {
+        (void)bitfield_set(s->reuse->waiting, piece);
+        s->reuse->waiting_bytes += length;
+    } else {
+        bitfield_clear(s->reuse->waiting, piece);
+        s->reuse->waiting_bytes -= length;
+    }
+}
+
+uint64_t reuse_twin_bytes(const struct swarm *s)
+{
+    return s->reuse != NULL ? s->reuse->waiting_bytes : 0;
 }
 
 /* The same piece of the first equal file. */
@@ -69,7 +89,7 @@ static void hold_twins(struct swarm *s)
             if (!bitfield_test(verified, first->first_piece + k) &&
                 bitfield_test(r->due, f->first_piece + k)) {
                 bitfield_clear(r->due, f->first_piece + k);
-                (void)bitfield_set(r->waiting, f->first_piece + k);
+                set_waiting(s, f->first_piece + k, true);
             }
         }
     }
@@ -168,7 +188,7 @@ void reuse_verified(struct swarm *s, uint32_t piece)
             s->m->files[i].first_piece + (piece - f->first_piece);
 
         if (bitfield_test(r->waiting, twin)) {
-            bitfield_clear(r->waiting, twin);
+            set_waiting(s, twin, false);
             make_due(r, twin);
         }
     }
@@ -187,7 +207,7 @@ void reuse_release_range(struct swarm *s, uint32_t from, uint32_t end)
 
     for (uint32_t k = from; k < end && k < s->m->piece_count; k++) {
         if (bitfield_test(r->waiting, k)) {
-            bitfield_clear(r->waiting, k);
+            set_waiting(s, k, false);
             bitfield_clear(r->held, k);
         }
     }

@@ -36,6 +36,8 @@ void reuse_done(struct swarm *s, uint32_t piece, enum intake_reuse result);
 /* A piece is verified: its twins are due. */
 void reuse_verified(struct swarm *s, uint32_t piece);
 
+uint64_t reuse_twin_bytes(const struct swarm *s); /* of the waiting twins */
+
 /* For a piece that waits for its first twin, that twin; else itself. */
 uint32_t reuse_piece_to_request(const struct swarm *s, uint32_t piece);
 

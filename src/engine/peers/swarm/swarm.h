@@ -153,7 +153,8 @@ struct swarm_cause {
 };
 
 struct swarm_stats {
-    uint64_t rate_down, rate_up;   /* bytes of payload per second, smoothed */
+    uint64_t rate_down, rate_up; /* bytes of payload per second, smoothed */
+    uint64_t twin_bytes; /* missing, but they will be copied from equal files */
     uint64_t total_down, total_up; /* bytes of payload since the start */
     uint64_t wasted;               /* bytes that came twice or were bad */
     uint32_t peers, seeders;       /* connected; with all pieces */

@@ -2,6 +2,7 @@
 /* swarm_view: a swarm in numbers, for the screen. */
 #include "config.h"
 
+#include "engine/peers/swarm/reuse.h"
 #include "engine/peers/swarm/swarm_parts.h"
 
 #include <stdio.h>
@@ -192,6 +193,7 @@ void swarm_get_stats(const struct swarm *s, struct swarm_stats *out)
     out->total_down = s->down.total;
     out->total_up = s->up.total;
     out->wasted = s->wasted;
+    out->twin_bytes = reuse_twin_bytes(s);
     out->bad_blocks = s->bad_blocks;
     out->unrecorded = s->intake == NULL ? 0 : intake_unrecorded(s->intake);
     for (uint32_t i = 0; i < s->slots; i++) {

@@ -82,9 +82,11 @@ static uint64_t bytes_done(const struct transfer *t)
 static int64_t eta_of(const struct transfer *t)
 {
     struct choice_sum sum = transfer_sum(t);
+    const uint64_t left = sum.bytes - sum.bytes_here,
+                   twins = t->loaded.twin_bytes;
 
-    return pace_time_left(sum.bytes - sum.bytes_here, t->loaded.rate_down,
-                          t->rates_down, EVENT_HISTORY);
+    return pace_time_left(twins < left ? left - twins : left,
+                          t->loaded.rate_down, t->rates_down, EVENT_HISTORY);
 }
 
 static void post_progress(struct transfer *t, uint64_t request)
