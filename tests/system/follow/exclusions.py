@@ -122,6 +122,22 @@ def links(lab: Lab, anna: Client, bob: Client) -> None:
     check(set(os.listdir(copy)) == rest, 'and undo brings just those back')
 
 
+def widening(lab: Lab, anna: Client, bob: Client) -> None:
+    top = Path(lab.path('shoot'))
+    (top / 'empty').mkdir(parents=True)
+    (top / 'cover').symlink_to('a.jpg')
+    publish(anna, bob, top, {'a.jpg': 1, 'b.raw': 1, '.git/config': 2})
+    bob.do("follow club --only '*.jpg' --exclude .git --into " + bob.home)
+    wait_has(bob, {'a.jpg'})
+    bob.do("follow club --only ''")
+    wait_has(bob, {'a.jpg', 'b.raw', 'cover'})
+    check(Path(bob.home, 'shoot/empty').is_dir(), 'links and empty directories come too')
+    bob.do("follow club --exclude ''")
+    wait_for(lambda: '--hidden' in (bob.do('follows')[0]['reason'] or ''), 'the question')
+    bob.do('follow club --hidden')
+    wait_has(bob, set(tree(str(top))))
+
+
 def while_paused(lab: Lab, anna: Client, bob: Client) -> None:
     publish(anna, bob, Path(lab.path('shoot')), SHOOT)
     bob.do("follow club --exclude '*.raw' --into " + bob.home)
@@ -168,6 +184,6 @@ def under_way(lab: Lab, anna: Client, bob: Client) -> None:
     wait_has(bob, {'a.jpg'})
 
 
-PARTS = (all_but_raw, choosing_less, answers, hidden_names, links, while_paused, following,
-         under_way)
+PARTS = (all_but_raw, choosing_less, answers, hidden_names, links, widening, while_paused,
+         following, under_way)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

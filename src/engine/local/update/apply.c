@@ -203,8 +203,11 @@ static void load_held(struct planner *p)
         &own);
     size_t count = m->file_count + m->extra_count + own_count;
     struct bitfield *unchosen = item_unchosen_extras(r);
+    struct bitfield *excluded = choice_excluded_extras(m, p->t->new->filter);
     struct plan_step s;
 
+    choice_add(unchosen, excluded);
+    bitfield_free(excluded);
     for (struct unpack all = u; planfile_unpack(&all, &s);) {
         count++;
     }

@@ -139,9 +139,9 @@ static void choose_everything(struct item_record *r)
 }
 
 /* No update touches a file outside the choice, so what is excluded stays. */
-static void drop_excluded(struct item_record *r)
+static void drop_excluded(struct item_record *r, const char *filter)
 {
-    struct bitfield *excluded = choice_excluded(r->manifest, r->filter);
+    struct bitfield *excluded = choice_excluded(r->manifest, filter);
 
     if (r->chosen == NULL ||
         (bitfield_is_full(r->chosen) && r->patterns == NULL)) {
@@ -168,7 +168,7 @@ static void apply_filter(struct item_record *r, const struct item_record *old,
         inherit_choice(r, old); /* files that are no longer excluded return */
     }
     if (r->filter != NULL) {
-        drop_excluded(r);
+        drop_excluded(r, r->filter);
     } else if (before != NULL && r->chosen != NULL &&
                bitfield_is_full(r->chosen) && r->patterns != NULL &&
                strstr(r->patterns, CHOICE_EVERYTHING) != NULL) {
@@ -275,8 +275,10 @@ static int survey(struct opener *o)
     }
     apply_filter(o->r, old, o->filter_changes);
     if (o->base != NULL && o->r->filter != NULL) {
-        mem_set_string(&o->base->filter, o->r->filter);
-        drop_excluded(o->base);
+        if (o->base->filter == NULL) { /* its own tells which links it has */
+            o->base->filter = mem_strdup(o->r->filter);
+        }
+        drop_excluded(o->base, o->r->filter);
     }
     return o->base != NULL ? apply_survey(&task, &o->survey, o->e) : 0;
 }

@@ -235,9 +235,7 @@ static void admit(void *follows, const struct pending_request *w,
                       pending_hidden_needs_consent(m, w->filter) &&
                       !original_is_mine(c, held))) {
         if (i != NULL) {
-            follow_run_fail(i, FOLLOW_HIDDEN,
-                            _("it has hidden names; allow them when you follow "
-                              "(--hidden)"));
+            follow_run_ask_consent(i);
         }
         cb(arg, &(struct err){.code = P2P_ECANCELED}, NULL, NULL);
         return;

@@ -175,7 +175,8 @@ void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
     choice_filter_add(&changes, FILTER_EXCLUDE, exclude);
     r->filter =
         choice_filter_merge(model != NULL ? model->filter : NULL, changes);
-    r->has_new_selection = changes != NULL || r->filter != NULL;
+    r->has_new_selection = changes != NULL || r->filter != NULL ||
+                           (model != NULL && model->has_new_selection);
     free(changes);
 }
 

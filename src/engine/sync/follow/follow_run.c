@@ -18,6 +18,7 @@
 #include "engine/local/store/choice.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/pending/original.h"
+#include "engine/sync/pending/pending_hidden.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/location/location_monitor.h"
 #include "engine/sync/location/replaced.h"
@@ -199,6 +200,13 @@ void follow_run_fail(struct follow_item *i, enum follow_state state,
     timer_start(r->all->soon, 0);
 }
 
+void follow_run_ask_consent(struct follow_item *i)
+{
+    follow_run_fail(
+        i, FOLLOW_HIDDEN,
+        _("it has hidden names; allow them when you follow (--hidden)"));
+}
+
 static void order(struct follow_item *i, const struct catalog_file *f,
                   const struct index_row *held)
 {
@@ -220,9 +228,21 @@ static void order(struct follow_item *i, const struct catalog_file *f,
         .updates_original = r->updates_original,
         .takes_hidden = r->takes_hidden,
         .is_followed = true};
+    /* A new selection for the same version passes no admission. */
+    const struct manifest *m = selects && same != NULL && same == held &&
+                                       transfer_of(core_of(r), same) != NULL
+                                   ? transfer_manifest(same->transfer)
+                                   : NULL;
     struct err e = {0};
-    const int rv = pending_enqueue(core_of(r), &w, f, &e);
+    int rv;
 
+    if (m != NULL && same->lacks_consent && !r->takes_hidden &&
+        pending_hidden_needs_consent(m, r->filter)) {
+        follow_run_ask_consent(i);
+        free(w.filter);
+        return;
+    }
+    rv = pending_enqueue(core_of(r), &w, f, &e);
     free(w.filter);
     if (rv < 0) {
         follow_run_fail(i, FOLLOW_FAILED, e.text);
@@ -232,10 +252,8 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     i->awaits_list =
         r->filter != NULL ||
         (!r->takes_hidden && (f->is_directory || i->name[0] == '.'));
-    if (selects && same != NULL && same == held &&
-        transfer_of(core_of(r), same) != NULL) { /* no admission follows */
-        const struct choice_sum sum =
-            choice_sum_excluded(transfer_manifest(held->transfer), r->filter);
+    if (m != NULL) {
+        const struct choice_sum sum = choice_sum_excluded(m, r->filter);
 
         follow_rule_count_excluded(i, sum.files, sum.bytes);
     }

@@ -43,6 +43,7 @@ struct index_row *follow_run_main_copy(struct index *x,
                                        const struct listing *l);
 void follow_run_fail(struct follow_item *i, enum follow_state state,
                      const char *why);
+void follow_run_ask_consent(struct follow_item *i);
 void follow_run_expire_known(struct follow_rule *r);
 
 #endif /* P2P_ENGINE_FOLLOW_RUN_H */

@@ -144,13 +144,10 @@ bool pending_hidden_refuse(struct pending_item *o, const struct manifest *m,
     if (names == NULL) {
         return false;
     }
-    err_set(
-        e, P2P_EINVAL,
-        o->is_followed
-            ? _("%s has hidden names; allow them when you follow (--hidden)")
-            : _("%s has names that begin with a dot; say where to put "
-                "it: get GROUP FILE DIRECTORY/"),
-        o->name);
+    err_set(e, P2P_EINVAL,
+            _("%s has names that begin with a dot; say where to put "
+              "it: get GROUP FILE DIRECTORY/"),
+            o->name);
     if (o->request == 0) {
         pending_attempt_refuse(o);
     } else {
