@@ -340,8 +340,9 @@ static const char *lone_value(const struct rows *r)
     if (rows_value(r, "curl") != NULL) {
         return rows_value(r, "url");
     }
-    if (rows_value(r, "cause") != NULL) {
-        return rows_value(r, "reason");
+    if (rows_value(r, "cause") != NULL &&
+        rows_value(r, "pieces_have") == NULL) {
+        return rows_value(r, "reason"); /* of `why`, not of `info` */
     }
     if (rows_value(r, "news") != NULL) { /* more than the line is to be read */
         return NULL;

@@ -456,9 +456,9 @@ char *rowtext_header(const struct rows *r)
 /* Is the value of this field a number of bytes? */
 static bool is_size(const struct row_field *f)
 {
-    static const char *const keys[] = {"size",         "have",
-                                       "piece_length", "downloaded",
-                                       "uploaded",     "excluded_size"};
+    static const char *const keys[] = {
+        "size",          "have",     "piece_length", "downloaded",
+        "excluded_size", "uploaded", "excluded_size"};
     size_t i;
 
     for (i = 0; f->key != NULL && i < sizeof(keys) / sizeof(keys[0]); i++) {

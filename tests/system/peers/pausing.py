@@ -70,6 +70,13 @@ def coexisting(lab: Lab, anna: Client, bob: Client) -> None:
     check(limits(anna) == {(1024, None), ('paused', '08:00-18:00')}, 'so does the setting')
 
 
+def details(lab: Lab, anna: Client, bob: Client) -> None:
+    share(anna, 'a')
+    anna.do('pause --all')
+    text = say(anna, 'info club a')
+    check('resume --all' in text and anna.home in text, 'info has the pause and its other lines')
+
+
 def summer_time(lab: Lab, anna: Client, bob: Client) -> None:
     """The night is an hour shorter or longer, and the pause ends at 6 all the same."""
     path = make_file(lab.path('jump'), 0)
@@ -144,5 +151,5 @@ def second_seeder(lab: Lab, anna: Client, bob: Client) -> None:
     check_time(time.monotonic() - start, 2, 'the rest from the second seeder')
 
 
-PARTS = (coexisting, summer_time, switch, seen_by_others, second_seeder)
+PARTS = (coexisting, details, summer_time, switch, seen_by_others, second_seeder)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))
