@@ -192,7 +192,7 @@ static void add_limits(struct dialog *d, const struct row_follow *rule)
     dialog_add_blank(d);
     dialog_add_text(d, _("The limit is a size such as 20G. With a number of "
                          "copies, only files that have fewer are downloaded. "
-                         "Patterns are like *.raw, drafts."));
+                         "Separate patterns by commas."));
     free(only);
     free(exclude);
     free(path);

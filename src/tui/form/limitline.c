@@ -25,8 +25,9 @@ static const struct form hours_form = {
               {PART_FIELD, N_("Hours"), "HOURS", .max = SPEED_TEXT},
               {.kind = PART_BLANK},
               {.kind = PART_TEXT,
-               .text = N_("Like 8-18 or 22:30-6. At other times there is no "
-                          "limit. Empty is all day.")}},
+               .text = N_(
+                   "Like 8-18 or 22:30-6. At other times this limit does not "
+                   "apply. Empty is all day.")}},
     .send = N_("OK"),
     .close = N_("Cancel"),
 };

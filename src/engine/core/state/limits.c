@@ -80,7 +80,7 @@ static bool put(struct limits *l, const struct budget_rule *r, bool is_first)
     return true;
 }
 
-/* A command's limit that the setting does not replace only leaves the slot. */
+/* A command's limit for other hours only leaves the first slot. */
 static void put_setting(struct limits *l, enum speed_direction d,
                         struct speed speed)
 {
@@ -88,7 +88,8 @@ static void put_setting(struct limits *l, enum speed_direction d,
     const struct budget_rule before = l->rules[d];
 
     (void)put(l, &r, true);
-    if (before.speed.rate > 0 && !budget_rule_replaces(&r, &before) &&
+    if (before.speed.rate > 0 && speed_has_hours(&before.speed) &&
+        !budget_rule_replaces(&r, &before) &&
         !speed_is_equal(&before.speed, &l->settings.all[d])) {
         (void)put(l, &before, false);
     }
