@@ -80,7 +80,7 @@ static bool put(struct limits *l, const struct budget_rule *r, bool is_first)
     return true;
 }
 
-/* A command's limit for other hours only leaves the first slot. */
+/* A setting replaces the first limit, but a command's paused hours stay. */
 static void put_setting(struct limits *l, enum speed_direction d,
                         struct speed speed)
 {
@@ -88,7 +88,7 @@ static void put_setting(struct limits *l, enum speed_direction d,
     const struct budget_rule before = l->rules[d];
 
     (void)put(l, &r, true);
-    if (before.speed.rate > 0 && speed_has_hours(&before.speed) &&
+    if (before.speed.rate == SPEED_PAUSED && speed_has_hours(&before.speed) &&
         !budget_rule_replaces(&r, &before) &&
         !speed_is_equal(&before.speed, &l->settings.all[d])) {
         (void)put(l, &before, false);
