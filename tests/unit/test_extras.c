@@ -110,9 +110,9 @@ static void extras_make_twice(void **state)
 {
     struct fixture *f = *state;
 
-    assert_int_equal(extras_make(f->m, NULL, f->dir, "top"), 0);
+    assert_int_equal(extras_make(f->m, NULL, NULL, f->dir, "top"), 0);
     check_all(f);
-    assert_int_equal(extras_make(f->m, NULL, f->dir, "top"), 0);
+    assert_int_equal(extras_make(f->m, NULL, NULL, f->dir, "top"), 0);
     check_all(f);
 }
 
@@ -123,7 +123,7 @@ static void extras_make_link_in_the_way(void **state)
 
     assert_int_equal(mkdirat(f->dir, "outside", 0700), 0);
     assert_int_equal(symlinkat("../outside", f->dir, "top/c"), 0);
-    assert_int_equal(extras_make(f->m, NULL, f->dir, "top"), -1);
+    assert_int_equal(extras_make(f->m, NULL, NULL, f->dir, "top"), -1);
     assert_int_equal(unlinkat(f->dir, "outside", AT_REMOVEDIR), 0);
 }
 
@@ -133,15 +133,15 @@ static void extras_delete_keeps_foreign_files(void **state)
     struct fixture *f = *state;
     struct stat status;
 
-    assert_int_equal(extras_make(f->m, NULL, f->dir, "top"), 0);
+    assert_int_equal(extras_make(f->m, NULL, NULL, f->dir, "top"), 0);
     assert_int_equal(unlinkat(f->dir, "top/abc", 0), 0);
     sample_write(f->directory, "top/abc", 1);
     sample_write(f->directory, "top/c/d/mine", 1);
-    extras_delete(f->m, NULL, f->dir, "top");
+    extras_delete(f->m, NULL, NULL, f->dir, "top");
     assert_int_equal(fstatat(f->dir, "top/c/d/mine", &status, 0), 0);
     assert_int_equal(unlinkat(f->dir, "top/c/d/mine", 0), 0);
     assert_int_equal(unlinkat(f->dir, "top/abc", 0), 0);
-    extras_delete(f->m, NULL, f->dir, "top");
+    extras_delete(f->m, NULL, NULL, f->dir, "top");
     assert_int_equal(faccessat(f->dir, "top", F_OK, 0), -1);
 }
 

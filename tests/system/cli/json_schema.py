@@ -21,12 +21,13 @@ NUMBERS = set('''members online files requests created bytes time since seen
     cert_until users users_online groups items item_bytes join_requests swarms
     sessions database_bytes uptime refused latency_median_us latency_slow_us
     term log_index behind owners invites uses made until number sent fetched
-    used max pending modified date added removed quota added_files'''.split())
+    used max pending modified date added removed quota added_files
+    excluded_files excluded_size'''.split())
 FLAGS = set('''new here partial sequential shares_additions can_take
     directory origin original main seed incoming chokes_us banned connected primary
     logged_in hidden adoptable away two_histories compared unchecked own revoked
     damaged_history update followed watched local decayed updated home
-    problem recoverable udp keep'''.split())
+    problem recoverable udp keep paused'''.split())
 LISTS = {'missing', 'changed', 'renamed', 'skipped_links', 'guests', 'held_back', 'argv'}
 # The same word is a count in one list and something else in another.
 OTHER = {('upload_file', 'left_out'): list,

@@ -18,6 +18,7 @@ OF_AUTHOR = {'revert', 'unwatch', 'unpublish', 'take_additions', 'link --upload'
 
 # These find the item, and then lack something else here.
 REFUSED = {'revert --local', 'follow --continue', 'announce', 'queue'}
+REFUSED |= {'pause --all', 'resume --all'}  # they take no item
 
 # What must be the same in two answers.
 KEYS = 'group', 'name', 'path', 'partial', 'priority', 'reach', 'rate', 'max'
@@ -51,7 +52,7 @@ class Table:
         return {'INSIDE': 'a.txt', 'VERSION': self.hash, 'PATH': 'out/x.torrent', 'TO': 'out',
                 '--at=PATH': 'pics/photos', 'DIRECTORY': 'pics', 'PIECE': '0', 'USER': 'alice',
                 'N': '2', 'PLACE': '1', 'RATE': '9M', 'SIZE': '1G', 'TIME': '1h',
-                'HOURS': '8-18'}[word]
+                'HOURS': '8-18', 'PATTERN': 'drafts'}[word]
 
     def prepare(self, command: str) -> None:
         """Undo the command, so that its next run has something to do."""

@@ -67,7 +67,7 @@ def coexisting(lab: Lab, anna: Client, bob: Client) -> None:
     check(not limits(anna), 'none removes them all')
     anna.do('limit up paused --hours 8-18')
     anna.do('set limit.up 1M')
-    check(limits(anna) == {(1024, None), ('paused', '08:00-18:00')}, 'so does the setting')
+    check(limits(anna) == {(1024, None), ('paused', '08:00-18:00')}, 'a setting keeps a pause')
 
 
 def details(lab: Lab, anna: Client, bob: Client) -> None:
