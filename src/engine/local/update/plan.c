@@ -722,6 +722,8 @@ static int carry_out(struct profiledb *db, const uint8_t *copy,
         save(db, copy, ITEM_PLAN_DONE, &r->done);
     }
     if (rv == 0) {
+        /* What --keep archives is decided now, beside the files' successors. */
+        trash_count_place(db, trash);
         save(db, copy, ITEM_PLAN, NULL);
         rv = profiledb_flush(db, e); /* before an empty trash goes */
     }

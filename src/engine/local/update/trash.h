@@ -135,4 +135,7 @@ int trash_open(const char *place, const char *home);
  */
 void trash_settle(struct profiledb *db, const char *place);
 
+/* Store its size, and which of its files --keep archives. */
+void trash_count_place(struct profiledb *db, const char *place);
+
 #endif /* P2P_ENGINE_TRASH_H */

@@ -30,7 +30,6 @@ struct bins {
 
 struct bins trash_load(struct profiledb *db, const char *prefix);
 void trash_free_bins(struct bins list);
-void trash_count_place(struct profiledb *db, const char *place);
 
 /* trash_list() without the bins of copies that lie apart from `path`. */
 void trash_list_near(struct profiledb *db, const char *path, struct rows *out);
