@@ -289,8 +289,17 @@ static bool read_first(struct sharecmd *s, const struct index_row *row,
 
 static void look(struct sharecmd *s, struct index_row *row, location_look_cb cb)
 {
+    const struct transfer *t = row->transfer;
+
     s->is_looking = true;
-    location_look(s->core, row, cb, s);
+    /* What a command has closed here reopens only after this share. */
+    if (t != NULL && transfer_is_lost(t) &&
+        (transfer_is_opening(t) || transfer_is_locked(t)) &&
+        is_same_place(s, row->directory, row->file_name)) {
+        cb(s, PLACE_HERE, NULL);
+    } else {
+        location_look(s->core, row, cb, s);
+    }
 }
 
 /* ---- The lock ------------------------------------------------------------ */
