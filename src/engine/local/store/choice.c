@@ -656,7 +656,6 @@ static struct ignore *compile_kind(const struct manifest *m, const char *filter,
     return g;
 }
 
-/* `other` is a second path of the same entry, or NULL. */
 static bool either_matches(const struct ignore *g, const char *path,
                            const char *other, bool is_directory)
 {
@@ -665,33 +664,51 @@ static bool either_matches(const struct ignore *g, const char *path,
                           path_matches(g, other, is_directory)));
 }
 
+struct choice_matcher choice_matcher_open(const struct manifest *m,
+                                          const char *filter)
+{
+    return (struct choice_matcher){compile_kind(m, filter, FILTER_EXCLUDE),
+                                   compile_kind(m, filter, FILTER_ONLY),
+                                   compile_kind(m, filter, FILTER_EXCEPTION)};
+}
+
+void choice_matcher_close(struct choice_matcher *f)
+{
+    ignore_free(f->exclude);
+    ignore_free(f->only);
+    ignore_free(f->exception);
+}
+
+bool choice_matcher_excludes(const struct choice_matcher *f, const char *path,
+                             const char *other, bool is_directory)
+{
+    return (either_matches(f->exclude, path, other, is_directory) ||
+            (f->only != NULL &&
+             !either_matches(f->only, path, other, is_directory))) &&
+           !either_matches(f->exception, path, NULL, is_directory);
+}
+
 static struct bitfield *find_excluded(const struct manifest *m,
                                       const char *filter, bool are_extras)
 {
     const uint32_t count =
         (uint32_t)(are_extras ? m->extra_count : m->file_count);
     struct bitfield *found = bitfield_new(count);
-    struct ignore *exclude = compile_kind(m, filter, FILTER_EXCLUDE);
-    struct ignore *only = compile_kind(m, filter, FILTER_ONLY);
-    struct ignore *exception = compile_kind(m, filter, FILTER_EXCEPTION);
+    struct choice_matcher matcher = choice_matcher_open(m, filter);
 
     for (uint32_t i = 0; filter != NULL && i < count; i++) {
         const char *path = are_extras ? m->extras[i].path : m->files[i].path;
         const char *other = are_extras               ? NULL
                             : m->served_path != NULL ? m->served_path
                                                      : m->files[i].true_path;
-        const bool is_directory = are_extras && m->extras[i].target == NULL;
 
-        if ((either_matches(exclude, path, other, is_directory) ||
-             (only != NULL &&
-              !either_matches(only, path, other, is_directory))) &&
-            !either_matches(exception, path, NULL, is_directory)) {
+        if (choice_matcher_excludes(&matcher, path, other,
+                                    are_extras &&
+                                        m->extras[i].target == NULL)) {
             (void)bitfield_set(found, i);
         }
     }
-    ignore_free(exclude);
-    ignore_free(only);
-    ignore_free(exception);
+    choice_matcher_close(&matcher);
     return found;
 }
 

@@ -112,6 +112,17 @@ void choice_filter_admit(char **changes, const struct manifest *m,
 char *choice_filter_merge(const char *filter, const char *changes);
 char *choice_filter_lines(const char *filter, enum choice_filter_kind kind);
 
+/* A filter, compiled for the names of `m`. `other` is a second path of the same
+ * entry, or NULL. */
+struct choice_matcher {
+    struct ignore *exclude, *only, *exception;
+};
+struct choice_matcher choice_matcher_open(const struct manifest *m,
+                                          const char *filter);
+void choice_matcher_close(struct choice_matcher *f);
+bool choice_matcher_excludes(const struct choice_matcher *f, const char *path,
+                             const char *other, bool is_directory);
+
 /* A bit for each excluded file, or for each link and empty directory;
  * bitfield_free(). A single file is matched by its name and its served path. */
 struct bitfield *choice_excluded(const struct manifest *m, const char *filter);

@@ -66,20 +66,11 @@ static bool is_spared(const struct planner *p, const struct planfile *f)
     return p->t->spared != NULL && map_get_text(p->t->spared, f->path) != NULL;
 }
 
-static void let_go(struct planner *p, const char *path)
-{
-    struct node *h = map_remove_text(p->paths, path);
-
-    if (h != NULL) {
-        h->fate = FATE_STAYS;
-    }
-}
-
 static void hold(struct planner *p, const struct planfile *f)
 {
     struct node *h = &p->held[p->held_count++];
 
-    let_go(p, f->path);
+    apply_let_go(p, f->path);
     h->f = *f;
     map_put_text(p->paths, f->path, h);
 }
@@ -203,11 +194,8 @@ static void load_held(struct planner *p)
         &own);
     size_t count = m->file_count + m->extra_count + own_count;
     struct bitfield *unchosen = item_unchosen_extras(r);
-    struct bitfield *excluded = choice_excluded_extras(m, p->t->new->filter);
     struct plan_step s;
 
-    choice_add(unchosen, excluded);
-    bitfield_free(excluded);
     for (struct unpack all = u; planfile_unpack(&all, &s);) {
         count++;
     }
@@ -249,7 +237,7 @@ static void load_held(struct planner *p)
             s.action == PLAN_KEEP) {
             char *path = present_path(p, s.old.path);
 
-            let_go(p, path);
+            apply_let_go(p, path);
             free(path);
         } else if (s.action != PLAN_KEPT) {
             s.new.path = s.new.own_path = present_path(p, s.new.path);
@@ -257,6 +245,7 @@ static void load_held(struct planner *p)
             hold(p, &s.new);
         }
     }
+    apply_let_go_excluded(p, r);
     bitfield_free(unchosen);
     item_record_free(ancestor);
 }
@@ -271,7 +260,7 @@ static int load_kept(struct planner *p)
     }
     for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
         if (h->fate == FATE_OPEN && apply_is_kept(p, h->f.path, h->f.root)) {
-            let_go(p, h->f.path);
+            apply_let_go(p, h->f.path);
         } else if (h->fate == FATE_OPEN) {
             apply_unkeep(p, h->f.path);
         }
@@ -476,7 +465,7 @@ static int find_content(struct planner *p, size_t i)
     rv = apply_examine(p, &w->f, STAMP_PROVEN, &now);
     if (rv == PLANFILE_FITS) {
         put_in_place(p, i, &now);
-        let_go(p, w->f.path);
+        apply_let_go(p, w->f.path);
     }
     return rv < 0 ? rv : 0;
 }

@@ -16,6 +16,7 @@
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrecord.h"
+#include "engine/local/disk/layout.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -26,6 +27,49 @@
 size_t apply_next_node(const struct planner *p, size_t i)
 {
     return bitfield_next_clear(p->unchanged, (uint32_t)i);
+}
+
+void apply_let_go(struct planner *p, const char *path)
+{
+    struct node *h = map_remove_text(p->paths, path);
+
+    if (h != NULL) {
+        h->fate = FATE_STAYS;
+    }
+}
+
+/* A filter is about the item's paths, but the entries of earlier steps have
+ * only their local ones. */
+void apply_let_go_excluded(struct planner *p, const struct item_record *old)
+{
+    const struct manifest *m = old->manifest;
+    struct choice_matcher matcher;
+    struct map *own_paths;
+
+    if (p->t->new->filter == NULL) {
+        return;
+    }
+    matcher = choice_matcher_open(m, p->t->new->filter);
+    own_paths = map_new();
+    for (size_t i = 0; old->layout != NULL && i < m->file_count; i++) {
+        map_put_text(own_paths, layout_file(old->layout, m, i),
+                     (void *)&m->files[i]);
+    }
+    for (size_t i = 0; i < p->held_count; i++) {
+        const struct planfile *f = &p->held[i].f;
+        const char *local = strchr(f->path, '/');
+        const struct manifest_file *own =
+            local != NULL ? map_get_text(own_paths, local + 1) : NULL;
+
+        if (local != NULL &&
+            choice_matcher_excludes(
+                &matcher, own != NULL ? own->path : local + 1,
+                own != NULL ? own->true_path : NULL, f->is_directory)) {
+            apply_let_go(p, f->path);
+        }
+    }
+    map_free(own_paths, NULL);
+    choice_matcher_close(&matcher);
 }
 
 bool apply_is_turn(const struct planner *p)

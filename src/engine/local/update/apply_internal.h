@@ -62,6 +62,11 @@ struct planner {
 /* The first wanted entry from `i` on that has a node; or BITFIELD_NONE. */
 size_t apply_next_node(const struct planner *p, size_t i);
 
+/* Hold it no longer, so that the plan leaves it alone: the entry at this path,
+ * or all of `old` that the new filter excludes. */
+void apply_let_go(struct planner *p, const char *path);
+void apply_let_go_excluded(struct planner *p, const struct item_record *old);
+
 /* Does an original take a version of its author's other computer? */
 bool apply_is_turn(const struct planner *p);
 

@@ -138,10 +138,9 @@ static void choose_everything(struct item_record *r)
     mem_set_string(&r->patterns, CHOICE_EVERYTHING);
 }
 
-/* No update touches a file outside the choice, so what is excluded stays. */
-static void drop_excluded(struct item_record *r, const char *filter)
+static void drop_excluded(struct item_record *r)
 {
-    struct bitfield *excluded = choice_excluded(r->manifest, filter);
+    struct bitfield *excluded = choice_excluded(r->manifest, r->filter);
 
     if (r->chosen == NULL ||
         (bitfield_is_full(r->chosen) && r->patterns == NULL)) {
@@ -168,7 +167,7 @@ static void apply_filter(struct item_record *r, const struct item_record *old,
         inherit_choice(r, old); /* files that are no longer excluded return */
     }
     if (r->filter != NULL) {
-        drop_excluded(r, r->filter);
+        drop_excluded(r);
     } else if (before != NULL && r->chosen != NULL &&
                bitfield_is_full(r->chosen) && r->patterns != NULL &&
                strstr(r->patterns, CHOICE_EVERYTHING) != NULL) {
@@ -274,12 +273,6 @@ static int survey(struct opener *o)
         }
     }
     apply_filter(o->r, old, o->filter_changes);
-    if (o->base != NULL && o->r->filter != NULL) {
-        if (o->base->filter == NULL) { /* its own tells which links it has */
-            o->base->filter = mem_strdup(o->r->filter);
-        }
-        drop_excluded(o->base, o->r->filter);
-    }
     return o->base != NULL ? apply_survey(&task, &o->survey, o->e) : 0;
 }
 

@@ -448,6 +448,7 @@ static void replace(struct pending_item *o, struct index_row *row,
                            pending_attempt_held(o) == NULL
                        ? ITEM_CLAIM_VACANT
                        : a->claim;
+        pending_selection_inherit(o, row);
         pending_copy_forget(o, row);
     }
 }

@@ -47,6 +47,15 @@ char *pending_selection_filter(const struct pending_item *o,
     return filter;
 }
 
+void pending_selection_inherit(struct pending_item *o,
+                               const struct index_row *row)
+{
+    char *filter = merge_into(row, o->filter);
+
+    free(o->filter);
+    o->filter = filter;
+}
+
 bool pending_selection_check(const struct pending_item *o,
                              const struct manifest *m)
 {

@@ -21,6 +21,10 @@ char *pending_selection_filter(const struct pending_item *o,
                                const struct manifest *m,
                                const struct index_row *row);
 
+/* The download begins `row` anew, and keeps its filter. */
+void pending_selection_inherit(struct pending_item *o,
+                               const struct index_row *row);
+
 /* Warn a command whose exclusions match nothing. False, with the error in the
  * attempt, if they match an item that is a single file. */
 bool pending_selection_check(const struct pending_item *o,
