@@ -46,6 +46,8 @@ def all_but_raw(lab: Lab, anna: Client, bob: Client) -> None:
         check(has(bob) == rest, 'a later version, and a repeated get')
     check(bob.do('info club shoot')['exclude'] == '*.raw' and not bob.do('changes club shoot'),
           'info shows it, and nothing counts as a change')
+    bob.do('download_file club shoot %s/ --adopt' % bob.home)
+    check(has(bob) == rest, '--adopt keeps the exclusions')
     bob.do('download_file club shoot --only raw')
     check(has(bob) == rest, 'an exclusion beats a directory')
     bob.do('download_file club shoot --only a.raw')
@@ -134,6 +136,8 @@ def widening(lab: Lab, anna: Client, bob: Client) -> None:
     check(Path(bob.home, 'shoot/empty').is_dir(), 'links and empty directories come too')
     bob.do("follow club --exclude ''")
     wait_for(lambda: '--hidden' in (bob.do('follows')[0]['reason'] or ''), 'the question')
+    bob.do('verify club shoot')
+    check('--hidden' in bob.do('follows')[0]['reason'], 'the reason stays')
     bob.do('follow club --hidden')
     wait_has(bob, set(tree(str(top))))
 

@@ -233,6 +233,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
                                        transfer_of(core_of(r), same) != NULL
                                    ? transfer_manifest(same->transfer)
                                    : NULL;
+    struct follow_item *rival;
     struct err e = {0};
     int rv;
 
@@ -263,7 +264,11 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     i->due_ms = 0;
     r->used += i->cost;
     r->moved_ms = now_of(r);
-    map_put(r->all->ordered, i->hash, INDEX_HASH, i);
+    rival = map_put(r->all->ordered, i->hash, INDEX_HASH, i);
+    if (rival != NULL &&
+        rival != i) { /* or two rules would take turns for ever */
+        rival->needs_selection = false;
+    }
 }
 
 static uint64_t dice(const char *seed, const uint8_t hash[INDEX_HASH])
@@ -392,6 +397,8 @@ static bool is_checking(const struct index_row *row)
 static void inspect(struct follow_item *i, struct index_row *row,
                     struct follow_facts *facts)
 {
+    char *damage = NULL;
+
     if (row->is_original && facts->is_own) {
         return;
     }
@@ -400,14 +407,17 @@ static void inspect(struct follow_item *i, struct index_row *row,
     }
     i->needs_look = false;
     facts->is_checking = is_checking(row);
-    mem_set_string(&i->why, NULL);
     if (transfer_row_is_unreadable(row)) {
-        i->why = mem_strdup(_("its record is damaged; share or download it "
+        damage = mem_strdup(_("its record is damaged; share or download it "
                               "again at the same path, or 'forget' it"));
     } else if (row->transfer != NULL && !facts->is_checking) {
-        i->why = transfer_missing_damage(row->transfer);
+        damage = transfer_missing_damage(row->transfer);
     }
-    facts->is_damaged = i->why != NULL;
+    facts->is_damaged = damage != NULL;
+    if (damage != NULL) {
+        free(i->why);
+        i->why = damage;
+    }
 }
 
 static void decide(struct follow_item *i, const struct catalog_file *f,
@@ -659,7 +669,8 @@ void follow_run_on_row(void *follows, const struct index_row *row,
         if (follow_rule_covers(r, row->group_id, row->by, row->name)) {
             struct follow_item *i = follow_rule_item(
                 r, row->by, row->name,
-                is_gone || row->needs_details || is_checking(row));
+                is_gone || row->needs_details || is_checking(row) ||
+                    (row->is_paused && row->state == INDEX_INCOMPLETE));
 
             if (r->updates_original && r->once == 0 && !is_gone &&
                 original_is_mine(core_of(r), row) &&
