@@ -68,6 +68,22 @@ static bool is_at_newest(const struct follow_rule *rule)
            has_files(row, version);
 }
 
+/* A rule skips an item of which it selects nothing. A rule that does not update
+ * the author's original leaves it to him, also an update that he has begun. */
+static bool is_left_alone(const struct follow_rule *rule)
+{
+    const struct sim_version *v = &world->versions[world->version_count - 1];
+    bool selects = rule->filter == NULL;
+
+    for (unsigned i = 0; i < SIM_PATHS; i++) {
+        selects |= v->contents[i] != CONTENT_NONE &&
+                   !months_excludes(rule->filter, album_paths[i]);
+    }
+    return !selects ||
+           (world->role == ROLE_AUTHOR && !rule->updates_original &&
+            index_main(sim_core()->index, &v->listing, INDEX_ORIGINAL) != NULL);
+}
+
 static void trace_entries(const struct rows *list)
 {
     for (size_t i = 0; i < list->count; i++) {
@@ -90,7 +106,7 @@ static void check_rule(const struct follow_rule *rule)
     } else if (found != NULL) {
         counters_add(COUNT_BEHIND, 1);
         counters_add(COUNT_NO_CONSENT, text_equal(found->cause, "hidden"));
-    } else if (!world->has_dismissed_lag) {
+    } else if (!world->has_dismissed_lag && !is_left_alone(rule)) {
         sim_trace("rule for %s by %.8s in %s", rule->name, rule->by,
                   rule->directory);
         sim_trace_rows();
@@ -129,13 +145,18 @@ void following_begin_event(void)
     rows_copy(&before_event, &last);
 }
 
-/* The user's edits, the size of the trash, a missing seeder and the number of
- * copies on other computers have causes of their own. */
+/* The user's edits and conflicts, the size of the trash, a missing seeder, a
+ * withdrawn namesake and the number of copies on other computers have causes of
+ * their own. */
 static bool is_of_event(const struct row_status *entry)
 {
     return is_of_item(entry) && entry->kind != STATUS_LARGE_ARCHIVE &&
            entry->kind != STATUS_ONLY_COPY &&
+           entry->kind != STATUS_UNPUBLISHED &&
            !text_equal(entry->cause, "no_holder") &&
+           strstr(entry->message, "nobody online has") == NULL &&
+           !text_equal(entry->cause, "unlisted") &&
+           !text_equal(entry->cause, "conflict") &&
            !(entry->kind == STATUS_CHANGED && world->has_edited) &&
            status_find(&before_event, entry->id) == NULL;
 }

@@ -114,6 +114,7 @@ static void expect_deleted_to_stay(unsigned place, const struct item_record *r)
 
         if (c > CONTENT_EMPTY && was_published_before(c, &r->listing) &&
             world->kept[place][c] == FREE && album_paths[i][0] != '.' &&
+            (world->excluded_paths >> i & 1) == 0 &&
             !has_path(r->manifest, album_paths[i])) {
             world->kept[place][c] = PENDING;
         }
@@ -122,17 +123,6 @@ static void expect_deleted_to_stay(unsigned place, const struct item_record *r)
 }
 
 WRAP(apply_update);
-
-/* By the first name of a path, which is all that months.c excludes. */
-static bool is_excluded(const struct item_record *r, const char *path)
-{
-    char *line = mem_printf("\n-%.*s\n", (int)strcspn(path, "/"), path);
-    const bool is = r->filter != NULL && strstr(r->filter, line) != NULL &&
-                    strstr(r->filter, "\n=") == NULL;
-
-    free(line);
-    return is;
-}
 
 /* An update neither brings, changes nor removes an excluded file. */
 static int apply_checked(const struct apply_task *t,
@@ -147,8 +137,10 @@ static int apply_checked(const struct apply_task *t,
     }
     rv = real_apply_update(t, built, out, e);
     for (unsigned i = 0; i < SIM_PATHS; i++) {
-        if (t->omitted == NULL && is_excluded(t->new, album_paths[i])) {
+        if (t->omitted == NULL &&
+            months_excludes(t->new->filter, album_paths[i])) {
             counters_add(COUNT_EXCLUDED, 1);
+            world->excluded_paths |= 1U << i;
             if (place_content(top, i) != before[i]) {
                 sim_fail("an update has changed the excluded %s in %s",
                          album_paths[i], top);

@@ -5,7 +5,11 @@
  * keep their meaning. */
 #include "config.h"
 
+#include <stdlib.h>
+#include <string.h>
+
 #include "sim/sim.h"
+#include "util/mem.h"
 
 enum { REST_MS = 30000 };
 
@@ -84,6 +88,17 @@ static void exclude(void)
         .name = commands_item_name(),
         .path = place_directory(place),
         .exclude = words[sim_below(sizeof words / sizeof *words)]});
+}
+
+/* By the first name of a path, which is all that exclude() uses. */
+bool months_excludes(const char *filter, const char *path)
+{
+    char *line = mem_printf("\n-%.*s\n", (int)strcspn(path, "/"), path);
+    const bool is = filter != NULL && strstr(filter, line) != NULL &&
+                    strstr(filter, "\n=") == NULL;
+
+    free(line);
+    return is;
 }
 
 void months_end_exclusions(unsigned place)

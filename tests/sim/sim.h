@@ -122,6 +122,7 @@ struct world {
     /* The past, as far as the manual lets it change a result. */
     bool is_following, has_left_rule, has_edited, has_selected, has_adopted;
     bool has_excluded;
+    unsigned excluded_paths; /* a bit for each: such a file is the user's */
     bool has_moved, has_copied, has_lost_profile;
     bool has_adopted_orphan[SIM_PLACES];
     unsigned open_removals; /* in the end: those that a kill has cut short */
@@ -327,6 +328,7 @@ void following_end_event(void);
 
 void months_act(void);
 void months_finish(void);
+bool months_excludes(const char *filter, const char *path);
 void months_end_exclusions(unsigned place);
 void author_change(int *contents);
 void counters_add(enum counter counter, unsigned count);

@@ -657,6 +657,9 @@ static void forget_shared_download(unsigned place)
  * from a version that only a lost profile knew. */
 static bool has_unknown_file(const char *top)
 {
+    if (world->has_lost_profile && world->has_excluded) {
+        return true;
+    }
     return ((world->has_adopted && world->orphan_versions > 0) ||
             (world->has_lost_profile && world->has_selected)) &&
            (place_has_adopted(top) ||
@@ -670,7 +673,8 @@ static void check_place(unsigned place)
     int code;
 
     forget_shared_download(place);
-    if (world->has_excluded) {
+    /* The first time may meet a rule's download, which brings its own. */
+    for (int i = 0; world->has_excluded && i < 2; i++) {
         months_end_exclusions(place);
         await_answers();
     }

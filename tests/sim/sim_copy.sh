@@ -41,6 +41,16 @@ done
 "$sim" --all 2 990505012 || exit
 # 1050000098: follow --continue, after a kill has lost what the trash knew of an archived file.
 "$sim" --months --keep 2 1050000098 || exit
+# 1100000697: a share meets an update that a local revert has closed.
+"$sim" --months --all 2 1100000697 || exit
+# 1070000173: get --adopt meets an excluded file.
+"$sim" --months --keep 2 1070000173 || exit
+# 1070000925: two rules with different selections want one item.
+"$sim" --months --all 2 1070000925 || exit
+# 1080000495: --no-keep, after a kill has lost what the trash knew of an archived file.
+"$sim" --months --keep 2 1080000495 || exit
+# 1120000278: a local revert, after the same.
+"$sim" --months --keep 2 1120000278 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 182

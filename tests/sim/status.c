@@ -57,7 +57,8 @@ static void check_entry(const struct row_status *entry)
         sim_fail("status reports damage that nobody did: %s", entry->message);
     }
     if (text_equal(entry->cause, UPDATENEWS_CONFLICT) &&
-        strstr(entry->message, " kept file") != NULL && !world->has_edited &&
+        strstr(entry->message, " kept file") != NULL &&
+        strstr(entry->message, " may be yours") == NULL && !world->has_edited &&
         places_know_past() && !places_keep_deletions()) {
         sim_fail("status calls a kept file a conflict: %s", entry->message);
     }
