@@ -657,16 +657,14 @@ static void forget_shared_download(unsigned place)
  * from a version that only a lost profile knew. */
 static bool has_unknown_file(const char *top)
 {
-    if (world->has_lost_profile && world->has_excluded) {
-        return true;
-    }
     return ((world->has_adopted && world->orphan_versions > 0) ||
             (world->has_lost_profile && world->has_selected)) &&
            (place_has_adopted(top) ||
             !place_has(top, world->version_count - 1, true));
 }
 
-/* A changed file is named, and stays. A second download widens a selection. */
+/* A changed or once excluded file is named, and stays. A second download widens
+ * a selection. */
 static void check_place(unsigned place)
 {
     char *top = place_top(place);
@@ -689,7 +687,7 @@ static void check_place(unsigned place)
         code = download_and_wait(place, false);
     }
     if (code != 0 &&
-        !((world->has_edited || has_unknown_file(top) ||
+        !((world->has_edited || world->has_excluded || has_unknown_file(top) ||
            place_is_obstructed(top, world->version_count - 1)) &&
           (code == P2P_EVERIFY || code == P2P_EEXIST)) &&
         !(places_keep_deletions() && code == P2P_EVERIFY)) {
