@@ -21,9 +21,10 @@ def accepted_copies(s: Situation) -> list[tuple[str, str]]:
 
 
 def has_stale_copy(s: Situation) -> bool:
-    def below(outcome: dict, computer: str, top: str) -> dict[str, str]:
-        return {path: content for path, content in contents(outcome['files'][computer]).items()
-                if path.startswith(top)}
+    def below(outcome: dict, computer: str, top: str) -> dict[str, tuple[str, str]]:
+        files = outcome['files'][computer]
+        return {path: (content, files[path].get('mode'))
+                for path, content in contents(files).items() if path.startswith(top)}
     return any(below(s.outcomes[-1], *copy) != below(s.tree_outcomes[-1], *copy)
                for copy in accepted_copies(s))
 
