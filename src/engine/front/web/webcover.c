@@ -338,9 +338,10 @@ bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
     }
     steps = distance(c, &pin, v, m);
     if (steps == SIZE_MAX) {
-        /* An older version decides nothing. A served file that returns is
-         * listed before it has the row that tells its path. */
-        if ((json_int_t)v->serial > pin.serial &&
+        /* An older version decides nothing; another computer can sign within
+         * the same second. A served file that returns is listed before it has
+         * the row that tells its path. */
+        if ((json_int_t)v->serial >= pin.serial &&
             (pin.served[0] == '\0' || index_get_hex(c->index, v->hash) ||
              !sharing_is_publishing(c, v->hash))) {
             leave(c, l, v,
