@@ -275,6 +275,24 @@ bool transfer_is_going(const struct transfer *t)
     return false;
 }
 
+bool transfer_is_lost(const struct transfer *t)
+{
+    (void)t;
+    return false;
+}
+
+bool transfer_is_opening(const struct transfer *t)
+{
+    (void)t;
+    return false;
+}
+
+bool transfer_is_locked(const struct transfer *t)
+{
+    (void)t;
+    return false;
+}
+
 const char *transfer_directory(const struct transfer *t)
 {
     (void)t;
