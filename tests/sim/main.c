@@ -27,6 +27,7 @@
 
 enum {
     TALLY_SEEDS = 300,  /* in so many, each command succeeds */
+    KEEP_SEEDS = 20,    /* in so many of --keep, a file is kept */
     COUNTER_SEEDS = 30, /* in so many of --months --keep, no counter stays 0 */
     OFF_VERSIONS = 24,  /* none is published between two lives after so many */
 };
@@ -188,7 +189,7 @@ int main(int argc, char **argv)
            world->holds);
     if (keeps) {
         printf("%lu kept files checked\n", world->kept_count);
-        failures += world->kept_count == 0;
+        failures += seeds >= KEEP_SEEDS && world->kept_count == 0;
     }
     failures +=
         !counters_print(plays_months && keeps && seeds >= COUNTER_SEEDS);
