@@ -130,9 +130,10 @@ static int apply_checked(const struct apply_task *t,
                          struct apply_result *out, struct err *e)
 {
     char *top = mem_join(t->new->directory, t->new->file_name);
-    int before[SIM_PATHS], rv;
+    const bool has_filter = t->new->filter != NULL;
+    int before[SIM_PATHS] = {0}, rv;
 
-    for (unsigned i = 0; t->new->filter != NULL &&i < SIM_PATHS; i++) {
+    for (unsigned i = 0; has_filter && i < SIM_PATHS; i++) {
         before[i] = place_content(top, i);
     }
     rv = real_apply_update(t, built, out, e);

@@ -44,7 +44,7 @@ static void make_due(struct reuse *r, uint32_t piece)
 
 static void set_waiting(struct swarm *s, uint32_t piece, bool waits)
 {
-    uint32_t length;
+    uint32_t length = 0;
 
     (void)manifest_piece(s->m, piece, &(uint64_t){0}, &length);
     if (waits) {
