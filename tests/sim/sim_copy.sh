@@ -51,6 +51,8 @@ done
 "$sim" --months --keep 2 1080000495 || exit
 # 1120000278: a local revert, after the same.
 "$sim" --months --keep 2 1120000278 || exit
+# 1140000387: a local revert meets a file that an overtaken download still has open.
+"$sim" --months --keep 2 1140000387 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 182

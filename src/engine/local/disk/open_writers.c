@@ -8,26 +8,39 @@
 #include <signal.h>
 
 #include "engine/local/disk/beneath.h"
+#include "engine/local/disk/filecache.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/sidecar.h"
 #include "util/fd.h"
 
 /* A read lease is refused while there is a writer (fcntl(2)); NFS and SMB
- * refuse it without one. A broken lease sends SIGIO, which would end the
- * process, so it gets a signal that is ignored by default. */
+ * refuse it without one. */
+static enum open_writers_state try_lease(int fd)
+{
+    if (fcntl(fd, F_SETLEASE, F_RDLCK) == 0) {
+        (void)fcntl(fd, F_SETLEASE, F_UNLCK);
+        return OPEN_WRITERS_NONE;
+    }
+    return errno == EAGAIN && !mounts_is_remote(fd) ? OPEN_WRITERS_EXISTS
+                                                    : OPEN_WRITERS_UNKNOWN;
+}
+
 enum open_writers_state open_writers_find(int dir, const char *path)
 {
     struct stat status;
     const int fd = beneath_open_file(dir, path, O_RDONLY, &status);
     enum open_writers_state result = OPEN_WRITERS_UNKNOWN;
 
+    /* A broken lease sends SIGIO, which would end the process, so it gets a
+     * signal that is ignored by default. */
     if (fd >= 0 && fcntl(fd, F_SETSIG, SIGURG) == 0) {
-        if (fcntl(fd, F_SETLEASE, F_RDLCK) == 0) {
-            (void)fcntl(fd, F_SETLEASE, F_UNLCK);
-            result = OPEN_WRITERS_NONE;
-        } else if (errno == EAGAIN && !mounts_is_remote(fd)) {
-            result = OPEN_WRITERS_EXISTS;
-        }
+        result = try_lease(fd);
+    }
+    /* The writer may be our own cache: a download that a newer version took
+     * over has its files open until its storage is freed. */
+    if (result == OPEN_WRITERS_EXISTS) {
+        filecache_close_idle(0);
+        result = try_lease(fd);
     }
     fd_close(fd);
     return result;
