@@ -67,6 +67,12 @@ void clock_deadline(int64_t ms, struct timespec *out)
     out->tv_nsec = (long)(ms % 1000 * 1000000);
 }
 
+int64_t clock_backoff_ms(int64_t took_ms, int factor)
+{
+    return took_ms < CLOCK_BACKOFF_MAX_MS / factor ? took_ms * factor
+                                                   : CLOCK_BACKOFF_MAX_MS;
+}
+
 void clock_freeze(int64_t monotonic_us, int64_t wall)
 {
     atomic_store_explicit(&frozen_us, monotonic_us, memory_order_relaxed);

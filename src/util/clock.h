@@ -18,6 +18,11 @@ int64_t clock_boot_ms(void); /* goes on during sleep; never frozen */
 /* For waits with CLOCK_MONOTONIC; never frozen. */
 void clock_deadline(int64_t ms, struct timespec *out);
 
+/* The pause after background work that took `took_ms`. It is bounded, since a
+ * hung disk or a stopped process can make one run arbitrarily long. */
+enum { CLOCK_BACKOFF_MAX_MS = 120000 };
+int64_t clock_backoff_ms(int64_t took_ms, int factor);
+
 /* Tests only: from now on return these values; clock_thaw() ends it. */
 void clock_freeze(int64_t monotonic_us, int64_t wall);
 void clock_thaw(void);

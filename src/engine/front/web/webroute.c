@@ -454,7 +454,7 @@ static void rest_after(struct webroutes *all, int64_t start_ms)
     int64_t took_ms = clock_now_ms() - start_ms;
 
     if (took_ms > 0) {
-        timer_start(all->rest, (1 + REST_FACTOR) * took_ms);
+        timer_start(all->rest, clock_backoff_ms(took_ms, 1 + REST_FACTOR));
     }
 }
 

@@ -23,6 +23,7 @@
 #include "engine/local/store/leaves.h"
 #include "engine/local/update/masschange.h"
 #include "net/loop.h"
+#include "util/clock.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -252,7 +253,8 @@ static void on_looked(void *arg)
         index_changed(r->core->index, row);
     }
     timer_start(r->timer,
-                PAUSE_FACTOR * (loop_now_ms(r->core->loop) - r->began_ms));
+                clock_backoff_ms(loop_now_ms(r->core->loop) - r->began_ms,
+                                 PAUSE_FACTOR));
 }
 
 static void on_timer(void *arg)
