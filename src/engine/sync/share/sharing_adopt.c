@@ -323,7 +323,22 @@ static void wait_for(struct sharecmd *s, const struct index_row *row)
 
     /* The holder may need a second lock at this place before it can finish. */
     sharing_reserve(s, COPYLOCK_UPDATE | COPYLOCK_RECORD);
+    s->has_yielded = true;
     copylock_take(transfer_pool_locks(s->core), &s->lock, target, on_locked, s);
+}
+
+static void on_checked(void *arg, enum place_state state, const char *why)
+{
+    (void)arg, (void)state, (void)why;
+}
+
+/* The row has the stamps of the scan, so it must show what a writer did since.
+ */
+static void check_if_yielded(const struct sharecmd *s, struct index_row *row)
+{
+    if (s->has_yielded && row != NULL && !s->core->is_stopping) {
+        location_look(s->core, row, on_checked, NULL);
+    }
 }
 
 /* Whether the shared place can get the main copy of `l` now. Else it waits. */
@@ -356,8 +371,9 @@ static bool claim_place(struct sharecmd *s, const struct listing *l)
 static void on_stored(void *arg)
 {
     struct sharecmd *s = arg;
-    const struct index_row *row = index_listed(s->core->index, &s->listing);
+    struct index_row *row = index_listed(s->core->index, &s->listing);
 
+    check_if_yielded(s, row);
     if (!s->core->is_stopping) {
         sharing_retire(s);
     }
@@ -484,6 +500,7 @@ static void keep_item(struct sharecmd *s, struct index_row *row)
         transfer_set_listing(t, &s->listing, s->publisher);
     }
     if (t == NULL || !transfer_is_being_stored(t)) { /* else on_stored() does */
+        check_if_yielded(s, row);
         sharing_retire(s);
     }
     if (s->on_end != NULL) {
