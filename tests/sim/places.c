@@ -472,8 +472,8 @@ bool places_know_past(void)
 {
     return !world->has_lost_profile && !world->has_adopted &&
            !world->has_copied && !world->has_moved &&
-           world->open_removals == 0 && world->orphan_versions == 0 &&
-           !world->has_dropped_original;
+           world->open_removals == 0 && world->open_undos == 0 &&
+           world->orphan_versions == 0 && !world->has_dropped_original;
 }
 
 static bool is_unpublished_addition(int content)

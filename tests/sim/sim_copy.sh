@@ -53,6 +53,10 @@ done
 "$sim" --months --keep 2 1120000278 || exit
 # 1140000387: a local revert meets a file that an overtaken download still has open.
 "$sim" --months --keep 2 1140000387 || exit
+# 1150000855: months pass while a damaged copy is examined.
+"$sim" --months --all 2 1150000855 || exit
+# 1150000977: a local revert changes the files that a waiting share has scanned.
+"$sim" --months --all 2 1150000977 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 182
