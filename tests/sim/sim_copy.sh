@@ -57,6 +57,8 @@ done
 "$sim" --months --all 2 1150000855 || exit
 # 1150000977: a local revert changes the files that a waiting share has scanned.
 "$sim" --months --all 2 1150000977 || exit
+# 1160000916: follow --once has failed, and a get for the same version is stuck.
+"$sim" --months --all 2 1160000916 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 182

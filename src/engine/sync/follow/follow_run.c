@@ -487,7 +487,12 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
         follow_rule_drop_item(i);
     } else if ((i->state == FOLLOW_FAILED || i->state == FOLLOW_HIDDEN) &&
                facts.is_ordered) {
-        return; /* by another rule: the two would take turns without a pause */
+        /* With a second order, two rules would take turns without a pause. So
+         * the other order counts as the retry. */
+        if (i->state == FOLLOW_FAILED && i->due_ms <= now_of(r) &&
+            !follow_run_is_moving(i)) {
+            follow_run_fail(i, FOLLOW_FAILED, i->why);
+        }
     } else if (state != FOLLOW_WANTED) {
         i->state = state;
         i->due_ms = state == FOLLOW_NO_ROOM ? now_of(r) + ROOM_MS : 0;
