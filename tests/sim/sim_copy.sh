@@ -59,6 +59,8 @@ done
 "$sim" --months --all 2 1150000977 || exit
 # 1160000916: follow --once has failed, and a get for the same version is stuck.
 "$sim" --months --all 2 1160000916 || exit
+# 1170000999: a get takes over the order of a follow rule.
+"$sim" --months --all 2 1170000999 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 182

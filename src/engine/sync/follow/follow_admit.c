@@ -286,6 +286,18 @@ static void on_end(void *follows, const uint8_t hash[32], int code,
     follow_rule_touch(i);
 }
 
+/* That is no failure: the rule watches the command's download instead. */
+static void on_taken_over(void *follows, const uint8_t hash[32])
+{
+    struct follows *all = follows;
+    struct follow_item *i = map_remove(all->ordered, hash, INDEX_HASH);
+
+    if (i != NULL) {
+        i->rule->is_counted = false;
+        follow_rule_touch(i);
+    }
+}
+
 static bool has_rule(void *follows, const struct index_row *row)
 {
     const struct follow_rule *r =
@@ -298,4 +310,5 @@ static bool has_rule(void *follows, const struct index_row *row)
     return r != NULL;
 }
 
-const struct pending_follower follow_admit_follower = {admit, on_end, has_rule};
+const struct pending_follower follow_admit_follower = {admit, on_end,
+                                                       on_taken_over, has_rule};

@@ -48,9 +48,11 @@ struct pending_follower {
                   const struct listing *l, const struct manifest *m,
                   pending_admitted_cb cb, void *cb_arg);
     /* `code` 0: it is here; P2P_ECANCELED: the user has removed it, or a
-     * command or a newer version has taken its place. Only takes a note. */
+     * newer version has taken its place. Only takes a note. */
     void (*on_end)(void *arg, const uint8_t hash[32], int code,
                    const char *why);
+    /* Instead of on_end: the order goes on as that of a command. */
+    void (*on_taken_over)(void *arg, const uint8_t hash[32]);
     bool (*has_rule)(void *arg, const struct index_row *row);
 };
 

@@ -443,8 +443,8 @@ static void replace_twin(struct pending_item *o)
     }
     unstore(twin);
     if (twin->request == 0) {
-        if (!o->is_followed) {
-            tell_follower(twin, P2P_ECANCELED, NULL);
+        if (twin->is_followed && !o->is_followed && o->all->follower != NULL) {
+            o->all->follower->on_taken_over(o->all->follower_arg, twin->hash);
         }
         pending_store_free(twin);
     } else if (twin->list == PENDING_ASIDE) { /* nobody could resume it */
