@@ -145,9 +145,9 @@ void following_begin_event(void)
     rows_copy(&before_event, &last);
 }
 
-/* The user's edits and conflicts, the size of the trash, a missing seeder, a
- * withdrawn namesake and the number of copies on other computers have causes of
- * their own. */
+/* The user's edits and conflicts, an orphan's copy that was adopted for its
+ * successor, the size of the trash, a missing seeder, a withdrawn namesake and
+ * the number of copies on other computers have causes of their own. */
 static bool is_of_event(const struct row_status *entry)
 {
     return is_of_item(entry) && entry->kind != STATUS_LARGE_ARCHIVE &&
@@ -157,7 +157,9 @@ static bool is_of_event(const struct row_status *entry)
            strstr(entry->message, "nobody online has") == NULL &&
            !text_equal(entry->cause, "unlisted") &&
            !text_equal(entry->cause, "conflict") &&
-           !(entry->kind == STATUS_CHANGED && world->has_edited) &&
+           !(entry->kind == STATUS_CHANGED &&
+             (world->has_edited ||
+              (world->has_adopted && world->orphan_versions > 0))) &&
            status_find(&before_event, entry->id) == NULL;
 }
 
@@ -172,6 +174,7 @@ void following_end_event(void)
         count += is_of_event(&last.status[i]);
     }
     if (count > 1) {
+        sim_trace_rows();
         trace_entries(&before_event);
         sim_trace("and then:");
         trace_entries(&last);
