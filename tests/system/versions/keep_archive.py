@@ -140,6 +140,21 @@ def new_disk(lab: Lab, anna: Client, bob: Client) -> None:
           'so does a disk that replaces the first')
 
 
+def removed_and_followed(lab: Lab, anna: Client, bob: Client) -> None:
+    """The folder outlasts `remove` with its kept files. The others are no deletions of Bob's."""
+    album = Album(lab, anna)
+    copy = get(bob, '--keep')
+    album.change(delete=['0.jpg'])
+    get(bob)
+    for added in [], ['new.jpg']:
+        bob.do('remove club album')
+        check(set(tree(copy)) == {'0.jpg'}, 'remove leaves the kept file')
+        version = album.change(add=added)
+        bob.do('follow club album --keep --into ' + bob.home)
+        arrives(bob, version)
+        check(set(album.extra(copy)) == {'0.jpg'}, 'follow brings all the others again')
+
+
 def disk_with_its_trash(lab: Lab, anna: Client, bob: Client) -> None:
     """The trash is beside the copy if the profile is on another file system."""
     album = Album(lab, anna)
@@ -189,6 +204,6 @@ def keep_comes_late(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(keep_comes_late, reused_names, rapid_replacements, own_settings, renumbered,
-                      new_disk, disk_with_its_trash, alarm('june%d.jpg', False),
-                      alarm('%d.jpg', True), alarm('%d.jpg.locked', True),
-                      alarm('random%d.bin', True)))
+                      new_disk, removed_and_followed, disk_with_its_trash,
+                      alarm('june%d.jpg', False), alarm('%d.jpg', True),
+                      alarm('%d.jpg.locked', True), alarm('random%d.bin', True)))

@@ -18,9 +18,11 @@
 #include "engine/local/disk/extras.h"
 #include "engine/local/disk/keylock.h"
 #include "engine/local/disk/layout.h"
+#include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/store/storage_stamp.h"
 #include "util/bitfield.h"
@@ -508,6 +510,24 @@ static void drop_earlier(struct profiledb *db, struct index_key key)
     drop(db, key, false);
 }
 
+/* A folder with other files outlasts the removal. While its tag named a
+ * version, a later download would take the removed files for the user's
+ * deletions. */
+static void retag(const struct item_record *r, int home, bool has_version)
+{
+    struct xattr_tag found, own;
+
+    item_mark(r, &own);
+    if (r->complete && r->manifest->is_directory &&
+        xattr_tag_read(home, r->file_name, &found) &&
+        memcmp(found.item, own.item, sizeof own.item) == 0) {
+        if (!has_version) {
+            memset(own.version, 0, sizeof own.version);
+        }
+        xattr_tag_write(home, r->file_name, &own);
+    }
+}
+
 static int take(struct profiledb *db, const struct item_record *r,
                 const struct bitfield *placed, struct err *e)
 {
@@ -539,6 +559,8 @@ static int take(struct profiledb *db, const struct item_record *r,
         rv = err_set_errno(e, errno, _("cannot delete %s/%s"), r->directory,
                            r->file_name);
         (void)item_take_back(db, key, NULL);
+    } else {
+        retag(r, from, false);
     }
     (void)fd_sync_dir(r->directory); /* or a power cut brings the files back */
     close(from);
@@ -639,6 +661,9 @@ static int bring_back(struct profiledb *db, const struct item_record *r,
         log_warn("removal", "%s: %s", r->name, err_text(err_from_errno(errno)));
     }
     bitfield_free(unchosen);
+    if (rv == 0) {
+        retag(r, to, true);
+    }
     (void)fd_sync_dir(r->directory); /* before the record says they are here */
     close(to);
     return rv;
