@@ -590,14 +590,14 @@ static bool is_refusal(int code)
 }
 
 /* A share from another place drops the earlier original, as `forget` does. */
-static void note_originals(const struct core *c)
+static void note_originals(const struct core *c, bool has_shared)
 {
     for (unsigned i = 0; i < SIM_PLACES; i++) {
         const struct index_row *row = apart_row(c, i);
 
         if (row != NULL && row->is_original) {
             world->original_places |= 1U << i;
-        } else { /* a follow rule may have a new row there already */
+        } else if (has_shared) { /* a follow rule may have a new row there */
             world->dropped_places |= world->original_places & 1U << i;
         }
     }
@@ -612,9 +612,7 @@ void commands_check_reply(const struct core *c, enum command_kind kind,
     char *top;
 
     (void)find_held(c); /* it notes the version */
-    if (kind == COMMAND_UPLOAD_FILE && e->code == 0) {
-        note_originals(c);
-    }
+    note_originals(c, kind == COMMAND_UPLOAD_FILE && e->code == 0);
     /* A refusal that comes before the files are moved says more. */
     if (kind == COMMAND_UNDO && strcmp(text, err_text(P2P_EEXIST)) == 0) {
         sim_fail("undo puts the files back, and says that they exist already");
