@@ -12,6 +12,7 @@
 #include "engine/local/index/index.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/transfer/transfer_missing.h"
+#include "engine/sync/transfer/transfer_view.h"
 #include "msgq/event.h"
 #include "sim/sim.h"
 
@@ -595,7 +596,8 @@ static void note_originals(const struct core *c, bool has_shared)
     for (unsigned i = 0; i < SIM_PLACES; i++) {
         const struct index_row *row = apart_row(c, i);
 
-        if (row != NULL && row->is_original) {
+        if (row != NULL && row->is_original &&
+            !transfer_is_going(row->transfer)) {
             world->original_places |= 1U << i;
         } else if (has_shared) { /* a follow rule may have a new row there */
             world->dropped_places |= world->original_places & 1U << i;
