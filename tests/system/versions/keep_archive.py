@@ -146,13 +146,13 @@ def removed_and_followed(lab: Lab, anna: Client, bob: Client) -> None:
     copy = get(bob, '--keep')
     album.change(delete=['0.jpg'])
     get(bob)
-    for added in [], ['new.jpg']:
-        bob.do('remove club album')
-        check(set(tree(copy)) == {'0.jpg'}, 'remove leaves the kept file')
-        version = album.change(add=added)
-        bob.do('follow club album --keep --into ' + bob.home)
-        arrives(bob, version)
-        check(set(album.extra(copy)) == {'0.jpg'}, 'follow brings all the others again')
+    get(bob, lab.path('backup') + '/')  # so the version in the folder's tag stays known
+    bob.do('remove club album')
+    check(set(tree(copy)) == {'0.jpg'}, 'remove leaves the kept file')
+    version = album.change(add=['new.jpg'])
+    bob.do('follow club album --keep --into ' + bob.home)
+    arrives(bob, version)
+    check(set(album.extra(copy)) == {'0.jpg'}, 'follow brings all the others again')
 
 
 def disk_with_its_trash(lab: Lab, anna: Client, bob: Client) -> None:

@@ -21,6 +21,7 @@
 enum { HEX_LENGTH = 2 * XATTR_TAG_VERSION };
 
 const struct xattr_tag xattr_tag_of_checkout = {"checkout", "checkout"};
+const uint8_t xattr_tag_removed[XATTR_TAG_VERSION] = "removed";
 
 void xattr_tag_item(const char *group_id, const char *by, const char *name,
                     uint8_t out[XATTR_TAG_ITEM])

@@ -17,6 +17,9 @@ struct xattr_tag {
 /* Of an earlier version that was built to be kept as it is. */
 extern const struct xattr_tag xattr_tag_of_checkout;
 
+/* In place of the version, on a folder that `remove` has left behind. */
+extern const uint8_t xattr_tag_removed[XATTR_TAG_VERSION];
+
 void xattr_tag_item(const char *group_id, const char *by, const char *name,
                     uint8_t out[XATTR_TAG_ITEM]);
 

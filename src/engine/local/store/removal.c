@@ -522,7 +522,7 @@ static void retag(const struct item_record *r, int home, bool has_version)
         xattr_tag_read(home, r->file_name, &found) &&
         memcmp(found.item, own.item, sizeof own.item) == 0) {
         if (!has_version) {
-            memset(own.version, 0, sizeof own.version);
+            memcpy(own.version, xattr_tag_removed, sizeof own.version);
         }
         xattr_tag_write(home, r->file_name, &own);
     }

@@ -361,7 +361,9 @@ int base_find(const struct base_search *s, struct item_record **out,
         choose_present(*out, s->dir);
     } else if (find_files(s, *is_ours, &found)) {
         *out = base_empty(r);
-        (*out)->is_adopted = map_count(found.paths) > 0;
+        (*out)->is_adopted =
+            map_count(found.paths) > 0 ||
+            memcmp(mark.version, xattr_tag_removed, sizeof mark.version) == 0;
     }
     if (*out != NULL) {
         item_base_save(s->db, *out);
