@@ -39,6 +39,8 @@ done
 "$sim" --all 3 830000438 || exit
 # 990505012: an update of a secondary copy begins while a repair checks it.
 "$sim" --all 2 990505012 || exit
+# 451: an import wants a version that an update is removing from that place.
+"$sim" --keep 2 451 || exit
 # 1050000098: follow --continue, after a kill has lost what the trash knew of an archived file.
 "$sim" --months --keep 2 1050000098 || exit
 # 1100000697: a share meets an update that a local revert has closed.
