@@ -216,7 +216,7 @@ EXTRA_DIST += tests/bareroot.sh tests/check-quickstart
 BARE_TESTS = test_storage test_tlsctx test_profiledb fuzz_peermsg pty_colors check-docs \
 	docs/commands story_invite cli/tab full_libtorrent local_names follow_new_disk \
 	profile_fuse syncs link_commands link_upload_tuspy link_browser home_story home_confined \
-	meet_direct cluster_clients test_loop test_quic
+	meet_direct cluster_clients test_loop test_quic test_quic_restart
 check-quickstart: dist
 	$(SHELL) $(srcdir)/tests/check-quickstart $(distdir).tar.xz $(BARE_TESTS)
 # The last step of check-quickstart alone.

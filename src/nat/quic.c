@@ -554,6 +554,7 @@ int quic_new(struct loop *l, const struct quic_config *config,
     quic_crypto_plan_restart(q);
     q->loop = l;
     q->on_socket_ready = quic_flush;
+    q->next_other_id = !config->is_server;
     q->heard = now_ns();
     q->unacked = NEVER;
     q->timer_due = NEVER;

@@ -17,7 +17,11 @@ enum {
     QUIC_ID_SIZE = PROBE_ID_SIZE + 1, /* the id and a serial number */
     QUIC_PACKET_MAX = 1472,           /* fills Ethernet's MTU over IPv4 */
     QUIC_LIST_ENTRY = 16, /* a stream's id and acknowledged bytes, big-endian */
-    QUIC_LIST_BYTES = 2 * PATH_STREAMS_MAX * QUIC_LIST_ENTRY,
+    /* After a restart the other side may open a full set of streams, while its
+     * ended ones still deliver their data. */
+    QUIC_OTHER_STREAMS_MAX = 2 * PATH_STREAMS_MAX,
+    QUIC_STREAMS_MAX = PATH_STREAMS_MAX + QUIC_OTHER_STREAMS_MAX,
+    QUIC_LIST_BYTES = QUIC_STREAMS_MAX * QUIC_LIST_ENTRY,
 };
 
 struct quic_stream_list {
@@ -80,10 +84,11 @@ struct quic {
     unsigned key_generations;
 
     /* quic_stream.c */
-    struct quic_stream *streams[2 * PATH_STREAMS_MAX];
+    struct quic_stream *streams[QUIC_STREAMS_MAX];
     unsigned stream_count, own_stream_count;
-    uint64_t ended_streams; /* bits: ended here, but listed by the other side */
-    unsigned turn;          /* the stream that sends next */
+    /* A stream of the other side with a lower id is in `streams`, or ended. */
+    int64_t next_other_id;
+    unsigned turn; /* the stream that sends next */
     void (*on_socket_ready)(struct quic *q);
 };
 

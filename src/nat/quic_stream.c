@@ -139,10 +139,13 @@ static int hand_over(struct quic_stream *s)
     return fd;
 }
 
-/* A new connection has to learn again which directions have ended. */
+/* A new connection has to learn again which directions have ended. A sender
+ * that had finished repeats its FIN, and is not asked to stop: ngtcp2
+ * before 1.25 may never close a stream whose data has crossed a STOP_SENDING.
+ */
 static void attach(struct quic_stream *s)
 {
-    if (s->is_closed || s->is_in_done) {
+    if (s->is_in_done && !s->has_in_end) {
         (void)ngtcp2_conn_shutdown_stream_read(s->quic->conn, 0, s->id, 0);
     }
     if (s->is_closed || (s->is_out_done && !s->has_read_end)) {
@@ -213,40 +216,50 @@ bool quic_next_progress(struct quic *q, struct stream_progress *out)
     return false;
 }
 
-static struct quic_stream *find(const struct quic *q, int64_t id,
-                                bool is_attached)
+static struct quic_stream *find(const struct quic *q, int64_t id)
 {
     for (unsigned i = 0; i < q->stream_count; i++) {
-        if (q->streams[i]->id == id &&
-            q->streams[i]->is_attached == is_attached) {
+        if (q->streams[i]->id == id) {
             return q->streams[i];
         }
     }
     return NULL;
 }
 
+/* A stream also opens those with lower ids (RFC 9000, 3.2). */
+static bool add_other_streams(struct quic *q, int64_t last_id)
+{
+    for (; q->next_other_id <= last_id; q->next_other_id += IDS_APART) {
+        struct quic_stream *s =
+            q->stream_count - q->own_stream_count < QUIC_OTHER_STREAMS_MAX
+                ? stream_new(q)
+                : NULL;
+
+        if (s == NULL) {
+            return false;
+        }
+        s->id = q->next_other_id;
+        q->streams[q->stream_count++] = s;
+        q->config.on_change(q->config.arg);
+    }
+    return true;
+}
+
 static int on_open(ngtcp2_conn *conn, int64_t id, void *arg)
 {
     struct quic *q = arg;
-    struct quic_stream *s = find(q, id, false);
+    struct quic_stream *s;
 
     if (!ngtcp2_is_bidi_stream(id)) {
         return 0;
     }
-    if (s == NULL) {
-        s = q->stream_count - q->own_stream_count < PATH_STREAMS_MAX
-                ? stream_new(q)
-                : NULL;
-        if (s == NULL) {
-            return NGTCP2_ERR_CALLBACK_FAILURE;
-        }
-        if (id / IDS_APART < PATH_STREAMS_MAX &&
-            (q->ended_streams >> id / IDS_APART & 1) != 0) {
-            fd_close(hand_over(s));
-        }
-        s->id = id;
-        q->streams[q->stream_count++] = s;
-        q->config.on_change(q->config.arg);
+    if (!add_other_streams(q, id)) {
+        return NGTCP2_ERR_CALLBACK_FAILURE;
+    }
+    s = find(q, id);
+    if (s == NULL) { /* it had ended here before a restart */
+        ngtcp2_conn_extend_max_streams_bidi(conn, 1);
+        return ngtcp2_conn_shutdown_stream(conn, 0, id, 0);
     }
     s->is_announced = true;
     attach(s);
@@ -276,7 +289,7 @@ static int on_data(ngtcp2_conn *conn, uint32_t flags, int64_t id,
 {
     struct quic_stream *s = stream;
     const bool is_end = (flags & NGTCP2_STREAM_DATA_FLAG_FIN) != 0;
-    size_t repeated;
+    size_t repeated, dropped;
 
     (void)offset;
     if (!ngtcp2_is_bidi_stream(id)) {
@@ -292,16 +305,13 @@ static int on_data(ngtcp2_conn *conn, uint32_t flags, int64_t id,
     repeated = (size_t)MIN(s->in_repeat, size);
     s->in_repeat -= repeated;
     s->in_total += size - repeated;
-    if (s->is_in_done) {
-        ngtcp2_conn_extend_max_offset(conn, size);
-        return 0;
+    dropped = s->is_in_done ? size : repeated;
+    if (dropped > 0) {
+        ngtcp2_conn_extend_max_offset(conn, dropped);
+        (void)ngtcp2_conn_extend_max_stream_offset(conn, id, dropped);
+        data += dropped;
     }
-    if (repeated > 0) {
-        ngtcp2_conn_extend_max_offset(conn, repeated);
-        (void)ngtcp2_conn_extend_max_stream_offset(conn, id, repeated);
-        data += repeated;
-    }
-    chunkq_append(&s->in, data, size - repeated);
+    chunkq_append(&s->in, data, size - dropped);
     s->has_in_end |= is_end;
     return 0;
 }
@@ -455,8 +465,8 @@ static void retire(struct quic *q, struct quic_stream *s)
     stream_free(s);
 }
 
-/* The other side has listed it, and will open it on the new connection. */
-static bool awaits_reopening(const struct quic_stream *s)
+/* The other side owns it, and has sent no frame of it on this connection. */
+static bool awaits_opening(const struct quic_stream *s)
 {
     return !s->is_attached && s->id != NO_ID && is_open(s->quic);
 }
@@ -475,7 +485,7 @@ void quic_streams_pump(struct quic *q)
         s->is_blocked = false;
         deliver(s);
         if (s->is_closed && s->is_in_done && s->user_fd < 0 &&
-            !awaits_reopening(s)) {
+            !awaits_opening(s)) {
             retire(q, s);
         } else {
             q->streams[kept++] = s;
@@ -583,13 +593,13 @@ void quic_streams_list(const struct quic *q, struct quic_stream_list *out)
     }
 }
 
-/* Each side opens its listed streams again, in the order of its list. */
+/* Each side opens its listed streams again, in the order of its list. Those of
+ * which nothing has come here are the last ones, and arrive as new streams. */
 void quic_streams_carry_over(struct quic *q,
                              const struct quic_stream_list *other)
 {
-    int64_t ids[2 * PATH_STREAMS_MAX], next = !q->config.is_server;
+    int64_t ids[QUIC_STREAMS_MAX], next = !q->config.is_server;
 
-    q->ended_streams = 0;
     for (unsigned i = 0; i < q->stream_count; i++) {
         ids[i] = NO_ID;
         q->streams[i]->in_repeat = 0;
@@ -602,7 +612,8 @@ void quic_streams_carry_over(struct quic *q,
         memcpy(entry, other->bytes + at, QUIC_LIST_ENTRY);
         const int64_t id = (int64_t)be64toh(entry[0]);
         const uint64_t acked = be64toh(entry[1]);
-        const bool is_theirs = (id & 1) != q->config.is_server;
+        const bool is_reopened =
+            (id & 1) != q->config.is_server && id < q->next_other_id;
 
         while (i < q->stream_count && q->streams[i]->id != id) {
             i++;
@@ -610,13 +621,11 @@ void quic_streams_carry_over(struct quic *q,
         if (i < q->stream_count) {
             q->streams[i]->in_repeat =
                 q->streams[i]->in_total - MIN(acked, q->streams[i]->in_total);
-            ids[i] = is_theirs ? next : NO_ID;
-        } else if (is_theirs && acked > 0 &&
-                   next / IDS_APART < PATH_STREAMS_MAX) {
-            q->ended_streams |= UINT64_C(1) << next / IDS_APART;
+            ids[i] = is_reopened && !q->streams[i]->is_own ? next : NO_ID;
         }
-        next += is_theirs ? IDS_APART : 0;
+        next += is_reopened ? IDS_APART : 0;
     }
+    q->next_other_id = next;
     for (unsigned i = 0; i < q->stream_count; i++) {
         struct quic_stream *s = q->streams[i];
 

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: MIT */
-/* Two connections, joined by socket pairs that lose the packets we choose. */
+/* The streams, speed, packet sizes and timeouts of a QUIC connection. */
 #include "config.h"
 
 #include <errno.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/param.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -15,189 +13,13 @@
 
 #include <cmocka.h>
 
-#include "nat/quic_internal.h"
-#include "net/readable.h"
+#include "nat/quic.h"
+#include "tests/lib/quiclab.h"
 #include "tests/lib/streamlab.h"
 #include "util/clock.h"
 #include "util/err.h"
 
-enum { MIB = 1 << 20, UDP_HEADERS = 48 /* over IPv6 */ };
-
-/* One direction of a link in simulated time. Its phases repeat. */
-enum { LINE_SLOTS = 4096, LINE_QUEUE_BYTES = 200000, PHASES = 4 };
-
-struct link_model {
-    int64_t phase_ms;
-    int64_t mbit[PHASES], delay_ms[PHASES];
-    int loss_per_mille, reorder_per_mille;
-};
-
-struct line {
-    const struct link_model *model;
-    unsigned seed;
-    int64_t queued, credit; /* bytes */
-    size_t first, first_queued, end;
-    struct line_packet {
-        int64_t due;
-        size_t size;
-        uint8_t bytes[1472];
-    } packets[LINE_SLOTS];
-};
-
-struct side {
-    struct quic *quic;
-    struct line *line; /* in place of the wire */
-    int sleep_ms;      /* between its turns on a line */
-    int wire;
-    struct readable *readable;
-    unsigned packets, lose_every;
-    size_t bytes, largest, largest_batch, mtu;
-};
-
-static struct side client, server;
-
-static void line_send(struct line *l, const uint8_t *data, size_t size)
-{
-    struct line_packet *p = &l->packets[l->end % LINE_SLOTS];
-
-    if (l->queued > LINE_QUEUE_BYTES ||
-        rand_r(&l->seed) % 1000 < l->model->loss_per_mille) {
-        return;
-    }
-    assert_true(++l->end - l->first <= LINE_SLOTS);
-    l->queued += (int64_t)size;
-    p->size = size;
-    memcpy(p->bytes, data, size);
-}
-
-/* Run for a millisecond, and return its capacity in bytes. */
-static int64_t line_step(struct line *l, int64_t now_ms,
-                         const struct side *side)
-{
-    struct quic *to = side->quic;
-    const int64_t phase = now_ms / l->model->phase_ms % PHASES;
-    const int64_t capacity = l->model->mbit[phase] * 125;
-
-    l->credit = MIN(l->credit, 0) + capacity;
-    while (l->credit > 0 && l->queued > 0) {
-        struct line_packet *p = &l->packets[l->first_queued++ % LINE_SLOTS];
-
-        l->credit -= (int64_t)p->size;
-        l->queued -= (int64_t)p->size;
-        p->due = now_ms + l->model->delay_ms[phase];
-        if (rand_r(&l->seed) % 1000 < l->model->reorder_per_mille) {
-            quic_receive(to, p->bytes, p->size); /* it overtakes the others */
-            p->size = 0;
-        }
-    }
-    if (now_ms % (side->sleep_ms + 1) != 0) {
-        return capacity;
-    }
-    while (l->first < l->first_queued &&
-           l->packets[l->first % LINE_SLOTS].due <= now_ms) {
-        const struct line_packet *p = &l->packets[l->first++ % LINE_SLOTS];
-
-        if (p->size > 0) {
-            quic_receive(to, p->bytes, p->size);
-        }
-    }
-    quic_flush(to);
-    return capacity;
-}
-
-static void send_packets(void *arg, const uint8_t *data, size_t size,
-                         size_t segment)
-{
-    struct side *s = arg;
-
-    s->largest_batch = MAX(s->largest_batch, size);
-    for (size_t at = 0; at < size; at += segment) {
-        size_t part = MIN(segment, size - at);
-
-        s->packets++;
-        s->bytes += part + UDP_HEADERS;
-        if (s->line != NULL) {
-            line_send(s->line, data + at, part);
-        } else if (part <= s->mtu &&
-                   (s->lose_every == 0 || s->packets % s->lose_every != 0)) {
-            s->largest = MAX(s->largest, part);
-            (void)send(s->wire, data + at, part, MSG_NOSIGNAL);
-        }
-    }
-}
-
-static void on_wire(void *arg)
-{
-    struct side *s = arg;
-    uint8_t packet[2048];
-    ssize_t size;
-
-    while ((size = recv(s->wire, packet, sizeof packet, 0)) > 0) {
-        if (s->quic != NULL) {
-            quic_receive(s->quic, packet, (size_t)size);
-        }
-    }
-    if (s->quic != NULL) {
-        quic_flush(s->quic);
-    }
-}
-
-static void on_change(void *arg)
-{
-    (void)arg;
-}
-
-static struct quic_facts facts_of(const struct side *s)
-{
-    struct quic_facts facts;
-
-    quic_get_facts(s->quic, &facts);
-    return facts;
-}
-
-static void start(struct side *s, uint8_t secret, uint64_t key_packets)
-{
-    bool is_server = s == &server;
-    struct quic_config c = {.is_server = is_server,
-                            .own_id = {is_server},
-                            .other_id = {!is_server},
-                            .key_packets = key_packets,
-                            .keep_alive_ms = PATH_KEEP_ALIVE_MS,
-                            .send = send_packets,
-                            .on_change = on_change,
-                            .arg = s};
-
-    memset(&c.secrets, secret, sizeof c.secrets);
-    for (int level = 0; level < PROBE_LEVELS; level++) {
-        c.secrets.sending[level][0] = (uint8_t)(2 * level + is_server);
-        c.secrets.receiving[level][0] = (uint8_t)(2 * level + !is_server);
-    }
-    assert_int_equal(quic_new(streamlab_loop, &c, &s->quic), 0);
-    quic_flush(s->quic);
-}
-
-static void connect_both(uint64_t key_packets)
-{
-    start(&server, 7, key_packets);
-    start(&client, 7, key_packets);
-    RUN_UNTIL(facts_of(&client).state == QUIC_OPEN &&
-              facts_of(&server).state == QUIC_OPEN);
-}
-
-static void open_stream(const struct side *from, const struct side *to,
-                        int ends[2])
-{
-    ends[0] = quic_open_stream(from->quic);
-    assert_true(ends[0] >= 0);
-    RUN_UNTIL((ends[1] = quic_accept_stream(to->quic)) >= 0);
-}
-
-static void close_stream(const int ends[2])
-{
-    close(ends[0]);
-    close(ends[1]);
-    RUN_UNTIL(facts_of(&client).streams + facts_of(&server).streams == 0);
-}
+enum { MIB = 1 << 20 };
 
 /* Stop the clock, move it on, and let the two talk. True if they did. */
 static bool step(int64_t ms)
@@ -225,43 +47,11 @@ static void pass_ms(int64_t ms, int64_t step_ms)
     }
 }
 
-static int set_up(void **state)
-{
-    struct side *sides[] = {&client, &server};
-    int wire[2];
-
-    (void)state;
-    streamlab_begin();
-    assert_int_equal(
-        socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_NONBLOCK, 0, wire), 0);
-    for (size_t i = 0; i < 2; i++) {
-        *sides[i] = (struct side){.wire = wire[i], .mtu = 1472};
-        assert_int_equal(readable_new(streamlab_loop, wire[i], on_wire,
-                                      sides[i], &sides[i]->readable),
-                         0);
-    }
-    return 0;
-}
-
-static int tear_down(void **state)
-{
-    (void)state;
-    quic_free(client.quic);
-    quic_free(server.quic);
-    readable_free(client.readable);
-    readable_free(server.readable);
-    close(client.wire);
-    close(server.wire);
-    clock_thaw();
-    streamlab_end();
-    return 0;
-}
-
 static void receive_with_other_secrets(void **state)
 {
     (void)state;
-    start(&server, 7, QUIC_KEY_PACKETS);
-    start(&client, 8, QUIC_KEY_PACKETS);
+    start_side(&server, 7, QUIC_KEY_PACKETS);
+    start_side(&client, 8, QUIC_KEY_PACKETS);
     RUN_UNTIL(facts_of(&server).state == QUIC_CLOSED);
     assert_int_equal(server.packets, 0);
     pass_ms(11000, 1000);
@@ -290,113 +80,30 @@ static void streams_with_loss(void **state)
     close_stream(ends);
 }
 
-struct conversation {
-    int ends[2]; /* the opener's first; -1 before and after */
-    size_t size[2], written[2], received[2];
-    bool is_shut[2], has_ended[2];
-};
-
-/* Each end writes its bytes, shuts down, reads all, and closes. True when done.
- */
-static bool converse(struct conversation *c)
-{
-    for (size_t i = 0; i < 2; i++) {
-        if (c->ends[i] < 0) {
-            continue;
-        }
-        if (!c->is_shut[i] &&
-            streamlab_write(c->ends[i], &c->written[i], c->size[i])) {
-            c->is_shut[i] = shutdown(c->ends[i], SHUT_WR) == 0;
-        }
-        if (streamlab_read(c->ends[i], &c->received[i], c->size[!i]) &&
-            c->is_shut[i] && streamlab_has_ended(c->ends[i])) {
-            close(c->ends[i]);
-            c->ends[i] = -1;
-            c->has_ended[i] = true;
-        }
-    }
-    return c->has_ended[0] && c->has_ended[1];
-}
-
-/* Either side changes its controller at random moments, while packets get lost
- * and streams open, carry data and end. */
-static void streams_survive_restarts(void **state)
-{
-    enum { RESTARTS = 40 };
-    struct side *sides[] = {&client, &server};
-    struct conversation talks[2] = {0};
-    bool is_over[2] = {true, true};
-    unsigned seed = 1;
-
-    (void)state;
-    connect_both(QUIC_KEY_PACKETS);
-    client.lose_every = 17;
-    server.lose_every = 19;
-    while (facts_of(&client).restarts < RESTARTS || !is_over[0] ||
-           !is_over[1]) {
-        const bool goes_on = facts_of(&client).restarts < RESTARTS;
-
-        for (size_t i = 0; i < 2; i++) {
-            struct conversation *c = &talks[i];
-            struct quic_controller *controller = &sides[i]->quic->controller;
-
-            if (is_over[i] && goes_on) {
-                *c = (struct conversation){
-                    {quic_open_stream(sides[i]->quic), -1},
-                    .size = {(size_t)1 << rand_r(&seed) % 19,
-                             (size_t)1 << rand_r(&seed) % 19}};
-                assert_true(c->ends[0] >= 0);
-            }
-            if (c->ends[1] < 0 && !c->has_ended[1]) {
-                c->ends[1] = quic_accept_stream(sides[!i]->quic);
-            }
-            is_over[i] = converse(c);
-            if (goes_on && rand_r(&seed) % 40 == 0) {
-                controller->bbr_until_ms = controller->uses_bbr ? 0 : INT64_MAX;
-            }
-            assert_int_equal(facts_of(sides[i]).state, QUIC_OPEN);
-        }
-        clock_freeze(clock_now_us() + 5000, 0);
-        on_wire(&client);
-        on_wire(&server);
-        streamlab_turn();
-    }
-    assert_true(facts_of(&server).restarts >= RESTARTS);
-}
-
 /* The percentage of the link's capacity that one stream gets. A paced writer
  * adds a block only while the link's queue is short. */
 static int64_t measure_link(const struct link_model *model, bool is_paced)
 {
     enum { WARM_UP_MS = 1000, MIN_RUN_MS = 9000, WRITE_MS = 4, BLOCK = 16384 };
-    static struct line up, down;
     size_t written = 0, received = 0, skipped = 0;
     int64_t capacity = 0;
     int from = -1, to = -1;
 
-    memset(&up, 0, offsetof(struct line, packets));
-    memset(&down, 0, offsetof(struct line, packets));
-    up.model = down.model = model;
-    down.seed = 2;
-    client.line = &up;
-    server.line = &down;
-    clock_freeze(clock_now_us(), 0);
-    start(&server, 7, QUIC_KEY_PACKETS);
-    start(&client, 7, QUIC_KEY_PACKETS);
+    start_on_lines(model, 0);
     for (int ms = 0; ms < MAX(MIN_RUN_MS, PHASES * model->phase_ms); ms++) {
         if (ms == WARM_UP_MS) {
             capacity = 0;
             skipped = received;
         }
         clock_freeze(clock_now_us() + 1000, 0);
-        capacity += line_step(&up, ms, &server);
-        (void)line_step(&down, ms, &client);
+        capacity += line_step(client.line, ms, &server);
+        (void)line_step(server.line, ms, &client);
         if (from < 0) {
             from = quic_open_stream(client.quic);
         } else if (to < 0) {
             to = quic_accept_stream(server.quic);
         } else if (ms % MAX(WRITE_MS, client.sleep_ms + 1) == 0) {
-            if (!is_paced || up.queued < BLOCK) {
+            if (!is_paced || client.line->queued < BLOCK) {
                 (void)streamlab_write(from, &written,
                                       is_paced ? written + BLOCK : SIZE_MAX);
             }
@@ -760,8 +467,6 @@ static void stall_after_a_later_silence(void **state)
     assert_false(facts_of(&server).is_forgotten);
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -777,7 +482,6 @@ int main(void)
         TEST(fast_link_survives_reordering),
         TEST(speed_with_random_loss),
         TEST(speed_with_loss_when_latency_rises),
-        TEST(streams_survive_restarts),
         TEST(batches_grow_with_the_rate),
         TEST(progress_counts_acknowledged_bytes),
         TEST(streams_half_closed),
