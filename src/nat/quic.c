@@ -230,7 +230,7 @@ static bool restart(struct quic *q, const uint8_t *packet, size_t size)
     if (q->conn != NULL &&
         (packet == NULL || (ngtcp2_conn_read_pkt(q->conn, &q->path.path, NULL,
                                                  packet, size, q->heard) == 0 &&
-                            q->level != NGTCP2_ENCRYPTION_LEVEL_INITIAL))) {
+                            q->level == NGTCP2_ENCRYPTION_LEVEL_HANDSHAKE))) {
         quic_restart_finish(q, old);
         return true;
     }
