@@ -13,13 +13,27 @@
 
 #include <cmocka.h>
 
+#include "nat/quic_internal.h"
 #include "net/readable.h"
 #include "tests/lib/streamlab.h"
 #include "util/clock.h"
 
-enum { UDP_HEADERS = 48 /* over IPv6 */ };
+enum { UDP_HEADERS = 48 /* over IPv6 */, START_US = 1000000000 };
 
 struct side client, server;
+static unsigned random_seed;
+
+/* ngtcp2 draws BBR's phases at random. A run must depend only on its seed. */
+// NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*): the linker wants the name
+void __wrap_random_fill(void *out, size_t size);
+void __wrap_random_fill(void *out, size_t size)
+{
+    uint8_t *bytes = out;
+
+    for (size_t i = 0; i < size; i++) {
+        bytes[i] = (uint8_t)rand_r(&random_seed);
+    }
+}
 
 static void line_send(struct line *l, const uint8_t *data, size_t size)
 {
@@ -158,9 +172,13 @@ void start_on_lines(const struct link_model *model, unsigned seed)
     down.seed = seed + 2;
     client.line = &up;
     server.line = &down;
-    clock_freeze(clock_now_us(), 0);
+    random_seed = seed;
+    clock_freeze(START_US, 0);
     start_side(&server, 7, QUIC_KEY_PACKETS);
     start_side(&client, 7, QUIC_KEY_PACKETS);
+    /* The timers run in real time; line_step() takes their place. */
+    readable_set(server.quic->timer, false);
+    readable_set(client.quic->timer, false);
 }
 
 void open_stream(const struct side *from, const struct side *to, int ends[2])
