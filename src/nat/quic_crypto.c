@@ -140,7 +140,10 @@ static bool take_initial(struct quic *q)
     ngtcp2_conn_set_crypto_ctx(q->conn, &suite);
     q->level = NGTCP2_ENCRYPTION_LEVEL_HANDSHAKE;
     if (!q->config.is_server) {
-        return install(q, HANDSHAKE, AES_OPEN) &&
+        /* We send no early data. While ngtcp2 expects some, it forgets to send
+         * a RESET_STREAM or STOP_SENDING with the end of the handshake. */
+        return ngtcp2_conn_tls_early_data_rejected(q->conn) == 0 &&
+               install(q, HANDSHAKE, AES_OPEN) &&
                install(q, HANDSHAKE, AES_SEAL);
     }
     return take_parameters(q) && install(q, HANDSHAKE, AES_OPEN) &&

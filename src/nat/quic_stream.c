@@ -64,7 +64,8 @@ struct quic_stream {
     uint64_t in_total;  /* bytes that have come */
     uint64_t in_repeat; /* of those, how many come again after a restart */
     bool is_socket_full;
-    bool has_in_end;
+    bool has_in_end; /* by FIN or by RESET_STREAM */
+    bool has_fin;
     bool is_in_done; /* nothing more will be delivered */
 };
 
@@ -139,13 +140,16 @@ static int hand_over(struct quic_stream *s)
     return fd;
 }
 
-/* A new connection has to learn again which directions have ended. A sender
- * that had finished repeats its FIN, and is not asked to stop: ngtcp2
- * before 1.25 may never close a stream whose data has crossed a STOP_SENDING.
- */
+/* Receiving ended before a FIN came, so the other side gets STOP_SENDING. */
+static bool has_stopped_early(const struct quic_stream *s)
+{
+    return s->is_in_done && !s->has_fin;
+}
+
+/* A new connection has to learn again which directions have ended. */
 static void attach(struct quic_stream *s)
 {
-    if (s->is_in_done && !s->has_in_end) {
+    if (has_stopped_early(s)) {
         (void)ngtcp2_conn_shutdown_stream_read(s->quic->conn, 0, s->id, 0);
     }
     if (s->is_closed || (s->is_out_done && !s->has_read_end)) {
@@ -313,6 +317,7 @@ static int on_data(ngtcp2_conn *conn, uint32_t flags, int64_t id,
     }
     chunkq_append(&s->in, data, size - dropped);
     s->has_in_end |= is_end;
+    s->has_fin |= is_end;
     return 0;
 }
 
@@ -471,6 +476,21 @@ static bool awaits_opening(const struct quic_stream *s)
     return !s->is_attached && s->id != NO_ID && is_open(s->quic);
 }
 
+/* ngtcp2 before 1.25 never closes a stream whose last data has crossed our
+ * STOP_SENDING. So we end such a stream after a minute without progress. */
+static void abandon_if_stuck(struct quic_stream *s)
+{
+    const struct quic *q = s->quic;
+
+    if (has_stopped_early(s) && s->is_out_done && s->is_attached &&
+        !s->is_closed && !q->restart.has_begun &&
+        q->heard > s->out_since + PATH_IDLE_MS * NGTCP2_MILLISECONDS) {
+        (void)ngtcp2_conn_set_stream_user_data(q->conn, s->id, NULL);
+        (void)ngtcp2_conn_shutdown_stream_write(q->conn, 0, s->id, 0);
+        mark_closed(s);
+    }
+}
+
 void quic_streams_pump(struct quic *q)
 {
     unsigned kept = 0;
@@ -484,6 +504,7 @@ void quic_streams_pump(struct quic *q)
         }
         s->is_blocked = false;
         deliver(s);
+        abandon_if_stuck(s);
         if (s->is_closed && s->is_in_done && s->user_fd < 0 &&
             !awaits_opening(s)) {
             retire(q, s);

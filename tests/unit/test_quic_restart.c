@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: MIT */
-/* Whenever a QUIC connection is replaced, each stream arrives once and whole.
- */
+/* Each QUIC stream arrives once and whole, and ends, also across restarts. */
 #include "config.h"
 
+#include <errno.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -17,7 +18,8 @@
 #include "tests/lib/streamlab.h"
 #include "util/clock.h"
 
-enum { SEEDS = 20, RESTARTS = 20, CONVERSATIONS = 8, UNNAMED_MAX = 16 };
+enum { SEEDS = 20, RESTARTS = 20, MIN_TALK_MS = 1000 };
+enum { CONVERSATIONS = 8, UNNAMED_MAX = 16 };
 
 /* A stream begins with the number of its conversation. Then each end writes its
  * bytes, shuts down, reads the other's bytes, and closes. */
@@ -26,6 +28,7 @@ struct conversation {
     int ends[2];     /* the opener's first; -1 before and after */
     size_t size[2], written[2], received[2];
     bool is_shut[2], has_ended[2];
+    bool is_impatient[2]; /* it closes after writing, and reads nothing */
 };
 
 static struct side *const sides[] = {&client, &server};
@@ -33,6 +36,7 @@ static struct conversation conversations[CONVERSATIONS];
 static int unnamed[UNNAMED_MAX]; /* accepted, but their number has not come */
 static size_t unnamed_count;
 static unsigned seed;
+static int64_t now_ms; /* since the connection began */
 
 /* From now on the side wants the controller that it does not use. */
 static void ask_for_restart(const struct side *s)
@@ -54,8 +58,10 @@ static void begin(struct conversation *c, const struct side *opener)
 
     *c = (struct conversation){.number = ++last_number,
                                .ends = {quic_open_stream(opener->quic), -1}};
-    c->size[0] = random_size();
-    c->size[1] = random_size();
+    for (size_t i = 0; i < 2; i++) {
+        c->size[i] = random_size();
+        c->is_impatient[i] = rand_r(&seed) % 4 == 0;
+    }
     assert_int_equal(write(c->ends[0], &c->number, sizeof c->number),
                      sizeof c->number);
 }
@@ -100,20 +106,37 @@ static void accept_streams(const struct side *s)
     unnamed_count = kept;
 }
 
-/* An end that expects no answer closes without waiting for the other. */
+/* Only a writer whose reader has closed may fail. */
+static bool has_written(struct conversation *c, size_t i)
+{
+    if (c->has_ended[!i] && send(c->ends[i], "", 0, MSG_NOSIGNAL) < 0) {
+        return true;
+    }
+    return streamlab_write(c->ends[i], &c->written[i], c->size[i]);
+}
+
+static bool has_read(struct conversation *c, size_t i)
+{
+    if (c->is_impatient[i]) {
+        return true;
+    }
+    return streamlab_read(c->ends[i], &c->received[i], c->size[!i]) &&
+           streamlab_has_ended(c->ends[i]);
+}
+
 static void converse(struct conversation *c)
 {
     for (size_t i = 0; i < 2; i++) {
         if (c->ends[i] < 0) {
             continue;
         }
-        if (!c->is_shut[i] &&
-            streamlab_write(c->ends[i], &c->written[i], c->size[i])) {
-            c->is_shut[i] = shutdown(c->ends[i], SHUT_WR) == 0;
+        if (!c->is_shut[i] && has_written(c, i)) {
+            c->is_shut[i] = true;
+            if (!c->is_impatient[i]) {
+                assert_int_equal(shutdown(c->ends[i], SHUT_WR), 0);
+            }
         }
-        if (streamlab_read(c->ends[i], &c->received[i], c->size[!i]) &&
-            c->is_shut[i] &&
-            (c->size[!i] == 0 || streamlab_has_ended(c->ends[i]))) {
+        if (has_read(c, i) && c->is_shut[i]) {
             close(c->ends[i]);
             c->ends[i] = -1;
             c->has_ended[i] = true;
@@ -125,13 +148,13 @@ static void converse(struct conversation *c)
 }
 
 /* Returns whether a conversation or a stream is left. */
-static bool take_turn(bool may_begin)
+static bool take_turn(bool may_begin, bool may_restart)
 {
     bool is_busy = false;
 
     for (size_t i = 0; i < 2; i++) {
         assert_int_equal(facts_of(sides[i]).state, QUIC_OPEN);
-        if (may_begin && rand_r(&seed) % 60 == 0) {
+        if (may_restart && rand_r(&seed) % 60 == 0) {
             ask_for_restart(sides[i]);
         }
         accept_streams(sides[i]);
@@ -150,43 +173,85 @@ static bool take_turn(bool may_begin)
     return is_busy;
 }
 
-static void pass_millisecond(int64_t ms)
+static void pass_millisecond(void)
 {
     enum { PATIENCE_MS = 300000 };
 
-    assert_true(ms < PATIENCE_MS);
+    assert_true(++now_ms < PATIENCE_MS);
     clock_freeze(clock_now_us() + 1000, 0);
     streamlab_poll();
-    (void)line_step(client.line, ms, &server);
-    (void)line_step(server.line, ms, &client);
+    (void)line_step(client.line, now_ms, &server);
+    (void)line_step(server.line, now_ms, &client);
 }
 
-/* Restarts come at random moments, while packets get lost and overtake others,
- * and streams open, carry data and end. */
-static void streams_survive_restarts(void **state)
+static void connect_anew(void **state, const struct link_model *model)
+{
+    memset(conversations, 0, sizeof conversations);
+    unnamed_count = 0;
+    assert_int_equal(tear_down(state), 0);
+    assert_int_equal(set_up(state), 0);
+    now_ms = 0;
+    start_on_lines(model, seed);
+    while (facts_of(&client).state == QUIC_HANDSHAKE ||
+           facts_of(&server).state == QUIC_HANDSHAKE) {
+        pass_millisecond();
+    }
+}
+
+/* Packets get lost and overtake others while streams open, talk and end. */
+static void talk_on_a_bad_link(void **state, unsigned restarts)
 {
     static const struct link_model model = {
         1000, {80, 80, 80, 80}, {2, 2, 2, 2}, 100, 20};
 
     for (unsigned run = 1; run <= SEEDS; run++) {
-        int64_t ms = 0;
-
         seed = run;
-        start_on_lines(&model, run);
-        while (facts_of(&client).state == QUIC_HANDSHAKE ||
-               facts_of(&server).state == QUIC_HANDSHAKE) {
-            pass_millisecond(ms++);
+        connect_anew(state, &model);
+        while (now_ms < MIN_TALK_MS || facts_of(&server).restarts < restarts) {
+            (void)take_turn(true, restarts > 0);
+            pass_millisecond();
         }
-        while (facts_of(&server).restarts < RESTARTS) {
-            (void)take_turn(true);
-            pass_millisecond(ms++);
-        }
-        while (take_turn(false)) {
-            pass_millisecond(ms++);
+        while (take_turn(false, false)) {
+            pass_millisecond();
         }
         assert_int_equal(unnamed_count, 0);
-        assert_int_equal(tear_down(state), 0);
-        assert_int_equal(set_up(state), 0);
+    }
+}
+
+static void streams_end_on_a_bad_link(void **state)
+{
+    talk_on_a_bad_link(state, 0);
+}
+
+static void streams_survive_restarts(void **state)
+{
+    talk_on_a_bad_link(state, RESTARTS);
+}
+
+/* The reader closes shortly before or after a restart begins. */
+static void writer_learns_that_the_reader_is_gone(void **state)
+{
+    enum { RESTART_MS = 200 };
+    static const struct link_model model = {
+        1000, {8, 8, 8, 8}, {10, 10, 10, 10}, 0, 0};
+
+    for (int close_ms = RESTART_MS - 20; close_ms < RESTART_MS + 60;
+         close_ms += 5) {
+        int writer;
+
+        connect_anew(state, &model);
+        writer = quic_open_stream(client.quic);
+        while (send(writer, "x", 1, MSG_NOSIGNAL) == 1 || errno == EAGAIN) {
+            if (now_ms == RESTART_MS) {
+                ask_for_restart(&client);
+            }
+            if (now_ms == close_ms) {
+                assert_int_equal(close(quic_accept_stream(server.quic)), 0);
+            }
+            pass_millisecond();
+        }
+        assert_int_equal(errno, EPIPE);
+        close(writer);
     }
 }
 
@@ -225,7 +290,9 @@ static void late_reader_and_the_stream_limit(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        TEST(streams_end_on_a_bad_link),
         TEST(streams_survive_restarts),
+        TEST(writer_learns_that_the_reader_is_gone),
         TEST(late_reader_and_the_stream_limit),
     };
 
