@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """get --exclude, follow --exclude and follow --only. Arguments name the parts to run."""
 import os
+import shutil
 import sys
 import unicodedata
 from pathlib import Path
@@ -57,6 +58,22 @@ def all_but_raw(lab: Lab, anna: Client, bob: Client) -> None:
     bob.do("download_file club shoot --exclude ''")
     check(tree(str(copy)) == tree(str(top)), 'clearing brings the rest')
     wait_for(lambda: len(anna.do('copies club shoot')) == 2, 'a whole copy')
+
+
+def anew(lab: Lab, anna: Client, bob: Client) -> None:
+    """Only --adopt at the same place takes over the selection of an earlier copy."""
+    top, copy = Path(lab.path('shoot')), Path(bob.home, 'shoot')
+    publish(anna, bob, top, SHOOT)
+    bob.do('download_file club shoot --exclude day')
+    shutil.rmtree(top / 'day')
+    publish(anna, bob, top, {})
+    bob.do('download_file club shoot')
+    check(not bob.ask('download_file club shoot %s/ --adopt' % bob.home).get('warnings'),
+          'no warning is about an exclusion that the command does not have')
+    bob.do("download_file club shoot --exclude '*.raw'")
+    shutil.rmtree(copy)
+    row, = bob.do('download_file club shoot %s/' % lab.path('new'))
+    check(tree(row['path']) == tree(str(top)), 'the exclusions of a deleted copy are gone')
 
 
 def choosing_less(lab: Lab, anna: Client, bob: Client) -> None:
@@ -188,6 +205,6 @@ def under_way(lab: Lab, anna: Client, bob: Client) -> None:
     wait_has(bob, {'a.jpg'})
 
 
-PARTS = (all_but_raw, choosing_less, answers, hidden_names, links, widening, while_paused,
+PARTS = (all_but_raw, anew, choosing_less, answers, hidden_names, links, widening, while_paused,
          following, under_way)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

@@ -448,7 +448,9 @@ static void replace(struct pending_item *o, struct index_row *row,
                            pending_attempt_held(o) == NULL
                        ? ITEM_CLAIM_VACANT
                        : a->claim;
-        pending_selection_inherit(o, row);
+        if (o->adopts && pending_is_at_target(o, row)) {
+            pending_selection_inherit(o, row);
+        }
         pending_copy_forget(o, row);
     }
 }

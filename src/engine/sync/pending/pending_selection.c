@@ -29,7 +29,10 @@ char *pending_selection_changes(const struct pending_item *o,
                                 const struct manifest *m,
                                 const struct index_row *row)
 {
-    char *filter = merge_into(row, o->filter), *changes = mem_strdup(o->filter);
+    char *changes = o->inherited_filter != NULL
+                        ? choice_filter_merge(o->inherited_filter, o->filter)
+                        : mem_strdup(o->filter);
+    char *filter = merge_into(row, changes);
 
     choice_filter_admit(&changes, m, filter, o->only);
     free(filter);
@@ -50,10 +53,8 @@ char *pending_selection_filter(const struct pending_item *o,
 void pending_selection_inherit(struct pending_item *o,
                                const struct index_row *row)
 {
-    char *filter = merge_into(row, o->filter);
-
-    free(o->filter);
-    o->filter = filter;
+    free(o->inherited_filter);
+    o->inherited_filter = merge_into(row, NULL);
 }
 
 bool pending_selection_check(const struct pending_item *o,

@@ -21,7 +21,7 @@ char *pending_selection_filter(const struct pending_item *o,
                                const struct manifest *m,
                                const struct index_row *row);
 
-/* The download begins `row` anew, and keeps its filter. */
+/* Keep the filter of `row` for the download that replaces it. */
 void pending_selection_inherit(struct pending_item *o,
                                const struct index_row *row);
 

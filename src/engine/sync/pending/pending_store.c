@@ -172,6 +172,7 @@ void pending_store_free(struct pending_item *o)
     free(o->file_name);
     free(o->only);
     free(o->filter);
+    free(o->inherited_filter);
     free(o->anew_directory);
     free(o->detail);
     free(o);
