@@ -336,6 +336,7 @@ int base_find(const struct base_search *s, struct item_record **out,
     struct item_record *past = NULL;
     struct findings found = {0};
     struct xattr_tag mark, own;
+    bool was_removed;
 
     item_mark(r, &own);
     (void)xattr_tag_read(s->dir, r->file_name, &mark);
@@ -347,9 +348,11 @@ int base_find(const struct base_search *s, struct item_record **out,
     if (marked == NULL) {
         marked = past = load_marked(s, &mark);
     }
+    was_removed =
+        memcmp(mark.version, xattr_tag_removed, sizeof mark.version) == 0;
     *is_ours =
-        marked != NULL ||
-        (s->replaces_any && memcmp(mark.item, own.item, XATTR_TAG_ITEM) == 0);
+        marked != NULL || ((s->replaces_any || was_removed) &&
+                           memcmp(mark.item, own.item, XATTR_TAG_ITEM) == 0);
     found.paths = map_new();
     buf_init(&found.steps, PACK_MAX);
     *out = NULL;
@@ -361,9 +364,7 @@ int base_find(const struct base_search *s, struct item_record **out,
         choose_present(*out, s->dir);
     } else if (find_files(s, *is_ours, &found)) {
         *out = base_empty(r);
-        (*out)->is_adopted =
-            map_count(found.paths) > 0 ||
-            memcmp(mark.version, xattr_tag_removed, sizeof mark.version) == 0;
+        (*out)->is_adopted = map_count(found.paths) > 0 || was_removed;
     }
     if (*out != NULL) {
         item_base_save(s->db, *out);
