@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: MIT
 """A copy with --keep is an archive: no expiry, reused name or new disk loses one of its files."""
 import os
+import re
+import shlex
 import shutil
 import tempfile
 from pathlib import Path
@@ -155,6 +157,35 @@ def removed_and_followed(lab: Lab, anna: Client, bob: Client) -> None:
     check(set(album.extra(copy)) == {'0.jpg'}, 'follow brings all the others again')
 
 
+def removed_and_brought_back(lab: Lab, anna: Client, bob: Client) -> None:
+    """The advice leads to the rule's folder, where the kept files are."""
+    album = Album(lab, anna)
+    into = lab.path("Bob's archive")
+    copy = os.path.join(into, 'album')
+    bob.do('follow club --keep --into ' + shlex.quote(into))
+    arrives(bob, album.first)
+    arrives(bob, album.change(delete=['0.jpg']))
+    bob.do('remove club album')
+    reason = wait_for(lambda: bob.do('follows')[0]['reason'], 'the reason')
+    advice = re.search(r'\( (get .*) \) brings it back', reason)
+    check(advice and shell(bob, 'p2ptui ' + advice[1]).returncode == 0, reason)
+    arrives(bob, album.change(delete=['1.jpg']))
+    check(set(album.extra(copy)) == {'0.jpg', '1.jpg'}, 'the archive goes on in its place')
+
+
+def removed_after_its_author(lab: Lab, anna: Client, bob: Client) -> None:
+    """A listing that is not its author's replaces no other version. It still fits its folder."""
+    dan, carl = (lab.member(name, 'club', anna) for name in ('dan', 'carl'))
+    album = Album(lab, dan)
+    copy = get(bob)
+    get(carl)
+    anna.do('remove_member club dan')
+    wait_for(lambda: listed(bob).get('album', {}).get('publisher') in ('bob', 'carl'), 'a holder')
+    write(copy, 'own.txt', 99)
+    bob.do('remove club album')
+    check(get(bob) == copy and set(album.extra(copy)) == {'own.txt'}, 'get uses the folder again')
+
+
 def disk_with_its_trash(lab: Lab, anna: Client, bob: Client) -> None:
     """The trash is beside the copy if the profile is on another file system."""
     album = Album(lab, anna)
@@ -204,6 +235,7 @@ def keep_comes_late(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(keep_comes_late, reused_names, rapid_replacements, own_settings, renumbered,
-                      new_disk, removed_and_followed, disk_with_its_trash,
+                      new_disk, removed_and_followed, removed_and_brought_back,
+                      removed_after_its_author, disk_with_its_trash,
                       alarm('june%d.jpg', False), alarm('%d.jpg', True),
                       alarm('%d.jpg.locked', True), alarm('random%d.bin', True)))

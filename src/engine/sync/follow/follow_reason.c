@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/core/state/core.h"
+#include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/transfer/filelist.h"
@@ -13,6 +14,7 @@
 #include "msgq/status.h"
 #include "net/loop.h"
 #include "util/commalist.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -44,6 +46,36 @@ static char *why_stalled(const struct follow_item *i,
     return why;
 }
 
+char *follow_reason_operand(const struct follow_item *i)
+{
+    const struct follow_rule *r = i->rule;
+    const struct catalog *k = filelist_loaded(r->all->core->files, r->group);
+    const struct catalog_file *f;
+    char hash[CARD_HASH_SIZE], *label, *operand;
+
+    hex_encode(i->hash, INDEX_HASH, hash);
+    f = k != NULL ? catalog_get(k, hash) : NULL;
+    label = f != NULL ? catalog_label(k, f) : mem_strdup(i->name);
+    operand = status_operand(label, hash);
+    free(label);
+    return operand;
+}
+
+/* The advice names the rule's directory, since `get` uses the current one. */
+static char *why_removed(const struct follow_item *i)
+{
+    char *operand = follow_reason_operand(i);
+    char *place = mem_printf("%s/", i->rule->directory);
+    char *command = status_inline(
+        status_command("get", i->rule->group, operand, place, NULL));
+    char *why = mem_printf(_("you removed it; %s brings it back"), command);
+
+    free(command);
+    free(place);
+    free(operand);
+    return why;
+}
+
 char *follow_reason_of_item(const struct follow_item *i)
 {
     struct core *c = i->rule->all->core;
@@ -52,7 +84,7 @@ char *follow_reason_of_item(const struct follow_item *i)
 
     switch (i->state) {
     case FOLLOW_REMOVED:
-        return mem_strdup(_("you removed it; 'get' brings it back"));
+        return why_removed(i);
     case FOLLOW_AWAY:
         return mem_strdup(_("its disk is not mounted"));
     case FOLLOW_NO_ROOM:

@@ -8,6 +8,9 @@
 struct follow_item;
 struct follow_rule;
 
+/* The item as an operand of a command; free(). */
+char *follow_reason_operand(const struct follow_item *i);
+
 /* NULL if it is simply on its way. free() the result of both. */
 char *follow_reason_of_item(const struct follow_item *i);
 

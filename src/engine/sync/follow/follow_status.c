@@ -200,17 +200,10 @@ static char *repeat_rule(const struct follow_item *i, uint64_t max,
                          const char *option)
 {
     const struct follow_rule *r = i->rule;
-    const struct catalog *k = filelist_loaded(r->all->core->files, r->group);
-    char hash[CARD_HASH_SIZE], size[UNITS_TEXT] = "", goal[UNITS_TEXT] = "";
-    const struct catalog_file *f;
-    char *label, *operand, *command;
+    char size[UNITS_TEXT] = "", goal[UNITS_TEXT] = "";
+    char *operand = r->name != NULL ? follow_reason_operand(i) : mem_strdup("");
+    char *command;
 
-    hex_encode(i->hash, INDEX_HASH, hash);
-    f = k != NULL ? catalog_get(k, hash) : NULL;
-    label = r->name == NULL ? mem_strdup("")
-            : f != NULL     ? catalog_label(k, f)
-                            : mem_strdup(r->name);
-    operand = status_operand(label, hash);
     if (max > 0) {
         (void)snprintf(size, sizeof size, "--max=%" PRIu64, max);
     }
@@ -221,7 +214,6 @@ static char *repeat_rule(const struct follow_item *i, uint64_t max,
                              r->directory, size, goal,
                              r->takes_hidden ? "--hidden" : "", option, NULL);
     free(operand);
-    free(label);
     return command;
 }
 
