@@ -35,7 +35,6 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 #include "crypto/merkle.h"
-#include "engine/local/store/item_base.h"
 #include "engine/local/store/place.h"
 
 enum {
@@ -512,7 +511,7 @@ static void drop_earlier(struct profiledb *db, struct index_key key)
 
 /* A folder with other files outlasts the removal. While its tag named a
  * version, a later download would take the removed files for the user's
- * deletions. */
+ * deletions. An undo puts the version back. */
 static void retag(const struct item_record *r, int home, bool has_version)
 {
     struct xattr_tag found, own;

@@ -265,8 +265,8 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     r->used += i->cost;
     r->moved_ms = now_of(r);
     rival = map_put(r->all->ordered, i->hash, INDEX_HASH, i);
-    if (rival != NULL &&
-        rival != i) { /* or two rules would take turns for ever */
+    /* The later rule's selection wins, or the two would take turns for ever. */
+    if (rival != NULL && rival != i) {
         rival->needs_selection = false;
     }
 }

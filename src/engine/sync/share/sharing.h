@@ -75,7 +75,7 @@ struct sharecmd {
     bool is_looking, is_canceled; /* a cancel waits for location_look() */
     struct copylock lock;         /* asked for while a copy is busy */
     struct copylock place;        /* COPYLOCK_SHARING */
-    bool has_yielded;             /* its files, to a writer, after the scan */
+    bool has_yielded;             /* it waited for a lock after the scan */
     bool is_adopted;              /* its transfer answers */
     bool resumes; /* it is a stopped download, and still listed */
     /* Of a version. */
