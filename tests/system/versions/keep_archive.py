@@ -174,7 +174,7 @@ def removed_and_brought_back(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def removed_after_its_author(lab: Lab, anna: Client, bob: Client) -> None:
-    """A listing that is not its author's replaces no other version. It still fits its folder."""
+    """`get` reuses the folder that `remove` left, also if a holder lists the item for its author."""
     dan, carl = (lab.member(name, 'club', anna) for name in ('dan', 'carl'))
     album = Album(lab, dan)
     copy = get(bob)
