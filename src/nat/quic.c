@@ -424,6 +424,7 @@ static void watch_acks(struct quic *q, ngtcp2_tstamp now)
     is_stalled = q->unacked != NEVER && now - q->unacked >= PATH_STALL_MS * MS;
     if (is_stalled != q->is_stalled) {
         q->is_stalled = is_stalled;
+        q->stall_change = now;
         q->config.on_change(q->config.arg);
     }
 }

@@ -477,14 +477,17 @@ static bool awaits_opening(const struct quic_stream *s)
 }
 
 /* ngtcp2 before 1.25 never closes a stream whose last data has crossed our
- * STOP_SENDING. So we end such a stream after a minute without progress. */
+ * STOP_SENDING. So we end such a stream after a minute without progress. A
+ * stall does not count, since our data may still be waiting for its
+ * retransmission. */
 static void abandon_if_stuck(struct quic_stream *s)
 {
     const struct quic *q = s->quic;
 
     if (has_stopped_early(s) && s->is_out_done && s->is_attached &&
-        !s->is_closed && !q->restart.has_begun &&
-        q->heard > s->out_since + PATH_IDLE_MS * NGTCP2_MILLISECONDS) {
+        !s->is_closed && !q->restart.has_begun && !q->is_stalled &&
+        q->heard > MAX(s->out_since, q->stall_change) +
+                       PATH_IDLE_MS * NGTCP2_MILLISECONDS) {
         (void)ngtcp2_conn_set_stream_user_data(q->conn, s->id, NULL);
         (void)ngtcp2_conn_shutdown_stream_write(q->conn, 0, s->id, 0);
         mark_closed(s);

@@ -184,6 +184,13 @@ static void pass_millisecond(void)
     (void)line_step(server.line, now_ms, &client);
 }
 
+static void pass_until(int64_t end_ms)
+{
+    while (now_ms < end_ms) {
+        pass_millisecond();
+    }
+}
+
 static void connect_anew(void **state, const struct link_model *model)
 {
     memset(conversations, 0, sizeof conversations);
@@ -255,6 +262,32 @@ static void writer_learns_that_the_reader_is_gone(void **state)
     }
 }
 
+/* Retransmissions back off, so the data may come more than a minute late. */
+static void closed_stream_outlasts_an_outage(void **state)
+{
+    enum { SIZE = 8000 };
+
+    for (int outage_ms = 30000; outage_ms < PATH_IDLE_MS; outage_ms += 5000) {
+        struct link_model model = {1000, {8, 8, 8, 8}, {5, 5, 5, 5}, 0, 0};
+        size_t written = 0, received = 0;
+        int writer, reader;
+
+        connect_anew(state, &model);
+        writer = quic_open_stream(client.quic);
+        pass_until(1000);
+        reader = quic_accept_stream(server.quic);
+        model.loss_per_mille = 1000;
+        assert_true(streamlab_write(writer, &written, SIZE));
+        close(writer);
+        pass_until(now_ms + outage_ms);
+        model.loss_per_mille = 0;
+        while (!streamlab_read(reader, &received, SIZE)) {
+            pass_millisecond();
+        }
+        close(reader);
+    }
+}
+
 /* The server still holds a stream that the client has finished, because its
  * reader is late. The new connection allows a full set of streams beside it. */
 static void late_reader_and_the_stream_limit(void **state)
@@ -293,6 +326,7 @@ int main(void)
         TEST(streams_end_on_a_bad_link),
         TEST(streams_survive_restarts),
         TEST(writer_learns_that_the_reader_is_gone),
+        TEST(closed_stream_outlasts_an_outage),
         TEST(late_reader_and_the_stream_limit),
     };
 
