@@ -205,6 +205,25 @@ def under_way(lab: Lab, anna: Client, bob: Client) -> None:
     wait_has(bob, {'a.jpg'})
 
 
+def nothing_chosen(lab: Lab, anna: Client, bob: Client) -> None:
+    """A copy without files still has its folder, or it would count as deleted."""
+    top = Path(lab.path('shoot'))
+    publish(anna, bob, Path(lab.path('raws')), {'a.raw': 1})
+    row, = bob.do("download_file club raws --exclude '*.raw'")
+    check(os.path.isdir(row['path']), 'the path of the answer exists')
+    publish(anna, bob, top, {'a.raw': 1, 'huge.jpg': 8 << 20})
+    anna.do('limit up 32K')
+    bob.do("follow club shoot --only '*.jpg' --into " + bob.home)
+    wait_for(lambda: (bob.transfer('shoot') or {}).get('total_down'), 'the download')
+    (top / 'huge.jpg').unlink()
+    publish(anna, bob, top, {})
+    wait_for(Path(bob.home, 'shoot').is_dir, 'the end of a download that has lost its last file')
+    restart(bob)
+    bob.do('verify club raws')
+    publish(anna, bob, top, {'b.jpg': 1})
+    wait_has(bob, {'b.jpg'})
+
+
 PARTS = (all_but_raw, anew, choosing_less, answers, hidden_names, links, widening, while_paused,
-         following, under_way)
+         following, under_way, nothing_chosen)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

@@ -351,6 +351,22 @@ static void drop_bad(const struct item_record *r, struct bitfield *verified)
     }
 }
 
+static bool has_chosen_files(const struct item_record *r)
+{
+    return r->chosen == NULL || bitfield_count(r->chosen) > 0;
+}
+
+/* A copy whose files are all missing is gone, unless it should have none. */
+static int stamp_files(struct storage *s, const struct manifest *m,
+                       bool expects_files, struct storage_stamp *out,
+                       struct err *e)
+{
+    size_t missing;
+
+    return expects_files ? storage_stamp_all(s, m, out, e)
+                         : storage_look(s, out, &missing, e);
+}
+
 static int open_remembered(struct filejob_opening *o)
 {
     struct item_record *r = o->record;
@@ -363,7 +379,8 @@ static int open_remembered(struct filejob_opening *o)
         return rv;
     }
     now = mem_calloc(count + 1, sizeof *now);
-    rv = storage_stamp_all(o->result.storage, r->manifest, now, e);
+    rv = stamp_files(o->result.storage, r->manifest, has_chosen_files(r), now,
+                     e);
     if (rv == 0) {
         o->result.has_changed = storage_keep_unchanged(r->manifest, r->stamps,
                                                        now, o->result.verified);
@@ -503,6 +520,7 @@ struct stamping {
     struct storage_stamp *stamps;
     struct err err;
     enum filejob_stamps which;
+    bool expects_files;
     filejob_stamped_cb cb;
     void *arg;
 };
@@ -525,7 +543,7 @@ static void stamp_work(void *arg)
     k->stamps = k->which == FILEJOB_STAMPS_HASHED ? storage_expected(s) : NULL;
     if (k->stamps == NULL) {
         k->stamps = mem_calloc(m->file_count + 1, sizeof *k->stamps);
-        k->err.code = storage_stamp_all(s, m, k->stamps, &k->err);
+        k->err.code = stamp_files(s, m, k->expects_files, k->stamps, &k->err);
     }
     if (k->err.code == 0 && k->which != FILEJOB_STAMPS_LOOK) {
         storage_expect(s, k->stamps);
@@ -556,6 +574,7 @@ void filejob_stamp(struct disk_port *port, struct content *content,
     struct stamping k = {.content = content_ref(content),
                          .record = r,
                          .which = which,
+                         .expects_files = has_chosen_files(r),
                          .cb = cb,
                          .arg = arg};
 

@@ -702,9 +702,12 @@ static int run_plan(struct planner *p)
     rv = buf_append(&all, buf_head(&p->early), buf_length(&p->early));
     rv = rv < 0 ? rv
                 : buf_append(&all, buf_head(&p->steps), buf_length(&p->steps));
-    if (rv == 0 && buf_length(&all) > 0) {
+    /* A copy with no chosen file needs its folder too, or counts as lost. */
+    if (rv == 0 && (buf_length(&all) > 0 || (is_whole && p->brings_back))) {
         rv = make_top(p);
-        rv = rv == 0 ? plan_run(p->t->db, p->t->old, &all, p->e) : rv;
+    }
+    if (rv == 0 && buf_length(&all) > 0) {
+        rv = plan_run(p->t->db, p->t->old, &all, p->e);
     } else if (rv == 0 && map_count(p->kept) > 0) {
         /* A plan would commit the list. The folder's mark must not be first. */
         rv = profiledb_flush(p->t->db, p->e);
