@@ -369,14 +369,20 @@ static bool is_published(int content)
     return is;
 }
 
+bool places_have_open_revert(void)
+{
+    for (unsigned v = 0; v < world->version_count; v++) {
+        if (world->versions[v].open_reverts > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool places_keep_deletions(void)
 {
-    bool has_reverted = false;
-
-    for (unsigned v = 0; v < world->version_count; v++) {
-        has_reverted |= world->versions[v].open_reverts > 0;
-    }
-    return world->has_original && (world->has_edited || has_reverted);
+    return world->has_original &&
+           (world->has_edited || places_have_open_revert());
 }
 
 /* A directory in the place of a file is an edit too, and so is the reverse. */

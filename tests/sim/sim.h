@@ -425,6 +425,9 @@ bool places_know_past(void);
 /* No download brings back what its author has deleted from an original. */
 bool places_keep_deletions(void);
 
+/* A revert that was killed may have built a folder that it never published. */
+bool places_have_open_revert(void);
+
 /* For each content: is it in a file below `top`? Valid until the next call. */
 const bool *places_find_contents(const char *top);
 bool place_equals(const char *top, const struct manifest *m);

@@ -682,7 +682,7 @@ static void check_place(unsigned place)
     if (code == P2P_EOCCUPIED &&
         (world->has_dropped_original || world->has_lost_profile ||
          world->has_copied || world->has_edited || world->open_undos > 0 ||
-         world->orphan_versions > 0)) {
+         world->orphan_versions > 0 || places_have_open_revert())) {
         code = download_and_wait(place, true);
     }
     if (code == 0 && world->has_selected) {
