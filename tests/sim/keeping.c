@@ -115,6 +115,7 @@ static void expect_deleted_to_stay(unsigned place, const struct item_record *r)
         if (c > CONTENT_EMPTY && was_published_before(c, &r->listing) &&
             world->kept[place][c] == FREE && album_paths[i][0] != '.' &&
             (world->excluded_paths >> i & 1) == 0 &&
+            !months_excludes(r->filter, album_paths[i]) &&
             !has_path(r->manifest, album_paths[i])) {
             world->kept[place][c] = PENDING;
         }
