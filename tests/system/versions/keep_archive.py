@@ -174,7 +174,7 @@ def removed_and_brought_back(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def removed_after_its_author(lab: Lab, anna: Client, bob: Client) -> None:
-    """`get` reuses the folder that `remove` left, also if a holder lists the item for its author."""
+    """`get` reuses the folder that `remove` left, even after the author has left the group."""
     dan, carl = (lab.member(name, 'club', anna) for name in ('dan', 'carl'))
     album = Album(lab, dan)
     copy = get(bob)
