@@ -13,8 +13,9 @@ RELEASE_0_4 = '9e8d9d51'
 RELEASE_0_5 = '0635148b'
 RELEASE_0_6 = '18a5daf1'
 RELEASE_0_7 = '74cfd8b4'
+RELEASE_0_8 = 'a0a0af36'
 RELEASES = (RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6,
-            RELEASE_0_7)
+            RELEASE_0_7, RELEASE_0_8)
 TESTS = os.path.abspath(os.path.join(os.path.dirname(__file__), '../..'))
 
 
