@@ -353,11 +353,14 @@ void transfer_refuse_outdated(struct transfer *t, uint64_t request)
 void transfer_refuse_waiters(struct transfer *t, enum transfer_goal goal,
                              int code, const char *why)
 {
+    /* `why` may be t->reason, which is freed if a refusal pauses `t`. */
+    char *text = mem_strdup(why);
     struct waiting *w;
 
     while ((w = STAILQ_FIRST(&t->waiters[goal])) != NULL) {
-        transfer_waiter_refuse(w, code, why);
+        transfer_waiter_refuse(w, code, text);
     }
+    free(text);
 }
 
 void transfer_refuse_all(struct transfer *t, int code, const char *why)
