@@ -59,6 +59,19 @@ int64_t clock_wall(void)
     return clock_wall_ms() / 1000;
 }
 
+struct tm *clock_localtime(const time_t *when, struct tm *out)
+{
+    static _Atomic int64_t zone_read_at = -1;
+    const int64_t second = clock_boot_ms() / 1000;
+
+    /* tzset() examines /etc/localtime, which is too slow for every row of a
+     * long list. */
+    if (atomic_exchange(&zone_read_at, second) != second) {
+        tzset();
+    }
+    return localtime_r(when, out);
+}
+
 void clock_deadline(int64_t ms, struct timespec *out)
 {
     clock_gettime(CLOCK_MONOTONIC, out);

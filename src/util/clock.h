@@ -4,8 +4,7 @@
 #define P2P_UTIL_CLOCK_H
 
 #include <stdint.h>
-
-struct timespec;
+#include <time.h>
 
 int64_t clock_now_ms(void); /* monotonic; for timers and rates */
 int64_t clock_now_us(void); /* monotonic */
@@ -14,6 +13,10 @@ clock_cpu_us(void);       /* of this thread; what others do costs it nothing */
 int64_t clock_wall(void); /* seconds since 1970; for people and certificates */
 int64_t clock_wall_ms(void);
 int64_t clock_boot_ms(void); /* goes on during sleep; never frozen */
+
+/* Like localtime_r(), but notices within a second when the computer's time
+ * zone changes. */
+struct tm *clock_localtime(const time_t *when, struct tm *out);
 
 /* For waits with CLOCK_MONOTONIC; never frozen. */
 void clock_deadline(int64_t ms, struct timespec *out);

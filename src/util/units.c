@@ -10,6 +10,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/spelling.h"
@@ -173,8 +174,9 @@ static long utc_offset(int64_t seconds)
 {
     struct tm tm;
 
-    return localtime_r(&(time_t){(time_t)seconds}, &tm) != NULL ? tm.tm_gmtoff
-                                                                : 0;
+    return clock_localtime(&(time_t){(time_t)seconds}, &tm) != NULL
+               ? tm.tm_gmtoff
+               : 0;
 }
 
 const char *units_timestamp(int64_t seconds, char out[UNITS_TEXT])
@@ -182,7 +184,7 @@ const char *units_timestamp(int64_t seconds, char out[UNITS_TEXT])
     const time_t when = (time_t)seconds;
     struct tm tm;
 
-    if (when != seconds || localtime_r(&when, &tm) == NULL ||
+    if (when != seconds || clock_localtime(&when, &tm) == NULL ||
         strftime(out, UNITS_TEXT,
                  utc_offset(seconds - CLOCK_CHANGE) ==
                          utc_offset(seconds + CLOCK_CHANGE)
@@ -226,8 +228,8 @@ struct moment moment_of(int64_t then, int64_t now)
     struct tm at, today;
     bool is_today, is_recent;
 
-    if (then <= 0 || localtime_r(&(time_t){(time_t)then}, &at) == NULL ||
-        localtime_r(&(time_t){(time_t)now}, &today) == NULL) {
+    if (then <= 0 || clock_localtime(&(time_t){(time_t)then}, &at) == NULL ||
+        clock_localtime(&(time_t){(time_t)now}, &today) == NULL) {
         return m;
     }
     is_today = at.tm_year == today.tm_year && at.tm_yday == today.tm_yday;

@@ -12,6 +12,7 @@
 #include <time.h>
 
 #include "util/buf.h"
+#include "util/clock.h"
 #include "util/mem.h"
 
 enum {
@@ -218,7 +219,7 @@ static uint32_t dos_time(int64_t mtime)
     time_t when = (time_t)clamp(mtime, 315619200, INT64_C(4354732799));
     struct tm t = {.tm_year = 80, .tm_mday = 1};
 
-    localtime_r(&when, &t);
+    clock_localtime(&when, &t);
     return (uint32_t)(t.tm_year - 80) << 25 | (uint32_t)(t.tm_mon + 1) << 21 |
            (uint32_t)t.tm_mday << 16 | (uint32_t)t.tm_hour << 11 |
            (uint32_t)t.tm_min << 5 | (uint32_t)t.tm_sec >> 1;

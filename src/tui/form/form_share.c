@@ -147,7 +147,7 @@ static char *day_and_time(int64_t seconds, bool with_time)
     char text[32] = "";
     struct tm t;
 
-    if (localtime_r(&when, &t) != NULL) {
+    if (clock_localtime(&when, &t) != NULL) {
         strftime(text, sizeof(text), with_time ? "%Y-%m-%d %H:%M" : "%Y-%m-%d",
                  &t);
     }

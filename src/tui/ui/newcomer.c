@@ -12,6 +12,7 @@
 #include "msgq/command.h"
 #include "msgq/rows.h"
 #include "tui/setting/setting.h"
+#include "util/clock.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -169,7 +170,7 @@ char *newcomer_day(int64_t seconds)
     char text[NEWCOMER_DAY];
     struct tm local;
 
-    if (localtime_r(&when, &local) == NULL ||
+    if (clock_localtime(&when, &local) == NULL ||
         /* TRANSLATORS: a day and its month, for strftime(3). */
         strftime(text, sizeof text, _("%e %B"), &local) == 0) {
         return mem_strdup("?");

@@ -15,6 +15,7 @@
 #include "tui/terminal/cell.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/model.h"
+#include "util/clock.h"
 #include "util/commalist.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -168,7 +169,7 @@ static char *time_text(int64_t seconds)
     struct tm tm;
     char text[UNITS_TEXT];
 
-    if (when != seconds || localtime_r(&when, &tm) == NULL ||
+    if (when != seconds || clock_localtime(&when, &tm) == NULL ||
         strftime(text, sizeof text, "%Y-%m-%d %H:%M", &tm) == 0) {
         units_date(seconds, text);
     }

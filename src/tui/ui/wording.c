@@ -11,6 +11,7 @@
 
 #include "msgq/rows.h"
 #include "tui/terminal/draw.h"
+#include "util/clock.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -293,7 +294,7 @@ static void local_time(int64_t seconds, struct tm *out)
     time_t t = (time_t)seconds;
 
     memset(out, 0, sizeof(*out));
-    if (localtime_r(&t, out) == NULL) {
+    if (clock_localtime(&t, out) == NULL) {
         memset(out, 0, sizeof(*out)); /* a year too far to count */
     }
 }

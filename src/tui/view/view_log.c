@@ -13,6 +13,7 @@
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
 #include "util/buf.h"
+#include "util/clock.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -179,7 +180,7 @@ int view_log_text(const struct ui *ui, struct buf *b)
         time_t seconds = (time_t)n->time;
         struct tm tm;
 
-        if (localtime_r(&seconds, &tm) == NULL) {
+        if (clock_localtime(&seconds, &tm) == NULL) {
             memset(&tm, 0, sizeof(tm)); /* a year too far to count */
         }
         strftime(stamp, sizeof(stamp), "%Y-%m-%d %H:%M:%S", &tm);

@@ -8,6 +8,7 @@
 
 #include "tui/widget/browser.h"
 #include "tui/terminal/draw.h"
+#include "util/clock.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -57,7 +58,7 @@ static const char *day_of(int64_t seconds, char out[BROWSER_TIME_MAX])
     time_t when = (time_t)seconds;
     struct tm t;
 
-    if (localtime_r(&when, &t) == NULL ||
+    if (clock_localtime(&when, &t) == NULL ||
         strftime(out, BROWSER_TIME_MAX, "%Y-%m-%d", &t) == 0) {
         out[0] = '\0';
     }

@@ -102,7 +102,7 @@ static int second_of_day(void)
     time_t now = (time_t)clock_wall();
     struct tm tm = {0};
 
-    (void)localtime_r(&now, &tm);
+    (void)clock_localtime(&now, &tm);
     return 3600 * tm.tm_hour + 60 * tm.tm_min + tm.tm_sec;
 }
 

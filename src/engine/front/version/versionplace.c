@@ -19,6 +19,7 @@
 #include "msgq/command.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
+#include "util/clock.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/units.h"
@@ -57,7 +58,7 @@ static void name_by_date(struct item_record *r, const char *name)
     while (stem > STEM_MAX || (stem > 0 && (name[stem] & 0xc0) == 0x80)) {
         stem--;
     }
-    if (localtime_r(&when, &tm) != NULL) {
+    if (clock_localtime(&when, &tm) != NULL) {
         (void)strftime(date, sizeof date, "%Y-%m-%d", &tm);
     }
     r->file_name = mem_printf("%.*s (%s)%s", stem, name, date, extension);

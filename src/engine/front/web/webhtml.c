@@ -11,6 +11,7 @@
 #include "crypto/sha256.h"
 #include "engine/front/web/webpage_words.h"
 #include "util/buf.h"
+#include "util/clock.h"
 #include "util/hex.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -177,7 +178,8 @@ void webhtml_date(const struct webhtml *w, int64_t seconds)
     time_t when = (time_t)seconds;
     struct tm t;
 
-    if (seconds <= 0 || localtime_r(&when, &t) == NULL || t.tm_year > 8000) {
+    if (seconds <= 0 || clock_localtime(&when, &t) == NULL ||
+        t.tm_year > 8000) {
         return;
     }
     for (const char *at = w->words->date; *at != '\0'; at++) {

@@ -111,7 +111,7 @@ static char *message_of(const struct weblinkcmd *m, const char *url,
     char end[sizeof "2026-12-31 23:59"] = "";
     struct tm tm;
 
-    if (localtime_r(&until, &tm) != NULL) {
+    if (clock_localtime(&until, &tm) != NULL) {
         strftime(end, sizeof end, "%Y-%m-%d %H:%M", &tm);
     }
     append(&text, "\n", mem_strdup(url));

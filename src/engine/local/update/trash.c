@@ -299,7 +299,7 @@ void trash_today(char date[TRASH_DATE_MAX])
     const time_t now = (time_t)clock_wall();
     struct tm local;
 
-    if (localtime_r(&now, &local) == NULL ||
+    if (clock_localtime(&now, &local) == NULL ||
         strftime(date, TRASH_DATE_MAX, "%Y-%m-%d", &local) == 0) {
         date[0] = '\0';
     }

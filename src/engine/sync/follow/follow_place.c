@@ -230,7 +230,7 @@ static int move_aside(struct follow_place *p, const char *name,
     struct tm local;
     int rv = 0;
 
-    if (localtime_r(&now, &local) != NULL) {
+    if (clock_localtime(&now, &local) != NULL) {
         (void)strftime(date, sizeof date, "%Y-%m-%d", &local);
     }
     p->aside = plan_move_aside(dir, name, is_directory, word, date);
