@@ -59,7 +59,7 @@ def coexisting(lab: Lab, anna: Client, bob: Client) -> None:
     check(limits(anna) == before, 'all four are stored')
     check(sum(row['holds'] for row in anna.do('limits')) == 1, 'one of them applies')
     text = say(anna, 'limit up 2M --hours 17-19')
-    check('100 KiB/s, 08:00-18:00; 200 KiB/s' in text and 'no effect' in text, text)
+    check('100 KiB/s, 08:00-18:00; 200 KiB/s' in text and 'stays: 900 KiB/s' in text, text)
     check("'paused'" in say(anna, 'limit up 0 --hours 5-7'), 'the rate 0 is no pause')
     anna.do('limit up 800K')
     check(limits(anna) == {(800, None), (2048, '17:00-19:00')}, 'each replaces its own kind')

@@ -376,22 +376,19 @@ void limits_setting(struct limits *l, const char *key, const char *value,
     configure(l, &s);
 }
 
-void limits_put(struct limits *l, const struct budget_rule *r, bool is_first,
-                uint64_t request, const char *sentence)
+int limits_put(struct limits *l, const struct budget_rule *r, bool is_first,
+               struct err *e)
 {
     if (!put(l, r, is_first)) {
-        struct err e = {0};
-
-        err_set(&e, P2P_EFULL,
-                _("there can be at most %d speed limits and priorities; remove "
-                  "some with 'none' or priority 1"),
-                LIMITS_MAX);
-        core_reply(l->core, request, e.code, e.text);
-        return;
+        return err_set(
+            e, P2P_EFULL,
+            _("there can be at most %d speed limits and priorities; remove "
+              "some with 'none' or priority 1"),
+            LIMITS_MAX);
     }
     hand_out(l);
     save(l);
-    core_reply(l->core, request, 0, sentence);
+    return 0;
 }
 
 void limits_set_paused(struct limits *l, bool is_paused)

@@ -12,6 +12,7 @@
 #include "engine/peers/policy/budget.h"
 
 struct core;
+struct err;
 struct event;
 struct limits;
 struct rows;
@@ -47,10 +48,9 @@ const struct budget_rule *limits_rules(const struct limits *l, size_t *count);
 
 /* Put a copy of `r` in place of those that it replaces; rate 0 and priority 1
  * only take them away. With `is_first`, it edits the first limit for all, as a
- * setting does. `request` is answered with `sentence` once that is on the disk.
- */
-void limits_put(struct limits *l, const struct budget_rule *r, bool is_first,
-                uint64_t request, const char *sentence);
+ * setting does. Returns 0, or P2P_EFULL if there are LIMITS_MAX rules. */
+int limits_put(struct limits *l, const struct budget_rule *r, bool is_first,
+               struct err *e);
 
 /* The stored switch of `pause --all`. */
 void limits_set_paused(struct limits *l, bool is_paused);

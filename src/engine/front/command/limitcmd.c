@@ -10,6 +10,7 @@
 #include "engine/core/state/task.h"
 #include "engine/front/command/fetches.h"
 #include "engine/front/command/itemcmd.h"
+#include "engine/front/command/limit_answer.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/indexrow.h"
@@ -20,12 +21,10 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "trust/roster.h"
-#include "util/buf.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/units.h"
 
 void limitcmd_list(struct core *c, const struct command *command)
 {
@@ -52,73 +51,34 @@ static void clear(void *task)
 static const struct task_type limit_task = {.size = sizeof(struct limitcmd),
                                             .clear = clear};
 
-static void put_speed(struct buf *out, const struct speed *s)
-{
-    char rate[UNITS_TEXT], hours[SPEED_TEXT];
-
-    buf_append_text(out, s->rate == 0              ? _("none")
-                         : s->rate == SPEED_PAUSED ? _("paused")
-                                                   : units_rate(s->rate, rate));
-    if (speed_hours(s, hours) != NULL) {
-        buf_printf(out, ", %s", hours);
-    }
-}
-
-/* Before `r` is put: what it is, what it replaces, and whether it matters. */
-static void describe_limit(struct buf *out, const struct limits *l,
-                           const struct budget_rule *r, const char *what)
-{
-    size_t count, replaced = 0;
-    const struct budget_rule *all = limits_rules(l, &count);
-
-    buf_printf(out,
-               r->direction == SPEED_UP ? _("Upload limit for %s: ")
-                                        : _("Download limit for %s: "),
-               what);
-    put_speed(out, &r->speed);
-    for (const struct budget_rule *o = all; o < all + count; o++) {
-        if (o->speed.rate > 0 && budget_rule_replaces(r, o) &&
-            !speed_is_equal(&r->speed, &o->speed)) {
-            buf_append_text(out, replaced++ == 0 ? _(" (replaces ") : "; ");
-            put_speed(out, &o->speed);
-        }
-    }
-    buf_append_text(out, replaced > 0 ? ")" : "");
-    if (r->speed.rate == 0 && speed_has_hours(&r->speed)) {
-        buf_printf(
-            out, ". %s",
-            _("To stop transfers during these hours, use the rate 'paused'."));
-    } else if (budget_rule_is_redundant(r, all, count)) {
-        buf_printf(out, ". %s",
-                   _("It has no effect, because other limits are at least as "
-                     "strict at all its hours; 'limits' lists them."));
-    }
-}
-
 static void finish(struct limitcmd *k, int code, const char *why)
 {
-    const struct budget_rule *r = &k->rule;
-    const char *what = r->user != NULL    ? r->user
-                       : r->name != NULL  ? r->name
-                       : r->group != NULL ? r->group
-                                          : _("all");
-    struct buf sentence;
+    struct limits *l = k->task.core->limits;
+    struct speed before[LIMITS_MAX];
+    struct limit_change change = {.asked = &k->rule, .before = before};
+    struct err e = {0};
+    size_t count;
+    const struct budget_rule *all = limits_rules(l, &count);
+    char *answer;
 
     if (!task_resume(&k->task, code, why)) {
         return;
     }
-    buf_init(&sentence, ERR_TEXT_MAX * LIMITS_MAX);
-    if (r->priority > 0) {
-        buf_printf(&sentence, _("%s has priority %u"), what, r->priority);
-    } else {
-        describe_limit(&sentence, k->task.core->limits, r, what);
+    for (const struct budget_rule *o = all; o < all + count; o++) {
+        if (o->speed.rate > 0 && budget_rule_has_same_scope(&k->rule, o)) {
+            before[change.before_count++] = o->speed;
+        }
     }
-    buf_append(&sentence, "", 1);
-    limits_put(k->task.core->limits, r,
-               command_has(k->task.command, COMMAND_OPTION_EXACT),
-               k->task.command->request, (const char *)buf_head(&sentence));
-    buf_close(&sentence);
-    task_free(&k->task);
+    if (limits_put(l, &k->rule,
+                   command_has(k->task.command, COMMAND_OPTION_EXACT),
+                   &e) < 0) {
+        task_end(&k->task, e.code, e.text);
+        return;
+    }
+    change.after = limits_rules(l, &change.after_count);
+    answer = limit_answer(&change);
+    task_end(&k->task, 0, answer);
+    free(answer);
 }
 
 static void on_catalog(void *arg, int code, const char *text,
@@ -280,7 +240,9 @@ static enum speed_direction direction_needed(const struct limits *l,
                                                           : SPEED_UP;
     case COMMAND_WAIT:
         return SPEED_UP;
-    case COMMAND_LIMITS: /* it lists all but the switch */
+    case COMMAND_LIMITS: /* these name every pause but `pause --all` */
+    case COMMAND_LIMIT_DOWN:
+    case COMMAND_LIMIT_UP:
         return limits_is_paused(l) ? SPEED_UP : SPEED_DIRECTIONS;
     default:
         return SPEED_DIRECTIONS;

@@ -61,25 +61,15 @@ bool budget_rule_replaces(const struct budget_rule *r,
                 : r->speed.rate == 0 || !speed_has_hours(&old->speed));
 }
 
-bool budget_rule_is_redundant(const struct budget_rule *r,
-                              const struct budget_rule *others, size_t count)
+bool budget_rule_overrides(const struct budget_rule *r,
+                           const struct budget_rule *other)
 {
-    for (int minute = 0; minute < SPEED_DAY; minute++) {
-        bool is_covered = !speed_holds(&r->speed, minute);
-
-        for (const struct budget_rule *o = others;
-             !is_covered && o < others + count; o++) {
-            is_covered =
-                speed_holds(&o->speed, minute) &&
-                o->speed.rate <= r->speed.rate &&
-                o->direction == r->direction && !budget_rule_replaces(r, o) &&
-                covers(o, r->group, r->name) && covers_user(o, r->user);
-        }
-        if (!is_covered) {
-            return false;
-        }
-    }
-    return r->speed.rate > 0;
+    return r->speed.rate > 0 &&
+           (other->speed.rate == 0 || r->speed.rate < other->speed.rate) &&
+           r->direction == other->direction &&
+           covers(r, other->group, other->name) &&
+           covers_user(r, other->user) &&
+           speed_overlaps(&r->speed, &other->speed);
 }
 
 bool budget_rule_limits(const struct budget_rule *r, enum speed_direction d,

@@ -58,9 +58,10 @@ bool budget_rule_has_same_scope(const struct budget_rule *a,
 bool budget_rule_replaces(const struct budget_rule *r,
                           const struct budget_rule *old);
 
-/* Whether at each minute of its hours one of `others` is at least as strict. */
-bool budget_rule_is_redundant(const struct budget_rule *r,
-                              const struct budget_rule *others, size_t count);
+/* Whether `r` is a stricter limit than `other` on all of the other's scope, at
+ * some time of the other's hours. */
+bool budget_rule_overrides(const struct budget_rule *r,
+                           const struct budget_rule *other);
 
 /* Is it a limit for this item, at least with some people? A pause is none. */
 bool budget_rule_limits(const struct budget_rule *r, enum speed_direction d,
