@@ -46,6 +46,14 @@ From 0.7 on also the group "studio", for stored_keep.py.
 ruth       its owner: has deleted a file from "shoot" and from "proofs"; "rolls" has a nested
            .p2pignore
 sven       has kept both files, by "get --keep" and "follow --keep"; has only '*.jpg' of "rolls"
+
+From 0.8 on also the group "attic", for stored_choices.py.
+
+vera       its owner: has links to a directory and to a file in "albums"; has replaced a photo of
+           "camera"; has paused her uploads to yuri
+walt       has "albums" with --exclude, follows "papers" with --only and --exclude, and archives
+           "camera", with the replaced photo in the trash; three download limits, one of them paused
+yuri       has run "pause --all"
 """
 import base64
 import importlib
@@ -81,7 +89,8 @@ DESK = {
 UPLOAD_SIZE = 200000
 RELEASES = {'0.2': releaselib.RELEASE_0_2, '0.3': releaselib.RELEASE_0_3,
             '0.4': releaselib.RELEASE_0_4, '0.5': releaselib.RELEASE_0_5,
-            '0.6': releaselib.RELEASE_0_6, '0.7': releaselib.RELEASE_0_7}
+            '0.6': releaselib.RELEASE_0_6, '0.7': releaselib.RELEASE_0_7,
+            '0.8': releaselib.RELEASE_0_8}
 
 
 def answers(client: 'Client', *lines: str) -> dict:
@@ -404,6 +413,35 @@ def studio_group(lab: 'DiskLab', facts: dict) -> None:
         client.stop()
 
 
+def attic_group(lab: 'DiskLab', facts: dict) -> None:
+    vera, walt, yuri = make_group(lab, 'attic', 'vera', 'walt', 'yuri')
+    write(lab, {name: 20000 for name in (
+        'albums/june/a.jpg', 'albums/june/b.jpg', 'albums/films/c.mp4', 'albums/cover.jpg',
+        'papers/tax/d.pdf', 'papers/tax/e.tmp', 'papers/letters/f.pdf',
+        *('camera/%d.jpg' % number for number in range(6)))}, 1, vera.home)
+    for name in 'albums', 'papers', 'camera':
+        vera.do('upload_file %s/%s attic' % (vera.home, name))
+    facts['path links'] = {path: vera.do('link attic albums/%s --for 3650d' % path)['url']
+                           for path in ('june', 'cover.jpg')}
+    walt.do('download_file attic albums --exclude films')
+    walt.do('follow attic papers --only tax --exclude *.tmp --into ' + walt.home)
+    walt.do('follow attic camera --keep --into ' + walt.home)
+    walt.do('follow attic --once')
+    facts['archived'] = clientlib.sha256(walt.home + '/camera/0.jpg')
+    write(lab, {'camera/0.jpg': 20000}, 2, vera.home)
+    vera.do('upload_file %s/camera attic' % vera.home)
+    clientlib.wait_for(lambda: walt.do('trash'), 'the replaced photo')
+    walt.do('follow attic --once')
+    for line in ('limit down 9M', 'limit down 8M --hours 8-18',
+                 'limit down paused --user yuri --hours 22-6'):
+        walt.do(line)
+    vera.do('limit up paused --user yuri')
+    yuri.do('pause --all')
+    for client in yuri, walt, vera:
+        facts[client.name] = answers(client, *OWN)
+        client.stop()
+
+
 def story(lab: 'DiskLab', release: str, facts: dict) -> None:
     if release not in ('0.2', '0.3', '0.4', '0.5'):
         club_group(lab, facts)
@@ -416,6 +454,8 @@ def story(lab: 'DiskLab', release: str, facts: dict) -> None:
         family_group(lab, facts)
     if release not in ('0.2', '0.3', '0.4', '0.5', '0.6'):
         studio_group(lab, facts)
+    if release not in ('0.2', '0.3', '0.4', '0.5', '0.6', '0.7'):
+        attic_group(lab, facts)
     lab_group(lab, facts)
     facts['state'] = tracker.order('state-hash')
     tracker.kill()

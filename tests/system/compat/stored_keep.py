@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The kept files and the patterns in the sample of 0.7 keep working."""
+"""The kept files and the patterns in the samples from 0.7 on keep working."""
 import json
 import os
 
@@ -19,8 +19,8 @@ def publish(ruth, name, add=(), delete=()):
     return tree(top)
 
 
-def main():
-    with DiskLab(DISK_SAMPLES['0.7']) as lab:
+def story(archive):
+    with DiskLab(archive) as lab:
         with open(lab.path('facts.json')) as f:
             facts = json.load(f)
         lab.server('tracker').start()
@@ -50,6 +50,11 @@ def main():
               "his --only pattern and her nested .p2pignore apply to a new version")
         ruth.stop()
         sven.stop()
+
+
+def main():
+    for release in '0.7', '0.8':
+        story(DISK_SAMPLES[release])
 
 
 enter_namespace()

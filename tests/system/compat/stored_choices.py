@@ -1,0 +1,72 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""The exclusions, paused limits, links to paths and archived files in the sample of 0.8 keep
+working."""
+import json
+import os
+import shutil
+
+from clientlib import check, make_file, run, sha256, wait_for
+from linklib import get
+from placelib import enter_namespace, tree
+from samplelib import DISK_SAMPLES, DiskLab, expect
+from statuslib import entries
+
+
+def publish(vera, name, *new_files):
+    top = os.path.join(vera.home, name)
+    for path in new_files:
+        make_file(os.path.join(top, path), 2000, 'later ' + path)
+    vera.do('upload_file %s attic' % top)
+
+
+def selections(vera, walt):
+    publish(vera, 'albums', 'june/new.jpg', 'films/new.mp4')
+    walt.do('download_file attic albums')
+    check(set(tree(walt.home + '/albums')) == {'cover.jpg', 'june/a.jpg', 'june/b.jpg',
+                                               'june/new.jpg'},
+          "the copy's exclusion applies to a new version")
+    publish(vera, 'papers', 'tax/new.pdf', 'tax/new.tmp', 'letters/new.pdf')
+    wait_for(lambda: set(tree(walt.home + '/papers')) == {'tax/d.pdf', 'tax/new.pdf'},
+             "the rule's --only and --exclude to apply to a new version")
+
+
+def links(vera, urls):
+    with open(vera.home + '/albums/cover.jpg', 'rb') as f:
+        check(get(urls['cover.jpg']).body == f.read(), 'the link to a file gives it')
+    check(b'new.jpg' in get(urls['june']).body, 'the link to a directory shows its new file')
+    shutil.rmtree(vera.home + '/albums/june')
+    publish(vera, 'albums')
+    wait_for(lambda: len(vera.do('links')) == 1, 'the link to end with its directory')
+
+
+def pauses(vera, walt, yuri):
+    check([sum(row['paused'] for row in client.do('limits')) for client in (vera, walt)] == [1, 1],
+          'the paused limits are still pauses')
+    check([row['command'] for row in entries(yuri, 'paused')] == ['resume --all'],
+          '"pause --all" is still on')
+
+
+def archive(walt, digest):
+    row, = walt.do('trash')
+    check(sha256(row['place']) == digest, 'the replaced photo is in the trash')
+
+
+def main():
+    with DiskLab(DISK_SAMPLES['0.8']) as lab:
+        with open(lab.path('facts.json')) as f:
+            facts = json.load(f)
+        lab.server('tracker').start()
+        vera, walt, yuri = people = [lab.person(name) for name in ('vera', 'walt', 'yuri')]
+        for client in people:
+            expect(client, facts[client.name])
+        pauses(vera, walt, yuri)
+        selections(vera, walt)
+        links(vera, facts['path links'])
+        archive(walt, facts['archived'])
+        for client in people:
+            client.stop()
+
+
+enter_namespace()
+run(main)
