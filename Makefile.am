@@ -171,10 +171,24 @@ check-tsan:
 	tests=$$(printf '%s\n' $(TESTS) | $(SHELL) $(srcdir)/tests/select-tests $(TSAN_TESTS)) && \
 		$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C tsan check-am TESTS="$$(echo $$tests)"
 
-# Every waiting command with every interruption, under ASan and the leak checker.
+# asan/ is shared by the next two parts.
+configure_asan = $(MKDIR_P) asan && cd asan && '$(abs_top_srcdir)/configure' --quiet \
+	--enable-sanitizers=address,undefined CFLAGS='-O1 -g1'
+
+# The standard suite's system and TUI tests, and new seeds of the simulation, under ASan
+# and UBSan. CI does the unit tests.
+ASAN_SEEDS = 200
+check-asan:
+	$(configure_asan)
+	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C asan all tests/sim/sim_copy
+	tests=$$(printf '%s\n' $(script_tests) | $(SHELL) $(srcdir)/tests/select-tests standard) && \
+		$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C asan check-am TESTS="$$(echo $$tests)"
+	@$(new_seed); builddir=asan INSTRUMENTED= $(SHELL) $(srcdir)/tests/run-test \
+		asan/tests/sim/sim_copy --months --all $(ASAN_SEEDS) $$seed
+
+# Every waiting command with every interruption, under the sanitizers and the leak checker.
 check-tasks:
-	$(MKDIR_P) asan
-	cd asan && '$(abs_top_srcdir)/configure' --quiet --enable-sanitizers=address CFLAGS='-O0 -g1'
+	$(configure_asan)
 	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C asan check-interruptions
 check-interruptions: p2ptui p2p-tracker $(check_DATA)
 	$(run_each) full interruptions
@@ -301,7 +315,7 @@ compiling_parts = check-clang check-dist check-portable check-box check-debs \
 	check-quickstart
 waiting_parts = check-sim check-meanings check-turns check-status check-full-files \
 	check-full-crashes check-full-upgrades check-full-links check-guests check-tasks \
-	check-tsan
+	check-asan check-tsan
 timed_parts = check-full-network check-timing check-chaos
 long_parts = $(compiling_parts) $(waiting_parts) $(timed_parts)
 PARTS = $(long_parts)
