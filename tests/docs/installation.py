@@ -43,6 +43,7 @@ def main():
         check('PATH' not in said, 'a second installation needs none')
         for name in 'man/man1/p2ptui.1', 'systemd/user/p2ptui.service':
             check(str(prefix) in (prefix / 'share' / name).read_text(), name + ' names the place')
+        check((prefix / 'share/man/man5/p2ptui-json.5').exists(), 'the JSON page is installed')
         check_configuration(prefix, Path(lab.path('stage')))
         check((prefix / 'share/bash-completion/completions/p2ptui').exists(), 'Tab is installed')
         if 'define ENABLE_NLS' in Path(BUILD, 'config.h').read_text():

@@ -2,7 +2,7 @@
 /* plainout: answers as text tables or as JSON, for --plain, -c and --json.
  *
  * Every foreign string passes text_safe() on its way out. The fields of the
- * JSON objects are documented in p2ptui(1) and never change their meaning.
+ * JSON objects are documented in p2ptui-json(5) and never change their meaning.
  */
 #ifndef P2P_TUI_PLAINOUT_H
 #define P2P_TUI_PLAINOUT_H

@@ -1,14 +1,14 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""What --json prints is what p2ptui(1) says: every field of every list, no
-other one, each of the right kind, and the error form."""
+"""What --json prints is what p2ptui-json(5) says: every field of every list,
+no other one, each of the right kind, and the error form."""
 import os
 import re
 
 from clientlib import Failure, Lab, check, make_file, run, wait_for
 from peerlib import Peer, Pems
 
-PAGE = os.path.join(os.environ.get('srcdir', '.'), 'man/p2ptui.1')
+PAGE = os.path.join(os.environ.get('srcdir', '.'), 'man/p2ptui-json.5')
 SIZE = 3 * 1024 * 1024
 
 NUMBERS = set('''members online files requests created bytes time since seen
@@ -44,7 +44,7 @@ OTHER = {('upload_file', 'left_out'): list,
 def documented():
     """{command: set of fields}, from the page."""
     with open(PAGE) as f:
-        text = f.read().split('.Sh JSON OUTPUT')[1].split('.El')[0]
+        text = f.read().split('.Sh RESULTS')[1].split('.El')[0]
     out = {}
     for part in text.split('\n.It Cm ')[1:]:
         head, body = part.split('\n', 1)
