@@ -180,7 +180,7 @@ configure_asan = $(MKDIR_P) asan && cd asan && '$(abs_top_srcdir)/configure' --q
 ASAN_SEEDS = 200
 check-asan:
 	$(configure_asan)
-	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C asan all tests/sim/sim_copy
+	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C asan all
 	tests=$$(printf '%s\n' $(script_tests) | $(SHELL) $(srcdir)/tests/select-tests standard) && \
 		$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C asan check-am TESTS="$$(echo $$tests)"
 	@$(new_seed); builddir=asan INSTRUMENTED= $(SHELL) $(srcdir)/tests/run-test \
