@@ -32,13 +32,18 @@ struct web_ratelimit {
     unsigned users;
 };
 
+bool web_ratelimits_is_paused(const struct web_ratelimits *all,
+                              const char *group, const char *name)
+{
+    return budget_find_pause(all->budget, all->direction, group, name, NULL);
+}
+
 static bool is_held(const struct web_ratelimit *s)
 {
     const struct web_ratelimits *all = s->all;
 
     return (all->direction == SPEED_UP && all->budget->holds_uploads) ||
-           budget_find_pause(all->budget, all->direction, s->group,
-                             s->item->name, NULL) != NULL;
+           web_ratelimits_is_paused(all, s->group, s->item->name);
 }
 
 static void open_valve(struct web_ratelimit *s)

@@ -44,6 +44,10 @@ void web_ratelimits_set_budget(struct web_ratelimits *all,
 /* Is this guest in our own network, and do the limits spare such? */
 bool web_ratelimits_is_near(const struct web_ratelimits *all, const char *host);
 
+/* Whether `pause --all` or a paused limit stops the guests of this item. */
+bool web_ratelimits_is_paused(const struct web_ratelimits *all,
+                              const char *group, const char *name);
+
 /* The address of `item` identifies the valve; it is borrowed until leaving. */
 void web_ratelimit_join(struct web_ratelimits *all,
                         struct web_ratelimit_user *u, const char *group,

@@ -190,9 +190,10 @@ static void send_problem(struct httpd_exchange *x, const struct httpreq *r,
     buf_init(&page, WEBPAGE_MAX);
     webpage_write_problem(problem, language(r), &page);
     httpd_answer(x,
-                 problem == WEBPAGE_UNAVAILABLE ? 503
-                 : problem == WEBPAGE_TOO_MANY  ? 403
-                                                : 404,
+                 problem == WEBPAGE_UNAVAILABLE || problem == WEBPAGE_PAUSED
+                     ? 503
+                 : problem == WEBPAGE_TOO_MANY ? 403
+                                               : 404,
                  PAGE_TYPE, PAGE_FIELDS, buf_head(&page), buf_length(&page));
     buf_close(&page);
 }
@@ -206,6 +207,12 @@ static void fail(struct webbody *b, enum webpage_problem problem)
         send_problem(b->x, b->request, problem);
         free_body(b);
     }
+}
+
+/* After websource_read() has returned `code`. */
+static void fail_read(struct webbody *b, int code)
+{
+    fail(b, code == WEBSOURCE_EPAUSED ? WEBPAGE_PAUSED : WEBPAGE_UNAVAILABLE);
 }
 
 /* ---- Bytes -------------------------------------------------------------- */
@@ -394,7 +401,7 @@ static bool begin_zip(struct webbody *b)
         rv = websource_look(b->source, b->route->changed[b->looked]);
         if (rv < 0) {
             if (rv != P2P_EAGAIN) {
-                fail(b, WEBPAGE_UNAVAILABLE);
+                fail_read(b, rv);
             }
             return false;
         }
@@ -456,7 +463,7 @@ static void pump(void *arg)
             return;
         }
         if (got <= 0) {
-            fail(b, WEBPAGE_UNAVAILABLE);
+            fail_read(b, got);
             return;
         }
         if (b->left == 0 && (b->zip == NULL || !send_records(b))) {
@@ -464,6 +471,20 @@ static void pump(void *arg)
             return;
         }
     }
+}
+
+/* Begin to send data of the route's first `count` items. A pause refuses new
+ * requests, and only delays responses that are under way. */
+static void start(struct webbody *b, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (web_ratelimits_is_paused(b->all->valves, b->route->group,
+                                     b->route->items[i]->listing.name)) {
+            fail(b, WEBPAGE_PAUSED);
+            return;
+        }
+    }
+    pump(b);
 }
 
 /* Of the whole group with NULL. */
@@ -483,7 +504,7 @@ static void send_zip(struct webbody *b, const struct webpath *p,
     free(name);
     if (strcmp(b->request->method, "HEAD") != 0) {
         b->look_until_ms = loop_now_ms(b->all->setup.loop) + LOOK_MS;
-        pump(b);
+        start(b, r->item_count);
     } else {
         (void)send_head(b);
         finish(b);
@@ -578,7 +599,7 @@ static void send_file(struct webbody *b, const struct webpath *p)
         finish(b);
     } else {
         aim(b, 0, p, p->first, range.first);
-        pump(b);
+        start(b, 1);
     }
 }
 
@@ -796,6 +817,8 @@ static void pump_scaling(struct webbody *b)
                           : P2P_EVERIFY;
     if (rv == P2P_ECANCELED || rv == P2P_EBUSY) { /* perhaps by a new version */
         renew(b, rv);
+    } else if (rv == WEBSOURCE_EPAUSED) {
+        fail_read(b, rv);
     } else if (rv != P2P_EAGAIN) {
         end_scaling(b, rv, taken);
     }
@@ -825,7 +848,7 @@ static void start_scaling(struct webbody *b, const struct webpath *p)
     b->is_scaling = true;
     b->left = f->size;
     aim(b, 0, p, p->first, 0);
-    pump(b);
+    start(b, 1);
 }
 
 static void send_cover(struct webbody *b, struct webpath *p)

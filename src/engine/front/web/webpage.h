@@ -103,6 +103,7 @@ enum webpage_problem {
     WEBPAGE_NO_LINK,     /* wrong or ended */
     WEBPAGE_NO_FILE,     /* the link is good, the path is not */
     WEBPAGE_UNAVAILABLE, /* not now: nobody who has it is online, or busy */
+    WEBPAGE_PAUSED,      /* the sender or the seeders have paused transfers */
     WEBPAGE_TOO_MANY,    /* items for one ZIP */
 };
 

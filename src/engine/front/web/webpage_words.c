@@ -28,6 +28,7 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
           "It may have been renamed or removed. "
           "Open the link that you were sent again."},
          {"Not available right now", "Please try again later."},
+         {"Transfers are paused", "Try again later, or ask the sender."},
          {"Too many for one ZIP",
           "A ZIP holds at most 10,000 items of a group. "
           "Download them one by one."}},
@@ -54,6 +55,8 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
           "Öffne den erhaltenen Link noch einmal."},
          {"Gerade nicht verfügbar",
           "Bitte versuche es später noch einmal."},
+         {"Übertragungen sind pausiert",
+          "Versuche es später noch einmal, oder frage den Absender."},
          {"Zu viele für ein ZIP",
           "Ein ZIP fasst höchstens 10.000 Einträge einer Gruppe. "
           "Lade sie einzeln herunter."}},
@@ -79,6 +82,8 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
           "Puede que se haya renombrado o eliminado. "
           "Abre de nuevo el enlace que recibiste."},
          {"No disponible por ahora", "Vuelve a intentarlo más tarde."},
+         {"Las transferencias están en pausa",
+          "Vuelve a intentarlo más tarde o pregunta al remitente."},
          {"Demasiados para un ZIP",
           "Un ZIP admite como máximo 10&#8239;000 elementos de un grupo. "
           "Descárgalos uno por uno."}},
@@ -103,6 +108,8 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
           "Можда је преименована или уклоњена. "
           "Поново отворите линк који сте добили."},
          {"Тренутно није доступно", "Покушајте поново касније."},
+         {"Преноси су паузирани",
+          "Покушајте поново касније или питајте пошиљаоца."},
          {"Превише за један ZIP",
           "У ZIP стаје највише 10.000 ставки групе. "
           "Преузмите их једну по једну."}},
@@ -123,6 +130,7 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
         {{"此链接无效", "链接已过期或不完整。请向发送者索取新链接。"},
          {"找不到此文件", "它可能已被重命名或移除。请重新打开您收到的链接。"},
          {"暂时无法获取", "请稍后再试。"},
+         {"传输已暂停", "请稍后再试，或联系发送者。"},
          {"项目太多，无法打包",
           "一个 ZIP 最多包含群组的 10,000 个项目。请逐个下载。"}},
         "暂时无法获取、未包含在此列表和 ZIP 中的项目：%",

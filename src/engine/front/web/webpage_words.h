@@ -25,7 +25,7 @@ struct webpage_words {
     const char *previous, *next, *empty, *until, *origin;
     struct {
         const char *title, *text;
-    } problems[4]; /* by enum webpage_problem */
+    } problems[5]; /* by enum webpage_problem */
     const char *left_out, *cannot_play;
     const char *shared_by, *original, *all_photos, *no_preview, *keep;
 };

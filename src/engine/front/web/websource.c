@@ -317,9 +317,12 @@ static int examine(struct websource *s)
     return rv < 0 ? rv : lend(s, t);
 }
 
-/* Its order has failed or is held up here, or nobody online has it. */
-static bool is_futile(const struct websource *s)
+/* P2P_EAGAIN while waiting may help. It is futile if the order has failed or is
+ * held up here, or if nobody online has the item. */
+static int judge_wait(const struct websource *s, int64_t waited_ms)
 {
+    const int futile =
+        waited_ms >= WEBSOURCE_FUTILE_MS ? P2P_ETIMEDOUT : P2P_EAGAIN;
     struct core *c = s->all->core;
     const struct index_row *held = index_wanted(c->index, s->m->hash);
     const struct catalog *k = filelist_loaded(c->files, s->group);
@@ -327,20 +330,26 @@ static bool is_futile(const struct websource *s)
         k != NULL ? catalog_get(k, s->listing.hash) : NULL;
     struct row_transfer *row;
     struct rows rows;
-    bool is_it;
+    int rv = P2P_EAGAIN;
 
     if (held == NULL) {
-        return s->has_ordered;
+        return s->has_ordered ? futile : P2P_EAGAIN;
     }
     rows_init(&rows, ROWS_TRANSFERS);
     row = rows_add(&rows);
     transfer_row_fill(c, held, row);
-    is_it = text_equal(row->cause, "waiting") ||
-            text_equal(row->cause, "damaged") ||
-            (text_equal(row->cause, "no_holder") &&
-             (f == NULL || f->seeders + f->near_seeders == 0));
+    if (row->state != TRANSFER_SHARING &&
+        (text_equal(row->cause, "own_pause") ||
+         text_equal(row->cause, "their_pause"))) {
+        rv = WEBSOURCE_EPAUSED;
+    } else if (text_equal(row->cause, "waiting") ||
+               text_equal(row->cause, "damaged") ||
+               (text_equal(row->cause, "no_holder") &&
+                (f == NULL || f->seeders + f->near_seeders == 0))) {
+        rv = futile;
+    }
     rows_close(&rows);
-    return is_it;
+    return rv;
 }
 
 static void try_answer(struct websource *s)
@@ -348,10 +357,10 @@ static void try_answer(struct websource *s)
     int rv = examine(s);
     int64_t waited_ms = clock_now_ms() - s->turn.wanted_ms;
 
-    if (rv == P2P_EAGAIN && (waited_ms >= WEBSOURCE_STALL_MS ||
-                             (waited_ms >= WEBSOURCE_FUTILE_MS &&
-                              !s->turn.is_patient && is_futile(s)))) {
+    if (rv == P2P_EAGAIN && waited_ms >= WEBSOURCE_STALL_MS) {
         rv = P2P_ETIMEDOUT;
+    } else if (rv == P2P_EAGAIN && !s->turn.is_patient) {
+        rv = judge_wait(s, waited_ms);
     }
     s->is_waiting = rv == P2P_EAGAIN;
     if (!s->is_waiting) {

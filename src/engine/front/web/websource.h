@@ -22,6 +22,7 @@ enum {
     WEBSOURCE_READ_MAX = 256 * 1024, /* bytes of one read */
     WEBSOURCE_STALL_MS = 60000,      /* without a byte: P2P_ETIMEDOUT */
     WEBSOURCE_FUTILE_MS = 4000,      /* the same, when none can come */
+    WEBSOURCE_EPAUSED = -200,        /* an error code beside those of err.h */
 };
 
 /* On p2p-dl, while `web` does not run: before its thread starts, and after it
@@ -66,7 +67,8 @@ void websource_seek(struct websource *s, size_t file, uint64_t offset,
 /* The next bytes of that range, at most `size`: how many, or 0 at its end.
  * P2P_EAGAIN: on_ready follows; `data` is not kept. Other codes are final:
  * P2P_EVERIFY when the file has changed, P2P_EBUSY when the user has paused or
- * stopped it, P2P_ETIMEDOUT when nobody sends it. */
+ * stopped it, P2P_ETIMEDOUT when nobody sends it, WEBSOURCE_EPAUSED when a
+ * pause here or at the seeders holds up the first byte. */
 int websource_read(struct websource *s, void *data, size_t size);
 
 /* Instead of seeking and reading: can all below `path` be read, as far as its

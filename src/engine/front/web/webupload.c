@@ -344,6 +344,9 @@ static void answer_or_admit(struct webupload *u)
         say_failure(u, P2P_EBUSY);
     } else if (r->wants_folder && !find_folder(u)) {
         say(u, 410, "No such folder is shared.");
+    } else if (web_ratelimits_is_paused(u->all->valves, r->group,
+                                        r->upload.item.name)) {
+        say(u, 503, "Transfers are paused. Try again later.");
     } else if (u->all->admitted == WEBUPLOAD_AT_ONCE) {
         _Static_assert(WEBUPLOAD_AT_ONCE == 64, "the text names it");
         say(u, 503, "At most 64 uploads run at once. Try again later.");
