@@ -20,7 +20,7 @@ struct ignore_parts {
 struct ignore_pattern {
     char *text; /* holds the parts */
     struct ignore_parts parts;
-    bool is_negated, is_for_directories;
+    bool is_negated, is_for_directories, has_wildcard;
     bool is_anchored; /* else it is one part, for a name at any depth */
 };
 
@@ -77,6 +77,7 @@ static bool parse_line(char *line, struct ignore_pattern *p)
     line[length - p->is_for_directories] = '\0';
     p->is_negated = *line == '!';
     line += p->is_negated;
+    p->has_wildcard = strpbrk(line, "*?[") != NULL;
     p->is_anchored = strchr(line, '/') != NULL;
     p->parts = split(line + (*line == '/'));
     return true;
@@ -261,6 +262,7 @@ static enum ignore_verdict match_bytes(const struct ignore *g, const char *path,
     const char *slash = strrchr(path, '/');
     char *copy = mem_strdup(path);
     const struct ignore_parts names = split(copy);
+    bool is_reached = false; /* by a '!' pattern with a wildcard */
 
     for (size_t i = g->count; i > 0 && verdict == IGNORE_NO_MATCH; i--) {
         const struct ignore_pattern *p = &g->patterns[i - 1];
@@ -269,11 +271,17 @@ static enum ignore_verdict match_bytes(const struct ignore *g, const char *path,
             (p->is_anchored ? path_matches(p->parts, names)
                             : name_matches(p->parts.first,
                                            slash != NULL ? slash + 1 : path))) {
+            if (is_directory && p->is_negated && p->has_wildcard) {
+                is_reached = true;
+                continue;
+            }
             verdict = p->is_negated ? IGNORE_INCLUDED : IGNORE_EXCLUDED;
         }
     }
     free(copy);
-    return verdict;
+    return !is_reached                  ? verdict
+           : verdict == IGNORE_EXCLUDED ? IGNORE_TRAVERSED
+                                        : IGNORE_INCLUDED;
 }
 
 /* Normalizing only adds exclusions, so that it never exposes a file. */

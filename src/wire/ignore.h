@@ -17,6 +17,9 @@ enum ignore_verdict {
     IGNORE_NO_MATCH,
     IGNORE_EXCLUDED,
     IGNORE_INCLUDED, /* by a pattern with '!' */
+    /* A directory that is included only by a '!' pattern with a wildcard, which
+     * is there to reach the files below it. */
+    IGNORE_TRAVERSED,
 };
 
 /* One pattern a line. As in git, a malformed one matches nothing. One that

@@ -55,9 +55,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         *patterns++ = '\0';
     }
     verdict = judge("", patterns, "", path);
-    REQUIRE(judge("", patterns, "!**", path) == IGNORE_INCLUDED);
+    REQUIRE(judge("", patterns, "!**", path) >= IGNORE_INCLUDED);
     /* A "!" must match both spellings to undo an exclusion. */
-    REQUIRE(verdict == IGNORE_INCLUDED ||
+    REQUIRE(verdict >= IGNORE_INCLUDED ||
             judge("/**", patterns, "", path) == IGNORE_EXCLUDED);
     check_list(path, patterns);
     free(path);

@@ -10,4 +10,7 @@ CORRECTIONS: list[Correction] = []
 
 # Corrected results in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
-TESTED_ELSEWHERE: dict[str, str] = {}
+TESTED_ELSEWHERE: dict[str, str] = {
+    "A directory that only a wildcard '!' pattern of .p2pignore lets through is published only "
+    "if something below it is.": 'system/sharing/watch_ignored.py',
+}

@@ -16,7 +16,7 @@
 /* The rules and examples of gitignore(5). */
 static void ignore_match_as_git(void **state)
 {
-    enum { NO, OUT, IN };
+    enum { NO, OUT, IN, THROUGH };
     static const struct {
         const char *text, *path;
         bool is_directory;
@@ -50,6 +50,13 @@ static void ignore_match_as_git(void **state)
         {"[!a-c]*", "b1", false, NO},
         {"*", ".hidden", false, OUT},
         {"/\n!\n", "a", true, NO},
+        {"*\n!*/", "a/b", true, THROUGH},
+        {"*\n!a/**", "a/b", true, THROUGH},
+        {"*\n!*.jpg", "a.jpg", false, IN},
+        {"*\n!*/\nb/", "a/b", true, OUT},
+        {"*\n!b/\n!*/", "a/b", true, IN},
+        {"*\n!*/\n!b/", "a/b", true, IN},
+        {"*.o\n!*/", "a/b", true, IN},
     };
 
     (void)state;

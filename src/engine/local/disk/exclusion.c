@@ -219,7 +219,8 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
         ignore_files_match(x->nested, path, is_directory);
 
     if (verdict != IGNORE_EXCLUDED && nested != NESTED_NO_MATCH) {
-        verdict = nested == NESTED_INCLUDED ? IGNORE_INCLUDED : IGNORE_EXCLUDED;
+        verdict =
+            nested <= NESTED_TRAVERSED ? IGNORE_INCLUDED : IGNORE_EXCLUDED;
     }
     if (is_scratch(name)) {
         return LEFTOUT_LITTER; /* whatever the patterns say */
@@ -248,6 +249,12 @@ bool exclusion_is_ignored(const struct exclusion *x, const char *path,
     }
     free(above);
     return is;
+}
+
+bool exclusion_is_traversed(const struct exclusion *x, const char *directory)
+{
+    return ignore_match(x->patterns, directory, true) == IGNORE_TRAVERSED ||
+           ignore_files_match(x->nested, directory, true) == NESTED_TRAVERSED;
 }
 
 bool exclusion_spares_published(const struct exclusion *x, const char *path,

@@ -57,6 +57,9 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
 bool exclusion_is_ignored(const struct exclusion *x, const char *path,
                           bool is_directory);
 
+/* Whether the directory is published only if something below it is. */
+bool exclusion_is_traversed(const struct exclusion *x, const char *directory);
+
 /* Whether only nested patterns that predate share.nested-ignore exclude it. */
 bool exclusion_spares_published(const struct exclusion *x, const char *path,
                                 bool is_directory);

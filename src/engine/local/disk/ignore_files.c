@@ -244,6 +244,8 @@ static enum nested_verdict match_in(struct ignore_files *n,
             }
         } else if (own == IGNORE_INCLUDED && verdict == NESTED_NO_MATCH) {
             verdict = NESTED_INCLUDED;
+        } else if (own == IGNORE_TRAVERSED && verdict < NESTED_TRAVERSED) {
+            verdict = NESTED_TRAVERSED;
         }
     }
     return verdict;
@@ -271,7 +273,7 @@ static const struct ignore_directory *find_parent(struct ignore_files *n,
     d->parent = find_parent(n, directory);
     d->prefix = strlen(directory) + 1;
     d->inherited = match_in(n, d->parent, directory, true);
-    if (d->inherited == NESTED_INCLUDED) {
+    if (d->inherited <= NESTED_TRAVERSED) {
         d->inherited = NESTED_NO_MATCH;
     }
     if (n->bytes <= IGNORE_FILES_TOTAL_MAX && may_exist(n->top, name)) {

@@ -17,6 +17,7 @@ enum { IGNORE_FILES_TOTAL_MAX = 1024 * 1024 /* bytes of all nested files */ };
 enum nested_verdict {
     NESTED_NO_MATCH,
     NESTED_INCLUDED,
+    NESTED_TRAVERSED,        /* as IGNORE_TRAVERSED */
     NESTED_UNLESS_PUBLISHED, /* excluded by a file older than the setting */
     NESTED_EXCLUDED,
 };

@@ -232,12 +232,13 @@ static bool is_piece_length(uint32_t length)
            (length & (length - 1)) == 0;
 }
 
-static enum leftout_cause filter(void *arg, const char *path,
+static enum leftout_cause filter(void *arg, const struct exclusion *rules,
+                                 const char *path,
                                  const struct storage_stamp *stamp)
 {
     const struct share *s = arg;
 
-    return watch_filter_judge(&s->watch, s->known, s->path, path, stamp);
+    return watch_filter_judge(&s->watch, s->known, rules, s->path, path, stamp);
 }
 
 static void on_mount(void *arg, const char *point)

@@ -63,6 +63,15 @@ void tree_leave_out(struct tree *t, const char *path, enum leftout_cause cause)
     }
 }
 
+/* Leave out an entry that was counted. */
+static void retract(struct tree *t, const char *path, enum leftout_cause cause)
+{
+    const char *slash = strrchr(path, '/');
+
+    t->hidden -= *(slash != NULL ? slash + 1 : path) == '.';
+    tree_leave_out(t, path, cause);
+}
+
 static bool is_outside(const struct tree_scan *s, const char *path)
 {
     return s->setup->only != NULL && *path != '\0' &&
@@ -302,7 +311,7 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
     return strlen(x->path) >= MANIFEST_PATH_MAX    ? LEFTOUT_TOO_LONG
            : x->parent->depth > MANIFEST_DEPTH_MAX ? LEFTOUT_TOO_DEEP
            : setup->filter != NULL
-               ? setup->filter(setup->arg, x->path,
+               ? setup->filter(setup->arg, &s->walk.exclusion, x->path,
                                S_ISREG(x->status.st_mode) ? &stamp : NULL)
                : LEFTOUT_NONE;
 }
@@ -387,6 +396,11 @@ static int on_directory(void *arg, struct treewalk_dir *d)
         return rv;
     }
     if (rv == 0 && d->depth > 1 && s->t->extent.files == before) {
+        if (exclusion_is_traversed(&s->walk.exclusion, d->path) &&
+            (s->kept == NULL || map_get_text(s->kept, d->path) == NULL)) {
+            retract(s->t, d->path, LEFTOUT_IGNORED);
+            return 0;
+        }
         rv = add_extra(s, d->path, NULL, s->err);
         if (rv == 0) {
             s->t->extras[s->t->extra_count - 1].has_litter =
@@ -447,15 +461,6 @@ static void free_extra(struct tree_extra *x)
     free(x->target);
     free(x->standin);
     free(x->target_standin);
-}
-
-/* Leave out an entry that was counted. */
-static void retract(struct tree *t, const char *path, enum leftout_cause cause)
-{
-    const char *slash = strrchr(path, '/');
-
-    t->hidden -= *(slash != NULL ? slash + 1 : path) == '.';
-    tree_leave_out(t, path, cause);
 }
 
 static void drop_long_extras(struct tree *t)

@@ -17,6 +17,7 @@
 #include "wire/manifest.h"
 
 struct err;
+struct exclusion;
 struct lastnested;
 struct map;
 struct profiledb;
@@ -84,7 +85,8 @@ struct tree_setup {
     bool (*keeps)(void *arg, const char *path);
     const atomic_bool *cancel; /* stops it early, with P2P_ECANCELED */
     /* May leave out more; `stamp` is NULL unless it is a file. Or NULL. */
-    enum leftout_cause (*filter)(void *arg, const char *path,
+    enum leftout_cause (*filter)(void *arg, const struct exclusion *rules,
+                                 const char *path,
                                  const struct storage_stamp *stamp);
     void (*on_mount)(void *arg, const char *point); /* or NULL */
     void *arg;

@@ -14,10 +14,18 @@
 #include "util/mem.h"
 #include "util/name_escape.h"
 
-struct change_search {
-    struct treewalk walk;
+/* A file that no rule leaves out; a recent change of such a file; or a recent
+ * change of any file or directory. */
+enum search_goal { FIND_FILE, FIND_CHANGE, FIND_ANY_CHANGE };
+
+/* A search in the new directory `path` below `top`. */
+struct entry_search {
+    const struct watch_filter *filter;
     const struct hash_reuse *base;
-    int quiet_ms;
+    const struct exclusion *rules;
+    const char *top, *path;
+    enum search_goal goal;
+    struct treewalk walk;
 };
 
 static struct map *copy_set(const struct map *set, struct map *directories)
@@ -53,90 +61,108 @@ void watch_filter_close(struct watch_filter *f)
     map_free(f->restless, NULL);
 }
 
-static bool is_fresh(const struct change_search *s, const struct stat *status)
+static bool is_fresh(const struct entry_search *s, const struct stat *status)
 {
     struct storage_stamp stamp;
 
     storage_make_stamp(status, &stamp);
-    return hash_reuse_is_fresh(s->base, &stamp, s->quiet_ms);
+    return hash_reuse_is_fresh(s->base, &stamp, s->filter->quiet_ms);
 }
 
 static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
                                 enum leftout_cause rule)
 {
-    (void)arg;
-    (void)rule;
-    return x->parent->depth > MANIFEST_DEPTH_MAX ? LEFTOUT_TOO_DEEP
-                                                 : LEFTOUT_NONE;
+    const struct entry_search *s = arg;
+    char *path = mem_join(s->path, x->path);
+
+    rule = s->goal == FIND_ANY_CHANGE
+               ? LEFTOUT_NONE
+               : exclusion_cause(s->rules, path, S_ISDIR(x->status.st_mode));
+    free(path);
+    return x->parent->depth > MANIFEST_DEPTH_MAX ? LEFTOUT_TOO_DEEP : rule;
 }
 
 static int on_file(void *arg, const struct treewalk_entry *x)
 {
-    return is_fresh(arg, &x->status);
+    const struct entry_search *s = arg;
+
+    return s->goal == FIND_FILE || is_fresh(s, &x->status);
 }
 
+/* Creating an ignored file changes the stamp of its directory, too. */
 static int on_directory(void *arg, struct treewalk_dir *d)
 {
-    const struct change_search *s = arg;
+    const struct entry_search *s = arg;
     struct stat status;
 
-    return (fstat(d->fd, &status) == 0 && is_fresh(s, &status)) ||
+    return (s->goal == FIND_ANY_CHANGE && fstat(d->fd, &status) == 0 &&
+            is_fresh(s, &status)) ||
            treewalk_read(&s->walk, d);
 }
 
-/* No event tells of changes from before a directory was watched. */
-static bool has_fresh_entry(const struct watch_filter *f,
-                            const struct hash_reuse *base, const char *top,
-                            const char *path)
+/* A path that cannot be opened as a directory counts as a file. */
+static bool find(struct entry_search *s, enum search_goal goal)
 {
     static const atomic_bool never;
-    struct change_search s = {{.cancel = &never,
-                               .judge = judge,
-                               .on_file = on_file,
-                               .on_directory = on_directory,
-                               .arg = &s},
-                              base,
-                              f->quiet_ms};
-    char *full = mem_join(top, path);
+    char *full = mem_join(s->top, s->path);
     const int fd = open(full, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 
     free(full);
-    return fd >= 0 && treewalk_run(&s.walk, fd) != 0;
+    s->goal = goal;
+    s->walk = (struct treewalk){.cancel = &never,
+                                .judge = judge,
+                                .on_file = on_file,
+                                .on_directory = on_directory,
+                                .arg = s};
+    return fd >= 0 ? treewalk_run(&s->walk, fd) != 0 : goal == FIND_FILE;
 }
 
-/* The outermost new directory decides for all in it. */
-static bool is_arriving(const struct watch_filter *f,
-                        const struct hash_reuse *base, const char *top,
-                        const char *path)
+/* The outermost new directory decides for all in it. No event tells of changes
+ * from before it was watched, so the disk is searched. Ignored files count only
+ * if a nested .p2pignore, which may arrive after them, would apply. */
+static bool is_arriving(struct entry_search *s)
 {
-    const char *slash = strrchr(path, '/');
+    const struct watch_filter *f = s->filter;
+    const char *path = s->path, *slash = strrchr(path, '/');
     char *parent = mem_strndup(path, slash ? (size_t)(slash - path) : 0);
     char *shown = name_escape_printable(path, strlen(path));
-    const bool is = !hash_reuse_has(base, path) &&
-                    (slash == NULL || hash_reuse_has(base, parent)) &&
+    const bool is = !hash_reuse_has(s->base, path) &&
+                    (slash == NULL || hash_reuse_has(s->base, parent)) &&
                     map_get_text(f->urgent, "") == NULL &&
                     map_get_text(f->urgent, shown) == NULL &&
-                    (map_get_text(f->restless, path) != NULL ||
-                     has_fresh_entry(f, base, top, path));
+                    (ignore_files_is_nested_on()
+                         ? map_get_text(f->restless, path) != NULL ||
+                               find(s, FIND_ANY_CHANGE)
+                         : find(s, FIND_CHANGE));
 
     free(shown);
     free(parent);
     return is;
 }
 
+/* A directory that would not be published anyway is not reported as waiting. */
+static enum leftout_cause hold(struct entry_search *s, enum leftout_cause cause)
+{
+    return exclusion_is_traversed(s->rules, s->path) && !find(s, FIND_FILE)
+               ? LEFTOUT_IGNORED
+               : cause;
+}
+
 enum leftout_cause watch_filter_judge(const struct watch_filter *f,
                                       const struct hash_reuse *base,
+                                      const struct exclusion *rules,
                                       const char *top, const char *path,
                                       const struct storage_stamp *stamp)
 {
+    struct entry_search s = {f, base, rules, top, .path = path};
     const char *slash = strrchr(path, '/');
 
     if (f->is_private(slash != NULL ? slash + 1 : path) &&
         !hash_reuse_has(base, path) && !hash_reuse_has_moved(base, top, path)) {
-        return LEFTOUT_TEMPORARY;
+        return hold(&s, LEFTOUT_TEMPORARY);
     }
-    if (stamp == NULL && is_arriving(f, base, top, path)) {
-        return LEFTOUT_ARRIVING;
+    if (stamp == NULL && is_arriving(&s)) {
+        return hold(&s, LEFTOUT_ARRIVING);
     }
     return map_get_text(f->recent, path) != NULL ||
                    (stamp != NULL &&

@@ -9,6 +9,7 @@
 
 #include "msgq/leftout.h"
 
+struct exclusion;
 struct hash_reuse;
 struct map;
 struct storage_stamp;
@@ -29,6 +30,7 @@ void watch_filter_close(struct watch_filter *f);
 /* As `filter` in struct tree_setup. Blocks. */
 enum leftout_cause watch_filter_judge(const struct watch_filter *f,
                                       const struct hash_reuse *base,
+                                      const struct exclusion *rules,
                                       const char *top, const char *path,
                                       const struct storage_stamp *stamp);
 

@@ -37,6 +37,7 @@
 struct left_out_count {
     unsigned count;
     struct leftout_entry first; /* of the gravest cause; free() its path */
+    const struct map *recent;   /* the watch's paths that change; or NULL */
 };
 
 /* What the user has excluded is fine, and so is what no longer exists. */
@@ -60,6 +61,27 @@ static void count_left_out(struct left_out_count *n, const void *path,
     }
 }
 
+/* A new directory is described by a file that keeps it waiting. free(). */
+static char *describe_first(const struct left_out_count *n)
+{
+    const size_t length = strlen(n->first.path);
+    size_t cursor = 0, size;
+    const void *key;
+    char *text = NULL;
+
+    while (text == NULL && n->first.cause == LEFTOUT_ARRIVING &&
+           map_next(n->recent, &cursor, &key, &size) != NULL) {
+        char *path = name_escape_printable(key, size);
+
+        if (strncmp(path, n->first.path, length) == 0 && path[length] == '/') {
+            text = mem_printf(_("%s (a new folder in which %s keeps changing)"),
+                              n->first.path, path + length + 1);
+        }
+        free(path);
+    }
+    return text != NULL ? text : leftout_describe(&n->first);
+}
+
 /* `e` has the key, the group and the name. The cause is part of the key, so
  * that a dismissed symbolic link does not hide unreadable files. */
 static void add_left_out(struct rows *list, struct status_entry e,
@@ -70,7 +92,7 @@ static void add_left_out(struct rows *list, struct status_entry e,
     if (n->count == 0) {
         return;
     }
-    first = leftout_describe(&n->first);
+    first = describe_first(n);
     some = status_first_of(first, n->count);
     e.kind = STATUS_UNPUBLISHED;
     e.count = n->count;
@@ -268,7 +290,7 @@ static void add_watch(const struct item_watch *w, struct rows *list)
                                    .group = w->group,
                                    .name =
                                        row != NULL ? row->name : name_of(w)};
-    struct left_out_count n = {0};
+    struct left_out_count n = {.recent = w->recent};
 
     add_nested_ignore(list, e, &w->left_out);
     if (w->left_out.vanished != NULL) {

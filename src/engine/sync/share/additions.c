@@ -72,12 +72,14 @@ struct selector {
     struct tree tree;
 };
 
-static enum leftout_cause filter(void *arg, const char *path,
+static enum leftout_cause filter(void *arg, const struct exclusion *rules,
+                                 const char *path,
                                  const struct storage_stamp *stamp)
 {
     const char *slash = strrchr(path, '/');
 
     (void)arg;
+    (void)rules;
     (void)stamp;
     return exclusion_is_temporary(slash != NULL ? slash + 1 : path)
                ? LEFTOUT_TEMPORARY
