@@ -502,6 +502,8 @@ static const struct rowfield follow_fields[] = {
     FIELD(U32, follow, excluded_files, "excluded_files"),
     FIELD(U64, follow, excluded_size, "excluded_size"),
     FIELD(U32, follow, pending, "pending", SHOWN(COUNT, NULL, N_("WAITING"))),
+    FIELD(U32, follow, coming, NULL),
+    FIELD(U32, follow, untouched, NULL),
     FIELD(TEXT, follow, reason, "reason", SHOWN(TEXT, NULL, N_("STATE"))),
     END,
 };
@@ -572,6 +574,7 @@ static const char *const status_words[] = {
     [STATUS_SLOW_DISK] = "slow_disk",
     [STATUS_LARGE_ARCHIVE] = "large_archive",
     [STATUS_PAUSED] = "paused",
+    [STATUS_ARCHIVE_DELETED] = "archive_deleted",
 };
 
 /* status_json() writes these. */
@@ -594,6 +597,8 @@ static const struct rowfield status_fields[] = {
     END,
 };
 
+static const char *const retentions[] = {"expires", "own_work", "archived"};
+
 static const struct rowfield trash_fields[] = {
     FIELD(TEXT, trash, group, "group"),
     FIELD(TEXT, trash, name, "name"),
@@ -602,6 +607,7 @@ static const struct rowfield trash_fields[] = {
     FIELD(U64, trash, size, "size", SHOWN(BYTES, N_("Size"), N_("SIZE"))),
     FIELD(I64, trash, time, "time", SHOWN(TIME, N_("Since"), N_("SINCE"))),
     FIELD(I64, trash, until, "until", SHOWN(TIME, N_("Until"), N_("UNTIL"))),
+    ENUM(trash, retention, retentions),
     END,
 };
 

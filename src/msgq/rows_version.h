@@ -47,6 +47,9 @@ struct row_follow {
     uint32_t excluded_files;
     uint32_t copies;  /* the goal; 0: everything is downloaded */
     uint32_t pending; /* items that are not up to date yet */
+    /* Only in the answer to `follow`: items that it downloads, and those that
+     * it cannot download or update. */
+    uint32_t coming, untouched;
     bool takes_hidden;
     bool keeps_deleted; /* --keep */
     bool is_adoptable;  /* --adopt would let an item in that is refused */
@@ -61,12 +64,17 @@ struct row_copy {
     bool is_online, is_own;
 };
 
+/* Why a file is still in the trash. A setting can give an archived file an
+ * expiry date; the user's own work never has one. */
+enum trash_retention { TRASH_EXPIRES, TRASH_OWN_WORK, TRASH_ARCHIVED };
+
 struct row_trash {
     char *group, *name; /* of the item */
     char *path;         /* where the file was */
     char *place;        /* where it is now */
     uint64_t size;
-    int64_t time, until;
+    int64_t time, until; /* `until` is 0 if the file does not expire */
+    enum trash_retention retention;
 };
 
 #endif /* P2P_MSGQ_ROWS_VERSION_H */

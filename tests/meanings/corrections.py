@@ -13,4 +13,6 @@ CORRECTIONS: list[Correction] = []
 TESTED_ELSEWHERE: dict[str, str] = {
     "A directory that only a wildcard '!' pattern of .p2pignore lets through is published only "
     "if something below it is.": 'system/sharing/watch_ignored.py',
+    'With --keep, a revision whose successor has under half its size is archived.':
+        'system/versions/trash_archived.py',
 }

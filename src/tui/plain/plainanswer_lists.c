@@ -338,7 +338,10 @@ void answer_word_trash(struct answer *a)
 
         answer_add_detail(
             &details, mem_strdup(wording_day(t->time, clock_wall(), since)));
-        if (t->until != 0) {
+        if (t->retention != TRASH_EXPIRES) {
+            answer_add_detail(&details, mem_strdup(rowtext_retention(t)));
+        }
+        if (t->until != 0 && t->retention != TRASH_OWN_WORK) {
             answer_add_detail(
                 &details,
                 mem_printf(_("kept until %s"), units_date(t->until, until)));

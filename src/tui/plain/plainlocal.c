@@ -57,19 +57,23 @@ static void do_version(struct plain *p, const struct lineparse *line)
     plainloop_print(p, line->action->command, plainset_version());
 }
 
-/* Returns false if the command has failed or was canceled. */
-static bool confirm_trash_days(struct plain *p, const struct lineparse *line)
+/* Before a setting of the trash changes, ask if `asks`, and work out
+ * `*warning`. Returns false if the command has failed or was canceled. */
+static bool check_trash(struct plain *p, const struct lineparse *line,
+                        bool asks, char **warning)
 {
+    const struct command *c = line->command;
     struct event *trash =
         plainloop_call_aside(p, command_new(COMMAND_TRASH, 0));
     struct err e = {0};
     char *question;
 
-    if (trash->code != 0) {
+    if (trash->code != 0 && asks) {
         plainloop_print(p, line->action->command, trash);
         return false;
     }
-    question = trash_days_question(&trash->rows, line->command->text);
+    *warning = trash_days_warning(&trash->rows, setting_find(c->name), c->text);
+    question = asks ? trash_days_question(&trash->rows, c->text) : NULL;
     if (question != NULL) {
         char *prompt = prose_format(_("%s [y/N]: "), question);
 
@@ -99,13 +103,14 @@ static void say_saved(struct plain *p, enum setting_id id)
                                  setting_at(id)->key, value, effect));
 }
 
-static void warn_of_value(struct plain *p, enum setting_id id)
+/* Takes `text`, which may be NULL. */
+static void warn(struct plain *p, const char *kind, char *text)
 {
     struct event *e = event_notice(NOTICE_WARNING);
 
-    e->text = setting_store_warning(&p->setup->options->settings, id);
+    e->text = text;
     if (e->text != NULL) {
-        e->warning = mem_strdup("no_program");
+        e->warning = mem_strdup(kind);
         plainout_take_warning(&p->warnings, e);
         if (!p->setup->quiet) {
             plainwrite_notice(&p->out, e, false);
@@ -120,22 +125,31 @@ static void do_set(struct plain *p, const struct lineparse *line)
     const bool confirms =
         plainloop_is_interactive(p) && c->name != NULL &&
         (c->text != NULL || line->action == action_find("setting.unset"));
+    const enum setting_id id =
+        c->name != NULL ? setting_find(c->name) : SETTING_COUNT;
+    const bool asks = confirms && id == SETTING_TRASH_DAYS;
+    char *loss = NULL;
     struct event *answer;
     struct buf b;
 
-    if (confirms && setting_find(c->name) == SETTING_TRASH_DAYS &&
-        !confirm_trash_days(p, line)) {
+    if ((asks || (c->text != NULL &&
+                  (id == SETTING_TRASH_DAYS || id == SETTING_TRASH_YIELDS))) &&
+        !check_trash(p, line, asks, &loss)) {
+        free(loss);
         return;
     }
     buf_init(&b, PLAIN_OUTPUT_MAX);
     answer = plainset_run(p->setup->options, p->link, line, &b);
     if (answer->code == 0 && c->name != NULL && c->text != NULL) {
-        warn_of_value(p, setting_find(c->name));
+        warn(p, "no_program",
+             setting_store_warning(&p->setup->options->settings, id));
+        warn(p, "keep_overridden", mem_strdup(loss));
     }
+    free(loss);
     plainloop_print(p, line->action->command, answer);
     plainwrite_buf(&p->out, 1, &b);
     if (confirms && p->status == 0 && plainwrite_is_prose(&p->out, 1)) {
-        say_saved(p, setting_find(c->name));
+        say_saved(p, id);
     }
 }
 

@@ -368,6 +368,11 @@ char *rowtext_path(const char *path, int width)
     return cut;
 }
 
+const char *rowtext_retention(const struct row_trash *file)
+{
+    return file->retention == TRASH_ARCHIVED ? _("archived") : _("own work");
+}
+
 /* What a dialog writes otherwise than a narrow column, or NULL; for free(). */
 static char *own_text(enum rows_kind kind, const struct rowfield *f,
                       const void *row, int width)
@@ -397,6 +402,10 @@ static char *own_text(enum rows_kind kind, const struct rowfield *f,
     if (kind == ROWS_COPIES && text_equal(f->key, "heard") &&
         ((const struct row_copy *)row)->is_online) {
         return mem_strdup(_("now"));
+    }
+    if (kind == ROWS_TRASH && text_equal(f->key, "until") &&
+        trash->until == 0) {
+        return mem_strdup(rowtext_retention(trash));
     }
     if (kind == ROWS_TRASH && text_equal(f->key, "path")) {
         char *name = spelling_utf8(pathname_base(trash->path));

@@ -36,6 +36,9 @@ char *rowtext_header(const struct rows *r);
 /* Row `i` as one line; free(). */
 char *rowtext_line(const struct rows *r, size_t i);
 
+/* Why a file does not simply expire from the trash, translated. */
+const char *rowtext_retention(const struct row_trash *file);
+
 /* What I am in a group, translated. */
 const char *rowtext_role(int role);
 

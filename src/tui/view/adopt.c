@@ -143,16 +143,21 @@ static bool on_confirmed(struct ui *ui, struct dialog *d, int button)
     return true;
 }
 
-/* The request's `name` holds the new value. */
+/* The request's `group` holds the setting's key, and `name` the new value. */
 static void on_trash(struct ui *ui, struct ui_request *r, struct event *e)
 {
-    char *question =
-        e->code == 0 ? trash_days_question(&e->rows, r->name) : NULL;
+    const enum setting_id id = setting_find(r->group);
+    char *warning = trash_days_warning(&e->rows, id, r->name);
+    char *question = id == SETTING_TRASH_DAYS
+                         ? trash_days_question(&e->rows, r->name)
+                         : NULL;
 
     if (e->code != 0) {
         ui_notice(ui, NOTICE_ERROR, "%s", ui_reply_text(e));
     } else if (question == NULL) {
-        (void)change(ui, SETTING_TRASH_DAYS, r->name);
+        if (change(ui, id, r->name) && warning != NULL) {
+            ui_notice(ui, NOTICE_WARNING, "%s", warning);
+        }
     } else {
         struct dialog *d = dialog_new(_("Trash"), NULL);
 
@@ -168,14 +173,18 @@ static void on_trash(struct ui *ui, struct ui_request *r, struct event *e)
         ui_open(ui, d);
     }
     free(question);
+    free(warning);
 }
 
 bool adopt_change(struct ui *ui, enum setting_id id, const char *text)
 {
-    if (id == SETTING_TRASH_DAYS &&
+    if ((id == SETTING_TRASH_DAYS || id == SETTING_TRASH_YIELDS) &&
         (text == NULL || setting_check(id, text, &(struct err){0}) == 0)) {
-        ui_send(ui, command_new(COMMAND_TRASH, 0), on_trash)->name =
-            mem_strdup(text);
+        struct ui_request *r =
+            ui_send(ui, command_new(COMMAND_TRASH, 0), on_trash);
+
+        r->group = mem_strdup(setting_at(id)->key);
+        r->name = mem_strdup(text);
         return true;
     }
     return change(ui, id, text);

@@ -78,7 +78,19 @@ void statusarchive_add(struct core *c, struct rows *list)
     struct profiledb *db = profile_db(c->profile);
     struct archive_sums sums = {c->index, map_new()};
     const struct archive_sum *sum;
+    const unsigned lost = trash_count_lost(db);
 
+    if (lost > 0) {
+        char *text =
+            mem_printf(_("Your setting download.trash-days or "
+                         "download.trash-yields has deleted archived files "
+                         "from the trash (%u), in spite of --keep."),
+                       lost);
+
+        status_add(list, (struct status_entry){.kind = STATUS_ARCHIVE_DELETED,
+                                               .count = lost,
+                                               .message = text});
+    }
     trash_each_archive(db, add_bin, &sums);
     for (size_t at = 0;
          (sum = map_next(sums.by_copy, &at, NULL, NULL)) != NULL;) {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* statusarchive: the note for a copy with --keep whose trash has grown large,
- * since its replaced files never expire. */
+/* statusarchive: the notes about files that --keep has archived in the trash:
+ * that they take much room, and that a setting has deleted some. */
 #ifndef P2P_ENGINE_STATUSARCHIVE_H
 #define P2P_ENGINE_STATUSARCHIVE_H
 

@@ -775,3 +775,19 @@ int storage_update_open(struct profiledb *db, struct item_record *r,
     fd_close(o.dir);
     return rv;
 }
+
+uint64_t storage_update_dropped_bytes(const struct storage *s)
+{
+    const struct item_record *old = s->is_update ? s->update->base : NULL;
+    uint64_t bytes = 0;
+    struct diff *d = old != NULL ? diff_new(old->manifest, s->m) : NULL;
+
+    for (size_t i = 0; old != NULL && i < old->manifest->file_count; i++) {
+        if (d->old_files[i].content == DIFF_NONE &&
+            choice_has(old->chosen, i)) {
+            bytes += old->manifest->files[i].size;
+        }
+    }
+    diff_free(d);
+    return bytes;
+}

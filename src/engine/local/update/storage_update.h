@@ -41,6 +41,9 @@ bool storage_update_changes(const struct storage *s, struct diff_counts *out,
 /* The files that their author deleted, and that went to the trash. Likewise. */
 unsigned storage_update_removed(const struct storage *s);
 
+/* The size of the files that an update is to replace or remove. Worker. */
+uint64_t storage_update_dropped_bytes(const struct storage *s);
+
 /* What the user is to be told about his own files, once; free(). Or NULL. Any
  * thread. With a notice, `is_conflict` (may be NULL) says if he has edited. */
 char *storage_update_take_notice(struct storage *s, bool *is_conflict);

@@ -6,6 +6,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <pthread.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,6 +24,7 @@
 #include "engine/local/disk/keylock.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/staging.h"
+#include "engine/local/index/jsonrow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/itemrecord.h"
@@ -43,7 +45,10 @@ enum {
     RACE_TRIES = 16, /* against the jobs of other copies */
     DAY_S = 86400,
     AWAY_S = 30 * DAY_S, /* then a disk does not come back */
+    LOSS_S = 30 * DAY_S, /* for which deleted archived files are reported */
 };
+
+static const char loss_key[] = "archive loss"; /* in the table meta */
 
 static atomic_uint keep_days = 30;
 static atomic_bool is_yielding, keeps_all;
@@ -70,6 +75,28 @@ const char *trash_archive_override(void)
     return atomic_load(&keeps_all)     ? "download.trash-days"
            : atomic_load(&is_yielding) ? "download.trash-yields"
                                        : NULL;
+}
+
+uint32_t trash_count_lost(struct profiledb *db)
+{
+    json_t *row = jsonrow_get(db, PROFILEDB_META, loss_key, NULL);
+    json_int_t files = 0, time = 0;
+
+    (void)json_unpack(row, "[II]", &files, &time);
+    json_decref(row);
+    return clock_wall() - LOSS_S < time ? (uint32_t)files : 0;
+}
+
+static void add_lost(struct profiledb *db, json_int_t files)
+{
+    /* Workers delete the bins of different copies at the same time. */
+    static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+
+    pthread_mutex_lock(&mutex);
+    files += trash_count_lost(db);
+    jsonrow_put(db, PROFILEDB_META, loss_key,
+                json_pack("[II]", files, (json_int_t)clock_wall()));
+    pthread_mutex_unlock(&mutex);
 }
 
 /* ---- Rows --------------------------------------------------------------- */
@@ -502,34 +529,43 @@ static void follow_copy(struct profiledb *db, struct bin *b)
     free(before);
 }
 
-/* What a program has written to in the trash is the user's work. False, with
- * nothing deleted, when no file is to stay. With the cache `held`, a way back
- * and archived files stay too. */
+/* Delete a bin's files, except for the user's own work. With the cache `held`,
+ * the last good version before a mass change stays too. Archived files stay
+ * if it `protects` them. Returns true if any file is to stay;
+ * otherwise the caller deletes what is left. */
 static bool delete_some(struct profiledb *db, const struct bin *b,
-                        struct map *held)
+                        struct map *held, bool protects)
 {
     struct rows files;
-    bool spares_any;
+    uint32_t lost = 0;
+    bool spares_any, has_archived;
 
     rows_init(&files, ROWS_TRASH);
     (void)walk(b, AT_FDCWD, b->place, "", &files);
     spares_any = trash_roots_mark_work(db, b, &files, 0);
     if (held != NULL) {
         spares_any |= trash_roots_mark_held(db, b, held, &files, 0);
-        spares_any |= trash_roots_mark_archived(db, b, period(), &files, 0);
     }
-    for (size_t i = 0; spares_any && i < files.count; i++) {
+    has_archived =
+        trash_roots_mark_archived(db, b, period(), protects, &files, 0);
+    spares_any |= has_archived && protects;
+    for (size_t i = 0; (spares_any || has_archived) && i < files.count; i++) {
         const struct row_trash *row = rows_at(&files, i);
 
-        if (row->until != 0 && row->until <= until(b)) {
-            (void)unlink(row->place);
+        if (row->until != 0 && row->until <= until(b) &&
+            unlink(row->place) == 0) {
+            lost += row->retention == TRASH_ARCHIVED;
         }
+    }
+    if (lost > 0 && !protects) {
+        add_lost(db, lost);
     }
     rows_close(&files);
     return spares_any;
 }
 
-static void delete_bin(struct profiledb *db, struct bin *b, struct map *held)
+static void delete_bin(struct profiledb *db, struct bin *b, struct map *held,
+                       bool protects)
 {
     bool is_here, is_archive;
 
@@ -538,8 +574,8 @@ static void delete_bin(struct profiledb *db, struct bin *b, struct map *held)
     }
     follow_copy(db, b);
     is_here = access(b->place, F_OK) == 0;
-    is_archive = held != NULL && trash_roots_archive(db, b) > 0;
-    if (!delete_some(db, b, held)) {
+    is_archive = trash_roots_archive(db, b) > 0 && protects;
+    if (!delete_some(db, b, held, protects)) {
         removal_delete_scratch(b->place);
     }
     if (is_here ? access(b->place, F_OK) < 0
@@ -590,31 +626,39 @@ static bool is_on_disk(const struct bin *b, const char *disk)
            stat(b->place, &y) == 0 && x.st_dev == y.st_dev;
 }
 
+/* Each pass goes from the oldest bin to the newest. Only the second one deletes
+ * archived files, and counts what is left. */
 uint64_t trash_make_room(struct profiledb *db, const char *directory,
                          const char *disk, uint64_t bytes)
 {
-    uint64_t freed = 0, left = 0;
+    uint64_t freed = 0, left = 0, archived = 0;
     struct bins list = trash_load(db, "");
     struct keylock lock;
 
-    for (struct bin *b = list.all; b < list.all + list.count; b++) {
+    for (size_t i = 0; i < 2 * list.count; i++) {
+        const bool is_second = i >= list.count;
+        struct bin *b = &list.all[i % list.count];
+
         if (directory != NULL ? trash_below(b->home, directory) == NULL
                               : !is_on_disk(b, disk)) {
             continue;
         }
-        if (freed < bytes && atomic_load(&is_yielding)) {
+        if (freed < bytes && atomic_load(&is_yielding) &&
+            (!is_second || b->archived > 0)) {
             freed += b->bytes;
             if (!lock_bin(&lock, db, b)) {
+                b->bytes = b->archived = 0;
                 continue;
             }
-            delete_bin(db, b, NULL);
+            delete_bin(db, b, NULL, !is_second);
             keylock_release(&lock);
             freed -= freed < b->bytes ? freed : b->bytes;
         }
-        left += b->bytes;
+        left += is_second ? b->bytes : 0;
+        archived += is_second && b->bytes > 0 ? b->archived : 0;
     }
     trash_free_bins(list);
-    return left;
+    return archived > 0 ? 0 : left;
 }
 
 void trash_start(struct profiledb *db, bool has_history)
@@ -638,6 +682,7 @@ bool trash_is_expired(int64_t since_ms)
 
 static void expire_near(struct profiledb *db, const char *path)
 {
+    const bool protects = !atomic_load(&keeps_all);
     struct map *held = map_new();
     struct bins list = load_near(db, path);
     struct keylock lock;
@@ -651,8 +696,9 @@ static void expire_near(struct profiledb *db, const char *path)
         }
         if (trash_keeps_nothing() ||
             trash_clock_agreed() >= until(&list.all[i])) {
-            delete_bin(db, &list.all[i], atomic_load(&keeps_all) ? NULL : held);
+            delete_bin(db, &list.all[i], protects ? held : NULL, protects);
         } else if (access(list.all[i].place, F_OK) < 0) {
+            follow_copy(db, &list.all[i]);
             trash_count(db, &list.all[i]);
         }
         keylock_release(&lock);
@@ -712,8 +758,9 @@ static bool list_bins(struct profiledb *db, const char *path, struct rows *out)
         if (!atomic_load(&keeps_all)) {
             trash_roots_set_until(db, b, out, first);
             (void)trash_roots_mark_held(db, b, held, out, first);
-            (void)trash_roots_mark_archived(db, b, period(), out, first);
         }
+        (void)trash_roots_mark_archived(db, b, period(),
+                                        !atomic_load(&keeps_all), out, first);
         (void)trash_roots_mark_work(db, b, out, first);
         keylock_release(&lock);
         if (out->count > first) {
@@ -750,6 +797,9 @@ static bool empty_bin(struct profiledb *db, struct bin *b,
 
     rows_init(&files, ROWS_TRASH);
     (void)walk(b, AT_FDCWD, b->place, "", &files);
+    (void)trash_roots_archive(db, b);
+    (void)trash_roots_mark_work(db, b, &files, 0);
+    (void)trash_roots_mark_archived(db, b, period(), false, &files, 0);
     for (size_t i = 0; i < files.count; i++) {
         struct row_trash *row = rows_at(&files, i);
 
@@ -764,6 +814,7 @@ static bool empty_bin(struct profiledb *db, struct bin *b,
         } else if (!e->takes_own &&
                    !trash_roots_is_published(roots, row->place +
                                                         strlen(b->place) + 1)) {
+            row->until = until(b); /* as released, even for own work */
             *(struct row_trash *)rows_add(e->spared) = *row;
             *row = (struct row_trash){0};
         } else if (unlink(row->place) < 0) {
@@ -771,6 +822,7 @@ static bool empty_bin(struct profiledb *db, struct bin *b,
                                 row->place);
         } else {
             e->freed += row->size;
+            e->archived += row->retention == TRASH_ARCHIVED;
         }
     }
     if (is_named && !is_needed) {

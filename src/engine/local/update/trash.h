@@ -37,6 +37,10 @@ void trash_set_yielding(bool lets_oldest_go);
  * its trash are archived. */
 const char *trash_archive_override(void);
 
+/* How many archived files those settings have deleted. The count returns to 0
+ * after 30 days without a deletion. Any thread. */
+uint32_t trash_count_lost(struct profiledb *db);
+
 /* Each bin with archived files. `home` is the copy's directory, and `disk_size`
  * the size of the bin's disk. Any thread. */
 struct trash_archive {
@@ -50,8 +54,9 @@ void trash_each_archive(struct profiledb *db, trash_archive_cb found,
 /* Bytes from items at or below `directory`; any thread. */
 uint64_t trash_size(struct profiledb *db, const char *directory);
 
-/* If the setting allows, delete the oldest of those until `bytes` are free.
- * NULL: of all items on the disk of `disk`. Returns the bytes that remain. */
+/* If the setting allows, delete the oldest of those until `bytes` are free,
+ * archived files last. NULL: of all items on the disk of `disk`. Returns the
+ * bytes that remain, or 0 if any of them are archived. */
 uint64_t trash_make_room(struct profiledb *db, const char *directory,
                          const char *disk, uint64_t bytes);
 
@@ -95,6 +100,7 @@ struct trash_emptying {
     const char *path; /* as for trash_choose(); "": all */
     bool takes_own;   /* also what is of no version */
     uint64_t freed;
+    unsigned archived;   /* how many of the deleted files were */
     struct rows *spared; /* ROWS_TRASH */
     struct err *err;     /* the last failure; the other files go all the same */
 };

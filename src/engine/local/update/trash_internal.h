@@ -62,8 +62,8 @@ char *trash_roots_find_copy(struct profiledb *db, const struct bin *b);
  * and the result is true. Its own row is left to the caller. */
 bool trash_roots_follow_copy(struct profiledb *db, struct bin *b);
 
-/* Of the rows from `first` on, those that were written to in the trash get an
- * `until` of 0. False when there is none. */
+/* Of the rows from `first` on, those that were written to in the trash become
+ * TRASH_OWN_WORK, with an `until` of 0. False when there is none. */
 bool trash_roots_mark_work(struct profiledb *db, const struct bin *b,
                            struct rows *rows, size_t first);
 
@@ -77,11 +77,12 @@ void trash_roots_free_cache(struct map *cache);
  * the revisions of a file that is still there. Returns their bytes. */
 uint64_t trash_roots_archive(struct profiledb *db, const struct bin *b);
 
-/* Archived rows from `first` on get an `until` of 0, or after --no-keep one
- * that is `period_s` later. False when none is protected any longer. */
+/* Mark the archived rows from `first` on, until `period_s` after --no-keep. If
+ * `protects`, their `until` becomes that time, or 0 while --keep is in force.
+ * Returns true if it has marked any. */
 bool trash_roots_mark_archived(struct profiledb *db, const struct bin *b,
-                               int64_t period_s, struct rows *rows,
-                               size_t first);
+                               int64_t period_s, bool protects,
+                               struct rows *rows, size_t first);
 
 /* Shorten `until` of the rows from `first` on that the next update may thin. */
 void trash_roots_set_until(struct profiledb *db, const struct bin *b,

@@ -231,6 +231,7 @@ bool trash_roots_mark_work(struct profiledb *db, const struct bin *b,
         if (is_stray(roots, path) || (stamp.mtime_ns / 1000000 > b->time_ms &&
                                       !trash_roots_is_published(roots, path))) {
             row->until = 0;
+            row->retention = TRASH_OWN_WORK;
             has_any = true;
         }
     }
@@ -656,15 +657,19 @@ bool trash_roots_follow_copy(struct profiledb *db, struct bin *b)
 /* ---- Archives ----------------------------------------------------------- */
 
 /* A file that shares a block with its successor was edited, not replaced by
- * another. A database's journal shares none, but is no less temporary. */
+ * another, unless it has lost over half its size: then it may be truncated.
+ * A database's journal shares no block, but is no less temporary. */
 static enum retention choose_retention(int bin, int home, const char *path)
 {
-    struct stat status;
-    const int old = beneath_open_file(bin, path, O_RDONLY, &status);
-    const int new = beneath_open_file(home, path, O_RDONLY, &status);
-    const bool expires = (path[sidecar_stem(path)] != '\0' &&
-                          sidecar_has_database(home, path)) ||
-                         (new >= 0 && leaves_share_block(old, new));
+    struct stat before, after;
+    const int old = beneath_open_file(bin, path, O_RDONLY, &before);
+    const int new = beneath_open_file(home, path, O_RDONLY, &after);
+    const bool expires =
+        (path[sidecar_stem(path)] != '\0' &&
+         sidecar_has_database(home, path)) ||
+        (old >= 0 && new >= 0 &&
+         after.st_size >=
+             before.st_size - after.st_size &&leaves_share_block(old, new));
 
     fd_close(old);
     fd_close(new);
@@ -707,8 +712,8 @@ uint64_t trash_roots_archive(struct profiledb *db, const struct bin *b)
 }
 
 bool trash_roots_mark_archived(struct profiledb *db, const struct bin *b,
-                               int64_t period_s, struct rows *rows,
-                               size_t first)
+                               int64_t period_s, bool protects,
+                               struct rows *rows, size_t first)
 {
     struct trash_roots *roots = trash_roots_load(db, b);
     uint8_t copy[INDEX_HASH];
@@ -725,7 +730,10 @@ bool trash_roots_mark_archived(struct profiledb *db, const struct bin *b,
 
         if (note != NULL && note->retention == RETENTION_ARCHIVED &&
             row->until != 0) {
-            row->until = until != 0 ? MAX(until, row->until) : 0;
+            row->retention = TRASH_ARCHIVED;
+            if (protects) {
+                row->until = until != 0 ? MAX(until, row->until) : 0;
+            }
             has_any = true;
         }
     }

@@ -11,6 +11,7 @@
 #include "engine/local/store/removal.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/store/storage_room.h"
+#include "engine/local/update/storage_update.h"
 #include "engine/local/update/trash.h"
 #include "engine/peers/policy/picker.h"
 #include "engine/peers/swarm/swarm_parts.h"
@@ -32,6 +33,7 @@ struct look {
     struct content *content;
     uint64_t wanted, reserve; /* bytes */
     uint64_t free, trash;
+    uint64_t dropped; /* by an update; measured only if that does not fit */
     bool is_parked;
     bool holds_requests; /* only touched on the loop */
 };
@@ -73,6 +75,9 @@ static void look_work(void *arg)
                             l->wanted + l->reserve - l->free);
         measure(l);
     }
+    if (l->free < l->wanted + l->reserve && !l->is_parked) {
+        l->dropped = storage_update_dropped_bytes(content_storage(l->content));
+    }
 }
 
 static void look_drop(void *arg)
@@ -98,6 +103,12 @@ static void park(struct swarm *s, const struct look *l)
     } else {
         (void)err_set(&e, P2P_ENOSPC, _("%s is free, %s is kept free"),
                       units_size(l->free, left), units_size(l->reserve, kept));
+    }
+    if (l->dropped >= l->wanted + l->reserve - l->free) {
+        (void)err_set(&e, P2P_ENOSPC,
+                      _("%s; an update needs room for its new files beside "
+                        "the %s that it replaces or removes"),
+                      e.text, units_size(l->dropped, kept));
     }
     if (l->trash > 0) {
         (void)err_set(&e, P2P_ENOSPC,

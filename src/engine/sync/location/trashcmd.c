@@ -59,6 +59,13 @@ static void empty_work(void *arg)
                                     : _("Freed %s; these files may be your own "
                                         "work, and stay unless you add --all"),
                                 units_size(e.freed, size));
+    if (e.archived > 0) {
+        char *freed = j->reply->text;
+
+        j->reply->text =
+            mem_printf(_("Archived files deleted: %u. %s"), e.archived, freed);
+        free(freed);
+    }
 }
 
 static void job_clear(void *arg)

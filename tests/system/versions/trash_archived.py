@@ -1,0 +1,127 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""The trash says why a file stays, and nothing deletes an archived one without saying so."""
+import os
+
+from backloglib import run_parts
+from clientlib import Client, Lab, check, make_file, run, wait_for
+from folderlib import works
+from keeplib import Album, get
+from placelib import mounts, try_namespace
+from revertlib import write
+from shelllib import Shell, converse
+from statuslib import entries, pass_days, restart, shell
+
+KIB = 1024
+
+
+def retentions(bob: Client) -> dict[str, str]:
+    return {os.path.basename(row['path']): row['retention'] for row in bob.do('trash')}
+
+
+def fill_trash(lab: Lab, anna: Client, bob: Client) -> Album:
+    album = Album(lab, anna)
+    for name in 'cut.mp4', 'trimmed.mp4':
+        write(album.path, name, len(name), 128 * KIB)
+    album.change()
+    get(bob, '--keep')
+    os.truncate(album.path + '/cut.mp4', 64 * KIB - 1)
+    os.truncate(album.path + '/trimmed.mp4', 64 * KIB)
+    album.change(add=['0.jpg', '1.jpg'])
+    get(bob)
+    place, = (row['place'] for row in bob.do('trash') if row['path'].endswith('/1.jpg'))
+    make_file(place, 10)
+    os.utime(place, (4e9, 4e9))
+    check(retentions(bob) == {'0.jpg': 'archived', 'cut.mp4': 'archived', '1.jpg': 'own_work',
+                              'trimmed.mp4': 'expires'}, 'each row says why it stays')
+    return album
+
+
+def on_terminal(lab: Lab, *words: str, answer: str = '') -> tuple[int, str]:
+    sh = Shell(lab, 'bob')
+    return converse(sh.program + list(words), sh.home, sh.environment, {'Continue': answer})
+
+
+def question(lab: Lab, anna: Client, bob: Client) -> None:
+    fill_trash(lab, anna, bob)
+    said = on_terminal(lab, 'trash')[1]
+    check(said.count('archived') == 2 and said.count('own work') == 1, said)
+    status, said = on_terminal(lab, 'set', 'download.trash-days', '0')
+    check(status != 0 and '2 archived files' in said and 'and 1 more' in said, said)
+    pass_days(lab, bob, 100)
+    bob.do('trash')
+    restart(bob)
+    status, said = on_terminal(lab, 'unset', 'download.trash-days')
+    check(status == 0 and 'archived' not in said, 'the default protects them: ' + said)
+    status, said = on_terminal(lab, 'set', 'download.trash-days', '365')
+    check(status == 0 and '?' not in said and 'may now delete: 2' in said, said)
+    check(retentions(bob)['0.jpg'] == 'archived' and not entries(bob, 'archive_deleted'),
+          'a longer period deletes nothing yet')
+
+
+def warning_and_note(lab: Lab, anna: Client, bob: Client) -> None:
+    album = fill_trash(lab, anna, bob)
+    check('warnings' not in bob.ask('set download.trash-yields off'), 'off is harmless')
+    check(bob.ask('set download.trash-yields on')['warnings'] == ['keep_overridden'], 'on is not')
+    done = shell(bob, 'p2ptui set download.trash-days 0')
+    check(done.returncode == 0 and 'may now delete: 2' in done.stderr, done.stderr)
+    wait_for(lambda: retentions(bob) == {'1.jpg': 'own_work'}, 'the setting to apply')
+    restart(bob)
+    note, = entries(bob, 'archive_deleted')
+    check(not note['problem'] and '(2)' in note['message'], 'a note outlasts a restart: %s' % note)
+    bob.do('dismiss ' + note['id'])
+    check(not entries(bob, 'archive_deleted'), 'it can be dismissed')
+    album.change(add=['2.jpg'])
+    get(bob)
+    bob.do('trash')
+    check('(3)' in entries(bob, 'archive_deleted')[0]['message'], 'until the next deletion')
+    pass_days(lab, bob, 31)
+    check(not entries(bob, 'archive_deleted'), 'it ends after 30 days')
+
+
+def emptied(lab: Lab, anna: Client, bob: Client) -> None:
+    fill_trash(lab, anna, bob)
+    said = on_terminal(lab, 'trash', '--empty')[1]
+    check('Archived files deleted: 2' in said and not entries(bob, 'archive_deleted'), said)
+
+
+@mounts
+def full_disk(lab: Lab, anna: Client, bob: Client) -> None:
+    def publish(name: str, size: int, seed: str) -> None:
+        anna.do('upload_file %s club' % make_file(lab.path(name), size * KIB, seed))
+
+    def reason(name: str) -> str:
+        bob.do('follow club %s --into %s' % (name, small))
+        wait_for(lambda: (bob.transfer(name) or {}).get('cause') == 'disk_full', 'a full disk')
+        return bob.transfer(name)['reason']
+
+    small = lab.path('small')
+    os.mkdir(small)
+    check(works('mount', '-t', 'tmpfs', '-o', 'size=8m', 'tmpfs', small), 'a small disk')
+    try:
+        for name, option in ('photo', '--keep'), ('log', ''):  # so the archived file is older
+            for seed in name + '1', name + '2':
+                publish(name, 1536, seed)
+                bob.do('download_file club %s %s/ %s' % (name, small, option))
+        publish('log', 2048, 'log3')
+        said = reason('log')
+        check('beside the 1.5 MiB that it replaces' in said and 'trash-yields' not in said, said)
+        bob.do('set download.trash-yields on')
+        wait_for(lambda: bob.transfer('log')['state'] == 'sharing', 'the update')
+        check(retentions(bob).get('photo') == 'archived' and not entries(bob, 'archive_deleted'),
+              'newer trash goes before an archived file')
+        publish('film', 3584, 'film')
+        bob.do('download_file club film %s/' % small)
+        check(not retentions(bob) and entries(bob, 'archive_deleted'), 'which goes last')
+        publish('more', 2048, 'more')
+        check('an update needs' not in reason('more'), 'a new item replaces nothing')
+    finally:
+        works('umount', '-l', small)
+
+
+def main() -> None:
+    try_namespace()
+    run_parts(question, warning_and_note, emptied, full_disk)
+
+
+run(main)
