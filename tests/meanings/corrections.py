@@ -15,4 +15,6 @@ TESTED_ELSEWHERE: dict[str, str] = {
     "if something below it is.": 'system/sharing/watch_ignored.py',
     'With --keep, a revision whose successor has under half its size is archived.':
         'system/versions/trash_archived.py',
+    "If a followed copy was deleted and the rule's directory has an untracked copy of it, that "
+    "becomes the copy, with its --keep, selection and trash.": 'system/follow/follow_moved.py',
 }

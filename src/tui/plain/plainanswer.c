@@ -293,17 +293,20 @@ static void word_follow(struct answer *a)
         SAY(a, _("{Updated} *%s* (%s).\n"), path, units_size(f->used, size));
     } else if (f->name != NULL && text_equal(a->reply->warning, "no_consent")) {
         SAY(a, _("Auto-download of *%s* waits for your consent.\n"), f->name);
+    } else if (f->name != NULL && f->untouched > 0) {
+        SAY(a, _("Auto-download of *%s* is on, but gets nothing for now.\n"),
+            f->name);
     } else if (f->name != NULL) {
         word_follow_item(a, f);
     } else if (f->copies > 0) {
         SAY(a, _("{Downloading} what has fewer than %u copies to *%s*.\n"),
             (unsigned)f->copies, path);
-    } else if (f->pending > 0) {
+    } else if (f->coming > 0) {
         SAY(a,
             ngettext("{Downloading} %u item, and all new ones, to *%s*.\n",
                      "{Downloading} %u items, and all new ones, to *%s*.\n",
-                     f->pending),
-            (unsigned)f->pending, path);
+                     f->coming),
+            (unsigned)f->coming, path);
     } else {
         SAY(a, _("{Downloading} all new items to *%s*.\n"), path);
     }

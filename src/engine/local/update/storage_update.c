@@ -53,6 +53,9 @@ struct opener {
     size_t known_count;
     struct item_record *newer; /* of those that it may not replace; or NULL */
     struct item_record *base;
+    /* The one of `known` that a follow rule has found here, or NULL. A rule
+     * names no files, so the new copy gets the selection of that one. */
+    const struct item_record *moved;
     char *filter_changes;
     bool had_base;          /* one that is passed over */
     bool is_found, is_sure; /* of the base */
@@ -255,12 +258,15 @@ static void load_known(struct opener *o)
 static int survey(struct opener *o)
 {
     const struct item_record *previous = o->w->previous;
-    const struct item_record *old = previous != NULL ? previous : o->base;
+    const struct item_record *old = previous != NULL   ? previous
+                                    : o->moved != NULL ? o->moved
+                                                       : o->base;
     const struct apply_task task = {o->db, o->base, o->r, o->is_sure,
                                     NULL,  NULL,    NULL};
 
-    if (old != NULL && !item_is_one_version(old, o->r) &&
-        (old == previous || old->complete)) {
+    if (old != NULL &&
+        (old == o->moved || (!item_is_one_version(old, o->r) &&
+                             (old == previous || old->complete)))) {
         inherit_choice(o->r, old);
     } else if (old != NULL && old != previous && old->complete &&
                o->r->chosen != NULL) {
@@ -383,15 +389,23 @@ static int try_stored_base(struct opener *o, bool is_absent)
 }
 
 /* A copy that the user has moved or copied here brings --keep along. */
-static void take_over_kept(const struct opener *o, struct map *kept)
+static void take_over_kept(struct opener *o, struct map *kept)
 {
     for (size_t i = 0; i < o->known_count; i++) {
         const struct item_record *r = o->known[i];
 
+        if (!place_is_missing(o->db, r->directory, r->file_name, r->staging)) {
+            continue;
+        }
         if (kept_choice(o->db, r->copy) != KEEP_UNSET &&
-            kept_totals(o->db, o->r->copy).files == 0 &&
-            place_is_missing(o->db, r->directory, r->file_name, r->staging)) {
+            kept_totals(o->db, o->r->copy).files == 0) {
             kept_move(o->db, r->copy, o->r->copy);
+        }
+        if (o->r->mode == ITEM_FOLLOW && r->role == INDEX_MAIN &&
+            !r->is_original &&
+            (o->moved == NULL ||
+             r->listing.serial > o->moved->listing.serial)) {
+            o->moved = r;
         }
     }
     if (map_count(kept) > 0 && kept_load(o->db, o->r->copy, kept) == 0) {

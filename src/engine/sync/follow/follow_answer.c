@@ -5,26 +5,81 @@
 
 #include <stdlib.h>
 
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_rule.h"
+#include "msgq/status.h"
 #include "net/loop.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum { ANSWER_MS = 3000 };
 
+/* Whether file lists, or the first search for a moved copy, are still due. */
 static bool awaits_lists(const struct follow_rule *r)
 {
+    const bool needs_lists = !r->takes_hidden || r->filter != NULL;
     const struct follow_item *i;
     size_t cursor = 0;
 
     do {
         i = map_next(r->items, &cursor, NULL, NULL);
     } while (i != NULL && !i->is_dirty &&
-             !(i->state == FOLLOW_COMING && i->awaits_list));
-    return (!r->takes_hidden || r->filter != NULL) &&
-           (i != NULL || !r->is_walked);
+             !(needs_lists && i->state == FOLLOW_COMING && i->awaits_list) &&
+             !(i->search_ms != 0 && i->searches == 0));
+    return i != NULL || !r->is_walked;
+}
+
+/* The rule has looked at its items since the answer's row was filled. */
+static void count_items(const struct follow_rule *r, struct row_follow *row)
+{
+    const struct follow_item *i;
+
+    /* A rule for another directory does not update the user's original. */
+    row->untouched =
+        text_equal(r->by, profile_user_id(r->all->core->profile)) &&
+        !r->updates_original;
+    for (size_t at = 0; (i = map_next(r->items, &at, NULL, NULL)) != NULL;) {
+        const bool is_coming =
+            i->state == FOLLOW_WANTED || i->state == FOLLOW_COMING;
+
+        row->coming += is_coming;
+        row->untouched += !is_coming && i->state != FOLLOW_DONE;
+    }
+    if (row->untouched > 0 && row->reason == NULL) {
+        row->reason = follow_reason_of_rule(r, true);
+    }
+}
+
+/* A copy is updated where it is, whatever --into says. */
+static void warn_of_other_place(const struct follow_rule *r)
+{
+    struct core *c = r->all->core;
+    const struct index_row *row, *first = NULL;
+    unsigned count = 0;
+
+    for (size_t at = 0; (row = index_next(c->index, r->group, &at)) != NULL;) {
+        if (!row->is_original && (!row->is_away || row->is_unmounted) &&
+            !mounts_is_below(row->directory, r->directory) &&
+            follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            first = count++ == 0 ? row : first;
+        }
+    }
+    if (first != NULL) {
+        char *path = mem_join(first->directory, first->file_name);
+        char *some = status_first_of(path, count);
+
+        core_warn(c, r->request, "other_place", r->group,
+                  _("Updates still go to %s. A copy in %s takes over only when "
+                    "the old one is moved or deleted."),
+                  some, r->directory);
+        free(some);
+        free(path);
+    }
 }
 
 static void send_answer(struct follow_rule *r)
@@ -43,6 +98,10 @@ static void send_answer(struct follow_rule *r)
             _("No file matches --exclude now. Patterns are case-sensitive, and "
               "a word without * or ? is a path from the item's top."));
     }
+    if (r->names_directory) {
+        warn_of_other_place(r);
+    }
+    count_items(r, r->answer.follows);
     r->answer.follows->excluded_files = r->excluded_files;
     r->answer.follows->excluded_size = r->excluded_size;
     e->request = r->request;

@@ -5,11 +5,11 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "engine/core/state/core.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
+#include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/transfer.h"
@@ -20,6 +20,7 @@
 #include "util/bitfield.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum { POLL_MS = 50 };
 
@@ -27,7 +28,8 @@ struct refill {
     struct core *core;
     struct follows *all;
     const char *directory;
-    const char *group; /* NULL: a refill; else its moved copies are sought */
+    const char *group; /* NULL: a refill; else its copies are only looked at */
+    const char *name;  /* with `group`: the item of the command, or NULL */
     size_t cursor;
     uint8_t hash[INDEX_HASH]; /* of the row that is looked at */
     struct timer *timer;      /* while its transfer is waited for */
@@ -102,23 +104,6 @@ static void fill(struct refill *f)
     when_settled(f, look_at_next);
 }
 
-/* Does some end of its path exist below the directory? */
-static bool has_moved_in(const struct refill *f, const struct index_row *row)
-{
-    char *path = mem_join(row->directory, row->file_name);
-    bool has = false;
-
-    for (const char *end = path; !has && end != NULL;
-         end = strchr(end + 1, '/')) {
-        char *there = mem_printf("%s%s", f->directory, end);
-
-        has = access(there, F_OK) == 0;
-        free(there);
-    }
-    free(path);
-    return has;
-}
-
 static void on_looked(void *arg, enum place_state state, const char *why)
 {
     struct refill *f = arg;
@@ -128,8 +113,7 @@ static void on_looked(void *arg, enum place_state state, const char *why)
     if (row != NULL && state == PLACE_PARTLY && !row->is_partial &&
         f->group == NULL) {
         when_settled(f, fill);
-    } else if (row != NULL && state == PLACE_MISSING &&
-               (f->group == NULL || has_moved_in(f, row))) {
+    } else if (row != NULL && state == PLACE_MISSING && f->group == NULL) {
         forget(f);
     } else {
         look_at_next(f);
@@ -146,16 +130,20 @@ static bool is_of_rule(const struct refill *f, const struct index_row *row)
     const struct follow_rule *r;
 
     if (row->is_original || row->order != NULL ||
-        (row->is_paused && !(row->is_retired && row->wish == INDEX_NEWEST)) ||
-        mounts_is_below(row->directory, f->directory) != (f->group == NULL)) {
+        (row->is_paused && !(row->is_retired && row->wish == INDEX_NEWEST))) {
         return false;
     }
     if (f->group != NULL) {
-        return strcmp(f->group, row->group) == 0;
+        return strcmp(f->group, row->group) == 0 &&
+               (text_equal(f->name, row->name) ||
+                (f->directory != NULL &&
+                 follow_moved_is_elsewhere(row, f->directory)));
     }
     TAILQ_FOREACH(r, &f->all->rules, link)
     {
-        if (is_refilled(f, r) && strcmp(r->group, row->group) == 0 &&
+        if (is_refilled(f, r) &&
+            mounts_is_below(row->directory, f->directory) &&
+            strcmp(r->group, row->group) == 0 &&
             (r->name == NULL || strcmp(r->name, row->name) == 0)) {
             return true;
         }
@@ -203,13 +191,14 @@ static void look_at_next(struct refill *f)
     free(f);
 }
 
-void follow_refill(struct follows *all, const char *group,
+void follow_refill(struct follows *all, const char *group, const char *name,
                    const char *directory, void (*then)(void *arg), void *arg)
 {
     const struct refill f = {.core = all->core,
                              .all = all,
                              .directory = directory,
                              .group = group,
+                             .name = name,
                              .then = then,
                              .arg = arg};
 

@@ -8,10 +8,10 @@
 struct follows;
 
 /* Without a `group`, look at the downloads of all rules with this directory.
- * With one, forget the group's missing copies whose names are in `directory`
- * now, so that a rule finds them there. The texts are borrowed until `then`.
- * That comes early when the engine stops. */
-void follow_refill(struct follows *all, const char *group,
+ * With one, only check that the group's copies are still at their places: those
+ * called `name`, and those outside `directory`; each may be NULL. The texts are
+ * borrowed until `then`. That comes early when the engine stops. */
+void follow_refill(struct follows *all, const char *group, const char *name,
                    const char *directory, void (*then)(void *arg), void *arg);
 
 #endif /* P2P_ENGINE_FOLLOW_REFILL_H */

@@ -117,6 +117,8 @@ void follow_rule_drop_item(struct follow_item *i)
     map_remove_text(r->items, key);
     free(key);
     free(i->why);
+    free(i->moved_directory);
+    free(i->moved_name);
     free(i);
 }
 

@@ -24,6 +24,11 @@ struct follow_item {
     uint64_t urgency;         /* for a volunteer: lowest first */
     unsigned failures;
     char *why; /* of the last failure */
+    /* follow_moved.h: the time of the next search or 0, the number of finished
+     * ones, and the copy's new place, or NULL. */
+    int64_t search_ms;
+    unsigned searches;
+    char *moved_directory, *moved_name;
     bool is_dirty, is_update, is_told;
     bool needs_look;      /* --once believes no copy without one */
     bool may_adopt;       /* it was listed when --adopt was given */
@@ -58,6 +63,7 @@ struct follow_rule {
     int64_t answer_ms;       /* its deadline */
     uint32_t excluded_files; /* in the lists that have arrived */
     uint64_t excluded_size;
+    bool names_directory; /* the command had --into */
 
     struct map *items; /* `by` and name, joined -> follow_item */
     TAILQ_HEAD(, follow_item) dirty;

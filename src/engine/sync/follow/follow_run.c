@@ -17,6 +17,7 @@
 #include "engine/local/update/trash.h"
 #include "engine/local/store/choice.h"
 #include "engine/sync/follow/follow_known.h"
+#include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/pending/pending_hidden.h"
 #include "engine/sync/oldversion/continuation.h"
@@ -214,6 +215,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     struct index_row *same = index_get(core_of(r)->index, i->hash);
     const bool selects = (r->filter != NULL || i->needs_selection) &&
                          (held == NULL || !held->is_original);
+    const bool has_moved = i->moved_directory != NULL;
     const struct pending_request w = {
         /* The rule's selection replaces the copy's, except for exceptions. */
         .filter = selects ? mem_printf("\n-\n+%s",
@@ -221,8 +223,12 @@ static void order(struct follow_item *i, const struct catalog_file *f,
                           : NULL,
         .group = r->group,
         .words = i->name,
-        .directory = held != NULL ? held->directory : r->directory,
-        .file_name = held != NULL ? held->file_name : NULL,
+        .directory = held != NULL ? held->directory
+                     : has_moved  ? i->moved_directory
+                                  : r->directory,
+        .file_name = held != NULL ? held->file_name
+                     : has_moved  ? i->moved_name
+                                  : NULL,
         /* Adopting a copy that can be updated would undo its deletions. */
         .adopts = i->may_adopt && (held == NULL || i->failure == P2P_EOCCUPIED),
         .updates_original = r->updates_original,
@@ -258,7 +264,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
 
         follow_rule_count_excluded(i, sum.files, sum.bytes);
     }
-    i->is_update = held != NULL;
+    i->is_update = held != NULL || has_moved;
     i->held_size = held != NULL ? held->chosen_size : 0;
     i->needs_look = false; /* the download examines each file */
     i->due_ms = 0;
@@ -312,13 +318,15 @@ static void want(struct follow_item *i, const struct catalog_file *f,
     const struct roster *roster = group_roster(follow_rule_group(r));
     const struct listing l = catalog_listing(f);
     const int64_t now = now_of(r);
+    const bool volunteers =
+        r->goal > 0 && held == NULL && i->moved_directory == NULL;
     const bool was_blocked = i->state == FOLLOW_BLOCKED;
 
     i->since_ms = i->state == FOLLOW_WANTED ? i->since_ms : now;
     i->state = FOLLOW_WANTED;
     i->due_ms = i->since_ms;
     i->urgency = 0;
-    if (r->goal > 0 && held == NULL) {
+    if (volunteers) {
         volunteer(i, f, roster);
     }
     if (text_equal(i->by, profile_user_id(core_of(r)->profile)) &&
@@ -330,8 +338,7 @@ static void want(struct follow_item *i, const struct catalog_file *f,
         follow_run_fail(
             i, FOLLOW_BLOCKED,
             _("its newest version is not signed by the member who shared it"));
-    } else if (r->goal > 0 && held == NULL &&
-               f->seeders + f->near_seeders == 0) {
+    } else if (volunteers && f->seeders + f->near_seeders == 0) {
         if (was_blocked || now - i->since_ms >= COUNTED_MS) {
             follow_run_fail(i, FOLLOW_BLOCKED, _("nobody online has it"));
         }
@@ -438,7 +445,7 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
         .updates_original = behind != NULL || (r->updates_original && is_here &&
                                                same->state == INDEX_INCOMPLETE),
         .is_own = text_equal(i->by, profile_user_id(c->profile)),
-        .goal = r->goal,
+        .goal = i->moved_directory != NULL ? 0 : r->goal,
         .copies = copies_of(f)};
     static const char *const verdicts[] = {
         [FOLLOW_DONE] = "nothing to do",
@@ -452,6 +459,11 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     };
     enum follow_state state;
 
+    if (follow_moved_seek(i, facts.held)) {
+        i->state = FOLLOW_WANTED;
+        i->due_ms = i->search_ms;
+        return;
+    }
     if (is_here) {
         inspect(i, same, &facts);
     }
@@ -495,7 +507,8 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
         }
     } else if (state != FOLLOW_WANTED) {
         i->state = state;
-        i->due_ms = state == FOLLOW_NO_ROOM ? now_of(r) + ROOM_MS : 0;
+        i->due_ms =
+            state == FOLLOW_NO_ROOM ? now_of(r) + ROOM_MS : i->search_ms;
     } else if (i->state != FOLLOW_HIDDEN &&
                (i->state != FOLLOW_FAILED || i->due_ms <= now_of(r))) {
         want(i, f, facts.held, has_turn);

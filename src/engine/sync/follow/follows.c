@@ -182,7 +182,8 @@ static void look_done(void *arg)
         struct row_follow *row = rows_at(&l->rows, 0);
 
         mem_set_string(&row->reason, NULL); /* it calls the files removed */
-        follow_refill(follows_of(l->core), NULL, row->path, submit_look, l);
+        follow_refill(follows_of(l->core), NULL, NULL, row->path, submit_look,
+                      l);
         return;
     }
     if (l->needs_disk && l->err.code == P2P_ENOENT) {
@@ -647,6 +648,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     follow_rule_store(r);
     commit_wait_require(c, command->request);
     follow_answer_expect(r, command->request);
+    r->names_directory = command->path != NULL;
     show(r);
     if (r->all->has_seen_places) {
         follow_run_changes(r);
@@ -778,12 +780,9 @@ void follows_follow(struct core *c, const struct command *command)
                !pending_refuse_options(c, command)) {
         p = task_new(c, command, &follow_task);
         p->usual = mem_strdup(core_download_dir(c, command->request));
-        if (command->path != NULL) {
-            follow_refill(follows_of(c), p->task.command->group,
-                          p->task.command->path, ask_first_list, p);
-        } else {
-            ask_first_list(p);
-        }
+        follow_refill(follows_of(c), p->task.command->group,
+                      p->task.command->name, p->task.command->path,
+                      ask_first_list, p);
     }
 }
 

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: MIT */
+/* follow_moved: finds a copy that the user has moved into a rule's directory.
+ *
+ * If a copy was deleted, and the rule's directory has an untracked file or
+ * folder of its name, the old row is forgotten and the rule downloads the item
+ * there. That download checks the content, and takes over --keep and the
+ * selection (storage_update.c). The trash follows by itself (trash_roots.c).
+ */
+#ifndef P2P_ENGINE_FOLLOW_MOVED_H
+#define P2P_ENGINE_FOLLOW_MOVED_H
+
+#include <stdbool.h>
+
+struct follow_item;
+struct index_row;
+
+/* Whether a rule with this directory would have put this download elsewhere.
+ * Served files belong in its subdirectories. */
+bool follow_moved_is_elsewhere(const struct index_row *row,
+                               const char *directory);
+
+/* Call whenever the item is examined, with its copy or NULL. Starts a search if
+ * one is due, and sets `i->search_ms`. Returns true while it is too early to
+ * say that the user has removed the copy. */
+bool follow_moved_seek(struct follow_item *i, const struct index_row *copy);
+
+#endif /* P2P_ENGINE_FOLLOW_MOVED_H */
