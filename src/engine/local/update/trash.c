@@ -637,7 +637,7 @@ uint64_t trash_make_room(struct profiledb *db, const char *directory,
 
     for (size_t i = 0; i < 2 * list.count; i++) {
         const bool is_second = i >= list.count;
-        struct bin *b = &list.all[i % list.count];
+        struct bin *b = &list.all[is_second ? i - list.count : i];
 
         if (directory != NULL ? trash_below(b->home, directory) == NULL
                               : !is_on_disk(b, disk)) {
