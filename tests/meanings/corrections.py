@@ -13,6 +13,8 @@ CORRECTIONS: list[Correction] = []
 TESTED_ELSEWHERE: dict[str, str] = {
     "A directory that only a wildcard '!' pattern of .p2pignore lets through is published only "
     "if something below it is.": 'system/sharing/watch_ignored.py',
+    'After missed versions, a link lasts if its path has exactly the same files, or is a single '
+    'file whose old content is nowhere else in the item.': 'system/links/link_paths.py',
     'With --keep, a revision whose successor has under half its size is archived.':
         'system/versions/trash_archived.py',
     "If a followed copy was deleted and the rule's directory has an untracked copy of it, that "

@@ -59,8 +59,9 @@ class Play:
         self.listed: dict[str, Path] = {}
         self.withdrawn: dict[str, Path] = {}
         self.links: list[Link] = []
-        # While Bob is off: for each of his links and items, the unique contents when he left.
-        self.left: Optional[list[tuple[Link, str, set[bytes]]]] = None
+        # While Bob is off: for each of his links and items, the unique contents and the
+        # files when he left.
+        self.left: Optional[list[tuple[Link, str, set[bytes], dict[Path, bytes]]]] = None
         self.steps: list[str] = []
 
     def do(self, client: Client, line: str) -> dict[str, str]:
@@ -195,22 +196,28 @@ class Play:
         others = [day for day in top.iterdir() if day.name != link.path] if link.path else []
         return inside, inside.difference(*map(contents, others))
 
+    def files_of(self, link: Link, name: str) -> dict[Path, bytes]:
+        top = self.listed.get(name)
+        return {} if top is None else {p.relative_to(top): p.read_bytes()
+                                       for p in (top / link.path).glob('**/*') if p.is_file()}
+
     def switch_bob(self, _: str) -> None:
         if self.left is None:
             self.do(self.bob, 'links')
             self.steps.append('bob stops')
             self.bob.stop()
-            self.left = [(link, name, self.contents_of(link, name)[1]) for link in self.links
-                         for name in link.items if link.maker is self.bob]
+            self.left = [(link, name, self.contents_of(link, name)[1], self.files_of(link, name))
+                         for link in self.links for name in link.items if link.maker is self.bob]
             return
         self.bob.start()
         self.do(self.bob, 'list_files lab')
         self.wait_for_list()
         # Bob cannot read the versions that he missed. His link may last if most of its unique
-        # contents are back at its path, and may end if they are not.
-        for link, name, before in self.left:
+        # contents, or exactly its files, are back at its path, and may end if they are not.
+        for link, name, before, files in self.left:
             inside, unique = self.contents_of(link, name)
             is_same = len(before & unique) > (len(before - inside) if link.path else 0)
+            is_same |= bool(link.path) and files == self.files_of(link, name)
             if is_same != (name in link.items) and (is_same or link.path):
                 link.items = {name} if self.fetch(link)[0] != 404 else set()
                 link.allowed |= contents(self.listed[name] / link.path) if link.items else set()

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "crypto/sha256.h"
 #include "engine/core/diary/diary.h"
 #include "engine/core/state/core.h"
 #include "engine/front/web/weblinktypes.h"
@@ -231,15 +232,36 @@ static void drop_common(json_t *roots, const struct weblink *l,
     }
 }
 
-/* The sample has Merkle roots that occur only at the path. Its key "/" tells
- * whether the path has files. */
+/* Identifies what is at the link's path: a string with the Merkle root of a
+ * single file, an integer that sums up a folder, or false for no files. */
+static json_t *fingerprint(const struct weblink *l, const struct manifest *m)
+{
+    size_t first, count = choice_find(m, l->path, strlen(l->path), &first);
+    char root[CARD_HASH_SIZE];
+    uint8_t hash[SHA256_SIZE], sum[SHA256_SIZE] = {0};
+    json_int_t number;
+
+    for (size_t i = first; i < first + count; i++) {
+        if (strcmp(m->files[i].path, l->path) == 0) {
+            return json_string(root_of(&m->files[i], root));
+        }
+        sha256_digest(m->files[i].path, strlen(m->files[i].path), hash);
+        sha256_pair(sum, hash, hash);
+        sha256_pair(hash, m->files[i].root, sum);
+    }
+    memcpy(&number, sum, sizeof number);
+    return count > 0 ? json_integer(number) : json_false();
+}
+
+/* The sample has Merkle roots that occur only at the path. Its key "/" holds
+ * the fingerprint; release 0.8 stored only `true` there. */
 void webcover_sample(struct weblink *l, const struct manifest *m)
 {
     size_t first, count = choice_find(m, l->path, strlen(l->path), &first);
     char root[CARD_HASH_SIZE];
 
     json_object_clear(l->sample);
-    json_object_set_new(l->sample, "/", json_boolean(count > 0));
+    json_object_set_new(l->sample, "/", fingerprint(l, m));
     for (size_t i = first; i < first + count; i += 1 + count / SAMPLE_FILES) {
         if (m->files[i].size > 0) {
             json_object_set(l->sample, root_of(&m->files[i], root),
@@ -290,6 +312,68 @@ static bool keeps_sample(const struct weblink *l, const struct manifest *m)
     return keeps;
 }
 
+/* Whether the link's path in `m`, `steps` versions after the pin, seems to be
+ * the same file or folder. A file that has changed was edited, unless its old
+ * content shows that it was renamed in a missed version. */
+static bool seems_same(const struct weblink *l, const struct manifest *m,
+                       size_t steps)
+{
+    json_t *before = json_object_get(l->sample, "/"), *now = fingerprint(l, m);
+    const bool is_file = json_is_string(before) && json_is_string(now);
+    bool has_moved = false, is_equal = json_equal(before, now);
+    char root[CARD_HASH_SIZE];
+
+    json_decref(now);
+    for (size_t i = 0; is_file && steps > 1 && i < m->file_count; i++) {
+        has_moved |=
+            text_equal(root_of(&m->files[i], root), json_string_value(before));
+    }
+    return is_equal || (is_file ? !has_moved : keeps_sample(l, m));
+}
+
+static char *describe_change(const struct weblink *l)
+{
+    return mem_printf(_("The contents of %s/%s have changed, and the link %08x "
+                        "gives whatever is there now."),
+                      l->name, l->path, l->id);
+}
+
+/* One version cannot tell a renamed folder from one that was emptied and filled
+ * again on purpose, so the link goes on and the user decides. */
+static void warn_of_change(struct core *c, struct weblink *l)
+{
+    char *text = describe_change(l);
+
+    l->changes++;
+    core_warn(c, 0, "link_changed", NULL, _("%s To revoke it: unlink %08x"),
+              text, l->id);
+    core_touch_status(c);
+    free(text);
+}
+
+void webcover_add_status(struct core *c, struct rows *list)
+{
+    const struct weblink *l;
+
+    TAILQ_FOREACH(l, &c->web->list, entry)
+    {
+        const struct group *g = group_find_id(c, l->group_id);
+
+        if (l->changes > 0 && l->until != 0 && g != NULL) {
+            char *command = mem_printf("unlink %08" PRIx32, l->id);
+
+            status_add(list,
+                       (struct status_entry){.kind = STATUS_LINK_CHANGED,
+                                             .key = command,
+                                             .group = group_name(g),
+                                             .name = l->name,
+                                             .message = describe_change(l),
+                                             .command = command,
+                                             .count = l->changes});
+        }
+    }
+}
+
 /* How many versions `v` is ahead of the pin; SIZE_MAX if it is another item. */
 static size_t distance(struct core *c, const struct pin *pin,
                        const struct listing *v, const struct manifest *m)
@@ -321,7 +405,9 @@ static bool is_pinned(const struct weblink *l, const struct pin *pin,
 {
     return text_equal(pin->hash, v->hash) &&
            (json_int_t)v->serial <= pin->serial &&
-           (l->path == NULL || json_object_size(l->sample) > 0);
+           (l->path == NULL ||
+            (json_object_size(l->sample) > 0 &&
+             !json_is_true(json_object_get(l->sample, "/"))));
 }
 
 bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
@@ -329,6 +415,7 @@ bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
 {
     struct pin pin;
     size_t steps;
+    bool is_doubtful, was_empty = webcover_is_empty(l);
 
     if (!get_pin(l, v, &pin)) {
         return false;
@@ -355,7 +442,8 @@ bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
         leave(c, l, v, N_("its path was renamed or removed"), true);
         return false;
     }
-    if (l->path != NULL && steps > 1 && !keeps_sample(l, m)) {
+    is_doubtful = l->path != NULL && steps > 0 && !seems_same(l, m, steps);
+    if (is_doubtful && steps > 1) {
         leave(c, l, v,
               N_("this computer missed versions, in which its path may have "
                  "been reused"),
@@ -364,6 +452,11 @@ bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
     }
     if (l->path != NULL) {
         webcover_sample(l, m);
+    }
+    /* An upload folder is normally emptied, and filled again by guests. */
+    if (is_doubtful && !l->is_for_player &&
+        !(l->quota > 0 && (was_empty || webcover_is_empty(l)))) {
+        warn_of_change(c, l);
     }
     set_pin(c, l, v);
     return true;

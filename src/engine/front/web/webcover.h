@@ -16,6 +16,7 @@ struct core;
 struct index_row;
 struct listing;
 struct manifest;
+struct rows;
 struct weblink;
 
 /* The warning, and the cause of the note, that a link has nothing left. */
@@ -23,7 +24,7 @@ struct weblink;
 
 /* Pin the item of `v` to its newest known version. */
 void webcover_add(struct core *c, struct weblink *l, const struct listing *v);
-/* Remember some contents that are unique to the link's path. */
+/* Remember the fingerprint of the link's path, and contents unique to it. */
 void webcover_sample(struct weblink *l, const struct manifest *m);
 bool webcover_is_empty(const struct weblink *l); /* its path has no file */
 /* Pin the items of a link that release 0.7 stored. */
@@ -37,6 +38,9 @@ bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
 /* Whether guests may write to this original. */
 bool webcover_admits_original(const struct core *c, const struct weblink *l,
                               const struct index_row *row);
+
+/* Adds a note for each link whose folder may have been replaced. */
+void webcover_add_status(struct core *c, struct rows *list);
 
 /* This computer has published `v`. Unless `request` is 0, its answer names the
  * links that now give `v`. */

@@ -387,13 +387,15 @@ static void save_link(struct weblinks *w, struct weblink *l)
     hex_encode(l->hash, sizeof l->hash, hash);
     put(w, link_rows, l,
         json_pack(
-            "{s:I,s:s,s:s,s:s*,s:s*,s:I,s:I,s:b,s:O,s:I,s:s*,s:I,s:s*,s:b,s:O}",
+            "{s:I,s:s,s:s,s:s*,s:s*,s:I,s:I,s:b,s:O,s:I,s:s*,s:I,s:s*,s:b,s:O,"
+            "s:I}",
             "id", (json_int_t)l->id, "hash", hash, "group", l->group_id, "name",
             l->name, "path", l->path, "made", (json_int_t)l->made, "until",
             (json_int_t)l->until, "local", l->kind == WEBSERVER_LOCAL, "items",
             l->items, "number", (json_int_t)l->number, "network", l->network,
             "quota", (json_int_t)l->quota, "inside", inside, "own_phone",
-            l->is_for_own_phone, "sample", l->sample));
+            l->is_for_own_phone, "sample", l->sample, "changes",
+            (json_int_t)l->changes));
     l->has_new_pins = false;
     free(inside);
 }
@@ -487,6 +489,7 @@ static void on_row(void *arg, const struct profiledb_row *row)
     l->number = core_json_integer(j, "number");
     l->network = core_json_text(j, "network");
     l->quota = core_json_integer(j, "quota");
+    l->changes = (uint32_t)core_json_integer(j, "changes");
     l->inside = read_inside(j);
     l->is_for_own_phone = json_is_true(json_object_get(j, "own_phone"));
     l->kind = json_is_true(json_object_get(j, "local")) ? WEBSERVER_LOCAL
@@ -543,6 +546,7 @@ void weblinks_end(struct weblinks *w, struct weblink *l)
     }
     drop(w, l);
     w->has_stale_cache = w->count == 0;
+    core_touch_status(w->core); /* a note may name the link */
 }
 
 /* ---- All of them -------------------------------------------------------- */

@@ -14,11 +14,12 @@ struct weblink {
     uint32_t id; /* no secret */
     uint8_t hash[SHA256_SIZE];
     char *group_id;
-    char *name;     /* of its item; NULL: it is the group's link */
-    char *path;     /* inside that item, or NULL */
-    json_t *items;  /* that it covers: pins (webcover.h) by "BY/NAME" */
-    json_t *sample; /* of the files at `path` in the pinned version */
-    json_t *guests; /* [address, bytes, time] each, the latest first */
+    char *name;       /* of its item; NULL: it is the group's link */
+    char *path;       /* inside that item, or NULL */
+    json_t *items;    /* that it covers: pins (webcover.h) by "BY/NAME" */
+    json_t *sample;   /* of the files at `path` in the pinned version */
+    uint32_t changes; /* versions in which `path` seemed to be another folder */
+    json_t *guests;   /* [address, bytes, time] each, the latest first */
     int64_t made, until, sent;
     int64_t number; /* rises in the order of their making */
     enum webserver_kind kind;
