@@ -366,7 +366,7 @@ static enum search_fit fill(struct core *c, const char *part,
 {
     struct search_pattern pattern = {0};
     struct news_hits h = {.part = part != NULL ? &pattern : NULL,
-                          .best = SEARCH_FIT_WORDS};
+                          .best = SEARCH_FIT_PATH};
     const struct group *g;
     size_t cursor = 0;
 

@@ -146,19 +146,24 @@ enum search_fit search_pattern_fit_item(const struct search_pattern *p,
 static enum search_fit fit_entry(const struct searchjob *j,
                                  const struct filetree_entry *e)
 {
+    const struct search_pattern *p = j->pattern;
     enum search_fit fit;
     char *path;
 
-    if (!j->pattern->has_slash) {
-        return fit_name(j->pattern, e->name, e->is_directory);
+    if (!p->has_slash) {
+        fit = fit_name(p, e->name, e->is_directory);
+        if (fit != SEARCH_FIT_NONE || j->best > SEARCH_FIT_PATH ||
+            p->word_count < 2) {
+            return fit;
+        }
     }
     path = mem_join(j->name, e->file.true_path);
-    fit = fit_name(j->pattern, path, e->is_directory);
-    if (fit == SEARCH_FIT_NONE && j->pattern->glob != NULL) {
-        fit = fit_name(j->pattern, e->file.true_path, e->is_directory);
+    fit = fit_name(p, path, e->is_directory);
+    if (fit == SEARCH_FIT_NONE && p->glob != NULL) {
+        fit = fit_name(p, e->file.true_path, e->is_directory);
     }
     free(path);
-    return fit;
+    return p->has_slash || fit == SEARCH_FIT_NONE ? fit : SEARCH_FIT_PATH;
 }
 
 /* ---- What is here ------------------------------------------------------- */

@@ -24,8 +24,13 @@ enum search_mode {
 };
 
 /* Only the best fit that occurs anywhere gives results. One walk finds it, so
- * results of SEARCH_FIT_WORDS must be kept back until the search ends. */
-enum search_fit { SEARCH_FIT_NONE, SEARCH_FIT_WORDS, SEARCH_FIT_FULLY };
+ * all but SEARCH_FIT_FULLY must be kept back until the search ends. */
+enum search_fit {
+    SEARCH_FIT_NONE,
+    SEARCH_FIT_PATH, /* the words are spread over the path */
+    SEARCH_FIT_WORDS,
+    SEARCH_FIT_FULLY,
+};
 
 struct search_word {
     char *key, *outline;
