@@ -562,10 +562,10 @@ static int fail_to_start(const struct err *e)
     return EXIT_FAILURE;
 }
 
-/* For a "p2p-tracker PORT" that has found its directory locked. */
+/* For a "p2p-tracker [PORT]" that has found its directory locked. */
 static void advise_cluster(const struct tracker_options *o, const struct err *e)
 {
-    if (e->code == P2P_EBUSY && o->listen != NULL && o->order == NULL &&
+    if (e->code == P2P_EBUSY && o->order == NULL &&
         o->setup.charter.count == 0 && strstr(e->text, o->data_dir) != NULL) {
         fputs(_("To run several trackers together, stop that one, and "
                 "write one HOST:PORT a line\ninto tracker_info.txt. Then "

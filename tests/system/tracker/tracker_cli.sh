@@ -80,6 +80,7 @@ for file in "$dir/data"/*; do
     esac
 done
 expect 1 "another p2p-tracker uses" --data-dir "$dir/data" --listen 127.0.0.1:0 --http off
+expect 1 "tracker_info.txt 1" --data-dir "$dir/data"
 expect 1 '' --data-dir "$dir/other" --listen "127.0.0.1:$port" --http off
 expect 1 "port $port on" --data-dir "$dir/other" --http off "$port"
 
