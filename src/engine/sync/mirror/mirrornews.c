@@ -141,13 +141,19 @@ void mirrornews_renew_warnings(struct item_watch *w, const struct leftout *l)
 void mirrornews_tell_of_watch(struct item_watch *w,
                               const struct leftout_entry *x)
 {
-    char *words;
+    const bool is_link =
+        x->cause == LEFTOUT_LINK || x->cause == LEFTOUT_OUTWARD_LINK;
 
+    /* The first scan finds the links that `share` or an earlier run has named.
+     * `status` lists them all. */
     if (map_count(w->told) < WATCH_TOLD_MAX &&
-        map_put_text(w->told, x->path, w) == NULL) {
-        words = leftout_describe(x);
+        map_put_text(w->told, x->path, w) == NULL &&
+        (!is_link || w->checked_ms != 0)) {
+        char *words = is_link ? mem_strdup(x->path) : leftout_describe(x);
+
         core_notice(w->core, NOTICE_WARNING, w->group, name_of(w),
-                    x->cause == LEFTOUT_TEMPORARY
+                    is_link ? _("Not shared: %s/%s, a symbolic link")
+                    : x->cause == LEFTOUT_TEMPORARY
                         ? _("%s: %s is published only when you share again")
                         : _("%s: %s is not updated"),
                     name_of(w), words);
