@@ -26,7 +26,7 @@ struct row_peer {
     /* What it got from here lately, newest first: number of the piece + 1 (0
      * ends the list), and how many milliseconds ago. */
     uint32_t given[ROWS_GIVEN], given_ago[ROWS_GIVEN];
-    int32_t load, use, own_use; /* 0..100, or -1; the last is our part */
+    int32_t load, use, own_use; /* 0..100, or -1; the last only in old tapes */
     uint32_t queue;             /* our outstanding requests to it */
     int32_t rtt_ms;             /* -1 unknown */
     uint32_t pieces;            /* it has */

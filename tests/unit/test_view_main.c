@@ -48,6 +48,39 @@ static void main_view_warns_from_half_load(void **state)
     stage_close(&s);
 }
 
+/* Whoever gets the bytes, the filled cells look alike and match the number. */
+static void main_view_fills_the_load_bar_evenly(void **state)
+{
+    struct event *e = fixture_peers(0);
+    struct stage s;
+    int bars = 0;
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    for (size_t i = 0; i < e->rows.count; i++) {
+        e->rows.peers[i].load = 0;
+        e->rows.peers[i].use = 100;
+        e->rows.peers[i].own_use = 10;
+    }
+    stage_post(&s, e);
+    free(stage_draw(&s, 200, 50));
+    for (int y = 0; y < 50; y++) {
+        for (int x = 100; x < 195; x++) {
+            const struct cell *c = cells_at(&s.cells, x, y);
+
+            if (c[0].character == 0x25a0 && c[2].character == '1' &&
+                c[5].character == '%') {
+                for (; c->character == 0x25a0; c--) {
+                    assert_int_equal(c->role, ROLE_TEXT);
+                }
+                bars++;
+            }
+        }
+    }
+    assert_true(bars > 0);
+    stage_close(&s);
+}
+
 static void main_view_names_the_load_when_small(void **state)
 {
     struct event *e = fixture_peers(0);
@@ -853,6 +886,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(main_view_warns_from_half_load),
+        cmocka_unit_test(main_view_fills_the_load_bar_evenly),
         cmocka_unit_test(main_view_names_the_load_when_small),
         cmocka_unit_test(main_view_tells_the_ways),
         cmocka_unit_test(main_view_looks_as_agreed),

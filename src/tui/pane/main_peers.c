@@ -197,14 +197,12 @@ void main_peers_draw_who(const struct spot *s)
               p->user != NULL ? p->user : p->address);
 }
 
-/* Uncoloured, so that it does not read as the progress of the download. Our
- * part comes first, and that of others is dimmer. */
+/* Uncoloured, so that it does not read as the progress of the download. */
 void main_peers_draw_load(const struct spot *s)
 {
     const struct row_peer *p = s->row;
     const bool is_busy = p->load >= WORDING_BUSY;
     const int use = p->use < 100 ? p->use : 100,
-              own = p->own_use < use ? p->own_use : use,
               meter = s->width - PEERS_NUMBER;
 
     if (use < 0 && p->load < 0) {
@@ -217,10 +215,7 @@ void main_peers_draw_load(const struct spot *s)
                    wording_low_load());
         return;
     }
-    draw_bar_in(s->c, s->x, s->y, meter, use, is_busy ? ROLE_BUSY : ROLE_FRAME);
-    for (int i = 0; own > 0 && i < draw_bar_cells(meter, own); i++) {
-        canvas_sign(s->c, s->x + i, s->y, GLYPH_BLOCK, ROLE_TEXT);
-    }
+    draw_bar_in(s->c, s->x, s->y, meter, use, is_busy ? ROLE_BUSY : ROLE_TEXT);
     draw_format(s->c, s->x + meter, s->y, PEERS_NUMBER,
                 is_busy ? ROLE_BUSY : ROLE_TEXT, "%4d%%%s", use,
                 is_busy && !s->c->cells->has_tones ? "!" : "");
