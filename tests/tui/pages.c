@@ -26,9 +26,10 @@ static const struct scene {
 } scenes[] = {
     {"first", NEW, "", NULL},
     {"join", NEW, FIXTURE_LINE "\n", NULL},
-    {"join-weak", NEW, FIXTURE_LINE "\n\thunter222\n", NULL},
+    {"join-weak", NEW, FIXTURE_LINE "\n\t\t\t\t\nhunter222\n", NULL},
     {"join-member", MEMBER, ":join " FIXTURE_LINE "\n", NULL},
     {"start", NEW, "sfilm-club", NULL},
+    {"start-more", NEW, "sfilm-club\t\t\t\n", NULL},
     {"login", LOGGED_OUT, "", NULL},
     {"register", LOGGED_OUT, "\t\n", NULL},
     {"lost", LOGGED_OUT, "\t\t\n", NULL},

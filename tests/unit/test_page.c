@@ -442,9 +442,26 @@ static void page_start_names_the_router_only_if_it_is_asked(void **state)
     stage_open_settings(&s, GLYPH_FULL, &settings);
     pages_press(&s, ":set net.router off\n:wizard\ns");
     page_set(page_of(ui_dialog(screen_ui(s.screen))), "chosen", "here");
+    pages_press(&s, "\t\t\n");
     assert_true(stage_shows(&s, "(o) this computer"));
     assert_false(stage_shows(&s, "asks your router"));
     settings_close(&settings);
+}
+
+static void page_start_has_sixty_words_at_most(void **state)
+{
+    char *text;
+    int words = 0;
+
+    (void)state;
+    pages_open(&s, "start");
+    text = stage_draw(&s, 80, 24);
+    for (char *rest = text; rest != NULL;) {
+        words += strpbrk(strsep(&rest, " \n"), "aeiouyAEIOU") != NULL;
+    }
+    assert_in_range(words, 20, 60);
+    assert_true(stage_shows(&s, "public DHT"));
+    free(text);
 }
 
 /* Who types "m" for the menu and takes it back is still on the first page. */
@@ -455,7 +472,7 @@ static void page_first_survives_a_stray_letter(void **state)
     pages_press(&s, "m");
     stage_key(&s, KEY_ESCAPE);
     assert_true(stage_shows(&s, "Start a group"));
-    assert_true(stage_shows(&s, "pastes in most terminals"));
+    assert_true(stage_shows(&s, "Ctrl+Shift+V"));
 }
 
 /* ---- Commands without a colon ------------------------------------------- */
@@ -591,6 +608,7 @@ int main(void)
         cmocka_unit_test(typed_group_name_may_have_several_words),
         TEST(page_looks),
         TEST(page_first_survives_a_stray_letter),
+        TEST(page_start_has_sixty_words_at_most),
         TEST(page_join_takes_a_paste_and_enter),
         TEST(page_join_follows_with_one_key),
         TEST(page_join_without_loading),

@@ -178,15 +178,16 @@ void page_finish(struct page *p, struct command *c);
 #define PAGE_PASSWORD_LINES(title, condition)                                  \
     {.kind = PAGE_FIELD, NULL, (title), "^{password}^", "own", (condition),    \
      .width = 32, .flags = PAGE_SECRET | PAGE_QUIET},                          \
-    {.kind = PAGE_TEXT,                                                        \
-     N_("~Made up for you; p2ptui will ask you to write it down.~"), "",       \
-     .when = "!own " condition, .indent = 1, .flags = PAGE_EXTRA},             \
-    {.kind = PAGE_TEXT, N_("~Prefer your own? Tab, and type it.~"), "",        \
+    {.kind = PAGE_TEXT, N_("~Generated for you. Or type your own.~"), "",      \
      .when = "!own " condition, .indent = 1, .flags = PAGE_EXTRA},             \
     {.kind = PAGE_TEXT,                                                        \
      N_("~Ctrl-T shows it. You also get five words that log you in, so a "     \
         "typing mistake does not lock you out.~"), "",                         \
      .when = "own " condition, .indent = 1, .flags = PAGE_EXTRA}
+/* The row that sets "more", which shows the lines that few people need. */
+#define PAGE_MORE_LINE(remark, condition)                                      \
+    {.kind = PAGE_CHOICE, (remark), N_("More..."), .name = "more",             \
+     .when = "!more " condition, .key = KEY_RETURN}
 /* clang-format on */
 
 void page_propose_account(struct page *p, const char *user);

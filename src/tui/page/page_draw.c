@@ -200,12 +200,7 @@ static void put_field(struct pen *n, const struct page_line *l)
         canvas_highlight(&inside, 0, 0, width, THEME_BOLD);
     }
     if (e->length == 0) {
-        const char *hint = translated(l->empty);
-
-        put_text(n->page, &inside, 0, 0, width,
-                 width_of(n->page, hint) > width && l->label == NULL
-                     ? _("  ~Ctrl+Shift+V~")
-                     : hint);
+        put_text(n->page, &inside, 0, 0, width, translated(l->empty));
     }
     n->x += width;
     put_bracket(n, l, is_bare ? ' ' : ']');

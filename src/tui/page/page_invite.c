@@ -47,8 +47,6 @@ static void take_reach(struct page *p, const struct rows *invitation)
 
     page_set(p, "limit", rows_value(invitation, "limit"));
     page_set(p, "advice", rows_value(invitation, "advice"));
-    page_set(p, "dht", rows_value(invitation, "dht"));
-    page_set(p, "dht_news", rows_value(invitation, "dht_news"));
     vpns = vpns != NULL ? vpns : "";
     for (size_t i = 0; i < sizeof vpn_names / sizeof vpn_names[0]; i++) {
         size_t length = strcspn(vpns, " ");
@@ -65,15 +63,10 @@ static void on_invited(struct page *p, const struct event *e)
 
     page_take(p, &e->rows);
     take_reach(p, &e->rows);
-    words =
-        mem_printf(text_equal(page_get(p, "dht"), "published")
-                       ? _("%s invites you to \"%s\". Install p2ptui 0.6 or "
-                           "later (it needs "
-                           "Linux), start it and paste this message.")
-                       : _("%s invites you to \"%s\". Install p2ptui (it needs "
-                           "Linux), start it and paste this message."),
-                   page_get(p, "me"),
-                   model_group_title(&p->ui->model, page_get(p, "group")));
+    words = mem_printf(_("%s invites you to \"%s\". Install p2ptui (it needs "
+                         "Linux), start it and paste this message."),
+                       page_get(p, "me"),
+                       model_group_title(&p->ui->model, page_get(p, "group")));
     message = mem_printf("%s\n%s%s%s", page_get(p, "line"), words,
                          download[0] != '\0' ? "\n" : "", download);
     free(words);
@@ -206,16 +199,9 @@ static const struct page_line invite_lines[] = {
         "where you usually write to each other."),
      .when = "line uncopied"},
     {.kind = PAGE_TEXT,
-     N_("~The message is not ready yet. As soon as it is, p2ptui copies it, "
-        "and you can send it to a friend.~"),
+     N_("~The invitation is copied as soon as it is ready.~"),
      .when = "!line"},
     {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT,
-     N_("Your friend installs p2ptui, starts it and pastes the message."),
-     .when = "!limit",
-     .width = 37,
-     .flags = PAGE_EXTRA},
-    {.kind = PAGE_BLANK, .when = "!limit"},
     {.kind = PAGE_TEXT,
      "{people}",
      N_("~Good for~"),
@@ -232,18 +218,15 @@ static const struct page_line invite_lines[] = {
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT, "~{boot}~", .when = "boot"},
     {.kind = PAGE_TEXT,
-     N_("~Whoever uses it first joins. You will see who it was.~"),
+     N_("~Whoever uses it first joins.~"),
      .when = "!several",
      .flags = PAGE_EXTRA},
     {.kind = PAGE_TEXT,
-     N_("~The first {uses} who use it join. You will see who they are.~"),
+     N_("~The first {uses} who use it join.~"),
      .when = "several",
      .flags = PAGE_EXTRA},
-    {.kind = PAGE_TEXT, "~{dht_news}~", .when = "dht_news"},
     {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT,
-     N_("~Copying fails? Scan it with a phone and send the text on.~"),
-     .when = "code"},
+    {.kind = PAGE_TEXT, N_("~Or scan the code with a phone.~"), .when = "code"},
     {.kind = PAGE_SAYS,
      N_("The invitation is not stored: send it before you leave this page.")},
     {.kind = PAGE_KEYS,

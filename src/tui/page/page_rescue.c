@@ -142,8 +142,8 @@ static void on_hosting(struct page *p, const struct event *e)
     } else {
         page_set_flag(p, "warned", true);
         page_say(p, NOTICE_WARNING, "%s",
-                 is_by_name ? _("Members need p2ptui 0.6 or later, and the "
-                                "public DHT. Enter moves it.")
+                 is_by_name ? _("Members will find you via BitTorrent's public "
+                                "DHT. Enter moves it.")
                             : _("Members outside your network cannot reach "
                                 "you. Enter moves it anyway."));
     }

@@ -115,55 +115,52 @@ static const struct page_line start_lines[] = {
     {.kind = PAGE_BLANK},
     {.kind = PAGE_FIELD, NULL, N_("Its name"), .name = "group", .width = 32},
     {.kind = PAGE_FIELD,
-     N_("~or a folder, or later~"),
-     N_("First file"),
+     N_("~or a file; optional~"),
+     N_("First folder"),
      .name = "file",
      .width = 32,
      .flags = PAGE_PATH},
-    {.kind = PAGE_BLANK},
     PAGE_NAME_LINE(32, "new"),
-    PAGE_PASSWORD_LINES(N_("Your password"), "new"),
     PAGE_UNLOCK_LINE,
     {.kind = PAGE_BLANK},
+    PAGE_MORE_LINE(N_(" ~password, tracker~"), "new"),
+    PAGE_MORE_LINE(N_(" ~tracker~"), "!new"),
+    PAGE_PASSWORD_LINES(N_("Your password"), "new more"),
+    {.kind = PAGE_BLANK, .when = "new more"},
     {.kind = PAGE_RADIO,
      N_("this computer       ~friends can join while it is on~"),
      N_("Tracker"),
-     .name = "here"},
+     .name = "here",
+     .when = "more"},
     {.kind = PAGE_RADIO,
      N_("a tracker I know"),
      "",
      .name = "address",
+     .when = "more",
      .width = 24},
+    {.kind = PAGE_BLANK, .when = "more"},
+    {.kind = PAGE_TEXT,
+     N_("~Members find each other at the tracker. It sees names and sizes of "
+        "files, never their contents.~"),
+     .when = "more"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("~A tracker is where the members of a group find each other. It sees "
-        "names and sizes of files, never their contents, and it cannot let "
-        "anybody in.~")},
-    {.kind = PAGE_TEXT,
-     N_("~Later, the group can move from a laptop to a computer that stays "
-        "on.~"),
-     .flags = PAGE_EXTRA},
-    {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT,
-     N_("~Enter asks your router to let friends in. If it refuses, the next "
-        "page says what to do.~"),
+     N_("~Enter asks your router to let friends in.~"),
      .when = "here router !may_use_dht"},
     {.kind = PAGE_TEXT,
-     N_("~Enter asks your router to let friends in. They can always find you "
-        "via BitTorrent's public DHT, which sees your address.~"),
+     N_("~Enter asks your router to let friends in, and uses BitTorrent's "
+        "public DHT, which sees your address.~"),
      .when = "here router may_use_dht"},
     {.kind = PAGE_TEXT,
-     N_("~Friends can always find you via BitTorrent's public DHT, which sees "
-        "your address.~"),
+     N_("~Friends find you via BitTorrent's public DHT, which sees your "
+        "address.~"),
      .when = "here !router may_use_dht"},
-    {.kind = PAGE_SAYS, N_("Nothing is sent before you press Enter.")},
-    {.kind = PAGE_KEYS,
-     N_("Enter Start and invite  Tab Next, complete  Esc Back")},
+    {.kind = PAGE_KEYS, N_("Enter Start and invite  Tab Next  Esc Back")},
     {.kind = PAGE_HELP,
-     N_("Only the names are needed. Your file stays where it is, and friends "
-        "download it from there while p2ptui runs.\n\nA tracker on this "
-        "computer keeps running when you leave p2ptui; the menu Network stops "
-        "it.")},
+     N_("Only the names are needed, and nothing is sent before you press "
+        "Enter. Your files stay where they are. Tab completes a path.\n\nA "
+        "tracker on this computer keeps running when you leave p2ptui; the "
+        "menu Network stops it.")},
     {.kind = PAGE_END},
 };
 

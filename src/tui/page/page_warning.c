@@ -80,7 +80,7 @@ static const struct page_line tracker_lines[] = {
      N_("Ask its operator for its new address, and paste it here.")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_FIELD,
-     .empty = N_("  ~Ctrl+Shift+V pastes in most terminals~"),
+     .empty = N_("  ~Ctrl+Shift+V~"),
      .name = "line",
      .width = 68},
     {.kind = PAGE_BLANK, .when = "locked"},

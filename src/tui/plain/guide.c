@@ -580,7 +580,7 @@ static bool invite(struct guide_talk *t, const struct command *c)
         &made, next,
         advice != NULL && CALL(t, COMMAND_HOST) &&
             text_equal(advice, rows_value(&t->last->rows, "advice")),
-        t->hosts, t->agrees_to_dht);
+        t->hosts && !t->agrees_to_dht);
     if (c->with_code) {
         char *code = plainout_code(field(&made, "line"), true);
 
@@ -703,7 +703,8 @@ static bool found_group(struct guide_talk *t, const struct lineparse *line,
     }
     t->agrees_to_dht = t->guide->may_use_dht && t->tracker == NULL;
     if (t->agrees_to_dht) {
-        say(_("Friends find you via BitTorrent's public DHT."));
+        say(_("Friends find you via BitTorrent's public DHT, which sees your "
+              "address."));
     }
     return confirm_share(t, line, *group) &&
            ask_name(t, _("Name of the group"), group) && ask_account(t) &&

@@ -60,21 +60,19 @@ static void add_word(char **line, const char *word)
 }
 
 static void say_reach(const struct rows *invitation, bool host_explains,
-                      bool is_new_host, bool knows_of_dht)
+                      bool announces_dht)
 {
     const char *dht = rows_value(invitation, "dht");
     const char *limit = rows_value(invitation, "limit");
     const char *advice = rows_value(invitation, "advice");
 
-    if (knows_of_dht) {
-        if (text_equal(dht, "published")) {
-            prose_print(1, _("Friends need p2ptui 0.6 or later.\n"));
+    if (announces_dht && dht != NULL) {
+        if (text_equal(dht, "published") || limit == NULL) {
+            prose_print(1, "%s\n", rows_value(invitation, "dht_news"));
+        } else {
+            limit =
+                _("DHT unavailable: works only in your own network, for now.");
         }
-    } else if (text_equal(dht, "published") ||
-               (is_new_host && dht != NULL && limit == NULL)) {
-        prose_print(1, "%s\n", rows_value(invitation, "dht_news"));
-    } else if (is_new_host && dht != NULL) {
-        limit = _("DHT unavailable: works only in your own network, for now.");
     }
     if (limit == NULL) {
         return;
@@ -94,8 +92,7 @@ static long long number(const struct rows *fields, const char *key)
 }
 
 void guidesay_invitation(const struct rows *invitation, const char *next,
-                         bool host_explains, bool is_new_host,
-                         bool knows_of_dht)
+                         bool host_explains, bool announces_dht)
 {
     const unsigned uses = (unsigned)number(invitation, "uses");
     char *day = newcomer_day(number(invitation, "until"));
@@ -115,7 +112,7 @@ void guidesay_invitation(const struct rows *invitation, const char *next,
                     uses, day);
     }
     prose_print(1, "\n    `%s`\n\n", line);
-    say_reach(invitation, host_explains, is_new_host, knows_of_dht);
+    say_reach(invitation, host_explains, announces_dht);
     mem_free_secret(line);
     mem_free_secret(code);
     free(day);

@@ -21,12 +21,11 @@ void guidesay_shared(const struct guidesay_items *items);
 
 /* The answer to COMMAND_INVITE, as a command line that joins and then runs
  * `next`. `host_explains`: the command "host" has the invitation's advice.
- * `is_new_host`: the user has just started the tracker, and is told of the DHT.
- * `knows_of_dht`: the question has named it already.
+ * `announces_dht`: the user has just started the tracker, and no question has
+ * named the DHT.
  */
 void guidesay_invitation(const struct rows *invitation, const char *next,
-                         bool host_explains, bool is_new_host,
-                         bool knows_of_dht);
+                         bool host_explains, bool announces_dht);
 
 /* The answer to COMMAND_NOTE, as from prose_format(); mem_free_secret(). */
 char *guidesay_note(const struct rows *note);

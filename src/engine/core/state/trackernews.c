@@ -244,9 +244,14 @@ static void disclose(struct core *c, char *text)
 
 void trackernews_tell_dht(void *core)
 {
-    disclose(core,
-             mem_strdup(_("Using BitTorrent's public DHT, which sees your "
-                          "address (net.dht).")));
+    struct core *c = core;
+    const char *pin = c->session != NULL ? session_pin(c->session) : NULL;
+
+    /* A host agreed to the DHT when starting the tracker. */
+    if (pin == NULL || !session_dht_is_own(c->session, pin)) {
+        disclose(c, mem_strdup(_("Using BitTorrent's public DHT, which sees "
+                                 "your address (net.dht).")));
+    }
 }
 
 void trackernews_foretell_dht(struct core *c, const char *pin,

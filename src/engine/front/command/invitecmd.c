@@ -50,8 +50,8 @@ const char *invitecmd_ways_out(void)
 
 const char *invitecmd_dht_news(void)
 {
-    return _("Friends need p2ptui 0.6 or later; they find you via BitTorrent's "
-             "public DHT.");
+    return _("Friends find you via BitTorrent's public DHT, which sees your "
+             "address.");
 }
 
 /* Add those addresses of the roster that reach at least this far. */

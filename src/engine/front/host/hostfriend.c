@@ -66,18 +66,15 @@ void hostfriend_ask(struct core *c, const struct command *command,
 void hostfriend_reply(const struct hostnews *n,
                       const struct invitation *request, struct rows *rows)
 {
-    const bool is_by_name = hostnews_relies_on_dht(n);
     struct invitation here = *request;
     char line[INVITATION_MAX];
 
     rows_init(rows, ROWS_FIELDS);
     invitation_write(&n->line, line);
     add(rows, "message", _("Message"),
-        mem_printf("%s\n# %s%s%s", line,
+        mem_printf("%s\n# %s", line,
                    _("I can host your group. In p2ptui, give this address to "
-                     "Group > Manage > Move to a tracker, or to move_group."),
-                   is_by_name ? " " : "",
-                   is_by_name ? _("It needs p2ptui 0.6 or later.") : ""));
+                     "Group > Manage > Move to a tracker, or to move_group.")));
     core_add_field(rows, "line", _("Its line"), line);
     if (n->dht.state >= HOSTDHT_UNUSED) {
         hostdht_add_state(&n->dht, rows);
