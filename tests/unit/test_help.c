@@ -15,6 +15,7 @@
 
 #include "msgq/command.h"
 #include "tests/tui/stage.h"
+#include "tui/command/usage.h"
 #include "tui/terminal/key.h"
 #include "tui/screen/screen.h"
 #include "tui/ui/ui.h"
@@ -49,6 +50,23 @@ static void help_looks_as_agreed(void **state)
     stage_assert_looks("help-keys", open_keys);
     stage_assert_looks("help-commands", open_commands);
     stage_assert_looks("help-signs", open_signs);
+}
+
+/* It is the shell's short page, and a search reaches the other commands. */
+static void help_alone_shows_the_common_commands(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_page(&s, GLYPH_FULL, "");
+    for (const struct usage_summary *u = usage_common; u->usage != NULL; u++) {
+        assert_true(stage_shows(&s, u->effect));
+    }
+    stage_assert_size(&s, "help-common", 80, 24);
+    stage_assert_size(&s, "help-common", 40, 12);
+    stage_type(&s, "passwd");
+    assert_true(stage_shows(&s, "change your password"));
+    stage_close(&s);
 }
 
 /* Letters look for something; Enter does what was found. */
@@ -150,6 +168,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(help_looks_as_agreed),
         cmocka_unit_test(help_finds_and_does),
+        cmocka_unit_test(help_alone_shows_the_common_commands),
         cmocka_unit_test(help_closes),
         cmocka_unit_test(help_scrolls),
         cmocka_unit_test(help_begins_with_few_keys),

@@ -3,7 +3,6 @@
 #include "config.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "tui/command/action.h"
 #include "tui/form/form.h"
@@ -20,8 +19,7 @@ static void show_help(struct ui *ui, const struct command *c)
 static void explain(struct ui *ui, const struct command *c)
 {
     free(ui->wants_word);
-    ui->wants_word = mem_strdup(
-        c->text == NULL || strcmp(c->text, "all") == 0 ? "" : c->text);
+    ui->wants_word = mem_strdup(c->text != NULL ? c->text : "");
 }
 
 /* ---- The rows ----------------------------------------------------------- */
@@ -36,10 +34,14 @@ static const struct action rows[] = {
      "manual", NULL, "",
      N_("read the manual page of p2ptui"),
      ACTION_ANYWHERE, ACTION_LOCAL, .wish = UI_MANUAL},
-    {"help.commands", ACTION_MENU_HELP, N_("All commands"), NULL, NULL,
+    {"help.commands", ACTION_MENU_HELP, N_("Commands"), NULL, NULL,
      "help", "?", "[COMMAND...]",
-     N_("list all commands, or explain one"),
-     ACTION_ANYWHERE, ACTION_LOCAL, .run = explain},
+     N_("list the common commands, or all, or explain one"),
+     ACTION_ANYWHERE, ACTION_LOCAL, .run = explain, .has_no_entry = true},
+    {"help.all", ACTION_MENU_HELP, N_("All commands"), NULL, NULL,
+     NULL, NULL, "",
+     N_("list all commands"),
+     ACTION_ANYWHERE, ACTION_LOCAL, .run = show_help, .value = HELP_COMMANDS},
     {"help.signs", ACTION_MENU_HELP, N_("Signs and colours"), NULL, NULL,
      NULL, NULL, "",
      N_("explain the TUI's symbols, letters and colours"),

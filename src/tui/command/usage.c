@@ -11,6 +11,27 @@
 #include "util/intl.h"
 #include "util/mem.h"
 
+const struct usage_summary usage_common[] = {
+    {"share PATH... GROUP", N_("share files or a folder, without copying")},
+    {"invite GROUP", N_("make an invitation")},
+    {"join INVITATION", N_("accept an invitation")},
+    {"ls GROUP", N_("see what is shared")},
+    {"search TEXT", N_("find files by name")},
+    {"get GROUP FILE... [TO]", N_("download it once")},
+    {"follow GROUP", N_("get all files and their changes")},
+    {"link GROUP FILE", N_("make a link for a browser")},
+    {"status", N_("check for problems")},
+    {"pause --all", N_("stop all transfers, until 'resume --all'")},
+    {"limit up RATE", N_("limit the upload speed; also 'limit down'")},
+    {"copies GROUP", N_("see who has a copy")},
+    {"versions GROUP FILE", N_("see its earlier versions")},
+    {"trash, restore PATH", N_("list replaced files, or restore one")},
+    {"unpublish GROUP FILE", N_("take it off the list; all copies stay")},
+    {"leave GROUP", N_("leave the group; your files stay")},
+    {"quit", N_("stop the background transfers")},
+    {NULL, NULL},
+};
+
 /* The first row that fits counts. A NULL command fits all. */
 struct usage_row {
     const char *command, *name, *text;

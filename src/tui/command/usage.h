@@ -6,6 +6,15 @@
 
 struct action;
 
+struct usage_summary {
+    const char *usage;
+    const char *effect; /* N_() */
+};
+
+/* The short help of the shell and of the TUI. A NULL `usage` ends it. Both have
+ * room for 17 rows at 80x24. */
+extern const struct usage_summary usage_common[];
+
 /* Translated; NULL when the table lacks it. */
 const char *usage_option(const struct action *a, const char *option);
 

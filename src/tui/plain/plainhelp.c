@@ -18,30 +18,7 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-struct summary {
-    const char *usage, *effect; /* N_() the second */
-};
-
-static const struct summary first_commands[] = {
-    {"share PATH... GROUP", N_("share files or a folder, without copying")},
-    {"invite GROUP", N_("make an invitation")},
-    {"join INVITATION", N_("accept an invitation")},
-    {"ls GROUP", N_("see what is shared")},
-    {"get GROUP FILE... [TO]", N_("download it once")},
-    {"follow GROUP", N_("get all files and their changes")},
-    {"link GROUP FILE", N_("make a link for a browser")},
-    {"status", N_("check for problems")},
-    {"copies GROUP, wait GROUP FILE", N_("list copies, or wait for them")},
-    {"versions GROUP FILE", N_("see its earlier versions")},
-    {"revert GROUP FILE VERSION", N_("go back to one of them")},
-    {"trash, restore PATH", N_("list replaced files, or restore one")},
-    {"unpublish GROUP FILE", N_("take it off the list; all copies stay")},
-    {"leave GROUP", N_("leave the group; your files stay")},
-    {"quit", N_("stop the background transfers")},
-    {NULL, NULL},
-};
-
-static const struct summary ways_to_stop[] = {
+static const struct usage_summary ways_to_stop[] = {
     {"unfollow", N_("stop auto-download; your copy stays")},
     {"unwatch, unserve",
      N_("stop publishing changes to an item or a served directory")},
@@ -53,15 +30,15 @@ static const struct summary ways_to_stop[] = {
 };
 
 static void add_summaries(struct buf *b, const char *title,
-                          const struct summary *rows)
+                          const struct usage_summary *rows)
 {
     size_t width = 0;
 
-    for (const struct summary *s = rows; s->usage != NULL; s++) {
+    for (const struct usage_summary *s = rows; s->usage != NULL; s++) {
         width = strlen(s->usage) > width ? strlen(s->usage) : width;
     }
     buf_printf(b, "%s\n", title);
-    for (const struct summary *s = rows; s->usage != NULL; s++) {
+    for (const struct usage_summary *s = rows; s->usage != NULL; s++) {
         buf_printf(b, "    %s%s%s%*s  %s\n", prose_style(1, PROSE_COMMAND),
                    s->usage, prose_style(1, PROSE_END),
                    (int)(width - strlen(s->usage)), "", _(s->effect));
@@ -72,7 +49,7 @@ static void add_summaries(struct buf *b, const char *title,
 void plainhelp_overview(struct buf *b)
 {
     add_summaries(b, _("Common commands, as in 'p2ptui share photos':"),
-                  first_commands);
+                  usage_common);
 }
 
 static const char *name_of(const struct plainhelp *h, const struct action *a,

@@ -5,8 +5,10 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "tui/command/action.h"
+#include "tui/command/usage.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/wording.h"
@@ -16,6 +18,7 @@
 
 enum {
     HELP_WIDTH = 64,
+    HELP_COMMON_WIDTH = 76,  /* so that each command takes one row */
     HELP_KEY_WIDTH = 10,     /* columns of the keys */
     HELP_COMMAND_WIDTH = 24, /* of a command with its arguments */
     HELP_FIRST = 10,  /* actions in the first section, after the basic keys */
@@ -259,6 +262,16 @@ static void add_commands(struct help *h)
     }
 }
 
+static void add_common(struct help *h)
+{
+    for (const struct usage_summary *s = usage_common; s->usage != NULL; s++) {
+        char *name = mem_strndup(s->usage, strcspn(s->usage, " ,"));
+
+        add_entry(h, s->usage, _(s->effect), "", action_find_command(name));
+        free(name);
+    }
+}
+
 /* What the n-th kind of sign means, with the signs of this tier; free(). */
 static char *signs_text(size_t n, enum glyph_tier tier)
 {
@@ -308,6 +321,9 @@ static void fill(struct help *h)
         }
         add_heading(h, _("Signs"));
         add_signs(h);
+        break;
+    case HELP_COMMON:
+        (h->search.length > 0 ? add_commands : add_common)(h);
         break;
     case HELP_COMMANDS:
         add_commands(h);
@@ -400,7 +416,9 @@ bool help_paste(struct help *h, const char *text)
 
 static int left_width(const struct help *h)
 {
-    return h->page == HELP_COMMANDS ? HELP_COMMAND_WIDTH : HELP_KEY_WIDTH;
+    return h->page == HELP_COMMON || h->page == HELP_COMMANDS
+               ? HELP_COMMAND_WIDTH
+               : HELP_KEY_WIDTH;
 }
 
 /* Where a line begins: a heading stands out to the left of its entries. */
@@ -505,7 +523,9 @@ static void draw_search(struct help *h, struct canvas *c)
         edit_draw(&h->search, c, used + 1, 0, width - 2, h->is_typing);
         canvas_put(c, used + width - 1, 0, ']', ROLE_ACCENT);
         canvas_text(c, used + width + 1, 0, c->width - used - width - 1,
-                    ROLE_FRAME, _("type a word or a key"));
+                    ROLE_FRAME,
+                    h->page == HELP_COMMON ? _("type to search all commands")
+                                           : _("type a word or a key"));
     }
 }
 
@@ -514,8 +534,11 @@ static void draw_search(struct help *h, struct canvas *c)
 static void draw_page(struct help *h, struct canvas *c, const char *title)
 {
     bool small = title != NULL;
-    bool says_more = c->height > HELP_TINY_HEIGHT;
     int top = small ? 1 : 2;
+    /* At 80x24 the common commands need the last row too. */
+    bool says_more = c->height > HELP_TINY_HEIGHT &&
+                     (small || h->page != HELP_COMMON || h->search.length > 0 ||
+                      h->count > c->height - top);
     struct canvas search = canvas_inside(c, 0, 0, c->width, 1);
     struct canvas body = canvas_inside(c, 0, top, c->width,
                                        c->height - top - (says_more ? 1 : 0));
@@ -547,6 +570,7 @@ static void draw_page(struct help *h, struct canvas *c, const char *title)
 static const char *page_title(enum help_page page)
 {
     switch (page) {
+    case HELP_COMMON:
     case HELP_COMMANDS:
         return _("Help: commands");
     case HELP_SIGNS:
@@ -571,7 +595,8 @@ void help_draw(struct help *h, struct canvas *c)
         draw_page(h, &box, page_title(h->page));
         return;
     }
-    width = HELP_WIDTH < c->width - 2 ? HELP_WIDTH : c->width - 2;
+    width = MIN(h->page == HELP_COMMON ? HELP_COMMON_WIDTH : HELP_WIDTH,
+                c->width - 2);
     box = canvas_inside(c, (c->width - width) / 2, 1, width, c->height - 3);
     canvas_clear(&box);
     draw_frame(&box, 0, 0, box.width, box.height);

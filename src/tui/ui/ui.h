@@ -28,7 +28,7 @@ enum {
 };
 
 /* Pages of the help; none is no wish. */
-enum help_page { HELP_NONE, HELP_KEYS, HELP_COMMANDS, HELP_SIGNS };
+enum help_page { HELP_NONE, HELP_KEYS, HELP_COMMON, HELP_COMMANDS, HELP_SIGNS };
 
 /* What needs the terminal itself. */
 enum {
