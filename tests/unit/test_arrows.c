@@ -168,9 +168,11 @@ static void walk_dialog(struct dialog *d)
 
     for (int i = 0; i < WALK_KEYS && (choices_of(d) & ~seen) != 0; i++) {
         stage_key(&s, arrows[rand_r(&seed) % 4]);
-        if ((seen >> d->focus & 1) == 0 &&
-            (d->focus >= d->part_count ||
-             d->parts[d->focus].kind < PART_LIST)) {
+        if (d->arrows_choose && d->focus < d->part_count) {
+            expect_hint("Select");
+        } else if ((seen >> d->focus & 1) == 0 &&
+                   (d->focus >= d->part_count ||
+                    d->parts[d->focus].kind < PART_LIST)) {
             expect_hint(
                 dialog_button(d, dialog_key(d, ui(), KEY_RETURN, s.now_ms))
                     ->label);
@@ -502,7 +504,7 @@ static const struct scene dialogs[] = {
     {"", "Cancel", CLOSES, offer_repair},
     {"", "Show QR code", COMMAND_LINK, receive_from_phone},
     {"", "Cancel", CLOSES, take_over},
-    {":create_group lab\n", "Try again", COMMAND_CREATE_GROUP, time_out},
+    {":create_group lab\n", "Close", CLOSES, time_out},
     {":create_group lab\n", "OK", ASKS, want_password},
     {":share /a dev_team\n", "Continue it", COMMAND_UPLOAD_FILE, offer_move},
     {":share /a dev_team\n", "Share additions", COMMAND_SHARE_ADDED, offer_additions},
@@ -594,6 +596,7 @@ static const struct scene pages[] = {
     {"join-weak", "Join", COMMAND_JOIN, NULL},
     {"join-member", "Join", COMMAND_JOIN, NULL},
     {"start", "Start", COMMAND_HOST_START, NULL},
+    {"start-more", "Start", COMMAND_HOST_START, NULL},
     {"login", "Log in", ASKS, NULL},
     {"register", "Make it", COMMAND_CREATE_USER, NULL},
     {"lost", "Make it", COMMAND_CREATE_USER, NULL},

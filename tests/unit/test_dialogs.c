@@ -569,6 +569,9 @@ static void dialogs_hashing_failed(void **state)
                "cannot be shared");
     command_free(c);
     assert_true(stage_shows(&s, "has a name that cannot be shared"));
+    assert_true(stage_shows(&s, "[> Close <]")); /* Enter does not repeat it */
+    stage_key(&s, KEY_ARROW_LEFT);
+    stage_key(&s, KEY_ARROW_LEFT);
     assert_true(stage_shows(&s, "[> Share again <]"));
     stage_key(&s, KEY_RETURN);
     c = stage_take(&s, COMMAND_UPLOAD_FILE);
@@ -635,6 +638,7 @@ static void dialogs_remove_or_forget(void **state)
     stage_key(&s, KEY_RETURN); /* the safe button */
     assert_int_equal(screen_ui(s.screen)->dialog_count, 0);
     assert_null(link_take(s.link));
+    assert_true(stage_shows(&s, "Canceled. Nothing has changed."));
     open_remove();
     stage_type(&s, "y");
     c = stage_take(&s, COMMAND_REMOVE);
@@ -650,9 +654,33 @@ static void dialogs_remove_or_forget(void **state)
     command_free(c);
     stage_type(&s, ":forget design-notes.pdf");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "Files stay on your disk."));
+    assert_true(stage_shows(&s, "Its files stay on your disk."));
     stage_type(&s, "y");
     c = stage_take(&s, COMMAND_FORGET);
+    assert_non_null(c);
+    command_free(c);
+}
+
+/* The arrows come at once, while the question still ignores other keys. */
+static void dialogs_enter_leads_from_a_choice_to_its_button(void **state)
+{
+    struct command *c;
+
+    (void)state;
+    open_remove();
+    s.now_ms = ui_dialog(screen_ui(s.screen))->opened_ms;
+    screen_key(s.screen, KEY_ARROW_DOWN, s.now_ms);
+    assert_true(stage_shows(&s, "(o) Unpublish"));
+    assert_false(stage_shows(&s, "Too soon"));
+    assert_false(stage_shows(&s, "[> "));
+    screen_key(s.screen, 'y', s.now_ms);
+    assert_true(stage_shows(&s, "Too soon"));
+    s.now_ms += DIALOG_GUARD_MS;
+    stage_key(&s, KEY_RETURN);
+    assert_true(stage_shows(&s, "[> y  Unpublish <]"));
+    assert_null(link_take(s.link));
+    stage_key(&s, KEY_RETURN);
+    c = stage_take(&s, COMMAND_UNPUBLISH);
     assert_non_null(c);
     command_free(c);
 }
@@ -666,7 +694,7 @@ static void dialogs_stop_marked(void **state)
     (void)state;
     open_remove_many();
     assert_true(stage_shows(&s, "Stop or remove 6 files?"));
-    assert_true(stage_shows(&s, "Forget this transfer (4 of 6)"));
+    assert_true(stage_shows(&s, "Remove from Transfers (4 of 6)"));
     stage_key(&s, KEY_ARROW_DOWN);
     stage_type(&s, "x"); /* the starting key does not confirm */
     assert_int_equal(screen_ui(s.screen)->dialog_count, 1);
@@ -1083,6 +1111,7 @@ int main(void)
         TEST(dialogs_hashing_failed),
         TEST(dialogs_questions_look),
         TEST(dialogs_remove_or_forget),
+        TEST(dialogs_enter_leads_from_a_choice_to_its_button),
         TEST(dialogs_report_copies),
         TEST(dialogs_quit_counts_takers),
         TEST(dialogs_stop_marked),

@@ -430,7 +430,7 @@ static void transfers_view_clears_and_removes_what_is_stopped(void **state)
     }
     stage_post(&s, e);
     stage_key(&s, 'x');
-    assert_true(stage_shows(&s, "(o) Forget this transfer"));
+    assert_true(stage_shows(&s, "(o) Remove from Transfers"));
     stage_key(&s, KEY_ESCAPE);
     stage_key(&s, 'C');
     assert_true(stage_shows(&s, "Clear finished files?"));

@@ -61,11 +61,6 @@ static const char *advice(enum command_kind kind, int code)
     case P2P_EPIN:
         return _("Ask whoever runs the tracker whether it has a new "
                  "certificate. Until then give it no password.");
-    case P2P_EINVAL:
-    case P2P_EUSAGE:
-        return kind == COMMAND_UPLOAD_FILE || kind == COMMAND_LINK
-                   ? NULL
-                   : _("See how it is used: ? and then Commands, or :help.");
     default:
         return NULL;
     }
@@ -126,7 +121,7 @@ bool form_error_fits(const struct ui *ui, const struct ui_request *r)
 static bool says_more(int code, const char *what)
 {
     return code != P2P_ENOENT && code != P2P_EEXIST && code != P2P_EINVAL &&
-           code != P2P_EVERIFY && code != P2P_EACCES &&
+           code != P2P_EVERIFY && code != P2P_EACCES && code != P2P_EUSAGE &&
            strstr(what, _(err_text(code))) == NULL;
 }
 
@@ -194,6 +189,9 @@ static void show_error(struct ui *ui, const struct ui_request *r,
     }
     dialog_add_button(d, FORM_CLOSE, _("Close"), 0);
     dialog_add_button(d, ERROR_DETAILS, _("Details"), 0)->shortcut = 'd';
+    if (count > 0 && remedy_repeats(refusal->remedies[0], refusal->command)) {
+        dialog_focus_button(d, FORM_CLOSE);
+    }
     dialog_add_key(d, FORM_COPY, 'y');
     dialog_add_key(d, ERROR_LOG, '5');
     d->hint = _("Left Right Choose  Enter OK  y Copy  5 Log  Esc Close");

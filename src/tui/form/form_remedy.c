@@ -167,7 +167,7 @@ static void show_trackers(struct ui *ui, const struct command *c)
 static void show_usage(struct ui *ui, const struct command *c)
 {
     (void)c;
-    ui->wants_help = HELP_COMMANDS;
+    ui->wants_help = HELP_COMMON;
 }
 
 /* ---- Which of them ------------------------------------------------------ */
@@ -315,6 +315,12 @@ static struct remedies choose(const struct ui *ui, const struct command *c,
         return for_share(ui, c, e);
     }
     return e->code == P2P_EACCES ? for_role(ui, c) : for_code(ui, c, e->code);
+}
+
+bool remedy_repeats(const struct remedy *r, const struct command *refused)
+{
+    return r == &again ||
+           (r == &reshare && refused->kind == COMMAND_UPLOAD_FILE);
 }
 
 size_t remedy_find(const struct ui *ui, const struct command *refused,

@@ -22,6 +22,9 @@ struct remedy {
 size_t remedy_find(const struct ui *ui, const struct command *refused,
                    const struct event *e, const struct remedy *out[REMEDY_MAX]);
 
+/* Whether `r` only sends the refused command again. */
+bool remedy_repeats(const struct remedy *r, const struct command *refused);
+
 /* Does the engine say that --adopt overcomes this refusal? */
 bool remedy_can_adopt(const struct event *e);
 

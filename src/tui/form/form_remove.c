@@ -32,8 +32,8 @@ static const struct choice {
     {COMMAND_UNSERVE, N_("Stop serving the whole directory"),
      N_("None of its files is shared or watched any more; all stay on disk."),
      N_("Stop")},
-    {COMMAND_FORGET, N_("Forget this transfer"),
-     N_("Ends it and removes it from Transfers. Files stay on your disk."),
+    {COMMAND_FORGET, N_("Remove from Transfers"),
+     N_("p2ptui stops tracking this copy. Its files stay on your disk."),
      N_("Remove")},
     {COMMAND_REMOVE, N_("Delete from this computer"),
      N_("Others keep their copies. u restores it within 10 minutes."),
@@ -150,6 +150,9 @@ static bool on_answer(struct ui *ui, struct dialog *d, int button)
             commands = mem_resize(commands, count + 1, sizeof(*commands));
             commands[count++] = command_as(ui, kind, c);
         }
+    }
+    if (button == CONFIRM_NO) {
+        ui_notice(ui, NOTICE_INFO, "%s", _("Canceled. Nothing has changed."));
     }
     batch_send(ui, commands, count, NULL);
     free(commands);
@@ -378,6 +381,6 @@ void form_remove(struct ui *ui, struct command *const *c, size_t count)
     dialog_choose(d, "choice", first_choice(ui, c, count));
     d->on_button = on_answer;
     d->on_change = on_change;
-    d->hint = _("Up Down Choose  Left Right Button  Enter OK  Esc Close");
+    d->hint = _("Up Down Choose  Left Right Button  Enter Select  Esc Close");
     confirm_open(ui, d, _(chosen(d)->button), _("Cancel"));
 }

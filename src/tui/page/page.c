@@ -468,6 +468,11 @@ static bool switch_line(struct page *p)
     if (l == NULL || l->kind == PAGE_FIELD) {
         return false;
     }
+    if (l->key == KEY_RETURN) { /* PAGE_MORE_LINE */
+        page_set_flag(p, l->name, true);
+        move_focus(p, 1);
+        return true;
+    }
     if (l->kind == PAGE_CHECK) {
         page_set_flag(p, l->name, !page_has(p, l->name));
     }
@@ -521,7 +526,7 @@ static bool asks_for_help(struct page *p, int key)
 
 void page_key(struct page *p, int key)
 {
-    if (key != KEY_ESCAPE && dialog_is_guarded(p->dialog, p->ui->now_ms)) {
+    if (key != KEY_ESCAPE && dialog_is_guarded(p->dialog, key, p->ui->now_ms)) {
         return;
     }
     page_update(p);
@@ -557,7 +562,7 @@ void page_click(struct page *p, int line)
         l++;
     }
     if (l->name != NULL && page_shows(p, l) &&
-        !dialog_is_guarded(p->dialog, p->ui->now_ms)) {
+        !dialog_is_guarded(p->dialog, KEY_RETURN, p->ui->now_ms)) {
         p->focus = l;
         switch_line(p);
         sweep(p->ui);

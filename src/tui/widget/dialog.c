@@ -443,7 +443,8 @@ static const char *plain_hint(const struct dialog *d)
 /* The button that Enter presses, or NULL. */
 static const struct button *chosen_button(const struct dialog *d)
 {
-    if (d->button_count == 0) {
+    if (d->button_count == 0 ||
+        (d->arrows_choose && d->focus < d->part_count)) {
         return NULL;
     }
     return &d->buttons[d->focus < d->part_count ? d->default_button
@@ -652,9 +653,12 @@ static int move_or_press(struct dialog *d, const struct part *p, int key)
     }
 }
 
-bool dialog_is_guarded(const struct dialog *d, int64_t now_ms)
+bool dialog_is_guarded(const struct dialog *d, int key, int64_t now_ms)
 {
-    return d->busy || (d->guarded && now_ms - d->opened_ms < DIALOG_GUARD_MS);
+    const bool is_arrow = key >= KEY_ARROW_UP && key <= KEY_ARROW_RIGHT;
+
+    return d->busy ||
+           (d->guarded && !is_arrow && now_ms - d->opened_ms < DIALOG_GUARD_MS);
 }
 
 /* The radio button before or after the one that is on. */
@@ -692,11 +696,13 @@ static int take_key(struct dialog *d, struct ui *ui, struct part *p, int key)
         d->focus = d->part_count + d->default_button;
         return DIALOG_NONE;
     }
-    if (d->arrows_choose && (key == KEY_ARROW_LEFT || key == KEY_ARROW_RIGHT)) {
-        const int at = (int)(chosen_button(d) - d->buttons) +
-                       (key == KEY_ARROW_LEFT ? -1 : 1);
-
-        d->focus = d->part_count + (at + d->button_count) % d->button_count;
+    if (d->arrows_choose && (key == KEY_ARROW_LEFT || key == KEY_ARROW_RIGHT ||
+                             (key == KEY_RETURN && p != NULL))) {
+        if (p != NULL) {
+            choose(d, p);
+        }
+        /* There are two buttons, and the first carries the choice out. */
+        d->focus = d->part_count + (d->focus == d->part_count);
         return DIALOG_NONE;
     }
     if (!widget && p != NULL && part_key(d, ui, p, key)) {
@@ -709,7 +715,7 @@ int dialog_key(struct dialog *d, struct ui *ui, int key, int64_t now_ms)
 {
     int button;
 
-    if (dialog_is_guarded(d, now_ms)) {
+    if (dialog_is_guarded(d, key, now_ms)) {
         if (!d->busy) {
             dialog_set_note(
                 d, _("Too soon. Read the question, then press the key again."));

@@ -110,7 +110,9 @@ struct dialog {
                          while it is open */
     bool closes;      /* a form: it does not wait for the answer */
     bool is_question; /* it waits for a decision, even without a field */
-    bool arrows_choose; /* Up and Down go from one radio button to the next */
+    /* Up and Down go from one radio button to the next, and Enter from there to
+     * the first button. */
+    bool arrows_choose;
     dialog_button_cb *on_button;
     dialog_complete_cb *on_complete;
     dialog_change_cb *on_change;
@@ -147,7 +149,9 @@ void dialog_free(struct dialog *d); /* NULL allowed; secrets are wiped */
 
 /* What is typed now was meant for something else. */
 void dialog_set_guard(struct dialog *d, int64_t now_ms);
-bool dialog_is_guarded(const struct dialog *d, int64_t now_ms); /* or busy */
+/* Whether it ignores `key` now, also because it is busy. The guard lets arrows
+ * pass, since they decide nothing. */
+bool dialog_is_guarded(const struct dialog *d, int key, int64_t now_ms);
 void dialog_set_data(struct dialog *d, void *data, void (*free_data)(void *));
 /* A title of NULL stays as it is. */
 void dialog_set_title(struct dialog *d, const char *title, const char *about);

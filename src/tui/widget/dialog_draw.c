@@ -291,7 +291,7 @@ static int draw_button(const struct dialog *d, int index, struct canvas *c,
                               d->widget->opens != NULL &&
                               d->widget->opens(d->widget_state);
     bool chosen = focused || (d->focus < d->part_count && !widget_takes_enter &&
-                              index == d->default_button);
+                              !d->arrows_choose && index == d->default_button);
     char key[KEY_NAME_MAX];
     int start = x;
 
