@@ -169,18 +169,20 @@ const char *action_short_name(const struct action *a, char out[ACTION_NAME])
 /* The command that other programs call `word`, or NULL. */
 static const struct action *find_synonym(const char *word)
 {
+    /* clang-format off */
     static const char *const synonyms[][2] = {
-        {"send", "share"},       {"upload", "share"},
-        {"put", "share"},        {"add", "share"},
-        {"push", "share"},       {"publish", "share"},
-        {"receive", "get"},      {"recv", "get"},
-        {"fetch", "get"},        {"pull", "get"},
-        {"list", "ls"},          {"dir", "ls"},
-        {"sync", "follow"},      {"transfers", "downloads"},
-        {"signup", "register"},  {"sign_up", "register"},
+        {"send", "share"}, {"upload", "share"}, {"put", "share"},
+        {"add", "share"}, {"push", "share"}, {"publish", "share"},
+        {"receive", "get"}, {"recv", "get"}, {"fetch", "get"}, {"pull", "get"},
+        {"list", "ls"}, {"dir", "ls"}, {"find", "search"},
+        {"sync", "follow"}, {"transfers", "downloads"},
+        {"unpause", "resume"}, {"continue", "resume"}, {"throttle", "limit"},
+        {"signup", "register"}, {"sign_up", "register"},
         {"adduser", "register"}, {"add_user", "register"},
-        {"signin", "login"},     {"sign_in", "login"},
+        {"signin", "login"}, {"sign_in", "login"},
+        {"kick", "remove_member"}, {"ban", "remove_member"},
     };
+    /* clang-format on */
 
     for (size_t i = 0; i < sizeof synonyms / sizeof synonyms[0]; i++) {
         if (spelling_is(word, synonyms[i][0])) {

@@ -17,6 +17,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/speed.h"
+#include "util/speed.h"
 #include "util/spelling.h"
 #include "util/name_escape.h"
 #include "util/text.h"
@@ -688,27 +689,40 @@ static bool means_delete(const char *word)
            spelling_is(word, "rm") || spelling_is(word, "erase");
 }
 
+/* For everyday words that no single command stands for; else NULL. */
+static const char *advice_for(const char *word, bool is_literal)
+{
+    if (means_delete(word)) {
+        return _("'unpublish' takes an item off the group's list, 'remove' "
+                 "deletes your download, and 'unshare' stops uploading it. "
+                 "'help all' has more ways to stop");
+    }
+    if (spelling_is(word, "stop")) {
+        return _("'pause --all' stops all transfers, 'unshare' one item, and "
+                 "'quit' the program");
+    }
+    if (spelling_is(word, "update") || spelling_is(word, "refresh")) {
+        return _("'get' updates your copy, 'follow' keeps it up to date, and "
+                 "'share' publishes your changes");
+    }
+    return is_literal && spelling_is(word, "start")
+               ? _("to start sharing again, run: p2ptui --background")
+               : NULL;
+}
+
 int lineparse_unknown(const char *word, bool is_literal, struct err *e)
 {
     const struct action *near = action_nearest(word);
+    const char *advice = advice_for(word, is_literal);
     char *safe = text_safe_string(word);
     char name[ACTION_NAME];
     int rv;
 
     if (argument_is_invitation(word)) {
         rv = misplaced(e);
-    } else if (means_delete(word)) {
-        rv = err_set(e, P2P_EUSAGE,
-                     _("there is no command '%s'; 'unpublish' takes an item "
-                       "off the group's list, 'remove' deletes your download, "
-                       "and 'unshare' stops uploading it. 'help all' has more "
-                       "ways to stop"),
-                     safe);
-    } else if (is_literal && spelling_is(word, "start")) {
-        rv = err_set(e, P2P_EUSAGE,
-                     _("there is no command '%s'; to start sharing again, run: "
-                       "p2ptui --background"),
-                     safe);
+    } else if (advice != NULL) {
+        rv = err_set(e, P2P_EUSAGE, _("there is no command '%s'; %s"), safe,
+                     advice);
     } else if (near != NULL) {
         rv = err_set(
             e, P2P_EUSAGE,
@@ -836,7 +850,12 @@ static void suggest_two_words(const struct lineparse *p, char **words,
     char *both = lineparse_join(words, 2);
     const struct action *near = action_nearest(both);
 
-    if (near != NULL && strchr(near->command, ' ') != NULL) {
+    if (p->action->kind == COMMAND_LIMITS &&
+        speed_parse_rate(words[1], &(struct speed){0}, NULL) == 0) {
+        err_set(e, P2P_EUSAGE,
+                _("did you mean 'limit up %s' or 'limit down %s'?"), words[1],
+                words[1]);
+    } else if (near != NULL && strchr(near->command, ' ') != NULL) {
         lineparse_unknown(both, p->is_literal, e);
     }
     mem_free_secret(both);

@@ -214,8 +214,15 @@ void itemcmd_refuse(struct core *c, const struct command *command,
 
         near = k != NULL ? catalog_nearest(k, command->name) : NULL;
     }
-    if (near != NULL && !text_equal(near, listing_name_in(command->name)) &&
-        transfer_row_named(c, group, near) != NULL) {
+    if (is_unknown && spelling_is(command->name, "all") &&
+        (command->kind == COMMAND_PAUSE || command->kind == COMMAND_RESUME)) {
+        err_set(&advice, e->code,
+                _("there is no item '%s'; did you mean '%s --all'?"),
+                command->name,
+                command->kind == COMMAND_PAUSE ? "pause" : "resume");
+    } else if (near != NULL &&
+               !text_equal(near, listing_name_in(command->name)) &&
+               transfer_row_named(c, group, near) != NULL) {
         err_set(&advice, e->code,
                 _("%s is not on this computer; did you mean %s?"),
                 command->name, near);
