@@ -350,6 +350,9 @@ static void word_pause(struct answer *a)
 
 static void word_resume(struct answer *a)
 {
+    if (a->run->is_paused) {
+        return; /* the engine's warning has named the pause that remains */
+    }
     if (command_has(a->command, COMMAND_OPTION_ALL)) {
         SAY(a, _("{Resumed} downloads and uploads.\n"));
     } else if (a->command->name == NULL) {
@@ -459,6 +462,7 @@ static void word_note(struct answer *a)
         SAY(a, "%s\n", _("The copy is deleted. Keep your recovery note safe."));
     } else {
         answer_put(a->out, guidesay_note(a->rows));
+        SAY(a, _("Then delete this copy: `p2ptui note FOURTH_WORD`\n"));
     }
 }
 

@@ -166,14 +166,20 @@ void answer_word_files(struct answer *a)
     rows_init(&list, ROWS_FIELDS);
     for (size_t i = 0; i < a->rows->count; i++) {
         const struct row_file *f = &a->rows->files[i];
+        const bool is_part =
+            f->state == TRANSFER_SHARING && f->files_here < f->files;
         char *details =
             mem_printf(_("%*s from %s"), width, units_size(f->size, size),
                        f->publisher != NULL ? f->publisher : "?");
 
         answer_add_detail(&details,
                           mem_strdup(wording_day(f->time, clock_wall(), when)));
-        answer_add_detail(&details, describe_state(f, f->seeders));
-        if (f->have > 0 && f->have < f->size) {
+        answer_add_detail(
+            &details, is_part ? mem_printf(ngettext("%u of %u file",
+                                                    "%u of %u files", f->files),
+                                           f->files_here, f->files)
+                              : describe_state(f, f->seeders));
+        if (f->have > 0 && f->have < f->size && !is_part) {
             answer_add_detail(
                 &details, mem_strdup(wording_percent(f->have, f->size, when)));
         }

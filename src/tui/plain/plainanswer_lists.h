@@ -22,6 +22,7 @@ struct plainanswer {
     bool is_new;        /* no account, no tracker */
     bool was_running;   /* the engine, before this run */
     bool hosts;         /* the profile's own tracker runs */
+    bool is_paused;     /* the engine has warned that transfers wait */
     struct rows shared; /* ROWS_FILES: what this run has shared */
     size_t found;       /* results of a search that are printed */
     size_t found_here;  /* those of them that need no download */

@@ -90,27 +90,31 @@ static void name_local_tracker(const struct plain *p, struct event *e)
     }
 }
 
-/* An engine that exits with the subcommand shares nothing, so an interactive
- * list shows its items as stopped. Returns whether there were any. */
-static bool mark_unserved(const struct plain *p, struct rows *r)
+/* An interactive list says "sharing" only of what is shared: not during a
+ * pause, and not of an engine that exits with the subcommand. Returns whether
+ * the latter stops any item. */
+static bool mark_unserved(struct plain *p, struct rows *r)
 {
     const enum command_kind kind = p->typed->kind;
+    const bool exits = p->setup->owns_engine && !p->setup->serves;
     bool has_any = false;
 
-    if (!p->setup->owns_engine || p->setup->serves || p->setup->quiet ||
-        !plainwrite_is_prose(&p->out, 1) || !isatty(0) ||
+    if (p->setup->quiet || !plainwrite_is_prose(&p->out, 1) || !isatty(0) ||
         (kind != COMMAND_LIST && kind != COMMAND_SHOW_DOWNLOADS &&
          r->kind != ROWS_FILES && r->kind != ROWS_CONTENTS)) {
         return false;
+    }
+    if (!exits) { /* for the engine's warning of paused uploads */
+        event_free(answer_ask(&p->sentences, COMMAND_LIMITS, p->typed->group));
     }
     for (size_t i = 0; i < r->count; i++) {
         enum transfer_state *state = r->kind == ROWS_TRANSFERS
                                          ? &r->transfers[i].state
                                          : &r->files[i].state;
 
-        if (*state == TRANSFER_SHARING) {
-            *state = TRANSFER_STOPPED;
-            has_any = true;
+        if (*state == TRANSFER_SHARING && (exits || p->sentences.is_paused)) {
+            *state = exits ? TRANSFER_STOPPED : TRANSFER_PAUSED;
+            has_any = exits;
         }
     }
     return has_any;
@@ -591,6 +595,7 @@ static void on_notice(struct plain *p, const struct event *e)
     const bool is_brief = !p->setup->reads_input && !p->setup->serves;
 
     plainout_take_warning(&p->warnings, e);
+    p->sentences.is_paused |= text_equal(e->warning, "paused");
     if (!p->setup->quiet && rows_value(&e->rows, "step") != NULL) {
         plainwrite_step(&p->out, e->text);
         return;

@@ -29,7 +29,7 @@
 #include "util/units.h"
 
 enum {
-    PLAINOUT_COLUMNS = 10, /* most columns of a table */
+    PLAINOUT_COLUMNS = 11, /* most columns of a table */
     PLAINOUT_WIDE = 70, /* a narrower terminal gets blocks, not wide tables */
     PLAINOUT_ALL_PEERS = 110, /* columns that the whole table of peers needs */
 };
@@ -99,6 +99,11 @@ static const char *const *peer_columns(void)
     return is_narrow() || prose_columns(1) >= PLAINOUT_ALL_PEERS ? all : few;
 }
 
+static bool is_follows_on_terminal(const struct rows *r)
+{
+    return r->kind == ROWS_FOLLOWS && r->count > 0 && prose_columns(1) > 0;
+}
+
 static const char *const *columns_of(const struct rows *r)
 {
     static const char *const copies[] = {"group", "name",    "size", "have",
@@ -106,13 +111,10 @@ static const char *const *columns_of(const struct rows *r)
     static const char *const links[] = {"id",    "group", "name",
                                         "until", "sent",  NULL};
     static const char *const follows[] = {
-        "group",  "name",          "path",    "used",   "max",
-        "copies", "keeps_deleted", "pending", "reason", NULL};
+        "group",         "name", "path",    "used",    "max",    "copies",
+        "keeps_deleted", "only", "exclude", "pending", "reason", NULL};
     static const char *const holders[] = {"name",  "user",          "is_online",
                                           "heard", "computer_name", NULL};
-    static const char *const selective_follows[] = {
-        "group", "name",    "path",    "used",   "max", "keeps_deleted",
-        "only",  "exclude", "pending", "reason", NULL};
     bool has_local = false;
 
     if (r->kind == ROWS_PEERS && prose_columns(1) > 0) {
@@ -133,18 +135,7 @@ static const char *const *columns_of(const struct rows *r)
             return copies;
         }
     }
-    for (size_t i = 0; r->kind == ROWS_FOLLOWS && i < r->count; i++) {
-        if ((r->follows[i].only != NULL || r->follows[i].exclude != NULL) &&
-            prose_columns(1) > 0) {
-            return selective_follows;
-        }
-    }
-    for (size_t i = 0; r->kind == ROWS_FOLLOWS && i < r->count; i++) {
-        if (r->follows[i].keeps_deleted && prose_columns(1) > 0) {
-            return follows;
-        }
-    }
-    return tables[r->kind];
+    return is_follows_on_terminal(r) ? follows : tables[r->kind];
 }
 
 static void pad(struct buf *out, int columns)
@@ -190,6 +181,21 @@ static bool is_unlimited(const struct rows *r, const struct rowfield *f,
            rows_number(f, rows_at(r, i)) == 0;
 }
 
+/* On a terminal, `follows` omits the options that no rule uses. */
+static bool is_unused(const struct rows *r, const struct rowfield *f)
+{
+    bool is_empty = is_follows_on_terminal(r);
+
+    for (size_t i = 0; is_empty && i < r->count; i++) {
+        const char *row = rows_at(r, i);
+
+        is_empty = f->type == ROWFIELD_TEXT
+                       ? *(char *const *)(row + f->offset) == NULL
+                       : rows_number(f, row) == 0;
+    }
+    return is_empty;
+}
+
 /* Cells are made first, so that columns get the width of their widest. The
  * first row is the header. */
 static void rows_table(struct buf *out, const struct rows *r)
@@ -200,8 +206,9 @@ static void rows_table(struct buf *out, const struct rows *r)
     size_t i, k, count;
     char **cells;
 
-    for (count = 0; names[count] != NULL; count++) {
-        columns[count] = rows_field(r->kind, names[count]);
+    for (count = 0; *names != NULL; names++) {
+        columns[count] = rows_field(r->kind, *names);
+        count += !is_unused(r, columns[count]);
     }
     cells = mem_calloc((r->count + 1) * count, sizeof(*cells));
     for (i = 0; i <= r->count; i++) {
@@ -219,7 +226,8 @@ static void rows_table(struct buf *out, const struct rows *r)
         total += widths[k] + 2;
     }
     /* The second of two columns wraps well. */
-    if (((is_narrow() && total > prose_columns(1)) ||
+    if ((((is_narrow() || is_follows_on_terminal(r)) &&
+          total > prose_columns(1)) ||
          (r->kind == ROWS_COPIES && total >= terminal_columns())) &&
         count > 2 && r->count > 0) {
         put_blocks(out, columns, count, cells, r->count);
@@ -284,21 +292,36 @@ static void put_report(struct buf *out, const struct row_transfer *row)
     }
 }
 
-/* NULL if the field is left out. On a terminal, `host` shows no raw states or
- * counters: its sentences say what they mean. */
+static bool is_among(const char *key, const char *const *keys)
+{
+    while (*keys != NULL && !text_equal(key, *keys)) {
+        keys++;
+    }
+    return *keys != NULL;
+}
+
+/* NULL if the field is left out. On a terminal, `host`, `whoami` and `info`
+ * show no raw states or counters, and the last two nothing that is empty. */
 static const char *label_of(const struct rows *r, const struct row_field *f)
 {
+    static const char *const raw_of_host[] = {
+        "tracker",     "reach",        "router",     "router_kind",
+        "dht",         "dht_answered", "dht_stored", "relay_rate",
+        "relay_links", "confined",     NULL};
     static const char *const raw[] = {
-        "tracker",      "reach",      "router",     "router_kind", "dht",
-        "dht_answered", "dht_stored", "relay_rate", "relay_links", "confined"};
+        "handshakes",   "meetings", "relays",      "cause",
+        "piece_length", "pieces",   "pieces_have", NULL};
+    const bool is_whoami_or_info = rows_value(r, "handshakes") != NULL ||
+                                   rows_value(r, "pieces_have") != NULL;
 
     if (prose_columns(1) == 0) {
         return f->label;
     }
-    for (size_t i = 0; i < sizeof raw / sizeof *raw; i++) {
-        if (text_equal(f->key, raw[i]) && rows_value(r, "confined") != NULL) {
-            return NULL;
-        }
+    if (is_whoami_or_info ? is_among(f->key, raw) || f->value == NULL ||
+                                text_equal(f->value, "0")
+                          : rows_value(r, "confined") != NULL &&
+                                is_among(f->key, raw_of_host)) {
+        return NULL;
     }
     return rowtext_label(f);
 }
@@ -323,6 +346,10 @@ static void fields_table(struct buf *out, const struct rows *r)
         } else if (label != NULL && is_narrow() &&
                    widest > prose_columns(1) / 3) {
             put_labelled(out, label, safe);
+        } else if (label != NULL && strchr(safe, ' ') == NULL &&
+                   text_width(safe) + 2 <= prose_columns(1) &&
+                   widest + 2 + text_width(safe) > prose_columns(1)) {
+            buf_printf(out, "%s\n  %s\n", label, safe); /* a hash or a path */
         } else if (label != NULL) {
             buf_append_text(out, label);
             pad(out, widest - text_width(label) + 2);

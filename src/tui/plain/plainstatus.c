@@ -137,7 +137,7 @@ static void put_entry(struct buf *out, const struct row_status *entry)
     /* The notes from STATUS_FILES_LOST on may last until they are dismissed. */
     if ((entry->is_problem || entry->kind >= STATUS_FILES_LOST) &&
         status_can_dismiss(entry)) {
-        buf_printf(out, "  %s\n", _("If it needs nothing done:"));
+        buf_printf(out, "  %s\n", _("To hide this:"));
         put_line(out, "    p2ptui dismiss ", entry->id, strlen(entry->id));
     }
     free(line);
@@ -163,7 +163,10 @@ char *plainstatus_headline(const struct rows *list)
         return prose_format(_("{All is well.}\n"));
     }
     if (problems == 0) {
-        return prose_format(_("Not everything is in order; see the notes.\n"));
+        return prose_format(ngettext("No problems. %zu note below.\n",
+                                     "No problems. %zu notes below.\n",
+                                     list->count),
+                            list->count);
     }
     return prose_format(ngettext("<%zu problem needs you.>\n",
                                  "<%zu problems need you.>\n", problems),

@@ -102,8 +102,8 @@ def play_apart(net: meetlib.Internet) -> None:
             make_file(ann.home + '/photos/' + name, 10000, seed)
         ann.environment.update(mock_systemd(ann.home, ann.environment['PATH']))
         said = ann.begin(SHARE, 80)
-        check("BitTorrent's public DHT" in said and '0.6' in said and 'own network' not in said,
-              'she is told of the DHT, and of the release that her friend needs')
+        check("BitTorrent's public DHT" in said and said.count('DHT') == 1 and
+              'own network' not in said, 'she is told of the DHT once')
         bob.begin(command_in(said), 60)
         check(has_album(bob, ann), 'the friend in another home has the album')
         ann.type('p2ptui host stop')

@@ -224,8 +224,7 @@ void limitcmd_switch(struct core *c, const struct command *command,
 
 /* The direction in which a command needs file data to move; or
  * SPEED_DIRECTIONS. */
-static enum speed_direction direction_needed(const struct limits *l,
-                                             const struct command *command)
+static enum speed_direction direction_needed(const struct command *command)
 {
     switch (command->kind) {
     case COMMAND_DOWNLOAD_FILE:
@@ -239,11 +238,8 @@ static enum speed_direction direction_needed(const struct limits *l,
         return command_has(command, COMMAND_OPTION_LOCAL) ? SPEED_DIRECTIONS
                                                           : SPEED_UP;
     case COMMAND_WAIT:
+    case COMMAND_LIMITS: /* lists on a terminal ask with it, too */
         return SPEED_UP;
-    case COMMAND_LIMITS: /* these name every pause but `pause --all` */
-    case COMMAND_LIMIT_DOWN:
-    case COMMAND_LIMIT_UP:
-        return limits_is_paused(l) ? SPEED_UP : SPEED_DIRECTIONS;
     default:
         return SPEED_DIRECTIONS;
     }
@@ -251,10 +247,13 @@ static enum speed_direction direction_needed(const struct limits *l,
 
 void limitcmd_warn_of_pause(struct core *c, const struct command *command)
 {
-    char *text =
-        pause_text_find(c->limits, direction_needed(c->limits, command),
-                        command->group, command->name, NULL);
+    char *text = pause_text_find(c->limits, direction_needed(command),
+                                 command->group, command->name, NULL);
 
+    if (text == NULL && command->kind == COMMAND_RESUME &&
+        command_has(command, COMMAND_OPTION_ALL)) {
+        text = pause_text_find(c->limits, SPEED_UP, NULL, NULL, NULL);
+    }
     if (text != NULL && command->request != 0) {
         core_warn(c, command->request, "paused", NULL, _("Transfers wait: %s."),
                   text);
