@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Two new users go from the first page to logging out at 80x24, with only the arrows, Enter,
+"""New users go from the first page to logging out at 80x24, with only the arrows, Enter,
 Esc, m and text. The log has each screen; P2P_CAPTURES=DIR keeps them with their colours."""
 import itertools
 import os
@@ -10,7 +10,7 @@ import time
 from screenlib import Screen, Stage, require_tmux
 from clientlib import check, make_file, run, sha256, wait_for
 from steps import DIALOG_GUARD_S, HERE, NUMBERS, WORDS, paste, row, write_note
-from userlib import new_user
+from userlib import User, new_user
 
 KEYS = {'Up', 'Down', 'Left', 'Right', 'Enter', 'Escape', 'm'}
 NO_GROUP = '▌i  I have an invitation'
@@ -58,7 +58,7 @@ def copied(screen: Screen, before: str = '') -> str:
 def start_group(ann: Screen) -> str:
     """Returns the tracker's address."""
     see(ann, 'No invitation')
-    press(ann, 'Down Enter', 'Its name', WORDS)
+    press(ann, 'Down Enter', 'Its name')
     ann.type('lake')
     press(ann, 'Enter', 'Invite a friend to lake', 'p2p:')
     invitation = copied(ann)
@@ -145,6 +145,23 @@ def create_group_and_log_out(bob: Screen) -> None:
     press(bob, 'Escape', 'Not logged in', '▌ +Log in')
 
 
+def choose_password_and_tracker(cat: Screen, user: User) -> None:
+    user.start('p2p-tracker --data-dir other 17777').says('17777')
+    see(cat, 'No invitation')
+    text = press(cat, 'Down Enter', 'Its name')
+    check('Your password' not in text and 'a tracker I know' not in text, 'both are behind a row')
+    cat.type('club')
+    press(cat, 'Down Down Down Enter', 'Your password', 'a tracker I know')
+    cat.type('a password of her own')
+    press(cat, 'Down Down', '•••')
+    cat.type('127.0.0.1:17777')
+    press(cat, 'Enter', 'Invite a friend to club', 'p2p:127.0.0.1:17777')
+    press(cat, 'Enter', 'No files here yet', 'Write down your recovery note')
+    menu(cat, 'Left Left', 'Recovery note', '127.0.0.1:17777', WORDS)
+    user.run('p2ptui --state-dir laptop -t 127.0.0.1:17777 '
+             '-c \'login cat "a password of her own"\'')
+
+
 def main() -> None:
     require_tmux()
     with new_user() as user, Stage(user) as stage:
@@ -157,6 +174,7 @@ def main() -> None:
             leave_and_reject(ann, bob)
             invite_and_remove(ann, bob, address)
             create_group_and_log_out(bob)
+            choose_password_and_tracker(stage.screen('cat'), user)
         finally:
             user.run('p2p-tracker stop --data-dir %s/tracker || true' % ann.state)
 

@@ -18,9 +18,9 @@ FIRST_PIECE_S = 10
 
 def start_group(alice):
     """Returns what the terminal was given to copy."""
-    alice.wait('This is the first start')
+    alice.wait('No invitation')
     alice.keys('s')
-    alice.wait('Its name', steps.WORDS)
+    alice.wait('Its name')
     alice.keys('holiday films', 'Tab', '~/Nor', 'Tab', 'Enter')
     alice.wait('Copied', '(?m)^p2p:', 'Norway.mkv is shared. Your '
                'router has opened port 16666 for friends.')
@@ -42,7 +42,7 @@ def menus_and_quit(alice, maria):
     check(not offers(maria, 'M-t', 'Speed limits', 'Restore last'), 'nothing to undo')
     maria.keys(':', 'remove Norway.mkv', 'Enter')
     maria.wait('Stop or remove this file')
-    steps.press_until_gone(maria, 'Down', r'\(o\) Forget this transfer')
+    steps.press_until_gone(maria, 'Down', r'\(o\) Remove from Transfers')
     maria.wait(r'\(o\) Delete from this computer')
     steps.press_until_gone(maria, 'y', 'Stop or remove this file')
     maria.wait('is removed')
@@ -61,7 +61,7 @@ def story(alice, maria):
     path = clientlib.make_file(os.path.join(alice.home, 'Norway.mkv'), 256 << 10)
     copy = os.path.join(maria.home, 'Downloads', 'Norway.mkv')
     message = start_group(alice)
-    maria.wait('This is the first start')
+    maria.wait('No invitation')
     steps.paste(maria, message)
     maria.wait('alice invites you to holiday films', r'\[x\] Norway.mkv')
     began = time.monotonic()

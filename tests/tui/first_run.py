@@ -58,7 +58,7 @@ def download(alice, bob):
         bob.wait(steps.row(FILE, steps.HERE))
     else:
         steps.download(bob, FILE)
-    bob.wait('is verified')
+    bob.wait('Saved ')
     copy = copy_of(bob)
     check(clientlib.sha256(copy) ==
           clientlib.sha256(os.path.join(alice.home, FILE)),

@@ -544,9 +544,7 @@ void fixture_post_worries(struct link *l)
                (struct status_entry){
                    .kind = STATUS_RECOVERY_NOTE,
                    .message = mem_strdup(
-                       _("Your recovery note is only on this computer. 'note' "
-                         "shows it. Write it down, then run 'note' with the "
-                         "password's fourth word."))});
+                       _("Write down your recovery note: p2ptui note"))});
     status->rows.status[1].since = FIXTURE_NOW - 60;
     groups->rows.groups[0].has_two_histories = true;
     post(l, session);

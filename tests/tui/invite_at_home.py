@@ -16,9 +16,9 @@ def tells_of_boot(lab, stage, host):
     variables = mock_systemd(lab.dir, os.environ['PATH'])
     host.prefix = [*host.prefix, 'env', *map('='.join, variables.items())]
     bob = stage.screen('bob', host=host)
-    bob.wait('This is the first start')
+    bob.wait('No invitation')
     bob.keys('s')
-    bob.wait('Its name', steps.WORDS)
+    bob.wait('Its name')
     bob.keys('club', 'Enter')
     bob.wait('Copied', r"starts\s+with\s+the\s+computer,\s+until\s+'host\s+stop'")
     print(bob.text())
@@ -28,9 +28,9 @@ def chooses_always(lab, stage, host):
     """No computer of this closed network has the bootstrap node's address."""
     host.prefix = [*host.prefix, 'env', 'P2PTUI_NET_DHT=11.78.0.250:6881']
     cat = stage.screen('cat', options=('--state-dir', lab.path('cat-state')), host=host)
-    cat.wait('This is the first start')
+    cat.wait('No invitation')
     cat.keys('s')
-    cat.wait('Its name', steps.WORDS, 'can always find you')
+    cat.wait('Its name', 'public DHT')
     print(cat.text())
     cat.keys('club', 'Enter')
     cat.wait('Copied')

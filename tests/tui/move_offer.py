@@ -21,7 +21,7 @@ def main():
         ann = stage.screen('ann', options=('--state-dir', founder.state), host=laptop)
         ann.wait('lab')
         carol.do('host start')
-        print(ann.wait('carol can host lab.  ! Look'))
+        print(ann.wait('carol can host lab.  ! Details'))
         ann.keys('!')
         print(ann.wait("Move lab to carol's computer", 'm Move'))
         ann.keys('m')

@@ -23,7 +23,7 @@ def join_later(stage, line):
     bob.wait_end()
     bob = stage.screen('bob')
     bob.wait('alice invites you to choir')
-    bob.keys('Tab', 'password of bob', 'Enter')
+    bob.keys('Up', 'Enter', 'password of bob', 'Enter')
     bob.wait('You are in. Press w for your')
     check(not os.path.exists(kept), 'until it is used')
     return bob
@@ -43,7 +43,7 @@ def log_in_with_spare(laptop, lab, spare):
 
 def start_at_home(laptop):
     """So that the account is at two trackers."""
-    laptop.keys(':wizard', 'Enter', 's', 'den', 'Tab', 'Tab', 'Enter')
+    laptop.keys(':wizard', 'Enter', 's', 'den', 'Tab', 'Tab', 'Enter', 'Enter')
     laptop.wait('This tracker is new to you')
     laptop.keys('password of bob', 'Enter')
     laptop.wait('Invite a friend to den', 'Copied', 'o +What to do')

@@ -15,10 +15,12 @@ def main() -> None:
                                            *lab.tracker_options()))
         ann.wait('Ask to join')  # the tracker is known
         ann.keys('s')
-        words = re.search(steps.WORDS, ann.wait('Its name', steps.WORDS))[0]
+        ann.wait('Its name')
         ann.type('lab')
         ann.keys('Tab', 'Tab', 'C-u')
         ann.type('ann')
+        ann.keys('Tab', 'Enter')
+        words = re.search(steps.WORDS, ann.wait(steps.WORDS))[0]
         ann.keys('Enter')
         ann.wait('Invite a friend', 'Copied|cannot copy')
         ann.keys('Enter')

@@ -28,7 +28,7 @@ def main() -> None:
 
         ann, carol = home('ann', 'deny'), home('carol', 'allow')
         ann.keys('s')
-        ann.wait('Its name', steps.WORDS)
+        ann.wait('Its name')
         ann.keys('lab', 'Enter')
         print(ann.wait('f +Let a friend host', 'Copied'))
         ann.keys('f')
@@ -43,7 +43,7 @@ def main() -> None:
         print(carol.wait('Send this reply'))
         steps.paste(ann, copied(stage, 'I can host'))
         print(ann.wait(steps.owns('lab')))
-        print(carol.wait('ann invites you to lab', steps.WORDS))
+        print(carol.wait('ann invites you to lab'))
         carol.keys('Enter')
         carol.wait('ann +owner')
 

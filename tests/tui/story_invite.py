@@ -48,14 +48,15 @@ def take_back(alice):
 
 
 def maria_joins(maria, over, line):
-    maria.wait('This is the first start')
+    maria.wait('No invitation')
     steps.paste(maria, bare(line)[:-9])
     maria.wait('This invitation is incomplete or mistyped')
     steps.paste(maria, over)
     maria.wait('This invitation is no longer valid')
     steps.paste(maria, 'so, look:\n%s\nsee you\n' % line, as_typed=True)
-    text = maria.wait('alice invites you to ' + GROUP, '1 person: alice',
-                      r'Your name +\[maria ', steps.WORDS)
+    maria.wait('alice invites you to ' + GROUP, '1 person: alice', r'Your name +\[maria ')
+    maria.keys('Up', 'Enter')
+    text = maria.wait(steps.WORDS)
     steps.press_until_gone(maria, 'Enter', 'alice invites you to')
     maria.wait('▌' + GROUP, 'People ─+ 2 ')
     maria.keys('w')

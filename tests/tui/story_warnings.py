@@ -47,9 +47,10 @@ def wrong_friend(lab, screen, line):
     mallory = lab.client('mallory')
     mallory.do('join %s mallory' % line)
     mallory.stop()
-    screen.wait(r'mallory joined with your invitation of (\w+ )?\d\d:\d\d\.  ! Look')
+    screen.wait(r'mallory joined\.')
     screen.keys('!')
-    screen.wait(r'Wrong person\? x removes mallory')
+    screen.wait(r'mallory joined with your invitation of (\w+ )?\d\d:\d\d\.',
+                r'Wrong person\? x removes mallory')
     screen.keys('x')
     screen.wait('ends 1 open invitation', 'n +Make new ones')
     screen.keys('n')

@@ -18,7 +18,7 @@ def main():
             giver.do("upload_file '%s' club" % clientlib.make_file(lab.path(name), 100, n))
         line = giver.do('invite club')['line']
         guest = stage.screen('guest', options=('--config', lab.config, '-l', '127.0.0.1:0'))
-        guest.wait('This is the first start')
+        guest.wait('No invitation')
         steps.paste(guest, 'P2P:HTTP://' + line[4:].upper())
         guest.wait('giver invites you to club')
 

@@ -432,6 +432,7 @@ static const struct {
     {"file.list", "the pane Files shows them"},
     {"file.mine", "\"Transfers\" shows them"},
     {"file.download_shown", "\"Download\" does it"},
+    {"help.commands", "\"All commands\" lists them too"},
     {"news.list", "is the first row of the pane Groups"},
     {"news.lately", "is a pane below what is new"},
     {"news.pieces", "the pane Pieces shows it"},
@@ -664,7 +665,7 @@ static void every_action_by_the_arrows(void **state)
     open_help_page("help.keys");
     assert_true(stage_shows(&s, "Help: keys"));
     stage_key(&s, KEY_ESCAPE);
-    open_help_page("help.commands");
+    open_help_page("help.all");
     for (size_t i = 0; action_at(i) != action_find("transfer.limit_list");
          i++) {
         if (action_at(i)->command != NULL) {
@@ -725,6 +726,7 @@ static const struct {
     {"view.characters", "set look.chars basic", NULL},
     {"view.reader", "set look.plain yes", NULL},
     {"help.keys", "help keys", NULL},
+    {"help.all", "help all", NULL},
     {"help.signs", "help signs", NULL},
 };
 
@@ -922,7 +924,7 @@ static const struct {
     {"Log out", "account.logout", NULL},
     {"Settings", "view.settings", NULL}, /* one entry, in View */
     {"To the shell", "screen.suspend", NULL},
-    {"Quit", "screen.quit_all", NULL},
+    {"Stop sharing and quit", "screen.quit_all", NULL},
     {"All groups", "group.list", NULL},
     {"My groups", "group.mine", NULL},
     {"Create...", "group.create", NULL},
@@ -982,7 +984,7 @@ static const struct {
     {"Events", "tracker.events", NULL},
     {"Keys here", "help.keys", NULL},
     {"Manual", "help.manual", NULL},
-    {"All commands", "help.commands", NULL},
+    {"All commands", "help.all", NULL},
     {"Signs and colours", "help.signs", NULL},
     {"First steps again", "help.wizard", NULL},
     {"Report a problem...", "help.report", NULL},

@@ -157,6 +157,22 @@ static void folder_leads_back_to_where_one_was(void **state)
                         "photos-2026");
 }
 
+static void folder_opens_on_an_entry_that_is_not_hidden(void **state)
+{
+    struct event *e;
+
+    (void)state;
+    stage_key(&s, KEY_RETURN);
+    e = expect(COMMAND_CONTENTS, "edited/", 0, ROWS_CONTENTS);
+    add(e, ".thumbnails", 2);
+    add(e, ".picasa.ini", 0);
+    add(e, "a.jpg", 0);
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "▌  a.jpg"));
+    stage_key(&s, 'd');
+    event_free(expect(COMMAND_DOWNLOAD_FILE, "edited/a.jpg", 0, ROWS_NONE));
+}
+
 static void folder_that_is_gone_is_left(void **state)
 {
     struct event *e;
@@ -414,6 +430,7 @@ int main(void)
         TEST(folder_marking_all_takes_its_folders),
         TEST(folder_leads_back_to_where_one_was),
         TEST(folder_that_is_gone_is_left),
+        TEST(folder_opens_on_an_entry_that_is_not_hidden),
         TEST(look_follows_the_cursor_without_loading),
         TEST(look_scrolls_and_leads_to_details),
         TEST(folder_is_in_the_order_of_names),

@@ -610,7 +610,7 @@ static void a_mass_change_is_shown_while_the_engine_lists_it(void **state)
         .kind = STATUS_FILES_LOST, .message = mem_strdup("7 of the 7 files")};
     stage_post(&s, e);
     screen_tick(s.screen, s.now_ms += 60000);
-    assert_true(stage_shows(&s, "have changed.  ! Look"));
+    assert_true(stage_shows(&s, "have changed.  ! Details"));
     e = event_new(EVENT_ROWS);
     rows_init(&e->rows, ROWS_STATUS);
     stage_post(&s, e);

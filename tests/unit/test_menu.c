@@ -119,7 +119,7 @@ static void menu_key_jumps(void **state)
 
     (void)state;
     menu_open(&m, ACTION_MENU_ACCOUNT, NULL);
-    a = menu_key(&m, 'q');
+    a = menu_key(&m, 's');
     assert_non_null(a);
     assert_string_equal(a->id, "screen.quit_all");
     menu_open(&m, ACTION_MENU_ACCOUNT, NULL);

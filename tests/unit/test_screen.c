@@ -289,7 +289,7 @@ static void screen_asks_about_every_marked_file(void **state)
     (void)state;
     assert_true(stage_shows_at(&s, 150, 36, "x Remove"));
     main_state_choose_file(screen_ui(s.screen), "design-notes.pdf");
-    assert_true(stage_shows_at(&s, 150, 36, "x Stop"));
+    assert_false(stage_shows_at(&s, 150, 36, "x Remove"));
     files->group = mem_strdup("dev_team");
     rows_init(&files->rows, ROWS_FILES);
     rows_init(&transfers->rows, ROWS_TRANSFERS);

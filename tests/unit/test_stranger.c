@@ -146,6 +146,8 @@ static void causes_are_not_cut(void **state)
     refuse(COMMAND_UPLOAD_FILE, P2P_EIO, "another cause");
     assert_true(stage_shows(&s, "FINALE"));
     stage_key(&s, KEY_RETURN);
+    stage_key(&s, KEY_ARROW_LEFT);
+    stage_key(&s, KEY_ARROW_LEFT);
     stage_key(&s, KEY_RETURN); /* Share again */
     assert_int_equal(ui()->sharing->count, 2);
     assert_true(sharing_is_running(ui()->sharing));
@@ -241,7 +243,7 @@ static void enter_has_one_meaning(void **state)
     assert_true(stage_shows(&s, "Enter Open"));
     e->user = mem_strdup("bob");
     stage_post(&s, e);
-    assert_true(stage_shows(&s, "! Look"));
+    assert_true(stage_shows(&s, "bob joined."));
     assert_true(stage_shows(&s, "Enter Open"));
 }
 
@@ -339,16 +341,93 @@ static void a_group_starts_without_a_login(void **state)
     assert_true(stage_shows(&s, "Your name"));
 }
 
+static void post_joined(const char *user)
+{
+    struct event *e = fixture_group_notice(NOTICE_DONE, 0, "Somebody is in.");
+
+    e->user = mem_strdup(user);
+    e->time = ui_wall(ui());
+    stage_post(&s, e);
+    toast_clear(&ui()->toast);
+}
+
 static void sign_differs_from_key(void **state)
 {
-    struct event *e = fixture_group_notice(NOTICE_DONE, 0, "bob is in.");
+    (void)state;
+    post_joined("bob");
+    post_joined("eva");
+    assert_true(stage_shows(&s, "? eva and others joined.  ! Details"));
+}
+
+static void who_joined_stays_until_a_later_key(void **state)
+{
+    (void)state;
+    post_joined("bob");
+    stage_key(&s, KEY_ARROW_DOWN);
+    assert_true(stage_shows(&s, "i bob joined.  "));
+    ui()->model.concerns[CONCERN_FRIEND]->time -= 60;
+    assert_true(stage_shows(&s, "bob joined."));
+    stage_key(&s, KEY_ARROW_DOWN);
+    assert_false(stage_shows(&s, "bob joined."));
+}
+
+static void last_line_has_eight_hints_at_most(void **state)
+{
+    (void)state;
+    for (const char *view = "123456"; *view != '\0'; view++) {
+        stage_key(&s, *view);
+        for (int pane = 0; pane < TABLES_MAX; pane++) {
+            char *text = stage_draw(&s, 200, 50), *line;
+            int hints = 1;
+
+            text[strlen(text) - 1] = '\0';
+            line = strrchr(text, '\n') + 2;
+            for (; *line != '\0'; line++) {
+                hints += strncmp(line, "  ", 2) == 0 && line[2] > ' ';
+            }
+            assert_in_range(hints, 4, 8);
+            free(text);
+            stage_key(&s, KEY_TAB);
+        }
+    }
+}
+
+static void typed_get_chooses_its_file(void **state)
+{
+    (void)state;
+    type_line("/design");
+    type_line(":GET team-offsite.mkv");
+    assert_true(stage_shows(&s, "┃▌  team-offsite.mkv"));
+    type_line(":get dataset-v3.tar.zst/inside.txt");
+    assert_string_equal(main_state_file_name(ui()), "dataset-v3.tar.zst");
+}
+
+static void pause_says_what_is_paused(void **state)
+{
+    (void)state;
+    stage_key(&s, 'P');
+    refuse(COMMAND_PAUSE, 0, NULL);
+    assert_true(stage_shows(&s, "All transfers are paused."));
+    toast_clear(&ui()->toast);
+    type_line(":resume");
+    stage_post(&s, fixture_notice(NOTICE_WARNING, 0, "Transfers wait."));
+    refuse(COMMAND_RESUME, 0, NULL);
+    assert_string_equal(model_notice(&ui()->model, 0)->text, "Transfers wait.");
+}
+
+static void commands_say_that_a_group_is_missing(void **state)
+{
+    struct event *e = event_new(EVENT_ROWS);
 
     (void)state;
-    e->user = mem_strdup("bob");
+    rows_init(&e->rows, ROWS_GROUPS);
     stage_post(&s, e);
-    stage_key(&s, KEY_BACK_TAB);
+    type_line(":share /a");
+    refuse(COMMAND_UPLOAD_FILE, P2P_EUSAGE, "wrong arguments");
+    assert_true(stage_shows(&s, "Start or join a group first."));
     toast_clear(&ui()->toast);
-    assert_true(stage_shows(&s, "? bob is in.  ! Look"));
+    type_line(":ls");
+    assert_true(stage_shows(&s, "start or join a group first"));
 }
 
 static void removal_stays_in_sight(void **state)
@@ -395,6 +474,11 @@ int main(void)
         TEST(another_member_is_chosen),
         TEST(a_group_starts_without_a_login),
         TEST(sign_differs_from_key),
+        TEST(who_joined_stays_until_a_later_key),
+        TEST(last_line_has_eight_hints_at_most),
+        TEST(typed_get_chooses_its_file),
+        TEST(pause_says_what_is_paused),
+        TEST(commands_say_that_a_group_is_missing),
         TEST(removal_stays_in_sight),
         TEST(dht_is_offered_only_if_built_in),
     };

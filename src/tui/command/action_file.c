@@ -605,11 +605,18 @@ static bool is_said(const struct ui *ui, const struct ui_request *r)
 
         if (n != NULL && n->text != NULL && n->level == NOTICE_DONE &&
             n->time + FILE_SECONDS >= ui_wall(ui) &&
-            strncmp(n->text, r->name, strlen(r->name)) == 0) {
+            (text_equal(n->name, r->name) ||
+             strncmp(n->text, r->name, strlen(r->name)) == 0)) {
             return n->name != NULL; /* else ours, of the key before */
         }
     }
     return false;
+}
+
+/* If a pause remains, the engine's warning is the answer. */
+static bool is_resume_said(const struct ui *ui, const struct ui_request *r)
+{
+    return toast_warns(&ui->toast) || is_said(ui, r);
 }
 
 static void refresh_files(struct ui *ui, const struct ui_request *r)
@@ -643,7 +650,7 @@ static const struct action rows[] = {
      N_("download a file from the members who have it"),
      ACTION_IN_FILES, COMMAND_DOWNLOAD_FILE, .why_not = why_not_load,
      .form = download, .show = choose_place,
-     .done = N_("%s is complete and verified"),
+     .done = N_("Saved %s"),
      .failed = N_("Cannot download %s"), .is_said = is_said},
     {"file.download_to", ACTION_MENU_FILE, N_("Download to..."), "D", NULL,
      NULL, NULL, "",
@@ -765,7 +772,7 @@ static const struct action rows[] = {
      N_("resume one paused file, or each; --all ends 'pause --all'"),
      ACTION_IN_FILES, COMMAND_RESUME, .why_not = why_not_resume,
      .marks = ACTION_MARKS_ALL, .done = N_("%s is resumed"),
-     .failed = N_("Cannot resume %s"), .is_said = is_said},
+     .failed = N_("Cannot resume %s"), .is_said = is_resume_said},
     {"transfer.sequential", ACTION_MENU_TRANSFER, N_("Download in order"), "O", NULL,
      "sequential", NULL, "[GROUP] FILE [--off]",
      N_("download a file sequentially, so that it can be played meanwhile"),

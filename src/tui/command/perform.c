@@ -30,6 +30,12 @@
 
 /* ---- May I? ------------------------------------------------------------- */
 
+static bool lacks_any_group(const struct ui *ui, const struct action *a)
+{
+    return ui->main->t.table[MAIN_GROUPS].count == 0 && !a->any_group &&
+           argument_has(a->arguments, "GROUP");
+}
+
 static const char *why_not(const struct ui *ui, const struct action *a,
                            bool trusts_rows)
 {
@@ -58,9 +64,11 @@ static const char *why_not(const struct ui *ui, const struct action *a,
                    ? _("the owner has to let you in first")
                    : _("choose a file first");
     }
-    return g == NULL && !a->any_group && strncmp(a->arguments, "GROUP", 5) == 0
-               ? _("choose a group first")
-               : NULL;
+    if (g != NULL || a->any_group || strncmp(a->arguments, "GROUP", 5) != 0) {
+        return NULL;
+    }
+    return lacks_any_group(ui, a) ? _("start or join a group first")
+                                  : _("choose a group first");
 }
 
 const char *perform_why_not(const struct ui *ui, const struct action *a)
@@ -326,6 +334,19 @@ static bool is_asked_when_typed(const struct ui *ui, const struct lineparse *p)
            settings_origin(ui->setup->settings, a->asks) > ORIGIN_PROFILE;
 }
 
+/* The grid and the peers are those of the file under the cursor. "ITEM/FILE"
+ * chooses its item. */
+static void choose_typed_file(struct ui *ui, const struct command *c)
+{
+    char *item = mem_strndup(c->name, strcspn(c->name, "/"));
+
+    main_state_choose_group(ui, c->group);
+    mem_set_string(&ui->main->t.filter, NULL);
+    main_state_choose_file(
+        ui, model_file(&ui->model, c->group, item) != NULL ? item : c->name);
+    free(item);
+}
+
 static void run_typed(struct ui *ui, struct lineparse *p)
 {
     const struct action *a = p->action;
@@ -354,6 +375,10 @@ static void run_typed(struct ui *ui, struct lineparse *p)
         /* It is written down later. */
         p->command->options |= COMMAND_OPTION_KEEP_COPY;
     }
+    if (a->kind == COMMAND_DOWNLOAD_FILE && g != NULL &&
+        p->command->name != NULL) {
+        choose_typed_file(ui, p->command);
+    }
     run(ui, a, is_asked_when_typed(ui, p), p->command);
     p->command = NULL;
 }
@@ -372,7 +397,8 @@ static bool ask_for_rest(struct ui *ui, const char *line)
     lineparse_free_words(words, count);
     length = a == NULL ? 0 : strlen(a->label);
     if (used != count || length < 3 ||
-        strcmp(a->label + length - 3, "...") != 0) {
+        (strcmp(a->label + length - 3, "...") != 0 &&
+         !lacks_any_group(ui, a))) {
         return false;
     }
     perform_action(ui, a);
@@ -472,6 +498,10 @@ static void say_failed(struct ui *ui, const struct action *a,
     char *title;
 
     ui_withdraw_info(ui);
+    if (e->code == P2P_EUSAGE && lacks_any_group(ui, a)) {
+        ui_notice(ui, NOTICE_ERROR, "%s", _("Start or join a group first."));
+        return;
+    }
     /* Its group was left; that is no failure of the key that began it. */
     if (r->kind == COMMAND_DOWNLOAD_FILE && e->code == P2P_EACCES &&
         model_transfer(&ui->model, r->group, r->name) != NULL) {
@@ -498,6 +528,17 @@ static void say_failed(struct ui *ui, const struct action *a,
         why = wording_sentence(why, text, sizeof(text));
     }
     ui_notice_about(ui, NOTICE_ERROR, r->group, "%s", why);
+}
+
+/* For a command that names nothing, and has no text from the engine. */
+static const char *plain_answer(const struct ui_request *r)
+{
+    if (r->kind == COMMAND_PAUSE) {
+        return command_has(r->again, COMMAND_OPTION_ALL)
+                   ? _("All transfers are paused.")
+                   : _("Downloads are paused.");
+    }
+    return r->kind == COMMAND_RESUME ? _("Resumed.") : _("Done.");
 }
 
 void perform_answered(struct ui *ui, struct ui_request *r, struct event *e)
@@ -546,6 +587,6 @@ void perform_answered(struct ui *ui, struct ui_request *r, struct event *e)
     done = e->text != NULL && e->text[0] != '\0' ? mem_strdup(e->text)
                                                  : sentence(a->done, r);
     ui_notice_about(ui, NOTICE_DONE, r->group, "%s",
-                    done != NULL ? done : _("Done."));
+                    done != NULL ? done : plain_answer(r));
     free(done);
 }

@@ -99,6 +99,8 @@ void main_news_lately(struct ui *ui, int pane, struct canvas *c)
 static void draw_change(const struct ui *ui, const struct row_lately *l,
                         struct canvas *c, int y)
 {
+    const struct row_transfer *t =
+        model_transfer(&ui->model, l->group, l->name);
     const char *user = l->user != NULL ? l->user : "";
     int clock = wording_clock_width(false),
         x = 2 + (clock > NEWS_DAY ? clock : NEWS_DAY);
@@ -106,7 +108,9 @@ static void draw_change(const struct ui *ui, const struct row_lately *l,
     struct phrase p = {0};
 
     if (l->kind == LATELY_DONE) {
-        phrase_add(&p, ROLE_FRAME, "%s", _("you downloaded it"));
+        phrase_add(&p, ROLE_FRAME, "%s",
+                   t != NULL && t->is_partial ? _("you downloaded some files")
+                                              : _("you downloaded it"));
     } else if (l->kind == LATELY_TOOK) {
         phrase_add(&p, ROLE_FRAME, _("%s downloaded from you"), user);
     } else if (l->kind == LATELY_SHARED) {

@@ -74,7 +74,7 @@ static const struct menu_row rows[] = {
     {ACTION_MENU_CLUSTER, .ids = {"host.show", "host.start", "host.stop"}},
     {MORE(ACTION_MENU_CLUSTER)},
 
-    {ACTION_MENU_HELP, .ids = {"news.status", "help.keys", "help.commands",
+    {ACTION_MENU_HELP, .ids = {"news.status", "help.keys", "help.all",
      "help.signs", "help.manual"}},
     {ACTION_MENU_HELP, .ids = {"help.wizard", "help.report"}, .takes_rest = true},
 };
@@ -135,7 +135,13 @@ static void add_action(struct menu_builder *l, const struct action *a)
 {
     if (l->ui == NULL || (perform_why_not(l->ui, a) == NULL &&
                           has_effect(l->ui->model.session, a))) {
-        add_item(l, (struct menu_item){.label = _(a->label), .action = a});
+        const bool keeps_sharing = strcmp(a->id, "screen.quit") == 0 &&
+                                   (l->ui == NULL || ui_runs_on(l->ui));
+
+        add_item(l, (struct menu_item){.label = keeps_sharing
+                                                    ? _("Close, keep sharing")
+                                                    : _(a->label),
+                                       .action = a});
     }
 }
 

@@ -44,7 +44,10 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-enum { SCREEN_WHEEL = 3 /* lines a turn of the wheel moves */ };
+enum {
+    SCREEN_WHEEL = 3,     /* lines a turn of the wheel moves */
+    SCREEN_JOINED_S = 10, /* that "NAME joined." is shown at least */
+};
 
 struct screen {
     struct ui *ui;
@@ -344,6 +347,7 @@ static void explain(struct ui *ui, const char *word)
     if (a == NULL) {
         ui->wants_help = strcmp(word, "keys") == 0    ? HELP_KEYS
                          : strcmp(word, "signs") == 0 ? HELP_SIGNS
+                         : word[0] == '\0'            ? HELP_COMMON
                                                       : HELP_COMMANDS;
         return;
     }
@@ -450,10 +454,23 @@ static bool pending_key(struct ui *ui, int key)
     return key == KEY_RETURN;
 }
 
+/* "NAME joined." waits for a user who is away, and goes with a later key. "!"
+ * and ":advice" still lead to its details. */
+static void dismiss_joined(struct ui *ui, int key)
+{
+    const struct event *told = ui->model.concerns[CONCERN_FRIEND];
+
+    if (told != NULL && !ui->model.has_several_friends && key != '!' &&
+        key != ':' && ui_wall(ui) - told->time >= SCREEN_JOINED_S) {
+        model_end_concern(&ui->model, CONCERN_FRIEND);
+    }
+}
+
 static void view_key(struct screen *s, int key)
 {
     const struct action *a;
 
+    dismiss_joined(s->ui, key);
     if (pending_key(s->ui, key) || opens_menu(s, key)) {
         return;
     }

@@ -33,7 +33,8 @@ enum {
     STATUS_TIGHT = 60, /* columns below which blanks are saved */
     STATUS_MICRO = 40,
     STATUS_RATES = 18, /* columns that a wrapped text leaves to the rates */
-    STATUS_KEYS = 32,  /* that the last line names at most */
+    STATUS_KEYS = 32,  /* that are tried for the last line */
+    STATUS_HINTS = 5,  /* that it shows at most, besides menu, help and quit */
 };
 
 /* The order of the line of keys. */
@@ -283,21 +284,11 @@ static bool warns(const struct ui *ui, int columns, char *out, size_t size)
             version_advice(item, columns < STATUS_MICRO, out, size));
 }
 
-static void friend_came(const struct ui *ui, int room, char *out, size_t size)
+/* What stands there until it is dealt with; false when nothing does.
+ * It lowers `level` for mere news. */
+static bool reminds(const struct ui *ui, int room, enum notice_level *level,
+                    char *out, size_t size)
 {
-    const struct event *told = ui->model.concerns[CONCERN_FRIEND];
-    const char *key = _("! Look");
-
-    snprintf(out, size, "%s  %s", told->text, key);
-    if (cell_width(out) > room) {
-        snprintf(out, size, _("%s joined.  %s"), told->user, key);
-    }
-}
-
-/* What stands there until it is dealt with; false when nothing does. */
-static bool reminds(const struct ui *ui, int room, char *out, size_t size)
-{
-
     /* Their key opens the list of problems while there is one. */
     enum concern which = model_problem(&ui->model, NULL, NULL) == NULL
                              ? model_concern(&ui->model)
@@ -306,29 +297,36 @@ static bool reminds(const struct ui *ui, int room, char *out, size_t size)
     const struct row_status *gone = model_no_tracker(&ui->model, NULL);
 
     if (gone != NULL && !gone->is_problem) {
-        snprintf(out, size, _("%s needs a new tracker.  ! Look"), gone->group);
+        snprintf(out, size, _("%s needs a new tracker.  ! Details"),
+                 gone->group);
     } else if (model_has_lost_files(&ui->model)) {
         snprintf(out, size, "%s  %s", _("Most files of a folder have changed."),
-                 _("! Look"));
+                 _("! Details"));
     } else if (which == CONCERN_INVITES) {
         snprintf(out, size, "%s  %s", ui->model.concerns[which]->text,
-                 _("! Look"));
+                 _("! Details"));
     } else if (which == CONCERN_FRIEND && !warns(ui, room, out, size)) {
-        friend_came(ui, room, out, size);
+        *level = NOTICE_INFO;
+        snprintf(out, size,
+                 ui->model.has_several_friends
+                     ? _("%s and others joined.  ! Details")
+                     : _("%s joined."),
+                 ui->model.concerns[which]->user);
     } else if (which == CONCERN_RELAY) {
-        snprintf(out, size, "%s  %s", _("Relay for two members?"), _("! Look"));
+        snprintf(out, size, "%s  %s", _("Relay for two members?"),
+                 _("! Details"));
     } else if (warns(ui, room, out, size) ||
                (ui->first_file != NULL && first_file_waits(ui, out, size))) {
         return true;
     } else if (which == CONCERN_MOVE) {
-        snprintf(out, size, _("%s can host %s.  ! Look"),
+        snprintf(out, size, _("%s can host %s.  ! Details"),
                  ui->model.concerns[which]->user,
                  ui->model.concerns[which]->group);
     } else if (model_has_status(&ui->model, STATUS_RECOVERY_NOTE) &&
                model_has_note(&ui->model) && w->kind == COMMAND_NOTE) {
         snprintf(out, size, "%s", _("Write down your recovery note: w"));
     } else if (which == CONCERN_OWNER) {
-        snprintf(out, size, _("You are the only owner of %s.  ! Look"),
+        snprintf(out, size, _("You are the only owner of %s.  ! Details"),
                  ui->model.concerns[which]->group);
     } else {
         return false;
@@ -414,7 +412,7 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
                          const struct phrase *r)
 {
     const struct event *s = ui->model.session;
-    enum notice_level level = NOTICE_INFO;
+    enum notice_level level = NOTICE_INFO, urgency = NOTICE_WARNING;
     char said[WORDING_SENTENCE];
     int x = c->width < STATUS_TIGHT ? 0 : 1, room = 0;
 
@@ -437,13 +435,14 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
     } else if (reverts(ui, said, sizeof(said))) {
         room = room_for(said, c, r);
         draw_cut(c, x, y, room - x, ROLE_TEXT, said);
-    } else if (ui_dialog(ui) == NULL &&
-               reminds(ui, c->width - r->width - 4, said, sizeof(said))) {
+    } else if (ui_dialog(ui) == NULL && reminds(ui, c->width - r->width - 4,
+                                                &urgency, said, sizeof(said))) {
         room = room_for(said, c, r);
         /* The sign of a warning would be taken for the key in the text. */
-        level = strchr(said, '!') != NULL ? NOTICE_ASK : NOTICE_WARNING;
+        level = strchr(said, '!') != NULL ? NOTICE_ASK : urgency;
         x += draw_level(c, x, y, level);
-        draw_cut(c, x, y, room - x, ROLE_WARNING, said);
+        draw_cut(c, x, y, room - x,
+                 level == NOTICE_INFO ? ROLE_TEXT : ROLE_WARNING, said);
     } else if (ui_dialog(ui) == NULL && ui->view->says != NULL &&
                ui->view->says(ui, &level, said, sizeof(said))) {
         room = room_for(said, c, r);
@@ -655,8 +654,18 @@ struct key_line {
     int x, y, end;
     bool fkeys;
     const struct action *named[STATUS_KEYS];
-    int count;
+    int count, shown;
 };
+
+static void add_hint(struct key_line *l, const char *key, const char *what)
+{
+    if (l->shown < STATUS_HINTS) {
+        const int x = draw_key(l->c, l->x, l->y, l->end, key, what);
+
+        l->shown += x > l->x;
+        l->x = x;
+    }
+}
 
 static void name_action(struct key_line *l, const struct action *a)
 {
@@ -677,7 +686,7 @@ static void name_action(struct key_line *l, const struct action *a)
     if (word != NULL && l->count < STATUS_KEYS) {
         l->named[l->count++] = meant;
         pick_key(a->key, l->fkeys, key, sizeof(key));
-        l->x = draw_key(l->c, l->x, l->y, l->end, key, _(word));
+        add_hint(l, key, _(word));
     }
 }
 
@@ -699,7 +708,7 @@ static void name_first(struct key_line *l)
             continue;
         }
         if (strcmp(key, "Space") == 0 && v->table[v->focus].count > 0) {
-            l->x = draw_key(l->c, l->x, l->y, l->end, key, _("Mark"));
+            add_hint(l, key, _("Mark"));
         } else if (a != NULL && perform_why_not(l->ui, a) == NULL) {
             name_action(l, a);
         }
@@ -709,8 +718,8 @@ static void name_first(struct key_line *l)
 static void name_actions(struct key_line *l)
 {
     if (main_groups_is_welcome(l->ui)) {
-        l->x = draw_key(l->c, l->x, l->y, l->end, "Enter", _("Select"));
-        draw_key(l->c, l->x, l->y, l->end, "Up Down", _("Choose"));
+        add_hint(l, "Enter", _("Select"));
+        add_hint(l, "Up Down", _("Choose"));
         return;
     }
     name_first(l);
@@ -721,7 +730,7 @@ static void name_actions(struct key_line *l)
             }
         }
     }
-    draw_key(l->c, l->x, l->y, l->end, ":", _("Cmd"));
+    add_hint(l, ":", _("Cmd"));
 }
 
 /* What q does, and with room what becomes of the transfers. */
@@ -738,7 +747,7 @@ static void say_quit(const struct ui *ui, bool in_full, char *out, size_t size)
             ui->setup->options != NULL && ui->setup->options->quiet;
 
         snprintf(out, size, "%s",
-                 in_full && !is_quiet ? _("Close, keep running") : _("Close"));
+                 in_full && !is_quiet ? _("Close, keep sharing") : _("Close"));
     } else if (in_full && !ui->setup->is_demo && in + taken > 0) {
         snprintf(out, size,
                  ngettext("Quit, %u transfer stops", "Quit, %u transfers stop",

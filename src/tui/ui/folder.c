@@ -46,10 +46,25 @@ static void use_own_dates(struct rows *rows)
     }
 }
 
+/* Hidden names sort first, but nobody opens a folder for them. */
+static void skip_hidden(struct ui *ui)
+{
+    const struct table *t = &ui->main->t.table[MAIN_FILES];
+
+    for (int row = 1; row < t->count; row++) {
+        if (((const struct main_item *)t->rows[row])->name[0] != '.') {
+            tables_choose_row(ui, &ui->main->t, MAIN_FILES, row);
+            return;
+        }
+    }
+}
+
 static void on_listed(struct ui *ui, struct ui_request *r, struct event *e)
 {
     struct main_folder *f = &ui->main->folder;
     struct table *t = &ui->main->t.table[MAIN_FILES];
+    const bool is_opened = f->rows.kind == ROWS_NONE && f->wanted == NULL &&
+                           ui->main->t.filter == NULL;
     char text[WORDING_SENTENCE];
 
     if (r->id != f->request) {
@@ -79,6 +94,9 @@ static void on_listed(struct ui *ui, struct ui_request *r, struct event *e)
     f->is_listed = false;
     rows_init(&e->rows, ROWS_NONE);
     relist(ui);
+    if (is_opened) {
+        skip_hidden(ui);
+    }
 }
 
 void folder_follow(struct ui *ui)

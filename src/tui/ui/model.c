@@ -65,6 +65,7 @@ static void add_friend(struct model *m, struct event *e)
     enum { LONGEST = 400 };
     const struct event *before = m->concerns[CONCERN_FRIEND];
 
+    m->has_several_friends = before != NULL;
     if (before != NULL && before->text != NULL && e->text != NULL &&
         strlen(before->text) < LONGEST) {
         char *all = mem_printf("%s %s", before->text, e->text);

@@ -155,18 +155,16 @@ static const char *keys_of_files(const struct ui *ui)
         return "s Enter Space /";
     }
     if (state == TRANSFER_WAITING && item->transfer != NULL &&
-        !text_equal(item->transfer->cause, "away") && !ui->main->t.wide) {
-        return "Enter x C s Space / p t z";
+        !text_equal(item->transfer->cause, "away")) {
+        return "Enter x C s Space / p";
     }
     if (ui->joined != NULL && state != TRANSFER_LOADING &&
         text_equal(ui->joined, main_state_group_name(ui))) {
         return "Enter d F s Space / p t z";
     }
-    /* Where only one of them has room, a download that has begun needs p. */
-    return !ui->main->t.wide &&
-                   (state == TRANSFER_LOADING || state == TRANSFER_PAUSED)
-               ? "Enter p C s Space / d t z"
-               : "Enter d C s Space / p t z";
+    return state == TRANSFER_LOADING || state == TRANSFER_PAUSED
+               ? "Enter p C s x t /"
+               : "Enter d C s Space / e";
 }
 
 static bool is_look_away(const struct tables *v)

@@ -586,9 +586,7 @@ static void draw_state_legend(const struct piecemap *m, struct canvas *c, int x,
 
     style.only = NULL;
     if (style.takers != NULL) {
-        l.x +=
-            canvas_text(c, x, y, c->width - x, ROLE_FRAME, _("Has reached")) +
-            2;
+        l.x += canvas_text(c, x, y, c->width - x, ROLE_FRAME, _("Sent to")) + 2;
     }
     if (m->has_bad) {
         explain(&l, (struct grid_cell){'!', .role = ROLE_ERROR}, _("bad"), 0);

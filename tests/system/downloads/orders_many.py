@@ -60,7 +60,7 @@ def main():
         begun = count_files(bob, 'a', '.part')
         check(begun < ABSENT, 'not all of them are transfers: %d' % begun)
         wait_for(lambda: 'files are downloaded' in bob.log(), 'the notice')
-        check('is verified' not in bob.log(), 'there is none for each file')
+        check('Saved ' not in bob.log(), 'there is none for each file')
         bob.kill()
         bob.start()
         carl.start()

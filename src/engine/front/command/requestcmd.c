@@ -267,8 +267,9 @@ static bool check_numbers(struct errand *e, const char *wrong)
 static void tell_added(struct errand *e)
 {
     errand_end(e, 0,
-               e->task.command->text != NULL ? _("%s is in \"%s\", compared.")
-                                             : _("%s is in \"%s\", unchecked."),
+               e->task.command->text != NULL
+                   ? _("%s joined %s. The safety numbers match.")
+                   : _("%s joined %s. You have not compared safety numbers."),
                e->person.name, e->task.command->group);
 }
 

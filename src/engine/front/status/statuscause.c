@@ -78,10 +78,8 @@ static void add_profile(struct core *c, struct rows *list)
             (struct status_entry){
                 .kind = STATUS_RECOVERY_NOTE,
                 .count = (uint32_t)profile_identity(c->profile)->count - 1,
-                .message =
-                    mem_strdup(_("Your recovery note is only on this computer. "
-                                 "'note' shows it. Write it down, then run "
-                                 "'note' with the password's fourth word."))});
+                .message = mem_strdup(
+                    _("Write down your recovery note: p2ptui note"))});
     }
 }
 

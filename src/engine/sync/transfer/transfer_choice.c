@@ -332,10 +332,14 @@ void transfer_choice_finish(struct transfer *t)
     } else if (!transfer_is_awaited(t, GOAL_COMPLETE) ||
                transfer_has_command(t)) {
         /* Orders without a command are told together. */
-        core_notice(t->core, NOTICE_DONE, r->group, r->name,
-                    t->is_update ? _("%s is up to date: %s/%s")
-                                 : _("%s is verified: %s/%s"),
-                    r->name, r->directory, r->file_name);
+        if (t->is_update) {
+            core_notice(t->core, NOTICE_DONE, r->group, r->name,
+                        _("%s is up to date: %s/%s"), r->name, r->directory,
+                        r->file_name);
+        } else {
+            core_notice(t->core, NOTICE_DONE, r->group, r->name,
+                        _("Saved %s/%s"), r->directory, r->file_name);
+        }
     }
     transfer_names_tell(t);
 }
