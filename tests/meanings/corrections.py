@@ -11,6 +11,8 @@ CORRECTIONS: list[Correction] = []
 # Corrected results in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    "When no name has all the words of a search inside folders, they are tried on the path: "
+    "'search beach sunset' finds beach/sunset.jpg.": 'system/cli/everyday_words.py',
     "A directory that only a wildcard '!' pattern of .p2pignore lets through is published only "
     "if something below it is.": 'system/sharing/watch_ignored.py',
     'After missed versions, a link lasts if its path has exactly the same files, or is a single '
