@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <pthread.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
@@ -141,6 +142,21 @@ bool staging_is_name(const char *name)
            strcmp(tail + 1 + DIGITS, SUFFIX) == 0;
 }
 
+/* On SMB a lock is mandatory, and flock() covers the whole file: it would keep
+ * our other descriptors from writing (flock(2), "CIFS details"). So a remote
+ * file is locked at one byte that no file reaches. */
+static bool is_locked_by_other(int fd, const struct stat *status)
+{
+    struct flock byte = {
+        .l_type = F_WRLCK, .l_start = INT64_MAX - 1, .l_len = 1};
+
+    if (S_ISREG(status->st_mode) && mounts_is_remote(fd)) {
+        return fcntl(fd, F_OFD_SETLK, &byte) < 0 &&
+               (errno == EAGAIN || errno == EACCES);
+    }
+    return flock(fd, LOCK_EX | LOCK_NB) < 0 && errno == EWOULDBLOCK;
+}
+
 struct staging_lock *staging_lock(int fd)
 {
     struct stat status = {0};
@@ -155,8 +171,7 @@ struct staging_lock *staging_lock(int fd)
             break;
         }
     }
-    if (l == NULL &&
-        (flock(fd, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK)) {
+    if (l == NULL && !is_locked_by_other(fd, &status)) {
         l = mem_alloc(sizeof *l);
         *l = (struct staging_lock){.device = status.st_dev,
                                    .inode = status.st_ino,

@@ -13,6 +13,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
+#include "engine/local/disk/mounts.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/storage_files.h"
@@ -67,7 +68,9 @@ static int make_file(const struct storage *s, int dir)
 
 static int lock_staging(struct storage *s, int dir, struct err *e)
 {
-    int fd = beneath_open(dir, s->part, O_RDONLY | O_NONBLOCK | O_NOCTTY, 0);
+    const int mode =
+        !s->m->is_directory && mounts_is_remote(dir) ? O_RDWR : O_RDONLY;
+    int fd = beneath_open(dir, s->part, mode | O_NONBLOCK | O_NOCTTY, 0);
     struct staging_lock *before = s->staging_lock;
 
     if (fd < 0) {
