@@ -18,6 +18,7 @@
 #endif
 
 #include "engine/local/disk/disk.h"
+#include "engine/local/disk/mounts.h"
 #include "util/fd.h"
 #include "util/mem.h"
 
@@ -26,6 +27,9 @@ enum {
     DIRECTORY = O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC,
     RACES = 16, /* openat2 says EAGAIN when a rename runs at the same time */
     LEASE_RETRY_MS = 10,
+    STALE_RETRY_MS = 100,
+    STALE_WAIT_MS =
+        30000, /* closetimeo in mount.cifs(8) is 1 to 5 s by default */
     LEASE_WAIT_MS = 50000, /* Linux revokes a lease after 45 s by default */
 };
 
@@ -203,6 +207,56 @@ int beneath_stat(int dir, const char *path, struct stat *status)
     return rv;
 }
 
+/* statx() expires the cached attributes. Only the lookup that follows it drops
+ * a name that is gone. */
+int beneath_stat_fresh(int dir, const char *path, struct stat *status)
+{
+    const int parent = beneath_open_parent(dir, path, false, &path);
+    struct statx unused;
+    int rv;
+
+    if (parent < 0) {
+        return -1;
+    }
+    (void)statx(parent, path, AT_STATX_FORCE_SYNC | AT_SYMLINK_NOFOLLOW,
+                STATX_BASIC_STATS, &unused);
+    rv = beneath_stat(parent, path, status);
+    fd_close(parent);
+    return rv;
+}
+
+/* Linux closes a file on SMB some seconds late. Until then that handle answers
+ * for the name by which it was opened, except to an open() with other flags. */
+static bool is_stale_handle(int dir, const char *path)
+{
+    const int fd = open_once(dir, path, O_RDONLY | O_NONBLOCK | O_SYNC, 0);
+
+    fd_close(fd);
+    return fd < 0 && errno == ENOENT;
+}
+
+bool beneath_revalidate(int dir, const char *path)
+{
+    struct stat status;
+
+    for (const char *at = path; (at = strchr(at, '/')) != NULL; at++) {
+        char *parent = mem_strndup(path, (size_t)(at - path));
+
+        (void)beneath_stat_fresh(dir, parent, &status);
+        free(parent);
+    }
+    for (int waited_ms = 0; beneath_stat_fresh(dir, path, &status) == 0;
+         waited_ms += STALE_RETRY_MS) {
+        if (!S_ISREG(status.st_mode) || !is_stale_handle(dir, path)) {
+            return true;
+        }
+        if (waited_ms >= STALE_WAIT_MS || !disk_sleep(STALE_RETRY_MS)) {
+            break;
+        }
+    }
+    return false;
+}
+
 void beneath_cache_close(struct beneath_cache *c)
 {
     if (c->parent != NULL) {
@@ -261,7 +315,8 @@ static int rename_the_old_way(int from_dir, const char *from, int to_dir,
     return 0;
 }
 
-int beneath_rename(int from_dir, const char *from, int to_dir, const char *to)
+static int rename_once(int from_dir, const char *from, int to_dir,
+                       const char *to)
 {
     if (!atomic_load_explicit(&is_old_kernel, memory_order_relaxed)) {
         if (renameat2(from_dir, from, to_dir, to, RENAME_NOREPLACE) == 0) {
@@ -275,6 +330,20 @@ int beneath_rename(int from_dir, const char *from, int to_dir, const char *to)
         return -1;
     }
     return rename_the_old_way(from_dir, from, to_dir, to);
+}
+
+int beneath_rename(int from_dir, const char *from, int to_dir, const char *to)
+{
+    const int rv = rename_once(from_dir, from, to_dir, to);
+
+    if (rv == 0 || errno != EEXIST) {
+        return rv;
+    }
+    if (mounts_has_server(to_dir) && !beneath_revalidate(to_dir, to)) {
+        return rename_once(from_dir, from, to_dir, to);
+    }
+    errno = EEXIST;
+    return -1;
 }
 
 void beneath_remove_parents(int dir, char *path)

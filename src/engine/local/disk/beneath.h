@@ -31,7 +31,15 @@ int beneath_open_parent(int dir, const char *path, bool make,
 /* stat() of `path` itself. */
 int beneath_stat(int dir, const char *path, struct stat *status);
 
-/* The same for many paths below one `dir`, among which the caller renames
+/* The same, without the size and dates that a network disk has cached. */
+int beneath_stat_fresh(int dir, const char *path, struct stat *status);
+
+/* Whether `path` exists at the server of a network disk. On SMB, a file or
+ * directory that was moved away stays cached under its other spellings. This
+ * drops such names, for which a worker may have to wait a few seconds. */
+bool beneath_revalidate(int dir, const char *path);
+
+/* beneath_stat() for many paths below one `dir`, among which the caller renames
  * nothing: the last one's directory stays open. Begins as zeros; NULL: none. */
 struct beneath_cache {
     char *parent; /* NULL: `fd` is not open */

@@ -18,6 +18,7 @@
 #include "engine/local/disk/extras.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/keylock.h"
+#include "engine/local/disk/mounts.h"
 #include "engine/local/disk/move.h"
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/disk/open_writers.h"
@@ -48,7 +49,7 @@ struct execution {
     int top;
     char *name;          /* of that, with a slash; NULL: it is not open */
     struct map *changed; /* a set: databases that get no step; or NULL */
-    bool has_ctimes, has_item;
+    bool has_ctimes, has_item, has_server;
     const char *date;
     struct buf done, steps; /* `steps` count only when all are done */
 };
@@ -489,8 +490,20 @@ static void find_changed_databases(struct execution *r, struct unpack steps)
     map_free(known, NULL);
 }
 
+/* Whether the disk itself, and not only its cache, has something at `path`. */
+static bool is_on_disk(const struct execution *r, const char *path)
+{
+    const struct move_path at = at_home(r, path);
+
+    return r->has_server ? beneath_revalidate(at.dir, at.path) : exists(at);
+}
+
 static int run_step(struct execution *r, struct plan_step *s)
 {
+    /* An earlier step may have moved another spelling of the name away. */
+    if (r->has_server && s->new.path != NULL) {
+        (void)is_on_disk(r, s->new.path);
+    }
     return is_of_database(r->changed, s) ? 0
            : s->action == PLAN_LEAVE     ? 1
            : s->action == PLAN_KEEP      ? keep_member(r, s)
@@ -556,6 +569,20 @@ static int run_steps(struct execution *r, const char *home, struct unpack u,
         }
     }
     return 0;
+}
+
+/* A step counts as done only if its file is there after all steps. The update
+ * takes any other file for missing, and gets it again. */
+static void confirm_steps(struct execution *r)
+{
+    struct unpack u = {buf_head(&r->steps), buf_length(&r->steps), false};
+    struct plan_step s;
+
+    while (planfile_unpack(&u, &s)) {
+        if (s.new.path == NULL || is_on_disk(r, s.new.path)) {
+            planfile_pack(&r->done, &s);
+        }
+    }
 }
 
 /* Neighbours share their directories; those that are gone need no sync. */
@@ -687,6 +714,7 @@ static int open_place(struct execution *r, const char *home,
     } else if (!replaces_top && errno != ENOTDIR && errno != ELOOP) {
         rv = err_set_errno(e, errno, _("cannot open %s/%s"), home, present);
     }
+    r->has_server = mounts_has_server(r->top >= 0 ? r->top : r->home);
     free(name);
     return rv;
 }
@@ -716,9 +744,9 @@ static int carry_out(struct profiledb *db, const uint8_t *copy,
         fd_close(r->root);
         rv = rv == 0 ? sync_steps(r, in_trash, trash, u, e) : rv;
         rv = rv == 0 ? sync_steps(r, at_home, home, u, e) : rv;
-        rv = rv == 0 ? buf_append(&r->done, buf_head(&r->steps),
-                                  buf_length(&r->steps))
-                     : rv;
+        if (rv == 0) {
+            confirm_steps(r);
+        }
         save(db, copy, ITEM_PLAN_DONE, &r->done);
     }
     if (rv == 0) {
