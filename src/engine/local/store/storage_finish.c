@@ -31,8 +31,10 @@
 #include "wire/manifest.h"
 
 enum {
-    DATE_STEP_S = 2,  /* of FAT, the coarsest */
-    FINISH_TRIES = 5, /* then somebody writes to it all the time */
+    DATE_STEP_S = 2,    /* of FAT, the coarsest */
+    DATE_RETRIES = 2,   /* for a file whose time changes while it is hashed */
+    COMPLETE_AGAIN = 1, /* a result of complete_file() */
+    FINISH_TRIES = 5,   /* then somebody writes to it all the time */
 };
 #define KILLED_NS INT64_C(1000000000) /* between a write and its record */
 
@@ -275,25 +277,33 @@ static bool has_date(const struct manifest_file *f, const struct stat *status)
 }
 
 /* The date vouches for the content as the guard's sign does. So a file that has
- * changed since its `stamp` gets none, and is noticed by that stamp. */
-static void date_file(struct storage *s, int dir, size_t file, const char *path,
-                      struct storage_stamp *stamp)
+ * changed since its `stamp` gets none, and is noticed by that stamp. Returns
+ * true if it has changed and `may_retry` is set: the caller examines it again.
+ */
+static bool date_file(struct storage *s, int dir, size_t file, const char *path,
+                      struct storage_stamp *stamp, bool may_retry)
 {
     struct storage_stamp now;
     struct stat status;
     int fd = beneath_open_file(dir, path, O_RDONLY, &status);
-    bool is_dated = false;
+    bool is_dated = false, has_changed = false;
 
     if (fd >= 0) {
         storage_make_stamp(&status, &now);
-        if (now.size == stamp->size && now.mtime_ns == stamp->mtime_ns &&
-            storage_put_date(s, file, fd) && fstat(fd, &status) == 0) {
+        has_changed =
+            now.size != stamp->size || now.mtime_ns != stamp->mtime_ns;
+        if (!has_changed && storage_put_date(s, file, fd) &&
+            fstat(fd, &status) == 0) {
             storage_stamp_of(s, &status, stamp);
             is_dated = has_date(&s->m->files[file], &status);
         }
         close(fd);
     }
+    if (has_changed && may_retry) {
+        return true;
+    }
     atomic_fetch_add(&s->undated, !is_dated);
+    return false;
 }
 
 /* Small files got theirs when they were written. */
@@ -321,15 +331,19 @@ static void renew_ctime(const struct storage *s, int dir, const char *path,
     }
 }
 
-/* `stamp` is from before it is hashed: what comes later is noticed by it. */
+/* `stamp` is from before it is hashed: what comes later is noticed by it. A
+ * server may date our own writes seconds late, so with `may_retry` a file
+ * that has changed meanwhile gives COMPLETE_AGAIN. */
 static int complete_file(struct storage *s, struct beneath_cache *cache,
                          int dir, size_t file, struct storage_stamp *stamp,
-                         struct err *e)
+                         bool may_retry, struct err *e)
 {
     const struct manifest_file *f = &s->m->files[file];
     char *path = storage_relative_path(s, file);
     struct stat status;
-    const bool is_there = beneath_stat_next(cache, dir, path, &status) == 0;
+    const bool is_there =
+        (s->is_guarded ? beneath_stat_next(cache, dir, path, &status)
+                       : beneath_stat_fresh(dir, path, &status)) == 0;
     int rv = 0;
 
     if (f->size == 0 || (is_there && (uint64_t)status.st_size > f->size)) {
@@ -351,8 +365,9 @@ static int complete_file(struct storage *s, struct beneath_cache *cache,
     if (rv == 0 && has_bad_piece(s, f)) {
         rv = rescue_unguarded(s, file, stamp->size, false, e);
     }
-    if (rv == 0 && needs_date(s, f, &status)) {
-        date_file(s, dir, file, path, stamp);
+    if (rv == 0 && needs_date(s, f, &status) &&
+        date_file(s, dir, file, path, stamp, may_retry)) {
+        rv = COMPLETE_AGAIN;
     }
     if (rv == 0 && f->is_executable) {
         extras_allow_run(dir, path);
@@ -382,7 +397,12 @@ static int complete_files(struct storage *s, struct err *e)
     }
     for (i = 0; i < s->m->file_count && rv == 0; i++) {
         if (storage_is_pending(s, i)) {
-            rv = complete_file(s, &cache, dir, i, &stamps[i], e);
+            int retries = s->is_guarded ? 0 : DATE_RETRIES;
+
+            do {
+                rv = complete_file(s, &cache, dir, i, &stamps[i], retries-- > 0,
+                                   e);
+            } while (rv == COMPLETE_AGAIN);
         } else if (choice_has(s->chosen, i)) {
             stamps[i] = s->stamps[i];
         }
