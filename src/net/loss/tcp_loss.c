@@ -14,11 +14,15 @@
 #include "util/log.h"
 #include "util/mem.h"
 
-enum { SAMPLE_MS = 20, CONTROLLER_NAME = 16 };
+enum {
+    SAMPLE_MS = 20,
+    RETRY_MS = 10000, /* after the kernel has refused BBR */
+    CONTROLLER_NAME = 16,
+};
 
 struct tcp_loss {
     struct loss_detector detector;
-    int64_t due_ms;
+    int64_t due_ms, retry_ms;
     uint32_t retransmits;
     bool uses_bbr;
     char usual[CONTROLLER_NAME]; /* the controller that it began with */
@@ -81,8 +85,12 @@ void tcp_loss_check(struct tcp_loss **state, int fd)
         (void)set_controller(fd, t->usual);
     }
     sample(t, fd, now_ms);
-    t->uses_bbr = loss_detector_is_random(&t->detector, now_ms) &&
-                  set_controller(fd, "bbr");
+    t->uses_bbr = false;
+    if (now_ms >= t->retry_ms &&
+        loss_detector_is_random(&t->detector, now_ms)) {
+        t->uses_bbr = set_controller(fd, "bbr");
+        t->retry_ms = now_ms + RETRY_MS;
+    }
     t->due_ms = now_ms + (t->uses_bbr ? LOSS_BBR_MS : SAMPLE_MS);
     if (t->uses_bbr) {
         log_trace("conn", "random packet loss: a TCP connection uses BBR now");

@@ -2,6 +2,10 @@
 # SPDX-License-Identifier: MIT
 """Under random loss a TCP sender changes to BBR. Where the kernel refuses, `why` says so."""
 import copy
+import os
+import re
+import subprocess
+from pathlib import Path
 
 import netlab
 from clientlib import Client, Failure, Lab, check, make_file, run, wait_for
@@ -14,6 +18,16 @@ def download(giver: Client, taker: Client, name: str) -> Client:
     shell.send('download_file lab ' + name)
     wait_for(lambda: taker.transfer(name), 'its row')
     return shell
+
+
+def follow_advice(lab: Lab, reason: str) -> None:
+    """With a stand-in for modprobe, and for /etc."""
+    command = re.search("'(modprobe .*)'", reason)[1].replace('/etc/', './')
+    os.mkdir(lab.path('modules-load.d'))
+    loaded = subprocess.check_output(['sh', '-c', 'modprobe() { echo "$@"; }; ' + command],
+                                     cwd=lab.dir, text=True)
+    stored, = Path(lab.path('modules-load.d')).glob('*.conf')
+    check(loaded == stored.read_text() == 'tcp_bbr\n', 'the advice loads BBR now and at each boot')
 
 
 def main() -> None:
@@ -33,7 +47,9 @@ def main() -> None:
         shells = [download(ann, bob, 'a'), download(cid, bob, 'c')]
         wait_for(lambda: 'bbr' in free.run('ss', '-Htni', 'state', 'established'), 'BBR')
         wait_for(lambda: bob.do('why lab c')['cause'] == 'packet_loss', 'his why to name the loss')
-        wait_for(lambda: 'modprobe tcp_bbr' in cid.do('why lab c')['reason'], 'hers to advise')
+        reason = wait_for(lambda: 'modprobe' in (text := cid.do('why lab c')['reason']) and text,
+                          'hers to advise')
+        follow_advice(lab, reason)
         check(bob.do('why lab a')['cause'] != 'packet_loss', 'with BBR, loss is not the limit')
         for shell in shells:
             shell.kill()

@@ -214,7 +214,8 @@ static void say_slow(const struct core *core, const struct swarm_stats *s,
     } else if (s->reason == SWARM_REASON_OWN_LOSS) {
         say(row, "packet_loss", "%s",
             _("packet loss slows this upload; BBR would cope with it, but the "
-              "kernel refuses; try 'modprobe tcp_bbr' as root"));
+              "kernel refuses; as root, run 'modprobe tcp_bbr && echo tcp_bbr "
+              ">/etc/modules-load.d/bbr.conf'"));
     } else if (s->reason == SWARM_REASON_THEIR_LOSS) {
         say(row, "packet_loss",
             _("packets from %s get lost on the way, which slows TCP; other "
