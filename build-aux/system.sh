@@ -12,6 +12,27 @@ is_system() {
     return 1
 }
 
+has_release_line() {
+    tr -d "\"'" 2>/dev/null <"${P2P_OS_RELEASE:-/etc/os-release}" | grep -qxE "$1"
+}
+
+# RHEL 9 or older, or a rebuild. Oracle Linux names no ID of Red Hat's.
+is_old_rhel() {
+    has_release_line 'PLATFORM_ID=platform:el[89]' ||
+        { is_system rhel && has_release_line 'VERSION_ID=[7-9](\..*)?'; }
+}
+
+# Ubuntu 22.04 or older, or a derivative. Its keyring cannot verify Debian 13's libraries.
+is_old_ubuntu() {
+    has_release_line 'UBUNTU_CODENAME=(focal|jammy)' ||
+        { is_system ubuntu && has_release_line 'VERSION_ID=2[02]\.04'; }
+}
+
+advise_portable() {
+    echo "Use the portable archive, which needs no libraries. './quickstart package' makes it"
+    echo "on Debian 12, Ubuntu 24.04 or later; see docs/install.md."
+}
+
 # package_manager: apt, dnf, pacman, or nothing. A system may have another one's
 # manager as an ordinary program, so os-release decides.
 package_manager() {

@@ -32,7 +32,8 @@ STAND_INS = {
     'bin/pkg-config': 'grep -qxE "${2#lib}-devel|$2" "$TOP/installed"',
     'bin/make': ':',
     'autogen.sh': ':',
-    'configure': 'echo configure >>"$TOP/calls"; ln -sf ../bin/make config.status',
+    'configure': 'echo configure >>"$TOP/calls"; printf "%s\\n" "$@" >"$TOP/arguments"; '
+                 'ln -sf ../bin/make config.status',
     'build-aux/get-library': 'echo "get-library $*" >>"$TOP/calls"; echo "the cause"; exit 1',
 }
 
@@ -51,12 +52,12 @@ class System:
         (self.top / 'os-release').write_text(os_release + '\n')
         (self.top / 'installed').write_text(''.join(name + '\n' for name in installed))
 
-    def build(self, **environment):
+    def build(self, *arguments, **environment):
         """Its exit status, its output and the commands that it ran."""
         (self.top / 'calls').write_text('')
         done = subprocess.run(
-            ['sh', self.top / 'quickstart', 'build'], text=True, stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+            ['sh', self.top / 'quickstart', 'build', *arguments], text=True,
+            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
             env=dict(os.environ, TOP=str(self.top), P2P_OS_RELEASE=str(self.top / 'os-release'),
                      PATH='%s/bin:%s' % (self.top, os.environ['PATH']), **environment))
         print(done.stdout)
@@ -101,6 +102,24 @@ def with_apt(scratch):
     check(status == 1 and 'could not update' in said, 'without a mirror it stops and says so')
 
 
+def options_stay_whole(scratch):
+    system = System(scratch, FEDORA)
+    options = ['CFLAGS=-O2 -g', '--enable-werror', "CPPFLAGS=-DA='$HOME  *' -DB=\\"]
+    check(system.build(*options)[0] == 0
+          and (system.top / 'arguments').read_text().splitlines() == ['--quiet', *options],
+          'configure gets each option as it was typed')
+
+
+def too_old(scratch):
+    system = System(scratch, 'ID="almalinux"\nID_LIKE="rhel centos fedora"\nVERSION_ID="9.5"')
+    (system.top / 'autogen.sh').write_text('#!/bin/sh\nexit 1\n')
+    (system.top / 'configure').unlink()
+    status, said, calls = system.build()
+    check(status == 1 and all('portable archive' in part for part in said.split('FAILED')),
+          'RHEL 9 is told of the portable archive, at first and after the failure')
+    check('portable' not in System(scratch, FEDORA).build(LACKING='gcc')[1], 'Fedora is not')
+
+
 def names_are_complete():
     lists = re.findall(r'^(?:build|standard)_packages="([^"]*)"',
                        (SOURCE / 'quickstart').read_text(), re.M)
@@ -119,6 +138,8 @@ def main():
                         ['base-devel', 'argon2', 'libutf8proc'], ['libngtcp2', 'raft'])
         check("'sudo pacman -Syu'" in said, 'after a failure of pacman, an upgrade is advised')
         with_apt(scratch)
+        options_stay_whole(scratch)
+        too_old(scratch)
         status, said, calls = System(scratch, 'ID=opensuse-leap\nID_LIKE="suse opensuse"').build()
         check(status == 1 and 'Not found:' in said and 'libuv' in said and not calls,
               'another system is told what is missing')
