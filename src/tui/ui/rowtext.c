@@ -403,14 +403,11 @@ static char *own_text(enum rows_kind kind, const struct rowfield *f,
         ((const struct row_copy *)row)->is_online) {
         return mem_strdup(_("now"));
     }
-    if (kind == ROWS_TRASH && text_equal(f->key, "until") &&
-        trash->until == 0) {
-        return mem_strdup(rowtext_retention(trash));
-    }
     if (kind == ROWS_TRASH && text_equal(f->key, "path")) {
         char *name = spelling_utf8(pathname_base(trash->path));
-        char *text =
-            mem_printf("%s  (%s)", name, trash->name ? trash->name : "-");
+        char *text = mem_printf(
+            trash->retention == TRASH_EXPIRES ? "%s  (%s)" : "%s  (%s, %s)",
+            name, trash->name ? trash->name : "-", rowtext_retention(trash));
 
         free(name);
         return text;
