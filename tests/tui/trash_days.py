@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""An interactive `set download.trash-days` asks before it deletes files from the trash."""
+"""`set download.trash-days` asks before it deletes files, and the TUI counts archived ones."""
 from screenlib import Stage, clientlib, require_tmux
 from clientlib import Client, Lab, check, wait_for
 from shelllib import Shell, converse
@@ -35,11 +35,21 @@ def main() -> None:
         status, said = set_days(shell, '7')
         check(status == 0 and '?' not in said and '"7"' in said and 'applies now' in said, said)
 
+        shell.expect(0, 'unset', 'download.trash-days')
+        wait_for(lambda: 'warnings' not in bob.ask('get club album --keep'), 'the default period')
+        update(anna, bob, 5)
         screen = stage.screen('bob', options=['--state-dir', bob.state])
         screen.wait('album')
+        screen.keys(':set download.trash-yields on', 'Enter')
+        screen.wait('overrides --keep')
+        screen.keys(':trash', 'Enter')
+        screen.wait(r'0\.jpg.*archived')
+        screen.keys('Tab', 'Tab', 'Enter')
+        screen.wait(r'archived files \(2\)')
+        screen.leave_dialog('Empty the trash')
         screen.keys(':set download.trash-days 0', 'Enter')
-        print(screen.wait('deletes 2 files'))
-        check(len(bob.do('trash')) == 2, 'the TUI asks too')
+        print(screen.wait('deletes 2 archived files'))
+        check(len(bob.do('trash')) == 4, 'the TUI asks too')
         # A question ignores keys at first.
         wait_for(lambda: screen.keys('y') or bob.do('trash') == [], 'the trash to be emptied')
 

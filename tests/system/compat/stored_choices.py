@@ -50,6 +50,7 @@ def pauses(vera, walt, yuri):
 def archive(walt, digest):
     row, = walt.do('trash')
     check(sha256(row['place']) == digest, 'the replaced photo is in the trash')
+    check(row['retention'] == 'archived', 'and is known to be archived')
 
 
 def main():
