@@ -12,7 +12,7 @@ from trial import complaint, new_site, play_lines, try_tree
 from verdict import excused_strays
 
 FOR_SCRIPTS = 'What changes for scripts'
-HEADINGS = {'What is new', 'What you must do', FOR_SCRIPTS, 'For packagers'}
+HEADINGS = {'What is new', 'What is fixed', 'What you must do', FOR_SCRIPTS, 'For packagers'}
 
 
 def sections(text):
