@@ -26,6 +26,10 @@ struct jsonout;
 /* The cause of a files_removed note about what a new pattern withdraws. */
 #define STATUS_IGNORED "ignored"
 
+/* How much running time makes a problem of a temporary cause, or of a followed
+ * item that gets no piece. */
+#define STATUS_PATIENCE_MS (INT64_C(3) * 86400 * 1000)
+
 /* As struct row_status. */
 struct status_entry {
     enum status_kind kind;

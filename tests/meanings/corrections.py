@@ -21,4 +21,7 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'system/versions/trash_archived.py',
     "If a followed copy was deleted and the rule's directory has an untracked copy of it, that "
     "becomes the copy, with its --keep, selection and trash.": 'system/follow/follow_moved.py',
+    'A followed item that is behind and gets no piece for three days is a problem, also if its '
+    'seeder has paused. New causes, versions and paused hours do not restart that time; your '
+    'own pause without hours stops it.': 'system/status/follow_clock.py',
 }

@@ -119,7 +119,6 @@ static bool is_shared(const struct status *s, const struct row_status *entry)
     return row != NULL && !row->is_paused;
 }
 
-/* Each new version is ordered before a rule finds the old obstacle again. */
 static bool is_ordered(const struct status *s, const struct row_status *entry)
 {
     const struct index_row *row = NULL;
@@ -131,7 +130,9 @@ static bool is_ordered(const struct status *s, const struct row_status *entry)
     return row != NULL;
 }
 
-/* Only a dismissal, or the time towards a problem, is worth a stale entry. */
+/* A stale entry is kept after a start, until a rule has found its cause again.
+ * Otherwise only a dismissal, or the time towards a problem, is worth one. Each
+ * new version is ordered before a rule finds the old obstacle again. */
 static bool may_lag(const struct status *s, const struct row_status *entry,
                     bool is_unseen)
 {
@@ -139,7 +140,8 @@ static bool may_lag(const struct status *s, const struct row_status *entry,
         return !entry->is_dismissed &&
                transfer_row_named(s->core, entry->group, entry->name) == NULL;
     }
-    return (entry->is_dismissed || entry->is_temporary) &&
+    return (entry->is_dismissed || entry->is_temporary ||
+            (is_unseen && entry->kind == STATUS_BEHIND)) &&
            (is_unseen || (entry->name != NULL && is_ordered(s, entry)) ||
             (map_get_text(s->unseen, entry->id) != NULL &&
              !filelist_is_current(s->core->files, entry->group)));
@@ -237,9 +239,9 @@ static bool may_last(void *status, const struct row_status *entry)
                 !filelist_is_current(c->files, entry->group));
     case STATUS_STALLED:
         return s->has_mirrors_or_rules &&
-               (is_unseen ||
-                (has_group && text_equal(entry->cause, "no_holder") &&
-                 !route_is_open(c, entry->group)));
+               (is_unseen || (has_group && entry->is_dismissed &&
+                              text_equal(entry->cause, "no_holder") &&
+                              !route_is_open(c, entry->group)));
     case STATUS_DISK_FULL:
         return is_unseen && index_count_transfers(c->index) > 0;
     case STATUS_OTHER_TRACKER:
@@ -423,7 +425,7 @@ static bool find_causes(struct status *s, struct rows *found)
     s->needs_engine = s->has_mirrors_or_rules || c->web->count > 0;
     statusremoval_add(c, &s->list, found);
     free(followed);
-    return follow_status_add(c, found);
+    return follow_status_add(c, &s->list, found);
 }
 
 static void show(struct status *s)

@@ -18,7 +18,7 @@ static void inherit(struct row_status *entry, const struct row_status *old,
     entry->is_alerted = old != NULL && old->is_alerted;
     if (entry->is_temporary) {
         entry->lasted_ms = goes_on ? old->lasted_ms + step->elapsed_ms : 0;
-        entry->is_problem = entry->lasted_ms >= STATUSLIST_PATIENCE_MS;
+        entry->is_problem = entry->lasted_ms >= STATUS_PATIENCE_MS;
     }
     /* Release 0.4 stored no count. */
     entry->is_dismissed = goes_on && old->is_dismissed &&

@@ -11,9 +11,6 @@
 struct row_status;
 struct rows;
 
-/* How long the engine must run with a temporary cause to make it a problem. */
-#define STATUSLIST_PATIENCE_MS (INT64_C(3) * 86400 * 1000)
-
 struct statuslist_step {
     int64_t now, elapsed_ms; /* since the last step */
     /* The entry's cause was not found now. True if it is too early to tell that

@@ -144,15 +144,19 @@ const struct budget_rule *budget_find_pause(const struct budget *b,
                                             const char *group, const char *name,
                                             const char *user)
 {
+    const struct budget_rule *found = NULL;
+
     for (size_t i = 0; b != NULL && i < b->count; i++) {
         const struct budget_rule *r = &b->buckets[i].rule;
 
         if (r->speed.rate == SPEED_PAUSED && r->direction == d &&
-            covers(r, group, name) && covers_user(r, user)) {
-            return r;
+            covers(r, group, name) && covers_user(r, user) &&
+            (found == NULL ||
+             (speed_has_hours(&found->speed) && !speed_has_hours(&r->speed)))) {
+            found = r;
         }
     }
-    return NULL;
+    return found;
 }
 
 static int64_t cost_us(const struct budget_bucket *k, int64_t bytes)

@@ -81,7 +81,8 @@ uint64_t budget_lowest(const struct budget *b, enum speed_direction d,
                        const char *group, const char *name);
 
 /* The rule that pauses this item with this person; or NULL. A NULL argument
- * stands for all: the rule must then cover them all. */
+ * stands for all: the rule must then cover them all. A rule without hours is
+ * preferred, since it lasts longer. */
 const struct budget_rule *budget_find_pause(const struct budget *b,
                                             enum speed_direction d,
                                             const char *group, const char *name,

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* Keys in the table "follows": "rule GROUP_KEY BY NAME" (pack.h), and without a
- * value "group GROUP_ID" and "removed GROUP_ID BY NAME".
+ * value "group GROUP_ID" and "removed GROUP_ID BY NAME". All clocks share one
+ * row of "meta", so that a start reads once: {"GROUP_KEY BY NAME": [ms,
+ * alarm]}.
  */
 #include "config.h"
 
@@ -13,6 +15,7 @@
 #include "engine/core/diary/diary.h"
 #include "engine/core/diary/updatenews.h"
 #include "engine/group/history/group.h"
+#include "engine/local/index/jsonrow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
@@ -64,6 +67,59 @@ bool follow_rule_covers(const struct follow_rule *r, const char *group_id,
             (strcmp(r->name, name) == 0 && strcmp(r->by, by) == 0));
 }
 
+/* ---- Clocks ------------------------------------------------------------- */
+
+enum { CLOCK_KEPT_MS = 60000 };
+
+static const char clocks_key[] = "follow clocks";
+
+/* free() */
+static char *clock_key(const struct follow_item *i)
+{
+    return mem_printf("%s %s %s", i->rule->key, i->by, i->name);
+}
+
+static void load_clock(struct follow_item *i)
+{
+    char *key = clock_key(i);
+
+    (void)json_unpack(json_object_get(i->rule->all->clocks, key), "[Ii]",
+                      &i->clock.waited_ms, &i->clock.entry);
+    free(key);
+}
+
+/* Pass the clock on to the profile's next write, and to the item's next rule.
+ * That of a withdrawn item stays too, so a short time is not kept. */
+static void keep_clock(const struct follow_item *i)
+{
+    struct follows *all = i->rule->all;
+    char *key = clock_key(i);
+
+    if (i->rule->once == 0 && i->clock.waited_ms >= CLOCK_KEPT_MS) {
+        (void)json_object_set_new(
+            all->clocks, key,
+            json_pack("[Ii]", i->clock.waited_ms, i->clock.entry));
+    } else if (i->rule->once == 0 && json_object_del(all->clocks, key) == 0) {
+        all->store_ms = 0;
+    }
+    free(key);
+}
+
+void follow_rule_store_clocks(struct follows *all)
+{
+    const struct follow_item *i;
+
+    for (const struct follow_rule *r = TAILQ_FIRST(&all->rules); r != NULL;
+         r = TAILQ_NEXT(r, link)) {
+        for (size_t n = 0; (i = map_next(r->items, &n, NULL, NULL)) != NULL;) {
+            keep_clock(i);
+        }
+    }
+    jsonrow_put(profile_db(all->core->profile), PROFILEDB_META, clocks_key,
+                json_incref(all->clocks));
+    all->store_ms = INT64_MAX;
+}
+
 /* ---- Items -------------------------------------------------------------- */
 
 struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
@@ -78,6 +134,7 @@ struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
         snprintf(i->by, sizeof i->by, "%s", by);
         memcpy(i->name, name, strlen(name) + 1);
         map_put_text(r->items, key, i);
+        load_clock(i);
     }
     free(key);
     return i;
@@ -114,6 +171,7 @@ void follow_rule_drop_item(struct follow_item *i)
     if (i->is_dirty) {
         TAILQ_REMOVE(&r->dirty, i, link);
     }
+    keep_clock(i);
     map_remove_text(r->items, key);
     free(key);
     free(i->why);
@@ -287,8 +345,13 @@ static void on_stored(void *arg, const struct profiledb_row *row)
 
 void follow_rule_load_all(struct follows *all)
 {
-    (void)profiledb_each(profile_db(all->core->profile), PROFILEDB_FOLLOWS,
-                         "rule ", strlen("rule "), on_stored, all);
+    struct profiledb *db = profile_db(all->core->profile);
+
+    all->clocks = jsonrow_get(db, PROFILEDB_META, clocks_key, NULL);
+    all->clocks = all->clocks != NULL ? all->clocks : json_object();
+    all->store_ms = INT64_MAX;
+    (void)profiledb_each(db, PROFILEDB_FOLLOWS, "rule ", strlen("rule "),
+                         on_stored, all);
 }
 
 void follow_rule_note_group(struct core *c, const char *group_id)

@@ -12,10 +12,21 @@
 #include "engine/sync/follow/follow_decide.h"
 #include "trust/listing.h"
 
+/* How long an item has been behind without a piece, in running time. It
+ * outlasts causes, versions, rules and restarts. follow_status.c advances it.
+ */
+struct follow_clock {
+    json_int_t waited_ms; /* set it to 0 when the item is no longer behind */
+    int64_t seen_ms;   /* when it was last advanced; 0 while it stands still */
+    int64_t queued_ms; /* how long the download has been in the queue */
+    unsigned entry;    /* 1 + the cause of its last entry in `status`; or 0 */
+};
+
 struct follow_item {
     TAILQ_ENTRY(follow_item) link; /* while is_dirty */
     struct follow_rule *rule;
     enum follow_state state;
+    struct follow_clock clock;
     uint8_t hash[INDEX_HASH]; /* the version that the rest is about */
     uint64_t cost;            /* bytes */
     uint64_t held_size;       /* of the version that its update replaces */
@@ -85,6 +96,8 @@ struct follows {
     struct core *core;
     TAILQ_HEAD(, follow_rule) rules;
     struct map *ordered; /* hash -> its follow_item */
+    json_t *clocks;      /* as stored, and those of dropped items */
+    int64_t store_ms; /* when they are due to be stored; INT64_MAX: unchanged */
     struct timer *soon, *tick;
     bool has_seen_places;
     void (*on_rules)(struct core *c);
@@ -102,6 +115,7 @@ void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
                         const char *only, const char *exclude);
 void follow_rule_store(const struct follow_rule *r);
 void follow_rule_delete(const struct follow_rule *r);
+void follow_rule_store_clocks(struct follows *all);
 void follow_rule_load_all(struct follows *all);
 
 /* NULL while the user is not in it, or another is logged in. */

@@ -68,7 +68,9 @@ static int64_t now_of(const struct follow_rule *r)
 
 /* ---- Facts -------------------------------------------------------------- */
 
-static const struct catalog_file *newest(const struct follow_item *i)
+/* With `or_unchecked`, also a version whose signature is yet to be checked. */
+static const struct catalog_file *newest(const struct follow_item *i,
+                                         bool or_unchecked)
 {
     const struct catalog *k =
         filelist_loaded(core_of(i->rule)->files, i->rule->group);
@@ -76,8 +78,9 @@ static const struct catalog_file *newest(const struct follow_item *i)
     const struct catalog_file *best = NULL;
 
     for (; f != NULL; f = catalog_next_named(f)) {
-        if (f->publisher != NULL && strcmp(f->by, i->by) == 0 &&
-            !catalog_file_is_older(f) &&
+        if ((f->publisher != NULL ||
+             (or_unchecked && f->check < CATALOG_SIGNED)) &&
+            strcmp(f->by, i->by) == 0 && !catalog_file_is_older(f) &&
             (best == NULL || f->serial > best->serial)) {
             best = f;
         }
@@ -496,6 +499,7 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     if ((state == FOLLOW_DONE && !(i->needs_selection && is_here)) ||
         (facts.is_declined &&
          continuation_find(c, r->group, i->by, i->name) != NULL)) {
+        i->clock.waited_ms = 0;
         follow_rule_drop_item(i);
     } else if ((i->state == FOLLOW_FAILED || i->state == FOLLOW_HIDDEN) &&
                facts.is_ordered) {
@@ -517,13 +521,18 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
 
 static void examine(struct follow_item *i, bool has_turn)
 {
-    const struct catalog_file *f = newest(i);
+    const struct catalog_file *f = newest(i, false);
     uint8_t hash[INDEX_HASH];
     struct listing l;
 
     if (f != NULL) {
         l = catalog_listing(f);
         i->rule->has_lost_item = false;
+    } else if (i->clock.waited_ms > 0 && newest(i, true) != NULL) {
+        /* Dropping the item between two versions would end its alarm. */
+        i->state = FOLLOW_WANTED;
+        i->due_ms = now_of(i->rule);
+        return;
     } else if (i->rule->name != NULL && i->state != FOLLOW_DONE) {
         i->rule->has_lost_item = true;
     }
@@ -802,7 +811,7 @@ void follow_run_due(struct follow_rule *r)
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
         const bool is_due = i->due_ms != 0 && i->due_ms <= now_of(r);
 
-        if (r->has_dropped && newest(i) == NULL) {
+        if (r->has_dropped && newest(i, false) == NULL) {
             follow_rule_touch(i);
         } else if (i->state == FOLLOW_COMING && follow_run_is_moving(i)) {
             files++;

@@ -6,7 +6,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
+#include "engine/core/state/limits.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/jsonrow.h"
@@ -15,8 +17,10 @@
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "msgq/status.h"
+#include "net/loop.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -29,14 +33,18 @@
 
 enum {
     DAY_S = 86400,
-    ASKED_MAX = 1000 /* downloads of a rule that are asked why they stand */
+    ASKED_MAX = 1000,  /* downloads of a rule that are asked why they stand */
+    STILL_MS = 15000,  /* without a piece, before a running download is asked */
+    QUEUED_MS = 60000, /* each start and version queues a stuck item briefly */
+    UNSAVED_MS = 3600 * 1000 /* of a clock's time that a crash may lose */
 };
 
-/* Up to STALL_ERROR a rule is `stalled`, and from there on `behind`. */
+/* Up to STALL_ERROR a rule is `stalled`, and from there on `behind`. Clocks
+ * store the values below STALLS. */
 enum stall {
     STALL_AWAY,
     STALL_NO_HOLDER,
-    STALL_MAX,
+    STALL_MAX, /* these three are problems at once */
     STALL_OCCUPIED,
     STALL_ERROR,
     STALL_PAUSED, /* the user may have meant these four */
@@ -45,7 +53,10 @@ enum stall {
     STALL_ORIGINAL,
     STALL_HIDDEN,
     STALL_OTHER, /* whatever is not declared fine */
-    STALLS       /* fine, or another entry tells of it */
+    STALLS,      /* the item is not behind */
+    /* These have no entry until the item is overdue. */
+    STALL_QUEUED, /* it waits for its turn to look for a seeder */
+    STALL_SILENT  /* it is moving, or another entry tells of it */
 };
 
 static const char *const causes[STALLS] = {
@@ -54,9 +65,11 @@ static const char *const causes[STALLS] = {
 
 struct stalled_items {
     const struct follow_item *first;
-    char *why; /* of the first */
-    unsigned count;
+    char *why; /* of the first, as are `stall` and `rank` */
+    enum stall stall;
+    unsigned rank, count, filed;
     uint64_t bytes;
+    bool is_problem;
 };
 
 static bool is_stored(const struct follow_rule *r)
@@ -83,11 +96,11 @@ static enum stall classify_download(const struct row_transfer *t)
         {"banned_source", STALL_NO_HOLDER},
         {"paused", STALL_PAUSED},
         /* These have entries of their own. */
-        {"disk_full", STALLS},
-        {"quota", STALLS},
-        {"own_pause", STALLS},
-        {"no_tracker", STALLS},
-        {"damaged_history", STALLS},
+        {"disk_full", STALL_SILENT},
+        {"quota", STALL_SILENT},
+        {"own_pause", STALL_SILENT},
+        {"no_tracker", STALL_SILENT},
+        {"damaged_history", STALL_SILENT},
     };
 
     for (size_t n = 0; n < sizeof known / sizeof *known; n++) {
@@ -99,24 +112,33 @@ static enum stall classify_download(const struct row_transfer *t)
     if (t->state == TRANSFER_FAILED) {
         return STALL_ERROR;
     }
-    return t->state == TRANSFER_CHECKING || t->state == TRANSFER_SHARING
-               ? STALLS
+    return t->state == TRANSFER_CHECKING || t->state == TRANSFER_SHARING ||
+                   t->rate_down > 0 || text_equal(t->cause, "priority")
+               ? STALL_SILENT
                : STALL_OTHER;
 }
 
-static enum stall ask_download(const struct follow_item *i, unsigned *asked,
+static enum stall ask_download(const struct follow_item *i,
+                               const struct index_row *row, unsigned *asked,
                                char **why)
 {
     struct core *c = i->rule->all->core;
-    const struct index_row *row = index_wanted(c->index, i->hash);
     enum stall stall;
     struct rows rows;
 
-    if (row == NULL) {
+    if (row == NULL || (row->is_paused && *asked == ASKED_MAX)) {
         return STALL_PAUSED;
     }
-    if (*asked == ASKED_MAX || (!row->is_paused && follow_run_is_moving(i))) {
-        return STALLS;
+    if (row->order == NULL && row->state != INDEX_INCOMPLETE) {
+        return STALLS; /* a complete copy is being checked */
+    }
+    if (transfer_row_state(c, row) == TRANSFER_QUEUED) {
+        return STALL_QUEUED;
+    }
+    if (*asked == ASKED_MAX ||
+        (!row->is_paused && i->clock.waited_ms < STILL_MS &&
+         follow_run_is_moving(i))) {
+        return STALL_SILENT;
     }
     ++*asked;
     rows_init(&rows, ROWS_TRANSFERS);
@@ -139,7 +161,9 @@ static const struct index_row *copy_of(const struct follow_item *i)
     return row;
 }
 
-static enum stall classify(const struct follow_item *i, unsigned *asked,
+/* `row` is that of the newest version, or NULL. */
+static enum stall classify(const struct follow_item *i,
+                           const struct index_row *row, unsigned *asked,
                            char **why)
 {
     if (i->is_stuck &&
@@ -151,10 +175,11 @@ static enum stall classify(const struct follow_item *i, unsigned *asked,
     }
     switch (i->state) {
     case FOLLOW_DONE:
-    case FOLLOW_WANTED:
         return STALLS;
+    case FOLLOW_WANTED:
+        return STALL_SILENT;
     case FOLLOW_COMING:
-        return ask_download(i, asked, why);
+        return ask_download(i, row, asked, why);
     case FOLLOW_AWAY:
         return STALL_AWAY;
     case FOLLOW_NO_ROOM:
@@ -232,8 +257,8 @@ static char *explain(enum stall stall, const struct stalled_items *s)
             copy_of(i)->directory);
     }
     why = s->why != NULL ? mem_strdup(s->why) : follow_reason_of_item(i);
-    return why != NULL ? why
-                       : mem_strdup(i->why != NULL ? i->why : causes[stall]);
+    why = why != NULL ? why : mem_strdup(i->why);
+    return why != NULL ? why : mem_strdup(_("its download is not moving"));
 }
 
 static char *describe(enum stall stall, const struct stalled_items *s)
@@ -287,24 +312,31 @@ static void add_entry(const struct follow_rule *r, struct status_entry e,
     free(key);
 }
 
-static void add_stall(struct rows *list, enum stall stall,
+/* `home` gives the entry its id, and the first item its kind and cause. They
+ * differ when the cause of an overdue item has changed. */
+static void add_stall(struct rows *list, enum stall home,
                       const struct stalled_items *s)
 {
     const struct follow_rule *r = s->first->rule;
+    const enum stall stall = s->stall;
+    const size_t n = list->count;
 
     add_entry(r,
               (struct status_entry){
-                  .kind = stall <= STALL_ERROR ? STATUS_STALLED : STATUS_BEHIND,
+                  .kind = home <= STALL_ERROR ? STATUS_STALLED : STATUS_BEHIND,
                   .name = s->first->name,
-                  .is_problem = stall <= STALL_ERROR,
-                  .is_temporary = stall <= STALL_NO_HOLDER ||
-                                  (stall >= STALL_HIDDEN && r->goal == 0),
-                  .cause = causes[stall],
+                  .is_problem = s->is_problem,
+                  .cause = causes[home],
                   .count = s->count,
                   .message = stall == STALL_HIDDEN ? follow_reason_of_hidden(r)
                                                    : describe(stall, s),
                   .command = advise(stall, s)},
               list);
+    if (list->count > n && stall != home) {
+        list->status[n].kind =
+            stall <= STALL_ERROR ? STATUS_STALLED : STATUS_BEHIND;
+        mem_set_string(&list->status[n].cause, causes[stall]);
+    }
 }
 
 /* The one item of a rule may have been withdrawn, or its signer has left. */
@@ -340,17 +372,17 @@ static void add_unlisted(const struct follow_rule *r, struct rows *list)
 /* Under a group's rule, moving or deleting a single file is filing it away. */
 static bool is_filed(const struct follow_item *i, enum stall stall)
 {
-    const struct catalog *k =
-        filelist_loaded(i->rule->all->core->files, i->rule->group);
+    const struct catalog *k;
     const struct catalog_file *f;
     char hash[CARD_HASH_SIZE];
 
-    if (i->rule->name != NULL || k == NULL ||
+    if (i->rule->name != NULL ||
         (stall != STALL_MOVED && stall != STALL_REMOVED)) {
         return false;
     }
+    k = filelist_loaded(i->rule->all->core->files, i->rule->group);
     hex_encode(i->hash, INDEX_HASH, hash);
-    f = catalog_get(k, hash);
+    f = k != NULL ? catalog_get(k, hash) : NULL;
     return f != NULL && !f->is_directory;
 }
 
@@ -386,38 +418,133 @@ static bool are_many_filed(const struct follow_rule *r, json_int_t count)
     return count - base >= MASSCHANGE_MANY;
 }
 
-static void add_rule(const struct follow_rule *r, struct rows *list)
+/* Release 0.8 counted the time in a rule's entries, and marked them temporary.
+ * Such an entry names only the first of its items. */
+static void inherit_time(struct follow_item *i, const struct row_status *e)
+{
+    for (unsigned s = 0; e->is_temporary && e->count > 0 && s < STALLS; s++) {
+        if (text_equal(e->cause, causes[s]) &&
+            text_equal(e->group, i->rule->group) &&
+            (e->count > 1 || text_equal(e->name, i->name))) {
+            i->clock.waited_ms = e->lasted_ms;
+            i->clock.entry = s + 1;
+            i->rule->all->store_ms = 0;
+        }
+    }
+}
+
+/* Is the item up to date, or left as it is on purpose? A volunteer wants only
+ * what it has begun to download. */
+static bool is_exempt(const struct follow_item *i, enum stall stall)
+{
+    return stall == STALLS ||
+           (stall >= STALL_PAUSED && stall <= STALL_ORIGINAL) ||
+           (stall >= STALL_HIDDEN && i->rule->goal > 0 &&
+            i->state != FOLLOW_COMING);
+}
+
+/* The time since the last call counts if the clock was running then, and is
+ * now. */
+static void advance_clock(struct follow_item *i, const struct index_row *row,
+                          enum stall stall)
+{
+    struct follows *all = i->rule->all;
+    struct core *c = all->core;
+    struct follow_clock *clock = &i->clock;
+    const struct budget_rule *pause =
+        budget_find_pause(limits_budget(c->limits), SPEED_DOWN, i->rule->group,
+                          i->name, row != NULL ? row->publisher : NULL);
+    const int64_t now = loop_now_ms(c->loop), before = clock->waited_ms;
+    const bool runs = !is_exempt(i, stall) &&
+                      (pause == NULL || speed_has_hours(&pause->speed));
+    const int64_t elapsed =
+        runs && clock->seen_ms != 0 ? now - clock->seen_ms : 0;
+    int64_t restart_ms = 0;
+
+    clock->seen_ms = runs ? now : 0;
+    clock->queued_ms = stall == STALL_QUEUED ? clock->queued_ms + elapsed : 0;
+    if (row != NULL &&
+        (row->transfer != NULL || clock->queued_ms > QUEUED_MS)) {
+        restart_ms = transfer_queue_piece_ms(c, row->transfer);
+    }
+    restart_ms = stall == STALLS && !i->is_dirty ? now : restart_ms;
+    clock->waited_ms =
+        MIN(before + elapsed, restart_ms != 0 ? now - restart_ms : INT64_MAX);
+    /* An overdue item stays in its entry, so a new cause sends no alert. The
+     * state of a dirty item is out of date. */
+    if (is_exempt(i, stall)) {
+        clock->entry = i->is_dirty ? clock->entry : 0;
+    } else if (clock->entry == 0 ||
+               (before < STATUS_PATIENCE_MS && stall < STALLS)) {
+        clock->entry = 1 + MIN(stall, STALL_OTHER);
+    }
+    if (before / STATUS_PATIENCE_MS != clock->waited_ms / STATUS_PATIENCE_MS) {
+        all->store_ms = now;
+    } else if (clock->waited_ms != before) {
+        all->store_ms = MIN(
+            all->store_ms, now + UNSAVED_MS - llabs(clock->waited_ms - before));
+    }
+}
+
+/* An entry describes its most urgent item. `all[STALLS]` is not shown. */
+static void count_item(struct stalled_items *all, const struct follow_item *i,
+                       enum stall stall, const char *why)
+{
+    const bool is_urgent = stall >= STALL_MAX && stall <= STALL_ERROR;
+    const bool is_overdue =
+        i->clock.entry > 0 && i->clock.waited_ms >= STATUS_PATIENCE_MS;
+    const bool filed = !is_overdue && is_filed(i, stall);
+    const unsigned home = is_overdue ? i->clock.entry - 1 : stall;
+    struct stalled_items *s = &all[MIN(home, STALLS)];
+    const unsigned rank =
+        4 * is_urgent + 2 * is_overdue + (stall < STALLS && !filed);
+
+    s->filed += filed;
+    s->bytes += i->cost;
+    s->is_problem |= is_urgent || is_overdue;
+    if (s->count++ == 0 || rank > s->rank) {
+        s->first = i;
+        s->rank = rank;
+        s->stall = MIN(stall, STALL_OTHER);
+        mem_set_string(&s->why, why);
+    }
+}
+
+/* True if its entries may change without an event. */
+static bool add_rule(const struct follow_rule *r, const struct rows *previous,
+                     struct rows *list)
 {
     struct stalled_items stalls[STALLS + 1] = {0};
-    const struct follow_item *i;
+    struct follow_item *i;
     size_t cursor = 0;
-    unsigned asked = 0, filed[STALLS + 1] = {0};
+    unsigned asked = 0, filed;
+    bool may_change = false;
 
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        const struct index_row *row =
+            index_wanted(r->all->core->index, i->hash);
         char *why = NULL;
-        enum stall stall = classify(i, &asked, &why);
-        struct stalled_items *s;
+        enum stall stall = classify(i, row, &asked, &why);
 
         if (stall > STALL_ERROR && stall < STALLS &&
             is_told(list, r->group, i->name)) {
-            stall = STALLS;
+            stall = is_exempt(i, stall) || i->state == FOLLOW_DAMAGED
+                        ? STALLS
+                        : STALL_SILENT;
         }
-        filed[stall] += is_filed(i, stall);
-        s = &stalls[stall];
-        s->bytes += i->cost;
-        if (s->count++ == 0 ||
-            (is_filed(s->first, stall) && !is_filed(i, stall))) {
-            s->first = i;
-            free(s->why);
-            s->why = why;
-        } else {
-            free(why);
+        for (size_t n = 0; i->clock.waited_ms == 0 && n < previous->count;
+             n++) {
+            inherit_time(i, &previous->status[n]);
         }
+        advance_clock(i, row, stall);
+        count_item(stalls, i, stall, why);
+        may_change |= !is_exempt(i, stall) || i->state == FOLLOW_COMING;
+        free(why);
     }
-    if (filed[STALL_MOVED] + filed[STALL_REMOVED] > 0 &&
-        !are_many_filed(r, filed[STALL_MOVED] + filed[STALL_REMOVED])) {
-        stalls[STALL_MOVED].count -= filed[STALL_MOVED];
-        stalls[STALL_REMOVED].count -= filed[STALL_REMOVED];
+    filed = stalls[STALL_MOVED].filed + stalls[STALL_REMOVED].filed;
+    if (filed > 0 && !are_many_filed(r, filed)) {
+        stalls[STALL_MOVED].count -= stalls[STALL_MOVED].filed;
+        stalls[STALL_REMOVED].count -= stalls[STALL_REMOVED].filed;
     }
     for (enum stall stall = 0; stall <= STALLS; stall++) {
         if (stall < STALLS && stalls[stall].count > 0) {
@@ -428,29 +555,19 @@ static void add_rule(const struct follow_rule *r, struct rows *list)
     if (r->name != NULL) {
         add_unlisted(r, list);
     }
+    return may_change;
 }
 
-static bool has_work(const struct follow_rule *r)
+bool follow_status_add(struct core *c, const struct rows *previous,
+                       struct rows *list)
 {
-    const struct follow_item *i;
-    size_t cursor = 0;
-
-    do {
-        i = map_next(r->items, &cursor, NULL, NULL);
-    } while (i != NULL && i->state != FOLLOW_COMING &&
-             i->state != FOLLOW_WANTED);
-    return i != NULL;
-}
-
-bool follow_status_add(struct core *c, struct rows *list)
-{
+    struct follows *all = pending_follower_arg(c);
     bool may_stall = false;
 
     for (struct follow_rule *r = first_rule(c); r != NULL;
          r = TAILQ_NEXT(r, link)) {
         if (is_stored(r) && follow_rule_group(r) != NULL) {
-            add_rule(r, list);
-            may_stall |= has_work(r);
+            may_stall |= add_rule(r, previous, list);
         } else if (is_stored(r)) {
             status_add(
                 list,
@@ -466,6 +583,9 @@ bool follow_status_add(struct core *c, struct rows *list)
                         r->group),
                     .command = status_command("unfollow", r->group, NULL)});
         }
+    }
+    if (all != NULL && all->store_ms <= loop_now_ms(c->loop)) {
+        follow_rule_store_clocks(all);
     }
     return may_stall;
 }

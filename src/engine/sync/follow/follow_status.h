@@ -9,8 +9,11 @@ struct core;
 struct index_row;
 struct rows;
 
-/* True while a rule has items that may stall without any event. */
-bool follow_status_add(struct core *c, struct rows *list);
+/* Advance the items' clocks, and add the entries to `list`.
+ * `previous` is the last list. True while a clock runs, or an item may stall
+ * without any event. */
+bool follow_status_add(struct core *c, const struct rows *previous,
+                       struct rows *list);
 
 /* "family, club/photos": the user's rules in a group, or with NULL in all. NULL
  * when there is none; free(). */

@@ -969,6 +969,9 @@ void follows_stop(struct core *c)
         end_rule(TAILQ_FIRST(&follows_of(c)->rules), P2P_ECANCELED,
                  _("p2ptui is stopping"));
     }
+    if (follows_of(c)->store_ms != INT64_MAX) {
+        follow_rule_store_clocks(follows_of(c));
+    }
 }
 
 void follows_close(struct core *c)
@@ -979,6 +982,7 @@ void follows_close(struct core *c)
         index_unobserve(c->index, all);
         pending_set_follower(c, NULL, NULL);
         map_free(all->ordered, NULL);
+        json_decref(all->clocks);
         timer_free(all->soon);
         timer_free(all->tick);
         free(all);

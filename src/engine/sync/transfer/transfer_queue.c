@@ -60,6 +60,14 @@ bool transfer_queue_is_parked(const struct transfer *t)
            s.reason == SWARM_REASON_QUOTA;
 }
 
+int64_t transfer_queue_piece_ms(const struct core *c, const struct transfer *t)
+{
+    return t == NULL || t->loaded.reason == SWARM_REASON_PRIORITY ||
+                   (t->turn.is_queued && !transfer_queue_is_stalled(t))
+               ? c->pool->piece_ms
+               : t->piece_ms;
+}
+
 bool transfer_queue_awaits_blocks(const struct transfer *t, uint32_t *rtt_ms)
 {
     return transfer_queue_has(t) && swarm_awaits_blocks(t->swarm, rtt_ms);

@@ -33,6 +33,10 @@ bool transfer_queue_awaits_blocks(const struct transfer *t, uint32_t *rtt_ms);
 void transfer_queue_enter(struct transfer *t);
 void transfer_queue_note(struct transfer *t);
 
+/* When this download last received a verified piece, or 0. If it only waits
+ * behind the user's other downloads, or is NULL: when any download did. */
+int64_t transfer_queue_piece_ms(const struct core *c, const struct transfer *t);
+
 /* To this place among those that wait; 0: in front of all. Answers. */
 void transfer_queue_move(struct transfer *t, uint64_t place, uint64_t request);
 
