@@ -5,12 +5,12 @@
 
 #include <stdlib.h>
 
+#include "engine/core/state/limit_answer.h"
 #include "engine/core/state/limits.h"
 #include "engine/core/state/pause_text.h"
 #include "engine/core/state/task.h"
 #include "engine/front/command/fetches.h"
 #include "engine/front/command/itemcmd.h"
-#include "engine/front/command/limit_answer.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/indexrow.h"
