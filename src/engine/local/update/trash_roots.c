@@ -664,12 +664,11 @@ static enum retention choose_retention(int bin, int home, const char *path)
     struct stat before, after;
     const int old = beneath_open_file(bin, path, O_RDONLY, &before);
     const int new = beneath_open_file(home, path, O_RDONLY, &after);
-    const bool expires =
-        (path[sidecar_stem(path)] != '\0' &&
-         sidecar_has_database(home, path)) ||
-        (old >= 0 && new >= 0 &&
-         after.st_size >=
-             before.st_size - after.st_size &&leaves_share_block(old, new));
+    const bool keeps_half =
+        old >= 0 && new >= 0 && after.st_size >= (before.st_size + 1) / 2;
+    const bool expires = (path[sidecar_stem(path)] != '\0' &&
+                          sidecar_has_database(home, path)) ||
+                         (keeps_half && leaves_share_block(old, new));
 
     fd_close(old);
     fd_close(new);
