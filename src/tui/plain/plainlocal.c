@@ -57,12 +57,29 @@ static void do_version(struct plain *p, const struct lineparse *line)
     plainloop_print(p, line->action->command, plainset_version());
 }
 
-/* Before a setting of the trash changes, ask if `asks`, and work out
- * `*warning`. Returns false if the command has failed or was canceled. */
-static bool check_trash(struct plain *p, const struct lineparse *line,
-                        bool asks, char **warning)
+/* Takes `text`, which may be NULL. */
+static void warn(struct plain *p, const char *kind, char *text)
 {
-    const struct command *c = line->command;
+    struct event *e = event_notice(NOTICE_WARNING);
+
+    e->text = text;
+    if (e->text != NULL) {
+        e->warning = mem_strdup(kind);
+        plainout_take_warning(&p->warnings, e);
+        if (!p->setup->quiet) {
+            plainwrite_notice(&p->out, e, false);
+        }
+    }
+    event_free(e);
+}
+
+/* Before a setting of the trash changes, warn of the archived files at risk,
+ * and ask if `asks`. Returns false if the command has failed or was canceled.
+ */
+static bool check_trash(struct plain *p, const struct lineparse *line,
+                        enum setting_id id, bool asks)
+{
+    const char *value = line->command->text;
     struct event *trash =
         plainloop_call_aside(p, command_new(COMMAND_TRASH, 0));
     struct err e = {0};
@@ -72,8 +89,8 @@ static bool check_trash(struct plain *p, const struct lineparse *line,
         plainloop_print(p, line->action->command, trash);
         return false;
     }
-    *warning = trash_days_warning(&trash->rows, setting_find(c->name), c->text);
-    question = asks ? trash_days_question(&trash->rows, c->text) : NULL;
+    warn(p, "keep_overridden", trash_days_warning(&trash->rows, id, value));
+    question = asks ? trash_days_question(&trash->rows, value) : NULL;
     if (question != NULL) {
         char *prompt = prose_format(_("%s [y/N]: "), question);
 
@@ -103,22 +120,6 @@ static void say_saved(struct plain *p, enum setting_id id)
                                  setting_at(id)->key, value, effect));
 }
 
-/* Takes `text`, which may be NULL. */
-static void warn(struct plain *p, const char *kind, char *text)
-{
-    struct event *e = event_notice(NOTICE_WARNING);
-
-    e->text = text;
-    if (e->text != NULL) {
-        e->warning = mem_strdup(kind);
-        plainout_take_warning(&p->warnings, e);
-        if (!p->setup->quiet) {
-            plainwrite_notice(&p->out, e, false);
-        }
-    }
-    event_free(e);
-}
-
 static void do_set(struct plain *p, const struct lineparse *line)
 {
     const struct command *c = line->command;
@@ -127,15 +128,12 @@ static void do_set(struct plain *p, const struct lineparse *line)
         (c->text != NULL || line->action == action_find("setting.unset"));
     const enum setting_id id =
         c->name != NULL ? setting_find(c->name) : SETTING_COUNT;
-    const bool asks = confirms && id == SETTING_TRASH_DAYS;
-    char *loss = NULL;
     struct event *answer;
     struct buf b;
 
-    if ((asks || (c->text != NULL &&
-                  (id == SETTING_TRASH_DAYS || id == SETTING_TRASH_YIELDS))) &&
-        !check_trash(p, line, asks, &loss)) {
-        free(loss);
+    if ((id == SETTING_TRASH_DAYS || id == SETTING_TRASH_YIELDS) &&
+        (confirms || c->text != NULL) && !p->setup->has_no_engine &&
+        !check_trash(p, line, id, confirms && id == SETTING_TRASH_DAYS)) {
         return;
     }
     buf_init(&b, PLAIN_OUTPUT_MAX);
@@ -143,9 +141,7 @@ static void do_set(struct plain *p, const struct lineparse *line)
     if (answer->code == 0 && c->name != NULL && c->text != NULL) {
         warn(p, "no_program",
              setting_store_warning(&p->setup->options->settings, id));
-        warn(p, "keep_overridden", mem_strdup(loss));
     }
-    free(loss);
     plainloop_print(p, line->action->command, answer);
     plainwrite_buf(&p->out, 1, &b);
     if (confirms && p->status == 0 && plainwrite_is_prose(&p->out, 1)) {

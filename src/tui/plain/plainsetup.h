@@ -19,7 +19,7 @@ struct plain_setup {
     size_t command_count;
     struct setuplog *log;          /* of them, with --setup; or NULL */
     struct subcommand *subcommand; /* then this, parsed; or NULL */
-    bool has_no_engine;            /* all commands are `status` */
+    bool has_no_engine;            /* nothing would answer a request */
     bool has_spawned; /* the engine was put into the background for it */
     bool owns_engine; /* no other was running, so it runs in this process */
     bool reads_input; /* then lines from standard input */

@@ -70,7 +70,8 @@ char *trash_days_warning(const struct rows *trash, enum setting_id id,
     const size_t archived = trash_days_count_archived(trash);
 
     if (archived == 0 || value == NULL ||
-        (id == SETTING_TRASH_YIELDS && spelling_switch(value) != 1)) {
+        setting_check(id, value, &(struct err){0}) < 0 ||
+        (id == SETTING_TRASH_YIELDS && spelling_switch(value) == 0)) {
         return NULL;
     }
     return mem_printf(_("This setting overrides --keep. Archived files that "

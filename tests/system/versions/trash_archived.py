@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """The trash says why a file stays, and nothing deletes an archived one without saying so."""
 import os
+from pathlib import Path
 
 from backloglib import run_parts
 from clientlib import Client, Lab, check, make_file, run, wait_for
@@ -62,6 +63,7 @@ def question(lab: Lab, anna: Client, bob: Client) -> None:
 def warning_and_note(lab: Lab, anna: Client, bob: Client) -> None:
     album = fill_trash(lab, anna, bob)
     check('warnings' not in bob.ask('set download.trash-yields off'), 'off is harmless')
+    check('warnings' not in bob.ask('set download.trash-days soon'), 'so is a refused value')
     check(bob.ask('set download.trash-yields on')['warnings'] == ['keep_overridden'], 'on is not')
     done = shell(bob, 'p2ptui set download.trash-days 0')
     check(done.returncode == 0 and 'may now delete: 2' in done.stderr, done.stderr)
@@ -83,6 +85,18 @@ def emptied(lab: Lab, anna: Client, bob: Client) -> None:
     fill_trash(lab, anna, bob)
     said = on_terminal(lab, 'trash', '--empty')[1]
     check('Archived files deleted: 2' in said and not entries(bob, 'archive_deleted'), said)
+
+
+def wrong_line(lab: Lab, anna: Client, bob: Client) -> None:
+    """With a wrong line in its configuration, `set` starts no engine that could list the trash."""
+    bob.stop()
+    config = Path(lab.config)
+    before = config.read_text()
+    for setting in 'download.trash-yields on', 'download.trash-days 20':
+        config.write_text('download.trash-days = soon\n' + before)
+        done = shell(bob, 'p2ptui set ' + setting)
+        check(done.returncode == 0 and setting.replace(' ', ' = ') in config.read_text(),
+              done.stderr)
 
 
 @mounts
@@ -121,7 +135,7 @@ def full_disk(lab: Lab, anna: Client, bob: Client) -> None:
 
 def main() -> None:
     try_namespace()
-    run_parts(question, warning_and_note, emptied, full_disk)
+    run_parts(question, warning_and_note, emptied, wrong_line, full_disk)
 
 
 run(main)
