@@ -47,8 +47,10 @@ def main() -> None:
         screen.keys('Tab', 'Tab', 'Enter')
         screen.wait(r'archived files \(2\)')
         screen.leave_dialog('Empty the trash')
+        screen.keys(':set download.trash-yields off', 'Enter')
+        screen.wait('overrides --keep', gone=True)
         screen.keys(':set download.trash-days 0', 'Enter')
-        print(screen.wait('deletes 2 archived files'))
+        print(screen.wait('deletes 2 archived files', 'overrides --keep'))
         check(len(bob.do('trash')) == 4, 'the TUI asks too')
         # A question ignores keys at first.
         wait_for(lambda: screen.keys('y') or bob.do('trash') == [], 'the trash to be emptied')

@@ -155,9 +155,7 @@ static void on_trash(struct ui *ui, struct ui_request *r, struct event *e)
     if (e->code != 0) {
         ui_notice(ui, NOTICE_ERROR, "%s", ui_reply_text(e));
     } else if (question == NULL) {
-        if (change(ui, id, r->name) && warning != NULL) {
-            ui_notice(ui, NOTICE_WARNING, "%s", warning);
-        }
+        (void)change(ui, id, r->name);
     } else {
         struct dialog *d = dialog_new(_("Trash"), NULL);
 
@@ -171,6 +169,9 @@ static void on_trash(struct ui *ui, struct ui_request *r, struct event *e)
         dialog_focus_button(d, BUTTON_CANCEL);
         dialog_set_guard(d, ui->now_ms);
         ui_open(ui, d);
+    }
+    if (warning != NULL) {
+        ui_notice(ui, NOTICE_WARNING, "%s", warning);
     }
     free(question);
     free(warning);
