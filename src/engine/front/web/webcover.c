@@ -233,13 +233,13 @@ static void drop_common(json_t *roots, const struct weblink *l,
 }
 
 /* Identifies what is at the link's path: a string with the Merkle root of a
- * single file, an integer that sums up a folder, or false for no files. */
+ * single file, an array with one hash over a folder's paths and roots, or false
+ * for no files. */
 static json_t *fingerprint(const struct weblink *l, const struct manifest *m)
 {
     size_t first, count = choice_find(m, l->path, strlen(l->path), &first);
     char root[CARD_HASH_SIZE];
     uint8_t hash[SHA256_SIZE], sum[SHA256_SIZE] = {0};
-    json_int_t number;
 
     for (size_t i = first; i < first + count; i++) {
         if (strcmp(m->files[i].path, l->path) == 0) {
@@ -249,8 +249,8 @@ static json_t *fingerprint(const struct weblink *l, const struct manifest *m)
         sha256_pair(sum, hash, hash);
         sha256_pair(hash, m->files[i].root, sum);
     }
-    memcpy(&number, sum, sizeof number);
-    return count > 0 ? json_integer(number) : json_false();
+    hex_encode(sum, sizeof sum, root);
+    return count > 0 ? json_pack("[s]", root) : json_false();
 }
 
 /* The sample has Merkle roots that occur only at the path. Its key "/" holds
