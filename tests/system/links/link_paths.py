@@ -106,6 +106,12 @@ def upload_folder(lab: Lab, anna: Client, bob: Client) -> None:
     shutil.rmtree(top / 'inbox')
     check(share(anna, fill(top, {'inbox/3': 'private'})) and noted(anna) == {inbox['id']},
           'but other files in its place are reported')
+    anna.do('dismiss ' + entries(anna, 'link_changed')[0]['id'])
+    (top / 'inbox/3').unlink()
+    check(not share(anna, fill(top, {'drafts/1': 'draft'})), 'emptied again')
+    (top / 'drafts').replace(top / 'inbox')
+    check(share(anna, top) and noted(anna) == {inbox['id']},
+          'a folder that replaces the emptied one is reported too')
 
 
 run(lambda: run_parts(missed_versions, next_version, upload_folder))

@@ -415,7 +415,8 @@ bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
 {
     struct pin pin;
     size_t steps;
-    bool is_doubtful, was_empty = webcover_is_empty(l);
+    const bool is_refilled = webcover_is_empty(l) && l->has_new_upload;
+    bool is_doubtful;
 
     if (!get_pin(l, v, &pin)) {
         return false;
@@ -452,10 +453,11 @@ bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
     }
     if (l->path != NULL) {
         webcover_sample(l, m);
+        l->has_new_upload &= webcover_is_empty(l);
     }
     /* An upload folder is normally emptied, and filled again by guests. */
-    if (is_doubtful && !l->is_for_player &&
-        !(l->quota > 0 && (was_empty || webcover_is_empty(l)))) {
+    if (is_doubtful && !l->is_for_player && !is_refilled &&
+        !(l->quota > 0 && webcover_is_empty(l))) {
         warn_of_change(c, l);
     }
     set_pin(c, l, v);

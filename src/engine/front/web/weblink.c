@@ -333,6 +333,7 @@ static void on_upload(void *arg, uint64_t id, const char *added, int code)
 
     if (g != NULL && added != NULL) {
         l->told = l->told == P2P_EBUSY ? 0 : l->told;
+        l->has_new_upload = true;
         watches_arrivals_add_upload(w->core, group_name(g), l->name, l->path,
                                     added);
         tell_added(w->core, group_name(g), l->name, added);

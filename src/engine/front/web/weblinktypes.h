@@ -30,6 +30,7 @@ struct weblink {
     int told; /* the last failure of an upload that the user has heard of */
     bool is_for_player; /* neither stored nor listed */
     bool is_for_own_phone;
+    bool has_new_upload; /* since the last version that had files at `path` */
     bool is_changed, has_new_pins; /* since it was stored */
 };
 
