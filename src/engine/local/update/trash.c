@@ -530,15 +530,14 @@ static void follow_copy(struct profiledb *db, struct bin *b)
 }
 
 /* Delete a bin's files, except for the user's own work. With the cache `held`,
- * the last good version before a mass change stays too. Archived files stay
- * if it `protects` them. Returns true if any file is to stay;
- * otherwise the caller deletes what is left. */
+ * the last good version before a mass change stays too, and with `protects`,
+ * archived files do. Returns true if any file is to stay. */
 static bool delete_some(struct profiledb *db, const struct bin *b,
                         struct map *held, bool protects)
 {
     struct rows files;
     uint32_t lost = 0;
-    bool spares_any, has_archived;
+    bool spares_any;
 
     rows_init(&files, ROWS_TRASH);
     (void)walk(b, AT_FDCWD, b->place, "", &files);
@@ -546,10 +545,9 @@ static bool delete_some(struct profiledb *db, const struct bin *b,
     if (held != NULL) {
         spares_any |= trash_roots_mark_held(db, b, held, &files, 0);
     }
-    has_archived =
+    spares_any |=
         trash_roots_mark_archived(db, b, period(), protects, &files, 0);
-    spares_any |= has_archived && protects;
-    for (size_t i = 0; (spares_any || has_archived) && i < files.count; i++) {
+    for (size_t i = 0; i < files.count; i++) {
         const struct row_trash *row = rows_at(&files, i);
 
         if (row->until != 0 && row->until <= until(b) &&
@@ -814,7 +812,8 @@ static bool empty_bin(struct profiledb *db, struct bin *b,
         } else if (!e->takes_own &&
                    !trash_roots_is_published(roots, row->place +
                                                         strlen(b->place) + 1)) {
-            row->until = until(b); /* as released, even for own work */
+            /* Scripts expect a date in this answer, also for own work. */
+            row->until = until(b);
             *(struct row_trash *)rows_add(e->spared) = *row;
             *row = (struct row_trash){0};
         } else if (unlink(row->place) < 0) {

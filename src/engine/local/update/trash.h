@@ -100,7 +100,7 @@ struct trash_emptying {
     const char *path; /* as for trash_choose(); "": all */
     bool takes_own;   /* also what is of no version */
     uint64_t freed;
-    unsigned archived;   /* how many of the deleted files were */
+    unsigned archived;   /* archived files among the deleted ones */
     struct rows *spared; /* ROWS_TRASH */
     struct err *err;     /* the last failure; the other files go all the same */
 };

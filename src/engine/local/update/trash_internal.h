@@ -79,7 +79,7 @@ uint64_t trash_roots_archive(struct profiledb *db, const struct bin *b);
 
 /* Mark the archived rows from `first` on, until `period_s` after --no-keep. If
  * `protects`, their `until` becomes that time, or 0 while --keep is in force.
- * Returns true if it has marked any. */
+ * Returns true if it has protected any. */
 bool trash_roots_mark_archived(struct profiledb *db, const struct bin *b,
                                int64_t period_s, bool protects,
                                struct rows *rows, size_t first);

@@ -732,8 +732,8 @@ bool trash_roots_mark_archived(struct profiledb *db, const struct bin *b,
             row->retention = TRASH_ARCHIVED;
             if (protects) {
                 row->until = until != 0 ? MAX(until, row->until) : 0;
+                has_any = true;
             }
-            has_any = true;
         }
     }
     free(name);
