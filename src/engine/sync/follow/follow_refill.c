@@ -107,13 +107,12 @@ static void fill(struct refill *f)
 static void on_looked(void *arg, enum place_state state, const char *why)
 {
     struct refill *f = arg;
-    const struct index_row *row = row_of(f);
+    const struct index_row *row = f->group == NULL ? row_of(f) : NULL;
 
     (void)why;
-    if (row != NULL && state == PLACE_PARTLY && !row->is_partial &&
-        f->group == NULL) {
+    if (row != NULL && state == PLACE_PARTLY && !row->is_partial) {
         when_settled(f, fill);
-    } else if (row != NULL && state == PLACE_MISSING && f->group == NULL) {
+    } else if (row != NULL && state == PLACE_MISSING) {
         forget(f);
     } else {
         look_at_next(f);
