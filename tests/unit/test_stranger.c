@@ -425,7 +425,8 @@ static void commands_say_that_a_group_is_missing(void **state)
     type_line(":share /a");
     refuse(COMMAND_UPLOAD_FILE, P2P_EUSAGE, "wrong arguments");
     assert_true(stage_shows(&s, "Start or join a group first."));
-    toast_clear(&ui()->toast);
+    assert_false(stage_shows(&s, "Why"));
+    stage_key(&s, KEY_ESCAPE);
     type_line(":ls");
     assert_true(stage_shows(&s, "start or join a group first"));
 }

@@ -174,7 +174,7 @@ static const struct action *find_synonym(const char *word)
         {"send", "share"}, {"upload", "share"}, {"put", "share"},
         {"add", "share"}, {"push", "share"}, {"publish", "share"},
         {"receive", "get"}, {"recv", "get"}, {"fetch", "get"}, {"pull", "get"},
-        {"list", "ls"}, {"dir", "ls"}, {"find", "search"},
+        {"list", "ls"}, {"dir", "ls"},
         {"sync", "follow"}, {"transfers", "downloads"},
         {"unpause", "resume"}, {"continue", "resume"}, {"throttle", "limit"},
         {"signup", "register"}, {"sign_up", "register"},

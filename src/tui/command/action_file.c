@@ -650,7 +650,7 @@ static const struct action rows[] = {
      N_("download a file from the members who have it"),
      ACTION_IN_FILES, COMMAND_DOWNLOAD_FILE, .why_not = why_not_load,
      .form = download, .show = choose_place,
-     .done = N_("Saved %s"),
+     .done = N_("%s is complete and verified"),
      .failed = N_("Cannot download %s"), .is_said = is_said},
     {"file.download_to", ACTION_MENU_FILE, N_("Download to..."), "D", NULL,
      NULL, NULL, "",

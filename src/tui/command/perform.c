@@ -498,10 +498,6 @@ static void say_failed(struct ui *ui, const struct action *a,
     char *title;
 
     ui_withdraw_info(ui);
-    if (e->code == P2P_EUSAGE && lacks_any_group(ui, a)) {
-        ui_notice(ui, NOTICE_ERROR, "%s", _("Start or join a group first."));
-        return;
-    }
     /* Its group was left; that is no failure of the key that began it. */
     if (r->kind == COMMAND_DOWNLOAD_FILE && e->code == P2P_EACCES &&
         model_transfer(&ui->model, r->group, r->name) != NULL) {
@@ -519,7 +515,9 @@ static void say_failed(struct ui *ui, const struct action *a,
     }
     /* "undo", and there is nothing: no name to look for, and no advice. */
     if (form_error_fits(ui, r) && (about != NULL || e->code != P2P_ENOENT)) {
-        title = sentence(a->failed, r);
+        title = e->code == P2P_EUSAGE && lacks_any_group(ui, a)
+                    ? mem_strdup(_("Start or join a group first."))
+                    : sentence(a->failed, r);
         form_error(ui, r, e, title != NULL ? title : _("That did not work"));
         free(title);
         return;

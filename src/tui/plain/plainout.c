@@ -344,7 +344,7 @@ static void fields_table(struct buf *out, const struct rows *r)
         if (text_equal(r->fields[i].key, LEFTOUT_KEY)) {
             put_left_out(out, r->fields[i].value, widest + 2);
         } else if (label != NULL && is_narrow() &&
-                   widest > prose_columns(1) / 3) {
+                   widest >= prose_columns(1) / 3) {
             put_labelled(out, label, safe);
         } else if (label != NULL && strchr(safe, ' ') == NULL &&
                    text_width(safe) + 2 <= prose_columns(1) &&

@@ -95,9 +95,10 @@ static char *word_of(const char *name, const char *first)
 static size_t rank_of(const char *word)
 {
     static const char *const first[] = {
-        "share", "invite",  "join",      "ls",    "get",      "follow",
-        "link",  "status",  "copies",    "wait",  "versions", "revert",
-        "trash", "restore", "unpublish", "leave", "quit",     NULL};
+        "share",     "invite", "join",     "ls",     "search",
+        "get",       "follow", "link",     "status", "pause",
+        "limit",     "copies", "versions", "trash",  "restore",
+        "unpublish", "leave",  "quit",     NULL};
     size_t rank = 0;
 
     while (first[rank] != NULL && !text_equal(first[rank], word)) {

@@ -163,8 +163,8 @@ static const char *keys_of_files(const struct ui *ui)
         return "Enter d F s Space / p t z";
     }
     return state == TRANSFER_LOADING || state == TRANSFER_PAUSED
-               ? "Enter p C s x t /"
-               : "Enter d C s Space / e";
+               ? "Enter p C s E x t /"
+               : "Enter d C s E Space / e";
 }
 
 static bool is_look_away(const struct tables *v)

@@ -247,8 +247,8 @@ void trackernews_tell_dht(void *core)
     struct core *c = core;
     const char *pin = c->session != NULL ? session_pin(c->session) : NULL;
 
-    /* A host agreed to the DHT when starting the tracker. */
-    if (pin == NULL || !session_dht_is_own(c->session, pin)) {
+    /* Without the setting, a host was told when starting the tracker. */
+    if (c->dht != NULL || pin == NULL || !session_dht_is_own(c->session, pin)) {
         disclose(c, mem_strdup(_("Using BitTorrent's public DHT, which sees "
                                  "your address (net.dht).")));
     }
