@@ -78,7 +78,7 @@ def on_terminal(stage):
     terminal.press(None, 'leader', 'follower.*follower', 'is back')
     terminal.press('1', 'Files')
     terminal.press('r', 'It is me, erin')
-    terminal.press('u', 'erin is in')
+    terminal.press('u', 'erin joined')
     terminal.press('q', r'status \d')
     check('status 0' in terminal.text() and not leftovers(), 'q ends all of it')
     check_story(terminal.text())

@@ -30,12 +30,13 @@ def main() -> None:
         screen = stage.screen('bob', options=(
             '--config', lab.config, '--state-dir', bob.state, *lab.tracker_options()))
         screen.wait('club')
-        for name, line in (('song', 'download_file club song %s/'),
-                           ('poem', 'follow club poem --once --into %s')):
+        # "Try again" is never the default button, so the second dialog starts on "Close".
+        for name, line, key in (('song', 'download_file club song %s/', 'Right'),
+                                ('poem', 'follow club poem --once --into %s', 'Left')):
             hashes = clash(lab, anna, name, name + 's')
             screen.type(':%s\n' % (line % lab.path(name + 's')))
             screen.wait('Cannot .* ' + name, 'Adopt')
-            screen.keys('Tab', 'Enter')
+            screen.keys(key, 'Enter')
             is_adopted(lab.path(name + 's'), name, hashes)
 
         anna.do('upload_file %s club' % make_file(lab.path('film'), 300))

@@ -37,7 +37,7 @@ def guest_joins(alice, bob, lab):
     steps.create_account(bob)
     numbers = steps.ask_to_join(bob, GROUP, 'it is me')
     steps.accept(alice, 'bob', 'it is me', numbers)
-    for screen, told in ((alice, 'bob is in .*compa'),
+    for screen, told in ((alice, 'bob joined .*safety'),
                          (bob, 'You are in ' + GROUP)):
         screen.keys('5')  # below, a notice stands only for a while
         screen.wait(told)

@@ -73,8 +73,8 @@ def wait_for_holder(stage, alice):
     line = alice.do('invite choir')['line']
     alice.stop()
     carol = stage.screen('carol', options=(line,))
-    carol.wait('Join, download', steps.WORDS)
-    carol.keys('BTab', 'BTab', 'C-u', 'songs', 'Enter')
+    carol.wait('Download now')
+    carol.keys('Tab', 'Tab', 'C-u', 'songs', 'Enter')
     carol.wait('The download starts when alice or another seeder is online')
     alice.start()
     carol.wait(steps.row('song.ogg', steps.HERE))

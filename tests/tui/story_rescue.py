@@ -47,7 +47,7 @@ def invite_and_remove(town, screen, name: str, witness) -> None:
     screen.leave_dialog('Good for')
     town.home(name, False).do('join %s %s' % (line, name))
     wait_for(lambda: name in names(witness), witness.name + ' to follow')
-    screen.wait(name + ' joined.*Look')
+    screen.wait(name + r' joined\.')
     screen.keys('!')
     screen.wait('x Remove')
     screen.keys('x')

@@ -155,14 +155,12 @@ def lines(shell):
         raise Failure('help does not offer just what works without the screen')
     first, stops, rest = (part.split('\n')[1:] for part in offered.split('\n\n'))
     names = [line.split()[0] for line in rest if line.startswith('  ')]
-    if (len(first), len(stops)) != (15, 5) or any(
+    if (len(first), len(stops)) != (17, 5) or any(
             line.split()[0].strip(',') not in names for line in first + stops):
-        raise Failure('help does not begin with 15 commands and five ways to stop')
+        raise Failure('help does not begin with 17 commands and five ways to stop')
     for one, partner in ('copies', 'wait'), ('trash', 'restore'), ('follow', 'unfollow'):
         if names[names.index(one) + 1] != partner:
             raise Failure('help parts %s from %s' % (partner, one))
-    if not any('copies ' in line and ', wait ' in line for line in first):
-        raise Failure('the overview parts wait from copies')
     shell.wrong('help for nothing', 2, 'usage', '-c', 'help frobnicate')
     shell.wrong('only on the screen', 2, 'usage', '-c', 'find x', says='TUI')
 

@@ -17,13 +17,15 @@ ENTER = ''
 NOT_RUN = {'tracker add', 'tracker use', 'host ask', 'move_group'}
 NOT_RUN.add('autostart on')  # it would change this computer; attach.py runs it with a mock systemd
 NOT_RUN.add('restore')  # named without its operand; keep.py runs it after such an update
+NOT_RUN.add('note FOURTH_WORD')  # write_note_down() runs it with the word
 # For a recovery note with several trackers; several_trackers.py runs them.
 NOT_RUN |= {'tracker add ADDRESS', 'tracker use ADDRESS', 'login NAME'}
 
 
 def write_note_down(person: Computer, first_answer: Answer) -> str:
     words = first_answer.field('Password')
-    person.type('p2ptui status').says("run 'note' with the password's fourth word")
+    person.type('p2ptui status').says('Write down your recovery note: p2ptui note')
+    person.type('p2ptui note').says('p2ptui note FOURTH_WORD')
     person.type('p2ptui note ' + words.split()[3])
     return words
 

@@ -63,7 +63,7 @@ def second_friend(gus: Shell, ida: Shell, join: list[str], get: list[str]) -> No
     check([Path(ida.home, album, 'a').read_text() for album in ('photos', 'photos (gus)')]
           == ['ida', 'gus'], 'and has both')
     talk(ida, *get)
-    check("run 'note' with the password's fourth word" in gus.run('status').stdout,
+    check('recovery note: p2ptui note' in gus.run('status').stdout,
           'status has a command')
 
 

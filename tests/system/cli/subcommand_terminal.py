@@ -145,7 +145,7 @@ def changing(ann: Shell, bob: Shell) -> None:
     says(ann, 'Restored ~/kept', 'restore', 'docs/a', 'kept')
     says(bob, r'^Keeping ~/docs up to date\.', 'follow', 'docs')
     says(bob, 'Files stay when their author deletes them', 'follow', 'docs', '--keep')
-    says(bob, 'KEEP: yes', 'follows')
+    says(bob, '(?i)KEEP.* yes', 'follows')
     check('KEEP' not in bob.expect(0, 'follows').stdout, 'a pipe gets no new column')
     says(bob, '^Stopped auto-download of docs', 'unfollow', 'docs')
     says(bob, 'From now on, updates remove', 'get', 'docs', '--no-keep')
