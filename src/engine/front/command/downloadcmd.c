@@ -10,7 +10,7 @@
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/store/selection.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -43,18 +43,18 @@ char *downloadcmd_split(const char *path, const char **name)
 }
 
 /* Here --exclude '' also ends what --only of a follow rule has left. */
-static char *read_filter(const struct command *command)
+static struct file_selection *read_filter(const struct command *command)
 {
-    char *changes = NULL;
+    struct file_selection *changes = NULL;
 
-    choice_filter_add(&changes, FILTER_EXCLUDE, command->exclude);
-    if (changes != NULL && strstr(changes, "\n-\n") != NULL) {
-        choice_filter_add(&changes, FILTER_ONLY, "");
+    selection_add(&changes, SELECT_EXCLUDE, command->exclude);
+    if (selection_has(changes, SELECT_EXCLUDE, "")) {
+        selection_add(&changes, SELECT_ONLY, "");
     }
     return changes;
 }
 
-/* Returns `w->directory`, for free(); so is `w->filter`. */
+/* Returns `w->directory`, for free(). The caller also clears `w->filter`. */
 static char *read_wish(struct core *c, const struct command *command,
                        struct pending_request *w)
 {
@@ -95,7 +95,7 @@ void downloadcmd_known(struct core *c, const struct command *command,
     char *directory = read_wish(c, command, &w);
 
     pending_start_known(c, &w, l, publisher, m, command->request);
-    free(w.filter);
+    selection_clear(&w.filter);
     free(directory);
 }
 
@@ -116,7 +116,7 @@ static void place(struct core *c, const struct command *command)
     }
     directory = read_wish(c, command, &w);
     pending_start(c, &w, command->request);
-    free(w.filter);
+    selection_clear(&w.filter);
     free(directory);
 }
 
@@ -140,7 +140,7 @@ static unsigned enqueue_all(struct core *c, struct command *command,
             *first = e;
         }
     }
-    free(w.filter);
+    selection_clear(&w.filter);
     free(directory);
     return refused;
 }

@@ -19,7 +19,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/store/selection.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/pending/pending_control.h"
@@ -293,10 +293,11 @@ static void add_kept(struct core *c, struct rows *rows,
 }
 
 static void add_filter_lines(struct rows *rows, const char *key,
-                             const char *label, const char *filter,
-                             enum choice_filter_kind kind)
+                             const char *label,
+                             const struct file_selection *filter,
+                             enum selection_kind kind)
 {
-    char *lines = choice_filter_lines(filter, kind);
+    char *lines = selection_words(filter, kind);
 
     if (lines != NULL) {
         core_add_field(rows, key, label, lines);
@@ -306,19 +307,19 @@ static void add_filter_lines(struct rows *rows, const char *key,
 
 static void add_filter(struct rows *rows, const struct transfer *t)
 {
-    char *filter = transfer_choice_filter(t);
+    struct file_selection *filter = transfer_choice_filter(t);
     const struct choice_sum sum =
-        choice_sum_excluded(transfer_manifest(t), filter);
+        selection_sum_excluded(filter, transfer_manifest(t));
 
-    add_filter_lines(rows, "only", _("Only"), filter, FILTER_ONLY);
-    add_filter_lines(rows, "exclude", _("Exclude"), filter, FILTER_EXCLUDE);
+    add_filter_lines(rows, "only", _("Only"), filter, SELECT_ONLY);
+    add_filter_lines(rows, "exclude", _("Exclude"), filter, SELECT_EXCLUDE);
     add_filter_lines(rows, "exceptions", _("Exceptions"), filter,
-                     FILTER_EXCEPTION);
+                     SELECT_EXCEPTION);
     if (filter != NULL) {
         core_add_number(rows, "excluded_files", _("Excluded files"), sum.files);
         core_add_number(rows, "excluded_size", _("Excluded size"), sum.bytes);
     }
-    free(filter);
+    selection_clear(&filter);
 }
 
 void itemcmd_info(struct core *c, const struct command *command)

@@ -15,11 +15,11 @@
 #include "engine/local/disk/staging.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/masschange_store.h"
 #include "engine/local/store/place.h"
+#include "engine/local/store/selection.h"
 #include "engine/local/update/checkout.h"
 #include "engine/local/update/storage_update.h"
 #include "engine/local/update/versionfiles.h"
@@ -75,7 +75,7 @@ static void refuse(struct versionjob *j)
 static void choose_removed(const struct versionjob *j, struct item_record *r)
 {
     struct diff *d = diff_new(r->manifest, j->copy->manifest);
-    struct bitfield *excluded = choice_excluded(r->manifest, r->filter);
+    struct bitfield *excluded = selection_excluded(r->filter, r->manifest);
 
     for (uint32_t i = 0; i < r->manifest->file_count; i++) {
         const struct manifest_file *f = &r->manifest->files[i];

@@ -12,8 +12,8 @@
 #include "engine/front/version/versionjob.h"
 #include "engine/front/version/versionpast.h"
 #include "engine/local/disk/naming.h"
-#include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/selection.h"
 #include "engine/local/update/checkout.h"
 #include "engine/sync/transfer/transfer_names.h"
 #include "msgq/command.h"
@@ -206,19 +206,19 @@ static void tell_built(struct versionjob *j, const struct checkout *k,
 static int choose_files(const struct command *c, struct item_record *r,
                         struct err *e)
 {
-    const int rv = choice_parse(r->manifest, c->only, &r->chosen, e);
-    char *typed = NULL, *filter;
+    const int rv = selection_choose(r->manifest, c->only, &r->chosen, e);
+    struct file_selection *typed = NULL, *filter;
 
-    choice_filter_add(&typed, FILTER_EXCLUDE, c->exclude);
-    filter = mem_strdup(typed);
-    choice_filter_admit(&filter, r->manifest, typed, c->only);
+    selection_add(&typed, SELECT_EXCLUDE, c->exclude);
+    filter = selection_copy(typed);
+    selection_admit(&filter, r->manifest, typed, c->only);
     if (rv == 0) {
-        struct bitfield *excluded = choice_excluded(r->manifest, filter);
+        struct bitfield *excluded = selection_excluded(filter, r->manifest);
 
         choice_remove(r->chosen, excluded);
         bitfield_free(excluded);
     }
-    free(typed);
+    selection_clear(&typed);
     r->filter = filter;
     return rv;
 }

@@ -17,11 +17,11 @@
 #include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/store/choice.h"
 #include "engine/local/store/hasher.h"
 #include "engine/local/store/item_internal.h"
 #include "engine/local/store/itemrow.h"
 #include "engine/local/store/journal.h"
+#include "engine/local/store/selection.h"
 #include "engine/local/store/storage_stamp.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
@@ -365,8 +365,8 @@ void item_record_free(struct item_record *r)
     free(r->directory);
     free(r->file_name);
     free(r->staging);
-    free(r->patterns);
-    free(r->filter);
+    selection_clear(&r->patterns);
+    selection_clear(&r->filter);
     manifest_free(r->manifest);
     layout_unref(r->layout);
     free(r->stamps);
@@ -377,11 +377,12 @@ void item_record_free(struct item_record *r)
 
 struct bitfield *item_unchosen_extras(const struct item_record *r)
 {
-    struct bitfield *unchosen = choice_excluded_extras(r->manifest, r->filter);
+    struct bitfield *unchosen =
+        selection_excluded_extras(r->filter, r->manifest);
 
     if (r->chosen != NULL && !bitfield_is_full(r->chosen) &&
-        (r->filter == NULL || r->patterns == NULL ||
-         strstr(r->patterns, CHOICE_EVERYTHING) == NULL)) {
+        (r->filter == NULL ||
+         !selection_has(r->patterns, SELECT_PATTERN, SELECT_EVERYTHING))) {
         bitfield_set_all(unchosen);
     }
     return unchosen;
@@ -406,8 +407,8 @@ struct item_record *item_record_copy(const struct item_record *r)
     copy->directory = mem_strdup(r->directory);
     copy->file_name = mem_strdup(r->file_name);
     copy->staging = mem_strdup(r->staging);
-    copy->patterns = mem_strdup(r->patterns);
-    copy->filter = mem_strdup(r->filter);
+    copy->patterns = selection_copy(r->patterns);
+    copy->filter = selection_copy(r->filter);
     copy->manifest = manifest_ref(r->manifest);
     copy->layout = layout_ref(r->layout);
     copy->chosen = choice_copy(r->chosen);
@@ -502,10 +503,10 @@ static void put_details(const struct stored *s, const struct item_record *r,
         pack_number(&out, r->mode);
     }
     if (r->patterns != NULL) {
-        pack_text(&out, r->patterns);
+        selection_pack(&out, r->patterns);
     }
     if (r->filter != NULL) {
-        pack_text(&out, r->filter);
+        selection_pack(&out, r->filter);
     }
     put_buf(s, DETAILS, &out);
 }

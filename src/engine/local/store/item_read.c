@@ -13,10 +13,10 @@
 #include "engine/local/index/indexrow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/store/choice.h"
 #include "engine/local/store/hasher.h"
 #include "engine/local/store/item_internal.h"
 #include "engine/local/store/itemrow.h"
+#include "engine/local/store/selection.h"
 #include "engine/local/store/storage_stamp.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
@@ -96,10 +96,12 @@ static int read_details(const struct stored *s, struct item_record *r,
         copy_text(l->signature, sizeof l->signature, unpack_text(&u));
         unpack_staging(&u, *flags, r);
         if ((*flags & HAS_PATTERNS) != 0) {
-            mem_set_string(&r->patterns, unpack_text(&u));
+            selection_clear(&r->patterns);
+            selection_add(&r->patterns, SELECT_PATTERN, unpack_text(&u));
         }
         if ((*flags & HAS_FILTER) != 0) {
-            mem_set_string(&r->filter, unpack_text(&u));
+            selection_clear(&r->filter);
+            r->filter = selection_parse(unpack_text(&u));
         }
         if (old_base != NULL && (*flags & HAS_BASE) != 0) {
             size_t size;

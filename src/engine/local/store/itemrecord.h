@@ -57,10 +57,11 @@ struct item_record {
     enum item_entry entry; /* these two are not kept */
     enum item_claim claim;
     struct bitfield
-        *chosen;    /* files that `complete` is about; NULL: all; owned */
-    uint32_t rank;  /* in the queue, lowest first; 0: none yet */
-    char *patterns; /* of --only, one a line, for later versions; or NULL */
-    char *filter;   /* see choice.h; before an opening, its changes; or NULL */
+        *chosen;   /* files that `complete` is about; NULL: all; owned */
+    uint32_t rank; /* in the queue, lowest first; 0: none yet */
+    /* Owned (selection.h): the patterns of `get --only`, for later versions,
+     * and the filter. Before an opening, `filter` holds the changes to it. */
+    struct file_selection *patterns, *filter;
     struct manifest *manifest;    /* owned */
     struct item_layout *layout;   /* owned; like `manifest` it never changes */
     struct storage_stamp *stamps; /* file_count, when complete; owned */

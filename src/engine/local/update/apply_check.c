@@ -13,10 +13,10 @@
 #include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/treewalk.h"
 #include "engine/local/scan/lastignore.h"
-#include "engine/local/store/choice.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/disk/layout.h"
+#include "engine/local/store/selection.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -43,13 +43,13 @@ void apply_let_go(struct planner *p, const char *path)
 void apply_let_go_excluded(struct planner *p, const struct item_record *old)
 {
     const struct manifest *m = old->manifest;
-    struct choice_matcher matcher;
+    struct selection_matcher matcher;
     struct map *own_paths;
 
     if (p->t->new->filter == NULL) {
         return;
     }
-    matcher = choice_matcher_open(m, p->t->new->filter);
+    matcher = selection_matcher_open(p->t->new->filter, m);
     own_paths = map_new();
     for (size_t i = 0; old->layout != NULL && i < m->file_count; i++) {
         map_put_text(own_paths, layout_file(old->layout, m, i),
@@ -62,14 +62,14 @@ void apply_let_go_excluded(struct planner *p, const struct item_record *old)
             local != NULL ? map_get_text(own_paths, local + 1) : NULL;
 
         if (local != NULL &&
-            choice_matcher_excludes(
+            selection_matcher_excludes(
                 &matcher, own != NULL ? own->path : local + 1,
                 own != NULL ? own->true_path : NULL, f->is_directory)) {
             apply_let_go(p, f->path);
         }
     }
     map_free(own_paths, NULL);
-    choice_matcher_close(&matcher);
+    selection_matcher_close(&matcher);
 }
 
 bool apply_is_turn(const struct planner *p)

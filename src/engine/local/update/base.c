@@ -15,10 +15,10 @@
 #include "engine/local/disk/naming.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
-#include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/place.h"
+#include "engine/local/store/selection.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
 #include "engine/local/update/versions.h"
@@ -313,8 +313,8 @@ struct item_record *base_empty(const struct item_record *wanted)
     bitfield_free(base->chosen);
     base->chosen = bitfield_new((uint32_t)base->manifest->file_count);
     /* With these it would seem to have had links. */
-    mem_set_string(&base->filter, NULL);
-    mem_set_string(&base->patterns, NULL);
+    selection_clear(&base->filter);
+    selection_clear(&base->patterns);
     return base;
 }
 

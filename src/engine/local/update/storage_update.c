@@ -15,11 +15,11 @@
 #include "engine/local/disk/staging.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/store/choice.h"
 #include "engine/local/store/filejob.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/provenance.h"
+#include "engine/local/store/selection.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/store/storage_files.h"
 #include "engine/local/update/apply.h"
@@ -56,7 +56,7 @@ struct opener {
     /* The one of `known` that a follow rule has found here, or NULL. A rule
      * names no files, so the new copy gets the selection of that one. */
     const struct item_record *moved;
-    char *filter_changes;
+    struct file_selection *filter_changes;
     bool had_base;          /* one that is passed over */
     bool is_found, is_sure; /* of the base */
     struct apply_result survey;
@@ -93,6 +93,13 @@ static bool was_wanted(const struct bitfield *wanted, uint32_t file)
     return file != DIFF_NONE && bitfield_test(wanted, file);
 }
 
+static struct bitfield *match_patterns(const struct item_record *r,
+                                       const struct manifest *m)
+{
+    return r->patterns != NULL ? selection_files(r->patterns, m)
+                               : bitfield_new((uint32_t)m->file_count);
+}
+
 /* Choices add up, as they do for one version. */
 static void inherit_choice(struct item_record *r, const struct item_record *old)
 {
@@ -104,16 +111,16 @@ static void inherit_choice(struct item_record *r, const struct item_record *old)
         !r->manifest->is_directory) {
         bitfield_free(r->chosen);
         r->chosen = NULL;
-        mem_set_string(&r->patterns, NULL);
+        selection_clear(&r->patterns);
         return;
     }
     if (r->chosen == NULL) {
         r->chosen = bitfield_new((uint32_t)r->manifest->file_count);
     }
-    choice_add_patterns(&r->patterns, NULL, old->patterns);
-    matched = choice_match(old->manifest, old->patterns);
-    matching = choice_match(r->manifest, old->patterns);
-    excluded = choice_excluded(old->manifest, old->filter);
+    selection_inherit_patterns(&r->patterns, old->patterns);
+    matched = match_patterns(old, old->manifest);
+    matching = match_patterns(old, r->manifest);
+    excluded = selection_excluded(old->filter, old->manifest);
     choice_remove(matched, excluded);
     d = diff_new(old->manifest, r->manifest);
     for (uint32_t i = 0; i < r->manifest->file_count; i++) {
@@ -138,12 +145,13 @@ static void choose_everything(struct item_record *r)
     bitfield_free(r->chosen);
     r->chosen = bitfield_new((uint32_t)r->manifest->file_count);
     bitfield_set_all(r->chosen);
-    mem_set_string(&r->patterns, CHOICE_EVERYTHING);
+    selection_clear(&r->patterns);
+    selection_add(&r->patterns, SELECT_PATTERN, SELECT_EVERYTHING);
 }
 
 static void drop_excluded(struct item_record *r)
 {
-    struct bitfield *excluded = choice_excluded(r->manifest, r->filter);
+    struct bitfield *excluded = selection_excluded(r->filter, r->manifest);
 
     if (r->chosen == NULL ||
         (bitfield_is_full(r->chosen) && r->patterns == NULL)) {
@@ -155,15 +163,15 @@ static void drop_excluded(struct item_record *r)
 
 /* Give `r` the filter of `old` (or NULL) with `changes`, and apply it. */
 static void apply_filter(struct item_record *r, const struct item_record *old,
-                         const char *changes)
+                         const struct file_selection *changes)
 {
-    const char *before = old != NULL ? old->filter : NULL;
+    const struct file_selection *before = old != NULL ? old->filter : NULL;
 
-    free(r->filter);
+    selection_clear(&r->filter);
     r->filter = r->manifest->is_directory && !r->is_original
-                    ? choice_filter_merge(before, changes)
+                    ? selection_merge(before, changes)
                     : NULL;
-    if (r->filter != NULL && strstr(r->filter, "\n+") != NULL) {
+    if (selection_has(r->filter, SELECT_ONLY, NULL)) {
         choose_everything(r); /* the rule's --only replaces the copy's own */
     } else if (before != NULL && r->chosen != NULL &&
                item_is_one_version(old, r)) {
@@ -172,11 +180,11 @@ static void apply_filter(struct item_record *r, const struct item_record *old,
     if (r->filter != NULL) {
         drop_excluded(r);
     } else if (before != NULL && r->chosen != NULL &&
-               bitfield_is_full(r->chosen) && r->patterns != NULL &&
-               strstr(r->patterns, CHOICE_EVERYTHING) != NULL) {
+               bitfield_is_full(r->chosen) &&
+               selection_has(r->patterns, SELECT_PATTERN, SELECT_EVERYTHING)) {
         bitfield_free(r->chosen);
         r->chosen = NULL;
-        mem_set_string(&r->patterns, NULL);
+        selection_clear(&r->patterns);
     }
 }
 
@@ -272,10 +280,10 @@ static int survey(struct opener *o)
                o->r->chosen != NULL) {
         if (old->chosen != NULL) {
             choice_add(o->r->chosen, old->chosen);
-            choice_add_patterns(&o->r->patterns, NULL, old->patterns);
+            selection_inherit_patterns(&o->r->patterns, old->patterns);
         } else {
             bitfield_set_all(o->r->chosen);
-            mem_set_string(&o->r->patterns, NULL);
+            selection_clear(&o->r->patterns);
         }
     }
     apply_filter(o->r, old, o->filter_changes);
@@ -757,7 +765,7 @@ int storage_update_open(struct profiledb *db, struct item_record *r,
                        .r = r,
                        .w = w,
                        .e = e,
-                       .filter_changes = mem_strdup(r->filter)};
+                       .filter_changes = selection_copy(r->filter)};
     int rv;
 
     o.is_new = w->previous == NULL || !item_is_one_version(w->previous, r);
@@ -783,7 +791,7 @@ int storage_update_open(struct profiledb *db, struct item_record *r,
         item_record_free(o.known[--o.known_count]);
     }
     free(o.known);
-    free(o.filter_changes);
+    selection_clear(&o.filter_changes);
     item_record_free(o.newer);
     apply_result_free(&o.survey);
     fd_close(o.dir);

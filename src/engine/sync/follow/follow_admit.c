@@ -12,7 +12,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/store/selection.h"
 #include "engine/local/update/diff.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/follow/follow_place.h"
@@ -218,7 +218,7 @@ static void admit(void *follows, const struct pending_request *w,
     struct core *c = all->core;
     struct follow_item *i = map_get(all->ordered, m->hash, INDEX_HASH);
     struct index_row *held = follow_run_main_copy(c->index, l);
-    const struct choice_sum excluded = choice_sum_excluded(m, w->filter);
+    const struct choice_sum excluded = selection_sum_excluded(w->filter, m);
     struct admission *a;
 
     if (i != NULL) {
@@ -245,7 +245,7 @@ static void admit(void *follows, const struct pending_request *w,
         .all = all,
         .db = profile_db(c->profile),
         .manifest = manifest_ref(m),
-        .excluded = w->filter != NULL ? choice_excluded(m, w->filter) : NULL,
+        .excluded = w->filter != NULL ? selection_excluded(w->filter, m) : NULL,
         .place.top = mem_strdup(i->rule->directory),
         .place.directory = mem_strdup(w->directory),
         .place.file_name = mem_strdup(w->file_name),

@@ -20,7 +20,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/store/selection.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/pending/pending.h"
 #include "msgq/status.h"
@@ -222,22 +222,21 @@ void follow_rule_free(struct follow_rule *r)
     free(r->by);
     free(r->name);
     free(r->directory);
-    free(r->filter);
+    selection_clear(&r->filter);
     free(r);
 }
 
 void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
                         const char *only, const char *exclude)
 {
-    char *changes = NULL;
+    struct file_selection *changes = NULL;
 
-    choice_filter_add(&changes, FILTER_ONLY, only);
-    choice_filter_add(&changes, FILTER_EXCLUDE, exclude);
-    r->filter =
-        choice_filter_merge(model != NULL ? model->filter : NULL, changes);
+    selection_add(&changes, SELECT_ONLY, only);
+    selection_add(&changes, SELECT_EXCLUDE, exclude);
+    r->filter = selection_merge(model != NULL ? model->filter : NULL, changes);
     r->has_new_selection = changes != NULL || r->filter != NULL ||
                            (model != NULL && model->has_new_selection);
-    free(changes);
+    selection_clear(&changes);
 }
 
 /* ---- In the profile ----------------------------------------------------- */
@@ -286,7 +285,7 @@ void follow_rule_store(const struct follow_rule *r)
     pack_number(&value, r->updates_original);
     pack_number(&value, r->keeps_deleted);
     if (r->filter != NULL || r->has_new_selection) {
-        pack_text(&value, r->filter);
+        selection_pack(&value, r->filter);
         pack_number(&value, r->has_new_selection);
     }
     set(r->all->core, rule_key(r), buf_head(&value), buf_length(&value));
@@ -338,7 +337,7 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     r->takes_hidden = takes_hidden;
     r->updates_original = updates_original;
     r->keeps_deleted = unpack_number(&u) != 0; /* absent up to 0.6 */
-    r->filter = u.left > 0 ? mem_strdup(unpack_text(&u)) : NULL;
+    r->filter = u.left > 0 ? selection_parse(unpack_text(&u)) : NULL;
     r->has_new_selection = unpack_number(&u) != 0;
     (void)place_resolve_parents(&r->directory); /* as oldpaths.h does */
 }

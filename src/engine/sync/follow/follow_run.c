@@ -14,8 +14,8 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/selection.h"
 #include "engine/local/update/trash.h"
-#include "engine/local/store/choice.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/pending/original.h"
@@ -211,6 +211,17 @@ void follow_run_ask_consent(struct follow_item *i)
         _("it has hidden names; allow them when you follow (--hidden)"));
 }
 
+/* The rule's selection replaces the copy's, except for exceptions. */
+static struct file_selection *selection_changes(const struct follow_rule *r)
+{
+    struct file_selection *changes = NULL;
+
+    selection_add(&changes, SELECT_EXCLUDE, "");
+    selection_add(&changes, SELECT_ONLY, "");
+    selection_append(&changes, r->filter);
+    return changes;
+}
+
 static void order(struct follow_item *i, const struct catalog_file *f,
                   const struct index_row *held)
 {
@@ -219,11 +230,8 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     const bool selects = (r->filter != NULL || i->needs_selection) &&
                          (held == NULL || !held->is_original);
     const bool has_moved = i->moved_directory != NULL;
-    const struct pending_request w = {
-        /* The rule's selection replaces the copy's, except for exceptions. */
-        .filter = selects ? mem_printf("\n-\n+%s",
-                                       r->filter != NULL ? r->filter : "\n")
-                          : NULL,
+    struct pending_request w = {
+        .filter = selects ? selection_changes(r) : NULL,
         .group = r->group,
         .words = i->name,
         .directory = held != NULL ? held->directory
@@ -249,11 +257,11 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     if (m != NULL && same->lacks_consent && !r->takes_hidden &&
         pending_hidden_needs_consent(m, r->filter)) {
         follow_run_ask_consent(i);
-        free(w.filter);
+        selection_clear(&w.filter);
         return;
     }
     rv = pending_enqueue(core_of(r), &w, f, &e);
-    free(w.filter);
+    selection_clear(&w.filter);
     if (rv < 0) {
         follow_run_fail(i, FOLLOW_FAILED, e.text);
         return;
@@ -263,7 +271,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
         r->filter != NULL ||
         (!r->takes_hidden && (f->is_directory || i->name[0] == '.'));
     if (m != NULL) {
-        const struct choice_sum sum = choice_sum_excluded(m, r->filter);
+        const struct choice_sum sum = selection_sum_excluded(r->filter, m);
 
         follow_rule_count_excluded(i, sum.files, sum.bytes);
     }

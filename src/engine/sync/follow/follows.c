@@ -16,7 +16,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/store/selection.h"
 #include "engine/sync/follow/follow_admit.h"
 #include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_continue.h"
@@ -118,8 +118,8 @@ static void add_row(struct rows *rows, struct follow_rule *r)
                           filelist_has_neighbours(r->all->core->files, r->group)
                       ? reason_or_advice(r)
                       : mem_strdup(route_state_text(r->all->core, r->group)),
-        .only = choice_filter_lines(r->filter, FILTER_ONLY),
-        .exclude = choice_filter_lines(r->filter, FILTER_EXCLUDE),
+        .only = selection_words(r->filter, SELECT_ONLY),
+        .exclude = selection_words(r->filter, SELECT_EXCLUDE),
         .max = r->max,
         .used = follow_run_count(r),
         .copies = r->goal,
@@ -676,9 +676,9 @@ static const struct task_type follow_task = {
 static void ask_first_list(void *arg);
 
 static void inherit_lines(char **typed, const struct follow_rule *old,
-                          enum choice_filter_kind kind)
+                          enum selection_kind kind)
 {
-    char *lines = choice_filter_lines(old->filter, kind), *later = *typed;
+    char *lines = selection_words(old->filter, kind), *later = *typed;
 
     if (lines != NULL) {
         *typed = later != NULL ? mem_printf("%s\n%s", lines, later)
@@ -704,8 +704,8 @@ static void on_continued(struct pending_follow *p, const struct listing *orphan)
         command->bytes =
             command->bytes != 0 ? command->bytes : (int64_t)old->max;
         command->options |= old->takes_hidden ? COMMAND_OPTION_HIDDEN : 0;
-        inherit_lines(&command->only, old, FILTER_ONLY);
-        inherit_lines(&command->exclude, old, FILTER_EXCLUDE);
+        inherit_lines(&command->only, old, SELECT_ONLY);
+        inherit_lines(&command->exclude, old, SELECT_EXCLUDE);
         if (old->keeps_deleted && pending_keep_choice(command) == KEEP_UNSET) {
             command->options |= COMMAND_OPTION_KEEP;
         }

@@ -14,11 +14,11 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrow.h"
 #include "engine/local/store/removal.h"
+#include "engine/local/store/selection.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_unavailable.h"
 #include "engine/sync/transfer/transfer_secondary.h"
@@ -132,7 +132,7 @@ static void set_place(struct item_record *r,
     bitfield_free(r->chosen);
     r->good = choice_copy(at->good);
     r->chosen = NULL;
-    mem_set_string(&r->filter, NULL);
+    selection_clear(&r->filter);
 }
 
 /* item_save() begins anew, but who sent the item and when is still true. */

@@ -11,6 +11,7 @@
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/selection.h"
 #include "engine/local/update/trash.h"
 #include "engine/sync/pending/newer.h"
 #include "engine/sync/pending/pending_attempt.h"
@@ -87,7 +88,7 @@ static struct pending_item *order_of(struct core *c,
 
     o->file_name = mem_strdup(w->file_name);
     o->only = mem_strdup(w->only);
-    o->filter = mem_strdup(w->filter);
+    o->filter = selection_copy(w->filter);
     o->is_usual = w->is_usual;
     o->anew_directory =
         w->is_usual && w->is_of_script ? mem_strdup(w->directory) : NULL;

@@ -10,9 +10,9 @@
 #include "engine/core/state/task.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
+#include "engine/local/store/selection.h"
 #include "engine/sync/pending/pending_abandoned.h"
 #include "engine/sync/pending/pending_attempt.h"
 #include "engine/sync/pending/pending_hidden.h"
@@ -35,9 +35,9 @@ static struct bitfield *choose_files(struct pending_item *o)
     const struct manifest *m = o->attempt->manifest;
     struct bitfield *files = NULL, *both;
 
-    (void)choice_parse(m, o->only, &files, &(struct err){0});
+    (void)selection_choose(m, o->only, &files, &(struct err){0});
     if (pending_store_twin(o) != NULL && pending_store_keep(o, NULL) &&
-        choice_parse(m, o->only, &both, &(struct err){0}) == 0) {
+        selection_choose(m, o->only, &both, &(struct err){0}) == 0) {
         bitfield_free(files);
         files = both;
     }
@@ -241,9 +241,10 @@ void pending_copy_start(struct pending_item *o, const struct index_row *older)
     inherit_choice(o, r);
     r->filter = pending_selection_changes(o, a->manifest, older);
     if (r->filter != NULL && r->chosen != NULL) {
-        r->patterns = mem_strdup("\n"); /* so that directories are stored */
+        /* With an empty pattern, directories are stored too. */
+        selection_add(&r->patterns, SELECT_PATTERN, "");
     }
-    choice_add_patterns(&r->patterns, a->manifest, o->only);
+    selection_add_patterns(&r->patterns, a->manifest, o->only);
     if (r->patterns != NULL) { /* release 0.6 would drop them */
         (void)profile_raise_format(c->profile, PROFILE_FORMAT_KEEP, NULL);
     }

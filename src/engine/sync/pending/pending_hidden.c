@@ -8,8 +8,8 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/store/selection.h"
 #include "engine/sync/pending/pending_attempt.h"
-#include "engine/local/store/choice.h"
 #include "engine/sync/pending/pending_selection.h"
 #include "util/bitfield.h"
 #include "util/commalist.h"
@@ -65,7 +65,8 @@ static void note_path(struct hidden_names *h, const char *path, bool is_link)
 }
 
 /* The first names that need consent, with commas; NULL if none does. free() */
-static char *list_names(const struct manifest *m, const char *filter)
+static char *list_names(const struct manifest *m,
+                        const struct file_selection *filter)
 {
     struct hidden_names h = {0};
     struct bitfield *files, *extras;
@@ -74,8 +75,8 @@ static char *list_names(const struct manifest *m, const char *filter)
     if (!m->has_hidden || m->name[0] == '.') {
         return m->has_hidden ? mem_strdup(m->name) : NULL;
     }
-    files = choice_excluded(m, filter);
-    extras = choice_excluded_extras(m, filter);
+    files = selection_excluded(filter, m);
+    extras = selection_excluded_extras(filter, m);
     for (uint32_t i = 0; i < m->file_count; i++) {
         if (!bitfield_test(files, i)) {
             note_path(&h, m->files[i].path, false);
@@ -95,7 +96,8 @@ static char *list_names(const struct manifest *m, const char *filter)
     return list;
 }
 
-bool pending_hidden_needs_consent(const struct manifest *m, const char *filter)
+bool pending_hidden_needs_consent(const struct manifest *m,
+                                  const struct file_selection *filter)
 {
     char *names = list_names(m, filter);
     const bool has_any = names != NULL;
@@ -117,10 +119,10 @@ static bool has_consent(const struct pending_item *o,
 static char *list_coming(const struct pending_item *o, const struct manifest *m,
                          const struct index_row *older)
 {
-    char *filter = pending_selection_filter(o, m, older),
-         *names = list_names(m, filter);
+    struct file_selection *filter = pending_selection_filter(o, m, older);
+    char *names = list_names(m, filter);
 
-    free(filter);
+    selection_clear(&filter);
     return names;
 }
 

@@ -10,12 +10,14 @@
 
 #include <stdbool.h>
 
+struct file_selection;
 struct index_row;
 struct manifest;
 struct pending_item;
 
-/* Names that `filter` (store/choice.h, or NULL) excludes need none. */
-bool pending_hidden_needs_consent(const struct manifest *m, const char *filter);
+/* Names that `filter` excludes need none. */
+bool pending_hidden_needs_consent(const struct manifest *m,
+                                  const struct file_selection *filter);
 
 /* Will the download bring hidden names that nobody has agreed to, since they
  * need no consent? `older` is the copy that it updates, or NULL. */

@@ -10,8 +10,8 @@
 #include "engine/core/state/copylock.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
-#include "engine/local/store/choice.h"
 #include "engine/local/store/place.h"
+#include "engine/local/store/selection.h"
 #include "engine/sync/location/location_monitor.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/pending/original.h"
@@ -80,7 +80,8 @@ static void on_admitted(void *arg, const struct err *e, const char *directory,
 
 static void ask_follower(struct pending_item *o, const struct index_row *older)
 {
-    char *filter = pending_selection_filter(o, o->attempt->manifest, older);
+    struct file_selection *filter =
+        pending_selection_filter(o, o->attempt->manifest, older);
     const struct pending_request w = {.directory = o->target->directory,
                                       .file_name = o->file_name,
                                       .filter = filter,
@@ -90,7 +91,7 @@ static void ask_follower(struct pending_item *o, const struct index_row *older)
     o->all->follower->admit(o->all->follower_arg, &w, &o->attempt->listing,
                             o->attempt->manifest, on_admitted,
                             pending_attempt_await(o, false));
-    free(filter);
+    selection_clear(&filter);
 }
 
 static void on_group(void *arg, int code, const char *text, struct group *g)
@@ -179,7 +180,7 @@ static bool is_checked(struct pending_item *o, const struct index_row *older,
     } else if ((source != NULL ? index_check_room(o->all->core->index,
                                                   older == NULL, &a->err)
                                : check_manifest(o, ready)) < 0 ||
-               choice_parse(a->manifest, o->only, &files, &a->err) < 0) {
+               selection_choose(a->manifest, o->only, &files, &a->err) < 0) {
         pending_attempt_refuse(o);
     } else {
         a->copy_has_consent = replaces_main && o->takes_hidden &&
@@ -321,10 +322,10 @@ static bool choose_at(struct pending_item *o, const struct index_row *row,
 {
     struct transfer *t = row->transfer;
     const struct manifest *m = transfer_manifest(t);
-    char *filter;
+    struct file_selection *filter;
 
     if ((!o->is_followed && (o->only != NULL || !transfer_is_update(t)) &&
-         choice_parse(m, o->only, &ask->files, &o->attempt->err) < 0) ||
+         selection_choose(m, o->only, &ask->files, &o->attempt->err) < 0) ||
         !pending_selection_check(o, m)) {
         pending_attempt_refuse(o);
         return false;
@@ -338,14 +339,14 @@ static bool choose_at(struct pending_item *o, const struct index_row *row,
         transfer_choice_note_consent(t);
     }
     if (ask->files != NULL) {
-        struct bitfield *excluded = choice_excluded(m, filter);
+        struct bitfield *excluded = selection_excluded(filter, m);
 
         choice_remove(ask->files, excluded);
         bitfield_free(excluded);
         pending_replace_selection(o, row, ask->files);
         transfer_choice_note_patterns(t, o->only, filter != NULL);
     }
-    free(filter);
+    selection_clear(&filter);
     return true;
 }
 
@@ -379,7 +380,7 @@ static void wait_for(struct pending_item *o, const struct index_row *row)
     a->has_resumed = row->is_paused || row->state == INDEX_COMPLETE;
     a->has_joined_rule = transfer_is_of_rule(t);
     transfer_wait_for(t, &ask, o->request);
-    free(ask.filter_changes);
+    selection_clear(&ask.filter_changes);
     bitfield_free(ask.files);
 }
 

@@ -20,8 +20,8 @@ struct pending_request {
     const char *directory;
     const char *file_name; /* NULL: its own */
     const char *only;      /* paths in a folder, one a line; NULL: all */
-    /* Changes (store/choice.h), or NULL. admit() gets the whole filter. */
-    char *filter;
+    /* Changes (store/selection.h), or NULL. admit() gets the whole filter. */
+    struct file_selection *filter;
     enum keep_choice keep;
     bool is_usual;     /* nobody asked for this place */
     bool is_of_script; /* with is_usual: an item that was shared anew goes here

@@ -7,61 +7,64 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/store/selection.h"
 #include "engine/sync/pending/pending_attempt.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-static char *merge_into(const struct index_row *row, const char *changes)
+static struct file_selection *merge_into(const struct index_row *row,
+                                         const struct file_selection *changes)
 {
-    char *own = row != NULL && row->transfer != NULL
-                    ? transfer_choice_filter(row->transfer)
-                    : NULL;
-    char *filter = choice_filter_merge(own, changes);
+    struct file_selection *own = row != NULL && row->transfer != NULL
+                                     ? transfer_choice_filter(row->transfer)
+                                     : NULL;
+    struct file_selection *filter = selection_merge(own, changes);
 
-    free(own);
+    selection_clear(&own);
     return filter;
 }
 
-char *pending_selection_changes(const struct pending_item *o,
-                                const struct manifest *m,
-                                const struct index_row *row)
+struct file_selection *pending_selection_changes(const struct pending_item *o,
+                                                 const struct manifest *m,
+                                                 const struct index_row *row)
 {
-    char *changes = o->inherited_filter != NULL
-                        ? choice_filter_merge(o->inherited_filter, o->filter)
-                        : mem_strdup(o->filter);
-    char *filter = merge_into(row, changes);
+    struct file_selection *changes =
+        o->inherited_filter != NULL
+            ? selection_merge(o->inherited_filter, o->filter)
+            : selection_copy(o->filter);
+    struct file_selection *filter = merge_into(row, changes);
 
-    choice_filter_admit(&changes, m, filter, o->only);
-    free(filter);
+    selection_admit(&changes, m, filter, o->only);
+    selection_clear(&filter);
     return changes;
 }
 
-char *pending_selection_filter(const struct pending_item *o,
-                               const struct manifest *m,
-                               const struct index_row *row)
+struct file_selection *pending_selection_filter(const struct pending_item *o,
+                                                const struct manifest *m,
+                                                const struct index_row *row)
 {
-    char *changes = pending_selection_changes(o, m, row);
-    char *filter = merge_into(row, changes);
+    struct file_selection *changes = pending_selection_changes(o, m, row);
+    struct file_selection *filter = merge_into(row, changes);
 
-    free(changes);
+    selection_clear(&changes);
     return filter;
 }
 
 void pending_selection_inherit(struct pending_item *o,
                                const struct index_row *row)
 {
-    free(o->inherited_filter);
+    selection_clear(&o->inherited_filter);
     o->inherited_filter = merge_into(row, NULL);
 }
 
 bool pending_selection_check(const struct pending_item *o,
                              const struct manifest *m)
 {
-    char *typed = o->is_followed ? NULL : choice_filter_merge(NULL, o->filter);
-    const bool matches = choice_sum_excluded(m, typed).files > 0;
+    struct file_selection *typed =
+        o->is_followed ? NULL : selection_merge(NULL, o->filter);
+    const bool matches = selection_sum_excluded(typed, m).files > 0;
 
     if (typed != NULL && !matches && o->request != 0) {
         core_warn(o->all->core, o->request, "nothing_excluded", o->group,
@@ -70,7 +73,7 @@ bool pending_selection_check(const struct pending_item *o,
                     "the item's top."),
                   m->name);
     }
-    free(typed);
+    selection_clear(&typed);
     return m->is_directory || !matches ||
            err_set(&o->attempt->err, P2P_ENOENT,
                    _("%s is a single file, and matches --exclude"),

@@ -21,6 +21,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
+#include "engine/local/store/selection.h"
 #include "engine/sync/pending/pending_target.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "net/loop.h"
@@ -171,8 +172,8 @@ void pending_store_free(struct pending_item *o)
     free(o->name);
     free(o->file_name);
     free(o->only);
-    free(o->filter);
-    free(o->inherited_filter);
+    selection_clear(&o->filter);
+    selection_clear(&o->inherited_filter);
     free(o->anew_directory);
     free(o->detail);
     free(o);
@@ -308,7 +309,7 @@ static void store(const struct pending_item *o, const struct index_row *row)
     pack_bytes(&value, encoded, size);
     pack_text(&value, o->anew_directory);
     if (o->filter != NULL) {
-        pack_text(&value, o->filter);
+        selection_pack(&value, o->filter);
     }
     profiledb_put(db_of(o->all), PROFILEDB_ORDERS, row->copy, INDEX_HASH,
                   buf_head(&value), buf_length(&value));
@@ -392,16 +393,13 @@ static void inherit(struct pending_item *o, const struct pending_item *twin)
     char *only = o->only != NULL && twin->only != NULL
                      ? mem_printf("%s\n%s", twin->only, o->only)
                      : NULL;
+    struct file_selection *filter = selection_copy(twin->filter);
 
     free(o->only);
     o->only = only;
-    if (twin->filter != NULL) {
-        char *later = o->filter;
-
-        o->filter =
-            mem_printf("%s%s", twin->filter, later != NULL ? later : "");
-        free(later);
-    }
+    selection_append(&filter, o->filter);
+    selection_clear(&o->filter);
+    o->filter = filter;
     o->is_sequential |= twin->is_sequential;
     o->rank = twin->rank;
     pending_store_inherit_place(o);
@@ -570,7 +568,7 @@ static void restore(struct pending_set *all, struct stored_pending *s)
         o->file_name = mem_strdup(row->file_name);
     }
     o->only = mem_strdup(s->only);
-    o->filter = mem_strdup(s->filter);
+    o->filter = selection_parse(s->filter);
     o->anew_directory = mem_strdup(s->anew_directory);
     o->detail = mem_strdup(s->failure);
     o->cause = o->detail != NULL ? PENDING_FAILED : PENDING_NO_CAUSE;

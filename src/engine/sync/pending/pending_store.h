@@ -93,10 +93,11 @@ struct pending_item {
     char *name;
     uint64_t size, serial;
     struct pending_target *target;
-    char *file_name;        /* NULL: the item's own */
-    char *only;             /* paths in a folder, one a line; NULL: all */
-    char *filter;           /* changes (store/choice.h); or NULL */
-    char *inherited_filter; /* of the copy that --adopt replaces; or NULL */
+    char *file_name; /* NULL: the item's own */
+    char *only;      /* paths in a folder, one a line; NULL: all */
+    struct file_selection *filter; /* changes to the copy's; or NULL */
+    /* The filter of the copy that --adopt replaces; or NULL. */
+    struct file_selection *inherited_filter;
     /* For an item whose manifest names no base; NULL: that updates too. */
     char *anew_directory;
     uint32_t rank;

@@ -28,7 +28,7 @@ struct transfer_ask {
     struct pending_item
         *order;             /* waits beside the command, or alone; or NULL */
     struct bitfield *files; /* NULL: whatever is chosen, and changed or not */
-    char *filter_changes;   /* see store/choice.h; or NULL */
+    struct file_selection *filter_changes; /* or NULL */
 };
 
 #endif /* P2P_ENGINE_TRANSFER_ASK_H */

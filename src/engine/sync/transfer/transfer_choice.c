@@ -9,10 +9,10 @@
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/choice.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
+#include "engine/local/store/selection.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/update/dedup_sources.h"
 #include "engine/local/update/storage_update.h"
@@ -77,12 +77,14 @@ void transfer_choice_note_patterns(struct transfer *t, const char *only,
     const bool had_any = r->patterns != NULL;
 
     if (only == NULL) {
-        mem_set_string(&r->patterns, is_filtered ? CHOICE_EVERYTHING : NULL);
+        selection_clear(&r->patterns);
+        selection_add(&r->patterns, SELECT_PATTERN,
+                      is_filtered ? SELECT_EVERYTHING : NULL);
     } else if (had_any || transfer_is_partial(t)) {
         if (is_filtered && !had_any) { /* so that directories are stored */
-            r->patterns = mem_strdup("\n");
+            selection_add(&r->patterns, SELECT_PATTERN, "");
         }
-        choice_add_patterns(&r->patterns, r->manifest, only);
+        selection_add_patterns(&r->patterns, r->manifest, only);
     }
     if (had_any || r->patterns != NULL) {
         (void)profile_raise_format(t->core->profile, PROFILE_FORMAT_KEEP, NULL);
@@ -96,31 +98,28 @@ void transfer_choice_note_consent(struct transfer *t)
     transfer_remember(t);
 }
 
-char *transfer_choice_filter(const struct transfer *t)
+struct file_selection *transfer_choice_filter(const struct transfer *t)
 {
-    return choice_filter_merge(t->record->filter, t->filter_changes);
+    return selection_merge(t->record->filter, t->filter_changes);
 }
 
-bool transfer_choice_change_filter(struct transfer *t, const char *changes)
+bool transfer_choice_change_filter(struct transfer *t,
+                                   const struct file_selection *changes)
 {
-    char *before = transfer_choice_filter(t),
-         *after = choice_filter_merge(before, changes);
-    const bool differs = before != after && !text_equal(before, after) &&
+    struct file_selection *before = transfer_choice_filter(t),
+                          *after = selection_merge(before, changes);
+    const bool differs = !selection_equal(before, after) &&
                          t->record->manifest->is_directory &&
                          !transfer_is_going(t);
 
     if (differs) {
-        char *earlier = t->filter_changes;
-
-        t->filter_changes =
-            mem_printf("%s%s", earlier != NULL ? earlier : "", changes);
-        free(earlier);
+        selection_append(&t->filter_changes, changes);
         transfer_choice_renew(t, t->more != NULL       ? t->mode
                                  : t->record->complete ? ITEM_FOLLOW
                                                        : t->record->mode);
     }
-    free(before);
-    free(after);
+    selection_clear(&before);
+    selection_clear(&after);
     return differs;
 }
 
@@ -185,7 +184,7 @@ bool transfer_choice_narrow(struct transfer *t, const struct bitfield *files)
     bitfield_free(drops ? r->chosen : rest);
     if (drops) {
         r->chosen = rest;
-        mem_set_string(&r->patterns, NULL);
+        selection_clear(&r->patterns);
     }
     if (drops && files != NULL) {
         transfer_choice_renew(t, r->mode);
@@ -256,7 +255,7 @@ void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
     t->more = NULL;
     t->is_reopening = true;
     next = item_record_copy(t->record);
-    free(next->filter);
+    selection_clear(&next->filter);
     next->filter = t->filter_changes;
     t->filter_changes = NULL;
     if (next->chosen != NULL) {

@@ -33,10 +33,11 @@ void transfer_choice_note_patterns(struct transfer *t, const char *only,
 /* Its user has now agreed to its hidden names. */
 void transfer_choice_note_consent(struct transfer *t);
 
-/* Its filter (store/choice.h), with the changes that wait; or NULL. free(). */
-char *transfer_choice_filter(const struct transfer *t);
+/* Its filter with the changes that wait, or NULL; selection_clear(). */
+struct file_selection *transfer_choice_filter(const struct transfer *t);
 /* False if they change nothing; else it is opened again. NULL is allowed. */
-bool transfer_choice_change_filter(struct transfer *t, const char *changes);
+bool transfer_choice_change_filter(struct transfer *t,
+                                   const struct file_selection *changes);
 
 /* Whether this open download was never complete, no command waits for it, and
  * it is paused, out of space or known to be interrupted. */

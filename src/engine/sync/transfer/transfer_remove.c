@@ -13,6 +13,7 @@
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
+#include "engine/local/store/selection.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_internal.h"
 #include "engine/sync/transfer/transfer_secondary.h"
@@ -40,7 +41,7 @@ void transfer_drop(struct transfer *t)
     bitfield_free(t->known);
     receipt_free(t->receipt);
     bitfield_free(t->more);
-    free(t->filter_changes);
+    selection_clear(&t->filter_changes);
     timer_free(t->report);
     timer_free(t->stall.timer);
     free(t->stall.advice);

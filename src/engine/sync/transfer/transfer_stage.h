@@ -169,7 +169,7 @@ struct transfer {
     /* transfer_choice.c */
     struct bitfield *more; /* files to be added once nothing runs; or NULL */
     enum item_mode mode;   /* for that opening */
-    char *filter_changes;  /* likewise; or NULL */
+    struct file_selection *filter_changes; /* likewise; or NULL */
     bool is_reopening;
     bool gives_way;           /* transfer_choice_give_way() */
     bool is_finishing;        /* complete, but not stored so */

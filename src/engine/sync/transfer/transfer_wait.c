@@ -19,6 +19,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/hidden_names.h"
 #include "engine/local/store/content.h"
+#include "engine/local/store/selection.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/update/storage_update.h"
 #include "engine/sync/transfer/announce.h"
@@ -139,7 +140,7 @@ static void reply_row(struct transfer *t, uint64_t request,
     }
     if (kind == ANSWER_DOWNLOAD) {
         const struct choice_sum sum =
-            choice_sum_excluded(t->record->manifest, t->record->filter);
+            selection_sum_excluded(t->record->filter, t->record->manifest);
 
         row->excluded_files = sum.files;
         row->excluded_size = sum.bytes;

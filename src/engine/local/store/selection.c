@@ -1,0 +1,505 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/store/selection.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/index/pack.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/ignore.h"
+#include "wire/manifest.h"
+
+/* A selection is the first node of a linked list of its words. */
+struct file_selection {
+    struct file_selection *next;
+    enum selection_kind kind;
+    char text[];
+};
+
+/* ---- The list of words -------------------------------------------------- */
+
+/* Returns the link after the new word, where appending goes on at no cost. */
+static struct file_selection **
+add_word(struct file_selection **s, enum selection_kind kind, const char *text)
+{
+    while (*s != NULL) {
+        s = &(*s)->next;
+    }
+    *s = mem_calloc(1, sizeof **s + strlen(text) + 1);
+    (*s)->kind = kind;
+    memcpy((*s)->text, text, strlen(text));
+    return &(*s)->next;
+}
+
+static void add_unique(struct file_selection **s, enum selection_kind kind,
+                       const char *text)
+{
+    if (!selection_has(*s, kind, text)) {
+        add_word(s, kind, text);
+    }
+}
+
+static bool is_word(const struct file_selection *w, enum selection_kind kind,
+                    const char *text)
+{
+    return w->kind == kind && (text == NULL || strcmp(w->text, text) == 0);
+}
+
+/* Removes this word, or with NULL all words of that kind. */
+static void drop_words(struct file_selection **s, enum selection_kind kind,
+                       const char *text)
+{
+    for (struct file_selection *w; (w = *s) != NULL;) {
+        if (is_word(w, kind, text)) {
+            *s = w->next;
+            free(w);
+        } else {
+            s = &w->next;
+        }
+    }
+}
+
+void selection_add(struct file_selection **s, enum selection_kind kind,
+                   const char *typed)
+{
+    char *copy = mem_strdup(typed), *rest = copy;
+
+    while (rest != NULL) {
+        s = add_word(s, kind, strsep(&rest, "\n"));
+    }
+    free(copy);
+}
+
+void selection_append(struct file_selection **s,
+                      const struct file_selection *more)
+{
+    for (; more != NULL; more = more->next) {
+        s = add_word(s, more->kind, more->text);
+    }
+}
+
+struct file_selection *selection_copy(const struct file_selection *s)
+{
+    struct file_selection *copy = NULL;
+
+    selection_append(&copy, s);
+    return copy;
+}
+
+void selection_clear(struct file_selection **s)
+{
+    while (*s != NULL) {
+        drop_words(s, (*s)->kind, NULL);
+    }
+}
+
+bool selection_has(const struct file_selection *s, enum selection_kind kind,
+                   const char *word)
+{
+    while (s != NULL && !is_word(s, kind, word)) {
+        s = s->next;
+    }
+    return s != NULL;
+}
+
+bool selection_equal(const struct file_selection *a,
+                     const struct file_selection *b)
+{
+    while (a != NULL && b != NULL && is_word(a, b->kind, b->text)) {
+        a = a->next;
+        b = b->next;
+    }
+    return a == b;
+}
+
+struct file_selection *selection_merge(const struct file_selection *s,
+                                       const struct file_selection *changes)
+{
+    struct file_selection *all = selection_copy(s), *merged = NULL;
+
+    selection_append(&all, changes);
+    for (const struct file_selection *w = all; w != NULL; w = w->next) {
+        if (*w->text == '\0') {
+            drop_words(&merged, w->kind, NULL);
+        } else {
+            add_unique(&merged, w->kind, w->text);
+        }
+        /* A new exclusion of a file's own path ends its exception. */
+        if (w->kind == SELECT_EXCLUDE && !selection_has(s, w->kind, w->text)) {
+            drop_words(&merged, SELECT_EXCEPTION, w->text);
+        }
+    }
+    selection_clear(&all);
+    if (!selection_has(merged, SELECT_EXCLUDE, NULL) &&
+        !selection_has(merged, SELECT_ONLY, NULL)) {
+        selection_clear(&merged);
+    }
+    return merged;
+}
+
+/* ---- Text --------------------------------------------------------------- */
+
+static void add_line(char **lines, const char *text)
+{
+    char *before = *lines;
+
+    *lines =
+        before != NULL ? mem_printf("%s\n%s", before, text) : mem_strdup(text);
+    free(before);
+}
+
+char *selection_words(const struct file_selection *s, enum selection_kind kind)
+{
+    char *lines = NULL;
+
+    for (; s != NULL; s = s->next) {
+        if (s->kind == kind && *s->text != '\0') {
+            add_line(&lines, s->text);
+        }
+    }
+    return lines;
+}
+
+struct file_selection *selection_parse(const char *stored)
+{
+    struct file_selection *s = NULL, **end = &s;
+    char *copy = mem_strdup(stored), *rest = copy;
+
+    for (const char *line; (line = strsep(&rest, "\n")) != NULL;) {
+        end = *line != '\0' ? add_word(end, (uint8_t)*line, line + 1) : end;
+    }
+    free(copy);
+    return s;
+}
+
+/* Release 0.8 needs a newline before and after each line. A pattern is stored
+ * without its kind, and an empty pattern not at all. */
+void selection_pack(struct buf *out, const struct file_selection *s)
+{
+    char *text = s != NULL ? mem_strdup("\n") : NULL;
+
+    for (; s != NULL; s = s->next) {
+        char *before = text;
+
+        text = s->kind != SELECT_PATTERN
+                   ? mem_printf("%s%c%s\n", before, s->kind, s->text)
+                   : mem_printf(*s->text != '\0' ? "%s%s\n" : "%s%s", before,
+                                s->text);
+        free(before);
+    }
+    pack_text(out, text);
+    free(text);
+}
+
+/* ---- Words and the paths of a manifest ---------------------------------- */
+
+/* Returns the path in `m` that a word names, or NULL; free(). */
+static char *resolve(const struct manifest *m, const char *word)
+{
+    char *path = NULL;
+
+    (void)choice_resolve(m, word, strlen(word), &path, &(struct err){0});
+    return path;
+}
+
+/* Whether a path of `m` is a file, whose number is then in `*file`. */
+static bool is_file(const struct manifest *m, const char *path, size_t *file)
+{
+    return path != NULL && choice_find(m, path, strlen(path), file) > 0 &&
+           text_equal(m->files[*file].path, path);
+}
+
+static bool is_pattern(const struct manifest *m, const char *word)
+{
+    char *path = NULL;
+    const bool is = choice_has_wildcard(word) &&
+                    choice_resolve(m, word, strlen(word), &path,
+                                   &(struct err){0}) == P2P_ENOENT;
+
+    free(path);
+    return is;
+}
+
+/* Adds the pattern that matches just this path. */
+static void add_path(struct file_selection **patterns, const char *path)
+{
+    char *escaped = mem_calloc(2, strlen(path) + 1), *to = escaped;
+
+    *to++ = '/';
+    for (const char *at = path; *at != '\0'; *to++ = *at++) {
+        if (strchr("\\*?[ ", *at) != NULL) {
+            *to++ = '\\';
+        }
+    }
+    add_unique(patterns, SELECT_PATTERN, escaped);
+    free(escaped);
+}
+
+void selection_add_patterns(struct file_selection **patterns,
+                            const struct manifest *m, const char *only)
+{
+    struct file_selection *words = NULL, *w;
+
+    selection_add(&words, SELECT_ONLY, only);
+    for (w = words; w != NULL; w = w->next) {
+        if (is_pattern(m, w->text)) {
+            add_unique(patterns, SELECT_PATTERN, w->text);
+        }
+    }
+    /* A named directory is stored too: if all its files match a pattern, the
+     * chosen files do not show that it was wanted as a whole. */
+    for (w = words; *patterns != NULL && w != NULL; w = w->next) {
+        char *path = resolve(m, w->text);
+
+        if (path != NULL && !is_file(m, path, &(size_t){0})) {
+            add_path(patterns, path);
+        }
+        free(path);
+    }
+    selection_clear(&words);
+}
+
+void selection_inherit_patterns(struct file_selection **patterns,
+                                const struct file_selection *old)
+{
+    for (; old != NULL; old = old->next) {
+        if (*old->text != '\0') {
+            add_unique(patterns, SELECT_PATTERN, old->text);
+        }
+    }
+}
+
+void selection_admit(struct file_selection **changes, const struct manifest *m,
+                     const struct file_selection *filter, const char *only)
+{
+    char *copy = filter != NULL ? mem_strdup(only) : NULL, *rest = copy;
+    struct bitfield *excluded =
+        selection_excluded(copy != NULL ? filter : NULL, m);
+
+    for (const char *line; (line = strsep(&rest, "\n")) != NULL;) {
+        char *path = resolve(m, line);
+        size_t file;
+
+        if (is_file(m, path, &file)) {
+            if (choice_has(excluded, file)) {
+                add_word(changes, SELECT_EXCEPTION, path);
+            }
+        } else if (*line != '\0' && selection_has(filter, SELECT_ONLY, NULL)) {
+            add_word(changes, SELECT_ONLY, line);
+        }
+        free(path);
+    }
+    bitfield_free(excluded);
+    free(copy);
+}
+
+/* ---- From words to files ------------------------------------------------ */
+
+/* Returns NULL if `s` has no word of that kind. */
+static struct ignore *compile(const struct file_selection *s,
+                              const struct manifest *m,
+                              enum selection_kind kind)
+{
+    struct file_selection *patterns = NULL;
+    struct ignore *g;
+    char *lines;
+
+    for (; s != NULL; s = s->next) {
+        if (s->kind != kind || *s->text == '\0') {
+            continue;
+        }
+        if (kind == SELECT_PATTERN ||
+            (kind != SELECT_EXCEPTION && is_pattern(m, s->text))) {
+            add_word(&patterns, SELECT_PATTERN, s->text);
+        } else {
+            const char *word =
+                s->text +
+                (strncmp(s->text, "./", 2) == 0 ? 2 : strspn(s->text, "/"));
+            char *path = resolve(m, word);
+
+            add_path(&patterns, path != NULL ? path : word);
+            free(path);
+        }
+    }
+    lines = selection_words(patterns, SELECT_PATTERN);
+    g = lines != NULL ? choice_compile(lines) : NULL;
+    selection_clear(&patterns);
+    free(lines);
+    return g;
+}
+
+struct selection_matcher selection_matcher_open(const struct file_selection *s,
+                                                const struct manifest *m)
+{
+    return (struct selection_matcher){
+        compile(s, m, SELECT_EXCLUDE), compile(s, m, SELECT_ONLY),
+        compile(s, m, SELECT_EXCEPTION), compile(s, m, SELECT_PATTERN)};
+}
+
+void selection_matcher_close(struct selection_matcher *f)
+{
+    ignore_free(f->exclude);
+    ignore_free(f->only);
+    ignore_free(f->exception);
+    ignore_free(f->patterns);
+}
+
+/* Whether the path matches, or a directory above it does. */
+static bool path_matches(const struct ignore *g, const char *whole,
+                         bool is_directory)
+{
+    char *path = mem_strdup(whole), *slash;
+    bool matches = ignore_match(g, path, is_directory) == IGNORE_EXCLUDED;
+
+    while (!matches && (slash = strrchr(path, '/')) != NULL) {
+        *slash = '\0';
+        matches = ignore_match(g, path, true) == IGNORE_EXCLUDED;
+    }
+    free(path);
+    return matches;
+}
+
+static bool either_matches(const struct ignore *g, const char *path,
+                           const char *other, bool is_directory)
+{
+    return g != NULL && (path_matches(g, path, is_directory) ||
+                         (other != NULL && !text_equal(path, other) &&
+                          path_matches(g, other, is_directory)));
+}
+
+bool selection_matcher_excludes(const struct selection_matcher *f,
+                                const char *path, const char *other,
+                                bool is_directory)
+{
+    return (either_matches(f->exclude, path, other, is_directory) ||
+            (f->only != NULL &&
+             !either_matches(f->only, path, other, is_directory))) &&
+           !either_matches(f->exception, path, NULL, is_directory);
+}
+
+struct bitfield *selection_files(const struct file_selection *s,
+                                 const struct manifest *m)
+{
+    struct bitfield *files = bitfield_new((uint32_t)m->file_count);
+    struct selection_matcher f = selection_matcher_open(s, m);
+    const bool has_patterns = selection_has(s, SELECT_PATTERN, NULL);
+
+    bitfield_set_all(files);
+    for (uint32_t i = 0; s != NULL && i < m->file_count; i++) {
+        const char *true_path = m->files[i].true_path;
+
+        if (has_patterns
+                ? !either_matches(f.patterns, true_path, NULL, false)
+                : selection_matcher_excludes(
+                      &f, m->files[i].path,
+                      m->served_path != NULL ? m->served_path : true_path,
+                      false)) {
+            bitfield_clear(files, i);
+        }
+    }
+    selection_matcher_close(&f);
+    return files;
+}
+
+struct bitfield *selection_excluded(const struct file_selection *s,
+                                    const struct manifest *m)
+{
+    struct bitfield *excluded = bitfield_new((uint32_t)m->file_count);
+
+    if (s != NULL) {
+        struct bitfield *files = selection_files(s, m);
+
+        bitfield_set_all(excluded);
+        choice_remove(excluded, files);
+        bitfield_free(files);
+    }
+    return excluded;
+}
+
+struct choice_sum selection_sum_excluded(const struct file_selection *s,
+                                         const struct manifest *m)
+{
+    struct bitfield *excluded = s != NULL ? selection_excluded(s, m) : NULL;
+    const struct choice_sum sum = excluded != NULL
+                                      ? choice_sum_all(m, excluded, NULL, false)
+                                      : (struct choice_sum){0};
+
+    bitfield_free(excluded);
+    return sum;
+}
+
+struct bitfield *selection_excluded_extras(const struct file_selection *s,
+                                           const struct manifest *m)
+{
+    struct bitfield *excluded = bitfield_new((uint32_t)m->extra_count);
+    struct selection_matcher f = selection_matcher_open(s, m);
+
+    for (uint32_t i = 0; s != NULL && i < m->extra_count; i++) {
+        if (selection_matcher_excludes(&f, m->extras[i].path, NULL,
+                                       m->extras[i].target == NULL)) {
+            (void)bitfield_set(excluded, i);
+        }
+    }
+    selection_matcher_close(&f);
+    return excluded;
+}
+
+static int choose_word(const struct manifest *m, const char *word,
+                       struct bitfield *chosen, struct err *e)
+{
+    size_t first = 0, count;
+    char *path = NULL;
+    int rv;
+
+    if (is_pattern(m, word)) {
+        struct file_selection *pattern = NULL;
+        struct bitfield *files;
+
+        add_word(&pattern, SELECT_PATTERN, word);
+        files = selection_files(pattern, m);
+        count = bitfield_count(files);
+        choice_add(chosen, files);
+        bitfield_free(files);
+        selection_clear(&pattern);
+        return count > 0 ? 0
+                         : err_set(e, P2P_ENOENT,
+                                   _("%s has no file that matches '%s'; "
+                                     "'contents' shows what is in it"),
+                                   m->true_name, word);
+    }
+    rv = choice_resolve(m, word, strlen(word), &path, e);
+    count = path != NULL ? choice_find(m, path, strlen(path), &first) : 0;
+    for (size_t i = first; i < first + count; i++) {
+        (void)bitfield_set(chosen, (uint32_t)i);
+    }
+    free(path);
+    return rv;
+}
+
+int selection_choose(const struct manifest *m, const char *only,
+                     struct bitfield **out, struct err *e)
+{
+    struct bitfield *chosen = bitfield_new((uint32_t)m->file_count);
+    char *copy = mem_strdup(only), *rest = copy;
+    int rv = 0;
+
+    if (only == NULL) {
+        bitfield_set_all(chosen);
+    }
+    while (rv == 0 && rest != NULL) {
+        rv = choose_word(m, strsep(&rest, "\n"), chosen, e);
+    }
+    free(copy);
+    if (rv < 0) {
+        bitfield_free(chosen);
+        return rv;
+    }
+    *out = chosen;
+    return 0;
+}
