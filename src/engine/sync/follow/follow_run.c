@@ -218,7 +218,7 @@ static struct file_selection *selection_changes(const struct follow_rule *r)
 
     selection_add(&changes, SELECT_EXCLUDE, "");
     selection_add(&changes, SELECT_ONLY, "");
-    selection_append(&changes, r->filter);
+    selection_append(&changes, r->words);
     return changes;
 }
 
@@ -255,7 +255,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     int rv;
 
     if (m != NULL && same->lacks_consent && !r->takes_hidden &&
-        pending_hidden_needs_consent(m, r->filter)) {
+        pending_hidden_needs_consent(m, r->words)) {
         follow_run_ask_consent(i);
         selection_clear(&w.filter);
         return;
@@ -271,7 +271,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
         r->filter != NULL ||
         (!r->takes_hidden && (f->is_directory || i->name[0] == '.'));
     if (m != NULL) {
-        const struct choice_sum sum = selection_sum_excluded(r->filter, m);
+        const struct choice_sum sum = selection_sum_excluded(r->words, m);
 
         follow_rule_count_excluded(i, sum.files, sum.bytes);
     }

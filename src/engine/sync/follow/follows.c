@@ -118,8 +118,8 @@ static void add_row(struct rows *rows, struct follow_rule *r)
                           filelist_has_neighbours(r->all->core->files, r->group)
                       ? reason_or_advice(r)
                       : mem_strdup(route_state_text(r->all->core, r->group)),
-        .only = selection_words(r->filter, SELECT_ONLY),
-        .exclude = selection_words(r->filter, SELECT_EXCLUDE),
+        .only = selection_words(r->words, SELECT_ONLY),
+        .exclude = selection_words(r->words, SELECT_EXCLUDE),
         .max = r->max,
         .used = follow_run_count(r),
         .copies = r->goal,
@@ -678,7 +678,7 @@ static void ask_first_list(void *arg);
 static void inherit_lines(char **typed, const struct follow_rule *old,
                           enum selection_kind kind)
 {
-    char *lines = selection_words(old->filter, kind), *later = *typed;
+    char *lines = selection_words(old->words, kind), *later = *typed;
 
     if (lines != NULL) {
         *typed = later != NULL ? mem_printf("%s\n%s", lines, later)
