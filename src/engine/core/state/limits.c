@@ -226,8 +226,8 @@ static void save(const struct limits *l)
     json_t *all = json_array();
 
     if (!is_readable_by_0_7(l)) {
-        (void)profile_raise_format(l->core->profile, PROFILE_FORMAT_CHOICES,
-                                   NULL);
+        profiledb_require_format(profile_db(l->core->profile),
+                                 PROFILE_FORMAT_CHOICES);
     }
     for (size_t i = 0; i < l->count; i++) {
         json_array_append_new(all, rule_json(l, i));

@@ -80,6 +80,9 @@ void kept_set_choice(struct profiledb *db, const uint8_t *copy,
     if (choice == KEEP_OFF && kept_choice(db, copy) == KEEP_OFF) {
         return; /* its time stays */
     }
+    if (choice == KEEP_ON) {
+        profiledb_require_format(db, PROFILE_FORMAT_KEEP);
+    }
     buf_init(&value, PACK_MAX);
     if (choice != KEEP_UNSET) {
         pack_number(&value, choice);

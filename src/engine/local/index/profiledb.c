@@ -20,12 +20,14 @@
 #include "engine/local/index/dbfile.h"
 #include "util/clock.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
 
 enum {
+    FORMAT_FILE_MAX = 256 * 1024,
     LINGER_MS = 200, /* until a commit that nobody waits for */
     /* After a commit of many rows. A download changes its rows three times, and
      * in a large table each commit of a row writes a page of its own. */
@@ -79,6 +81,7 @@ struct profiledb {
     unsigned reports; /* since `damage` was taken */
     void (*on_news)(void *arg);
     void *news_arg;
+    int format; /* what queued rows require, or 0 */
 };
 
 /* ---- The queue ---------------------------------------------------------- */
@@ -454,6 +457,49 @@ void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg)
     pthread_mutex_unlock(&db->lock);
 }
 
+/* ---- The profile's format ----------------------------------------------- */
+
+long profiledb_read_format(const char *dir)
+{
+    char *path = mem_join(dir, "format"), *end = NULL;
+    uint8_t *text = NULL;
+    long format = fd_read_file(path, FORMAT_FILE_MAX, &text, NULL) == 0
+                      ? strtol((char *)text, &end, 10)
+                      : 0;
+
+    if (end != NULL &&
+        (format < 1 || (format <= PROFILE_FORMAT && *end != '\n'))) {
+        format = -1;
+    }
+    free(text);
+    free(path);
+    return format;
+}
+
+int profiledb_write_format(struct profiledb *db, int least, struct err *e)
+{
+    char *path = mem_join(db->dir, "format"), *text = mem_printf("%d\n", least);
+    long format = profiledb_read_format(db->dir);
+    int rv =
+        format >= least ? 0 : fd_replace_file(path, text, strlen(text), 0600);
+
+    if (rv < 0) {
+        (void)err_set(e, rv, _("cannot write %s: %s"), path, _(err_text(rv)));
+    } else if (format < 0) {
+        profiledb_report(db, _("%s was damaged, and is rebuilt"), path);
+    }
+    free(text);
+    free(path);
+    return rv;
+}
+
+void profiledb_require_format(struct profiledb *db, int format)
+{
+    pthread_mutex_lock(&db->lock);
+    db->format = format > db->format ? format : db->format;
+    pthread_mutex_unlock(&db->lock);
+}
+
 /* ---- The writer --------------------------------------------------------- */
 
 static bool is_before(const struct profiledb_row *a,
@@ -508,6 +554,7 @@ static int write_changes(struct profiledb *db, const struct db_list *l,
 static void commit(struct profiledb *db)
 {
     uint64_t last = db->changes;
+    const int format = db->format;
     struct db_list taken = {0};
     struct err e = {0};
     struct db_change *c;
@@ -522,11 +569,14 @@ static void commit(struct profiledb *db)
     pthread_mutex_unlock(&db->lock);
     /* No row is in it twice. In order, each page is read and written once. */
     qsort(taken.at, taken.count, sizeof(struct db_change *), by_table_and_key);
-    e.code = write_changes(db, &taken, &e);
+    if (format == 0 || profiledb_write_format(db, format, &e) == 0) {
+        e.code = write_changes(db, &taken, &e);
+    }
     list_clear(&taken);
     pthread_mutex_lock(&db->lock);
     if (e.code == 0) {
         db->durable = last;
+        db->format = db->format > format ? db->format : 0;
         while ((c = TAILQ_FIRST(&db->queue)) != NULL && c->number <= last) {
             dequeue(db, c);
         }

@@ -83,6 +83,25 @@ char *profiledb_take_damage(struct profiledb *db);
  * fail. It must not use `db`. NULL removes it. */
 void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg);
 
+/* Profile formats that lock out releases which would misread a row. */
+enum {
+    PROFILE_FORMAT_KEEP = 5, /* 0.6 refuses it: --keep, patterns of --only */
+    /* 0.7 refuses it too: exclusions, pauses, several limits in a scope. */
+    PROFILE_FORMAT_CHOICES = 6,
+    /* Raise it with any change to a file of the profile that the release before
+     * would misread, drop or overwrite. */
+    PROFILE_FORMAT = PROFILE_FORMAT_CHOICES,
+};
+
+/* The number in DIR/format: 0 without that file, as release 0.1 leaves a
+ * profile, and -1 if it is damaged. Writing never lowers it. */
+long profiledb_read_format(const char *dir);
+int profiledb_write_format(struct profiledb *db, int least, struct err *e);
+
+/* Call this before queueing a row that needs `format`. The row's commit writes
+ * the format first, and fails if it cannot. */
+void profiledb_require_format(struct profiledb *db, int format);
+
 /* ---- Reading: never waits for a commit ---------------------------------- */
 
 /* The value, with a NUL behind it; free() it. `value` and `size` may be NULL.

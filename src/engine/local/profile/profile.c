@@ -31,10 +31,7 @@
 enum {
     PROFILE_FILE_MAX = 256 * 1024, /* bytes; far above any file kept here */
     PROFILE_PORT_MAX = 16,         /* bytes of the file "port" */
-    /* Raise it with any change to a file of the profile that the release before
-     * would misread, drop or overwrite. */
-    PROFILE_FORMAT = PROFILE_FORMAT_CHOICES,
-    USUAL_FORMAT = 4, /* until profile_raise_format() */
+    USUAL_FORMAT = 4,              /* until profiledb_require_format() */
     UNRELEASED_FORMAT = 1,
     FIRST_DB_FORMAT = 2,
     PROFILE_PINS_MAX = 1024, /* trackers remembered */
@@ -169,50 +166,10 @@ static void check_small(const struct profile *p, const char *name)
     free(path);
 }
 
-/* 0 without a mark, as release 0.1 leaves a profile; -1 for a damaged one. */
-static long read_format(const struct profile *p)
-{
-    char *path = path_of(p, "format");
-    uint8_t *text = NULL;
-    char *end = NULL;
-    long format = fd_read_file(path, PROFILE_FILE_MAX, &text, NULL) == 0
-                      ? strtol((char *)text, &end, 10)
-                      : 0;
-
-    if (end != NULL &&
-        (format < 1 || (format <= PROFILE_FORMAT && *end != '\n'))) {
-        format = -1;
-    }
-    free(text);
-    free(path);
-    return format;
-}
-
-static int write_format(struct profile *p, int least, struct err *e)
-{
-    char *path = path_of(p, "format");
-    char *text = mem_printf("%d\n", least);
-    long format = read_format(p);
-    int rv = format >= least ? 0 : profile_write_private(path, text, e);
-
-    if (format < 0) {
-        profiledb_report(p->db, _("%s was damaged, and is rebuilt"), path);
-    }
-    p->is_db_new = false;
-    free(text);
-    free(path);
-    return rv;
-}
-
 int profile_mark_format(struct profile *p, struct err *e)
 {
-    return write_format(p, USUAL_FORMAT, e);
-}
-
-int profile_raise_format(struct profile *p, enum profile_format format,
-                         struct err *e)
-{
-    return write_format(p, (int)format, e);
+    p->is_db_new = false;
+    return profiledb_write_format(p->db, USUAL_FORMAT, e);
 }
 
 /* Whether `test` holds for an entry of the directory. */
@@ -247,7 +204,7 @@ static int check_format(const struct profile *p, struct err *e)
     bool is_newer = has_entry(groups, has_newer_history);
 
     free(groups);
-    if (is_newer || read_format(p) > PROFILE_FORMAT) {
+    if (is_newer || profiledb_read_format(p->dir) > PROFILE_FORMAT) {
         return err_set(e, P2P_ENOTSUP,
                        _("the profile in %s was written by a newer version: "
                          "upgrade p2ptui. Nothing was changed. If none has run "
@@ -255,7 +212,8 @@ static int check_format(const struct profile *p, struct err *e)
                        p->dir, p->dir);
     }
     /* Beside a database, a 1 is a flipped bit. */
-    if (read_format(p) == UNRELEASED_FORMAT && !has_file(p, "profile.db")) {
+    if (profiledb_read_format(p->dir) == UNRELEASED_FORMAT &&
+        !has_file(p, "profile.db")) {
         return err_set(e, P2P_ENOTSUP,
                        _("the profile in %s was written by a version that was "
                          "never released: open it once with p2ptui 0.2, or "
@@ -326,7 +284,8 @@ static int open_db(struct profile *p, struct err *e)
     bool is_missing = !has_file(p, "profile.db");
     char *path = path_of(p, "profile.db");
 
-    p->is_db_new = is_missing && read_format(p) < FIRST_DB_FORMAT;
+    p->is_db_new =
+        is_missing && profiledb_read_format(p->dir) < FIRST_DB_FORMAT;
     if (is_missing && !p->is_db_new) {
         (void)fd_create_file(path, "", 0, 0600);
     }

@@ -41,14 +41,6 @@ void profile_close(struct profile *p); /* NULL is allowed. */
 
 /* No older version may use it from now on. */
 int profile_mark_format(struct profile *p, struct err *e);
-/* Lock out later releases too. Call before storing what they would misread. */
-enum profile_format {
-    PROFILE_FORMAT_KEEP = 5, /* 0.6 refuses it */
-    /* 0.7 refuses it too: exclusions, pauses, several limits in a scope. */
-    PROFILE_FORMAT_CHOICES = 6,
-};
-int profile_raise_format(struct profile *p, enum profile_format format,
-                         struct err *e);
 /* Close it after a failed upgrade; a database that was made for it goes. */
 void profile_abandon(struct profile *p);
 

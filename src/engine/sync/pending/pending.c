@@ -52,32 +52,18 @@ static void warn_of_expiry(struct core *c, const struct command *command)
     }
 }
 
-static bool has_pattern(const char *lines)
-{
-    return lines != NULL && lines[strspn(lines, "\n")] != '\0';
-}
-
 bool pending_refuse_options(struct core *c, const struct command *command)
 {
-    struct err e = {0};
-
-    if ((has_pattern(command->exclude) ||
-         (command->kind == COMMAND_FOLLOW && has_pattern(command->only))) &&
-        profile_raise_format(c->profile, PROFILE_FORMAT_CHOICES, &e) < 0) {
-        core_reply(c, command->request, e.code, e.text);
-        return true;
-    }
     if (!command_has(command, COMMAND_OPTION_KEEP)) {
         return false;
     }
     if (command_has(command, COMMAND_OPTION_NO_KEEP)) {
-        (void)err_set(&e, P2P_EUSAGE, _("give either --keep or --no-keep"));
-    } else if (profile_raise_format(c->profile, PROFILE_FORMAT_KEEP, &e) == 0) {
-        warn_of_expiry(c, command);
-        return false;
+        core_reply(c, command->request, P2P_EUSAGE,
+                   _("give either --keep or --no-keep"));
+        return true;
     }
-    core_reply(c, command->request, e.code, e.text);
-    return true;
+    warn_of_expiry(c, command);
+    return false;
 }
 
 static struct pending_item *order_of(struct core *c,

@@ -61,7 +61,7 @@ void pending_user_changed(struct core *c);
 /* The option --keep or --no-keep of `get` or `follow`. */
 enum keep_choice pending_keep_choice(const struct command *command);
 
-/* Prepare the profile for --keep and selections. True: it has sent an error. */
+/* Check --keep and --no-keep. True: it has sent an error. */
 bool pending_refuse_options(struct core *c, const struct command *command);
 
 #endif /* P2P_ENGINE_PENDING_H */

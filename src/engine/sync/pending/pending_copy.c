@@ -245,9 +245,6 @@ void pending_copy_start(struct pending_item *o, const struct index_row *older)
         selection_add(&r->patterns, SELECT_PATTERN, "");
     }
     selection_add_patterns(&r->patterns, a->manifest, o->only);
-    if (r->patterns != NULL) { /* release 0.6 would drop them */
-        (void)profile_raise_format(c->profile, PROFILE_FORMAT_KEEP, NULL);
-    }
     r->directory = mem_strdup(a->directory);
     r->file_name = mem_strdup(a->file_name);
     r->entry = older == NULL

@@ -87,7 +87,6 @@ void transfer_choice_note_patterns(struct transfer *t, const char *only,
         selection_add_patterns(&r->patterns, r->manifest, only);
     }
     if (had_any || r->patterns != NULL) {
-        (void)profile_raise_format(t->core->profile, PROFILE_FORMAT_KEEP, NULL);
         transfer_remember(t);
     }
 }
