@@ -32,7 +32,7 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
          {"Too many for one ZIP",
           "A ZIP holds at most 10,000 items of a group. "
           "Download them one by one."}},
-        "Items that are not available right now, "
+        "Items that the sender’s computer does not offer at present, "
         "and are left out of this list and the ZIP: %",
         "If it does not play here, download it and open it in a player.",
         "Shared by %", "Original", "All photos",
@@ -60,8 +60,8 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
          {"Zu viele für ein ZIP",
           "Ein ZIP fasst höchstens 10.000 Einträge einer Gruppe. "
           "Lade sie einzeln herunter."}},
-        "Einträge, die gerade nicht verfügbar sind "
-        "und in dieser Liste und im ZIP fehlen: %",
+        "Einträge, die der Computer des Absenders derzeit nicht anbietet "
+        "und die in dieser Liste und im ZIP fehlen: %",
         "Wenn die Wiedergabe hier nicht startet, "
         "lade die Datei herunter und öffne sie in einem Player.",
         "Geteilt von %", "Original", "Alle Fotos",
@@ -87,8 +87,8 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
          {"Demasiados para un ZIP",
           "Un ZIP admite como máximo 10&#8239;000 elementos de un grupo. "
           "Descárgalos uno por uno."}},
-        "Elementos que no están disponibles por ahora "
-        "y faltan en esta lista y en el ZIP: %",
+        "Elementos que el equipo del remitente no ofrece actualmente "
+        "y que faltan en esta lista y en el ZIP: %",
         "Si no se reproduce aquí, descárgalo y ábrelo en un reproductor.",
         "Compartido por %", "Original", "Todas las fotos",
         "No hay vista previa de esta imagen.",
@@ -113,7 +113,7 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
          {"Превише за један ZIP",
           "У ZIP стаје највише 10.000 ставки групе. "
           "Преузмите их једну по једну."}},
-        "Ставке које тренутно нису доступне, "
+        "Ставке које рачунар пошиљаоца тренутно не нуди, "
         "па их нема на овом списку ни у ZIP-у: %",
         "Ако се снимак овде не пушта, преузмите га и отворите у плејеру.",
         "Дели %", "Оригинал", "Све фотографије",
@@ -133,7 +133,7 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
          {"传输已暂停", "请稍后再试，或联系发送者。"},
          {"项目太多，无法打包",
           "一个 ZIP 最多包含群组的 10,000 个项目。请逐个下载。"}},
-        "暂时无法获取、未包含在此列表和 ZIP 中的项目：%",
+        "发送者的电脑目前不提供、未包含在此列表和 ZIP 中的项目：%",
         "如果无法在此播放，请下载后用播放器打开。",
         "由 % 分享", "原文件", "全部照片",
         "此图片没有预览。",

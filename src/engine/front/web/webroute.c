@@ -15,9 +15,11 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/selection.h"
 #include "engine/peers/swarm/swarm_ops.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -212,17 +214,43 @@ static bool judge(struct webroute *r)
     return true;
 }
 
+/* Adds what this computer does not download of item `i`. The main copy decides,
+ * also if it has an older version. */
+static void add_excluded(struct webroute *r, size_t i)
+{
+    struct core *c = r->all->core;
+    const struct webroute_item *item = r->items[i];
+    const struct transfer *t =
+        transfer_of(c, index_main(c->index, &item->listing, INDEX_DOWNLOAD));
+    struct file_selection *filter =
+        t != NULL ? transfer_choice_filter(t) : NULL;
+    struct bitfield *changed = r->changed[i];
+
+    r->changed[i] = selection_excluded(filter, item->manifest);
+    r->excluded_extras[i] = selection_excluded_extras(filter, item->manifest);
+    if (changed != NULL) {
+        choice_add(r->changed[i], changed);
+    }
+    bitfield_free(changed);
+    selection_clear(&filter);
+}
+
 static void find_changed(struct webroute *r)
 {
+    const char *slash = strrchr(r->path, '/');
+    const bool lists =
+        r->wants_changed || r->wants_zip || (slash != NULL && slash[1] == '\0');
+
     r->changed = mem_calloc(r->item_count, sizeof(void *));
-    if (!r->wants_changed) {
-        return;
-    }
-    for (size_t i = 0; i < r->item_count; i++) {
+    r->excluded_extras = mem_calloc(r->item_count, sizeof(void *));
+    for (size_t i = 0; lists && i < r->item_count; i++) {
         const struct index_row *row =
             index_get_hex(r->all->core->index, r->items[i]->listing.hash);
 
-        r->changed[i] = websource_changes(row).files;
+        r->changed[i] = websource_changes(r->wants_changed ? row : NULL).files;
+        if (row == NULL || row->is_partial || row->state == INDEX_INCOMPLETE) {
+            add_excluded(r, i);
+        }
     }
 }
 
@@ -634,10 +662,12 @@ void webroute_end(struct webroute *r)
         k->users--;
         k->used_ms = r->counted_ms;
         bitfield_free(r->changed != NULL ? r->changed[i] : NULL);
+        bitfield_free(r->changed != NULL ? r->excluded_extras[i] : NULL);
     }
     webpath_free_list(r->entries, r->entry_count);
     free(r->items);
     free(r->changed);
+    free(r->excluded_extras);
     free(r->path);
     free(r->address);
     free(r->group);

@@ -62,7 +62,9 @@ struct webroute {
     int64_t until;
     struct webpage_entry *entries;
     struct webroute_item **items;
-    struct bitfield **changed; /* files to leave out of each item; or NULLs */
+    /* For each item, or NULL: the changed and excluded files, which are left
+     * out, and the excluded empty directories. */
+    struct bitfield **changed, **excluded_extras;
     size_t entry_count, item_count;
     size_t left_out; /* of `entries`: spoiled items, and changed files */
 

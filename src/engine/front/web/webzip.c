@@ -102,6 +102,7 @@ static void add_span(struct webzip *z, const struct webpath *p,
 {
     const struct manifest *m = z->route->items[z->count]->manifest;
     const struct bitfield *changed = z->route->changed[z->count];
+    const struct bitfield *excluded = z->route->excluded_extras[z->count];
     uint32_t *entries = mem_calloc(p->count + m->extra_count, sizeof *entries);
     size_t files = 0, folders = 0;
 
@@ -114,6 +115,7 @@ static void add_span(struct webzip *z, const struct webpath *p,
         const char *path = m->extras[i].path;
 
         if (m->extras[i].target == NULL &&
+            (excluded == NULL || !bitfield_test(excluded, i)) &&
             (p->length == 0 ||
              strncmp(path, m->files[p->first].path, p->length + 1) == 0)) {
             entries[files + folders++] = i;
