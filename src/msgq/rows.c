@@ -286,6 +286,7 @@ static const struct rowfield transfer_fields[] = {
     FIELD(BOOL, transfer, is_sequential, "sequential"),
     FIELD(BOOL, transfer, is_only_here, NULL),
     FIELD(BOOL, transfer, is_orphan, NULL),
+    FIELD(BOOL, transfer, has_words, NULL),
     FIELD(U64, transfer, rate_down, "rate_down", SHOWN(RATE, NULL, N_("DOWN"))),
     FIELD(U64, transfer, rate_up, "rate_up", SHOWN(RATE, NULL, N_("UP"))),
     FIELD(U64, transfer, total_down, "total_down"),

@@ -143,6 +143,7 @@ struct row_transfer {
     uint32_t piece_count, piece_length, pieces_have;
     uint32_t files, files_here; /* of a folder; 0 for a file */
     bool is_partial; /* only some files are wanted: `size` is theirs */
+    bool has_words;  /* for a screen: a pattern or --exclude selects them */
     bool is_sequential;
     bool is_orphan;    /* for a screen, as in struct row_file */
     bool is_main;      /* not a further copy */

@@ -211,8 +211,7 @@ void follow_run_ask_consent(struct follow_item *i)
         _("it has hidden names; allow them when you follow (--hidden)"));
 }
 
-/* The rule's selection replaces the copy's, except for exceptions. */
-static struct file_selection *selection_changes(const struct follow_rule *r)
+struct file_selection *follow_run_selection(const struct follow_rule *r)
 {
     struct file_selection *changes = NULL;
 
@@ -231,7 +230,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
                          (held == NULL || !held->is_original);
     const bool has_moved = i->moved_directory != NULL;
     struct pending_request w = {
-        .filter = selects ? selection_changes(r) : NULL,
+        .filter = selects ? follow_run_selection(r) : NULL,
         .group = r->group,
         .words = i->name,
         .directory = held != NULL ? held->directory
@@ -372,8 +371,7 @@ static void begin_version(struct follow_item *i, const uint8_t hash[INDEX_HASH])
     i->is_told = i->is_skipped = false;
 }
 
-/* A rule for the item comes before one for its group. */
-static bool yields(const struct follow_rule *r, const struct listing *l)
+bool follow_run_yields(const struct follow_rule *r, const struct listing *l)
 {
     const struct follow_rule *other;
 
@@ -544,7 +542,7 @@ static void examine(struct follow_item *i, bool has_turn)
     } else if (i->rule->name != NULL && i->state != FOLLOW_DONE) {
         i->rule->has_lost_item = true;
     }
-    if (f == NULL || yields(i->rule, &l)) {
+    if (f == NULL || follow_run_yields(i->rule, &l)) {
         follow_rule_drop_item(i);
         return;
     }
@@ -687,7 +685,7 @@ static void pass_keeping(const struct follow_rule *r,
     struct listing l;
 
     indexrow_listing(row, &l);
-    if (!row->is_original && row->order == NULL && !yields(r, &l) &&
+    if (!row->is_original && row->order == NULL && !follow_run_yields(r, &l) &&
         kept_choice(db, row->copy) == KEEP_UNSET) {
         kept_set_choice(db, row->copy, KEEP_ON);
     }

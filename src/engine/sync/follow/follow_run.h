@@ -27,6 +27,13 @@ void follow_run_changes(struct follow_rule *r);
 /* How many copies are being looked at for --once. */
 size_t follow_run_count_looks(struct core *c);
 
+/* Whether `r` is a group's rule, and the item has a rule of its own. */
+bool follow_run_yields(const struct follow_rule *r, const struct listing *l);
+
+/* The changes that replace a copy's filter, except for its exceptions, by the
+ * rule's; selection_clear(). */
+struct file_selection *follow_run_selection(const struct follow_rule *r);
+
 /* Look at what was put off. */
 void follow_run_due(struct follow_rule *r);
 

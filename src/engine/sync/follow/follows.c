@@ -20,6 +20,7 @@
 #include "engine/sync/follow/follow_admit.h"
 #include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_continue.h"
+#include "engine/sync/follow/follow_copies.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_refill.h"
@@ -629,6 +630,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     r->takes_hidden = (command->options & COMMAND_OPTION_HIDDEN) != 0;
     r->moved_ms = loop_now_ms(c->loop);
     follow_rule_note_group(c, group_roster(g)->group);
+    follow_copies_check(r, command);
     if ((command->options & COMMAND_OPTION_ADOPT) != 0) {
         follow_run_adopt(r, k);
     }

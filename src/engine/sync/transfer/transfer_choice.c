@@ -91,6 +91,17 @@ void transfer_choice_note_patterns(struct transfer *t, const char *only,
     }
 }
 
+bool transfer_choice_has_words(const struct transfer *t)
+{
+    return t->record->filter != NULL || t->record->patterns != NULL;
+}
+
+bool transfer_choice_is_filter_only(const struct transfer *t)
+{
+    return selection_has(t->record->patterns, SELECT_PATTERN,
+                         SELECT_EVERYTHING);
+}
+
 void transfer_choice_note_consent(struct transfer *t)
 {
     t->record->lacks_consent = t->row->lacks_consent = false;

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/follow/follow_copies.h"
+
+#include <stdlib.h>
+
+#include "engine/group/catalog/catalog.h"
+#include "engine/local/index/index.h"
+#include "engine/local/store/selection.h"
+#include "engine/sync/follow/follow_run.h"
+#include "engine/sync/pending/pending.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_choice.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "msgq/command.h"
+#include "msgq/status.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+
+/* Without --only, a download that is an update would keep the selection. */
+static bool order_all(struct follow_rule *r, const struct catalog_file *f,
+                      const struct index_row *row)
+{
+    struct pending_request w = {.group = r->group,
+                                .words = f->name,
+                                .directory = row->directory,
+                                .only = SELECT_EVERYTHING,
+                                .filter = follow_run_selection(r),
+                                .is_usual = true,
+                                .takes_hidden = r->takes_hidden};
+    const uint64_t cost = row->size - row->chosen_size;
+    const bool is_ordered =
+        cost <= follow_run_room(r, cost) &&
+        pending_enqueue(r->all->core, &w, f, &(struct err){0}) == 0;
+
+    r->is_counted = false;
+    selection_clear(&w.filter);
+    return is_ordered;
+}
+
+static void check_copy(struct follow_rule *r, const struct command *command,
+                       const struct catalog_file *f, struct index_row *row)
+{
+    struct core *c = r->all->core;
+    const struct transfer *t = row->is_partial ? transfer_of(c, row) : NULL;
+
+    if (row->is_original && r->filter != NULL) {
+        core_warn(c, command->request, "original_not_selected", r->group,
+                  _("--only and --exclude do not apply to your original %s/%s. "
+                    "Deleting a file there deletes it for everybody."),
+                  row->directory, row->file_name);
+    }
+    /* A rule's selection replaces the copy's exclusions, and with --only also
+     * its list of files. */
+    if (t != NULL && !selection_has(r->filter, SELECT_ONLY, NULL) &&
+        (!r->has_new_selection || !transfer_choice_is_filter_only(t)) &&
+        !(command_has(command, COMMAND_OPTION_ALL) && order_all(r, f, row))) {
+        char *label = catalog_label(filelist_loaded(c->files, r->group), f);
+        char *name = status_operand(label, f->hash);
+        char *get = status_command(
+            "get", r->group, name, "--only", SELECT_EVERYTHING,
+            r->filter == NULL && transfer_choice_has_words(t) ? "--exclude="
+                                                              : "",
+            NULL);
+
+        core_warn(c, command->request, "partial_copy", r->group,
+                  _("%s: only %u of %u files are selected and kept up to date. "
+                    "To get all: %s"),
+                  label, bitfield_count(transfer_chosen(t)), row->files, get);
+        free(get);
+        free(name);
+        free(label);
+    }
+}
+
+void follow_copies_check(struct follow_rule *r, const struct command *command)
+{
+    const struct catalog *k = filelist_catalog(r->all->core->files, r->group);
+    const struct catalog_file *f;
+
+    for (size_t at = 0; (f = catalog_next(k, &at)) != NULL;) {
+        if (f->is_directory && f->publisher != NULL &&
+            !catalog_file_is_older(f)) {
+            const struct listing l = catalog_listing(f);
+            struct index_row *row =
+                follow_run_main_copy(r->all->core->index, &l);
+
+            if (row != NULL && follow_rule_covers(r, l.group, l.by, l.name) &&
+                !follow_run_yields(r, &l)) {
+                check_copy(r, command, f, row);
+            }
+        }
+    }
+}
