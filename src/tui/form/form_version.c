@@ -102,6 +102,7 @@ static bool read_limits(struct dialog *d, struct command *c)
     c->bytes = (int64_t)bytes;
     c->options = read_keeping(d);
     c->options |= dialog_chosen(d, "hidden") == 1 ? COMMAND_OPTION_HIDDEN : 0;
+    c->options |= dialog_chosen(d, "files") == 0 ? COMMAND_OPTION_ALL : 0;
     c->number = strtol(copies, NULL, 10);
     if (copies[strspn(copies, "0123456789")] != '\0' ||
         (copies[0] != '\0' && c->number == 0)) {
@@ -229,6 +230,37 @@ static struct dialog *follow_new(const struct row_follow *rule)
     return d;
 }
 
+/* Looking at one photo makes a partial copy, so the default is all files. A
+ * selection that the user has typed is deliberate, and stays the default. */
+static void offer_all(struct ui *ui, struct dialog *d,
+                      const struct row_follow *rule)
+{
+    const struct rows *all = model_rows(&ui->model, ROWS_TRANSFERS);
+    unsigned selected = 0, files = 0;
+    bool is_typed = false;
+
+    for (size_t i = 0; i < all->count; i++) {
+        const struct row_transfer *t = &all->transfers[i];
+
+        if (t->is_partial && text_equal(t->group, rule->group) &&
+            (rule->label == NULL || text_equal(t->name, rule->label))) {
+            selected += t->files_here;
+            files += t->files;
+            is_typed |= t->has_words;
+        }
+    }
+    if (files > 0 && rule->only == NULL && rule->exclude == NULL) {
+        dialog_add_format(d, _("Partly downloaded: %u of %u files. Get"),
+                          selected, files);
+        dialog_add_radio(d, "files", "all", _("all files"))->indent = 2;
+        dialog_add_radio(d, "files", "selected", _("only the selected ones"))
+            ->beside = true;
+        d->parts[d->part_count - 1].indent = 2;
+        dialog_choose(d, "files", is_typed ? "selected" : "all");
+        dialog_add_blank(d); /* or typing a path would choose "selected" */
+    }
+}
+
 static void ask_to_follow(struct ui *ui, struct row_follow *rule, bool exists)
 {
     const struct row_file *f =
@@ -244,7 +276,9 @@ static void ask_to_follow(struct ui *ui, struct row_follow *rule, bool exists)
         dialog_add_text(d, wording_sentence(rule->reason, text, sizeof(text)));
     }
     dialog_add_blank(d);
+    offer_all(ui, d, rule);
     add_limits(d, rule);
+    dialog_focus(d, dialog_part(d, "PATH")); /* Enter would choose a radio */
     dialog_add_button(d, FORM_SEND, _("OK"), 0);
     if (rule->is_adoptable) {
         dialog_add_button(d, FOLLOW_ADOPT, _("Adopt"), 0);

@@ -349,6 +349,10 @@ static void say_now(const struct ui *ui, const struct main_item *item,
         say_state(state, wide, p);
     } else if (wide && t != NULL && t->is_partial) {
         phrase_add(p, ROLE_FRAME, _("%u of %u"), t->files_here, t->files);
+    } else if (t != NULL && t->is_partial) {
+        snprintf(text, sizeof(text), "%u/%u", t->files_here, t->files);
+        phrase_add(p, ROLE_FRAME, "%s",
+                   cell_width(text) <= FILES_RATE ? text : _("part"));
     } else if (wide && t == NULL && item->file->files_here > 0 &&
                item->file->files_here < item->file->files) {
         phrase_add(p, ROLE_FRAME, _("%u of %u"), item->file->files_here,

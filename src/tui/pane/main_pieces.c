@@ -47,11 +47,11 @@ static void say_done(const struct ui *ui, const struct main_item *item,
         phrase_add(p, ROLE_WARNING, "%d%%", main_item_percent(item));
         return;
     }
-    phrase_sign(p, ROLE_HAVE, GLYPH_DONE);
     if (t != NULL && t->is_partial) {
-        phrase_add(p, ROLE_FRAME, _(" %u of %u files done"), t->files_here,
+        phrase_add(p, ROLE_FRAME, _("only %u of %u files"), t->files_here,
                    t->files);
     } else {
+        phrase_sign(p, ROLE_HAVE, GLYPH_DONE);
         phrase_add(p, ROLE_FRAME, "%s", _(" complete"));
     }
 }
