@@ -46,7 +46,7 @@ static void check_copy(struct follow_rule *r, const struct command *command,
     struct core *c = r->all->core;
     const struct transfer *t = row->is_partial ? transfer_of(c, row) : NULL;
 
-    if (row->is_original && r->filter != NULL) {
+    if (row->is_original && r->words != NULL) {
         core_warn(c, command->request, "original_not_selected", r->group,
                   _("--only and --exclude do not apply to your original %s/%s. "
                     "Deleting a file there deletes it for everybody."),
@@ -54,15 +54,14 @@ static void check_copy(struct follow_rule *r, const struct command *command,
     }
     /* A rule's selection replaces the copy's exclusions, and with --only also
      * its list of files. */
-    if (t != NULL && !selection_has(r->filter, SELECT_ONLY, NULL) &&
+    if (t != NULL && !selection_has(r->words, SELECT_ONLY, NULL) &&
         (!r->has_new_selection || !transfer_choice_is_filter_only(t)) &&
         !(command_has(command, COMMAND_OPTION_ALL) && order_all(r, f, row))) {
         char *label = catalog_label(filelist_loaded(c->files, r->group), f);
         char *name = status_operand(label, f->hash);
         char *get = status_command(
             "get", r->group, name, "--only", SELECT_EVERYTHING,
-            r->filter == NULL && transfer_choice_has_words(t) ? "--exclude="
-                                                              : "",
+            r->words == NULL && transfer_has_words(t) ? "--exclude=" : "",
             NULL);
 
         core_warn(c, command->request, "partial_copy", r->group,

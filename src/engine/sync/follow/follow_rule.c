@@ -289,10 +289,10 @@ void follow_rule_store(const struct follow_rule *r)
                                  r->directory};
     struct buf value;
 
-    if (r->filter != NULL || r->keeps_deleted) {
+    if (r->words != NULL || r->keeps_deleted) {
         profiledb_require_format(profile_db(r->all->core->profile),
-                                 r->filter != NULL ? PROFILE_FORMAT_CHOICES
-                                                   : PROFILE_FORMAT_KEEP);
+                                 r->words != NULL ? PROFILE_FORMAT_CHOICES
+                                                  : PROFILE_FORMAT_KEEP);
     }
     buf_init(&value, PACK_MAX);
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {

@@ -91,11 +91,6 @@ void transfer_choice_note_patterns(struct transfer *t, const char *only,
     }
 }
 
-bool transfer_choice_has_words(const struct transfer *t)
-{
-    return t->record->filter != NULL || t->record->patterns != NULL;
-}
-
 bool transfer_choice_is_filter_only(const struct transfer *t)
 {
     return selection_has(t->record->patterns, SELECT_PATTERN,

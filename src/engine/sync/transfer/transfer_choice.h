@@ -30,9 +30,6 @@ void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened);
 void transfer_choice_note_patterns(struct transfer *t, const char *only,
                                    bool is_filtered);
 
-/* Whether the user has selected with a pattern or an exclusion. */
-bool transfer_choice_has_words(const struct transfer *t);
-
 /* Whether it selects every file that its filter does not exclude. */
 bool transfer_choice_is_filter_only(const struct transfer *t);
 

@@ -20,7 +20,6 @@
 #include "engine/peers/server/server.h"
 #include "engine/peers/swarm/swarm.h"
 #include "engine/sync/transfer/transfer_bitrot.h"
-#include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_why.h"
@@ -311,6 +310,11 @@ bool transfer_is_complete(const struct transfer *t)
     return t->record->complete && !t->is_damaged;
 }
 
+bool transfer_has_words(const struct transfer *t)
+{
+    return t->record->filter != NULL || t->record->patterns != NULL;
+}
+
 bool transfer_is_partial(const struct transfer *t)
 {
     return t->record->chosen != NULL && !bitfield_is_full(t->record->chosen);
@@ -479,7 +483,7 @@ void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
     row->files = m->is_directory ? (uint32_t)m->file_count : 0;
     row->files_here = m->is_directory ? transfer_sum(t).files_here : 0;
     row->is_partial = transfer_is_partial(t);
-    row->has_words = transfer_choice_has_words(t);
+    row->has_words = transfer_has_words(t);
     row->is_sequential = t->record->is_sequential;
     row->have = bytes_done(t);
     row->piece_count = m->piece_count;

@@ -80,6 +80,8 @@ uint32_t transfer_pieces_have(const struct transfer *t);
 uint64_t transfer_bytes_left(const struct transfer *t);     /* of all files */
 struct content *transfer_content(const struct transfer *t); /* or NULL */
 const struct bitfield *transfer_chosen(const struct transfer *t); /* choice.h */
+/* Whether the user has selected with a pattern or an exclusion. */
+bool transfer_has_words(const struct transfer *t);
 
 /* The bits in wire order, or NULL when all or none are there; free(). */
 uint8_t *transfer_bitmap(const struct transfer *t, size_t *size);
