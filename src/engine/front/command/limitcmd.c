@@ -224,7 +224,8 @@ void limitcmd_switch(struct core *c, const struct command *command,
 
 /* The direction in which a command needs file data to move; or
  * SPEED_DIRECTIONS. */
-static enum speed_direction direction_needed(const struct command *command)
+static enum speed_direction direction_needed(const struct limits *l,
+                                             const struct command *command)
 {
     switch (command->kind) {
     case COMMAND_DOWNLOAD_FILE:
@@ -240,6 +241,9 @@ static enum speed_direction direction_needed(const struct command *command)
     case COMMAND_WAIT:
     case COMMAND_LIMITS: /* lists on a terminal ask with it, too */
         return SPEED_UP;
+    case COMMAND_LIMIT_DOWN: /* its answer names paused limits itself */
+    case COMMAND_LIMIT_UP:
+        return limits_is_paused(l) ? SPEED_UP : SPEED_DIRECTIONS;
     default:
         return SPEED_DIRECTIONS;
     }
@@ -247,8 +251,9 @@ static enum speed_direction direction_needed(const struct command *command)
 
 void limitcmd_warn_of_pause(struct core *c, const struct command *command)
 {
-    char *text = pause_text_find(c->limits, direction_needed(command),
-                                 command->group, command->name, NULL);
+    char *text =
+        pause_text_find(c->limits, direction_needed(c->limits, command),
+                        command->group, command->name, NULL);
 
     if (text == NULL && command->kind == COMMAND_RESUME &&
         command_has(command, COMMAND_OPTION_ALL)) {
