@@ -124,6 +124,12 @@ def full_disk(lab: Lab, anna: Client, bob: Client) -> None:
         wait_for(lambda: bob.transfer('log')['state'] == 'sharing', 'the update')
         check(retentions(bob).get('photo') == 'archived' and not entries(bob, 'archive_deleted'),
               'newer trash goes before an archived file')
+        publish('huge', 9000, 'huge')
+        reason('huge')
+        check(retentions(bob).get('photo') == 'archived' and not entries(bob, 'archive_deleted'),
+              'an archived file stays if its room would not be enough')
+        bob.do('unfollow club huge')
+        bob.do('remove club huge')
         publish('film', 3584, 'film')
         bob.do('download_file club film %s/' % small)
         check(not retentions(bob) and entries(bob, 'archive_deleted'), 'which goes last')

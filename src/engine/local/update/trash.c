@@ -629,7 +629,7 @@ static bool is_on_disk(const struct bin *b, const char *disk)
 uint64_t trash_make_room(struct profiledb *db, const char *directory,
                          const char *disk, uint64_t bytes)
 {
-    uint64_t freed = 0, left = 0, archived = 0;
+    uint64_t freed = 0, left = 0, archived = 0, total = 0;
     struct bins list = trash_load(db, "");
     struct keylock lock;
 
@@ -641,8 +641,9 @@ uint64_t trash_make_room(struct profiledb *db, const char *directory,
                               : !is_on_disk(b, disk)) {
             continue;
         }
+        total += is_second ? 0 : b->bytes;
         if (freed < bytes && atomic_load(&is_yielding) &&
-            (!is_second || b->archived > 0)) {
+            (!is_second || (b->archived > 0 && total >= bytes))) {
             freed += b->bytes;
             if (!lock_bin(&lock, db, b)) {
                 b->bytes = b->archived = 0;

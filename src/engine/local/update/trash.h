@@ -55,8 +55,8 @@ void trash_each_archive(struct profiledb *db, trash_archive_cb found,
 uint64_t trash_size(struct profiledb *db, const char *directory);
 
 /* If the setting allows, delete the oldest of those until `bytes` are free,
- * archived files last. NULL: of all items on the disk of `disk`. Returns the
- * bytes that remain, or 0 if any of them are archived. */
+ * archived files last and only if that is enough. NULL: of all items on the
+ * disk of `disk`. Returns the bytes that remain, or 0 if any are archived. */
 uint64_t trash_make_room(struct profiledb *db, const char *directory,
                          const char *disk, uint64_t bytes);
 
