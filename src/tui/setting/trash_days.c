@@ -74,7 +74,7 @@ char *trash_days_warning(const struct rows *trash, enum setting_id id,
         (id == SETTING_TRASH_YIELDS && spelling_switch(value) == 0)) {
         return NULL;
     }
-    return mem_printf(_("This setting overrides --keep. Archived files that "
-                        "the trash may now delete: %zu."),
+    return mem_printf(_("This setting overrides --keep until you 'unset' it. "
+                        "Archived files that the trash may now delete: %zu."),
                       archived);
 }

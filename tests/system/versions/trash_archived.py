@@ -58,6 +58,9 @@ def question(lab: Lab, anna: Client, bob: Client) -> None:
     check(status == 0 and '?' not in said and 'may now delete: 2' in said, said)
     check(retentions(bob)['0.jpg'] == 'archived' and not entries(bob, 'archive_deleted'),
           'a longer period deletes nothing yet')
+    shell(bob, 'p2ptui %s download.trash-days' % said.split("'")[1])
+    check(not any(row.get('until') for row in bob.do('trash') if row['retention'] == 'archived'),
+          'the command in the warning protects them again')
 
 
 def warning_and_note(lab: Lab, anna: Client, bob: Client) -> None:
