@@ -14,7 +14,7 @@ from clientlib import Client, Lab, check, make_file, run, wait_for
 from keeplib import Album, arrives, get
 from placelib import fill, listed, mounts, tree, try_namespace, wait_away
 from shelllib import Shell, converse
-from statuslib import problems, shell
+from statuslib import entries, problems, shell
 
 MANUAL = Path(os.environ.get('srcdir', '.'), 'docs/folders.md').read_text(encoding='utf-8')
 STEPS = re.search(r'### Moving an archive\n.*?```\n(.*?)```', MANUAL, re.S)[1].splitlines()
@@ -61,6 +61,8 @@ def long_after(a: Archive) -> None:
     a.step(0)
     a.album.change(add=['meanwhile.jpg'])
     wait_away(a.bob, 'album')
+    note, = wait_for(lambda: entries(a.bob, 'behind', 'moved'), 'a note about the copy')
+    check("repeat 'follow'" in note['message'], 'status names the next step: ' + note['message'])
     a.step(1)
 
 

@@ -253,7 +253,8 @@ static char *explain(enum stall stall, const struct stalled_items *s)
     }
     if (stall == STALL_MOVED) {
         return mem_printf(
-            _("its copy is no longer in %s; move it back, or 'get' it again"),
+            _("its copy is no longer in %s; move it back, 'get' it again, or "
+              "repeat 'follow' with its new directory as --into"),
             copy_of(i)->directory);
     }
     why = s->why != NULL ? mem_strdup(s->why) : follow_reason_of_item(i);
