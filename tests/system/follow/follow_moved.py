@@ -184,6 +184,27 @@ def unplugged(lab: Lab, anna: Client, bob: Client) -> None:
           and listed(bob)['album']['keep'], "the manual's advice moves it")
 
 
+@mounts
+def outgrown(lab: Lab, anna: Client, bob: Client) -> None:
+    """The usual reason for a move: an update waits for room on the old disk."""
+    point = lab.path('point')
+    os.mkdir(point)
+    subprocess.check_call(['mount', '-t', 'tmpfs', '-o', 'size=2m', 'tmpfs', point])
+    try:
+        archive = Archive(lab, anna, bob, point + '/old', lab.path('new'))
+        make_file(archive.album.path + '/film.mp4', 3000000)
+        archive.album.change()
+        wait_for(lambda: (bob.transfer('album') or {}).get('cause') == 'disk_full', 'a full disk')
+        archive.step(0)
+        # With --hidden, the answer does not wait for the album's file list.
+        said = bob.ask('follow club --hidden --into ' + archive.new)
+        check('warnings' not in said, 'no warning that updates go to the old disk')
+        wait_for(lambda: 'film.mp4' in tree(archive.new + '/album'), 'the update')
+        check(not os.path.exists(archive.old), 'nothing returns to the old disk')
+    finally:
+        subprocess.check_call(['umount', '-l', point])
+
+
 def main() -> None:
     try_namespace()
     check(len(STEPS) == 2, 'the manual has two steps')
@@ -192,7 +213,7 @@ def main() -> None:
               moves(follow_meanwhile, 'AP'))
     run_parts(moves(arrives_late, 'PP'), moves(arrives_late, 'AA', 'album'),
               moves(amid_downloads, 'PP'), moves(amid_downloads, 'PA'),
-              moves(once_beside_the_rule, 'PP'), other_kinds, stranger, unplugged)
+              moves(once_beside_the_rule, 'PP'), other_kinds, stranger, unplugged, outgrown)
 
 
 run(main)

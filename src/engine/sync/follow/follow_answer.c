@@ -55,8 +55,19 @@ static void count_items(const struct follow_rule *r, struct row_follow *row)
     }
 }
 
+/* When a copy moves during an update, the row of its previous version names the
+ * old place a little longer. */
+static bool has_moved_here(struct follow_rule *r, const struct index_row *row)
+{
+    const struct follow_item *i =
+        follow_rule_item(r, row->by, row->name, false);
+
+    return i != NULL && i->moved_directory != NULL &&
+           mounts_is_below(i->moved_directory, r->directory);
+}
+
 /* A copy is updated where it is, whatever --into says. */
-static void warn_of_other_place(const struct follow_rule *r)
+static void warn_of_other_place(struct follow_rule *r)
 {
     struct core *c = r->all->core;
     const struct index_row *row, *first = NULL;
@@ -65,7 +76,8 @@ static void warn_of_other_place(const struct follow_rule *r)
     for (size_t at = 0; (row = index_next(c->index, r->group, &at)) != NULL;) {
         if (!row->is_original && (!row->is_away || row->is_unmounted) &&
             !mounts_is_below(row->directory, r->directory) &&
-            follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            follow_rule_covers(r, row->group_id, row->by, row->name) &&
+            !has_moved_here(r, row)) {
             first = count++ == 0 ? row : first;
         }
     }
