@@ -48,8 +48,8 @@ static const struct {
     [LEFTOUT_IGNORED] = {"ignored", N_("listed in .p2pignore")},
     [LEFTOUT_TAKEN] = {"taken_before",
                        N_("you took it in before, and deleted it")},
-    [LEFTOUT_KEPT] = {"kept",
-                      N_("kept after its author deleted it; --all shares it")},
+    [LEFTOUT_KEPT] =
+        {"kept", N_("kept after a deletion or an exclusion; --all shares it")},
     [LEFTOUT_TEMPORARY] = {"hidden_or_temporary",
                            N_("a hidden or temporary name")},
     [LEFTOUT_LITTER] = {"litter", N_("junk; --all keeps it")},

@@ -106,13 +106,15 @@ int64_t kept_end_time(struct profiledb *db, const uint8_t *copy)
     return time;
 }
 
-void kept_add(struct map *list, const char *path, const uint8_t *root)
+struct kept_file *kept_add(struct map *list, const char *path,
+                           const uint8_t *root)
 {
-    struct kept_file *f = mem_alloc(sizeof *f + strlen(path) + 1);
+    struct kept_file *f = mem_calloc(1, sizeof *f + strlen(path) + 1);
 
     memcpy(f->root, root, KEPT_ROOT);
     memcpy(f->path, path, strlen(path) + 1);
     free(map_put_text(list, f->path, f));
+    return f;
 }
 
 int kept_load(struct profiledb *db, const uint8_t *copy, struct map *list)
@@ -126,8 +128,13 @@ int kept_load(struct profiledb *db, const uint8_t *copy, struct map *list)
         size_t size;
         const uint8_t *root = unpack_bytes(&u, &size);
 
-        if (size == KEPT_ROOT) {
-            kept_add(list, path, root);
+        if (size >= KEPT_ROOT) {
+            struct unpack rest = {root + KEPT_ROOT, size - KEPT_ROOT, false};
+            struct kept_leftover *l = &kept_add(list, path, root)->leftover;
+
+            l->is_set = rest.left > 0;
+            l->size = unpack_number(&rest);
+            l->mtime_ns = (int64_t)unpack_number(&rest);
         }
     }
     if (rv == P2P_EVERIFY) {
@@ -139,18 +146,28 @@ int kept_load(struct profiledb *db, const uint8_t *copy, struct map *list)
     return rv == P2P_EIO ? rv : 0;
 }
 
+/* A leftover's size and date follow its root, in the same field. Release 0.8
+ * skips such an entry. */
 void kept_save(struct profiledb *db, const uint8_t *copy,
                const struct map *list)
 {
     const struct kept_file *f;
-    struct buf value;
+    struct buf value, field;
 
     buf_init(&value, PACK_MAX);
+    buf_init(&field, PACK_MAX);
     for (size_t at = 0; (f = map_next(list, &at, NULL, NULL)) != NULL;) {
+        buf_clear(&field);
+        (void)buf_append(&field, f->root, KEPT_ROOT);
+        if (f->leftover.is_set) {
+            pack_number(&field, f->leftover.size);
+            pack_number(&field, (uint64_t)f->leftover.mtime_ns);
+        }
         pack_text(&value, f->path);
-        pack_bytes(&value, f->root, KEPT_ROOT);
+        pack_bytes(&value, buf_head(&field), buf_length(&field));
     }
     put(db, copy, LIST, buf_head(&value), buf_length(&value));
+    buf_close(&field);
     buf_close(&value);
 }
 
@@ -160,7 +177,7 @@ void kept_recount(struct profiledb *db, const uint8_t *copy, struct map *list,
     const int dir = open(path, O_PATH | O_DIRECTORY | O_CLOEXEC);
     const struct kept_file *f;
     struct stat top, status;
-    uint64_t bytes = 0;
+    uint64_t files = 0, bytes = 0;
     struct buf value;
 
     if (dir < 0 || fstat(dir, &top) < 0) {
@@ -171,13 +188,15 @@ void kept_recount(struct profiledb *db, const uint8_t *copy, struct map *list,
         const int rv = beneath_stat(dir, f->path, &status);
 
         if (rv == 0 && S_ISREG(status.st_mode)) {
-            bytes += (uint64_t)status.st_size;
+            bytes += f->leftover.is_set ? 0 : (uint64_t)status.st_size;
         } else if (rv == 0 || errno == ENOENT || errno == ENOTDIR) {
             free(map_remove_text(list, f->path));
+            continue;
         }
+        files += !f->leftover.is_set;
     }
     buf_init(&value, PACK_MAX);
-    pack_numbers(&value, (uint64_t[]){map_count(list), bytes, top.st_ino}, 3);
+    pack_numbers(&value, (uint64_t[]){files, bytes, top.st_ino}, 3);
     put(db, copy, TOTALS, buf_head(&value), buf_length(&value));
     buf_close(&value);
     fd_close(dir);
@@ -267,16 +286,18 @@ static int collect(struct kept_scan *s, int fd, const char *directory)
     int rv;
 
     /* A partial scan comes here for each path. Only these keys are absolute. */
-    if (copy == NULL || map_put_text(s->paths, directory, s) != NULL) {
+    if (copy == NULL || map_get_text(s->paths, directory) != NULL) {
         return 0;
     }
+    kept_add(s->paths, directory, (uint8_t[KEPT_ROOT]){0});
     list = map_new();
     rv = kept_load(s->db, copy, list);
     for (size_t at = 0; (f = map_next(list, &at, NULL, NULL)) != NULL;) {
         char *path = mem_join(directory, f->path);
 
         if (strncmp(path, s->top, length) == 0 && path[length] == '/') {
-            (void)map_put_text(s->paths, path + length + 1, s);
+            kept_add(s->paths, path + length + 1, f->root)->leftover =
+                f->leftover;
         }
         free(path);
     }
@@ -316,16 +337,16 @@ int kept_scan_enter(struct kept_scan *s, int fd, const char *path,
     return rv < 0 ? err_set(e, rv, _("cannot read %s"), "profile.db") : 0;
 }
 
-bool kept_scan_has(const struct kept_scan *s, const char *path)
+const struct kept_file *kept_scan_find(const struct kept_scan *s,
+                                       const char *path)
 {
-    return s->paths != NULL && map_count(s->paths) > 0 &&
-           map_get_text(s->paths, path) != NULL;
+    return s->paths != NULL ? map_get_text(s->paths, path) : NULL;
 }
 
 void kept_scan_close(struct kept_scan *s)
 {
     map_free(s->copies, free);
-    map_free(s->paths, NULL);
+    map_free(s->paths, free);
 }
 
 struct archive_search {

@@ -18,6 +18,7 @@
 #include "engine/local/index/kept.h"
 #include "engine/local/scan/downloads.h"
 #include "engine/local/scan/lastnested.h"
+#include "engine/local/store/provenance.h"
 #include "engine/local/store/removal.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -293,7 +294,8 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
         return LEFTOUT_IGNORED;
     }
     if (rule == LEFTOUT_NONE && S_ISREG(x->status.st_mode) &&
-        kept_scan_has(&s->kept_files, x->path)) {
+        provenance_find_owner(kept_scan_find(&s->kept_files, x->path),
+                              x->parent->fd, x->name, false) != OWNER_USER) {
         rule = LEFTOUT_KEPT;
     }
     if (rule != LEFTOUT_NONE &&

@@ -3,21 +3,61 @@
 
 #include "engine/local/store/provenance.h"
 
+#include <fcntl.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "engine/local/disk/beneath.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/itemrecord.h"
+#include "engine/local/store/leaves.h"
 #include "engine/local/store/storage_stamp.h"
+#include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
 #define REVERT_KEY "reverted %s/%s"       /* directory, name */
 #define DAMAGE_KEY "mass change %s/%s/%s" /* group id, by, name */
+
+/* Kept files are not verified, so an edit does not change their owner. A
+ * leftover needs no entry, because release 0.8 wrote none. */
+enum file_owner provenance_owner(bool is_selected,
+                                 const struct kept_file *listed,
+                                 bool is_unmodified)
+{
+    if (!is_selected && listed != NULL && !listed->leftover.is_set) {
+        return OWNER_KEPT;
+    }
+    return !is_unmodified ? OWNER_USER
+           : is_selected  ? OWNER_AUTHOR
+                          : OWNER_LEFTOVER;
+}
+
+enum file_owner provenance_find_owner(const struct kept_file *listed, int dir,
+                                      const char *path, bool always_hashes)
+{
+    struct storage_stamp now;
+    uint8_t root[KEPT_ROOT];
+    struct stat status;
+    const int fd = listed != NULL && listed->leftover.is_set
+                       ? beneath_open_file(dir, path, O_RDONLY, &status)
+                       : -1;
+    bool is_same = fd >= 0 && (uint64_t)status.st_size == listed->leftover.size;
+
+    if (is_same && status.st_size > 0) {
+        storage_make_stamp(&status, &now);
+        is_same =
+            (!always_hashes && now.mtime_ns == listed->leftover.mtime_ns) ||
+            (leaves_hash_file(fd, now.size, root) &&
+             memcmp(root, listed->root, sizeof root) == 0);
+    }
+    fd_close(fd);
+    return provenance_owner(false, listed, is_same);
+}
 
 static char *edit_key(const struct item_record *r, const char *inside)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* provenance: where files came from, if no row says so: edits and additions
- * that an update left in a copy, withdrawn originals, reverted files, and mass
- * changes. Blocks.
+/* provenance: whose a file in a copy is, and where files came from if no row
+ * says so: edits and additions that an update left in a copy, withdrawn
+ * originals, reverted files, and mass changes. Blocks.
  */
 #ifndef P2P_ENGINE_PROVENANCE_H
 #define P2P_ENGINE_PROVENANCE_H
@@ -11,10 +11,29 @@
 
 struct index_row;
 struct item_record;
+struct kept_file;
 struct listing;
 struct map;
 struct profiledb;
 struct storage_stamp;
+
+/* The author's files are updated and removed with their copy. A kept file stays
+ * because of --keep, and a leftover is a file of the author's that an exclusion
+ * has left behind. Only the user's files are changes, or additions. */
+enum file_owner { OWNER_AUTHOR, OWNER_KEPT, OWNER_LEFTOVER, OWNER_USER };
+
+/* The one rule for this question; no I/O. `is_selected`: the copy's version has
+ * the file's path, and selects it. `listed`: its entry in the list of kept.h,
+ * or NULL. `is_unmodified`: it has the selected content, or else the listed
+ * content or that of any version. */
+enum file_owner provenance_owner(bool is_selected,
+                                 const struct kept_file *listed,
+                                 bool is_unmodified);
+
+/* The same for the file at `path` below `dir`, which is not selected. A
+ * leftover is hashed if its date has changed, or with `always_hashes`. */
+enum file_owner provenance_find_owner(const struct kept_file *listed, int dir,
+                                      const char *path, bool always_hashes);
 
 /* `path` ("NAME/...") was the author's file, and has left her folder. */
 void provenance_note_edit(struct profiledb *db, const struct item_record *copy,

@@ -23,6 +23,7 @@
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
+#include "engine/local/store/provenance.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/store/storage_stamp.h"
 #include "util/bitfield.h"
@@ -405,7 +406,8 @@ struct bitfield *removal_unchanged(const struct item_record *r,
         /* What cannot be examined cannot be moved: removal_take() says why. */
         if (parent < 0 ||
             fstatat(parent, last, &status, AT_SYMLINK_NOFOLLOW) < 0 ||
-            is_unchanged(r, i, &status, &s)) {
+            provenance_owner(true, NULL, is_unchanged(r, i, &status, &s)) ==
+                OWNER_AUTHOR) {
             bitfield_set(result, (uint32_t)i);
         } else if (*changed == NULL) {
             *changed = mem_printf("%s/%s", r->directory, path);

@@ -206,6 +206,7 @@ static void load_held(struct planner *p)
         hold(p, &own[i]);
     }
     free(own);
+    p->own_count = own_count;
     p->vouched = bitfield_new((uint32_t)m->file_count);
     if (may_trust_events(p)) {
         (void)unchanged_find(r, p->vouched);
@@ -245,7 +246,6 @@ static void load_held(struct planner *p)
             hold(p, &s.new);
         }
     }
-    apply_let_go_excluded(p, r);
     bitfield_free(unchosen);
     item_record_free(ancestor);
 }
@@ -265,6 +265,7 @@ static int load_kept(struct planner *p)
             apply_unkeep(p, h->f.path);
         }
     }
+    apply_let_go_excluded(p, p->t->old);
     return 0;
 }
 

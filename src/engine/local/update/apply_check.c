@@ -65,7 +65,7 @@ void apply_let_go_excluded(struct planner *p, const struct item_record *old)
             selection_matcher_excludes(
                 &matcher, own != NULL ? own->path : local + 1,
                 own != NULL ? own->true_path : NULL, f->is_directory)) {
-            apply_let_go(p, f->path);
+            apply_leave_over(p, f->path);
         }
     }
     map_free(own_paths, NULL);

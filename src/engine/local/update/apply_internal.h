@@ -37,6 +37,7 @@ struct planner {
     struct buf done;
     struct node *held, *wanted; /* files first, then extras */
     size_t held_count, wanted_count;
+    size_t own_count; /* the first held files are the user's additions */
     struct bitfield *unchanged; /* wanted files whose nodes stay untouched */
     struct bitfield *unchosen_extras; /* of the new version */
     struct bitfield *vouched; /* held files that unchanged_find() confirms */
@@ -63,7 +64,7 @@ struct planner {
 size_t apply_next_node(const struct planner *p, size_t i);
 
 /* Hold it no longer, so that the plan leaves it alone: the entry at this path,
- * or all of `old` that the new filter excludes. */
+ * or all of `old` that the new filter excludes, which become leftovers. */
 void apply_let_go(struct planner *p, const char *path);
 void apply_let_go_excluded(struct planner *p, const struct item_record *old);
 
@@ -102,7 +103,7 @@ void apply_hold_back_databases(struct planner *p);
 /* Append the steps that make way for the nodes with `displaces`. */
 void apply_keep_databases(struct planner *p, struct buf *steps);
 
-/* ---- apply_keep.c: files that stay when their author deletes them ---- */
+/* ---- apply_keep.c: kept files, and the leftovers of an exclusion ---- */
 
 bool apply_is_revert(const struct planner *p);
 
@@ -113,6 +114,9 @@ size_t apply_find_conflict(const struct planner *p, const char *path);
 bool apply_is_kept(const struct planner *p, const char *path,
                    const uint8_t *root);
 void apply_unkeep(struct planner *p, const char *path);
+
+/* Let go of an excluded entry, and list it if it is the author's file. */
+void apply_leave_over(struct planner *p, const char *path);
 
 /* Before the removals: list the deleted files, and append steps that rename the
  * kept files that are in the way. The list is committed with the plan. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* apply_keep: the part of an update that implements --keep. A kept file leaves
- * the held files for the copy's list (index/kept.h), so no later plan removes
- * or replaces it. */
+/* apply_keep: the part of an update that implements --keep, and that records
+ * the leftovers of an exclusion. Such a file leaves the held files for the
+ * copy's list (index/kept.h), so no later plan removes or replaces it. */
 #include "config.h"
 
 #include <errno.h>
@@ -12,6 +12,7 @@
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/store/itemrecord.h"
+#include "engine/local/store/provenance.h"
 #include "engine/local/update/apply_internal.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/trash.h"
@@ -70,6 +71,22 @@ void apply_unkeep(struct planner *p, const char *path)
     free(map_remove_text(p->kept, relative(path)));
 }
 
+void apply_leave_over(struct planner *p, const char *path)
+{
+    const struct node *h = map_get_text(p->paths, path);
+    struct storage_stamp now;
+
+    if (h != NULL && h >= p->held + p->own_count && h->f.link == NULL &&
+        !h->f.is_directory &&
+        planfile_examine(&p->home, h->f.path, &h->f, STAMP_ASSUMED, &now) ==
+            PLANFILE_FITS) {
+        kept_add(p->kept, relative(h->f.path), h->f.root)->leftover =
+            (struct kept_leftover){true, now.size, now.mtime_ns};
+        p->has_kept_changed = true;
+    }
+    apply_let_go(p, path);
+}
+
 /* A stale journal would corrupt its database, and a stale file in a directory
  * such as .git would confuse its program. */
 static bool may_keep(const struct planner *p, const struct planfile *f)
@@ -83,14 +100,19 @@ static bool may_keep(const struct planner *p, const struct planfile *f)
            (hidden == NULL || strchr(hidden + 1, '/') == NULL);
 }
 
-/* A free path with "(kept DATE)" in the name that ends at `length`. free() */
+/* A free path with "(kept DATE)" in the name that ends at `length`; free(). A
+ * leftover leaves a directory such as .git, whose program it would confuse. */
 static char *choose_new_path(const struct planner *p, const char *path,
                              size_t length)
 {
-    char label[sizeof "kept " + TRASH_DATE_MAX] = "kept ", *to = NULL;
-    char *head = mem_strndup(path, length);
+    char label[sizeof "kept " + TRASH_DATE_MAX] = "kept ", *to = NULL, *head;
+    const char *hidden = strstr(path, "/.");
     int number = 0;
 
+    if (hidden != NULL && hidden < path + length) {
+        length = (size_t)(strchrnul(hidden + 1, '/') - path);
+    }
+    head = mem_strndup(path, length);
     trash_today(strchr(label, '\0'));
     do {
         char *name =
@@ -106,7 +128,8 @@ static char *choose_new_path(const struct planner *p, const char *path,
 }
 
 /* Plan to rename a kept file if the new version needs its name, or that of a
- * directory above it. The removal only deletes directories that are empty. */
+ * directory above it. The removal only deletes directories that are empty. A
+ * leftover that the user has edited gives way like his other files. */
 static void make_way(struct planner *p, const struct kept_file *f,
                      struct map *renamed, struct buf *steps)
 {
@@ -114,8 +137,10 @@ static void make_way(struct planner *p, const struct kept_file *f,
     const size_t length = apply_find_conflict(p, path);
     struct stat status;
 
-    if (length > 0 && beneath_stat(p->home.fd, path, &status) == 0 &&
-        S_ISREG(status.st_mode)) {
+    if (provenance_find_owner(f, p->home.fd, path, length > 0) == OWNER_USER) {
+        apply_unkeep(p, path);
+    } else if (length > 0 && beneath_stat(p->home.fd, path, &status) == 0 &&
+               S_ISREG(status.st_mode)) {
         to = choose_new_path(p, path, length);
         planfile_pack(steps, &(struct plan_step){.action = PLAN_KEEP,
                                                  .old.path = path,
@@ -124,7 +149,7 @@ static void make_way(struct planner *p, const struct kept_file *f,
                                  .action = PLAN_REMOVE,
                                  .old = {.path = path, .is_directory = true},
                                  .stays = (uint32_t)length - 1});
-        kept_add(renamed, relative(to), f->root);
+        kept_add(renamed, relative(to), f->root)->leftover = f->leftover;
         free(to);
     }
     free(path);
@@ -160,7 +185,7 @@ void apply_keep_deleted(struct planner *p, struct buf *steps, bool is_whole)
     }
     /* Both paths are listed until the rename is known to be done. */
     for (size_t at = 0; (f = map_next(renamed, &at, NULL, NULL)) != NULL;) {
-        kept_add(p->kept, f->path, f->root);
+        kept_add(p->kept, f->path, f->root)->leftover = f->leftover;
         p->has_kept_changed = true;
     }
     map_free(renamed, free);

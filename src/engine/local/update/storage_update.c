@@ -399,6 +399,9 @@ static int try_stored_base(struct opener *o, bool is_absent)
 /* A copy that the user has moved or copied here brings --keep along. */
 static void take_over_kept(struct opener *o, struct map *kept)
 {
+    const struct kept_file *f;
+    bool is_archive = false;
+
     for (size_t i = 0; i < o->known_count; i++) {
         const struct item_record *r = o->known[i];
 
@@ -416,9 +419,12 @@ static void take_over_kept(struct opener *o, struct map *kept)
             o->moved = r;
         }
     }
+    for (size_t at = 0; (f = map_next(kept, &at, NULL, NULL)) != NULL;) {
+        is_archive |= !f->leftover.is_set;
+    }
     if (map_count(kept) > 0 && kept_load(o->db, o->r->copy, kept) == 0) {
         kept_save(o->db, o->r->copy, kept);
-        if (kept_choice(o->db, o->r->copy) == KEEP_UNSET) {
+        if (is_archive && kept_choice(o->db, o->r->copy) == KEEP_UNSET) {
             kept_set_choice(o->db, o->r->copy, KEEP_ON);
         }
     }
@@ -445,7 +451,7 @@ static void find_kept(const struct opener *o, const struct item_record *other,
             memcpy(here.root, f->root, sizeof here.root);
             if (planfile_examine(&top, path, &here, STAMP_PROVEN, &now) ==
                 PLANFILE_FITS) {
-                kept_add(found, f->path, f->root);
+                kept_add(found, f->path, f->root)->leftover = f->leftover;
             }
         }
         free(path);

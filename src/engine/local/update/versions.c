@@ -504,6 +504,43 @@ static uint32_t count_by_patch(struct profiledb *db, struct version *v,
     return u.has_failed ? 0 : here;
 }
 
+/* A patch lists the contents that its successor lacks, and a chain of patches
+ * ends at a version that is held or stored whole. */
+void versions_collect_contents(struct profiledb *db, const struct listing *item,
+                               const struct manifest *near, struct map *set)
+{
+    const struct versions list = versions_list(db, item);
+
+    for (const struct version *v = list.all; v < list.all + list.count; v++) {
+        struct manifest *m = NULL;
+        struct unpack u;
+        uint8_t *value = read_row(db, key_of(BODY, item, v->hash), &u);
+        size_t length;
+
+        if (v->form != VERSION_PATCH || is_hash(v->hash, near->hash)) {
+            (void)versions_load(db, item, v->hash, near, &m, NULL);
+        }
+        for (size_t i = 0; m != NULL && i < m->file_count; i++) {
+            (void)map_put(set, &m->files[i].size, sizeof(uint64_t), set);
+            (void)map_put(set, m->files[i].root, VERSIONFILES_SHORT_ROOT, set);
+        }
+        (void)unpack_bytes(&u, &length);
+        while (v->form == VERSION_PATCH && u.left > 0 && !u.has_failed) {
+            const bool is_own = unpack_number(&u) != 0;
+            const uint64_t size = unpack_number(&u);
+            const uint8_t *root = unpack_bytes(&u, &length);
+
+            if (is_own && length == VERSIONFILES_SHORT_ROOT) {
+                (void)map_put(set, &size, sizeof size, set);
+                (void)map_put(set, root, length, set);
+            }
+        }
+        manifest_free(m);
+        free(value);
+    }
+    free(list.all);
+}
+
 static uint32_t count_by_manifest(struct profiledb *db, struct version *v,
                                   const struct manifest *near,
                                   struct versionfiles *files)

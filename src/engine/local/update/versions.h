@@ -18,6 +18,7 @@
 
 struct err;
 struct manifest;
+struct map;
 struct profiledb;
 struct versionfiles;
 
@@ -57,6 +58,12 @@ struct versions versions_list(struct profiledb *db, const struct listing *item);
 void versions_count_here(struct profiledb *db, struct versions list,
                          const struct manifest *near,
                          struct versionfiles *files);
+
+/* Add to `set` the size of each file that any version of `item` has, and the
+ * first VERSIONFILES_SHORT_ROOT bytes of its root. The cost is that of one
+ * manifest and of the changes. `near` is the manifest of `item`. */
+void versions_collect_contents(struct profiledb *db, const struct listing *item,
+                               const struct manifest *near, struct map *set);
 
 /* P2P_ENOENT when there is no such entry, as for an only version. Any thread.
  */

@@ -21,6 +21,7 @@
 #include "engine/local/disk/treewalk.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/scan/tree.h"
+#include "engine/local/store/provenance.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/log.h"
@@ -187,7 +188,8 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
     if (!S_ISREG(mode)) {
         return S_ISLNK(mode) ? LEFTOUT_LINK : LEFTOUT_SPECIAL;
     }
-    if (kept_scan_has(&w->kept_files, x->path)) {
+    if (provenance_find_owner(kept_scan_find(&w->kept_files, x->path),
+                              x->parent->fd, x->name, false) != OWNER_USER) {
         return LEFTOUT_KEPT;
     }
     /* As an item, a journal would outlive its state of the database. */

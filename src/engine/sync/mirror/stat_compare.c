@@ -8,10 +8,12 @@
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/layout.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/provenance.h"
 #include "engine/local/store/storage.h"
 #include "engine/sync/share/additions.h"
 #include "util/bitfield.h"
@@ -93,7 +95,9 @@ static void compare_files(struct stat_compare_job *s,
 {
     const struct item_record *r = c->record;
     struct storage *storage = NULL;
+    struct map *kept = map_new();
 
+    (void)kept_load(c->db, r->copy, kept);
     if (s->rows != NULL) {
         (void)storage_open_at(ITEM_SITE(r), &storage, &(struct err){0});
     }
@@ -102,12 +106,17 @@ static void compare_files(struct stat_compare_job *s,
         uint32_t at = hash_reuse_at(c, t, f->path);
 
         (void)bitfield_set(met, at);
-        if (at > 0 && (has_other_mode(r, t, f, at - 1) ||
-                       !is_same(s, storage, r, f, at - 1))) {
+        if (at > 0 &&
+            (choice_has(r->chosen, at - 1) ||
+             provenance_find_owner(map_get_text(kept, f->path), t->dir, f->path,
+                                   false) == OWNER_USER) &&
+            (has_other_mode(r, t, f, at - 1) ||
+             !is_same(s, storage, r, f, at - 1))) {
             add(s, CHANGE_CHANGED, f->path, NULL, f->stamp.size);
         }
     }
     storage_unref(storage);
+    map_free(kept, free);
     for (size_t i = 0; i < t->count; i++) {
         const struct tree_file *f = &t->files[i];
         uint32_t source =

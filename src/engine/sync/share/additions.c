@@ -22,6 +22,8 @@
 #include "engine/local/store/leaves.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
+#include "engine/local/update/versionfiles.h"
+#include "engine/local/update/versions.h"
 #include "engine/local/store/provenance.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -66,7 +68,7 @@ struct index_row *additions_find_copy(struct core *c, const char *group,
 struct selector {
     struct additions_scan *scan;
     struct hash_reuse *copy, *shared; /* the latter may be NULL */
-    struct map *sizes, *roots;        /* sets, of the folder's files */
+    struct map *contents;             /* of versions_collect_contents() */
     struct map *placed;               /* a set: paths of an abandoned update */
     struct map *kept;                 /* the list of kept.h */
     struct tree tree;
@@ -93,17 +95,17 @@ static bool is_published(void *shared, const char *path)
 
 static int fill_sets(struct selector *x, struct err *e)
 {
-    const struct manifest *m = x->copy->record->manifest;
+    const struct item_record *r = x->copy->record;
     struct plan_step step;
     struct buf done;
     int rv;
 
-    for (size_t i = 0; x->scan->paths != NULL && i < m->file_count; i++) {
-        (void)map_put(x->sizes, &m->files[i].size, sizeof(uint64_t), x);
-        (void)map_put(x->roots, m->files[i].root, MANIFEST_HASH, x);
+    if (x->scan->paths != NULL) {
+        versions_collect_contents(x->scan->db, &r->listing, r->manifest,
+                                  x->contents);
     }
     buf_init(&done, PACK_MAX);
-    rv = plan_load_done(x->scan->db, x->copy->record, &done, e);
+    rv = plan_load_done(x->scan->db, r, &done, e);
     for (struct unpack u = {buf_head(&done), buf_length(&done), false};
          planfile_unpack(&u, &step);) {
         if (step.new.path != NULL && strchr(step.new.path, '/') != NULL) {
@@ -121,7 +123,7 @@ static bool is_duplicate(const struct selector *x, const struct tree_file *f)
     bool is_read = true;
 
     if (f->stamp.size == 0 ||
-        map_get(x->sizes, &f->stamp.size, sizeof(uint64_t)) == NULL) {
+        map_get(x->contents, &f->stamp.size, sizeof(uint64_t)) == NULL) {
         return false;
     }
     if (x->shared != NULL && f->source > 0) {
@@ -134,7 +136,8 @@ static bool is_duplicate(const struct selector *x, const struct tree_file *f)
         is_read = fd >= 0 && leaves_hash_file(fd, f->stamp.size, root);
         fd_close(fd);
     }
-    return is_read && map_get(x->roots, root, sizeof root) != NULL;
+    return is_read &&
+           map_get(x->contents, root, VERSIONFILES_SHORT_ROOT) != NULL;
 }
 
 /* An edit of the author's file is no addition, also after an update has moved
@@ -147,12 +150,13 @@ static void select_file(const struct selector *x, const struct tree_file *f)
 
     if (hash_reuse_has(x->copy, f->path) ||
         map_get_text(x->placed, f->path) != NULL ||
-        map_get_text(x->kept, f->path) != NULL ||
+        provenance_find_owner(map_get_text(x->kept, f->path), x->tree.dir,
+                              f->path, false) != OWNER_USER ||
         hash_reuse_guess_renamed(x->copy, &f->stamp) > 0 ||
         (!is_shared && strstr(f->path, " (" PLAN_KEPT_WORD " ") != NULL &&
          !provenance_is_own(x->scan->db, &f->stamp)) ||
         provenance_is_edit(x->scan->db, x->copy->record, f->path) ||
-        is_duplicate(x, f)) {
+        provenance_owner(false, NULL, is_duplicate(x, f)) != OWNER_USER) {
         return;
     }
     x->scan->unshared += !is_shared;
@@ -233,8 +237,7 @@ int additions_scan(struct additions_scan *s, struct err *e)
                          .shared = item_exists(s->db, s->shared)
                                        ? hash_reuse_load(s->db, s->shared, NULL)
                                        : NULL,
-                         .sizes = map_new(),
-                         .roots = map_new(),
+                         .contents = map_new(),
                          .kept = map_new(),
                          .placed = map_new()};
     int rv;
@@ -245,8 +248,7 @@ int additions_scan(struct additions_scan *s, struct err *e)
         rv = fill_sets(&x, e);
         rv = rv < 0 ? rv : select_files(&x, e);
     }
-    map_free(x.sizes, NULL);
-    map_free(x.roots, NULL);
+    map_free(x.contents, NULL);
     map_free(x.placed, NULL);
     map_free(x.kept, free);
     hash_reuse_free(x.copy);
