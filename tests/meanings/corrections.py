@@ -24,4 +24,7 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'A followed item that is behind and gets no piece for three days is a problem, also if its '
     'seeder has paused. New causes, versions and paused hours do not restart that time; your '
     'own pause without hours stops it.': 'system/status/follow_clock.py',
+    'An excluded file that you have and did not edit is a kept file, not your own. '
+    'share_additions offers no content that a remembered version has.':
+        'system/follow/exclusion_leftovers.py',
 }
