@@ -25,6 +25,7 @@ static const char *const labels[COUNTERS] = {
     [COUNT_NEWEST] = "invariant 4: items at their newest version",
     [COUNT_BEHIND] = "invariant 4: items behind, with an entry",
     [COUNT_NO_CONSENT] = "invariant 4: of those, waiting for consent",
+    [COUNT_OVERDUE] = "invariant 4: problems after three days",
     [COUNT_EVENTS] = "invariant 4: single events",
     [COUNT_EVENT_ENTRIES] = "invariant 4: of those, with a new entry",
 };

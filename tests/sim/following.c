@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: MIT */
-/* following: invariant 4. At rest each followed item is at its newest version,
- * or `status` has an entry for it. One event gives one entry. */
+/* following: invariant 4. At rest the disk has the newest version of each
+ * followed item, or `status` has an entry for it. A stuck item is a problem
+ * after three days. One event gives one entry. The rules tell only what the
+ * user has asked for; the engine's own idea of its copies is not consulted. */
 #include "config.h"
 
+#include <glob.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/local/index/index.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/pending/pending.h"
 #include "msgq/status.h"
@@ -16,6 +18,7 @@
 
 static struct rows last, before_event;
 static int64_t last_ms = -1; /* when `last` was answered */
+static unsigned last_disturbances;
 static bool has_event;
 
 static bool is_of_item(const struct row_status *entry)
@@ -42,30 +45,40 @@ static bool explains_lag(enum status_kind kind)
     }
 }
 
-/* The files are compared too, unless the user may have changed them unseen, or
- * the copy has only some. */
-static bool has_files(const struct index_row *row, unsigned version)
+/* A copy may lack files that the user has deleted or has not selected, and an
+ * excluded file keeps its old content. */
+static bool has_version(const char *top, unsigned version)
 {
-    char *top = mem_join(row->directory, row->file_name);
-    const bool has =
-        !places_know_past() || world->is_unplugged || row->is_partial ||
-        place_has(top, version, world->has_edited || places_keep_deletions());
+    const bool may_lack = world->has_edited || world->has_selected ||
+                          places_keep_deletions() || world->open_removals > 0 ||
+                          world->open_undos > 0;
 
-    free(top);
-    return has;
+    return places_may_have_unknown_files() ||
+           place_has_except(top, version, may_lack, world->typed_exclusions);
 }
 
+/* The files do not show which copy is the main one, so any will do. It may have
+ * its author in its name, or lie on the unplugged stick. */
 static bool is_at_newest(const struct follow_rule *rule)
 {
+    char *plain = mem_printf("%s/*/" SIM_ITEM, world->root);
+    char *beside = mem_printf("%s ([!+]*)", plain);
     unsigned version = world->version_count - 1;
-    const struct index_row *row;
+    glob_t tops;
+    bool is = false;
 
     if (strcmp(rule->by, world->versions[version].listing.by) != 0) {
         version = world->orphan_versions - 1;
     }
-    row = index_listed(sim_core()->index, &world->versions[version].listing);
-    return row != NULL && row->state != INDEX_INCOMPLETE &&
-           has_files(row, version);
+    (void)glob(plain, 0, NULL, &tops);
+    (void)glob(beside, GLOB_APPEND, NULL, &tops);
+    for (size_t i = 0; i < tops.gl_pathc && !is; i++) {
+        is = has_version(tops.gl_pathv[i], version);
+    }
+    globfree(&tops);
+    free(beside);
+    free(plain);
+    return is;
 }
 
 /* A rule skips an item of which it selects nothing. A rule that does not update
@@ -79,9 +92,8 @@ static bool is_left_alone(const struct follow_rule *rule)
         selects |= v->contents[i] != CONTENT_NONE &&
                    !months_excludes(rule->filter, album_paths[i]);
     }
-    return !selects ||
-           (world->role == ROLE_AUTHOR && !rule->updates_original &&
-            index_main(sim_core()->index, &v->listing, INDEX_ORIGINAL) != NULL);
+    return !selects || (world->role == ROLE_AUTHOR && world->has_original &&
+                        !rule->updates_original);
 }
 
 static void trace_entries(const struct rows *list)
@@ -116,13 +128,41 @@ static void check_rule(const struct follow_rule *rule)
     }
 }
 
+/* If nothing has happened between two rests but a jump of the clock, an item
+ * that had the same obstacle at both has received no piece. */
+static void check_overdue(const struct rows *list)
+{
+    if (last_ms < 0 || world->now_ms - last_ms < STATUS_PATIENCE_MS ||
+        world->disturbances > last_disturbances + 1) {
+        return;
+    }
+    for (size_t i = 0; i < list->count; i++) {
+        const struct row_status *entry = &list->status[i];
+        const struct row_status *before = status_find(&last, entry->id);
+
+        if (before == NULL || !text_equal(before->cause, entry->cause) ||
+            !(text_equal(entry->cause, "no_holder") ||
+              text_equal(entry->cause, "hidden"))) {
+            continue;
+        }
+        if (!entry->is_problem) {
+            trace_entries(list);
+            sim_fail("invariant 4: three days have made no problem of: %s",
+                     entry->message);
+        }
+        counters_add(COUNT_OVERDUE, 1);
+    }
+}
+
 void following_check(const struct rows *list)
 {
     const struct follows *all = pending_follower_arg(sim_core());
     const struct follow_rule *rule;
 
+    check_overdue(list);
     rows_close(&last);
     rows_copy(&last, list);
+    last_disturbances = world->disturbances;
     last_ms = world->now_ms;
     counters_add(COUNT_RESTS, 1);
     TAILQ_FOREACH(rule, &all->rules, link)

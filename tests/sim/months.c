@@ -79,15 +79,24 @@ static void exclude(void)
     static char words[][sizeof ".git"] = {"d", "a", "b", ".git", ""};
     const bool follows = sim_chance(40);
     const unsigned place = follows ? 0 : sim_below(SIM_PLACES);
+    char *word = words[sim_below(sizeof words / sizeof *words)];
 
+    for (unsigned i = 0; i < SIM_PATHS; i++) {
+        const size_t length = strcspn(album_paths[i], "/");
+
+        if (length == strlen(word) &&
+            memcmp(album_paths[i], word, length) == 0) {
+            world->typed_exclusions |= 1U << i;
+        }
+    }
     apart_release(place);
     world->has_selected = world->has_excluded = true;
     world->has_left_rule |= follows;
-    (void)sim_send((struct command){
-        .kind = follows ? COMMAND_FOLLOW : COMMAND_DOWNLOAD_FILE,
-        .name = commands_item_name(),
-        .path = place_directory(place),
-        .exclude = words[sim_below(sizeof words / sizeof *words)]});
+    (void)sim_send((struct command){.kind = follows ? COMMAND_FOLLOW
+                                                    : COMMAND_DOWNLOAD_FILE,
+                                    .name = commands_item_name(),
+                                    .path = place_directory(place),
+                                    .exclude = word});
 }
 
 /* By the first name of a path, which is all that exclude() uses. */
@@ -134,5 +143,8 @@ void months_act(void)
 void months_finish(void)
 {
     world->now_ms += 31 * SIM_DAY_MS;
+    jump();
+    world->is_holder_off = true; /* so that an item becomes overdue */
+    publish_at_rest();
     jump();
 }

@@ -379,6 +379,17 @@ bool places_have_open_revert(void)
     return false;
 }
 
+/* Three kinds of published files count as edits: those of the orphan, which the
+ * user has adopted over its successor's copy; one that a selection has left
+ * from a version that only a lost profile knew; and those that a local revert
+ * has put into a folder that was just becoming an original. */
+bool places_may_have_unknown_files(void)
+{
+    return (world->has_adopted && world->orphan_versions > 0) ||
+           (world->has_lost_profile && world->has_selected) ||
+           world->has_reverted_share;
+}
+
 bool places_keep_deletions(void)
 {
     return world->has_original &&
@@ -440,12 +451,18 @@ bool place_has_adopted(const char *top)
 
 bool place_has(const char *top, unsigned version, bool may_lack)
 {
+    return place_has_except(top, version, may_lack, 0);
+}
+
+bool place_has_except(const char *top, unsigned version, bool may_lack,
+                      unsigned skipped)
+{
     for (unsigned i = 0; i < album_path_count(); i++) {
         const int wanted = world->versions[version].contents[i];
         const int found =
             wanted != CONTENT_NONE ? place_content(top, i) : wanted;
 
-        if (found != wanted &&
+        if (found != wanted && (skipped >> i & 1) == 0 &&
             (found == CONTENT_NONE
                  ? !may_lack && !is_replaced(top, i)
                  : is_published(found) &&

@@ -92,6 +92,7 @@ enum counter {
     COUNT_NEWEST,
     COUNT_BEHIND,
     COUNT_NO_CONSENT,
+    COUNT_OVERDUE,
     COUNT_EVENTS,
     COUNT_EVENT_ENTRIES,
     COUNTERS
@@ -167,6 +168,7 @@ struct world {
     /* Of months.c, author.c and following.c. */
     bool plays_months, has_hidden, has_stopped_keeping, has_dismissed_lag;
     bool has_reverted;
+    unsigned typed_exclusions; /* a bit for each path that was ever excluded */
     unsigned freed_path; /* the author has just deleted `freed_content` there */
     int freed_content;
 
@@ -421,6 +423,7 @@ bool user_write_to(const char *path, int content);
 
 /* Otherwise a file of an older version may look like one of the user's. */
 bool places_know_past(void);
+bool places_may_have_unknown_files(void);
 
 /* No download brings back what its author has deleted from an original. */
 bool places_keep_deletions(void);
@@ -442,6 +445,8 @@ bool place_is_obstructed(const char *top, unsigned version);
 
 /* Has `top` all files of a version, or the user's own in their places? */
 bool place_has(const char *top, unsigned version, bool may_lack);
+bool place_has_except(const char *top, unsigned version, bool may_lack,
+                      unsigned skipped); /* a bit for each path */
 
 /* Whether an adopted file of the orphan differs from the newest version. */
 bool place_has_adopted(const char *top);

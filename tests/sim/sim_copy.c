@@ -652,15 +652,9 @@ static void forget_shared_download(unsigned place)
     free(directory);
 }
 
-/* Three kinds of published files count as edits: those of the orphan, which the
- * user has adopted over its successor's copy; one that a selection has left
- * from a version that only a lost profile knew; and those that a local revert
- * has put into a folder that was just becoming an original. */
 static bool has_unknown_file(const char *top)
 {
-    return ((world->has_adopted && world->orphan_versions > 0) ||
-            (world->has_lost_profile && world->has_selected) ||
-            world->has_reverted_share) &&
+    return places_may_have_unknown_files() &&
            (place_has_adopted(top) ||
             !place_has(top, world->version_count - 1, true));
 }
