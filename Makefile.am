@@ -294,6 +294,8 @@ STATUS_SEEDS = 40
 check-status: $(long_needs)
 	$(folder_model) --status 1 $(STATUS_SEEDS) 8
 	@$(new_seed); $(folder_model) --status $$seed $$((($(STATUS_SEEDS) + 3) / 4)) 8
+	@$(new_seed); $(AM_TESTS_ENVIRONMENT) $(run_python) \
+		$(srcdir)/tests/system/follow/sixty_days.py $$seed 3
 
 # Random scripts, on the last release and on this tree.
 MEANING_SEEDS = 60

@@ -15,7 +15,7 @@ import urllib.request
 from typing import Any, Optional
 
 from clientlib import BUILD, Failure, wait_for
-from releaselib import RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_7, TESTS
+from releaselib import RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_7, RELEASE_0_8, TESTS
 
 Row = tuple[float, float, float, str]
 SSHD = shutil.which('sshd', path='/usr/sbin:/usr/bin')
@@ -25,7 +25,7 @@ def build_releases(rivals: list[str]) -> dict[str, str]:
     """The releases among `rivals`, built with the default flags; none without the git history."""
     builds = {}
     for name, commit in (('0.1', RELEASE_0_1), ('0.2', RELEASE_0_2), ('0.3', RELEASE_0_3),
-                         ('0.7', RELEASE_0_7)):
+                         ('0.7', RELEASE_0_7), ('0.8', RELEASE_0_8)):
         if name in rivals:
             directory = os.path.join(BUILD, 'releases', commit + '-O2')
             status = subprocess.call(['sh', TESTS + '/build-release', commit, directory, '-g -O2'])
