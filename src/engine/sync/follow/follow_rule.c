@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* Keys in the table "follows": "rule GROUP_KEY BY NAME" (pack.h), and without a
  * value "group GROUP_ID" and "removed GROUP_ID BY NAME". All clocks share one
- * row of "meta", so that a start reads once: {"GROUP_KEY BY NAME": [ms,
+ * row of "meta", so that a start reads once: {"GROUP_ID BY NAME": [ms,
  * alarm]}.
  */
 #include "config.h"
@@ -73,10 +73,10 @@ enum { CLOCK_KEPT_MS = 60000 };
 
 static const char clocks_key[] = "follow clocks";
 
-/* free() */
+/* The ids are cut, since long keys slow down each start and stop; free(). */
 static char *clock_key(const struct follow_item *i)
 {
-    return mem_printf("%s %s %s", i->rule->key, i->by, i->name);
+    return mem_printf("%.10s %.10s %s", id_of(i->rule), i->by, i->name);
 }
 
 static void load_clock(struct follow_item *i)
