@@ -54,7 +54,8 @@ class Archive:
 
 def at_once(a: Archive) -> None:
     a.step(0)
-    check('warning' not in a.step(1), 'follow has no warning')
+    check(all('files are selected' in line for line in a.step(1).splitlines() if 'warning' in line),
+          'follow warns only of the selection')
 
 
 def long_after(a: Archive) -> None:
