@@ -65,6 +65,7 @@ def stored(lab: Lab, anna: Client, bob: Client) -> None:
     for line, wanted in ('one %s/ --keep', 5), ('two %s/ --exclude b', 6):
         bob.ask('download_file club ' + line % lab.path('later'))
         wait_for(lambda: format_of(bob) == wanted, 'the format for the waiting ' + line)
+    bob.do('downloads')  # the last command gives the exit status
 
 
 run(lambda: run_parts(refused, stored))
