@@ -27,4 +27,6 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'An excluded file that you have and did not edit is a kept file, not your own. '
     'share_additions offers no content that a remembered version has.':
         'system/follow/exclusion_leftovers.py',
+    "A link's page and ZIP omit the files that --exclude or a rule's --only leaves out, and the "
+    "page says how many.": 'system/links/link_excluded.py',
 }
