@@ -79,17 +79,8 @@ static char *clock_key(const struct follow_item *i)
     return mem_printf("%.10s %.10s %s", id_of(i->rule), i->by, i->name);
 }
 
-static void load_clock(struct follow_item *i)
-{
-    char *key = clock_key(i);
-
-    (void)json_unpack(json_object_get(i->rule->all->clocks, key), "[Ii]",
-                      &i->clock.waited_ms, &i->clock.entry);
-    free(key);
-}
-
 /* Pass the clock on to the profile's next write, and to the item's next rule.
- * That of a withdrawn item stays too, so a short time is not kept. */
+ * Clocks of withdrawn items are never removed, so short times are left out. */
 static void keep_clock(const struct follow_item *i)
 {
     struct follows *all = i->rule->all;
@@ -134,7 +125,10 @@ struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
         snprintf(i->by, sizeof i->by, "%s", by);
         memcpy(i->name, name, strlen(name) + 1);
         map_put_text(r->items, key, i);
-        load_clock(i);
+        free(key);
+        key = clock_key(i);
+        (void)json_unpack(json_object_get(r->all->clocks, key), "[Ii]",
+                          &i->clock.waited_ms, &i->clock.entry);
     }
     free(key);
     return i;
