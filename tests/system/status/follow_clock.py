@@ -109,6 +109,19 @@ def own_pause_stops_it(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: problems(bob), 'the first two days to count')
 
 
+def unfollow_ends_it(lab: Lab, anna: Client, bob: Client) -> None:
+    fall_behind(lab, anna, bob)
+    pass_hours(bob, 73)
+    wait_problem(bob, 'behind')
+    bob.do('unfollow club')
+    restart(bob)
+    bob.do('follow club --into ' + bob.home)
+    wait_behind(bob)
+    pass_hours(bob, 1)
+    wait_for(lambda: entries(bob, 'behind') + entries(bob, 'stalled'), 'the note')
+    check(not problems(bob), 'a rule that is made later has three days of its own')
+
+
 def queue_is_not_stuck(lab: Lab, anna: Client, bob: Client) -> None:
     use_jumping_clock(lab, bob)
     bob.do('set limit.downloads 1')
@@ -133,4 +146,5 @@ def queue_is_not_stuck(lab: Lab, anna: Client, bob: Client) -> None:
              'a queue that stands to be a problem')
 
 
-run(lambda: run_parts(author_paused, nothing_resets_it, own_pause_stops_it, queue_is_not_stuck))
+run(lambda: run_parts(author_paused, nothing_resets_it, own_pause_stops_it, unfollow_ends_it,
+                      queue_is_not_stuck))

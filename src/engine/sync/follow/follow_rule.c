@@ -305,8 +305,14 @@ void follow_rule_store(const struct follow_rule *r)
     buf_close(&value);
 }
 
+/* Its clocks end too, or a rule made months later would begin as a problem. */
 void follow_rule_delete(const struct follow_rule *r)
 {
+    struct follow_item *i;
+
+    for (size_t n = 0; (i = map_next(r->items, &n, NULL, NULL)) != NULL;) {
+        i->clock.waited_ms = 0;
+    }
     set(r->all->core, rule_key(r), NULL, 0);
 }
 
