@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""kill -9 before a seeded write of the updates and reverts of a copy with --keep. No deleted file
-leaves the copy, and none comes to count as the user's own: 16 kills; with "full", 200."""
+"""kill -9 before a seeded write of the updates and reverts of a copy with --keep or an exclusion.
+No deleted file leaves the copy, and none comes to count as the user's own: 24 kills; with "full",
+200."""
 import contextlib
 import os
 import shutil
@@ -14,7 +15,7 @@ from clientlib import Client, Failure, Lab, check, make_file, run
 from placelib import tree
 from samplelib import killat
 
-KILLS = 200 if crashlib.IS_FULL else 16
+KILLS = 200 if crashlib.IS_FULL else 24
 WRITES = 40  # of a step, at most about
 
 # Each version's paths and contents. Files go, return, and swap roles with directories.
@@ -81,6 +82,25 @@ def story(lab: Lab, author: Client, victim: Victim, name: str) -> None:
           'the copy is the newest version, and kept files')
 
 
+def exclusion_story(lab: Lab, author: Client, victim: Victim, name: str) -> None:
+    top, copy = lab.path(name), os.path.join(victim.client.home, name)
+    get = 'download_file lab %s ' % name
+    publish(author, top, VERSIONS[0])
+    victim.client.do(get)
+    victim.interrupt(get + '--exclude other --exclude file --exclude dir', copy,
+                     set(tree(top).values()))
+    make_file(os.path.join(copy, 'other'), 3002, 'his edit')
+    before = tree(copy)
+    contents = set(before.values())
+    publish(author, top, VERSIONS[2])
+    victim.interrupt(get, copy, contents)
+    victim.interrupt(get + "--exclude ''", copy, contents)
+    after = tree(copy)
+    changes = [after[row['path']] for row in victim.client.do('changes lab ' + name)]
+    check(tree(top).items() <= after.items() and changes == [before['other']],
+          'the copy is the newest version, leftovers, and his edit')
+
+
 def main() -> None:
     with Lab() as lab:
         author = lab.member('author', 'lab')
@@ -89,6 +109,7 @@ def main() -> None:
         while victim.kills < KILLS:
             rounds += 1
             story(lab, author, victim, 'album%d' % rounds)
+            exclusion_story(lab, author, victim, 'part%d' % rounds)
 
 
 run(main)
