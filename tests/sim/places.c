@@ -536,7 +536,6 @@ static int note_false_edit(const char *path, const struct stat *status,
 void check_no_false_edits(const char *top)
 {
     if (places_know_past() &&
-        !world->has_excluded && /* that makes it the user's */
         nftw(top, note_false_edit, WALK_FDS, FTW_PHYS) > 0) {
         sim_fail("a published file is kept as \"my changes\" in %s", top);
     }
