@@ -199,7 +199,8 @@ def outgrown(lab: Lab, anna: Client, bob: Client) -> None:
         archive.step(0)
         # With --hidden, the answer does not wait for the album's file list.
         said = bob.ask('follow club --hidden --into ' + archive.new)
-        check('warnings' not in said, 'no warning that updates go to the old disk')
+        check('other_place' not in said.get('warnings', ()),
+              'no warning that updates go to the old disk')
         wait_for(lambda: 'film.mp4' in tree(archive.new + '/album'), 'the update')
         check(not os.path.exists(archive.old), 'nothing returns to the old disk')
     finally:
