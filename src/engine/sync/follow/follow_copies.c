@@ -44,7 +44,10 @@ static void check_copy(struct follow_rule *r, const struct command *command,
                        const struct catalog_file *f, struct index_row *row)
 {
     struct core *c = r->all->core;
-    const struct transfer *t = row->is_partial ? transfer_of(c, row) : NULL;
+    const struct listing l = catalog_listing(f);
+    const struct transfer *t = row->is_partial && !follow_run_yields(r, &l)
+                                   ? transfer_of(c, row)
+                                   : NULL;
 
     if (row->is_original && r->words != NULL) {
         core_warn(c, command->request, "original_not_selected", r->group,
@@ -86,8 +89,7 @@ void follow_copies_check(struct follow_rule *r, const struct command *command)
             struct index_row *row =
                 follow_run_main_copy(r->all->core->index, &l);
 
-            if (row != NULL && follow_rule_covers(r, l.group, l.by, l.name) &&
-                !follow_run_yields(r, &l)) {
+            if (row != NULL && follow_rule_covers(r, l.group, l.by, l.name)) {
                 check_copy(r, command, f, row);
             }
         }
