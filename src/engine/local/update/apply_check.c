@@ -12,6 +12,7 @@
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/treewalk.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/scan/lastignore.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrecord.h"
@@ -36,6 +37,23 @@ void apply_let_go(struct planner *p, const char *path)
     if (h != NULL) {
         h->fate = FATE_STAYS;
     }
+}
+
+/* Let go of an excluded entry, and list it if it is the author's file. */
+static void leave_over(struct planner *p, const char *path)
+{
+    const struct node *h = map_get_text(p->paths, path);
+    struct storage_stamp now;
+
+    if (h != NULL && h >= p->held + p->own_count && h->f.link == NULL &&
+        !h->f.is_directory &&
+        planfile_examine(&p->home, h->f.path, &h->f, STAMP_ASSUMED, &now) ==
+            PLANFILE_FITS) {
+        kept_add(p->kept, strchr(path, '/') + 1, h->f.root)->leftover =
+            (struct kept_leftover){true, now.size, now.mtime_ns};
+        p->has_kept_changed = true;
+    }
+    apply_let_go(p, path);
 }
 
 /* A filter is about the item's paths, but the entries of earlier steps have
@@ -65,7 +83,7 @@ void apply_let_go_excluded(struct planner *p, const struct item_record *old)
             selection_matcher_excludes(
                 &matcher, own != NULL ? own->path : local + 1,
                 own != NULL ? own->true_path : NULL, f->is_directory)) {
-            apply_leave_over(p, f->path);
+            leave_over(p, f->path);
         }
     }
     map_free(own_paths, NULL);

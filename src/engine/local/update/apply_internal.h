@@ -115,9 +115,6 @@ bool apply_is_kept(const struct planner *p, const char *path,
                    const uint8_t *root);
 void apply_unkeep(struct planner *p, const char *path);
 
-/* Let go of an excluded entry, and list it if it is the author's file. */
-void apply_leave_over(struct planner *p, const char *path);
-
 /* Before the removals: list the deleted files, and append steps that rename the
  * kept files that are in the way. The list is committed with the plan. */
 void apply_keep_deleted(struct planner *p, struct buf *steps, bool is_whole);

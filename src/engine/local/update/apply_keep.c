@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* apply_keep: the part of an update that implements --keep, and that records
- * the leftovers of an exclusion. Such a file leaves the held files for the
- * copy's list (index/kept.h), so no later plan removes or replaces it. */
+/* apply_keep: the part of an update that implements --keep, and that looks
+ * after the leftovers of an exclusion. Such a file leaves the held files for
+ * the copy's list (index/kept.h), so no later plan removes or replaces it. */
 #include "config.h"
 
 #include <errno.h>
@@ -69,22 +69,6 @@ void apply_unkeep(struct planner *p, const char *path)
 {
     p->has_kept_changed |= apply_is_kept(p, path, NULL);
     free(map_remove_text(p->kept, relative(path)));
-}
-
-void apply_leave_over(struct planner *p, const char *path)
-{
-    const struct node *h = map_get_text(p->paths, path);
-    struct storage_stamp now;
-
-    if (h != NULL && h >= p->held + p->own_count && h->f.link == NULL &&
-        !h->f.is_directory &&
-        planfile_examine(&p->home, h->f.path, &h->f, STAMP_ASSUMED, &now) ==
-            PLANFILE_FITS) {
-        kept_add(p->kept, relative(h->f.path), h->f.root)->leftover =
-            (struct kept_leftover){true, now.size, now.mtime_ns};
-        p->has_kept_changed = true;
-    }
-    apply_let_go(p, path);
 }
 
 /* A stale journal would corrupt its database, and a stale file in a directory
