@@ -86,11 +86,11 @@ static bool is_at_newest(const struct follow_rule *rule)
 static bool is_left_alone(const struct follow_rule *rule)
 {
     const struct sim_version *v = &world->versions[world->version_count - 1];
-    bool selects = rule->filter == NULL;
+    bool selects = rule->words == NULL;
 
     for (unsigned i = 0; i < SIM_PATHS; i++) {
         selects |= v->contents[i] != CONTENT_NONE &&
-                   !months_excludes(rule->filter, album_paths[i]);
+                   !months_excludes(rule->words, album_paths[i]);
     }
     return !selects || (world->role == ROLE_AUTHOR && world->has_original &&
                         !rule->updates_original);

@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "engine/local/store/itemrecord.h"
-#include "engine/local/store/selection.h"
 #include "engine/local/update/apply.h"
 #include "sim/sim.h"
 #include "util/bitfield.h"
@@ -106,16 +105,6 @@ static bool was_published_before(int content, const struct listing *l)
     return was;
 }
 
-static bool excludes(const struct file_selection *filter, const char *path)
-{
-    char *word = mem_strndup(path, strcspn(path, "/"));
-    const bool is = selection_has(filter, SELECT_EXCLUDE, word) &&
-                    !selection_has(filter, SELECT_EXCEPTION, NULL);
-
-    free(word);
-    return is;
-}
-
 static void expect_deleted_to_stay(unsigned place, const struct item_record *r)
 {
     char *top = place_top(place);
@@ -126,7 +115,7 @@ static void expect_deleted_to_stay(unsigned place, const struct item_record *r)
         if (c > CONTENT_EMPTY && was_published_before(c, &r->listing) &&
             world->kept[place][c] == FREE && album_paths[i][0] != '.' &&
             (world->excluded_paths >> i & 1) == 0 &&
-            !excludes(r->filter, album_paths[i]) &&
+            !months_excludes(r->filter, album_paths[i]) &&
             !has_path(r->manifest, album_paths[i])) {
             world->kept[place][c] = PENDING;
         }
@@ -150,7 +139,8 @@ static int apply_checked(const struct apply_task *t,
     }
     rv = real_apply_update(t, built, out, e);
     for (unsigned i = 0; i < SIM_PATHS; i++) {
-        if (t->omitted == NULL && excludes(t->new->filter, album_paths[i])) {
+        if (t->omitted == NULL &&
+            months_excludes(t->new->filter, album_paths[i])) {
             counters_add(COUNT_EXCLUDED, 1);
             world->excluded_paths |= 1U << i;
             if (place_content(top, i) != before[i]) {

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/local/store/selection.h"
 #include "sim/sim.h"
 #include "util/mem.h"
 
@@ -100,13 +101,13 @@ static void exclude(void)
 }
 
 /* By the first name of a path, which is all that exclude() uses. */
-bool months_excludes(const char *filter, const char *path)
+bool months_excludes(const struct file_selection *filter, const char *path)
 {
-    char *line = mem_printf("\n-%.*s\n", (int)strcspn(path, "/"), path);
-    const bool is = filter != NULL && strstr(filter, line) != NULL &&
-                    strstr(filter, "\n=") == NULL;
+    char *word = mem_strndup(path, strcspn(path, "/"));
+    const bool is = selection_has(filter, SELECT_EXCLUDE, word) &&
+                    !selection_has(filter, SELECT_EXCEPTION, NULL);
 
-    free(line);
+    free(word);
     return is;
 }
 

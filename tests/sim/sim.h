@@ -20,6 +20,7 @@
 struct apply_task;
 struct core;
 struct event;
+struct file_selection;
 struct index_row;
 struct item_record;
 struct manifest;
@@ -331,7 +332,7 @@ void following_end_event(void);
 
 void months_act(void);
 void months_finish(void);
-bool months_excludes(const char *filter, const char *path);
+bool months_excludes(const struct file_selection *filter, const char *path);
 void months_end_exclusions(unsigned place);
 void author_change(int *contents);
 void counters_add(enum counter counter, unsigned count);

@@ -22,7 +22,7 @@ enum { ANSWER_MS = 3000 };
 /* Whether file lists, or the first search for a moved copy, are still due. */
 static bool awaits_lists(const struct follow_rule *r)
 {
-    const bool needs_lists = !r->takes_hidden || r->filter != NULL;
+    const bool needs_lists = !r->takes_hidden || r->words != NULL;
     const struct follow_item *i;
     size_t cursor = 0;
 

@@ -217,20 +217,7 @@ void follow_rule_free(struct follow_rule *r)
     free(r->name);
     free(r->directory);
     selection_clear(&r->words);
-    free(r->filter);
     free(r);
-}
-
-static void keep_text(struct follow_rule *r)
-{
-    struct buf b;
-
-    buf_init(&b, PACK_MAX);
-    selection_pack(&b, r->words);
-    mem_set_string(&r->filter,
-                   unpack_text(&(struct unpack){.at = buf_head(&b),
-                                                .left = buf_length(&b)}));
-    buf_close(&b);
 }
 
 void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
@@ -241,8 +228,7 @@ void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
     selection_add(&changes, SELECT_ONLY, only);
     selection_add(&changes, SELECT_EXCLUDE, exclude);
     r->words = selection_merge(model != NULL ? model->words : NULL, changes);
-    keep_text(r);
-    r->has_new_selection = changes != NULL || r->filter != NULL ||
+    r->has_new_selection = changes != NULL || r->words != NULL ||
                            (model != NULL && model->has_new_selection);
     selection_clear(&changes);
 }
@@ -297,7 +283,7 @@ void follow_rule_store(const struct follow_rule *r)
     pack_number(&value, r->takes_hidden);
     pack_number(&value, r->updates_original);
     pack_number(&value, r->keeps_deleted);
-    if (r->filter != NULL || r->has_new_selection) {
+    if (r->words != NULL || r->has_new_selection) {
         selection_pack(&value, r->words);
         pack_number(&value, r->has_new_selection);
     }
@@ -357,7 +343,6 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     r->updates_original = updates_original;
     r->keeps_deleted = unpack_number(&u) != 0; /* absent up to 0.6 */
     r->words = u.left > 0 ? selection_parse(unpack_text(&u)) : NULL;
-    keep_text(r);
     r->has_new_selection = unpack_number(&u) != 0;
     (void)place_resolve_parents(&r->directory); /* as oldpaths.h does */
 }

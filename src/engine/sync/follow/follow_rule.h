@@ -58,7 +58,6 @@ struct follow_rule {
     char *key, *group; /* group_key(), and its last known label */
     char *by, *name;   /* NULL: the whole group */
     char *directory;
-    char *filter; /* `words` as stored, for the simulation; or NULL */
     struct file_selection *words; /* --only and --exclude; or NULL */
     bool has_new_selection;       /* some copies have yet to get it */
     uint64_t max;                 /* 0: none */

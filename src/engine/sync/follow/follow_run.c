@@ -226,7 +226,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
 {
     struct follow_rule *r = i->rule;
     struct index_row *same = index_get(core_of(r)->index, i->hash);
-    const bool selects = (r->filter != NULL || i->needs_selection) &&
+    const bool selects = (r->words != NULL || i->needs_selection) &&
                          (held == NULL || !held->is_original);
     const bool has_moved = i->moved_directory != NULL;
     struct pending_request w = {
@@ -267,7 +267,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     }
     i->state = FOLLOW_COMING;
     i->awaits_list =
-        r->filter != NULL ||
+        r->words != NULL ||
         (!r->takes_hidden && (f->is_directory || i->name[0] == '.'));
     if (m != NULL) {
         const struct choice_sum sum = selection_sum_excluded(r->words, m);
@@ -485,7 +485,7 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
                        "unknown ones; 'verify --repair' downloads them again"));
     }
     /* The cost of an update or a selection is known with the manifest. */
-    if (r->filter == NULL &&
+    if (r->words == NULL &&
         (facts.held == NULL ||
          !mounts_is_below(facts.held->directory, r->directory))) {
         i->cost = f->size;
