@@ -48,6 +48,7 @@ static struct file_selection *read_filter(const struct command *command)
     struct file_selection *changes = NULL;
 
     selection_add(&changes, SELECT_EXCLUDE, command->exclude);
+    selection_add(&changes, SELECT_END_EXCEPTION, command->exclude);
     if (selection_has(changes, SELECT_EXCLUDE, "")) {
         selection_add(&changes, SELECT_ONLY, "");
     }

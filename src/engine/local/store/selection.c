@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "engine/local/index/pack.h"
 #include "util/bitfield.h"
@@ -14,6 +15,8 @@
 #include "util/text.h"
 #include "wire/ignore.h"
 #include "wire/manifest.h"
+
+enum { RENAME_SAMPLE = 32 /* files of a vanished directory to look for */ };
 
 /* A selection is the first node of a linked list of its words. */
 struct file_selection {
@@ -127,11 +130,13 @@ struct file_selection *selection_merge(const struct file_selection *s,
     for (const struct file_selection *w = all; w != NULL; w = w->next) {
         if (*w->text == '\0') {
             drop_words(&merged, w->kind, NULL);
-        } else {
+        } else if (w->kind != SELECT_END_EXCEPTION) {
             add_unique(&merged, w->kind, w->text);
         }
-        /* A new exclusion of a file's own path ends its exception. */
-        if (w->kind == SELECT_EXCLUDE && !selection_has(s, w->kind, w->text)) {
+        /* A rule repeats its exclusions at each update, which ends nothing. */
+        if (w->kind == SELECT_END_EXCEPTION ||
+            (w->kind == SELECT_EXCLUDE &&
+             !selection_has(s, w->kind, w->text))) {
             drop_words(&merged, SELECT_EXCEPTION, w->text);
         }
     }
@@ -226,6 +231,19 @@ static bool is_pattern(const struct manifest *m, const char *word)
     return is;
 }
 
+/* Returns the path that a word of a filter stands for, which may not exist in
+ * `m`; free(). */
+static char *path_of(const struct file_selection *w, const struct manifest *m)
+{
+    const char *word =
+        w->text + (strncmp(w->text, "./", 2) == 0 ? 2 : strspn(w->text, "/"));
+    const char *end = w->kind == SELECT_RENAMED ? strstr(word, "//") : NULL;
+    char *path = end != NULL ? mem_strndup(word, (size_t)(end - word))
+                             : resolve(m, word);
+
+    return path != NULL ? path : mem_strdup(word);
+}
+
 /* Adds the pattern that matches just this path. */
 static void add_path(struct file_selection **patterns, const char *path)
 {
@@ -275,6 +293,21 @@ void selection_inherit_patterns(struct file_selection **patterns,
     }
 }
 
+void selection_respell(struct file_selection **changes,
+                       const struct manifest *m)
+{
+    struct file_selection *typed = *changes;
+
+    *changes = NULL;
+    for (const struct file_selection *w = typed; w != NULL; w = w->next) {
+        char *path = w->kind == SELECT_END_EXCEPTION ? path_of(w, m) : NULL;
+
+        changes = add_word(changes, w->kind, path != NULL ? path : w->text);
+        free(path);
+    }
+    selection_clear(&typed);
+}
+
 void selection_admit(struct file_selection **changes, const struct manifest *m,
                      const struct file_selection *filter, const char *only)
 {
@@ -299,6 +332,131 @@ void selection_admit(struct file_selection **changes, const struct manifest *m,
     free(copy);
 }
 
+/* ---- Renamed directories ------------------------------------------------ */
+
+/* Returns the ONLY word that `w` is or comes from; NULL for other kinds. */
+static const char *origin_of(const struct file_selection *w)
+{
+    const char *at = w->kind == SELECT_RENAMED ? strstr(w->text, "//") : NULL;
+
+    return at != NULL ? at + 2 : w->kind == SELECT_ONLY ? w->text : NULL;
+}
+
+static bool names_files(const struct file_selection *w,
+                        const struct manifest *m)
+{
+    char *path = path_of(w, m);
+    const size_t count = choice_find(m, path, strlen(path), &(size_t){0});
+
+    free(path);
+    return count > 0;
+}
+
+static void add_renamed(struct file_selection **s, const char *path,
+                        size_t length, const char *origin)
+{
+    char *text = mem_printf("%.*s//%s", (int)length, path, origin);
+
+    add_unique(s, SELECT_RENAMED, text);
+    free(text);
+}
+
+/* Adds the new directory in which `m` has the file `f` of `old`, with the same
+ * content and the same last `kept` bytes of its path. Of several equal files,
+ * the one whose path ends most like that of `f` is taken. */
+static void follow_file(struct file_selection **s, const char *origin,
+                        const struct manifest_file *f, size_t kept,
+                        const struct manifest *old, const struct manifest *m)
+{
+    const size_t length = strlen(f->path);
+    const char *best = NULL;
+
+    for (size_t i = 0, most = kept; f->size > 0 && i < m->file_count; i++) {
+        const char *path = m->files[i].path;
+        size_t same = 0, end;
+
+        if (memcmp(m->files[i].root, f->root, sizeof f->root) != 0) {
+            continue;
+        }
+        end = strlen(path);
+        while (same < MIN(end, length) &&
+               path[end - 1 - same] == f->path[length - 1 - same]) {
+            same++;
+        }
+        if (same >= most &&
+            choice_find(old, path, end - kept, &(size_t){0}) == 0) {
+            best = path;
+            most = same + 1;
+        }
+    }
+    if (best != NULL) {
+        add_renamed(s, best, strlen(best) - kept, origin);
+    }
+}
+
+static void follow_word(struct file_selection **s,
+                        const struct file_selection *w,
+                        const struct manifest *old, const struct manifest *m)
+{
+    char *path = path_of(w, old);
+    const size_t length = strlen(path);
+    size_t first, count = choice_find(old, path, length, &first);
+
+    if (count > 0 && !names_files(w, m)) {
+        /* The old path is recorded too, for selection_lost_word(). */
+        add_renamed(s, path, length, origin_of(w));
+        for (size_t i = 0; i < count; i += count / RENAME_SAMPLE + 1) {
+            const struct manifest_file *f = &old->files[first + i];
+
+            follow_file(s, origin_of(w), f, strlen(f->path) - length, old, m);
+        }
+    }
+    free(path);
+}
+
+/* The RENAMED words come first, so that repeating a rule's words gives an equal
+ * selection. */
+struct file_selection *selection_update(const struct file_selection *s,
+                                        const struct file_selection *changes,
+                                        const struct manifest *old,
+                                        const struct manifest *m)
+{
+    struct file_selection *merged = selection_merge(s, changes), *next = NULL;
+
+    for (const struct file_selection *w = merged; w != NULL; w = w->next) {
+        if (origin_of(w) != NULL &&
+            selection_has(merged, SELECT_ONLY, origin_of(w))) {
+            if (w->kind == SELECT_RENAMED) {
+                add_unique(&next, w->kind, w->text);
+            }
+            if (old != m) {
+                follow_word(&next, w, old, m);
+            }
+        }
+    }
+    drop_words(&merged, SELECT_RENAMED, NULL);
+    selection_append(&next, merged);
+    selection_clear(&merged);
+    return next;
+}
+
+const char *selection_lost_word(const struct file_selection *s,
+                                const struct manifest *m)
+{
+    for (const struct file_selection *w = s; w != NULL; w = w->next) {
+        const struct file_selection *v = s;
+
+        while (w->kind == SELECT_RENAMED && v != NULL &&
+               !(text_equal(origin_of(v), origin_of(w)) && names_files(v, m))) {
+            v = v->next;
+        }
+        if (v == NULL) {
+            return origin_of(w);
+        }
+    }
+    return NULL;
+}
+
 /* ---- From words to files ------------------------------------------------ */
 
 /* Returns NULL if `s` has no word of that kind. */
@@ -311,19 +469,18 @@ static struct ignore *compile(const struct file_selection *s,
     char *lines;
 
     for (; s != NULL; s = s->next) {
-        if (s->kind != kind || *s->text == '\0') {
+        if ((s->kind == SELECT_RENAMED ? SELECT_ONLY : s->kind) != kind ||
+            *s->text == '\0') {
             continue;
         }
         if (kind == SELECT_PATTERN ||
-            (kind != SELECT_EXCEPTION && is_pattern(m, s->text))) {
+            (kind != SELECT_EXCEPTION && s->kind == kind &&
+             is_pattern(m, s->text))) {
             add_word(&patterns, SELECT_PATTERN, s->text);
         } else {
-            const char *word =
-                s->text +
-                (strncmp(s->text, "./", 2) == 0 ? 2 : strspn(s->text, "/"));
-            char *path = resolve(m, word);
+            char *path = path_of(s, m);
 
-            add_path(&patterns, path != NULL ? path : word);
+            add_path(&patterns, path);
             free(path);
         }
     }
@@ -383,6 +540,19 @@ bool selection_matcher_excludes(const struct selection_matcher *f,
            !either_matches(f->exception, path, NULL, is_directory);
 }
 
+/* If the file before it did not match, its directories need no second test. */
+static bool file_matches(const struct ignore *g, const struct manifest_file *f,
+                         bool follows_mismatch)
+{
+    const char *slash = strrchr(f->true_path, '/');
+
+    return follows_mismatch && slash != NULL &&
+                   strncmp(f->true_path, f[-1].true_path,
+                           (size_t)(slash - f->true_path) + 1) == 0
+               ? ignore_match(g, f->true_path, false) == IGNORE_EXCLUDED
+               : either_matches(g, f->true_path, NULL, false);
+}
+
 struct bitfield *selection_files(const struct file_selection *s,
                                  const struct manifest *m)
 {
@@ -395,7 +565,8 @@ struct bitfield *selection_files(const struct file_selection *s,
         const char *true_path = m->files[i].true_path;
 
         if (has_patterns
-                ? !either_matches(f.patterns, true_path, NULL, false)
+                ? !file_matches(f.patterns, &m->files[i],
+                                i > 0 && !choice_has(files, i - 1))
                 : selection_matcher_excludes(
                       &f, m->files[i].path,
                       m->served_path != NULL ? m->served_path : true_path,

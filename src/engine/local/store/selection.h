@@ -18,11 +18,16 @@
 struct buf;
 struct file_selection;
 
-/* The first three values are stored, as the first character of a line. */
+/* A kind is stored as the first character of its line, except for the last. */
 enum selection_kind {
     SELECT_EXCLUDE = '-',
     SELECT_ONLY = '+',      /* if there are any, all else is excluded */
     SELECT_EXCEPTION = '=', /* a file that neither of them excludes */
+    /* Only in changes: ends the exception of that file. */
+    SELECT_END_EXCEPTION = '!',
+    /* "PATH//WORD": a path that the ONLY word has had in this copy's item. It
+     * is selected too, for as long as that word stays. */
+    SELECT_RENAMED = '>',
     /* A pattern of `get --only`. It adds new files to a partial copy, and is
      * never in one selection with the other kinds. */
     SELECT_PATTERN = '\n',
@@ -42,6 +47,22 @@ void selection_clear(struct file_selection **s); /* frees it, and sets NULL */
  * excludes nothing. An empty word removes all earlier words of its kind. */
 struct file_selection *selection_merge(const struct file_selection *s,
                                        const struct file_selection *changes);
+
+/* Like selection_merge(), for a copy that goes from version `old` to `m`. An
+ * ONLY path that `m` lacks follows its files to their new directory. */
+struct file_selection *selection_update(const struct file_selection *s,
+                                        const struct file_selection *changes,
+                                        const struct manifest *old,
+                                        const struct manifest *m);
+
+/* Returns the first ONLY word that named files in an earlier version and names
+ * none in `m`, also not by a rename; or NULL. It is borrowed from `s`. */
+const char *selection_lost_word(const struct file_selection *s,
+                                const struct manifest *m);
+
+/* Respells the END_EXCEPTION words of `*changes` as `m` spells those paths. */
+void selection_respell(struct file_selection **changes,
+                       const struct manifest *m);
 
 /* Adds to `*changes` what lets the files of `get --only` pass `filter`: a
  * file's exact path beats an exclusion, and a pattern or directory does not. */

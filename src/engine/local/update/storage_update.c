@@ -168,9 +168,11 @@ static void apply_filter(struct item_record *r, const struct item_record *old,
     const struct file_selection *before = old != NULL ? old->filter : NULL;
 
     selection_clear(&r->filter);
-    r->filter = r->manifest->is_directory && !r->is_original
-                    ? selection_merge(before, changes)
-                    : NULL;
+    r->filter =
+        r->manifest->is_directory && !r->is_original
+            ? selection_update(before, changes,
+                               (old != NULL ? old : r)->manifest, r->manifest)
+            : NULL;
     if (selection_has(r->filter, SELECT_ONLY, NULL)) {
         choose_everything(r); /* the rule's --only replaces the copy's own */
     } else if (before != NULL && r->chosen != NULL &&

@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "engine/core/state/limits.h"
@@ -13,10 +14,12 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/jsonrow.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/selection.h"
 #include "engine/local/update/masschange.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "msgq/status.h"
@@ -370,6 +373,41 @@ static void add_unlisted(const struct follow_rule *r, struct rows *list)
     free(name);
 }
 
+/* An --only path may have vanished from an item without a rename to follow. */
+static void add_lost_words(const struct follow_rule *r, struct rows *list)
+{
+    struct core *c = r->all->core;
+    json_t *value, *row = jsonrow_get(profile_db(c->profile), PROFILEDB_META,
+                                      TRANSFER_LOST_WORDS, NULL);
+    const char *key;
+
+    json_object_foreach(row, key, value)
+    {
+        const char *word = json_string_value(value), *name = strrchr(key, '/');
+        const struct index_row *copy = NULL;
+
+        while (name != NULL && word != NULL &&
+               (copy = index_named(c->index, name + 1, copy)) != NULL) {
+            if (strncmp(key, copy->group_id, (size_t)(name - key)) == 0 &&
+                follow_rule_covers(r, copy->group_id, copy->by, copy->name) &&
+                selection_has(r->words, SELECT_ONLY, word)) {
+                status_add(list,
+                           (struct status_entry){
+                               .kind = STATUS_BEHIND,
+                               .key = key,
+                               .group = r->group,
+                               .name = copy->name,
+                               .cause = "no_match",
+                               .message = mem_printf(
+                                   _("%s no longer has '%s', so that --only of "
+                                     "auto-download selects nothing in it."),
+                                   copy->name, word)});
+            }
+        }
+    }
+    json_decref(row);
+}
+
 /* Under a group's rule, moving or deleting a single file is filing it away. */
 static bool is_filed(const struct follow_item *i, enum stall stall)
 {
@@ -555,6 +593,9 @@ static bool add_rule(const struct follow_rule *r, const struct rows *previous,
     }
     if (r->name != NULL) {
         add_unlisted(r, list);
+    }
+    if (selection_has(r->words, SELECT_ONLY, NULL)) {
+        add_lost_words(r, list);
     }
     return may_change;
 }

@@ -8,6 +8,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/jsonrow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
@@ -274,6 +275,24 @@ void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
     open_as(t, next, t->record, asked, on_opened);
 }
 
+/* `status` does not load the records of all copies, so this is stored apart. */
+static void note_lost_word(const struct transfer *t)
+{
+    const struct item_record *r = t->record;
+    const char *word = selection_lost_word(r->filter, r->manifest);
+    struct profiledb *db = profile_db(t->core->profile);
+    json_t *row = jsonrow_get(db, PROFILEDB_META, TRANSFER_LOST_WORDS, NULL);
+    char *key = mem_join(r->listing.group, r->name);
+
+    row = row != NULL ? row : json_object();
+    if ((word != NULL ? json_object_set_new(row, key, json_string(word))
+                      : json_object_del(row, key)) == 0) {
+        jsonrow_put(db, PROFILEDB_META, TRANSFER_LOST_WORDS, json_incref(row));
+    }
+    json_decref(row);
+    free(key);
+}
+
 void transfer_choice_opened(struct transfer *t,
                             const struct filejob_opened *result)
 {
@@ -284,6 +303,10 @@ void transfer_choice_opened(struct transfer *t,
     }
     if (result->record == NULL) {
         return;
+    }
+    if (t->row->role == INDEX_MAIN &&
+        selection_has(t->record->filter, SELECT_ONLY, NULL)) {
+        note_lost_word(t);
     }
     t->is_update = storage_is_update(result->storage);
     transfer_tell_own_files(t->core, t->record, content_storage(t->content));
