@@ -19,6 +19,7 @@
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/pending/pending_hidden.h"
+#include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -222,6 +223,7 @@ static void admit(void *follows, const struct pending_request *w,
     struct admission *a;
 
     if (i != NULL) {
+        word_check_add_item(i->rule->check, m);
         follow_rule_count_excluded(i, excluded.files, excluded.bytes);
         i->is_skipped = excluded.files > 0 && excluded.files == m->file_count &&
                         (held == NULL || !m->is_directory);

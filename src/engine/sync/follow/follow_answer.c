@@ -8,8 +8,11 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/selection.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_rule.h"
+#include "engine/sync/pending/word_check.h"
+#include "engine/sync/transfer/filelist.h"
 #include "msgq/status.h"
 #include "net/loop.h"
 #include "util/intl.h"
@@ -94,9 +97,22 @@ static void warn_of_other_place(struct follow_rule *r)
     }
 }
 
+void follow_answer_warn_of_words(struct follow_rule *r, uint64_t request)
+{
+    struct core *c = r->all->core;
+
+    word_check_end(
+        &r->check, c,
+        (struct word_report){.request = request,
+                             .group = r->group,
+                             .items = r->name == NULL
+                                          ? filelist_loaded(c->files, r->group)
+                                          : NULL,
+                             .lacks_lists = awaits_lists(r)});
+}
+
 static void send_answer(struct follow_rule *r)
 {
-    const bool excludes = r->answer.follows->exclude != NULL;
     char *hidden = follow_reason_of_hidden(r);
     struct event *e = event_new(EVENT_REPLY);
 
@@ -104,12 +120,7 @@ static void send_answer(struct follow_rule *r)
         e->warning = mem_strdup("no_consent");
         core_warn(r->all->core, r->request, e->warning, r->group, "%s", hidden);
     }
-    if (excludes && r->excluded_files == 0 && !awaits_lists(r)) {
-        core_warn(
-            r->all->core, r->request, "nothing_excluded", r->group, "%s",
-            _("No file matches --exclude now. Patterns are case-sensitive, and "
-              "a word without * or ? is a path from the item's top."));
-    }
+    follow_answer_warn_of_words(r, r->request);
     if (r->names_directory) {
         warn_of_other_place(r);
     }
@@ -135,8 +146,13 @@ static void answer_when_ready(struct follow_rule *r)
     }
 }
 
-void follow_answer_expect(struct follow_rule *r, uint64_t request)
+void follow_answer_expect(struct follow_rule *r, uint64_t request,
+                          const char *only)
 {
+    char *exclude = selection_words(r->words, SELECT_EXCLUDE);
+
+    r->check = word_check_new(only, exclude);
+    free(exclude);
     r->request = request;
     r->answer_ms = loop_now_ms(r->all->core->loop) + ANSWER_MS;
 }

@@ -11,7 +11,11 @@ struct follows;
 struct rows;
 
 /* `request` has made this rule. */
-void follow_answer_expect(struct follow_rule *r, uint64_t request);
+void follow_answer_expect(struct follow_rule *r, uint64_t request,
+                          const char *only);
+
+/* Ends the check of the typed `only` words and of the rule's exclusions. */
+void follow_answer_warn_of_words(struct follow_rule *r, uint64_t request);
 
 /* Takes `rows`. They are sent at once if no rule expects `request`. */
 void follow_answer_give(struct follows *all, uint64_t request,

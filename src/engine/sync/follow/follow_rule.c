@@ -23,6 +23,7 @@
 #include "engine/local/store/selection.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/pending/pending.h"
+#include "engine/sync/pending/word_check.h"
 #include "msgq/status.h"
 #include "net/loop.h"
 #include "util/buf.h"
@@ -216,6 +217,8 @@ void follow_rule_free(struct follow_rule *r)
     free(r->by);
     free(r->name);
     free(r->directory);
+    free(r->typed_exclude);
+    word_check_end(&r->check, r->all->core, (struct word_report){0});
     selection_clear(&r->words);
     free(r);
 }

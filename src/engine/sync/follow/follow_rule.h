@@ -74,7 +74,9 @@ struct follow_rule {
     int64_t answer_ms;       /* its deadline */
     uint32_t excluded_files; /* in the lists that have arrived */
     uint64_t excluded_size;
-    bool names_directory; /* the command had --into */
+    struct word_check *check; /* of the command's words; or NULL */
+    char *typed_exclude;      /* the command's --exclude; or NULL */
+    bool names_directory;     /* the command had --into */
 
     struct map *items; /* `by` and name, joined -> follow_item */
     TAILQ_HEAD(, follow_item) dirty;

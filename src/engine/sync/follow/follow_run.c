@@ -23,6 +23,7 @@
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/location/location_monitor.h"
 #include "engine/sync/location/replaced.h"
+#include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_missing.h"
@@ -259,6 +260,9 @@ static void order(struct follow_item *i, const struct catalog_file *f,
         selection_clear(&w.filter);
         return;
     }
+    if (selects && i->needs_selection) {
+        selection_add(&w.filter, SELECT_END_EXCEPTION, r->typed_exclude);
+    }
     rv = pending_enqueue(core_of(r), &w, f, &e);
     selection_clear(&w.filter);
     if (rv < 0) {
@@ -272,6 +276,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     if (m != NULL) {
         const struct choice_sum sum = selection_sum_excluded(r->words, m);
 
+        word_check_add_item(r->check, m);
         follow_rule_count_excluded(i, sum.files, sum.bytes);
     }
     i->is_update = held != NULL || has_moved;

@@ -30,6 +30,7 @@
 #include "engine/sync/pending/original.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/location/location_monitor.h"
+#include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -382,6 +383,7 @@ static void end_once(struct follow_rule *r)
     struct event *e;
     char *reason;
 
+    follow_answer_warn_of_words(r, r->once);
     if (r->has_lost_item) {
         end_rule(r, P2P_ENOENT, _("it was withdrawn from its group"));
         return;
@@ -624,6 +626,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     }
     choose_keeping(r, pending_keep_choice(command), model);
     follow_rule_select(r, model, command->only, command->exclude);
+    r->typed_exclude = mem_strdup(command->exclude);
     r->max = (uint64_t)command->bytes;
     r->goal =
         command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
@@ -637,6 +640,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     if ((command->options & COMMAND_OPTION_ONCE) != 0) {
         copywatch_distrust();
         r->once = command->request;
+        r->check = word_check_new(command->only, command->exclude);
         task_own(c, r->once, cancel, r);
         look(c, r, (struct rule_look){.begins = true});
         return;
@@ -649,7 +653,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     }
     follow_rule_store(r);
     commit_wait_require(c, command->request);
-    follow_answer_expect(r, command->request);
+    follow_answer_expect(r, command->request, command->only);
     r->names_directory = command->path != NULL;
     show(r);
     if (r->all->has_seen_places) {

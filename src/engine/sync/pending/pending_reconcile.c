@@ -181,6 +181,7 @@ static bool is_checked(struct pending_item *o, const struct index_row *older,
                                                   older == NULL, &a->err)
                                : check_manifest(o, ready)) < 0 ||
                selection_choose(a->manifest, o->only, &files, &a->err) < 0) {
+        pending_selection_warn(o, a->manifest);
         pending_attempt_refuse(o);
     } else {
         a->copy_has_consent = replaces_main && o->takes_hidden &&
@@ -324,9 +325,9 @@ static bool choose_at(struct pending_item *o, const struct index_row *row,
     const struct manifest *m = transfer_manifest(t);
     struct file_selection *filter;
 
-    if ((!o->is_followed && (o->only != NULL || !transfer_is_update(t)) &&
-         selection_choose(m, o->only, &ask->files, &o->attempt->err) < 0) ||
-        !pending_selection_check(o, m)) {
+    if (!pending_selection_check(o, m) ||
+        (!o->is_followed && (o->only != NULL || !transfer_is_update(t)) &&
+         selection_choose(m, o->only, &ask->files, &o->attempt->err) < 0)) {
         pending_attempt_refuse(o);
         return false;
     }

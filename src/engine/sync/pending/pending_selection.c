@@ -9,18 +9,21 @@
 #include "engine/local/index/index.h"
 #include "engine/local/store/selection.h"
 #include "engine/sync/pending/pending_attempt.h"
+#include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
+#include "engine/sync/transfer/transfer_view.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
 static struct file_selection *merge_into(const struct index_row *row,
-                                         const struct file_selection *changes)
+                                         const struct file_selection *changes,
+                                         const struct manifest *m)
 {
-    struct file_selection *own = row != NULL && row->transfer != NULL
-                                     ? transfer_choice_filter(row->transfer)
-                                     : NULL;
-    struct file_selection *filter = selection_merge(own, changes);
+    const struct transfer *t = row != NULL ? row->transfer : NULL;
+    struct file_selection *own = t != NULL ? transfer_choice_filter(t) : NULL;
+    struct file_selection *filter = selection_update(
+        own, changes, t != NULL && m != NULL ? transfer_manifest(t) : m, m);
 
     selection_clear(&own);
     return filter;
@@ -34,8 +37,10 @@ struct file_selection *pending_selection_changes(const struct pending_item *o,
         o->inherited_filter != NULL
             ? selection_merge(o->inherited_filter, o->filter)
             : selection_copy(o->filter);
-    struct file_selection *filter = merge_into(row, changes);
+    struct file_selection *filter;
 
+    selection_respell(&changes, m);
+    filter = merge_into(row, changes, m);
     selection_admit(&changes, m, filter, o->only);
     selection_clear(&filter);
     return changes;
@@ -46,7 +51,7 @@ struct file_selection *pending_selection_filter(const struct pending_item *o,
                                                 const struct index_row *row)
 {
     struct file_selection *changes = pending_selection_changes(o, m, row);
-    struct file_selection *filter = merge_into(row, changes);
+    struct file_selection *filter = merge_into(row, changes, m);
 
     selection_clear(&changes);
     return filter;
@@ -56,26 +61,35 @@ void pending_selection_inherit(struct pending_item *o,
                                const struct index_row *row)
 {
     selection_clear(&o->inherited_filter);
-    o->inherited_filter = merge_into(row, NULL);
+    o->inherited_filter = merge_into(row, NULL, NULL);
 }
 
-bool pending_selection_check(const struct pending_item *o,
-                             const struct manifest *m)
+void pending_selection_warn(struct pending_item *o, const struct manifest *m)
 {
-    struct file_selection *typed =
-        o->is_followed ? NULL : selection_merge(NULL, o->filter);
+    if (m != NULL && o->request != 0 && !o->is_followed && !o->is_checked) {
+        char *exclude = selection_words(o->filter, SELECT_EXCLUDE);
+        struct word_check *check = word_check_new(o->only, exclude);
+
+        o->is_checked = true;
+        word_check_add_item(check, m);
+        word_check_end(&check, o->all->core,
+                       (struct word_report){.request = o->request,
+                                            .group = o->group,
+                                            .refuses_only = true});
+        free(exclude);
+    }
+}
+
+bool pending_selection_check(struct pending_item *o, const struct manifest *m)
+{
+    struct file_selection *typed = o->is_followed || m->is_directory
+                                       ? NULL
+                                       : selection_merge(NULL, o->filter);
     const bool matches = selection_sum_excluded(typed, m).files > 0;
 
-    if (typed != NULL && !matches && o->request != 0) {
-        core_warn(o->all->core, o->request, "nothing_excluded", o->group,
-                  _("No file of %s matches --exclude now. Patterns are "
-                    "case-sensitive, and a word without * or ? is a path from "
-                    "the item's top."),
-                  m->name);
-    }
+    pending_selection_warn(o, m);
     selection_clear(&typed);
-    return m->is_directory || !matches ||
-           err_set(&o->attempt->err, P2P_ENOENT,
-                   _("%s is a single file, and matches --exclude"),
-                   m->name) == 0;
+    return !matches || err_set(&o->attempt->err, P2P_ENOENT,
+                               _("%s is a single file, and matches --exclude"),
+                               m->name) == 0;
 }

@@ -26,9 +26,11 @@ struct file_selection *pending_selection_filter(const struct pending_item *o,
 void pending_selection_inherit(struct pending_item *o,
                                const struct index_row *row);
 
-/* Warn a command whose exclusions match nothing. False, with the error in the
- * attempt, if they match an item that is a single file. */
-bool pending_selection_check(const struct pending_item *o,
-                             const struct manifest *m);
+/* Warn the command of doubtful words (word_check.h), once. `m` may be NULL. */
+void pending_selection_warn(struct pending_item *o, const struct manifest *m);
+
+/* Likewise. False, with the error in the attempt, if the exclusions match an
+ * item that is a single file. */
+bool pending_selection_check(struct pending_item *o, const struct manifest *m);
 
 #endif /* P2P_ENGINE_PENDING_SELECTION_H */

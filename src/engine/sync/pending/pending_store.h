@@ -115,6 +115,7 @@ struct pending_item {
     bool adopts, updates_original;
     bool takes_hidden; /* the consent of pending_hidden.h */
     bool is_followed;  /* as in struct pending_request */
+    bool is_checked;   /* by pending_selection_warn() */
     bool is_moved;     /* the user has given it its place in the queue */
     bool is_stored;    /* in profile.db, unless it is followed */
 };

@@ -1,0 +1,145 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""The words of a selection: warnings about them, and paths that are renamed or vanish.
+Arguments name the parts to run."""
+import os
+import re
+import shutil
+import sys
+from pathlib import Path
+
+from backloglib import run_parts
+from clientlib import Client, Lab, check, run, wait_for
+from placelib import fill, listed, tree
+from statuslib import entries, restart, shell
+
+CAMERA = {'phone.jpg': 1, 'DCIM/IMG_1.JPG': 2, 'DCIM/IMG_1.CR3': 3, 'raw/a.dng': 4,
+          'day [1]/raw/b.dng': 5, 'day [1]/RAW/c.dng': 6}
+TRIPS = {'2024/italy/1.jpg': 10, '2024/italy/2.jpg': 20, '2024/spain/1.jpg': 30, 'misc/1.jpg': 40}
+
+
+def publish(anna: Client, bob: Client, top: Path, sizes: dict[str, int]) -> None:
+    fill(str(top), sizes)
+    version = anna.do('upload_file %s club' % top)[0]['hash']
+    wait_for(lambda: listed(bob).get(top.name, {}).get('hash') == version, 'the version')
+
+
+def has(bob: Client, path: str) -> set[str]:
+    return set(tree(os.path.join(bob.home, path)))
+
+
+def wait_has(bob: Client, paths: set[str]) -> None:
+    wait_for(lambda: has(bob, 'album') == paths and not bob.do('follows')[0]['pending'], str(paths))
+
+
+def warnings(bob: Client, line: str) -> str:
+    return '\n'.join(text for text in shell(bob, 'p2ptui ' + line).stderr.splitlines()
+                     if 'warning' in text)
+
+
+def advice(text: str) -> str:
+    return ' '.join(re.findall(r"use (--\w+ '.*')\.", text))
+
+
+def get_words(lab: Lab, anna: Client, bob: Client) -> None:
+    """The advised words are run, and select what the typed ones missed."""
+    publish(anna, bob, Path(lab.path('album')), CAMERA)
+    dng = {path for path in CAMERA if path.endswith('.dng')}
+    for n, (words, wider, files) in enumerate((
+            ("--only '*.jpg'", "--only '*.[jJ][pP][gG]'", {'phone.jpg', 'DCIM/IMG_1.JPG'}),
+            ("--only '*.cr3'", "--only '*.[cC][rR]3'", {'DCIM/IMG_1.CR3'}),
+            ("--only 'raw/*.dng'", "--only '**/[rR][aA][wW]/*.[dD][nN][gG]'", dng),
+            ('--exclude raw', "--exclude '**/[rR][aA][wW]'", set(CAMERA) - dng),
+            ('--exclude b.dng', "--exclude '**/b.dng'", set(CAMERA) - {'day [1]/raw/b.dng'}))):
+        said = warnings(bob, 'get club album typed%d/ %s' % (n, words))
+        check(advice(said) == wider, '%s advises %s' % (words, wider))
+        check(not warnings(bob, 'get club album wider%d/ %s' % (n, wider)), 'which is not doubted')
+        check(has(bob, 'wider%d/album' % n) == files, 'and matches them all')
+    said = warnings(bob, "get club album one/ --exclude 'day [1]/*.dng' --exclude '*.CR3'")
+    check("'day [1]/*.dng'" in said and 'CR3' not in said, 'the word without a match is named')
+    for words in "--only '*.jpg' --only '*.JPG'", '--exclude /raw', "--exclude 'day [1]'":
+        check(not warnings(bob, 'get club album quiet/ ' + words), words + ' needs no warning')
+
+
+def follow_words(lab: Lab, anna: Client, bob: Client) -> None:
+    publish(anna, bob, Path(lab.path('album')), CAMERA)
+    publish(anna, bob, Path(lab.path('Videos')), {'1.mov': 1})
+    reply = bob.ask("follow club album --once --only '*.cr3' --into " + bob.home)
+    check(reply['ok'] and set(reply['warnings']) == {'nothing_selected', 'near_match'}, '--once')
+    check(not warnings(bob, "follow club --once --into all --exclude '*.mov' --exclude '*.CR3'"),
+          'a word needs to match in only one item')
+    check("'*.mkv'" in warnings(bob, "follow club --once --into all --exclude '*.mkv'"),
+          'the lists of existing copies are checked too')
+    check('item_name' in bob.ask('follow club --exclude Videos')['warnings'], 'the name of an item')
+
+
+def exceptions(lab: Lab, anna: Client, bob: Client) -> None:
+    top, image = Path(lab.path('album')), Path(bob.home, 'album/disk.img')
+    publish(anna, bob, top, {'notes': 1, 'disk.img': 1})
+    bob.do("download_file club album --exclude disk.img --exclude '*.img'")
+    for size, (line, ends) in enumerate((
+            ("download_file club album --exclude '*.img'", False),
+            ('download_file club album --exclude disk.img', True),
+            ('download_file club album --exclude ./Disk.img', True),
+            ('follow club album --once --exclude disk.img', True)), 2):
+        bob.do('download_file club album --only disk.img')
+        bob.do(line)
+        publish(anna, bob, top, {'disk.img': size})
+        bob.do('download_file club album')
+        check((image.stat().st_size != size) == ends, line)
+    bob.do('follow club album --exclude disk.img')
+    wait_for(lambda: not bob.do('follows')[0]['pending'], 'the rule')
+    bob.do('download_file club album --only disk.img')
+    publish(anna, bob, top, {'disk.img': 9})
+    wait_for(lambda: image.stat().st_size == 9, 'the update of an exception under a rule')
+
+
+def renames(lab: Lab, anna: Client, bob: Client) -> None:
+    top = Path(lab.path('album'))
+    publish(anna, bob, top, TRIPS)
+    bob.do('follow club album --only 2024/italy --exclude 2024/italy/raw --into ' + bob.home)
+    wait_has(bob, {'2024/italy/1.jpg', '2024/italy/2.jpg'})
+    shutil.copy(top / '2024/italy/1.jpg', top / '2024/spain/1.jpg')
+    (top / '2024').rename(top / 'trips')
+    publish(anna, bob, top, {'trips/italy/3.jpg': 3})
+    wait_has(bob, {'trips/italy/%d.jpg' % n for n in (1, 2, 3)})
+    restart(bob)
+    (top / 'trips/italy').rename(top / 'misc/rome')
+    publish(anna, bob, top, {'misc/rome/raw/1.dng': 4})
+    rome = {'misc/rome/%s' % name for name in ('1.jpg', '2.jpg', '3.jpg', 'raw/1.dng')}
+    wait_has(bob, rome)  # the exclusion has not moved
+    check(not entries(bob, 'behind'), 'a rename that was followed needs no note')
+    publish(anna, bob, top, {'2024/italy/4.jpg': 5})
+    wait_has(bob, rome | {'2024/italy/4.jpg'})  # the word still applies as typed
+    bob.do("follow club album --only '' --only trips")
+    publish(anna, bob, top, {'misc/rome/5.jpg': 6, 'trips/6.jpg': 7})
+    wait_for(Path(bob.home, 'album/trips/6.jpg').exists, 'the new word')
+    check('misc/rome/5.jpg' not in has(bob, 'album'), 'the renamed path ends with its word')
+
+
+def vanished(lab: Lab, anna: Client, bob: Client) -> None:
+    top = Path(lab.path('album'))
+    publish(anna, bob, top, TRIPS)
+    bob.do('follow club --only 2024/italy --only misc --only later --into ' + bob.home)
+    wait_has(bob, {'2024/italy/1.jpg', '2024/italy/2.jpg', 'misc/1.jpg'})
+    check(not entries(bob, 'behind'), 'a path that never matched has no note')
+    (top / '2024/italy/2.jpg').rename(top / '2024/spain/2.jpg')
+    shutil.rmtree(top / '2024/italy')
+    publish(anna, bob, top, {})
+    wait_has(bob, {'misc/1.jpg'})  # moving into an old directory is no rename
+    publish(anna, bob, top, {'misc/2.jpg': 1})
+    wait_has(bob, {'misc/1.jpg', 'misc/2.jpg'})
+    restart(bob)
+    note, = wait_for(lambda: entries(bob, 'behind', 'no_match'), 'the note')
+    check('2024/italy' in note['message'] and not note['problem'], 'it names the path')
+    publish(anna, bob, top, {'2024/italy/3.jpg': 1})
+    wait_for(lambda: not entries(bob, 'behind'), 'the end of the note')
+    shutil.rmtree(top / 'misc')
+    publish(anna, bob, top, {})
+    wait_for(lambda: entries(bob, 'behind', 'no_match'), 'the next note')
+    bob.do("follow club --only ''")
+    wait_for(lambda: not entries(bob, 'behind'), 'its end with the word')
+
+
+PARTS = get_words, follow_words, exceptions, renames, vanished
+run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))
