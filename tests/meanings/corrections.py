@@ -29,4 +29,8 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'system/follow/exclusion_leftovers.py',
     "A link's page and ZIP omit the files that --exclude or a rule's --only leaves out, and the "
     "page says how many.": 'system/links/link_excluded.py',
+    'An --only path of a rule follows the rename of its directory. 0.8.0 emptied the copy.':
+        'system/follow/selection_words.py',
+    "--exclude of a file's exact path ends the exception that --only made for it.":
+        'system/follow/selection_words.py',
 }
