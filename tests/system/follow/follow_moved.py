@@ -166,6 +166,17 @@ def stranger(lab: Lab, anna: Client, bob: Client) -> None:
     check(tree(lab.path('new/album')) == before, 'another folder of that name is left alone')
 
 
+def paused(lab: Lab, anna: Client, bob: Client) -> None:
+    Album(lab, anna)
+    bob.do('limit down 1K')
+    bob.do('follow club album')
+    wait_for(lambda: (bob.transfer('album') or {}).get('pieces'), 'the download')
+    bob.do('pause club album')
+    sh = Shell(lab, 'bob')
+    said = converse(sh.program + ['follow', 'club', 'album'], sh.home, sh.environment, {})[1]
+    check('gets nothing' in said and 'you paused it' in said, 'follow promises nothing: ' + said)
+
+
 @mounts
 def unplugged(lab: Lab, anna: Client, bob: Client) -> None:
     point, new = lab.path('point'), lab.path('new')
@@ -212,7 +223,7 @@ def main() -> None:
     check(len(STEPS) == 2, 'the manual has two steps')
     run_parts(moves(at_once, 'PA'), moves(at_once, 'AA', 'album'), moves(long_after, 'AP'),
               moves(while_stopped, 'PP', 'album'), moves(follow_first, 'PA', 'album'),
-              moves(follow_meanwhile, 'AP'))
+              moves(follow_meanwhile, 'AP'), paused)
     run_parts(moves(arrives_late, 'PP'), moves(arrives_late, 'AA', 'album'),
               moves(amid_downloads, 'PP'), moves(amid_downloads, 'PA'),
               moves(once_beside_the_rule, 'PP'), other_kinds, stranger, unplugged, outgrown)

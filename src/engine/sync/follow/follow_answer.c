@@ -47,8 +47,10 @@ static void count_items(const struct follow_rule *r, struct row_follow *row)
         text_equal(r->by, profile_user_id(r->all->core->profile)) &&
         !r->updates_original;
     for (size_t at = 0; (i = map_next(r->items, &at, NULL, NULL)) != NULL;) {
+        const struct index_row *d = index_wanted(r->all->core->index, i->hash);
         const bool is_coming =
-            i->state == FOLLOW_WANTED || i->state == FOLLOW_COMING;
+            i->state == FOLLOW_WANTED ||
+            (i->state == FOLLOW_COMING && d != NULL && !d->is_paused);
 
         row->coming += is_coming;
         row->untouched += !is_coming && i->state != FOLLOW_DONE;
