@@ -498,15 +498,15 @@ static void advance_clock(struct follow_item *i, const struct index_row *row,
                       (pause == NULL || speed_has_hours(&pause->speed));
     const int64_t elapsed =
         runs && clock->seen_ms != 0 ? now - clock->seen_ms : 0;
-    int64_t restart_ms = 0;
+    /* When the item was last up to date or got a piece; 0 if unknown. */
+    int64_t restart_ms = stall == STALLS && !i->is_dirty ? now : 0;
 
     clock->seen_ms = runs ? now : 0;
     clock->queued_ms = stall == STALL_QUEUED ? clock->queued_ms + elapsed : 0;
-    if (row != NULL &&
+    if (restart_ms == 0 && row != NULL &&
         (row->transfer != NULL || clock->queued_ms > QUEUED_MS)) {
         restart_ms = transfer_queue_piece_ms(c, row->transfer);
     }
-    restart_ms = stall == STALLS && !i->is_dirty ? now : restart_ms;
     clock->waited_ms =
         MIN(before + elapsed, restart_ms != 0 ? now - restart_ms : INT64_MAX);
     /* An overdue item stays in its entry, so a new cause sends no alert. The
@@ -517,6 +517,7 @@ static void advance_clock(struct follow_item *i, const struct index_row *row,
                (before < STATUS_PATIENCE_MS && stall < STALLS)) {
         clock->entry = 1 + MIN(stall, STALL_OTHER);
     }
+    /* Store at once when a problem begins or ends, and otherwise lazily. */
     if (before / STATUS_PATIENCE_MS != clock->waited_ms / STATUS_PATIENCE_MS) {
         all->store_ms = now;
     } else if (clock->waited_ms != before) {
