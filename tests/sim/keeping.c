@@ -114,8 +114,6 @@ static void expect_deleted_to_stay(unsigned place, const struct item_record *r)
 
         if (c > CONTENT_EMPTY && was_published_before(c, &r->listing) &&
             world->kept[place][c] == FREE && album_paths[i][0] != '.' &&
-            (world->excluded_paths >> i & 1) == 0 &&
-            !months_excludes(r->filter, album_paths[i]) &&
             !has_path(r->manifest, album_paths[i])) {
             world->kept[place][c] = PENDING;
         }
@@ -142,7 +140,6 @@ static int apply_checked(const struct apply_task *t,
         if (t->omitted == NULL &&
             months_excludes(t->new->filter, album_paths[i])) {
             counters_add(COUNT_EXCLUDED, 1);
-            world->excluded_paths |= 1U << i;
             if (place_content(top, i) != before[i]) {
                 sim_fail("an update has changed the excluded %s in %s",
                          album_paths[i], top);

@@ -125,7 +125,6 @@ struct world {
     bool is_following, has_left_rule, has_edited, has_selected, has_adopted;
     bool has_excluded;
     bool has_reverted_share; /* a local revert ended during a share */
-    unsigned excluded_paths; /* a bit for each: such a file is the user's */
     bool has_moved, has_copied, has_lost_profile;
     bool has_adopted_orphan[SIM_PLACES];
     unsigned open_removals; /* in the end: those that a kill has cut short */
