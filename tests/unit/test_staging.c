@@ -109,11 +109,7 @@ static bool is_free_for_others(void)
 
 static struct staging_lock *lock_file(void)
 {
-    const int fd = openat(dir, "file", O_RDONLY);
-    struct staging_lock *l = staging_lock(fd);
-
-    close(fd);
-    return l;
+    return staging_lock(openat(dir, "file", O_RDONLY));
 }
 
 static void staging_lock_lasts_until_the_last_unlock(void **unused)

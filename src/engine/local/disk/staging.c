@@ -171,11 +171,17 @@ struct staging_lock *staging_lock(int fd)
             break;
         }
     }
-    if (l == NULL && !is_locked_by_other(fd, &status)) {
+    if (l != NULL) {
+        /* On SMB both may share a handle, whose lock ends at any close(). */
+        close(fd);
+        (void)is_locked_by_other(l->fd, &status);
+    } else if (is_locked_by_other(fd, &status)) {
+        close(fd);
+    } else {
         l = mem_alloc(sizeof *l);
         *l = (struct staging_lock){.device = status.st_dev,
                                    .inode = status.st_ino,
-                                   .fd = fcntl(fd, F_DUPFD_CLOEXEC, 0),
+                                   .fd = fd,
                                    .refs = 1};
         LIST_INSERT_HEAD(&locks, l, link);
     }

@@ -32,10 +32,10 @@ char *staging_plain_name(const char *name);
 
 bool staging_is_name(const char *name);
 
-/* Keep other processes out of what `fd` is open on. NULL when one was first.
- * Where the disk has no locks, all get one. On NFS and SMB, a file must be open
- * for writing, and a directory's lock holds only on this computer. Any thread.
- */
+/* Keep other processes out of what `fd` is open on. Takes `fd`. Returns NULL
+ * when another process was first. Where the disk has no locks, all get one. On
+ * NFS and SMB, a file must be open for writing, and a directory's lock holds
+ * only on this computer. Any thread. */
 struct staging_lock;
 struct staging_lock *staging_lock(int fd);
 void staging_unlock(struct staging_lock *l); /* NULL is allowed */

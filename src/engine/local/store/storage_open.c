@@ -68,8 +68,10 @@ static int make_file(const struct storage *s, int dir)
 
 static int lock_staging(struct storage *s, int dir, struct err *e)
 {
-    const int mode =
-        !s->m->is_directory && mounts_is_remote(dir) ? O_RDWR : O_RDONLY;
+    /* With O_SYNC, SMB's client does not share the handle with our writers. */
+    const int mode = !s->m->is_directory && mounts_is_remote(dir)
+                         ? O_RDWR | O_SYNC
+                         : O_RDONLY;
     int fd = beneath_open(dir, s->part, mode | O_NONBLOCK | O_NOCTTY, 0);
     struct staging_lock *before = s->staging_lock;
 
@@ -78,7 +80,6 @@ static int lock_staging(struct storage *s, int dir, struct err *e)
     }
     s->staging_lock = staging_lock(fd);
     staging_unlock(before);
-    close(fd);
     return s->staging_lock != NULL
                ? 0
                : err_set(e, P2P_EBUSY, _("another p2ptui is downloading to %s"),
