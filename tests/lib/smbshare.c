@@ -5,8 +5,12 @@
  *   - After flock(), no other descriptor can write to the file.
  *   - A stat by name gives a cached time, until statx() forces a sync.
  *   - The server dates a write late: here, when the file is first read.
+ *   - Unless a file has seen a lock call, its close is deferred, and dates it
+ *     again: here, at the next rename.
  *   - A file that was moved away stays visible under its other spellings. It
  *     survives a few forced syncs, as it does while its close is deferred.
+ *   - A directory cannot be renamed while a file in it is open: here, at the
+ *     first attempt.
  *
  * Besides, the first file that is renamed to "vanishing" is gone after the next
  * rename.
@@ -15,6 +19,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <stdarg.h>
 #include <stdatomic.h>
 #include <stdbool.h>
 #include <stdint.h>
@@ -31,7 +36,10 @@
 #define SMB2_TYPE UINT32_C(0xfe534d42)
 enum { HOLDS_LOCK = O_NOATIME, STALE_SYNCS = 3, DAY_S = 86400 };
 
-static _Atomic ino_t locked, synced, dated_late;
+enum { SLOTS = 1024 };
+
+static _Atomic ino_t locked, synced, dated_late, saw_lock_call[SLOTS];
+static atomic_int deferred = -1;
 
 /* Only the thread of an update uses these. */
 static _Thread_local struct {
@@ -102,14 +110,50 @@ int flock(int fd, int operation)
     return (int)syscall(SYS_flock, fd, operation);
 }
 
+int fcntl(int fd, int command, ...)
+{
+    struct stat status;
+    va_list rest;
+    long argument;
+
+    va_start(rest, command);
+    argument = va_arg(rest, long);
+    va_end(rest);
+    if (command == F_OFD_SETLK && fstat(fd, &status) == 0) {
+        saw_lock_call[status.st_ino % SLOTS] = status.st_ino;
+    }
+    return (int)syscall(SYS_fcntl, fd, command, argument);
+}
+
+/* A descriptor that only writes gives the file its date itself. */
+static void defer_close(int fd, ino_t inode)
+{
+    if (deferred < 0 && saw_lock_call[inode % SLOTS] != inode &&
+        (fcntl(fd, F_GETFL) & O_ACCMODE) == O_RDWR) {
+        deferred = fcntl(fd, F_DUPFD_CLOEXEC, 0L);
+    }
+}
+
+static void close_deferred(void)
+{
+    const int fd = atomic_exchange(&deferred, -1);
+
+    if (fd >= 0) {
+        (void)futimens(fd, NULL);
+        close(fd);
+    }
+}
+
 ssize_t pwrite(int fd, const void *data, size_t size, off_t at)
 {
     struct stat status;
 
-    if (is_on_share(fd) && fstat(fd, &status) == 0 && status.st_ino == locked &&
-        (fcntl(fd, F_GETFL) & HOLDS_LOCK) == 0) {
-        errno = EACCES;
-        return -1;
+    if (is_on_share(fd) && fstat(fd, &status) == 0) {
+        if (status.st_ino == locked && (fcntl(fd, F_GETFL) & HOLDS_LOCK) == 0) {
+            errno = EACCES;
+            return -1;
+        }
+        defer_close(fd, status.st_ino);
     }
     return syscall(SYS_pwrite64, fd, data, size, at);
 }
@@ -166,6 +210,7 @@ static void let_vanish(int dir, const char *name)
 int renameat2(int from_dir, const char *from, int to_dir, const char *to,
               unsigned flags)
 {
+    static atomic_bool was_busy;
     struct stat status = {0};
 
     if (is_stale(to) || is_stale(from)) {
@@ -173,6 +218,11 @@ int renameat2(int from_dir, const char *from, int to_dir, const char *to,
         return -1;
     }
     (void)real_stat(from_dir, from, &status, AT_SYMLINK_NOFOLLOW);
+    if (S_ISDIR(status.st_mode) && is_on_share(from_dir) &&
+        !atomic_exchange(&was_busy, true)) {
+        errno = EACCES;
+        return -1;
+    }
     if (syscall(SYS_renameat2, from_dir, from, to_dir, to, flags) < 0) {
         return -1;
     }
@@ -181,6 +231,7 @@ int renameat2(int from_dir, const char *from, int to_dir, const char *to,
         moved.status = status;
         moved.syncs_left = STALE_SYNCS;
     }
+    close_deferred();
     let_vanish(to_dir, to);
     return 0;
 }

@@ -237,7 +237,8 @@ void filecache_release(struct filecache_file *f)
     }
 }
 
-void filecache_forget(const void *owner)
+/* Returns the chain of those that are not in use, for the caller to close. */
+static struct filecache_file *take_files(const void *owner, bool with_writable)
 {
     struct filecache_file *chain = NULL;
     struct filecache_file *next;
@@ -246,7 +247,7 @@ void filecache_forget(const void *owner)
     pthread_mutex_lock(&cache.lock);
     for (f = cache.first; f != NULL; f = next) {
         next = f->next;
-        if (f->owner != owner) {
+        if (f->owner != owner || (f->is_writable && !with_writable)) {
             continue;
         }
         unlink_file(f);
@@ -258,7 +259,17 @@ void filecache_forget(const void *owner)
         }
     }
     pthread_mutex_unlock(&cache.lock);
-    close_chain(chain);
+    return chain;
+}
+
+void filecache_forget(const void *owner)
+{
+    close_chain(take_files(owner, true));
+}
+
+void filecache_forget_readers(const void *owner)
+{
+    close_evicted(take_files(owner, false));
 }
 
 void filecache_close_idle(int64_t idle_ms)

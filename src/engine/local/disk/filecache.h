@@ -50,6 +50,9 @@ void filecache_release(struct filecache_file *f);
 /* Close what `owner` has open; files in use when they are released. */
 void filecache_forget(const void *owner);
 
+/* The same for its read-only files, without waiting for a network disk. */
+void filecache_forget_readers(const void *owner);
+
 /* Close files not used for `idle_ms` (0: all that are not in use). */
 void filecache_close_idle(int64_t idle_ms);
 

@@ -249,14 +249,11 @@ static bool is_touched(struct storage *s, size_t file,
                        const struct filecache_file *f)
 {
     struct storage_stamp stamp;
-    struct stat status;
 
-    if (s->writers[file] == 0 && fstat(f->fd, &status) == 0) {
-        storage_make_stamp(&status, &stamp);
-        if (stamp.size != s->m->files[file].size ||
-            storage_is_foreign_time(s, file, stamp.mtime_ns)) {
-            bitfield_set(s->touched, (uint32_t)file);
-        }
+    if (storage_stamp_idle(s, file, f->fd, &stamp) &&
+        (stamp.size != s->m->files[file].size ||
+         storage_is_foreign_time(s, file, stamp.mtime_ns))) {
+        bitfield_set(s->touched, (uint32_t)file);
     }
     return bitfield_test(s->touched, (uint32_t)file);
 }
@@ -700,6 +697,7 @@ void storage_unref(struct storage *s)
         atomic_fetch_sub_explicit(&s->refs, 1, memory_order_acq_rel) != 1) {
         return;
     }
+    filecache_forget_readers(s); /* the loop gets here when an item rests */
     filecache_forget(s);
     (void)filecache_take_error(s);
     storage_free(s);

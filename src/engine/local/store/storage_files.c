@@ -311,16 +311,47 @@ void storage_note_written(struct storage *s, size_t file, uint64_t bytes)
 void storage_note_piece(struct storage *s, uint32_t piece, size_t file,
                         uint64_t bytes)
 {
+    int fd = -1;
+
     pthread_mutex_lock(&s->lock);
+    /* A later descriptor would miss an error that another syncfs() has seen. */
+    if (s->syncfs_fd < 0 && s->m->file_count > STORAGE_SYNC_FEW) {
+        pthread_mutex_unlock(&s->lock); /* a network disk may hang */
+        fd = open(s->disk, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+        pthread_mutex_lock(&s->lock);
+    }
+    if (s->syncfs_fd < 0) {
+        s->syncfs_fd = fd;
+        fd = -1;
+    }
     bitfield_set(s->seen, (uint32_t)file);
     bitfield_set(s->dirty, (uint32_t)file);
     bitfield_set(s->unsynced, piece);
     s->dirty_bytes += bytes;
-    /* A later descriptor would miss an error that another syncfs() has seen. */
-    if (s->syncfs_fd < 0 && s->m->file_count > STORAGE_SYNC_FEW) {
-        s->syncfs_fd = open(s->disk, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    }
     pthread_mutex_unlock(&s->lock);
+    fd_close(fd);
+}
+
+/* The guard's sign needs the lock throughout. Without the guard, a write of
+ * ours in between cannot make the time look foreign. */
+bool storage_stamp_idle(struct storage *s, size_t file, int fd,
+                        struct storage_stamp *out)
+{
+    struct stat status;
+    bool is_idle = s->writers[file] == 0;
+
+    if (!s->is_guarded) {
+        pthread_mutex_unlock(&s->lock);
+    }
+    is_idle = is_idle && fstat(fd, &status) == 0;
+    if (!s->is_guarded) {
+        pthread_mutex_lock(&s->lock);
+    }
+    if (!is_idle || s->writers[file] > 0) {
+        return false;
+    }
+    storage_make_stamp(&status, out);
+    return true;
 }
 
 static void note_touched(struct storage *s, size_t file)
@@ -335,13 +366,10 @@ static int claim(struct storage *s, size_t file, int fd)
 {
     const struct manifest_file *f = &s->m->files[file];
     struct storage_stamp now = {0};
-    struct stat status;
     bool is_foreign;
 
     pthread_mutex_lock(&s->lock);
-    if (s->writers[file] == 0 && fstat(fd, &status) == 0) {
-        storage_make_stamp(&status, &now);
-    }
+    (void)storage_stamp_idle(s, file, fd, &now);
     is_foreign = storage_is_foreign_time(s, file, now.mtime_ns);
     if (is_foreign && !s->is_guarded) {
         /* It may be only a server's clock: gaps are no edit, and one look will
@@ -430,6 +458,11 @@ int storage_open_beneath(struct storage *s, int dir, size_t file, bool writable,
         if (fd < 0 && errno == ENOENT) { /* or another worker was first */
             fd = beneath_open_file(dir, path, O_RDWR, &status);
         }
+    }
+    /* Linux delays a close() on SMB unless the file has seen a lock call. The
+     * server would then date the file again, after we have. */
+    if (fd >= 0 && writable && !s->is_guarded) {
+        (void)fcntl(fd, F_OFD_SETLK, &(struct flock){.l_type = F_UNLCK});
     }
     if (fd >= 0 && writable) {
         pthread_mutex_lock(&s->claim_lock);

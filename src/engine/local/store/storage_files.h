@@ -152,6 +152,11 @@ int storage_claim(struct storage *s, size_t file, int fd);
  * False when there is none, or the file system refuses. */
 bool storage_put_date(const struct storage *s, size_t file, int fd);
 
+/* Stamp a file unless one of our writes is running. Under the lock, which is
+ * given up while a network disk is asked: the loop takes that lock too. */
+bool storage_stamp_idle(struct storage *s, size_t file, int fd,
+                        struct storage_stamp *out);
+
 /* Does this time show a write of somebody else? Under the lock. */
 bool storage_is_foreign_time(const struct storage *s, size_t file,
                              int64_t mtime_ns);

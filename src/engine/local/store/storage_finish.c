@@ -19,6 +19,7 @@
 #include "engine/local/disk/extras.h"
 #include "engine/local/disk/filecache.h"
 #include "engine/local/disk/guard.h"
+#include "engine/local/disk/mounts.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/storage_files.h"
@@ -36,6 +37,7 @@ enum {
     COMPLETE_AGAIN = 1, /* a result of complete_file() */
     FINISH_TRIES = 5,   /* then somebody writes to it all the time */
 };
+enum { BUSY_RETRIES = 20, BUSY_RETRY_MS = 100 };
 #define KILLED_NS INT64_C(1000000000) /* between a write and its record */
 
 /* ---- What is there ------------------------------------------------------ */
@@ -299,11 +301,8 @@ static bool date_file(struct storage *s, int dir, size_t file, const char *path,
         }
         close(fd);
     }
-    if (has_changed && may_retry) {
-        return true;
-    }
-    atomic_fetch_add(&s->undated, !is_dated);
-    return false;
+    atomic_fetch_add(&s->undated, !is_dated && !(has_changed && may_retry));
+    return has_changed && may_retry;
 }
 
 /* Small files got theirs when they were written. */
@@ -452,6 +451,23 @@ struct bitfield *storage_take_bad(struct storage *s)
     return bad;
 }
 
+/* An SMB server renames no directory in which a file is open, as for an upload.
+ * Under the lock, which is given up while such readers finish. */
+static int rename_staging(struct storage *s, int dir)
+{
+    const int retries = mounts_is_remote(dir) ? BUSY_RETRIES : 0;
+    int rv = beneath_rename(dir, s->part, dir, s->name);
+
+    for (int i = 0; rv < 0 && errno == EACCES && i < retries; i++) {
+        pthread_mutex_unlock(&s->lock);
+        (void)disk_sleep(BUSY_RETRY_MS);
+        pthread_mutex_lock(&s->lock);
+        filecache_forget(s);
+        rv = beneath_rename(dir, s->part, dir, s->name);
+    }
+    return rv;
+}
+
 static int place_whole(struct storage *s, int dir, struct err *e)
 {
     int rv = 0;
@@ -461,7 +477,7 @@ static int place_whole(struct storage *s, int dir, struct err *e)
         return STORAGE_FAIL(s, _("cannot make %s/%s"), s->part, e);
     }
     pthread_mutex_lock(&s->lock); /* readers see both or neither */
-    if (beneath_rename(dir, s->part, dir, s->name) < 0) {
+    if (rename_staging(s, dir) < 0) {
         rv = STORAGE_FAIL(s, _("cannot give %s/%s its final name"), s->part, e);
     } else if (!s->m->is_directory) {
         renew_ctime(s, dir, s->name, s->stamps);
