@@ -18,7 +18,6 @@
 #endif
 
 #include "engine/local/disk/disk.h"
-#include "engine/local/disk/mounts.h"
 #include "util/fd.h"
 #include "util/mem.h"
 
@@ -315,8 +314,7 @@ static int rename_the_old_way(int from_dir, const char *from, int to_dir,
     return 0;
 }
 
-static int rename_once(int from_dir, const char *from, int to_dir,
-                       const char *to)
+int beneath_rename(int from_dir, const char *from, int to_dir, const char *to)
 {
     if (!atomic_load_explicit(&is_old_kernel, memory_order_relaxed)) {
         if (renameat2(from_dir, from, to_dir, to, RENAME_NOREPLACE) == 0) {
@@ -330,20 +328,6 @@ static int rename_once(int from_dir, const char *from, int to_dir,
         return -1;
     }
     return rename_the_old_way(from_dir, from, to_dir, to);
-}
-
-int beneath_rename(int from_dir, const char *from, int to_dir, const char *to)
-{
-    const int rv = rename_once(from_dir, from, to_dir, to);
-
-    if (rv == 0 || errno != EEXIST) {
-        return rv;
-    }
-    if (mounts_has_server(to_dir) && !beneath_revalidate(to_dir, to)) {
-        return rename_once(from_dir, from, to_dir, to);
-    }
-    errno = EEXIST;
-    return -1;
 }
 
 void beneath_remove_parents(int dir, char *path)
