@@ -14,11 +14,8 @@
 #include "util/log.h"
 #include "util/mem.h"
 
-enum {
-    SAMPLE_MS = 20,
-    RETRY_MS = 10000, /* after the kernel has refused BBR */
-    CONTROLLER_NAME = 16,
-};
+enum { SAMPLE_MS = 20, CONTROLLER_NAME = 16 };
+enum { RETRY_MS = 10000 }; /* after the kernel has refused BBR */
 
 struct tcp_loss {
     struct loss_detector detector;
