@@ -26,10 +26,9 @@ enum {
     DIRECTORY = O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC,
     RACES = 16, /* openat2 says EAGAIN when a rename runs at the same time */
     LEASE_RETRY_MS = 10,
-    STALE_RETRY_MS = 100,
-    STALE_WAIT_MS =
-        30000, /* closetimeo in mount.cifs(8) is 1 to 5 s by default */
     LEASE_WAIT_MS = 50000, /* Linux revokes a lease after 45 s by default */
+    STALE_RETRY_MS = 100,
+    STALE_WAIT_MS = 30000, /* well above closetimeo in mount.cifs(8) */
 };
 
 static atomic_bool lacks_openat2;

@@ -501,7 +501,8 @@ static bool is_on_disk(const struct execution *r, const char *path)
 static int run_step(struct execution *r, struct plan_step *s)
 {
     /* An earlier step may have moved another spelling of the name away. */
-    if (r->has_server && s->new.path != NULL) {
+    if (r->has_server && (s->action == PLAN_PLACE || s->action == PLAN_MOVE ||
+                          s->action == PLAN_MAKE)) {
         (void)is_on_disk(r, s->new.path);
     }
     return is_of_database(r->changed, s) ? 0
