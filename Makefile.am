@@ -266,6 +266,13 @@ check-timing: $(long_needs)
 check-guests: $(long_needs)
 	$(run_each) '' link_clients link_acme
 
+# One story on each real file system, under Debian's kernel in QEMU.
+EXTRA_DIST += tests/disks/check-disks tests/disks/disks.py tests/disks/init \
+	tests/disks/make-guest tests/disks/story.py
+DISKS = smb nfs fat exfat btrfs ntfs
+check-disks: all
+	builddir=. CC='$(CC)' $(SHELL) $(srcdir)/tests/disks/check-disks $(DISKS)
+
 # Each of these plays its number of fixed seeds, and a quarter as many new ones.
 SIM_SEEDS = 5000
 check-sim: tests/sim/sim_copy
@@ -317,7 +324,7 @@ compiling_parts = check-clang check-dist check-portable check-box check-debs \
 	check-quickstart
 waiting_parts = check-sim check-meanings check-turns check-status check-full-files \
 	check-full-crashes check-full-upgrades check-full-links check-guests check-tasks \
-	check-asan check-tsan
+	check-asan check-tsan check-disks
 timed_parts = check-full-network check-timing check-chaos
 long_parts = $(compiling_parts) $(waiting_parts) $(timed_parts)
 PARTS = $(long_parts)
