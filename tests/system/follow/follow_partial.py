@@ -68,6 +68,7 @@ def originals(lab: Lab, anna: Client, bob: Client) -> None:
         text = said(anna, 'follow club ' + line)
         check(('deletes it for everybody' in text) == bool(named), '%s: %s' % (line, text))
         check(all(lab.path(name) in text for name in named), 'it names the originals: ' + text)
+        check('No file matches' not in text, 'the words do match: ' + text)
     check('original_not_selected' in anna.ask('follow club work')['warnings'],
           'a selection that the rule inherits')
 

@@ -103,14 +103,14 @@ void follow_answer_warn_of_words(struct follow_rule *r, uint64_t request)
 {
     struct core *c = r->all->core;
 
-    word_check_end(
-        &r->check, c,
-        (struct word_report){.request = request,
-                             .group = r->group,
-                             .items = r->name == NULL
-                                          ? filelist_loaded(c->files, r->group)
-                                          : NULL,
-                             .lacks_lists = awaits_lists(r)});
+    word_check_end(&r->check, c,
+                   (struct word_report){
+                       .request = request,
+                       .group = r->group,
+                       .items = r->name == NULL
+                                    ? filelist_loaded(c->files, r->group)
+                                    : NULL,
+                       .lacks_lists = awaits_lists(r) || r->skips_original});
 }
 
 static void send_answer(struct follow_rule *r)

@@ -50,6 +50,7 @@ static void check_copy(struct follow_rule *r, const struct command *command,
                                    : NULL;
 
     if (row->is_original && r->words != NULL) {
+        r->skips_original = true;
         core_warn(c, command->request, "original_not_selected", r->group,
                   _("--only and --exclude do not apply to your original %s/%s. "
                     "Deleting a file there deletes it for everybody."),
