@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 from backloglib import run_parts
-from clientlib import Client, Lab, check, run, wait_for
+from clientlib import Client, Lab, check, make_file, run, wait_for
 from placelib import fill, listed, tree
 from statuslib import entries, restart, shell
 
@@ -57,6 +57,9 @@ def get_words(lab: Lab, anna: Client, bob: Client) -> None:
         check(has(bob, 'wider%d/album' % n) == files, 'and matches them all')
     said = warnings(bob, "get club album one/ --exclude 'day [1]/*.dng' --exclude '*.CR3'")
     check("'day [1]/*.dng'" in said and 'CR3' not in said, 'the word without a match is named')
+    version = listed(bob)['album']['hash']
+    check(advice(warnings(bob, "get club album old/ --version %s --only '*.jpg'" % version)),
+          'the words for an old version are checked too')
     for words in "--only '*.jpg' --only '*.JPG'", '--exclude /raw', "--exclude 'day [1]'":
         check(not warnings(bob, 'get club album quiet/ ' + words), words + ' needs no warning')
 
@@ -70,6 +73,11 @@ def follow_words(lab: Lab, anna: Client, bob: Client) -> None:
           'a word needs to match in only one item')
     check("'*.mkv'" in warnings(bob, "follow club --once --into all --exclude '*.mkv'"),
           'the lists of existing copies are checked too')
+    anna.do('upload_file %s club' % make_file(lab.path('one.txt'), 1))
+    wait_for(lambda: 'one.txt' in listed(bob), 'the single file')
+    for _ in range(2):
+        check(not warnings(bob, "follow club one.txt --once --into all --only '*.txt'"),
+              'a single file matches, also once it is here')
     check('item_name' in bob.ask('follow club --exclude Videos')['warnings'], 'the name of an item')
 
 

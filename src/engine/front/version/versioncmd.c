@@ -21,6 +21,7 @@
 #include "engine/local/store/provenance.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/pending/inquiry.h"
+#include "engine/sync/pending/word_check.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/share/sharing.h"
@@ -185,6 +186,10 @@ static void answer(void *query)
     struct versionjob *j = &q->job;
     const uint64_t request = j->command->request;
 
+    if (j->command->kind == COMMAND_DOWNLOAD_FILE) {
+        word_check_get(j->task.core, request, j->command->group,
+                       j->command->only, j->command->exclude, j->manifest);
+    }
     warn_of_members(q);
     core_warn_of_silent_disk(q->job.task.core, q->job.command->request);
     if (j->missing != NULL &&

@@ -499,6 +499,14 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     facts.cost = i->cost;
     facts.room = follow_run_room(r, is_here ? 0 : i->cost);
     state = follow_decide(&facts);
+    if (is_here && !same->is_directory && r->check != NULL) {
+        /* No list is read for a single file that is here: its name will do. */
+        struct manifest_file file = {.path = i->name, .true_path = i->name};
+
+        word_check_add_item(r->check, &(struct manifest){.true_name = i->name,
+                                                         .files = &file,
+                                                         .file_count = 1});
+    }
     i->needs_selection &=
         !is_here || (same->is_directory && !same->is_original);
     if (i->needs_selection && is_here && !same->is_paused &&

@@ -66,16 +66,11 @@ void pending_selection_inherit(struct pending_item *o,
 
 void pending_selection_warn(struct pending_item *o, const struct manifest *m)
 {
-    if (m != NULL && o->request != 0 && !o->is_followed && !o->is_checked) {
+    if (!o->is_followed && !o->is_checked) {
         char *exclude = selection_words(o->filter, SELECT_EXCLUDE);
-        struct word_check *check = word_check_new(o->only, exclude);
 
-        o->is_checked = true;
-        word_check_add_item(check, m);
-        word_check_end(&check, o->all->core,
-                       (struct word_report){.request = o->request,
-                                            .group = o->group,
-                                            .refuses_only = true});
+        o->is_checked = m != NULL;
+        word_check_get(o->all->core, o->request, o->group, o->only, exclude, m);
         free(exclude);
     }
 }

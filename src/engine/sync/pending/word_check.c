@@ -192,3 +192,22 @@ void word_check_end(struct word_check **check, struct core *c,
     free(*check);
     *check = NULL;
 }
+
+void word_check_get(struct core *c, uint64_t request, const char *group,
+                    const char *only, const char *exclude,
+                    const struct manifest *m)
+{
+    if (m != NULL && request != 0 && (only != NULL || exclude != NULL)) {
+        /* In the TUI, plain paths were picked from a list and not typed. */
+        const bool is_picked =
+            core_is_of_screen(c, request) && !choice_has_wildcard(only);
+        struct word_check *check =
+            word_check_new(is_picked ? NULL : only, exclude);
+
+        word_check_add_item(check, m);
+        word_check_end(&check, c,
+                       (struct word_report){.request = request,
+                                            .group = group,
+                                            .refuses_only = true});
+    }
+}

@@ -32,4 +32,9 @@ struct word_report {
 void word_check_end(struct word_check **check, struct core *c,
                     struct word_report to);
 
+/* The whole check for a `get` of one item; `m` may be NULL. */
+void word_check_get(struct core *c, uint64_t request, const char *group,
+                    const char *only, const char *exclude,
+                    const struct manifest *m);
+
 #endif /* P2P_ENGINE_WORD_CHECK_H */
