@@ -11,7 +11,7 @@
 #ifndef P2P_ENGINE_MASSCHANGE_H
 #define P2P_ENGINE_MASSCHANGE_H
 
-#include "engine/local/store/masschange_store.h"
+#include "engine/local/index/masschange_store.h"
 #include "engine/local/update/versions.h"
 
 /* As long as a trash keeps files by default. */
