@@ -441,6 +441,20 @@ static void inspect(struct follow_item *i, struct index_row *row,
     }
 }
 
+/* No file list is read for a single file that is here, so the command's words
+ * are checked against its name. `copy` may be NULL. */
+static void check_single_file(struct follow_item *i,
+                              const struct index_row *copy)
+{
+    struct manifest_file file = {.path = i->name, .true_path = i->name};
+    const struct manifest m = {
+        .true_name = i->name, .files = &file, .file_count = 1};
+
+    if (copy != NULL && !copy->is_directory) {
+        word_check_add_item(i->rule->check, &m);
+    }
+}
+
 static void decide(struct follow_item *i, const struct catalog_file *f,
                    const struct listing *l, bool has_turn)
 {
@@ -499,14 +513,7 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     facts.cost = i->cost;
     facts.room = follow_run_room(r, is_here ? 0 : i->cost);
     state = follow_decide(&facts);
-    if (is_here && !same->is_directory && r->check != NULL) {
-        /* No list is read for a single file that is here: its name will do. */
-        struct manifest_file file = {.path = i->name, .true_path = i->name};
-
-        word_check_add_item(r->check, &(struct manifest){.true_name = i->name,
-                                                         .files = &file,
-                                                         .file_count = 1});
-    }
+    check_single_file(i, is_here ? same : NULL);
     i->needs_selection &=
         !is_here || (same->is_directory && !same->is_original);
     if (i->needs_selection && is_here && !same->is_paused &&

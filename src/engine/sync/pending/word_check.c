@@ -126,10 +126,15 @@ static void find_missed(struct checked_word *w, const struct manifest *m,
 
 void word_check_add_item(struct word_check *check, const struct manifest *m)
 {
-    struct bitfield *none = bitfield_new((uint32_t)m->file_count);
-    struct bitfield *known[] = {choice_copy(none), choice_copy(none)};
+    struct bitfield *none, *known[2];
 
-    for (size_t i = 0; check != NULL && i < check->count; i++) {
+    if (check == NULL) {
+        return;
+    }
+    none = bitfield_new((uint32_t)m->file_count);
+    known[0] = choice_copy(none);
+    known[1] = choice_copy(none);
+    for (size_t i = 0; i < check->count; i++) {
         struct checked_word *w = &check->words[i];
         struct bitfield *files = match(m, w->text, SELECT_ONLY, none);
 
@@ -137,7 +142,7 @@ void word_check_add_item(struct word_check *check, const struct manifest *m)
         choice_add(known[w->is_only], files);
         bitfield_free(files);
     }
-    for (size_t i = 0; check != NULL && i < check->count; i++) {
+    for (size_t i = 0; i < check->count; i++) {
         if (check->words[i].missed == NULL) {
             find_missed(&check->words[i], m, known[check->words[i].is_only]);
         }
