@@ -58,7 +58,9 @@ static bool is_word(const struct file_selection *w, enum selection_kind kind,
 static void drop_words(struct file_selection **s, enum selection_kind kind,
                        const char *text)
 {
-    for (struct file_selection *w; (w = *s) != NULL;) {
+    while (*s != NULL) {
+        struct file_selection *w = *s;
+
         if (is_word(w, kind, text)) {
             *s = w->next;
             free(w);
