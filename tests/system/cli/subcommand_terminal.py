@@ -132,6 +132,8 @@ def sharing(ann: Shell, bob: Shell) -> None:
     check('LOCAL' in ann.run('links').stdout, 'a pipe keeps every column')
     says(bob, '^Group: friends Name: docs Size: 3 B Have: 100% Peers', 'list')
     says(bob, 'Name: docs .*Size: ', 'info', 'docs')
+    says(bob, r'docs/? .* 1 result', 'search', 'docs')
+    Terminal(bob, 'limit', 'up', 'none', columns=40).ends('^Upload limit for all: none', 0)
     says(bob, r'no \S+ file|no file|none', 'get', 'x\x1b[2Jy', status=5)
 
 
