@@ -5,7 +5,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <sys/param.h>
 
 #include "tui/command/action.h"
 #include "tui/command/usage.h"
@@ -595,8 +594,8 @@ void help_draw(struct help *h, struct canvas *c)
         draw_page(h, &box, page_title(h->page));
         return;
     }
-    width = MIN(h->page == HELP_COMMON ? HELP_COMMON_WIDTH : HELP_WIDTH,
-                c->width - 2);
+    width = h->page == HELP_COMMON ? HELP_COMMON_WIDTH : HELP_WIDTH;
+    width = width < c->width - 2 ? width : c->width - 2;
     box = canvas_inside(c, (c->width - width) / 2, 1, width, c->height - 3);
     canvas_clear(&box);
     draw_frame(&box, 0, 0, box.width, box.height);

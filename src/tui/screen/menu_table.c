@@ -137,11 +137,10 @@ static void add_action(struct menu_builder *l, const struct action *a)
                           has_effect(l->ui->model.session, a))) {
         const bool keeps_sharing = strcmp(a->id, "screen.quit") == 0 &&
                                    (l->ui == NULL || ui_runs_on(l->ui));
+        const char *label =
+            keeps_sharing ? _("Close, keep sharing") : _(a->label);
 
-        add_item(l, (struct menu_item){.label = keeps_sharing
-                                                    ? _("Close, keep sharing")
-                                                    : _(a->label),
-                                       .action = a});
+        add_item(l, (struct menu_item){.label = label, .action = a});
     }
 }
 

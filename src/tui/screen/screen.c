@@ -44,10 +44,8 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-enum {
-    SCREEN_WHEEL = 3,     /* lines a turn of the wheel moves */
-    SCREEN_JOINED_S = 10, /* that "NAME joined." is shown at least */
-};
+enum { SCREEN_WHEEL = 3 /* lines a turn of the wheel moves */ };
+enum { SCREEN_JOINED_S = 10 /* that "NAME joined." is shown at least */ };
 
 struct screen {
     struct ui *ui;
