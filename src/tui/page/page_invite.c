@@ -225,7 +225,6 @@ static const struct page_line invite_lines[] = {
      N_("~The first {uses} who use it join.~"),
      .when = "several",
      .flags = PAGE_EXTRA},
-    {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT, N_("~Or scan the code with a phone.~"), .when = "code"},
     {.kind = PAGE_SAYS,
      N_("The invitation is not stored: send it before you leave this page.")},

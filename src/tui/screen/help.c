@@ -415,9 +415,8 @@ bool help_paste(struct help *h, const char *text)
 
 static int left_width(const struct help *h)
 {
-    return h->page == HELP_COMMON || h->page == HELP_COMMANDS
-               ? HELP_COMMAND_WIDTH
-               : HELP_KEY_WIDTH;
+    return h->page == HELP_KEYS || h->page == HELP_SIGNS ? HELP_KEY_WIDTH
+                                                         : HELP_COMMAND_WIDTH;
 }
 
 /* Where a line begins: a heading stands out to the left of its entries. */
