@@ -5,7 +5,6 @@ After founding it also tells of a tracker that starts with the computer."""
 import os
 from pathlib import Path
 
-import steps
 from screenlib import Stage, clientlib, require_tmux
 from clientlib import HomeLab, check
 from shelllib import mock_systemd

@@ -64,7 +64,8 @@ def short_tables(bob: Shell) -> None:
     bob.do('follow', 'club', 'album')
     check(said(bob, 'follows').split()[:4] == ['GROUP', 'NAME', 'INTO', 'club'], 'no empty column')
     bob.do('follow', 'club', '--into', 'a directory with a long name', '--keep', '--max', '1G')
-    for command, counter in ('follows', 'COPIES'), ('whoami', 'Handshakes'), ('info album', 'Piece'):
+    for command, counter in (('follows', 'COPIES'), ('whoami', 'Handshakes'),
+                             ('info album', 'Piece')):
         text = said(bob, command)
         check(counter not in text and max(map(len, text.splitlines())) < 80, command + ' is short')
         check(counter in bob.run(*command.split()).stdout, 'a pipe gets all of it')
