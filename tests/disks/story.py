@@ -104,8 +104,10 @@ class Story:
 
     def await_download(self, name: str) -> None:
         self.bob.do('limit down off')
-        wait_for(lambda: done(self.bob, name) and self.bob.transfer(name)['state'] == 'sharing',
-                 'the end of ' + name)
+        wait_for(lambda: done(self.bob, name) and self.is_complete(name), 'the end of ' + name)
+
+    def is_complete(self, name: str) -> bool:
+        return self.bob.transfer(name)['state'] == 'sharing'
 
 
 def differences(wanted: dict, found: dict) -> str:
@@ -347,10 +349,11 @@ def outage(s: Story) -> None:
         expect(published() == before, 'the published items have changed')
     finally:
         s.disk.start_server()
-    s.await_download(film.name)
+    # On SMB, calls fail instead of waiting, and the rule tries its downloads again.
+    wait_for(lambda: s.is_complete(film.name), 'the download to go on')
     s.compare(film, MOUNT_POINT / film.name)
-    wait_for(lambda: s.bob.transfer('news')['hash'] == before['news'], 'the new version')
-    s.await_download('news')
+    wait_for(lambda: s.bob.transfer('news')['hash'] == before['news'] and s.is_complete('news'),
+             'the new version')
     s.compare(followed, copy)
     expect(published() == before, 'the published items have changed afterwards')
     s.write(album / 'new.jpg')
