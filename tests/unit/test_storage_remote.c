@@ -16,18 +16,23 @@
 #include <stdatomic.h>
 #include <sys/stat.h>
 #include <sys/uio.h>
+#include <time.h>
 
 #include "../lib/sample.h"
+#include "engine/local/disk/staging.h"
 #include "engine/local/store/storage_files.h"
 #include "util/err.h"
 #include "wire/manifest.h"
 
-enum { PIECE = 16384, SIZE = 2 * PIECE };
+enum { PIECE = 16384, SIZE = 2 * PIECE, DEADLINE_S = 60 };
 
 static struct storage *watched;
 static unsigned stats, stats_under_lock;
 static atomic_uint closes;
 static _Thread_local unsigned own_closes;
+static _Thread_local void (*during_close)(void);
+static struct storage *idle;
+static bool was_idle_freed;
 
 bool fake_guard_works(const char *directory) __asm__("__wrap_guard_works");
 uint64_t fake_device(const char *path) __asm__("__wrap_diskping_remote_device");
@@ -64,6 +69,9 @@ int counted_close(int fd)
 {
     own_closes++;
     closes++;
+    if (during_close != NULL) {
+        during_close();
+    }
     return real_close(fd);
 }
 
@@ -111,11 +119,44 @@ static void storage_unref_closes_a_read_file_on_another_thread(void **unused)
     sample_remove(directory);
 }
 
+static void *free_idle(void *unused)
+{
+    storage_unref(idle);
+    return unused;
+}
+
+static void free_idle_on_another_thread(void)
+{
+    const struct timespec deadline = {.tv_sec = time(NULL) + DEADLINE_S};
+    pthread_t thread;
+
+    during_close = NULL;
+    was_idle_freed = pthread_create(&thread, NULL, free_idle, NULL) == 0 &&
+                     pthread_timedjoin_np(thread, NULL, &deadline) == 0;
+}
+
+static void storage_unref_waits_for_no_lock_of_another_item(void **unused)
+{
+    struct manifest *m = sample_single("film", SIZE, PIECE);
+    char *directory = sample_directory();
+    struct staging_lock *other = staging_lock(open(directory, O_RDONLY));
+
+    (void)unused;
+    sample_write(directory, "film", SIZE);
+    assert_int_equal(storage_open(m, directory, NULL, &idle, NULL), 0);
+    during_close = free_idle_on_another_thread;
+    staging_unlock(other);
+    assert_true(was_idle_freed);
+    manifest_free(m);
+    sample_remove(directory);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(storage_write_examines_its_file_without_the_lock),
         cmocka_unit_test(storage_unref_closes_a_read_file_on_another_thread),
+        cmocka_unit_test(storage_unref_waits_for_no_lock_of_another_item),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -191,8 +191,11 @@ struct staging_lock *staging_lock(int fd)
 
 void staging_unlock(struct staging_lock *l)
 {
+    if (l == NULL) { /* the mutex's holder may be waiting for a network disk */
+        return;
+    }
     pthread_mutex_lock(&mutex);
-    if (l != NULL && --l->refs == 0) {
+    if (--l->refs == 0) {
         LIST_REMOVE(l, link);
         fd_close(l->fd);
         free(l);
