@@ -109,7 +109,7 @@ static bool is_free_for_others(void)
 
 static struct staging_lock *lock_file(void)
 {
-    return staging_lock(openat(dir, "file", O_RDONLY));
+    return staging_lock(openat(dir, "file", O_RDONLY), false);
 }
 
 static void staging_lock_lasts_until_the_last_unlock(void **unused)

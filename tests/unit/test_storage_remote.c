@@ -32,10 +32,12 @@ static atomic_uint closes;
 static _Thread_local unsigned own_closes;
 static _Thread_local void (*during_close)(void);
 static struct storage *idle;
-static bool was_idle_freed;
+static bool was_idle_freed, is_native_disk;
+static unsigned remote_checks;
 
 bool fake_guard_works(const char *directory) __asm__("__wrap_guard_works");
 uint64_t fake_device(const char *path) __asm__("__wrap_diskping_remote_device");
+bool counted_is_remote(int fd) __asm__("__wrap_mounts_is_remote");
 int counted_fstat(int fd, struct stat *status) __asm__("__wrap_fstat");
 int counted_close(int fd) __asm__("__wrap_close");
 int real_close(int fd) __asm__("__real_close");
@@ -43,7 +45,14 @@ int real_close(int fd) __asm__("__real_close");
 bool fake_guard_works(const char *directory)
 {
     (void)directory;
-    return false;
+    return is_native_disk;
+}
+
+bool counted_is_remote(int fd)
+{
+    (void)fd;
+    remote_checks++;
+    return !is_native_disk;
 }
 
 uint64_t fake_device(const char *path)
@@ -139,7 +148,7 @@ static void storage_unref_waits_for_no_lock_of_another_item(void **unused)
 {
     struct manifest *m = sample_single("film", SIZE, PIECE);
     char *directory = sample_directory();
-    struct staging_lock *other = staging_lock(open(directory, O_RDONLY));
+    struct staging_lock *other = staging_lock(open(directory, O_RDONLY), false);
 
     (void)unused;
     sample_write(directory, "film", SIZE);
@@ -151,12 +160,39 @@ static void storage_unref_waits_for_no_lock_of_another_item(void **unused)
     sample_remove(directory);
 }
 
+static unsigned count_remote_checks_of_download(bool is_native)
+{
+    struct manifest *m = sample_single("film", PIECE, PIECE);
+    char *directory = sample_directory();
+    uint8_t data[PIECE];
+    struct storage *s;
+
+    is_native_disk = is_native;
+    remote_checks = 0;
+    assert_int_equal(storage_create(m, directory, NULL, &s, NULL), 0);
+    assert_int_equal(
+        storage_write(s, 0, 0, data, sample_piece(m, 0, data), NULL), 0);
+    assert_int_equal(storage_finish(s, NULL), 0);
+    storage_unref(s);
+    manifest_free(m);
+    sample_remove(directory);
+    return remote_checks;
+}
+
+static void storage_never_asks_whether_a_native_disk_is_remote(void **unused)
+{
+    (void)unused;
+    assert_int_equal(count_remote_checks_of_download(true), 0);
+    assert_int_equal(count_remote_checks_of_download(false), 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(storage_write_examines_its_file_without_the_lock),
         cmocka_unit_test(storage_unref_closes_a_read_file_on_another_thread),
         cmocka_unit_test(storage_unref_waits_for_no_lock_of_another_item),
+        cmocka_unit_test(storage_never_asks_whether_a_native_disk_is_remote),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

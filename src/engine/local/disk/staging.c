@@ -145,19 +145,19 @@ bool staging_is_name(const char *name)
 /* On SMB a lock is mandatory, and flock() covers the whole file: it would keep
  * our other descriptors from writing (flock(2), "CIFS details"). So a remote
  * file is locked at one byte that no file reaches. */
-static bool is_locked_by_other(int fd, const struct stat *status)
+static bool is_locked_by_other(int fd, bool is_remote_file)
 {
     struct flock byte = {
         .l_type = F_WRLCK, .l_start = INT64_MAX - 1, .l_len = 1};
 
-    if (S_ISREG(status->st_mode) && mounts_is_remote(fd)) {
+    if (is_remote_file) {
         return fcntl(fd, F_OFD_SETLK, &byte) < 0 &&
                (errno == EAGAIN || errno == EACCES);
     }
     return flock(fd, LOCK_EX | LOCK_NB) < 0 && errno == EWOULDBLOCK;
 }
 
-struct staging_lock *staging_lock(int fd)
+struct staging_lock *staging_lock(int fd, bool is_remote_file)
 {
     struct stat status = {0};
     struct staging_lock *l;
@@ -174,8 +174,8 @@ struct staging_lock *staging_lock(int fd)
     if (l != NULL) {
         /* On SMB both may share a handle, whose lock ends at any close(). */
         close(fd);
-        (void)is_locked_by_other(l->fd, &status);
-    } else if (is_locked_by_other(fd, &status)) {
+        (void)is_locked_by_other(l->fd, is_remote_file);
+    } else if (is_locked_by_other(fd, is_remote_file)) {
         close(fd);
     } else {
         l = mem_alloc(sizeof *l);

@@ -34,10 +34,10 @@ bool staging_is_name(const char *name);
 
 /* Keep other processes out of what `fd` is open on. Takes `fd`. Returns NULL
  * when another process was first. Where the disk has no locks, all get one. On
- * NFS and SMB, a file must be open for writing, and a directory's lock holds
- * only on this computer. Any thread. */
+ * NFS and SMB, a file needs `is_remote_file` and must be open for writing; a
+ * directory's lock holds only on this computer. Any thread. */
 struct staging_lock;
-struct staging_lock *staging_lock(int fd);
+struct staging_lock *staging_lock(int fd, bool is_remote_file);
 void staging_unlock(struct staging_lock *l); /* NULL is allowed */
 
 #endif /* P2P_ENGINE_STAGING_H */

@@ -19,7 +19,6 @@
 #include "engine/local/disk/extras.h"
 #include "engine/local/disk/filecache.h"
 #include "engine/local/disk/guard.h"
-#include "engine/local/disk/mounts.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/storage_files.h"
@@ -455,7 +454,7 @@ struct bitfield *storage_take_bad(struct storage *s)
  * Under the lock, which is given up while such readers finish. */
 static int rename_staging(struct storage *s, int dir)
 {
-    const int retries = mounts_is_remote(dir) ? BUSY_RETRIES : 0;
+    const int retries = s->is_guarded ? 0 : BUSY_RETRIES;
     int rv = beneath_rename(dir, s->part, dir, s->name);
 
     for (int i = 0; rv < 0 && errno == EACCES && i < retries; i++) {

@@ -68,17 +68,17 @@ static int make_file(const struct storage *s, int dir)
 
 static int lock_staging(struct storage *s, int dir, struct err *e)
 {
+    const bool is_remote_file =
+        !s->m->is_directory && !s->is_guarded && mounts_is_remote(dir);
     /* With O_SYNC, SMB's client does not share the handle with our writers. */
-    const int mode = !s->m->is_directory && mounts_is_remote(dir)
-                         ? O_RDWR | O_SYNC
-                         : O_RDONLY;
+    const int mode = is_remote_file ? O_RDWR | O_SYNC : O_RDONLY;
     int fd = beneath_open(dir, s->part, mode | O_NONBLOCK | O_NOCTTY, 0);
     struct staging_lock *before = s->staging_lock;
 
     if (fd < 0) {
         return 0;
     }
-    s->staging_lock = staging_lock(fd);
+    s->staging_lock = staging_lock(fd, is_remote_file);
     staging_unlock(before);
     return s->staging_lock != NULL
                ? 0
