@@ -17,7 +17,6 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/speed.h"
-#include "util/speed.h"
 #include "util/spelling.h"
 #include "util/name_escape.h"
 #include "util/text.h"

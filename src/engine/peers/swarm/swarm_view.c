@@ -8,7 +8,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/param.h>
 
 #include "engine/local/store/content.h"
 #include "engine/peers/member/membership.h"
