@@ -33,8 +33,8 @@ enum {
     STATUS_TIGHT = 60, /* columns below which blanks are saved */
     STATUS_MICRO = 40,
     STATUS_RATES = 18, /* columns that a wrapped text leaves to the rates */
-    STATUS_KEYS = 32,  /* that are tried for the last line */
-    STATUS_HINTS = 5,  /* that it shows at most, besides menu, help and quit */
+    STATUS_KEYS = 32,  /* most keys considered for the last line */
+    STATUS_HINTS = 5,  /* most hints shown, besides menu, help and quit */
 };
 
 /* The order of the line of keys. */

@@ -247,7 +247,7 @@ void trackernews_tell_dht(void *core)
     struct core *c = core;
     const char *pin = c->session != NULL ? session_pin(c->session) : NULL;
 
-    /* Without the setting, a host was told when starting the tracker. */
+    /* Unless net.dht is set, a host saw this when starting the tracker. */
     if (c->dht != NULL || pin == NULL || !session_dht_is_own(c->session, pin)) {
         disclose(c, mem_strdup(_("Using BitTorrent's public DHT, which sees "
                                  "your address (net.dht).")));

@@ -239,7 +239,7 @@ static enum speed_direction direction_needed(const struct limits *l,
         return command_has(command, COMMAND_OPTION_LOCAL) ? SPEED_DIRECTIONS
                                                           : SPEED_UP;
     case COMMAND_WAIT:
-    case COMMAND_LIMITS: /* lists on a terminal ask with it, too */
+    case COMMAND_LIMITS: /* also sent by `ls` on a terminal, to find a pause */
         return SPEED_UP;
     case COMMAND_LIMIT_DOWN: /* its answer names paused limits itself */
     case COMMAND_LIMIT_UP:

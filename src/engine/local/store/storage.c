@@ -697,7 +697,7 @@ void storage_unref(struct storage *s)
         atomic_fetch_sub_explicit(&s->refs, 1, memory_order_acq_rel) != 1) {
         return;
     }
-    filecache_forget_readers(s); /* the loop gets here when an item rests */
+    filecache_forget_readers(s); /* the loop frees idle items: do not block */
     filecache_forget(s);
     (void)filecache_take_error(s);
     storage_free(s);

@@ -332,8 +332,8 @@ void storage_note_piece(struct storage *s, uint32_t piece, size_t file,
     fd_close(fd);
 }
 
-/* The guard's sign needs the lock throughout. Without the guard, a write of
- * ours in between cannot make the time look foreign. */
+/* With the guard, a write of ours during fstat() would look like another
+ * program's, so the lock stays held. Without the guard it would not. */
 bool storage_stamp_idle(struct storage *s, size_t file, int fd,
                         struct storage_stamp *out)
 {

@@ -450,8 +450,8 @@ struct bitfield *storage_take_bad(struct storage *s)
     return bad;
 }
 
-/* An SMB server renames no directory in which a file is open, as for an upload.
- * Under the lock, which is given up while such readers finish. */
+/* An SMB server refuses to rename a directory while an upload reads from it.
+ * Called with s->lock, which is released between tries so that reads end. */
 static int rename_staging(struct storage *s, int dir)
 {
     const int retries = s->is_guarded ? 0 : BUSY_RETRIES;
