@@ -27,7 +27,7 @@ def main() -> None:
         ann.wait('No invitation')
         ann.keys('s')
         ann.wait('Its name')
-        ann.keys('family', 'Tab', '~/album', 'Enter')
+        ann.keys('family', 'Tab', '~/alb', 'Tab', 'Enter')
         ann.wait('Copied', 'album is shared')
         ben.wait('No invitation')
         steps.paste(ben, wait_for(lambda: stage.tmux('show-buffer', check=False), 'the message'))

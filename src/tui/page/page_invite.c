@@ -385,6 +385,10 @@ void page_turn_to_invite(struct page *p)
         struct command *c = page_command(p, COMMAND_UPLOAD_FILE, NULL);
 
         c->path = pathname_absolute(page_get(p, "file"));
+        /* Tab adds a slash to a folder, and then it has no base name. */
+        for (size_t n = strlen(c->path); n > 1 && c->path[n - 1] == '/'; n--) {
+            c->path[n - 1] = '\0';
+        }
         c->options = newcomer_share_options(c->path);
         page_give(p, "shared",
                   mem_printf(_("%s is being read. "), pathname_base(c->path)));
