@@ -98,6 +98,7 @@ static void action_nearest_finds_typos(void **state)
     assert_string_equal(action_nearest("lst_groups")->command, "list_groups");
     assert_string_equal(action_nearest("donwload_file")->command,
                         "download_file");
+    assert_ptr_equal(action_nearest("cancel"), action_find_command("remove"));
     assert_null(action_nearest("xyzzyxyzzyxyzzy"));
     assert_null(action_nearest("bogus"));
 }

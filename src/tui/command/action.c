@@ -180,6 +180,7 @@ static const struct action *find_synonym(const char *word)
         {"adduser", "register"}, {"add_user", "register"},
         {"signin", "login"}, {"sign_in", "login"},
         {"kick", "remove_member"}, {"ban", "remove_member"},
+        {"cancel", "remove"}, {"abort", "remove"},
     };
     /* clang-format on */
 
