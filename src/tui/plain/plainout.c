@@ -311,14 +311,16 @@ static const char *label_of(const struct rows *r, const struct row_field *f)
     static const char *const raw[] = {
         "handshakes",   "meetings", "relays",      "cause",
         "piece_length", "pieces",   "pieces_have", NULL};
+    static const char *const names[] = {"name", "group", "user", NULL};
+    const bool is_empty = f->value == NULL || (text_equal(f->value, "0") &&
+                                               !is_among(f->key, names));
     const bool is_whoami_or_info = rows_value(r, "handshakes") != NULL ||
                                    rows_value(r, "pieces_have") != NULL;
 
     if (prose_columns(1) == 0) {
         return f->label;
     }
-    if (is_whoami_or_info ? is_among(f->key, raw) || f->value == NULL ||
-                                text_equal(f->value, "0")
+    if (is_whoami_or_info ? is_among(f->key, raw) || is_empty
                           : rows_value(r, "confined") != NULL &&
                                 is_among(f->key, raw_of_host)) {
         return NULL;

@@ -70,6 +70,9 @@ def short_tables(bob: Shell) -> None:
         check(counter not in text and max(map(len, text.splitlines())) < 80, command + ' is short')
         check(counter in bob.run(*command.split()).stdout, 'a pipe gets all of it')
     check('1.0 GiB' in said(bob, 'follows'), 'an option that is in use is shown')
+    bob.do('share', make_file(os.path.join(bob.home, '0'), 10), 'club')
+    check(re.search(r'Name +0\s', said(bob, 'info club 0')), 'a name is no empty counter')
+    bob.do('unpublish', 'club', '0')
 
 
 def symbolic_link(lab: HomeLab, shell: Shell) -> None:
