@@ -71,6 +71,9 @@ def originals(lab: Lab, anna: Client, bob: Client) -> None:
         check('No file matches' not in text, 'the words do match: ' + text)
     check('original_not_selected' in anna.ask('follow club work')['warnings'],
           'a selection that the rule inherits')
+    for rule in '', 'home':
+        check("No file matches --exclude 'dya'" in said(anna, 'follow club --exclude dya ' + rule),
+              'a mistyped word is named beside an original')
 
 
 run(lambda: run_parts(partial, selected_by_rule, originals))

@@ -8,7 +8,6 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/selection.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/pending/word_check.h"
@@ -103,14 +102,14 @@ void follow_answer_warn_of_words(struct follow_rule *r, uint64_t request)
 {
     struct core *c = r->all->core;
 
-    word_check_end(&r->check, c,
-                   (struct word_report){
-                       .request = request,
-                       .group = r->group,
-                       .items = r->name == NULL
-                                    ? filelist_loaded(c->files, r->group)
-                                    : NULL,
-                       .lacks_lists = awaits_lists(r) || r->skips_original});
+    word_check_end(
+        &r->check, c,
+        (struct word_report){.request = request,
+                             .group = r->group,
+                             .items = r->name == NULL
+                                          ? filelist_loaded(c->files, r->group)
+                                          : NULL,
+                             .lacks_lists = awaits_lists(r)});
 }
 
 static void send_answer(struct follow_rule *r)
@@ -148,13 +147,8 @@ static void answer_when_ready(struct follow_rule *r)
     }
 }
 
-void follow_answer_expect(struct follow_rule *r, uint64_t request,
-                          const char *only)
+void follow_answer_expect(struct follow_rule *r, uint64_t request)
 {
-    char *exclude = selection_words(r->words, SELECT_EXCLUDE);
-
-    r->check = word_check_new(only, exclude);
-    free(exclude);
     r->request = request;
     r->answer_ms = loop_now_ms(r->all->core->loop) + ANSWER_MS;
 }

@@ -11,10 +11,9 @@ struct follows;
 struct rows;
 
 /* `request` has made this rule. */
-void follow_answer_expect(struct follow_rule *r, uint64_t request,
-                          const char *only);
+void follow_answer_expect(struct follow_rule *r, uint64_t request);
 
-/* Ends the check of the typed `only` words and of the rule's exclusions. */
+/* Ends the rule's word check, and sends its warnings to `request`. */
 void follow_answer_warn_of_words(struct follow_rule *r, uint64_t request);
 
 /* Takes `rows`. They are sent at once if no rule expects `request`. */

@@ -10,6 +10,7 @@
 #include "engine/local/store/selection.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/pending/pending.h"
+#include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -18,6 +19,7 @@
 #include "msgq/status.h"
 #include "util/bitfield.h"
 #include "util/intl.h"
+#include "wire/manifest.h"
 
 /* Without --only, a download that is an update would keep the selection. */
 static bool order_all(struct follow_rule *r, const struct catalog_file *f,
@@ -50,7 +52,10 @@ static void check_copy(struct follow_rule *r, const struct command *command,
                                    : NULL;
 
     if (row->is_original && r->words != NULL) {
-        r->skips_original = true;
+        struct manifest *m = transfer_read_manifest(c, row);
+
+        word_check_add_item(r->check, m);
+        manifest_free(m);
         core_warn(c, command->request, "original_not_selected", r->group,
                   _("--only and --exclude do not apply to your original %s/%s. "
                     "Deleting a file there deletes it for everybody."),

@@ -76,7 +76,6 @@ struct follow_rule {
     uint64_t excluded_size;
     struct word_check *check; /* of the command's words; or NULL */
     char *typed_exclude;      /* the command's --exclude; or NULL */
-    bool skips_original;      /* whose file list the check does not get */
     bool names_directory;     /* the command had --into */
 
     struct map *items; /* `by` and name, joined -> follow_item */

@@ -608,7 +608,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
                   : NULL;
     const struct follow_rule *model =
         before != NULL ? before : find(c, g, NULL, NULL);
-    char *directory = choose_directory(p, model);
+    char *directory = choose_directory(p, model), *exclude;
     struct follow_rule *r =
         follow_rule_new(follows_of(c), group_key(g), group_name(g), by, name);
 
@@ -627,6 +627,12 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     choose_keeping(r, pending_keep_choice(command), model);
     follow_rule_select(r, model, command->only, command->exclude);
     r->typed_exclude = mem_strdup(command->exclude);
+    /* A rule that stays is also warned of the exclusions that it inherits. */
+    exclude = selection_words(r->words, SELECT_EXCLUDE);
+    r->check = word_check_new(
+        command->only,
+        command_has(command, COMMAND_OPTION_ONCE) ? command->exclude : exclude);
+    free(exclude);
     r->max = (uint64_t)command->bytes;
     r->goal =
         command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
@@ -640,7 +646,6 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     if ((command->options & COMMAND_OPTION_ONCE) != 0) {
         copywatch_distrust();
         r->once = command->request;
-        r->check = word_check_new(command->only, command->exclude);
         task_own(c, r->once, cancel, r);
         look(c, r, (struct rule_look){.begins = true});
         return;
@@ -653,7 +658,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     }
     follow_rule_store(r);
     commit_wait_require(c, command->request);
-    follow_answer_expect(r, command->request, command->only);
+    follow_answer_expect(r, command->request);
     r->names_directory = command->path != NULL;
     show(r);
     if (r->all->has_seen_places) {

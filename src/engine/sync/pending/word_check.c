@@ -81,17 +81,15 @@ static char *widen(const char *word, unsigned how)
     return wide;
 }
 
-/* Returns the files that one word matches, except for those in `known`. */
+/* Returns the files that one word matches. */
 static struct bitfield *match(const struct manifest *m, const char *word,
-                              enum selection_kind kind,
-                              const struct bitfield *known)
+                              enum selection_kind kind)
 {
     struct file_selection *s = NULL;
     struct bitfield *files;
 
     selection_add(&s, kind, word);
     files = selection_files(s, m);
-    bitfield_subtract(files, known);
     selection_clear(&s);
     return files;
 }
@@ -105,8 +103,9 @@ static void find_missed(struct checked_word *w, const struct manifest *m,
 
     for (unsigned how = ANY_CASE | ANY_DEPTH; how > 0; how--) {
         char *wider = widen(w->text, how);
-        struct bitfield *files = match(m, wider, SELECT_PATTERN, known);
+        struct bitfield *files = match(m, wider, SELECT_PATTERN);
 
+        bitfield_subtract(files, known);
         if (bitfield_count(files) >= most) {
             const struct manifest_file *f =
                 &m->files[bitfield_next_set(files, 0)];
@@ -126,17 +125,16 @@ static void find_missed(struct checked_word *w, const struct manifest *m,
 
 void word_check_add_item(struct word_check *check, const struct manifest *m)
 {
-    struct bitfield *none, *known[2];
+    struct bitfield *known[2]; /* indexed by `is_only` */
 
-    if (check == NULL) {
+    if (check == NULL || m == NULL) {
         return;
     }
-    none = bitfield_new((uint32_t)m->file_count);
-    known[0] = choice_copy(none);
-    known[1] = choice_copy(none);
+    known[0] = bitfield_new((uint32_t)m->file_count);
+    known[1] = bitfield_new((uint32_t)m->file_count);
     for (size_t i = 0; i < check->count; i++) {
         struct checked_word *w = &check->words[i];
-        struct bitfield *files = match(m, w->text, SELECT_ONLY, none);
+        struct bitfield *files = match(m, w->text, SELECT_ONLY);
 
         w->matches |= bitfield_count(files) > 0;
         choice_add(known[w->is_only], files);
@@ -149,7 +147,6 @@ void word_check_add_item(struct word_check *check, const struct manifest *m)
     }
     bitfield_free(known[0]);
     bitfield_free(known[1]);
-    bitfield_free(none);
 }
 
 static void warn(const struct checked_word *w, struct core *c,

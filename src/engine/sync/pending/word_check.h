@@ -16,7 +16,7 @@ struct word_check;
 /* `only` and `exclude` have one word a line, or are NULL. */
 struct word_check *word_check_new(const char *only, const char *exclude);
 
-/* `check` may be NULL, here and below. */
+/* `check` and `m` may be NULL, here and below. */
 void word_check_add_item(struct word_check *check, const struct manifest *m);
 
 /* Who gets the warnings, and what is known when the check ends. */
@@ -32,7 +32,7 @@ struct word_report {
 void word_check_end(struct word_check **check, struct core *c,
                     struct word_report to);
 
-/* The whole check for a `get` of one item; `m` may be NULL. */
+/* The whole check for a `get` of one item. */
 void word_check_get(struct core *c, uint64_t request, const char *group,
                     const char *only, const char *exclude,
                     const struct manifest *m);
