@@ -149,5 +149,30 @@ def vanished(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: not entries(bob, 'behind'), 'its end with the word')
 
 
-PARTS = get_words, follow_words, exceptions, renames, vanished
+def namesakes(lab: Lab, anna: Client, bob: Client) -> None:
+    cleo, top = lab.member('cleo', 'club', anna), Path(lab.path('album'))
+    publish(anna, bob, top, TRIPS)
+    bob.do('follow club --only misc --into ' + bob.home)
+    wait_has(bob, {'misc/1.jpg'})
+    shutil.rmtree(top / 'misc')
+    publish(anna, bob, top, {})
+    wait_for(lambda: entries(bob, 'behind', 'no_match'), 'the note')
+    cleo.do('upload_file %s club' % fill(lab.path('other/album'), {'misc/cleo.jpg': 5}))
+    wait_for(lambda: list(Path(bob.home).glob('album*/misc/cleo.jpg')), 'the other album')
+    restart(bob)
+    wait_for(lambda: entries(bob, 'behind', 'no_match'), 'the note beside an item of that name')
+
+
+def hidden_rename(lab: Lab, anna: Client, bob: Client) -> None:
+    top = Path(lab.path('album'))
+    publish(anna, bob, top, TRIPS)
+    bob.do('follow club --only misc --into ' + bob.home)
+    wait_has(bob, {'misc/1.jpg'})
+    (top / 'misc').rename(top / '.ssh')
+    publish(anna, bob, top, {})
+    wait_for(lambda: '--hidden' in (bob.do('follows')[0].get('reason') or ''), 'the question')
+    check(has(bob, 'album') == {'misc/1.jpg'}, 'a rename brings no hidden name without consent')
+
+
+PARTS = get_words, follow_words, exceptions, renames, vanished, namesakes, hidden_rename
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

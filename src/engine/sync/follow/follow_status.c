@@ -379,30 +379,29 @@ static void add_lost_words(const struct follow_rule *r, struct rows *list)
     struct core *c = r->all->core;
     json_t *value, *row = jsonrow_get(profile_db(c->profile), PROFILEDB_META,
                                       TRANSFER_LOST_WORDS, NULL);
-    const char *key;
+    const char *key, *hash, *word;
 
     json_object_foreach(row, key, value)
     {
-        const char *word = json_string_value(value), *name = strrchr(key, '/');
-        const struct index_row *copy = NULL;
+        const struct index_row *copy =
+            json_unpack(value, "[ss]", &hash, &word) == 0
+                ? index_get_hex(c->index, hash)
+                : NULL;
 
-        while (name != NULL && word != NULL &&
-               (copy = index_named(c->index, name + 1, copy)) != NULL) {
-            if (strncmp(key, copy->group_id, (size_t)(name - key)) == 0 &&
-                follow_rule_covers(r, copy->group_id, copy->by, copy->name) &&
-                selection_has(r->words, SELECT_ONLY, word)) {
-                status_add(list,
-                           (struct status_entry){
-                               .kind = STATUS_BEHIND,
-                               .key = key,
-                               .group = r->group,
-                               .name = copy->name,
-                               .cause = "no_match",
-                               .message = mem_printf(
-                                   _("%s no longer has '%s', so that --only of "
-                                     "auto-download selects nothing in it."),
-                                   copy->name, word)});
-            }
+        if (copy != NULL &&
+            follow_rule_covers(r, copy->group_id, copy->by, copy->name) &&
+            selection_has(r->words, SELECT_ONLY, word)) {
+            status_add(list,
+                       (struct status_entry){
+                           .kind = STATUS_BEHIND,
+                           .key = key,
+                           .group = r->group,
+                           .name = copy->name,
+                           .cause = "no_match",
+                           .message = mem_printf(
+                               _("%s no longer has '%s', so that --only of "
+                                 "auto-download selects nothing in it."),
+                               copy->name, word)});
         }
     }
     json_decref(row);

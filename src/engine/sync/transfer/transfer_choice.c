@@ -282,10 +282,12 @@ static void note_lost_word(const struct transfer *t)
     const char *word = selection_lost_word(r->filter, r->manifest);
     struct profiledb *db = profile_db(t->core->profile);
     json_t *row = jsonrow_get(db, PROFILEDB_META, TRANSFER_LOST_WORDS, NULL);
-    char *key = mem_join(r->listing.group, r->name);
+    char *key =
+        mem_printf("%s/%s/%s", r->listing.group, r->listing.by, r->name);
 
     row = row != NULL ? row : json_object();
-    if ((word != NULL ? json_object_set_new(row, key, json_string(word))
+    if ((word != NULL ? json_object_set_new(
+                            row, key, json_pack("[ss]", r->listing.hash, word))
                       : json_object_del(row, key)) == 0) {
         jsonrow_put(db, PROFILEDB_META, TRANSFER_LOST_WORDS, json_incref(row));
     }

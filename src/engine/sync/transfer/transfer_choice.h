@@ -36,8 +36,8 @@ bool transfer_choice_is_filter_only(const struct transfer *t);
 /* Its user has now agreed to its hidden names. */
 void transfer_choice_note_consent(struct transfer *t);
 
-/* A row of "meta", {"GROUP_ID/NAME": WORD}: the selection_lost_word() of each
- * main copy that has one. */
+/* A JSON object in the table "meta", with [version, word] for each main copy
+ * that has a selection_lost_word(). */
 #define TRANSFER_LOST_WORDS "lost words"
 
 /* Its filter with the changes that wait, or NULL; selection_clear(). */
