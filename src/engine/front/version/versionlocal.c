@@ -85,7 +85,7 @@ static void choose_removed(const struct versionjob *j, struct item_record *r)
             (void)bitfield_set(r->chosen, i);
         }
     }
-    choice_remove(r->chosen, excluded);
+    bitfield_subtract(r->chosen, excluded);
     bitfield_free(excluded);
     diff_free(d);
 }

@@ -215,7 +215,7 @@ static int choose_files(const struct command *c, struct item_record *r,
     if (rv == 0) {
         struct bitfield *excluded = selection_excluded(filter, r->manifest);
 
-        choice_remove(r->chosen, excluded);
+        bitfield_subtract(r->chosen, excluded);
         bitfield_free(excluded);
     }
     selection_clear(&typed);

@@ -213,14 +213,6 @@ void choice_add(struct bitfield *to, const struct bitfield *more)
     }
 }
 
-void choice_remove(struct bitfield *from, const struct bitfield *less)
-{
-    for (uint32_t i = bitfield_next_set(less, 0); i != BITFIELD_NONE;
-         i = bitfield_next_set(less, i + 1)) {
-        bitfield_clear(from, i);
-    }
-}
-
 void choice_put_pieces(const struct manifest_file *f, struct bitfield *pieces,
                        bool is_set)
 {

@@ -37,7 +37,6 @@ char *choice_shown(const struct manifest_file *f, size_t from, size_t to);
 bool choice_has(const struct bitfield *chosen, size_t file);
 struct bitfield *choice_copy(const struct bitfield *chosen);
 void choice_add(struct bitfield *to, const struct bitfield *more);
-void choice_remove(struct bitfield *from, const struct bitfield *less);
 
 /* Set or clear the pieces of one file; are all of them set? */
 void choice_put_pieces(const struct manifest_file *f, struct bitfield *pieces,

@@ -589,7 +589,7 @@ struct bitfield *selection_excluded(const struct file_selection *s,
         struct bitfield *files = selection_files(s, m);
 
         bitfield_set_all(excluded);
-        choice_remove(excluded, files);
+        bitfield_subtract(excluded, files);
         bitfield_free(files);
     }
     return excluded;

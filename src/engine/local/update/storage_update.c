@@ -121,7 +121,7 @@ static void inherit_choice(struct item_record *r, const struct item_record *old)
     matched = match_patterns(old, old->manifest);
     matching = match_patterns(old, r->manifest);
     excluded = selection_excluded(old->filter, old->manifest);
-    choice_remove(matched, excluded);
+    bitfield_subtract(matched, excluded);
     d = diff_new(old->manifest, r->manifest);
     for (uint32_t i = 0; i < r->manifest->file_count; i++) {
         const struct diff_file *f = &d->new_files[i];
@@ -157,7 +157,7 @@ static void drop_excluded(struct item_record *r)
         (bitfield_is_full(r->chosen) && r->patterns == NULL)) {
         choose_everything(r);
     }
-    choice_remove(r->chosen, excluded);
+    bitfield_subtract(r->chosen, excluded);
     bitfield_free(excluded);
 }
 

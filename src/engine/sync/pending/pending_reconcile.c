@@ -342,7 +342,7 @@ static bool choose_at(struct pending_item *o, const struct index_row *row,
     if (ask->files != NULL) {
         struct bitfield *excluded = selection_excluded(filter, m);
 
-        choice_remove(ask->files, excluded);
+        bitfield_subtract(ask->files, excluded);
         bitfield_free(excluded);
         pending_replace_selection(o, row, ask->files);
         transfer_choice_note_patterns(t, o->only, filter != NULL);
