@@ -584,24 +584,19 @@ struct bitfield *selection_excluded(const struct file_selection *s,
                                     const struct manifest *m)
 {
     struct bitfield *excluded = bitfield_new((uint32_t)m->file_count);
+    struct bitfield *files = selection_files(s, m);
 
-    if (s != NULL) {
-        struct bitfield *files = selection_files(s, m);
-
-        bitfield_set_all(excluded);
-        bitfield_subtract(excluded, files);
-        bitfield_free(files);
-    }
+    bitfield_set_all(excluded);
+    bitfield_subtract(excluded, files);
+    bitfield_free(files);
     return excluded;
 }
 
 struct choice_sum selection_sum_excluded(const struct file_selection *s,
                                          const struct manifest *m)
 {
-    struct bitfield *excluded = s != NULL ? selection_excluded(s, m) : NULL;
-    const struct choice_sum sum = excluded != NULL
-                                      ? choice_sum_all(m, excluded, NULL, false)
-                                      : (struct choice_sum){0};
+    struct bitfield *excluded = selection_excluded(s, m);
+    const struct choice_sum sum = choice_sum_all(m, excluded, NULL, false);
 
     bitfield_free(excluded);
     return sum;
