@@ -924,7 +924,7 @@ void webbody_answer(struct webbodies *all, struct webroute *r)
 
 /* A folder's plain ?zip is whole or refused: a script sees no page that could
  * tell it what is missing. Its lists are whole too, or a mirror would delete
- * its copy of a changed file. */
+ * its copy of a changed file. Only excluded files are always left out. */
 static void read_wishes(const struct httpreq *r, struct webroute *route)
 {
     bool wants_whole = strcmp(r->query, "zip") == 0;

@@ -214,8 +214,8 @@ static bool judge(struct webroute *r)
     return true;
 }
 
-/* Adds what this computer does not download of item `i`. The main copy decides,
- * also if it has an older version. */
+/* Leaves out the files of item `i` that the selection of its main copy
+ * excludes, also if that copy has an older version. */
 static void add_excluded(struct webroute *r, size_t i)
 {
     struct core *c = r->all->core;
@@ -238,12 +238,12 @@ static void add_excluded(struct webroute *r, size_t i)
 static void find_changed(struct webroute *r)
 {
     const char *slash = strrchr(r->path, '/');
-    const bool lists =
+    const bool is_list =
         r->wants_changed || r->wants_zip || (slash != NULL && slash[1] == '\0');
 
     r->changed = mem_calloc(r->item_count, sizeof(void *));
     r->excluded_extras = mem_calloc(r->item_count, sizeof(void *));
-    for (size_t i = 0; lists && i < r->item_count; i++) {
+    for (size_t i = 0; is_list && i < r->item_count; i++) {
         const struct index_row *row =
             index_get_hex(r->all->core->index, r->items[i]->listing.hash);
 

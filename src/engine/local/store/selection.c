@@ -135,7 +135,8 @@ struct file_selection *selection_merge(const struct file_selection *s,
         } else if (w->kind != SELECT_END_EXCEPTION) {
             add_unique(&merged, w->kind, w->text);
         }
-        /* A rule repeats its exclusions at each update, which ends nothing. */
+        /* An exclusion ends its file's exception only if it is new, because a
+         * rule repeats its exclusions at each update. */
         if (w->kind == SELECT_END_EXCEPTION ||
             (w->kind == SELECT_EXCLUDE &&
              !selection_has(s, w->kind, w->text))) {
@@ -405,7 +406,8 @@ static void follow_word(struct file_selection **s,
     size_t first, count = choice_find(old, path, length, &first);
 
     if (count > 0 && !names_files(w, m)) {
-        /* The old path is recorded too, for selection_lost_word(). */
+        /* The old path is recorded too, so that selection_lost_word() knows
+         * that the word once named files. */
         add_renamed(s, path, length, origin_of(w));
         for (size_t i = 0; i < count; i += count / RENAME_SAMPLE + 1) {
             const struct manifest_file *f = &old->files[first + i];
@@ -470,6 +472,7 @@ static struct ignore *compile(const struct file_selection *s,
     struct ignore *g;
     char *lines;
 
+    /* A renamed path counts as an ONLY word, and is never a pattern. */
     for (; s != NULL; s = s->next) {
         if ((s->kind == SELECT_RENAMED ? SELECT_ONLY : s->kind) != kind ||
             *s->text == '\0') {
@@ -542,7 +545,8 @@ bool selection_matcher_excludes(const struct selection_matcher *f,
            !either_matches(f->exception, path, NULL, is_directory);
 }
 
-/* If the file before it did not match, its directories need no second test. */
+/* `follows_mismatch`: the previous file did not match, so the directories that
+ * both are in need no second test. */
 static bool file_matches(const struct ignore *g, const struct manifest_file *f,
                          bool follows_mismatch)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* follow_copies: the copies that a new rule finds, and whose files differ from
- * what its command suggests: partial copies, and originals under a selection.
- */
+/* follow_copies: warns a new rule of copies that will not have the files that
+ * its user expects. A partial copy keeps its own selection, and an original
+ * ignores the rule's. */
 #ifndef P2P_ENGINE_FOLLOW_COPIES_H
 #define P2P_ENGINE_FOLLOW_COPIES_H
 

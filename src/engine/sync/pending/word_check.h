@@ -24,7 +24,7 @@ struct word_report {
     uint64_t request; /* 0: nobody */
     const char *group;
     const struct catalog *items; /* of a rule for the whole group; or NULL */
-    bool lacks_lists;            /* so a word may yet match something */
+    bool lacks_lists;            /* some file lists have not arrived */
     bool refuses_only; /* the command fails if an --only matches nothing */
 };
 
