@@ -52,6 +52,8 @@ def excluded(lab: Lab, anna: Client, bob: Client) -> None:
         for language in 'en', 'de', 'es', 'sr', 'zh':
             check(left_out(url, **{'Accept': 'text/html', 'Accept-Language': language}) == 4,
                   'the page in ' + language)
+        # A ZIP is served from verified pieces, before the update gives them their names.
+        wait_for(Path(bob.home, name, 'new.txt').exists, 'the update')
         check(set(tree(bob.home + '/' + name)) == TEXTS | {'new.txt'}, 'no excluded file came')
 
 
