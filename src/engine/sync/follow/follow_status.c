@@ -391,17 +391,18 @@ static void add_lost_words(const struct follow_rule *r, struct rows *list)
         if (copy != NULL &&
             follow_rule_covers(r, copy->group_id, copy->by, copy->name) &&
             selection_has(r->words, SELECT_ONLY, word)) {
-            status_add(list,
-                       (struct status_entry){
-                           .kind = STATUS_BEHIND,
-                           .key = key,
-                           .group = r->group,
-                           .name = copy->name,
-                           .cause = "no_match",
-                           .message = mem_printf(
-                               _("%s no longer has '%s', so that --only of "
-                                 "auto-download selects nothing in it."),
-                               copy->name, word)});
+            status_add(
+                list,
+                (struct status_entry){
+                    .kind = STATUS_BEHIND,
+                    .key = key,
+                    .group = r->group,
+                    .name = copy->name,
+                    .cause = "no_match",
+                    .message = mem_printf(
+                        _("%s no longer has '%s', which your auto-download "
+                          "selects with --only."),
+                        copy->name, word)});
         }
     }
     json_decref(row);
