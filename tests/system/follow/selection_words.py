@@ -125,6 +125,17 @@ def renames(lab: Lab, anna: Client, bob: Client) -> None:
     check('misc/rome/5.jpg' not in has(bob, 'album'), 'the renamed path ends with its word')
 
 
+def rename_replaces(lab: Lab, anna: Client, bob: Client) -> None:
+    top = Path(lab.path('album'))
+    publish(anna, bob, top, TRIPS)
+    bob.do('follow club album --only 2024/italy --into ' + bob.home)
+    wait_for(lambda: '2024/italy/2.jpg' in has(bob, 'album'), 'the selected directory')
+    shutil.rmtree(top / 'misc')
+    (top / '2024/italy').rename(top / 'misc')
+    publish(anna, bob, top, {})
+    wait_for(lambda: {'misc/1.jpg', 'misc/2.jpg'} <= has(bob, 'album'), 'its files, renamed')
+
+
 def vanished(lab: Lab, anna: Client, bob: Client) -> None:
     top = Path(lab.path('album'))
     publish(anna, bob, top, TRIPS)
@@ -174,5 +185,6 @@ def hidden_rename(lab: Lab, anna: Client, bob: Client) -> None:
     check(has(bob, 'album') == {'misc/1.jpg'}, 'a rename brings no hidden name without consent')
 
 
-PARTS = get_words, follow_words, exceptions, renames, vanished, namesakes, hidden_rename
+PARTS = (get_words, follow_words, exceptions, renames, rename_replaces, vanished, namesakes,
+         hidden_rename)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

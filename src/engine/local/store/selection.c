@@ -364,6 +364,21 @@ static void add_renamed(struct file_selection **s, const char *path,
     free(text);
 }
 
+/* Whether `m` has a directory at this path that `old` did not have. One that
+ * has replaced another is recognised by the loss of that one's first file. */
+static bool is_new_directory(const char *path, size_t length,
+                             const struct manifest *old,
+                             const struct manifest *m)
+{
+    size_t before, now;
+    const struct manifest_file *f = choice_find(old, path, length, &before) > 0
+                                        ? &old->files[before]
+                                        : NULL;
+
+    return f == NULL || choice_find(m, f->path, strlen(f->path), &now) == 0 ||
+           memcmp(m->files[now].root, f->root, sizeof f->root) != 0;
+}
+
 /* Adds the new directory in which `m` has the file `f` of `old`, with the same
  * content and the same last `kept` bytes of its path. Of several equal files,
  * the one whose path ends most like that of `f` is taken. */
@@ -386,8 +401,7 @@ static void follow_file(struct file_selection **s, const char *origin,
                path[end - 1 - same] == f->path[length - 1 - same]) {
             same++;
         }
-        if (same >= most &&
-            choice_find(old, path, end - kept, &(size_t){0}) == 0) {
+        if (same >= most && is_new_directory(path, end - kept, old, m)) {
             best = path;
             most = same + 1;
         }
