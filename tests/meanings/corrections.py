@@ -25,7 +25,8 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'seeder has paused. New causes, versions and paused hours do not restart that time; your '
     'own pause without hours stops it.': 'system/status/follow_clock.py',
     'An excluded file that you have and did not edit is a kept file, not your own. '
-    'share_additions offers no content that a remembered version has.':
+    'share_additions offers no content that a remembered version has, unless you have restored '
+    'it from the trash.':
         'system/follow/exclusion_leftovers.py',
     "A link's page and ZIP omit the files that --exclude or a rule's --only leaves out, and the "
     "page says how many.": 'system/links/link_excluded.py',

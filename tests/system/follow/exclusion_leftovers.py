@@ -103,6 +103,13 @@ def unrecorded(lab: Lab, anna: Client, bob: Client) -> None:
     check(album.offers() == {'c.raw'}, 'no content of a remembered version is offered')
 
 
+def restored(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(lab, anna, bob, {'a.raw': 'deleted by mistake'})
+    album.publish({'a.raw': None})
+    bob.do('restore %s' % (album.copy / 'a.raw'))
+    check(album.offers() == {'a.raw'}, 'a file that he restores from the trash is his to offer')
+
+
 def in_the_way(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(lab, anna, bob, {'.git/refs/main': '1', 'd/sub/a': '2'})
     album.exclude('.git')
@@ -129,5 +136,5 @@ def moved(lab: Lab, anna: Client, bob: Client) -> None:
           'a leftover moves with its copy, and does not turn on --keep')
 
 
-PARTS = (untouched, his_own, unrecorded, in_the_way, moved)
+PARTS = (untouched, his_own, unrecorded, restored, in_the_way, moved)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

@@ -98,20 +98,27 @@ void provenance_note_edit(struct profiledb *db, const struct item_record *copy,
     }
 }
 
+void provenance_note_own(struct profiledb *db, int dir, const char *path)
+{
+    struct storage_stamp stamp;
+    struct stat status;
+
+    if (beneath_stat(dir, path, &status) == 0 && S_ISREG(status.st_mode)) {
+        storage_make_stamp(&status, &stamp);
+        put(db, own_key(&stamp));
+    }
+}
+
 /* Without a whole base, the file may be an old one of hers. */
 void provenance_note_arrival(struct profiledb *db,
                              const struct item_record *copy, int dir,
                              const char *path)
 {
     const char *slash = strchr(path, '/');
-    struct storage_stamp stamp;
-    struct stat status;
 
     if (slash != NULL && copy->complete && copy->chosen == NULL &&
-        !copy->is_original && beneath_stat(dir, path, &status) == 0 &&
-        S_ISREG(status.st_mode) && !provenance_is_edit(db, copy, slash + 1)) {
-        storage_make_stamp(&status, &stamp);
-        put(db, own_key(&stamp));
+        !copy->is_original && !provenance_is_edit(db, copy, slash + 1)) {
+        provenance_note_own(db, dir, path);
     }
 }
 

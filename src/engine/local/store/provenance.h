@@ -48,7 +48,11 @@ void provenance_note_arrival(struct profiledb *db,
 bool provenance_is_edit(struct profiledb *db, const struct item_record *copy,
                         const char *inside);
 
-/* Was it the user's own when it had to give way? */
+/* Record the file at `path` below `dir` as the user's, by its size and date. */
+void provenance_note_own(struct profiledb *db, int dir, const char *path);
+
+/* Whether the user has restored this file from the trash, or it was the user's
+ * own when it had to give way to a new file of the author's. */
 bool provenance_is_own(struct profiledb *db, const struct storage_stamp *file);
 
 /* The item of this original is withdrawn, and its row is about to go. */

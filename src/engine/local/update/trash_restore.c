@@ -14,6 +14,7 @@
 #include "engine/local/disk/keylock.h"
 #include "engine/local/disk/move.h"
 #include "engine/local/store/place.h"
+#include "engine/local/store/provenance.h"
 #include "engine/local/update/trash.h"
 #include "engine/local/update/trash_internal.h"
 #include "msgq/rows.h"
@@ -61,8 +62,8 @@ static int move_back(const char *place, int dir, const char *path)
 
 /* Links are followed only in `top`, the part of the path that was typed or is
  * the item's directory. */
-static int bring_back(const char *place, const char *top, const char *path,
-                      struct err *e)
+static int bring_back(struct profiledb *db, const char *place, const char *top,
+                      const char *path, struct err *e)
 {
     int dir = fd_make_dirs(top) < 0 ? -1 : open(top, O_PATH | O_CLOEXEC);
     int rv = dir < 0 ? -1 : move_back(place, dir, path);
@@ -74,6 +75,7 @@ static int bring_back(const char *place, const char *top, const char *path,
     } else if (rv < 0) {
         rv = err_set_errno(e, errno, _("cannot put %s/%s back"), top, path);
     } else {
+        provenance_note_own(db, dir, path);
         rv = fd_sync_dir(top);
     }
     fd_close(dir);
@@ -94,8 +96,9 @@ int trash_restore(struct profiledb *db, const struct trash_return *files,
             const struct trash_return *f = &files[i];
             char *top =
                 mem_strndup(f->path, f->top_length > 0 ? f->top_length : 1);
-            const int one = bring_back(
-                f->place, top, f->path + f->top_length + 1, rv == 0 ? e : NULL);
+            const int one =
+                bring_back(db, f->place, top, f->path + f->top_length + 1,
+                           rv == 0 ? e : NULL);
 
             rv = rv == 0 ? one : rv;
             free(top);

@@ -68,9 +68,11 @@ struct index_row *additions_find_copy(struct core *c, const char *group,
 struct selector {
     struct additions_scan *scan;
     struct hash_reuse *copy, *shared; /* the latter may be NULL */
-    struct map *contents;             /* of versions_collect_contents() */
-    struct map *placed;               /* a set: paths of an abandoned update */
-    struct map *kept;                 /* the list of kept.h */
+    /* Sets of sizes and roots: of every remembered version, and of the copy's.
+     */
+    struct map *contents, *current;
+    struct map *placed; /* a set: paths of an abandoned update */
+    struct map *kept;   /* the list of kept.h */
     struct tree tree;
 };
 
@@ -104,6 +106,13 @@ static int fill_sets(struct selector *x, struct err *e)
         versions_collect_contents(x->scan->db, &r->listing, r->manifest,
                                   x->contents);
     }
+    for (size_t i = 0; x->scan->paths != NULL && i < r->manifest->file_count;
+         i++) {
+        const struct manifest_file *f = &r->manifest->files[i];
+
+        (void)map_put(x->current, &f->size, sizeof f->size, x);
+        (void)map_put(x->current, f->root, VERSIONFILES_SHORT_ROOT, x);
+    }
     buf_init(&done, PACK_MAX);
     rv = plan_load_done(x->scan->db, r, &done, e);
     for (struct unpack u = {buf_head(&done), buf_length(&done), false};
@@ -116,14 +125,21 @@ static int fill_sets(struct selector *x, struct err *e)
     return rv;
 }
 
-static bool is_duplicate(const struct selector *x, const struct tree_file *f)
+/* Release 0.8 kept no record of an exclusion's leftovers, so the content of an
+ * earlier version counts too, unless the user has restored or offered the file.
+ */
+static bool is_duplicate(const struct selector *x, const struct tree_file *f,
+                         bool is_shared)
 {
+    const struct map *known =
+        is_shared || provenance_is_own(x->scan->db, &f->stamp) ? x->current
+                                                               : x->contents;
     uint8_t root[MANIFEST_HASH];
     struct stat status;
     bool is_read = true;
 
     if (f->stamp.size == 0 ||
-        map_get(x->contents, &f->stamp.size, sizeof(uint64_t)) == NULL) {
+        map_get(known, &f->stamp.size, sizeof(uint64_t)) == NULL) {
         return false;
     }
     if (x->shared != NULL && f->source > 0) {
@@ -136,8 +152,7 @@ static bool is_duplicate(const struct selector *x, const struct tree_file *f)
         is_read = fd >= 0 && leaves_hash_file(fd, f->stamp.size, root);
         fd_close(fd);
     }
-    return is_read &&
-           map_get(x->contents, root, VERSIONFILES_SHORT_ROOT) != NULL;
+    return is_read && map_get(known, root, VERSIONFILES_SHORT_ROOT) != NULL;
 }
 
 /* An edit of the author's file is no addition, also after an update has moved
@@ -156,7 +171,8 @@ static void select_file(const struct selector *x, const struct tree_file *f)
         (!is_shared && strstr(f->path, " (" PLAN_KEPT_WORD " ") != NULL &&
          !provenance_is_own(x->scan->db, &f->stamp)) ||
         provenance_is_edit(x->scan->db, x->copy->record, f->path) ||
-        provenance_owner(false, NULL, is_duplicate(x, f)) != OWNER_USER) {
+        provenance_owner(false, NULL, is_duplicate(x, f, is_shared)) !=
+            OWNER_USER) {
         return;
     }
     x->scan->unshared += !is_shared;
@@ -238,6 +254,7 @@ int additions_scan(struct additions_scan *s, struct err *e)
                                        ? hash_reuse_load(s->db, s->shared, NULL)
                                        : NULL,
                          .contents = map_new(),
+                         .current = map_new(),
                          .kept = map_new(),
                          .placed = map_new()};
     int rv;
@@ -249,6 +266,7 @@ int additions_scan(struct additions_scan *s, struct err *e)
         rv = rv < 0 ? rv : select_files(&x, e);
     }
     map_free(x.contents, NULL);
+    map_free(x.current, NULL);
     map_free(x.placed, NULL);
     map_free(x.kept, free);
     hash_reuse_free(x.copy);
