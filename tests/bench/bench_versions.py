@@ -33,6 +33,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..'
 import goals  # noqa: E402
 import rivals  # noqa: E402
 from clientlib import Lab, run, wait_for  # noqa: E402
+from costlib import enter_own_network, loopback_bytes  # noqa: E402
 from rivals import cpu_of  # noqa: E402
 
 SCALE = int(os.environ.get('BENCH_SCALE', 1))
@@ -170,11 +171,6 @@ def pair_of(name: str, build: Optional[str]) -> Iterator[Pair]:
                 yield Syncthing(lab, devices)
         else:
             yield Rsync(lab) if name == 'rsync' else Ours(lab, build)
-
-
-def loopback_bytes() -> int:
-    with open('/proc/net/dev') as f:
-        return next(int(line.split(':')[1].split()[0]) for line in f if 'lo:' in line)
 
 
 def has_arrived(pair: Pair, names: list[str]) -> bool:
@@ -357,14 +353,8 @@ def bench_followers() -> None:
 
 
 def main() -> None:
-    if os.environ.get('P2P_OWN_NETWORK') is None:
-        unshare = ['unshare', '--net'] + ['--map-current-user', '--keep-caps'] * (os.geteuid() > 0)
-        if subprocess.call([*unshare, 'true']) != 0:
-            print('left out: no network namespace can be made here')
-            return
-        os.environ['P2P_OWN_NETWORK'] = '1'
-        os.execvp('unshare', [*unshare, sys.executable, *sys.argv])
-    subprocess.check_call(['ip', 'link', 'set', 'lo', 'up'])
+    if not enter_own_network():
+        return
     parts = {'tree': bench_tree, 'trickle': bench_trickle, 'file': bench_file,
              'reuse': bench_reuse, 'followers': bench_followers}
     for name in sys.argv[1:] or parts:

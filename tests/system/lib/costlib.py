@@ -68,3 +68,21 @@ def late_tracker(lab: Lab) -> Iterator[None]:
         yield
     finally:
         lab.tracker.process.send_signal(signal.SIGCONT)
+
+
+def enter_own_network() -> bool:
+    """Runs the test anew where its programs are alone on the loopback; False if it cannot."""
+    if 'P2P_OWN_NETWORK' not in os.environ:
+        unshare = ['unshare', '--net'] + ['--map-current-user', '--keep-caps'] * (os.geteuid() > 0)
+        if shutil.which('ip') is None or subprocess.call([*unshare, 'true']) != 0:
+            print('left out: no network namespace can be made here')
+            return False
+        os.environ['P2P_OWN_NETWORK'] = '1'
+        os.execvp('unshare', [*unshare, sys.executable, '-u', *sys.argv])
+    subprocess.check_call(['ip', 'link', 'set', 'lo', 'up'])
+    return True
+
+
+def loopback_bytes() -> int:
+    with open('/proc/net/dev') as f:
+        return next(int(line.split(':')[1].split()[0]) for line in f if 'lo:' in line)
