@@ -68,7 +68,9 @@ def main():
         wait_for(has_silent_change, 'the whole scan of a command')
         wait_for(skips_a_directory, 'a partial scan')
         remove(top)
-        wait_for(has_silent_change, 'the whole scan for missing files')
+        wait_listed(bob, 'top', 'new/deep/a')
+        check(not has_silent_change(), 'files that events name may be missing in a partial scan')
+        os.utime(top + '/linked/a')
 
         add(top)
         for _ in range(2):  # the first may come with only a part of the changes

@@ -736,15 +736,18 @@ static struct bitfield *find_present(const struct hash_reuse *c,
     return here;
 }
 
-bool hash_reuse_misses_files(const struct hash_reuse *c, const struct tree *t)
+bool hash_reuse_misses_files(const struct hash_reuse *c, const struct tree *t,
+                             const struct map *expected)
 {
     const struct manifest *m = c->record->manifest;
     struct bitfield *here = find_present(c, t);
     bool misses = false;
 
     for (uint32_t i = 0; !misses && i < m->file_count; i++) {
-        misses = !bitfield_test(here, i + 1) &&
-                 !tree_is_below(t->held, layout_file(c->record->layout, m, i));
+        const char *path = layout_file(c->record->layout, m, i);
+
+        misses = !bitfield_test(here, i + 1) && !tree_is_below(t->held, path) &&
+                 !tree_is_below(expected, path);
     }
     bitfield_free(here);
     return misses;

@@ -108,8 +108,10 @@ struct bitfield *hash_reuse_find_good(const struct hash_reuse *c,
                                       const struct tree *t,
                                       const struct manifest *m);
 
-/* Is a file of the item neither in `t` nor held there? */
-bool hash_reuse_misses_files(const struct hash_reuse *c, const struct tree *t);
+/* Is a file of the item neither in `t` nor held there? Files at or below the
+ * paths in the set `expected` do not count. */
+bool hash_reuse_misses_files(const struct hash_reuse *c, const struct tree *t,
+                             const struct map *expected);
 
 /* After tree_finish(): put back what lies at t->held, below a mount point
  * without its disk, or at `recent`. With that set (else NULL) nobody asked for

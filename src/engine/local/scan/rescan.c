@@ -201,7 +201,8 @@ static bool fill(const struct rescan *r, struct tree *t)
     return m->has_standins;
 }
 
-/* A missing file may just have moved into a directory that was skipped. */
+/* A missing file may have moved into a directory that was skipped, unless an
+ * event named the file: then another one has named the destination. */
 bool rescan_run(struct rescan *r, const struct hash_reuse *base, struct tree *t,
                 const struct tree_setup *setup)
 {
@@ -215,7 +216,7 @@ bool rescan_run(struct rescan *r, const struct hash_reuse *base, struct tree *t,
         tree_scan(t, &partial, &(struct err){0}) < 0) {
         return false;
     }
-    if (hash_reuse_misses_files(base, t)) {
+    if (hash_reuse_misses_files(base, t, r->changed)) {
         tree_close(t);
         return false;
     }

@@ -81,7 +81,7 @@ struct treewatch_hub {
 struct treewatch {
     LIST_ENTRY(treewatch) link;
     struct treewatch_setup setup;
-    bool keeps_litter;
+    bool keeps_litter, has_unwatched;
     struct map *kept; /* as in dirscan_request */
     STAILQ_HEAD(, queued_event) queue;
     const struct queued_event *last; /* of these */
@@ -572,6 +572,9 @@ static void plan_polling(struct treewatch *w, const struct treewatch_job *n)
 {
     const struct dirscan *d = &n->found;
 
+    /* Only a scan of all can show that every directory is watched again. */
+    w->has_unwatched = d->is_unwatched || d->misses_events ||
+                       (w->has_unwatched && d->paths != NULL);
     if (n->request.notify < 0 || d->is_unwatched) {
         timer_start(w->look, TREEWATCH_LOOK_MS);
     } else if ((d->misses_events || n->has_unknown_writer) &&
@@ -802,6 +805,11 @@ void treewatch_free(struct treewatch *w)
 int treewatch_problem(const struct treewatch *w)
 {
     return w->setup.hub->notify < 0 ? w->setup.hub->notify : 0;
+}
+
+bool treewatch_has_unwatched(const struct treewatch *w)
+{
+    return w->has_unwatched;
 }
 
 void treewatch_keep_path(struct treewatch *w, const char *path)

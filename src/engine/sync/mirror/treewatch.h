@@ -66,6 +66,9 @@ void treewatch_free(struct treewatch *w); /* NULL is allowed */
 /* Why changes are only seen each TREEWATCH_LOOK_MS: a code, or 0. */
 int treewatch_problem(const struct treewatch *w);
 
+/* Have the scans found a directory whose changes may give no event? */
+bool treewatch_has_unwatched(const struct treewatch *w);
+
 void treewatch_keep_litter(struct treewatch *w, bool keeps_litter);
 
 /* The litter at this relative path is scanned from now on. */

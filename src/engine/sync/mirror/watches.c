@@ -386,7 +386,8 @@ static int on_empty(void *arg)
     return P2P_EAGAIN;
 }
 
-/* The events tell only what differs from the version of the last order. */
+/* The events tell only what differs from the version of the last order. A move
+ * into an unwatched directory would look like a deletion. */
 static void plan_scan(struct item_watch *w, const struct index_row *row)
 {
     size_t cursor = 0, size;
@@ -395,7 +396,7 @@ static void plan_scan(struct item_watch *w, const struct index_row *row)
     while (map_next(w->recent, &cursor, &path, &size) != NULL) {
         rescan_add(w->rescan, path, size);
     }
-    if (row->files < RESCAN_FILES ||
+    if (row->files < RESCAN_FILES || treewatch_has_unwatched(w->tree) ||
         memcmp(w->version, row->hash, INDEX_HASH) != 0) {
         rescan_add_all(w->rescan);
     }
