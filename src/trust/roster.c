@@ -304,8 +304,11 @@ static void put_member(struct roster *r, const struct card *c,
 
     r->members =
         mem_resize(r->members, r->member_count + 1, sizeof *r->members);
-    r->members[r->member_count++] = (struct roster_member){
-        .card = *c, .role = role, .sound = sound_of(folded)};
+    r->members[r->member_count++] =
+        (struct roster_member){.card = *c,
+                               .role = role,
+                               .sound = sound_of(folded),
+                               .joined = r->count};
     free(folded);
     remember_number(r, c);
 }

@@ -40,7 +40,8 @@ enum roster_role {
 struct roster_member {
     struct card card;
     enum roster_role role;
-    uint32_t sound; /* of the name, as twins have it: tells most names apart */
+    uint32_t sound;  /* of the name, as twins have it: tells most names apart */
+    uint32_t joined; /* entries before the one that last let this member in */
 };
 
 struct roster_invite {

@@ -10,8 +10,11 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
+#include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/store/serials.h"
+#include "engine/local/update/versions.h"
 #include "engine/peers/member/membership.h"
 #include "engine/sync/lan/addressbook.h"
 #include "engine/sync/lan/lanmsg.h"
@@ -28,6 +31,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
+#include "wire/patch.h"
 #include "wire/peermsg.h"
 
 enum {
@@ -43,6 +47,18 @@ struct neighbour_group {
     bool are_we_away, is_he_away;
 };
 
+/* An item.get with a base, on its way through a worker. */
+struct neighbour_patch_job {
+    struct neighbour *asker; /* the loop's; NULL: the talk has ended */
+    struct profiledb *db;
+    struct listing listing;
+    struct manifest *manifest;
+    uint8_t base[MANIFEST_HASH];
+    uint32_t joined; /* of the asker's struct roster_member */
+    json_t *whole;   /* the answer if there is no patch */
+    struct patch_bytes patch;
+};
+
 /* Of the sets only the keys matter. */
 struct neighbour {
     struct neighbour_setup is;
@@ -56,6 +72,8 @@ struct neighbour {
     struct map *passed;    /* set of those that we have forwarded */
     struct map *due;       /* set of those that he is to hear of */
     struct timer *soon;    /* tells him */
+    /* Or NULL. A talk has one request at a time. */
+    struct neighbour_patch_job *job;
 };
 
 static const struct membership_user *member_in(const struct neighbour *n,
@@ -430,6 +448,77 @@ static json_t *pack_part(const struct manifest *m, size_t offset,
     return result;
 }
 
+/* As at the tracker, each version after the base must have been signed since
+ * the asker joined. The limit on their number bounds the work. */
+static void patch_work(void *arg)
+{
+    struct neighbour_patch_job *j = arg;
+    const struct manifest *m = j->manifest;
+    struct manifest *old = NULL;
+    struct version v;
+    bool ok = versions_get(j->db, &j->listing, j->base, &v) == 0;
+
+    for (int i = 0; ok && memcmp(v.hash, m->hash, MANIFEST_HASH) != 0; i++) {
+        const struct version last = v;
+
+        ok = versions_get(j->db, &j->listing, last.successor, &v) == 0 &&
+             v.listing.entries > j->joined && i < PATCH_CHAIN_MAX;
+    }
+    if (ok && versions_load(j->db, &j->listing, j->base, m, &old, NULL) == 0) {
+        j->patch = patch_between(old, m);
+    }
+    manifest_free(old);
+}
+
+static void patch_drop(void *arg)
+{
+    struct neighbour_patch_job *j = arg;
+
+    manifest_free(j->manifest);
+    json_decref(j->whole);
+    free(j->patch.data);
+    free(j);
+}
+
+static void patch_done(void *arg)
+{
+    struct neighbour_patch_job *j = arg;
+    char *text = base64_encode(j->patch.data, j->patch.size);
+
+    if (j->asker != NULL) {
+        j->asker->job = NULL;
+        talk_reply(j->asker->is.talk, 0,
+                   j->patch.size > 0 ? json_pack("{s:[s]}", "patches", text)
+                                     : json_incref(j->whole));
+    }
+    free(text);
+    patch_drop(j);
+}
+
+/* Takes `whole` and replies later, unless the request names no base. */
+static bool start_patch(struct neighbour *n, struct signed_manifest own,
+                        const char *base, json_t *whole)
+{
+    const struct roster_member *asker =
+        roster_find_key(group_roster(group_of(n, own.listing)), n->is.key);
+    struct neighbour_patch_job j = {.asker = n, .listing = *own.listing};
+
+    if (asker == NULL || hex_decode(base, j.base, sizeof j.base) < 0) {
+        return false;
+    }
+    j.db = profile_db(n->core->profile);
+    j.manifest = manifest_ref(own.manifest);
+    j.joined = asker->joined;
+    j.whole = whole;
+    n->job = mem_dup(&j, sizeof j);
+    disk_submit(n->core->port, &(struct disk_job){.work = patch_work,
+                                                  .done = patch_done,
+                                                  .drop = patch_drop,
+                                                  .arg = n->job,
+                                                  .class = DISK_NORMAL});
+    return true;
+}
+
 /* What the parameters name, if we offer it to him. */
 static struct index_row *find_offered(const struct neighbour *n, json_t *params,
                                       struct catalog_offer *own)
@@ -462,6 +551,10 @@ bool neighbour_answer(struct neighbour *n, const char *method, json_t *params)
         result = parts == 1 && json_is_true(json_object_get(params, "inline"))
                      ? pack_part(m, 0, "info")
                      : json_pack("{s:I}", "parts", (json_int_t)parts);
+        if (start_patch(n, (struct signed_manifest){&own.listing, m},
+                        lanmsg_text(params, "base"), result)) {
+            return true;
+        }
     } else if (strcmp(method, "item.get_part") == 0 && part >= 0 &&
                part < parts) {
         result = pack_part(m, (size_t)part * MANIFEST_PART, "data");
@@ -746,8 +839,9 @@ bool neighbour_is_synced(const struct neighbour *n, const struct group *g)
 
 bool neighbour_is_current(const struct neighbour *n, const struct group *g)
 {
-    return is_common(n, g) &&
-           strcmp(common(n, g)->his_head, group_roster(g)->head) == 0;
+    const struct neighbour_group *s = common(n, g);
+
+    return s != NULL && strcmp(s->his_head, group_roster(g)->head) == 0;
 }
 
 bool neighbour_names(const struct neighbour *n, const char *user_id)
@@ -835,6 +929,9 @@ void neighbour_free(struct neighbour *n)
     }
     while ((o = map_next(n->offers, &cursor, NULL, NULL)) != NULL) {
         drop_offer(n, o->listing.hash);
+    }
+    if (n->job != NULL) {
+        n->job->asker = NULL;
     }
     show_groups(n);
     *n->is.total -= map_count(n->forwarded);

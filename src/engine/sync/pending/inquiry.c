@@ -159,7 +159,7 @@ static void begin(struct inquiry *q)
     json_t *params = json_pack("{s:s}", "hash", q->listing.hash);
     char base[2 * INDEX_HASH + 1];
 
-    if (q->holder == 0 && q->has_base) {
+    if (q->has_base) {
         hex_encode(q->base.hash, INDEX_HASH, base);
         json_object_set_new(params, "base", json_string(base));
     } else if (q->holder == 0) {
@@ -327,6 +327,7 @@ static void parse_done(void *arg)
 
     if (p->db != NULL && (m == NULL || !inquiry_fits(&q->listing, m))) {
         q->has_base = false; /* the whole, then */
+        q->holder = 0;       /* who sent the patches may have left */
         q->is_waiting = true;
         inquiry_flush(q->core);
     } else if (m == NULL) {

@@ -1,0 +1,142 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""While the tracker is offline, members send each other patches instead of whole manifests."""
+import base64
+import contextlib
+import itertools
+import os
+import secrets
+import socket
+import sys
+from typing import Optional
+
+from clientlib import DEADLINE, Client, Lab, check, make_file, run, wait_for
+from costlib import enter_own_network, loopback_bytes, write_photos
+from releaselib import RELEASE_0_8, release_build
+from talklib import Talk, key_of, opening
+from trustlib import Key
+
+FILES = 1500
+MANIFEST = FILES * 100  # bytes, roughly
+CHAIN_MAX = 32  # p2p-protocol(7)
+PORTS = {'alice': 7000, 'bob': 7001, 'eve': 7002, 'nina': 7003}
+NUMBERS = itertools.count()
+KEYS: dict[str, Key] = {}
+
+
+def member(lab: Lab, name: str, build: Optional[str] = None) -> Client:
+    client = lab.member(name, 'lab', lab.clients[0] if lab.clients else None,
+                        ['-l', '127.0.0.1:%d' % PORTS[name]], build=build)
+    KEYS[name] = key_of(client)
+    return client
+
+
+def publish(alice: Client, top: str) -> str:
+    make_file('%s/new%d' % (top, next(NUMBERS)), 50)
+    return alice.do('upload_file %s lab' % top)[0]['hash']
+
+
+def wait_updated(bob: Client, version: str) -> None:
+    wait_for(lambda: any(row['hash'] == version and row['state'] == 'sharing'
+                         for row in bob.do('show_downloads')), 'the new version')
+
+
+def follow_offline(lab: Lab, alice: Client, bob: Client, files: int) -> str:
+    top = write_photos(lab.path('album'), files)
+    publish(alice, top)
+    bob.do('download_file lab album')
+    bob.do('follow lab album --into ' + bob.home)
+    lab.tracker.stop()
+    wait_updated(bob, publish(alice, top))
+    return top
+
+
+def dial(caller: Client, callee: Client) -> Talk:
+    """A script speaks in the name of `caller`, whose program has stopped."""
+    own, other = KEYS[caller.name], KEYS[callee.name]
+    line = socket.create_connection(('127.0.0.1', PORTS[callee.name]), DEADLINE)
+    line.sendall(opening(own, other, secrets.token_hex(16)))
+    talk = Talk(line, own, other)
+    talk.tell('lan.hello', id='%x' % (2 ** 64 - 1 - next(NUMBERS)), port=PORTS[caller.name],
+              ping_ms=60000, seen='127.0.0.1')
+    talk.tell('lan.history', **dict(talk.until('lan.history')['params'], away=True))
+    talk.tell('lan.items', items=[])
+    return talk
+
+
+def traffic(lab: Lab) -> None:
+    alice, bob, eve = (member(lab, name) for name in ('alice', 'bob', 'eve'))
+    eve.stop()
+    top = follow_offline(lab, alice, bob, FILES)
+    before = loopback_bytes()
+    wait_updated(bob, publish(alice, top))
+    sent = loopback_bytes() - before
+    check(sent < MANIFEST / 3, 'one new file costs %d bytes' % sent)
+
+    bob.stop()
+    version = publish(alice, top)
+    with contextlib.closing(dial(eve, alice)) as talk:
+        offer = next(row for _ in itertools.count()
+                     for row in talk.until('lan.items')['params']['items']
+                     if version in row['listing'])
+    alice.stop()
+    bob.start()
+    bob.do('show_downloads')
+    with contextlib.closing(dial(eve, bob)) as talk:
+        talk.tell('lan.items', items=[offer])
+        false = {'patches': [base64.b64encode(b'no patch').decode()]}
+        request = talk.until('item.get')
+        check('base' in request['params'], 'a follower names its version')
+        talk.send(id=request['id'], result=false)
+        request = talk.until('item.get')
+        check('base' not in request['params'], 'after a false patch it asks for the whole')
+        talk.send(id=request['id'], result=false)
+    alice.start()
+    wait_updated(bob, version)
+    check(sorted(os.listdir(bob.home + '/album')) == sorted(os.listdir(top)), 'the copy is right')
+
+
+def access(lab: Lab) -> None:
+    alice, eve = member(lab, 'alice'), member(lab, 'eve')
+    top = write_photos(lab.path('album'), 100)
+    versions = [publish(alice, top) for _ in range(2)]
+    nina = member(lab, 'nina')
+    other = alice.do('upload_file %s lab' % write_photos(lab.path('other'), 100))[0]['hash']
+    for one in eve, nina, lab.tracker:
+        one.stop()
+    versions.append(publish(alice, top))
+
+    def answer(asker: Client, base: str) -> list[str]:
+        with contextlib.closing(dial(asker, alice)) as talk:
+            return list(talk.ask('item.get', hash=versions[-1], base=base, inline=True))
+    check(answer(eve, versions[0]) == ['patches'], 'a member may skip versions')
+    check(answer(nina, versions[0]) == ['info'], 'a newcomer gets no patch from before she joined')
+    check(answer(nina, versions[1]) == ['patches'], 'but one for a version since then')
+    for what, base in ('another item', other), ('unknown', 'a' * 64), ('no hash', 'x'):
+        check(answer(eve, base) == ['info'], 'the whole for a base that is ' + what)
+    with contextlib.closing(dial(eve, alice)) as talk:
+        for number in range(2):  # the second request ends the talk while the patch is made
+            talk.send(id=number, method='item.get',
+                      params={'hash': versions[-1], 'base': versions[0]})
+    versions += [publish(alice, top) for _ in range(CHAIN_MAX - 1)]
+    check(answer(eve, versions[1]) == ['patches'] and answer(eve, versions[0]) == ['info'],
+          'a patch spans at most %d versions' % CHAIN_MAX)
+
+
+def main() -> None:
+    if not enter_own_network():
+        sys.exit(77)
+    for part in traffic, access:
+        with Lab() as lab:
+            part(lab)
+            lab.tracker.start()
+    old = release_build(RELEASE_0_8)
+    for publisher, follower in (old, None), (None, old):
+        with Lab() as lab:
+            alice = member(lab, 'alice', publisher)
+            follow_offline(lab, alice, member(lab, 'bob', follower), 100)
+            print('ok: release 0.8 as the ' + ('publisher' if publisher else 'follower'))
+            lab.tracker.start()
+
+
+run(main)
