@@ -130,7 +130,8 @@ static int open_as(struct fixture *f, enum filejob_origin origin)
     storage_unref(f->storage);
     f->storage = NULL;
     if (f->r->complete) {
-        filejob_open(f->port, f->db, f->r, origin, NULL, NULL, on_opened, f);
+        filejob_open(f->port, f->db, f->r, origin, NULL, NULL, NULL, on_opened,
+                     f);
     } else {
         const struct filejob_wish w = {
             .previous = origin == FILEJOB_DISK ? item_record_copy(f->r) : NULL};

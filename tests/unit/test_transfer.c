@@ -97,7 +97,7 @@ static struct fixture {
 void filejob_open(struct disk_port *port, struct profiledb *db,
                   const struct item_record *r, enum filejob_origin origin,
                   const char *leaves_path, const struct manifest *replaced,
-                  filejob_opened_cb cb, void *arg)
+                  filejob_checker checker, filejob_opened_cb cb, void *arg)
 {
     (void)port;
     (void)db;
@@ -105,6 +105,7 @@ void filejob_open(struct disk_port *port, struct profiledb *db,
     (void)origin;
     (void)leaves_path;
     (void)replaced;
+    (void)checker;
     f.on_opened = cb;
     f.opened_arg = arg;
 }
@@ -119,7 +120,7 @@ void filejob_open_download(struct disk_port *port, struct profiledb *db,
     assert_int_equal(f.stamping_count, 0);
     f.download = r;
     f.wish = *w;
-    filejob_open(port, db, r, FILEJOB_DISK, NULL, NULL, cb, arg);
+    filejob_open(port, db, r, FILEJOB_DISK, NULL, NULL, NULL, cb, arg);
 }
 
 void filejob_wish_close(const struct filejob_wish *w)

@@ -10,6 +10,8 @@
 struct bitfield;
 struct item_record;
 
+enum { UNCHANGED_FILES_MIN = 1000 /* a smaller folder is cheap to examine */ };
+
 /* True if no chosen file has changed, and an event will tell when one does.
  * `exact`, if given, gets files of which that holds and whose stamps are equal
  * in every field; of the others nothing is known. */

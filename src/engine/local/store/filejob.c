@@ -33,7 +33,8 @@ enum {
 struct filejob_opening {
     struct item_record *record;
     struct profiledb *db;
-    filejob_opener opener; /* of a download; or NULL */
+    filejob_opener opener;   /* of a download; or NULL */
+    filejob_checker checker; /* or NULL */
     struct filejob_wish wish;
     char *leaves_path;
     struct manifest *replaced;
@@ -372,6 +373,7 @@ static int open_remembered(struct filejob_opening *o)
     struct item_record *r = o->record;
     struct err *e = &o->result.err;
     size_t count = r->manifest->file_count;
+    struct bitfield *exact;
     struct storage_stamp *now;
     int rv = storage_open_at(ITEM_SITE(r), &o->result.storage, e);
 
@@ -379,8 +381,14 @@ static int open_remembered(struct filejob_opening *o)
         return rv;
     }
     now = mem_calloc(count + 1, sizeof *now);
-    rv = stamp_files(o->result.storage, r->manifest, has_chosen_files(r), now,
-                     e);
+    exact = bitfield_new((uint32_t)count);
+    if (o->checker != NULL && o->checker(r, exact) && bitfield_is_full(exact)) {
+        memcpy(now, r->stamps, count * sizeof *now);
+    } else {
+        rv = stamp_files(o->result.storage, r->manifest, has_chosen_files(r),
+                         now, e);
+    }
+    bitfield_free(exact);
     if (rv == 0) {
         o->result.has_changed = storage_keep_unchanged(r->manifest, r->stamps,
                                                        now, o->result.verified);
@@ -479,7 +487,7 @@ static void submit_opening(struct disk_port *port,
 void filejob_open(struct disk_port *port, struct profiledb *db,
                   const struct item_record *r, enum filejob_origin origin,
                   const char *leaves_path, const struct manifest *replaced,
-                  filejob_opened_cb cb, void *arg)
+                  filejob_checker checker, filejob_opened_cb cb, void *arg)
 {
     struct filejob_opening o = {
         .record = item_record_copy(r),
@@ -487,6 +495,7 @@ void filejob_open(struct disk_port *port, struct profiledb *db,
         .leaves_path = mem_strdup(leaves_path),
         .replaced = replaced != NULL ? manifest_ref(replaced) : NULL,
         .origin = origin,
+        .checker = checker,
         .cb = cb,
         .arg = arg};
 

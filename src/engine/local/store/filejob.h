@@ -62,11 +62,14 @@ typedef void (*filejob_opened_cb)(void *arg,
 
 /* Open the files of the complete `r`, which is copied. `leaves_path` (SHARE;
  * may be NULL) becomes the item's leaves file. `replaced` (likewise) is the
- * version that its place had, if that is in memory. */
+ * version that its place had, if that is in memory. `checker` (DISK;
+ * likewise) runs on the worker: if it returns true and adds all files to its
+ * set, they have their stored stamps and are not examined. */
+typedef bool (*filejob_checker)(const struct item_record *, struct bitfield *);
 void filejob_open(struct disk_port *port, struct profiledb *db,
                   const struct item_record *r, enum filejob_origin origin,
                   const char *leaves_path, const struct manifest *replaced,
-                  filejob_opened_cb cb, void *arg);
+                  filejob_checker checker, filejob_opened_cb cb, void *arg);
 
 /* The same for an unfinished one, which is taken, like the members of `w`. On
  * the worker `opener` makes its storage; then it is stored in place of the

@@ -40,8 +40,6 @@
 #include "util/spelling.h"
 #include "wire/manifest.h"
 
-enum { WATCHED_FILES = 1000 /* a smaller folder is cheap to examine */ };
-
 /* ---- Entries ------------------------------------------------------------ */
 
 /* `unchosen` is of item_unchosen_extras(). */
@@ -172,7 +170,7 @@ static bool may_trust_events(const struct planner *p)
 {
     const struct apply_task *t = p->t;
     const bool is_large =
-        t->old->complete && t->old->manifest->file_count >= WATCHED_FILES;
+        t->old->complete && t->old->manifest->file_count >= UNCHANGED_FILES_MIN;
 
     return t->new->mode == ITEM_FOLLOW &&
            !t->new->is_original &&is_large &&buf_length(&p->done) == 0 &&

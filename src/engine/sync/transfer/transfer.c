@@ -13,6 +13,7 @@
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/scan/unchanged.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/filejob.h"
 #include "engine/local/store/item.h"
@@ -418,10 +419,15 @@ static const struct manifest *find_replaced(const struct transfer *t)
 static void open_complete(struct transfer *t, enum filejob_origin origin,
                           const char *leaves_path)
 {
+    /* inotify goes on watching a folder while its item is idle. */
+    const bool trusts_events = t->is_waking && !t->row->is_away &&
+                               !t->record->is_original &&
+                               t->row->files >= UNCHANGED_FILES_MIN;
+
     t->jobs++;
     filejob_open(t->core->port, profile_db(t->core->profile), t->record, origin,
                  leaves_path, origin == FILEJOB_SHARE ? find_replaced(t) : NULL,
-                 on_opened, t);
+                 trusts_events ? unchanged_find : NULL, on_opened, t);
 }
 
 static void open_identified(struct transfer *t)
