@@ -590,12 +590,21 @@ static bool is_refusal(int code)
     return code == P2P_ENOENT || code == P2P_EINVAL || code == P2P_EBUSY;
 }
 
-/* A share from another place drops the earlier original, as `forget` does. */
+/* A share from another place drops the earlier original or main download, as
+ * `forget` does. */
 static void note_originals(const struct core *c, bool has_shared)
 {
+    const unsigned had_main = world->main_places;
+
+    world->main_places = 0;
     for (unsigned i = 0; i < SIM_PLACES; i++) {
         const struct index_row *row = apart_row(c, i);
 
+        if (row != NULL && !transfer_is_going(row->transfer)) {
+            world->main_places |= (unsigned)(row->role == INDEX_MAIN) << i;
+        } else if (has_shared) {
+            world->dropped_places |= had_main & 1U << i;
+        }
         if (row != NULL && row->is_original &&
             !transfer_is_going(row->transfer)) {
             world->original_places |= 1U << i;

@@ -141,8 +141,9 @@ struct world {
     bool takes_namesake;      /* the tracker lists one more item */
     int added[SIM_ADDED_FILES];
     bool has_unpublished_additions; /* taken, and so the user's own files */
-    /* Bits of the places that have had an original, and have lost it. */
-    unsigned original_places, dropped_places;
+    /* Bits of the places that have had an original, that had the main copy at
+     * the last answer, and that have lost either to a share elsewhere. */
+    unsigned original_places, main_places, dropped_places;
     enum command_kind favourites[SIM_FAVOURITES];
     struct tally tally;
 

@@ -63,6 +63,8 @@ done
 "$sim" --months --all 2 1160000916 || exit
 # 1170000999: a get takes over the order of a follow rule.
 "$sim" --months --all 2 1170000999 || exit
+# 1300001044: a share elsewhere drops the main download, which is adopted a year later.
+"$sim" --months --all 2 1300001044 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 182
