@@ -21,11 +21,25 @@ def catches_up(lab: Lab, bob: Client, name: str, stick: str, what: str) -> None:
     check(sha256(stick + '/' + name) == sha256(lab.path(name)), what)
 
 
+def excludes_the_largest(lab: Lab, anna: Client, bob: Client, stick: str) -> None:
+    os.mkdir(lab.path('trip'))
+    make_file(lab.path('trip/big.MOV'), 20 * MIB)
+    make_file(lab.path('trip/a.jpg'), 1000)
+    anna.do('upload_file %s club' % lab.path('trip'))
+    bob.do('follow club trip --into ' + stick)
+    wait_for(lambda: 'disk full' in (bob.do('follows')[0]['reason'] or ''), 'a full disk')
+    said = bob.do('follow club trip --exclude big.MOV')
+    check('disk full' not in str(said), 'the answer omits what the command solved: %s' % said)
+    wait_for(lambda: os.path.exists(stick + '/trip/a.jpg'), 'the rest of the folder')
+    bob.do('unfollow club trip')
+
+
 def main() -> None:
     enter_namespace()
     with Lab() as lab, disk(lab, 'ext4', 16 * MIB) as stick:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
+        excludes_the_largest(lab, anna, bob, stick)
         size = shutil.disk_usage(stick).free * 6 // 10
         for name in 'first', 'second':
             share(lab, anna, name, size)

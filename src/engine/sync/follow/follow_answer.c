@@ -54,7 +54,7 @@ static void count_items(const struct follow_rule *r, struct row_follow *row)
         row->coming += is_coming;
         row->untouched += !is_coming && i->state != FOLLOW_DONE;
     }
-    if (row->untouched > 0 && row->reason == NULL) {
+    if (row->reason == NULL) {
         row->reason = follow_reason_of_rule(r, true);
     }
 }
@@ -140,7 +140,7 @@ static void answer_when_ready(struct follow_rule *r)
 {
     const int64_t left_ms = r->answer_ms - loop_now_ms(r->all->core->loop);
 
-    if (left_ms <= 0 || !awaits_lists(r)) {
+    if (left_ms <= 0 || (!awaits_lists(r) && !r->may_unpark)) {
         send_answer(r);
     } else if (!timer_is_running(r->all->soon)) {
         timer_start(r->all->soon, left_ms);

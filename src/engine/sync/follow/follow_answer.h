@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* follow_answer: holds back the answer to `follow` for up to 3 seconds, until
- * the file lists show which items wait for --hidden. */
+ * the file lists show which items wait for --hidden. It waits all that time if
+ * a new selection may let a download go on that lacked room. */
 #ifndef P2P_ENGINE_FOLLOW_ANSWER_H
 #define P2P_ENGINE_FOLLOW_ANSWER_H
 

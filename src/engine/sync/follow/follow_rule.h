@@ -77,6 +77,7 @@ struct follow_rule {
     struct word_check *check; /* of the command's words; or NULL */
     char *typed_exclude;      /* the command's --exclude; or NULL */
     bool names_directory;     /* the command had --into */
+    bool may_unpark; /* its selection may end the wait of a download for room */
 
     struct map *items; /* `by` and name, joined -> follow_item */
     TAILQ_HEAD(, follow_item) dirty;

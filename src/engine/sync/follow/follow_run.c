@@ -278,6 +278,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
 
         word_check_add_item(r->check, m);
         follow_rule_count_excluded(i, sum.files, sum.bytes);
+        r->may_unpark |= transfer_state(same->transfer) == TRANSFER_WAITING;
     }
     i->is_update = held != NULL || has_moved;
     i->held_size = held != NULL ? held->chosen_size : 0;

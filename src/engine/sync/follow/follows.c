@@ -92,13 +92,16 @@ static char *label_of(const struct follow_rule *r)
     return f != NULL ? catalog_label(k, f) : mem_strdup(r->name);
 }
 
-static char *reason_or_advice(const struct follow_rule *r)
+/* The answer to `follow` gets the reasons of its items when it is sent. */
+static char *reason_or_advice(const struct follow_rule *r, uint64_t request)
 {
     char *advice = r->name != NULL ? continuation_advice(r->all->core, r->group,
                                                          r->by, r->name)
                                    : NULL;
 
-    return advice != NULL ? advice : follow_reason_of_rule(r, true);
+    return advice != NULL || (request != 0 && request == r->request)
+               ? advice
+               : follow_reason_of_rule(r, true);
 }
 
 static const char *why_no_group(const struct core *c)
@@ -107,7 +110,7 @@ static const char *why_no_group(const struct core *c)
                                                : _("you are not in its group");
 }
 
-static void add_row(struct rows *rows, struct follow_rule *r)
+static void add_row(struct rows *rows, struct follow_rule *r, uint64_t request)
 {
     *(struct row_follow *)rows_add(rows) = (struct row_follow){
         .group = mem_strdup(r->group),
@@ -118,7 +121,7 @@ static void add_row(struct rows *rows, struct follow_rule *r)
                       ? mem_strdup(why_no_group(r->all->core))
                   : route_is_open(r->all->core, r->group) ||
                           filelist_has_neighbours(r->all->core->files, r->group)
-                      ? reason_or_advice(r)
+                      ? reason_or_advice(r, request)
                       : mem_strdup(route_state_text(r->all->core, r->group)),
         .only = selection_words(r->words, SELECT_ONLY),
         .exclude = selection_words(r->words, SELECT_EXCLUDE),
@@ -226,7 +229,7 @@ static void look(struct core *c, struct follow_rule *only, struct rule_look l)
     TAILQ_FOREACH(r, &follows_of(c)->rules, link)
     {
         if (only != NULL ? r == only : r->once == 0 && follow_rule_is_mine(r)) {
-            add_row(&l.rows, r);
+            add_row(&l.rows, r, l.request);
         }
     }
     submit_look(mem_dup(&l, sizeof l));
