@@ -8,9 +8,10 @@ import sys
 from pathlib import Path
 
 from backloglib import run_parts
-from clientlib import Client, Lab, check, run, wait_for
+from clientlib import Client, Lab, check, make_file, run, wait_for
 from placelib import listed, tree
 from publishlib import walk
+from statuslib import entries
 
 
 def write(top: Path, files: dict[str, str | None]) -> None:
@@ -94,6 +95,27 @@ def his_own(lab: Lab, anna: Client, bob: Client) -> None:
                                'd/dated (my changes)': 'e', 'mine': 'mine'}, 'none is lost')
 
 
+def edited(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(lab, anna, bob, {'d/a': '1', 'd/b': '2', 'd/c': '3'})
+    album.exclude('d')
+    write(album.copy, {'d/a': 'longer', 'd/b': 'b'})
+    info = bob.do('info club top')
+    check((info['kept_files'], info['kept_1']) == ('1', 'd/c'), 'info lists no edited leftover')
+
+
+def encrypted(lab: Lab, anna: Client, bob: Client) -> None:
+    photos, raws = (['%d.%s' % (n, kind) for n in range(30)] for kind in ('jpg', 'raw'))
+    album = Album(lab, anna, bob, {name: name for name in photos + raws})
+    album.exclude('*.raw')
+    album.publish(dict.fromkeys(raws))
+    write(album.copy, dict.fromkeys(photos))
+    for name in raws:
+        make_file(str(album.copy / name), 2020)
+    check('unknown ones' in bob.refused('follow club --once --into ' + bob.home, 'io'),
+          'overwritten leftovers count as unknown files')
+    check(entries(bob, 'damaged', 'replaced'), 'status warns of ransomware')
+
+
 def unrecorded(lab: Lab, anna: Client, bob: Client) -> None:
     """Like a leftover of release 0.8, this file is known only by its content."""
     album = Album(lab, anna, bob, {'a.raw': 'private', 'b.raw': 'first'})
@@ -136,5 +158,6 @@ def moved(lab: Lab, anna: Client, bob: Client) -> None:
           'a leftover moves with its copy, and does not turn on --keep')
 
 
-PARTS = (untouched, his_own, unrecorded, restored, in_the_way, moved)
+PARTS = (untouched, his_own, edited, encrypted, unrecorded, restored, in_the_way,
+         moved)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

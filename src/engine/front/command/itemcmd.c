@@ -16,9 +16,11 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/provenance.h"
 #include "engine/local/store/selection.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/follow/follows.h"
@@ -40,6 +42,7 @@
 #include "msgq/leftout.h"
 #include "msgq/rowfeed.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -269,6 +272,9 @@ static void add_kept(struct core *c, struct rows *rows,
                      const struct index_row *row)
 {
     struct map *list = map_new();
+    char *top = mem_join(row->directory, row->file_name);
+    /* The loop must not wait for a network disk; its list is taken as it is. */
+    const int dir = diskping_is_local(top) ? diskping_open(top, ".") : -1;
     const struct kept_file *f;
     const char **paths;
     size_t count = 0;
@@ -276,7 +282,10 @@ static void add_kept(struct core *c, struct rows *rows,
     (void)kept_load(profile_db(c->profile), row->copy, list);
     paths = mem_calloc(map_count(list) + 1, sizeof *paths);
     for (size_t at = 0; (f = map_next(list, &at, NULL, NULL)) != NULL;) {
-        paths[count++] = f->path;
+        if (dir < 0 ||
+            provenance_find_owner(f, dir, f->path, HASH_NONE) != OWNER_USER) {
+            paths[count++] = f->path;
+        }
     }
     qsort(paths, count, sizeof *paths, by_path);
     if (count > 0) {
@@ -288,6 +297,8 @@ static void add_kept(struct core *c, struct rows *rows,
         core_add_field(rows, key, _("Kept"), paths[i]);
         free(key);
     }
+    fd_close(dir);
+    free(top);
     free(paths);
     map_free(list, free);
 }

@@ -295,7 +295,8 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
     }
     if (rule == LEFTOUT_NONE && S_ISREG(x->status.st_mode) &&
         provenance_find_owner(kept_scan_find(&s->kept_files, x->path),
-                              x->parent->fd, x->name, false) != OWNER_USER) {
+                              x->parent->fd, x->name,
+                              HASH_TOUCHED) != OWNER_USER) {
         rule = LEFTOUT_KEPT;
     }
     if (rule != LEFTOUT_NONE &&

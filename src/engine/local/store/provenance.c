@@ -38,7 +38,7 @@ enum file_owner provenance_owner(bool is_selected,
 }
 
 enum file_owner provenance_find_owner(const struct kept_file *listed, int dir,
-                                      const char *path, bool always_hashes)
+                                      const char *path, enum hashing which)
 {
     struct storage_stamp now;
     uint8_t root[KEPT_ROOT];
@@ -51,8 +51,8 @@ enum file_owner provenance_find_owner(const struct kept_file *listed, int dir,
     if (is_same && status.st_size > 0) {
         storage_make_stamp(&status, &now);
         is_same =
-            (!always_hashes && now.mtime_ns == listed->leftover.mtime_ns) ||
-            (leaves_hash_file(fd, now.size, root) &&
+            (which != HASH_ALL && now.mtime_ns == listed->leftover.mtime_ns) ||
+            (which != HASH_NONE && leaves_hash_file(fd, now.size, root) &&
              memcmp(root, listed->root, sizeof root) == 0);
     }
     fd_close(fd);

@@ -30,10 +30,13 @@ enum file_owner provenance_owner(bool is_selected,
                                  const struct kept_file *listed,
                                  bool is_unmodified);
 
-/* The same for the file at `path` below `dir`, which is not selected. A
- * leftover is hashed if its date has changed, or with `always_hashes`. */
+/* Which leftovers are hashed: none, those with a new date, or all. Without a
+ * hash, a new date counts as an edit. */
+enum hashing { HASH_NONE, HASH_TOUCHED, HASH_ALL };
+
+/* The same for the file at `path` below `dir`, which is not selected. */
 enum file_owner provenance_find_owner(const struct kept_file *listed, int dir,
-                                      const char *path, bool always_hashes);
+                                      const char *path, enum hashing which);
 
 /* `path` ("NAME/...") was the author's file, and has left her folder. */
 void provenance_note_edit(struct profiledb *db, const struct item_record *copy,

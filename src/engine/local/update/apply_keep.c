@@ -121,7 +121,9 @@ static void make_way(struct planner *p, const struct kept_file *f,
     const size_t length = apply_find_conflict(p, path);
     struct stat status;
 
-    if (provenance_find_owner(f, p->home.fd, path, length > 0) == OWNER_USER) {
+    if (provenance_find_owner(f, p->home.fd, path,
+                              length > 0 ? HASH_ALL : HASH_TOUCHED) ==
+        OWNER_USER) {
         apply_unkeep(p, path);
     } else if (length > 0 && beneath_stat(p->home.fd, path, &status) == 0 &&
                S_ISREG(status.st_mode)) {

@@ -21,6 +21,7 @@
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/leaves.h"
+#include "engine/local/store/provenance.h"
 #include "engine/local/update/masschange.h"
 #include "net/loop.h"
 #include "util/clock.h"
@@ -135,7 +136,8 @@ static int on_file(void *arg, const struct treewalk_entry *x)
     struct replaced *r = arg;
 
     if (map_get_text(r->names, x->name) == NULL &&
-        map_get_text(r->kept, x->path) == NULL &&
+        provenance_find_owner(map_get_text(r->kept, x->path), x->parent->fd,
+                              x->name, HASH_TOUCHED) == OWNER_USER &&
         r->new_files++ == r->next_read) {
         const uint32_t stands_for = r->next_read / READ_ALL + 1;
 

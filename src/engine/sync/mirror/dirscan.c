@@ -189,7 +189,8 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
         return S_ISLNK(mode) ? LEFTOUT_LINK : LEFTOUT_SPECIAL;
     }
     if (provenance_find_owner(kept_scan_find(&w->kept_files, x->path),
-                              x->parent->fd, x->name, false) != OWNER_USER) {
+                              x->parent->fd, x->name,
+                              HASH_TOUCHED) != OWNER_USER) {
         return LEFTOUT_KEPT;
     }
     /* As an item, a journal would outlive its state of the database. */

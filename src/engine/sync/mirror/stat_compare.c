@@ -109,7 +109,7 @@ static void compare_files(struct stat_compare_job *s,
         if (at > 0 &&
             (choice_has(r->chosen, at - 1) ||
              provenance_find_owner(map_get_text(kept, f->path), t->dir, f->path,
-                                   false) == OWNER_USER) &&
+                                   HASH_TOUCHED) == OWNER_USER) &&
             (has_other_mode(r, t, f, at - 1) ||
              !is_same(s, storage, r, f, at - 1))) {
             add(s, CHANGE_CHANGED, f->path, NULL, f->stamp.size);

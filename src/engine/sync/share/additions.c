@@ -166,7 +166,7 @@ static void select_file(const struct selector *x, const struct tree_file *f)
     if (hash_reuse_has(x->copy, f->path) ||
         map_get_text(x->placed, f->path) != NULL ||
         provenance_find_owner(map_get_text(x->kept, f->path), x->tree.dir,
-                              f->path, false) != OWNER_USER ||
+                              f->path, HASH_TOUCHED) != OWNER_USER ||
         hash_reuse_guess_renamed(x->copy, &f->stamp) > 0 ||
         (!is_shared && strstr(f->path, " (" PLAN_KEPT_WORD " ") != NULL &&
          !provenance_is_own(x->scan->db, &f->stamp)) ||
