@@ -116,6 +116,17 @@ def encrypted(lab: Lab, anna: Client, bob: Client) -> None:
     check(entries(bob, 'damaged', 'replaced'), 'status warns of ransomware')
 
 
+def new_date(lab: Lab, anna: Client, bob: Client) -> None:
+    """An edit that keeps the size and the date shows whether the file is hashed."""
+    album = Album(lab, anna, bob, {'d/a': '1'})
+    album.exclude('d')
+    os.utime(album.copy / 'd/a', (1, 1))
+    album.publish({'cover': 'second cover'})
+    write(album.copy, {'d/a': '2'})
+    os.utime(album.copy / 'd/a', (1, 1))
+    check(not album.changes(), 'an update has stored the date, so the leftover is not read again')
+
+
 def unrecorded(lab: Lab, anna: Client, bob: Client) -> None:
     """Like a leftover of release 0.8, this file is known only by its content."""
     album = Album(lab, anna, bob, {'a.raw': 'private', 'b.raw': 'first'})
@@ -158,6 +169,6 @@ def moved(lab: Lab, anna: Client, bob: Client) -> None:
           'a leftover moves with its copy, and does not turn on --keep')
 
 
-PARTS = (untouched, his_own, edited, encrypted, unrecorded, restored, in_the_way,
+PARTS = (untouched, his_own, edited, encrypted, new_date, unrecorded, restored, in_the_way,
          moved)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

@@ -114,19 +114,21 @@ static char *choose_new_path(const struct planner *p, const char *path,
 /* Plan to rename a kept file if the new version needs its name, or that of a
  * directory above it. The removal only deletes directories that are empty. A
  * leftover that the user has edited gives way like his other files. */
-static void make_way(struct planner *p, const struct kept_file *f,
+static void make_way(struct planner *p, struct kept_file *f,
                      struct map *renamed, struct buf *steps)
 {
     char *path = mem_join(p->t->old->file_name, f->path), *to;
     const size_t length = apply_find_conflict(p, path);
+    struct storage_stamp now;
     struct stat status;
+    /* Before any hashing, so that an edit meanwhile changes the date again. */
+    const bool is_there = beneath_stat(p->home.fd, path, &status) == 0;
 
     if (provenance_find_owner(f, p->home.fd, path,
                               length > 0 ? HASH_ALL : HASH_TOUCHED) ==
         OWNER_USER) {
         apply_unkeep(p, path);
-    } else if (length > 0 && beneath_stat(p->home.fd, path, &status) == 0 &&
-               S_ISREG(status.st_mode)) {
+    } else if (length > 0 && is_there && S_ISREG(status.st_mode)) {
         to = choose_new_path(p, path, length);
         planfile_pack(steps, &(struct plan_step){.action = PLAN_KEEP,
                                                  .old.path = path,
@@ -137,6 +139,11 @@ static void make_way(struct planner *p, const struct kept_file *f,
                                  .stays = (uint32_t)length - 1});
         kept_add(renamed, relative(to), f->root)->leftover = f->leftover;
         free(to);
+    } else if (is_there && f->leftover.is_set) {
+        /* Storing a new date spares the next scan from hashing the file. */
+        storage_make_stamp(&status, &now);
+        p->has_kept_changed |= f->leftover.mtime_ns != now.mtime_ns;
+        f->leftover.mtime_ns = now.mtime_ns;
     }
     free(path);
 }
@@ -153,7 +160,7 @@ void apply_keep_deleted(struct planner *p, struct buf *steps, bool is_whole)
 {
     struct map *renamed = map_new();
     struct storage_stamp now;
-    const struct kept_file *f;
+    struct kept_file *f;
 
     for (struct node *h = p->held; p->keeps && h < p->held + p->held_count;
          h++) {
