@@ -273,13 +273,16 @@ static void add_kept(struct core *c, struct rows *rows,
 {
     struct map *list = map_new();
     char *top = mem_join(row->directory, row->file_name);
-    /* The loop must not wait for a network disk; its list is taken as it is. */
-    const int dir = diskping_is_local(top) ? diskping_open(top, ".") : -1;
     const struct kept_file *f;
     const char **paths;
     size_t count = 0;
+    int dir;
 
     (void)kept_load(profile_db(c->profile), row->copy, list);
+    /* The loop must not wait for a network disk; its list is taken as it is. */
+    dir = map_count(list) > 0 && diskping_is_local(top)
+              ? diskping_open(top, ".")
+              : -1;
     paths = mem_calloc(map_count(list) + 1, sizeof *paths);
     for (size_t at = 0; (f = map_next(list, &at, NULL, NULL)) != NULL;) {
         if (dir < 0 ||
