@@ -600,6 +600,8 @@ static void note_originals(const struct core *c, bool has_shared)
     for (unsigned i = 0; i < SIM_PLACES; i++) {
         const struct index_row *row = apart_row(c, i);
 
+        world->has_former_original |= (world->original_places >> i & 1) != 0 &&
+                                      row != NULL && !row->is_original;
         if (row != NULL && !transfer_is_going(row->transfer)) {
             world->main_places |= (unsigned)(row->role == INDEX_MAIN) << i;
         } else if (has_shared) {

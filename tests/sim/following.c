@@ -46,7 +46,8 @@ static bool explains_lag(enum status_kind kind)
 }
 
 /* A copy may lack files that the user has deleted or has not selected, and an
- * excluded file keeps its old content. */
+ * excluded file keeps its old content. So does an unselected file in a folder
+ * that was an original. */
 static bool has_version(const char *top, unsigned version)
 {
     const bool may_lack = world->has_edited || world->has_selected ||
@@ -54,6 +55,7 @@ static bool has_version(const char *top, unsigned version)
                           world->open_undos > 0;
 
     return places_may_have_unknown_files() ||
+           (world->has_selected && world->has_former_original) ||
            place_has_except(top, version, may_lack, world->typed_exclusions);
 }
 

@@ -144,6 +144,7 @@ struct world {
     /* Bits of the places that have had an original, that had the main copy at
      * the last answer, and that have lost either to a share elsewhere. */
     unsigned original_places, main_places, dropped_places;
+    bool has_former_original; /* a download has taken an original's folder */
     enum command_kind favourites[SIM_FAVOURITES];
     struct tally tally;
 
