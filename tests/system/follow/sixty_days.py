@@ -150,6 +150,7 @@ def disk_is_swapped(story: Story) -> None:
     subprocess.run(['cp', '-a', story.disk + '/.', larger], check=True)
     story.mount(story.disk, '--bind', larger)
     story.bob.start()
+    story.bob.do('follows')  # a restart must not signal it before it handles signals
     with story.blocked() as days:
         story.play(days)
     story.follow()
