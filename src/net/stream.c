@@ -26,6 +26,7 @@
 enum {
     STREAM_DISCARD = 65536, /* bytes thrown away in one call */
     STREAM_BULK = 8192,     /* a write of so many bytes is no mere message */
+    STREAM_PACKET = 2048,   /* fewer bytes probably arrive in one packet */
 };
 
 static atomic_uint chosen_dscp;
@@ -57,7 +58,8 @@ void stream_open(struct stream *s, int fd, struct tlsctx *tls, bool is_server,
     s->gather = NULL;
     s->number = 0;
     s->is_lean = false;
-    setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
+    s->low_water = 1;
+    s->is_tcp = setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on)) == 0;
     dscp_mark(fd);
     if (tls == NULL) {
         return;
@@ -160,11 +162,54 @@ enum stream_result stream_handshake(struct stream *s)
     return STREAM_OK;
 }
 
+/* A BIO callback that stores the size of each read in its argument. */
+static long note_read_size(BIO *bio, int operation, const char *data,
+                           size_t size, int argi, long argl, int rv,
+                           size_t *done)
+{
+    (void)data, (void)argi, (void)argl, (void)done;
+    if (operation == BIO_CB_READ) {
+        memcpy(BIO_get_callback_arg(bio), &size, sizeof size);
+    }
+    return rv;
+}
+
+/* TLS cannot decrypt a part of a record, so a wake-up for each of its packets
+ * is wasted. Unless OpenSSL reads ahead, its last read asks for exactly the
+ * missing bytes, and SO_RCVLOWAT lets the loop sleep until those are there. The
+ * end of the stream and errors still wake it at once. */
+static enum stream_result read_tls(struct stream *s, void *data, size_t size,
+                                   size_t *done)
+{
+    BIO *bio = SSL_get_rbio(s->ssl);
+    enum stream_result result;
+    size_t missing = 0;
+    int rv, low_water;
+
+    BIO_set_callback_arg(bio, (char *)&missing);
+    BIO_set_callback_ex(bio, note_read_size);
+    clear_errors();
+    rv = SSL_read_ex(s->ssl, data, size, done);
+    result = rv == 1 ? STREAM_OK : translate(s, rv);
+    BIO_set_callback_ex(bio, NULL);
+
+    /* After a whole record it must be 1 again: the next one may be short. */
+    low_water = result == STREAM_WANT_READ && missing > STREAM_PACKET &&
+                        !SSL_get_read_ahead(s->ssl)
+                    ? (int)missing
+                    : 1;
+    if (s->is_tcp && low_water != s->low_water) {
+        s->low_water = low_water;
+        (void)setsockopt(s->fd, SOL_SOCKET, SO_RCVLOWAT, &low_water,
+                         sizeof low_water);
+    }
+    return result;
+}
+
 enum stream_result stream_read(struct stream *s, void *data, size_t size,
                                size_t *done)
 {
     ssize_t got;
-    int rv;
 
     if (s->ssl == NULL) {
         got = recv(s->fd, data, size, 0);
@@ -174,9 +219,7 @@ enum stream_result stream_read(struct stream *s, void *data, size_t size,
         }
         return got == 0 ? STREAM_END : translate_errno(s, STREAM_WANT_READ);
     }
-    clear_errors();
-    rv = SSL_read_ex(s->ssl, data, size, done);
-    return rv == 1 ? STREAM_OK : translate(s, rv);
+    return read_tls(s, data, size, done);
 }
 
 enum stream_result stream_write(struct stream *s, const void *data, size_t size,

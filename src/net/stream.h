@@ -31,6 +31,8 @@ struct stream {
     struct tcp_loss *loss; /* owned; NULL until much was sent */
     uint64_t clear_bytes;  /* written without TLS */
     int number;            /* errno of the last failure, 0: OpenSSL's own */
+    int low_water;         /* SO_RCVLOWAT of `fd` */
+    bool is_tcp;           /* and not a Unix socket */
     bool is_lean;          /* OpenSSL gives its buffers back between records */
 };
 
