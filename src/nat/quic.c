@@ -155,7 +155,7 @@ static void make_settings(const struct quic *q, ngtcp2_settings *s)
 {
     ngtcp2_settings_default(s);
     s->initial_ts = q->heard;
-    s->initial_rtt = INITIAL_RTT_MS * MS;
+    s->initial_rtt = q->round_trip > 0 ? q->round_trip : INITIAL_RTT_MS * MS;
     s->handshake_timeout =
         (q->state.now == QUIC_OPEN ? PATH_IDLE_MS : HANDSHAKE_MS) * MS;
     s->cc_algo =
@@ -240,6 +240,13 @@ static bool restart(struct quic *q, const uint8_t *packet, size_t size)
     return false;
 }
 
+/* Until its first sample, ngtcp2 reports the initial guess as the round trip.
+ * Whoever keeps a minimum would then take a longer path for a full queue. */
+static bool has_round_trip(const ngtcp2_conn_info *info)
+{
+    return info->min_rtt != UINT64_MAX;
+}
+
 void quic_receive(struct quic *q, const uint8_t *data, size_t size)
 {
     ngtcp2_tstamp now = now_ns();
@@ -260,7 +267,9 @@ void quic_receive(struct quic *q, const uint8_t *data, size_t size)
         return;
     }
     ngtcp2_conn_get_conn_info(q->conn, &before);
-    quic_restart_observe(q, &before);
+    if (has_round_trip(&before)) {
+        quic_restart_observe(q, &before);
+    }
     rv = ngtcp2_conn_read_pkt(q->conn, &q->path.path, NULL, data, size,
                               q->heard);
     if (rv != 0) {
@@ -268,6 +277,9 @@ void quic_receive(struct quic *q, const uint8_t *data, size_t size)
         return;
     }
     ngtcp2_conn_get_conn_info(q->conn, &after);
+    if (has_round_trip(&after)) {
+        q->round_trip = after.smoothed_rtt;
+    }
     if (before.ssthresh == UINT64_MAX && after.ssthresh == after.cwnd &&
         after.cwnd >= before.cwnd) {
         q->hystart_ssthresh = after.ssthresh;
@@ -610,9 +622,7 @@ int quic_open_stream(struct quic *q)
 void quic_get_facts(const struct quic *q, struct quic_facts *out)
 {
     ngtcp2_tstamp now = now_ns();
-    ngtcp2_conn_info info;
 
-    ngtcp2_conn_get_conn_info(q->conn, &info);
     *out = (struct quic_facts){
         .state = (enum quic_state)q->state.now,
         .is_stalled = q->is_stalled,
@@ -623,7 +633,7 @@ void quic_get_facts(const struct quic *q, struct quic_facts *out)
         .restarts = q->restarts,
         .uses_bbr = q->controller.uses_bbr,
         .key_updates = q->key_generations > 0 ? q->key_generations - 1 : 0,
-        .round_trip_us = (int64_t)(info.smoothed_rtt / NGTCP2_MICROSECONDS),
+        .round_trip_us = (int64_t)(q->round_trip / NGTCP2_MICROSECONDS),
         .silence_ms = (int64_t)((now - q->heard) / MS),
         .unacked_ms = (int64_t)((now - MIN(q->unacked, now)) / MS)};
 }

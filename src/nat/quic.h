@@ -62,7 +62,8 @@ struct quic_facts {
     unsigned key_updates;
     unsigned restarts; /* see quic_restart.c */
     bool uses_bbr;
-    int64_t round_trip_us, silence_ms, unacked_ms;
+    int64_t round_trip_us; /* 0 until it has been measured */
+    int64_t silence_ms, unacked_ms;
 };
 
 /* Where a probe or a QUIC packet has its receiver's id; NULL if too short. */

@@ -58,6 +58,7 @@ struct quic {
     ngtcp2_tstamp heard;     /* when the last packet came */
     ngtcp2_tstamp unacked;   /* since when data waits; UINT64_MAX: none does */
     ngtcp2_tstamp stall_change; /* when `is_stalled` last changed */
+    ngtcp2_duration round_trip; /* smoothed; kept over a restart; 0: unknown */
     bool is_stalled;
     bool has_outlived_silence; /* one as long as the keep-alive */
     uint64_t packets_since_trim;

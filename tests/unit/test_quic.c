@@ -80,6 +80,18 @@ static void streams_with_loss(void **state)
     close_stream(ends);
 }
 
+/* The shortest that the sender has reported during measure_link(). */
+static int64_t least_round_trip_us;
+
+static void note_round_trip(void)
+{
+    const int64_t us = facts_of(&client).round_trip_us;
+
+    if (us > 0) {
+        least_round_trip_us = MIN(least_round_trip_us, us);
+    }
+}
+
 /* The percentage of the link's capacity that one stream gets. A paced writer
  * adds a block only while the link's queue is short. */
 static int64_t measure_link(const struct link_model *model, bool is_paced)
@@ -90,6 +102,7 @@ static int64_t measure_link(const struct link_model *model, bool is_paced)
     int from = -1, to = -1;
 
     start_on_lines(model, 0);
+    least_round_trip_us = INT64_MAX;
     for (int ms = 0; ms < MAX(MIN_RUN_MS, PHASES * model->phase_ms); ms++) {
         if (ms == WARM_UP_MS) {
             capacity = 0;
@@ -98,6 +111,7 @@ static int64_t measure_link(const struct link_model *model, bool is_paced)
         clock_freeze(clock_now_us() + 1000, 0);
         capacity += line_step(client.line, ms, &server);
         (void)line_step(server.line, ms, &client);
+        note_round_trip();
         if (from < 0) {
             from = quic_open_stream(client.quic);
         } else if (to < 0) {
@@ -217,6 +231,20 @@ static void speed_with_loss_when_latency_rises(void **state)
     (void)state;
     assert_in_range(measure_link(&model, false), 60, 100);
     assert_true(facts_of(&client).restarts > 1);
+}
+
+/* The round trip is three times a new connection's guess. Taken for a
+ * measurement, the guess would make the loss detector see a full queue for ten
+ * seconds, and the engine's pacer for good. */
+static void long_lossy_path_is_no_queue(void **state)
+{
+    static const struct link_model model = {
+        2500, {20, 20, 20, 20}, {150, 150, 150, 150}, 10, 0};
+
+    (void)state;
+    (void)measure_link(&model, false);
+    assert_true(facts_of(&client).uses_bbr);
+    assert_in_range(least_round_trip_us, 280000, 320000);
 }
 
 /* Short batches would cost a fast link too many system calls. */
@@ -482,6 +510,7 @@ int main(void)
         TEST(fast_link_survives_reordering),
         TEST(speed_with_random_loss),
         TEST(speed_with_loss_when_latency_rises),
+        TEST(long_lossy_path_is_no_queue),
         TEST(batches_grow_with_the_rate),
         TEST(progress_counts_acknowledged_bytes),
         TEST(streams_half_closed),
