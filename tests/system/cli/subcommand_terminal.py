@@ -170,7 +170,8 @@ def bars(ann: Shell, bob: Shell, eve: Shell) -> None:
     wait = Terminal(ann, 'wait', 'film', '--copies', '3', columns=40)
     wait.shows('Waiting for somebody')
     gets = [Terminal(bob, 'get', 'film'), Terminal(eve, 'get', 'film', columns=40, look=LOOKS[1])]
-    wait.shows(r'(?:(bob|eve)  ■*·+ +\d+%  \d+ (s|min) left\s*){2}')
+    # Ann may send nearly all pieces to one of them, who passes them on.
+    wait.shows(r'(bob|eve)  ■*·+ +\d+%  \d+ (s|min) left')
     gets[0].shows(r'film  ■*·+ +\d+%  [\d.]+ .iB/s  \d+ (s|min) left  from (ann|eve)')
     gets[1].shows(r'film  #*\.+ +\d+%\s+[\d.]+ .iB/s  \d+ (s|min) left  from ')
     says(ann, 'Sending film to', 'status')
@@ -181,7 +182,7 @@ def bars(ann: Shell, bob: Shell, eve: Shell) -> None:
         get.shows(r' ([4-9]|\d\d)%')
     ann.do('limit', 'up', 'off')
     for get in gets:
-        get.ends(r'^Saved ~/film \(24 MiB, \d+ s, from (ann|ann and \w+|\w+ and ann)\)\.')
+        get.ends(r'^Saved ~/film \(24 MiB, \d+ s, from (ann|bob|eve)( and \w+)?\)\.')
     wait.ends(r'^Done: (bob and eve|eve and bob) have film\.$')
 
 
