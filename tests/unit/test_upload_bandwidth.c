@@ -22,6 +22,7 @@ struct model {
     uint64_t counted; /* bytes begun at the last count */
     int64_t now;
     double delay_us;
+    bool is_queue_at_peer; /* `up` is then what that peer acknowledges */
 };
 
 /* Returns the mean rate of the uploads. */
@@ -40,8 +41,9 @@ static uint64_t run(struct model *m, uint64_t up, uint64_t down, int ms)
             m->n.prompt += MAX(m->n.acked, m->counted) - m->counted;
             m->counted = m->n.acked + m->n.in_flight;
             d.least_delay =
-                m->delay_us +
-                (up > 0 ? (double)m->n.in_flight * 1000 / (double)up : 0);
+                m->delay_us + (up > 0 && !m->is_queue_at_peer
+                                   ? (double)m->n.in_flight * 1000 / (double)up
+                                   : 0);
             bandwidth_expect(&m->c, &d, m->now);
             bandwidth_sample(&m->c, &m->n, m->now);
         }
@@ -108,7 +110,7 @@ static void capacity_ignores_a_queue_at_the_peers(void **state)
     static const struct {
         struct bandwidth_download d;
         bool is_paced;
-    } rows[] = {{{1e6, 5, 300}, false}, {{1e6, 200, 300}, true}};
+    } rows[] = {{{1e6, 5e3, 300e3}, false}, {{1e6, 200e3, 300e3}, true}};
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
@@ -147,14 +149,30 @@ static void capacity_survives_one_stuck_connection(void **state)
     assert_in_range(m.c.best, 550e3, 700e3);
 }
 
-/* Its first takers answer late, while its own queue is empty. */
-static void capacity_recovers_from_a_false_alarm(void **state)
+/* The only peer that we upload to acknowledges a fifth of what our uplink could
+ * carry. The round trip to the seeder shows that the queue is not ours. */
+static void capacity_is_not_lowered_by_one_slow_peer(void **state)
 {
     struct model m = {0};
 
     (void)state;
+    (void)run(&m, 3500, 0, 2000);
+    m.is_queue_at_peer = true;
+    assert_int_equal(run(&m, 700, 4750, 4000), 700);
+    assert_true(bandwidth_pacing(&m.c) <= 0 || bandwidth_pacing(&m.c) > 3000e3);
+    assert_in_range(m.c.best, 3100e3, 3600e3);
+    assert_int_equal(run(&m, 3500, 4750, 500), 3500);
+}
+
+/* For a moment all round trips are long, each for a reason at its peer. */
+static void capacity_recovers_from_a_false_alarm(void **state)
+{
+    struct model m = {.delay_us = 2e6};
+
+    (void)state;
     (void)run(&m, 0, 1000, 1000);
     assert_true(bandwidth_pacing(&m.c) > 0);
+    m.delay_us = 0;
     (void)run(&m, 5000, 1000, 15000);
     assert_int_equal(run(&m, 5000, 1000, 1000), 5000);
 }
@@ -254,6 +272,7 @@ int main(void)
         cmocka_unit_test(capacity_ignores_a_queue_at_the_peers),
         cmocka_unit_test(capacity_sinks_while_packets_queue),
         cmocka_unit_test(capacity_survives_one_stuck_connection),
+        cmocka_unit_test(capacity_is_not_lowered_by_one_slow_peer),
         cmocka_unit_test(capacity_recovers_from_a_false_alarm),
         cmocka_unit_test(capacity_survives_one_stalled_sample),
         cmocka_unit_test(capacity_makes_up_for_late_timers),

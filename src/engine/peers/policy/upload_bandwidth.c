@@ -101,7 +101,8 @@ static void estimate(struct upload_bandwidth *c,
     double span_ms = (double)(now_ms - c->sampled_ms);
     double rate = (double)acked * 1000 / span_ms;
     bool has_begun = acked + now->in_flight > then->in_flight;
-    /* One prompt answer shows that a queue is at a peer, not on our line. */
+    /* One prompt answer shows that a queue is at a peer, not on our line. So
+     * does one short round trip, since all connections share our queue. */
     bool is_full = is_standing(then->in_flight, now->in_flight, acked) &&
                    now->prompt == then->prompt && (has_begun || c->full <= 0);
 
@@ -109,7 +110,8 @@ static void estimate(struct upload_bandwidth *c,
     c->best -= c->best * span_ms / FORGET_MS;
     /* While requests wait it gives all that it can, however fast it once was.
      * A few blocks may only be waiting for one lost packet. */
-    if (!c->was_paced && is_standing(then->queue, now->queue, acked)) {
+    if (!c->was_paced && !c->was_empty &&
+        is_standing(then->queue, now->queue, acked)) {
         c->stood += MIN(then->queue, now->queue) - acked;
         is_full |= is_standing(then->in_flight, now->in_flight, acked / 2);
     } else {
@@ -124,7 +126,8 @@ static void estimate(struct upload_bandwidth *c,
     if (!c->was_empty && is_standing(then->in_flight, now->in_flight, acked)) {
         c->confirmed = c->best;
     }
-    follow_line(c, is_full && !c->was_clear, has_begun, now_ms);
+    follow_line(c, is_full && !c->was_clear && !c->was_empty, has_begun,
+                now_ms);
 }
 
 void bandwidth_expect(struct upload_bandwidth *c,
