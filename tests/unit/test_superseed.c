@@ -149,6 +149,14 @@ static void superseed_weight_prefers_spare_uplinks(void **state)
     }
 }
 
+static void superseed_is_main_relay_only_among_weak_uplinks(void **state)
+{
+    (void)state;
+    assert_true(superseed_is_main_relay(3500000, 290000));
+    assert_false(superseed_is_main_relay(3500000, 3500000));
+    assert_false(superseed_is_main_relay(0, 0));
+}
+
 static void superseed_patience_is_bounded(void **state)
 {
     static const struct {
@@ -180,6 +188,7 @@ int main(void)
         cmocka_unit_test(superseed_wait_ends_by_measured_times),
         cmocka_unit_test(superseed_is_busy_with_the_last_pieces),
         cmocka_unit_test(superseed_weight_prefers_spare_uplinks),
+        cmocka_unit_test(superseed_is_main_relay_only_among_weak_uplinks),
         cmocka_unit_test(superseed_patience_is_bounded),
     };
 

@@ -14,6 +14,7 @@ enum {
     FAR_TRIPS = 8,   /* on a long path, lost packets add more */
     SAMPLES = 8,     /* in the mean, as in TCP's smoothed round trip */
     HOPS = 3,        /* until a piece has reached all takers */
+    MAIN_RELAY_RATIO = 3,
 };
 
 static double fade(struct superseed_recent *r, int64_t now_ms)
@@ -118,6 +119,11 @@ double superseed_weight(uint64_t queue, uint64_t rate, double seeder_rate,
                     (bandwidth_queue_ms(queue, (double)rate) + PACE_BUSY_MS);
 
     return weight * weight;
+}
+
+bool superseed_is_main_relay(uint64_t rate, uint64_t others)
+{
+    return rate / MAIN_RELAY_RATIO > others;
 }
 
 /* Twice the time for the seeder's queue and window, and a delay at each hop. */

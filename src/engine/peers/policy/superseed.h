@@ -72,4 +72,9 @@ double superseed_weight(uint64_t queue, uint64_t rate, double seeder_rate,
  * on. `queue_ms` and `piece_ms` are those of the seeder's line. */
 double superseed_patience_ms(double queue_ms, double piece_ms, bool is_alone);
 
+/* Whether a downloader with an uplink of `rate` passes on far more than the
+ * others, whose uplinks add up to `others`. It must not wait for them, or they
+ * start the next items without it, and the seeder sends those twice. */
+bool superseed_is_main_relay(uint64_t rate, uint64_t others);
+
 #endif /* P2P_ENGINE_SUPERSEED_H */

@@ -22,7 +22,6 @@ enum {
 static _Thread_local struct {
     LIST_HEAD(, swarm) swarms;
     struct superseed_recent recent;
-    uint64_t turns;
 } seeded;
 
 static void note(struct swarm *s, uint32_t piece)
@@ -259,6 +258,7 @@ static int list_takers(struct swarm *s, struct spread_takers *all)
            surplus = line.rate;
 
     all->count = 0;
+    s->spread_weight = 0;
     s->spread_open = 0;
     s->spread_counted_ms = loop_now_ms(s->loop);
     for (uint32_t i = 0; i < s->slots; i++) {
@@ -275,8 +275,14 @@ static int list_takers(struct swarm *s, struct spread_takers *all)
 
         all->at[i].weight = superseed_weight(l->queue, l->rate, line.rate,
                                              surplus / (double)all->count);
+        s->spread_weight += all->at[i].room > 0 ? all->at[i].weight : 0;
     }
     return superseed_line_window(&seeded.recent, &line, s->spread_counted_ms);
+}
+
+static double random_fraction(void)
+{
+    return random_below(UINT16_MAX) / (double)UINT16_MAX;
 }
 
 /* Of a large item each taker first gets one piece, to show its uplink. */
@@ -295,7 +301,7 @@ static struct spread_taker *draw_taker(const struct swarm *s,
         }
         lot += t->room > 0 ? t->weight : 0;
     }
-    lot *= random_below(UINT16_MAX) / (double)UINT16_MAX;
+    lot *= random_fraction();
     for (size_t i = 0; i < all->count && lot >= 0; i++) {
         if (all->at[i].room > 0) {
             drawn = &all->at[i];
@@ -319,24 +325,25 @@ static void suggest_next(struct swarm *s, struct spread_takers *all)
         suggest(s, t->member, next_piece(s));
         t->room--;
         s->spread_open += !t->member->is_far;
-        s->spread_turn = ++seeded.turns;
     }
 }
 
-/* The item that has waited longest; NULL if none waits or the window is full.
- */
-static struct swarm *whose_turn(int window, int64_t now_ms)
+/* Draws an item by the weights of its downloaders, so that a weak uplink gets
+ * no more for being alone at an item. Returns NULL if no item has a suggestion,
+ * or the window is full. */
+static struct swarm *draw_item(int window, int64_t now_ms)
 {
     struct swarm *s, *next = NULL;
+    double sum = 0;
 
     LIST_FOREACH(s, &seeded.swarms, spread_link)
     {
         if (now_ms - s->spread_counted_ms < SUPERSEED_AHEAD_MS) {
             window -= s->spread_open;
         }
-        if (s->has_more &&
-            (next == NULL || s->spread_turn < next->spread_turn)) {
-            next = s;
+        if (s->has_more) {
+            sum += s->spread_weight;
+            next = sum * random_fraction() <= s->spread_weight ? s : next;
         }
     }
     return window > 0 ? next : NULL;
@@ -354,7 +361,7 @@ void spread_suggest(struct swarm *s)
     }
     s->has_more = has_suggestions(s);
     window = list_takers(s, &takers);
-    while ((next = whose_turn(window, now)) != NULL) {
+    while ((next = draw_item(window, now)) != NULL) {
         if (next != s) {
             s = next;
             (void)list_takers(s, &takers);
@@ -408,15 +415,33 @@ static void suggest_again(struct swarm *s, double queue_ms, int64_t now_ms)
     }
 }
 
+static bool is_downloading(const struct member *m)
+{
+    return m != NULL && peer_wants_us(m->peer) && !m->load.is_queued;
+}
+
 static bool has_taker(const struct swarm *s)
 {
     for (uint32_t i = 0; i < s->slots; i++) {
-        if (s->members[i] != NULL && peer_wants_us(s->members[i]->peer) &&
-            !s->members[i]->load.is_queued) {
+        if (is_downloading(s->members[i])) {
             return true;
         }
     }
     return false;
+}
+
+static bool is_main_relay_waiting(const struct swarm *s)
+{
+    uint64_t all = 0, strongest = 0;
+
+    for (uint32_t i = 0; i < s->slots; i++) {
+        const struct member *m = s->members[i];
+
+        all += m != NULL ? m->load.rate : 0;
+        strongest =
+            is_downloading(m) ? MAX(strongest, m->load.rate) : strongest;
+    }
+    return superseed_is_main_relay(strongest, all - strongest);
 }
 
 void spread_poll(struct swarm *s, int64_t now_ms)
@@ -442,7 +467,8 @@ void spread_poll(struct swarm *s, int64_t now_ms)
     /* For a while, an item that is out gives way to new pieces of others. */
     s->is_spreading =
         is_first || (now_ms - c.spread_ms < 2 * SWARM_POLL_MS &&
-                     (has_new || now_ms - s->seen_ms < SPREAD_YIELD_MS));
+                     (has_new || now_ms - s->seen_ms < SPREAD_YIELD_MS) &&
+                     !is_main_relay_waiting(s));
     spread_suggest(s);
     if (has_new && s->member_count > 1) {
         suggest_again(s, bandwidth_queue_ms(line.queue, line.rate), now_ms);

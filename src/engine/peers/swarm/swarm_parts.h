@@ -245,8 +245,8 @@ struct swarm {
     double spread_ms;        /* from a suggestion until its taker has it */
     uint32_t spread_next;    /* the piece to suggest next */
     LIST_ENTRY(swarm) spread_link; /* while `spread` exists */
-    uint64_t spread_turn; /* order of its last suggestion among all items */
-    int spread_open;      /* suggestions in the line's window */
+    double spread_weight;      /* of its downloaders that have room for more */
+    int spread_open;           /* suggestions in the line's window */
     int64_t spread_counted_ms; /* as of then */
     bool has_more;             /* pieces to suggest, and a taker for them */
     bool is_spreading;         /* new pieces keep our line busy */
