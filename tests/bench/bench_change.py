@@ -2,9 +2,10 @@
 # SPDX-License-Identifier: MIT
 """What one small change to a watched and followed folder costs, beside release 0.8.
 
-    bench_change.py [calls] [cpu] [offline]
+    bench_change.py [calls] [flat] [cpu] [offline]
 
   calls    stat calls of each end for one new or deleted file among 5,000, also after a quiet minute
+  flat     the same, with all files in one directory
   cpu      CPU time of both ends for one new file among 100,000, after a quiet minute (best of 3)
   offline  traffic for one new file among 10,000, with the tracker on and off
 
@@ -33,12 +34,13 @@ Figures = dict[str, float]
 class Folder:
     """Anna watches it and Bob follows it. The first changes cost a whole scan, and are over."""
 
-    def __init__(self, lab: Lab, build: Optional[str], files: int) -> None:
+    def __init__(self, lab: Lab, build: Optional[str], files: int, is_flat: bool) -> None:
         self.lab = lab
         self.anna = lab.member('anna', 'club', build=build)
         self.bob = lab.member('bob', 'club', self.anna, build=build)
-        self.top, self.copy = write_photos(lab.path('photos'), files), self.bob.home + '/photos'
-        self.names = ('/1/new%d' % n for n in itertools.count())
+        self.top, self.copy = lab.path('photos'), self.bob.home + '/photos'
+        write_photos(self.top + '/0' * is_flat, files, files if is_flat else 100)
+        self.names = ('/0/new%d' % n for n in itertools.count())
         self.anna.do('upload_file %s club --watch' % self.top, PATIENCE)
         self.bob.do('download_file club photos', PATIENCE)
         self.bob.do('follow club photos --into ' + self.bob.home)
@@ -103,13 +105,14 @@ def offline(folder: Folder) -> Figures:
     return figures
 
 
-def compare(story: Callable[[Folder], Figures], files: int) -> dict[str, Figures]:
+def compare(story: Callable[[Folder], Figures], files: int,
+            is_flat: bool = False) -> dict[str, Figures]:
     old = os.environ.get('BENCH_OLD')
     table = {}
     for name, build in {'p2ptui': None,
                         **({'0.8': old} if old else rivals.build_releases(['0.8']))}.items():
         with Lab(build=build) as lab:
-            table[name] = story(Folder(lab, build, files // SCALE))
+            table[name] = story(Folder(lab, build, files // SCALE, is_flat))
     print('%-52s' % '' + ''.join('%12s' % name for name in table))
     for what in table['p2ptui']:
         print('%-52s' % what + ''.join('%12.5g' % one[what] for one in table.values()), flush=True)
@@ -120,13 +123,14 @@ def main() -> None:
     if not enter_own_network():
         return
     allow_inspection()
-    stories = {'calls': (calls, 5000), 'cpu': (cpu, 100000), 'offline': (offline, 10000)}
+    stories = {'calls': (calls, 5000), 'flat': (calls, 5000, True), 'cpu': (cpu, 100000),
+               'offline': (offline, 10000)}
     for name in sys.argv[1:] or stories:
         print('-- ' + name, flush=True)
         table = compare(*stories[name])
         for what, value in table['p2ptui'].items():
             if name != 'cpu':
-                goals.at_most(what, value, 1000 if name == 'calls' else 100)
+                goals.at_most(what, value, 100 if name == 'offline' else 1000)
             elif '0.8' in table:
                 goals.at_most(what + ", against 0.8's", value / table['0.8'][what], 0.5)
     goals.finish()
