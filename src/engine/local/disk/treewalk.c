@@ -63,7 +63,8 @@ static int examine(const struct treewalk *w, struct treewalk_entry *x,
     if (strncmp(x->name, EXCLUSION_UPLOAD, strlen(EXCLUSION_UPLOAD)) == 0) {
         return 0;
     }
-    if (fstatat(x->parent->fd, x->name, &x->status, AT_SYMLINK_NOFOLLOW) < 0) {
+    if ((w->recall == NULL || !w->recall(w->arg, x)) &&
+        fstatat(x->parent->fd, x->name, &x->status, AT_SYMLINK_NOFOLLOW) < 0) {
         return leave_out(w, x->path, LEFTOUT_NONE);
     }
     cause = apply_rules(w, x->path, S_ISDIR(x->status.st_mode));

@@ -36,6 +36,9 @@ struct treewalk {
     bool (*passes_over)(const struct dirent *entry); /* or NULL */
     /* For exclusion_spares_published(). NULL: nothing is. */
     bool (*is_published)(void *arg, const char *path);
+    /* May fill in the status of an entry that is known to be unchanged, which
+     * saves its stat(). Returns whether it did. May be NULL. */
+    bool (*recall)(void *arg, struct treewalk_entry *x);
     struct err *err; /* if set, an unusable nested .p2pignore ends the walk */
     /* Why it is left out, given the verdict of `exclusion`. */
     enum leftout_cause (*judge)(void *arg, const struct treewalk_entry *x,

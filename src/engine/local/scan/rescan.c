@@ -5,7 +5,9 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
+#include "engine/local/disk/sidecar.h"
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/item.h"
@@ -155,6 +157,36 @@ static size_t skip(struct rescan *r, const char *directory)
     return end - first;
 }
 
+static struct timespec timespec_of(int64_t ns)
+{
+    return (struct timespec){.tv_sec = (time_t)(ns / 1000000000),
+                             .tv_nsec = (long)(ns % 1000000000)};
+}
+
+/* In a directory that is read, a file that no event named keeps the status of
+ * the last version. A write through a mapping gives no event. */
+static bool recall(const struct rescan *r, const char *path, struct stat *out)
+{
+    const struct manifest *m = r->base->record->manifest;
+    const size_t after = find_first_after(m, path);
+    const struct storage_stamp *s;
+
+    if (after == 0 || strcmp(m->files[after - 1].true_path, path) != 0 ||
+        !is_current(r->base, (uint32_t)after - 1) || sidecar_is_mapped(path) ||
+        tree_is_below(r->changed, path)) {
+        return false;
+    }
+    s = &r->base->record->stamps[after - 1];
+    *out = (struct stat){
+        .st_mode = S_IFREG | (m->files[after - 1].is_executable ? S_IXUSR : 0),
+        .st_size = (off_t)s->size,
+        .st_mtim = timespec_of(s->mtime_ns),
+        .st_ctim = timespec_of(s->ctime_ns),
+        .st_ino = (ino_t)s->inode,
+        .st_dev = (dev_t)s->device};
+    return true;
+}
+
 /* The walk has counted the names down to a skipped directory. */
 static void note_hidden(const struct rescan *r, struct map *set,
                         const char *path)
@@ -212,6 +244,7 @@ bool rescan_run(struct rescan *r, const struct hash_reuse *base, struct tree *t,
     partial.rescan = r;
     partial.skip = skip;
     partial.fill = fill;
+    partial.recall = recall;
     if (rescan_is_all(r) || setup->only != NULL ||
         tree_scan(t, &partial, &(struct err){0}) < 0) {
         return false;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* rescan: which directories of a watched folder must be read for its next
- * version: those above and below a changed path. The entries of the others
- * come from the last version.
+ * version: those above and below a changed path. The entries of the others,
+ * and the status of unchanged files, come from the last version.
  */
 #ifndef P2P_ENGINE_RESCAN_H
 #define P2P_ENGINE_RESCAN_H

@@ -283,6 +283,14 @@ static bool is_published(void *arg, const char *path)
     return setup->keeps != NULL && setup->keeps(setup->arg, path);
 }
 
+static bool recall(void *arg, struct treewalk_entry *x)
+{
+    const struct tree_setup *setup = ((struct tree_scan *)arg)->setup;
+
+    return setup->rescan != NULL &&
+           setup->recall(setup->rescan, x->path, &x->status);
+}
+
 static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
                                 enum leftout_cause rule)
 {
@@ -796,6 +804,7 @@ int tree_scan(struct tree *t, const struct tree_setup *setup, struct err *e)
                           .walk = {.cancel = setup->cancel,
                                    .passes_over = is_removal,
                                    .is_published = is_published,
+                                   .recall = recall,
                                    .err = e,
                                    .judge = judge,
                                    .on_left_out = leave_out,

@@ -22,6 +22,7 @@ struct lastnested;
 struct map;
 struct profiledb;
 struct rescan;
+struct stat;
 
 struct tree_file {
     char *path;    /* relative to the top; the name itself for a single file */
@@ -91,10 +92,12 @@ struct tree_setup {
     void (*on_mount)(void *arg, const char *point); /* or NULL */
     void *arg;
     /* Or NULL. `skip` counts the files that `fill` will add for a directory; 0:
-     * it is read. `fill` tells whether they need stand-ins. */
+     * it is read. `fill` tells whether they need stand-ins. `recall` is as in
+     * treewalk.h. */
     struct rescan *rescan;
     size_t (*skip)(struct rescan *r, const char *directory);
     bool (*fill)(const struct rescan *r, struct tree *t);
+    bool (*recall)(const struct rescan *r, const char *path, struct stat *out);
 };
 
 /* Look at the files. Blocks. An entry of a directory that cannot be shared is
