@@ -29,20 +29,26 @@
 #include "wire/manifest.h"
 
 enum {
-    FIRST_MS = 200,     /* a pending download for it may be on its way */
-    FILES_PER_MS = 100, /* longer where reading it twice costs more */
-    RETRY_MS = 10000,   /* after a failure */
+    /* Delay before a fetch, since a pending download may be about to fetch the
+     * same manifest. */
+    FIRST_MS = 200,
+    /* That delay grows by 1 ms for this many files, since fetching a large
+     * manifest twice costs more. */
+    FILES_PER_MS = 100,
+    RETRY_MS = 10000, /* after a failure */
+    /* The average rate of manifest fetches. */
     BYTES_PER_MS = 10,
 };
 
+/* The difference between the local version `held` and the version `newest`. */
 struct estimate {
     STAILQ_ENTRY(estimate) link;
     uint8_t held[INDEX_HASH];
     char newest[CARD_HASH_SIZE];
     uint64_t bytes;
     struct diff_counts changes;
-    uint32_t removed;                 /* of the selected files */
-    char computer[TEXT_NAME_MAX + 1]; /* that made it, or "" */
+    uint32_t removed; /* selected files that the update removes */
+    char computer[TEXT_NAME_MAX + 1]; /* that published `newest`, or "" */
     bool is_queued;
 };
 
@@ -52,10 +58,10 @@ struct newer {
     STAILQ_HEAD(, estimate) queue;
     struct timer *pause;
     bool is_busy;
-    struct estimate job; /* a copy; the worker has it and `manifest` */
+    struct estimate job; /* a copy; the worker uses it and `manifest` */
     struct manifest *manifest;
     struct profiledb *db;
-    struct index_key held; /* of the job, as the next three */
+    struct index_key held; /* this and the rest belong to the job */
     struct listing listing;
     char publisher[CARD_NAME_SIZE];
     struct diff_counts changes;
@@ -121,7 +127,9 @@ static void compare(void *arg)
 
 /* ---- One at a time ------------------------------------------------------ */
 
-/* A failed one is tried again at its next change or display. */
+/* Stores the job's result, and starts the pause before the next job. A failed
+ * estimate is dropped, and tried again when its catalog entry next changes or
+ * is displayed. */
 static void end_job(struct newer *n, int code)
 {
     struct estimate *e = map_get(n->by_held, n->job.held, INDEX_HASH);
@@ -213,7 +221,7 @@ static void on_list(void *arg, int code, const char *text,
     }
     l = catalog_listing(f);
     if (index_wanted_hex(n->core->index, l.hash) != NULL ||
-        inquiry_is_running(n->core, l.hash)) { /* it is pending, or followed */
+        inquiry_is_running(n->core, l.hash)) { /* wanted or being fetched */
         end_job(n, P2P_ENOENT);
     } else {
         n->held = held->key;
@@ -248,7 +256,9 @@ static void on_pause(void *arg)
 
 /* ---- Noticing ----------------------------------------------------------- */
 
-/* The download that is older; none when this version is complete here. */
+/* Returns the main download of the item of `f` if that is an older version.
+ * NULL if there is none, or if this version or a later one has been completed
+ * here. */
 static struct index_row *find_older(struct index *x,
                                     const struct catalog_file *f)
 {
@@ -281,7 +291,8 @@ void newer_note(struct newer *n, const struct catalog_file *f,
         return;
     }
     if (row == NULL && held->wish == INDEX_NOT_WANTED) {
-        transfer_update_retire(n->core, held, true); /* so it is listed again */
+        /* The copy was replaced, not withdrawn, so list it again. */
+        transfer_update_retire(n->core, held, true);
     }
     if (e == NULL) {
         e = mem_calloc(1, sizeof *e);

@@ -104,7 +104,8 @@ static bool was_uploaded(struct core *c, const struct index_row *row)
     return was;
 }
 
-/* The tracker counts only the copies of the newest version. */
+/* The tracker counts only the copies of the newest version. Other members may
+ * hold earlier ones, so the version history is consulted too. */
 bool original_has_no_copy(struct core *c, const struct index_row *row)
 {
     struct profiledb *db = profile_db(c->profile);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* original: my own item where I shared it, and the versions that my other
- * computers publish. docs/internals/versions.md has the rules.
- */
+/* original: an original is the copy from which the user shared an item. This
+ * module finds it, and detects when it is "behind": another of the user's
+ * computers has published a later version. See docs/internals/versions.md. */
 #ifndef P2P_ENGINE_ORIGINAL_H
 #define P2P_ENGINE_ORIGINAL_H
 
@@ -12,32 +12,41 @@ struct core;
 struct index_row;
 struct listing;
 
-/* In the table meta: a version that this computer sends, until it has a row. */
+/* Keys in the table "meta". Each marks a version that this computer is
+ * publishing, until that version has a row. */
 #define SENT_PREFIX "sent "
 #define SENT_KEY SENT_PREFIX "%s/%s/%s" /* group id, name, hash */
 
-/* False for NULL, a file of a served directory, and additions. */
+/* Whether `row` is an original of which the user is the author. False for NULL,
+ * for a file of a served directory, and for additions (additions_name.h). */
 bool original_is_mine(const struct core *c, const struct index_row *row);
 
-/* That of the item of `l`, also while it is being updated; or NULL. */
+/* Returns the user's original of the item of `l`, even while it is being
+ * updated. NULL if there is none, or it is being removed. */
 struct index_row *original_of(const struct core *c, const struct listing *l);
 
-/* The same, if `l` is a later version from another computer. */
+/* Like original_of(), but only if `l` is a later version that the user
+ * published from another computer. */
 struct index_row *original_behind(struct core *c, const struct listing *l);
 
-/* The version that `row` is behind, or NULL. */
+/* Returns the catalog's entry for the version that the original `row` is
+ * behind, or NULL. */
 const struct catalog_file *original_newer(struct core *c,
                                           const struct index_row *row);
 
-/* Of a row that is no longer listed; false when its item is withdrawn. */
+/* For a row whose version is no longer listed: whether another version has or
+ * may have replaced it. False only if the current file list shows that the
+ * whole item was withdrawn. */
 bool original_may_be_replaced(struct core *c, const struct index_row *row);
 
 /* True if it is certain that neither another computer nor the trash has any
- * version of it, so that a revert cannot work. */
+ * version of the item of `row`, so that a revert cannot work. */
 bool original_has_no_copy(struct core *c, const struct index_row *row);
 
-/* "3fa9c1d2, from laptop"; `computer` may be NULL. free(). */
+/* Returns a version's name for messages, such as "3fa9c1d2, from laptop".
+ * `computer` may be NULL. The caller frees the result. */
 char *original_name_version(const char *hash, const char *computer);
+/* Likewise, the message that this computer is behind that version. */
 char *original_describe_behind(const char *hash, const char *computer);
 
 #endif /* P2P_ENGINE_ORIGINAL_H */

@@ -120,7 +120,7 @@ int pending_enqueue(struct core *c, const struct pending_request *w,
     pending_store_bind(o, &l);
     pending_store_make_ready(o);
     if (!pending_store_keep(o, e) && e->code != 0) {
-        o->is_followed = false; /* the result says it */
+        o->is_followed = false; /* the caller is told, so skip on_end() */
         pending_store_drop(o);
         return e->code;
     }
@@ -185,7 +185,8 @@ static void withdraw(struct pending_item *o)
     }
 }
 
-/* A command's download is not stored while it starts. */
+/* The first loop finds the downloads that have a row. The second finds those of
+ * commands, which usually have none while they start. */
 void pending_unpublished(struct core *c, const uint8_t hash[32])
 {
     struct pending_set *all = pending_store_of(c);
@@ -248,8 +249,8 @@ void pending_user_changed(struct core *c)
 
 /* ---- Life --------------------------------------------------------------- */
 
-/* What the tracker's notice of a new version does, for one that members tell.
- */
+/* Another member offers the new version `f` directly. Ends the older versions,
+ * as the tracker's notice of a new version would. */
 static void end_older(struct core *c, const char *group,
                       const struct catalog_file *f)
 {
@@ -304,7 +305,8 @@ void pending_open(struct core *c)
     }
     all->authors = map_new();
     all->stalled = map_new();
-    all->first_rank = all->last_rank = UINT32_MAX / 2; /* room on both sides */
+    /* Leave room for ranks on both sides. */
+    all->first_rank = all->last_rank = UINT32_MAX / 2;
     all->soon = timer_new(c->loop, pending_window_on_soon, all);
     all->tick = timer_new(c->loop, pending_window_on_tick, all);
     all->retry = timer_new(c->loop, pending_window_on_retry, all);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* pending: downloads that were requested but have no transfer yet. One that
- * cannot start is stored in profile.db, shown as a row of the index, and
- * started when the obstacle is gone. See docs/internals/download.md. */
+/* pending: downloads that were requested but have no transfer yet. A pending
+ * download that cannot start is stored in profile.db, is listed as a row of the
+ * index, and starts by itself when the obstacle is gone. The code also calls a
+ * pending download an "order". See docs/internals/download.md. */
 #ifndef P2P_ENGINE_PENDING_H
 #define P2P_ENGINE_PENDING_H
 
@@ -17,51 +18,65 @@ struct err;
 struct listing;
 struct manifest;
 
-/* c->pending: make it, read it after the items, and release it after the
- * workers. */
+/* pending_open() creates c->pending. pending_load() restores the stored
+ * downloads; call it after the items are loaded. pending_close() frees
+ * everything; call it after the workers have ended. */
 void pending_open(struct core *c);
 void pending_load(struct core *c);
 void pending_close(struct core *c);
 
-/* The engine ends: commands are answered, their downloads are kept. Before the
- * transfers are shut down. */
+/* Call when the engine stops, before the transfers are shut down. Posts the
+ * outstanding result notices, and abandons all attempts to start a download.
+ * Those downloads stay pending. */
 void pending_stop(struct core *c);
 
-/* Begins at once. `request` is answered when the file is there, when it is
- * refused, or when the download has to wait for a tracker or a disk. */
+/* Starts a download at once, without queueing it. The command `request` is
+ * answered when the item is downloaded, when the download is refused, or when
+ * it has to wait for a tracker or a disk. */
 void pending_start(struct core *c, const struct pending_request *w,
                    uint64_t request);
 
-/* The same without a tracker: `l` counts in the group, and `m`, which is taken,
- * is what it names. */
+/* Like pending_start(), for a known version, so that neither the file list nor
+ * the manifest is fetched. `l` must be a listing that is valid in the group,
+ * and `m` its manifest. Takes ownership of `m`. */
 void pending_start_known(struct core *c, const struct pending_request *w,
                          const struct listing *l, const char *publisher,
                          struct manifest *m, uint64_t request);
 
-/* Store a download that waits for its turn; its end is told in a notice.
- * P2P_ETOOBIG when the index is full. */
+/* Queues a download of `f` that no command waits for. Its result is reported in
+ * a notice, or to the follower. Returns 0, or P2P_ETOOBIG if the index is full.
+ * `e->code` must be 0 on entry. */
 int pending_enqueue(struct core *c, const struct pending_request *w,
                     const struct catalog_file *f, struct err *e);
 
+/* Registers the callbacks of the follow rules; `f` is borrowed. */
 void pending_set_follower(struct core *c, const struct pending_follower *f,
                           void *arg);
 void *pending_follower_arg(const struct core *c);
 
-/* One that has a transfer goes on. */
+/* Drops a follow rule's pending download of this version. A download that
+ * already has a transfer is not affected. */
 void pending_cancel_followed(struct core *c, const uint8_t hash[32]);
 
-/* A tracker, a group or a disk may be back. */
+/* Re-examines the held downloads, because a tracker, a group or a disk may be
+ * available again. */
 void pending_retry(struct core *c);
 
-/* These end downloads, or hold them, with a notice. */
+/* A version was withdrawn. Its pending downloads fail, except those that wait
+ * briefly for a next version (pending_run_withdrawn()). */
 void pending_unpublished(struct core *c, const uint8_t hash[32]);
+/* The user is no longer in `group`. Its pending downloads fail. */
 void pending_group_lost(struct core *c, const char *group);
+/* The logged-in user has changed. Posts a notice that counts the downloads
+ * which must wait for the next login, and calls pending_retry(). */
 void pending_user_changed(struct core *c);
 
-/* The option --keep or --no-keep of `get` or `follow`. */
+/* Returns which of --keep and --no-keep a `get` or `follow` command has. */
 enum keep_choice pending_keep_choice(const struct command *command);
 
-/* Check --keep and --no-keep. True: it has sent an error. */
+/* Refuses a command that has both --keep and --no-keep: answers it with an
+ * error, and returns true. With --keep alone, warns if a setting lets the trash
+ * delete replaced files anyway. */
 bool pending_refuse_options(struct core *c, const struct command *command);
 
 #endif /* P2P_ENGINE_PENDING_H */

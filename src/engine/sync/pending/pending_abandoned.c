@@ -12,7 +12,7 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/intl.h"
 
-/* An unfinished main copy that this download may overrule, or NULL. */
+/* Returns an unfinished main copy that this download may override, or NULL. */
 static struct index_row *find_unfinished(const struct pending_item *o)
 {
     struct index_row *row =
@@ -28,7 +28,9 @@ static struct index_row *find_unfinished(const struct pending_item *o)
                : NULL;
 }
 
-/* If a subcommand has had to start the engine, nothing was running before. */
+/* A command from front end 0 that is not the TUI is a subcommand that had to
+ * start the engine. The download was not running before, so it counts as
+ * interrupted. */
 bool pending_is_abandoned(const struct pending_item *o,
                           const struct index_row *row)
 {

@@ -16,7 +16,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-enum { REFUSAL_MS = 10000 /* after which a full target is tried again */ };
+enum { REFUSAL_MS = 10000 /* until a full disk is tried again */ };
 
 struct pending_attempt *pending_attempt_await(struct pending_item *o,
                                               bool asks_tracker)
@@ -66,7 +66,7 @@ bool pending_attempt_has_group(struct pending_item *o)
         (g == NULL || strcmp(group_roster(g)->group, o->group_id) != 0)) {
         g = group_find_id(c, o->group_id);
         if (g != NULL) {
-            mem_set_string(&o->group, group_name(g)); /* its label changed */
+            mem_set_string(&o->group, group_name(g)); /* it was renamed */
         }
     }
     return o->group != NULL ? g != NULL : map_count(c->groups) > 0;

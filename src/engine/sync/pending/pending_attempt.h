@@ -6,43 +6,61 @@
 
 #include "engine/sync/pending/pending_store.h"
 
-/* The argument for a callback, and the download that it is for; NULL when the
- * attempt was given up meanwhile. */
+/* Marks the attempt as waiting for a callback, and returns that callback's
+ * argument. `asks_tracker` says whether the wait may be for the tracker. */
 struct pending_attempt *pending_attempt_await(struct pending_item *o,
                                               bool asks_tracker);
+/* The callback calls this first. Returns the download, or NULL if the attempt
+ * was abandoned meanwhile; `a` is freed in that case. */
 struct pending_item *pending_attempt_resume(struct pending_attempt *a);
 
-/* Is the user in a group that could have it? */
+/* Whether the user is in the download's group, or in any group if it has none
+ * yet. Updates `o->group` if the group's local name has changed. */
 bool pending_attempt_has_group(struct pending_item *o);
 
-/* What keeps its target from taking it, as last seen. */
+/* Why the destination cannot take the download, by the last check: its disk is
+ * unmounted, full or over quota. Otherwise PENDING_NO_CAUSE. */
 enum pending_cause pending_attempt_disk_cause(const struct pending_item *o);
+/* Whether the error `code` means that the tracker is unavailable. */
 bool pending_attempt_is_tracker_away(int code);
 
-/* The row of its version, unless that is only pending. */
+/* Returns the row of the main copy of the wanted version, or NULL. Never the
+ * row of a pending download. */
 struct index_row *pending_attempt_held(const struct pending_item *o);
 
-/* Its command can be canceled from now on; the download is kept then. */
+/* Takes over the cancellation of the download's command. A cancel answers the
+ * command, and keeps the download pending if it can be stored. */
 void pending_attempt_own(struct pending_item *o);
 
-/* Answer its command, if one waits; the download goes on without. */
+/* Answers the download's command, if one waits, and detaches it. The download
+ * itself is not ended. */
 void pending_attempt_release(struct pending_item *o, int code,
                              const char *text);
 
-/* It is about to wait for a transfer, which answers its command. */
+/* Moves the download to PENDING_RUNNING and removes its pending row. Call it
+ * just before waiting for the transfer, which then answers the command. */
 void pending_attempt_hand_over(struct pending_item *o);
 
 /* ---- Ends with the attempt's error; each may free the download ---- */
 
+/* Only sets the attempt's error. If `text` is NULL, a standard message for
+ * `code` is used. */
 void pending_attempt_set_error(struct pending_item *o, int code,
                                const char *text);
 
-/* A command gets the refusal. Without one the row stays, and shows it. */
+/* Fails the download. A waiting command gets the error, and the download is
+ * dropped. Otherwise the failure is tallied and the row stays to show it,
+ * unless the download is a follow rule's, or its resolved item no longer exists
+ * (P2P_ENOENT). */
 void pending_attempt_refuse(struct pending_item *o);
+/* Holds the download until `cause` is gone, and tells a waiting command that it
+ * is kept. Drops the download if it cannot be stored. */
 void pending_attempt_defer(struct pending_item *o, enum pending_cause cause);
 
-/* One of the two, by the error; the second sets that first. */
+/* Defers the download if it only lacks the tracker or a login, and otherwise
+ * refuses it. */
 void pending_attempt_give_up(struct pending_item *o);
+/* pending_attempt_set_error(), then pending_attempt_give_up(). */
 void pending_attempt_fail(struct pending_item *o, int code, const char *text);
 
 #endif /* P2P_ENGINE_PENDING_ATTEMPT_H */

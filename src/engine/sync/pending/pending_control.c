@@ -31,13 +31,15 @@ static bool is_called(const struct index_row *row, const char *group,
            listing_is_by(&l, row->publisher, words);
 }
 
-/* Words that are not resolved yet differ from nothing. */
+/* An empty string is a field that is not resolved yet, and matches anything. */
 static bool differs(const char *a, const char *b)
 {
     return a[0] != '\0' && b[0] != '\0' && strcmp(a, b) != 0;
 }
 
-/* P2P_EINVAL when the name fits files of several groups or people. */
+/* Finds the row of the pending download that `command` names. Returns 0,
+ * P2P_ENOENT, or P2P_EINVAL if the name fits items of several groups or
+ * authors. */
 static int find(struct core *c, const struct command *command,
                 struct index_row **out, struct err *e)
 {
@@ -138,7 +140,8 @@ static void set_sequential(struct pending_item *o,
     (void)pending_store_keep(o, NULL);
 }
 
-/* A stored download may stand for an earlier command too, so it is kept. */
+/* A stored download is kept, since an earlier command may have requested it
+ * too. */
 static void interrupt(struct pending_item *o)
 {
     if (o->list == PENDING_RUNNING) {
@@ -186,8 +189,9 @@ unsigned pending_control_clear(struct core *c)
     return count;
 }
 
-/* Its number in its list. It and those before it get ranks below all others,
- * so that no more than these are stored anew. */
+/* Moves `o` to position `place` (from 1) of its list, and returns the position
+ * that it got. It and the downloads before it get ranks below all others, so
+ * that only these have to be stored again. */
 static uint32_t move_up(struct pending_item *o, uint64_t place)
 {
     struct pending_queue *list = &o->all->lists[o->list];
@@ -217,7 +221,8 @@ static uint32_t move_up(struct pending_item *o, uint64_t place)
     return number;
 }
 
-/* Places at the front belong to transfers: it has to become one. */
+/* The `queue` command. The first PENDING_WINDOW_LARGE positions belong to
+ * transfers, so a ready download that is moved there starts at once. */
 static void queue_order(struct pending_item *o, const struct command *command)
 {
     uint64_t place = (uint64_t)command->number;
@@ -306,7 +311,7 @@ static void remove_order(struct pending_item *o, const struct command *command)
 }
 
 static const struct {
-    pending_action *change; /* to all downloads when no name is given */
+    pending_action *change; /* applies to all if no name is given */
     pending_action *answer;
 } actions[COMMAND_KIND_COUNT] = {
     [COMMAND_PAUSE] = {pause_order, reply_row},
@@ -324,7 +329,8 @@ static const struct {
     [COMMAND_DROP_PEER] = {NULL, reply_not_begun},
 };
 
-/* In the order of the queue. What a change appends is not met again. */
+/* Applies a command to all pending main copies, in queue order. A download that
+ * the change appends to its own list is not visited again. */
 static void change_all(struct pending_set *all, const struct command *command)
 {
     for (int list = 0; list < PENDING_LISTS; list++) {

@@ -10,21 +10,27 @@ struct command;
 struct core;
 struct index_row;
 
-/* The row of the one download that a user's words mean; or NULL. */
+/* Returns the row of the pending download that `command` names. NULL if there
+ * is none, or if the name is ambiguous. */
 struct index_row *pending_control_named(struct core *c,
                                         const struct command *command);
 
-/* For core->pending: no download that it fulfils or outdates hides a copy. */
+/* The hook core->pending->note_copy: `copy` is about to enter the index.
+ * Removes the rows of the pending downloads that it fulfils or makes obsolete,
+ * since they would hide it. */
 void pending_control_note_copy(struct core *c, const struct index_row *copy);
 
-/* Before a cancel: the download is to rest if `request` has set it going. */
+/* Call before canceling the command `request`, to stop its download too. A
+ * transfer that the command created or resumed is paused at the cancel. A
+ * download that is neither running nor stored is dropped. */
 void pending_control_interrupt(struct core *c, uint64_t request);
 
 /* Forgets the pending downloads that have failed; returns their number. */
 unsigned pending_control_clear(struct core *c);
 
-/* True when the command names a pending download, and is answered. A command
- * for all downloads is applied to the pending ones, and left to its handler. */
+/* Handles a command that names a pending download: answers it, and returns
+ * true. Otherwise returns false, and the command's usual handler must run. A
+ * command for all downloads is applied to the pending main copies first. */
 bool pending_control_run(struct core *c, const struct command *command);
 
 #endif /* P2P_ENGINE_PENDING_CONTROL_H */

@@ -29,7 +29,8 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-/* The choice of an earlier download is added, if it is right. NULL: all. */
+/* Returns the files that --only selects, or NULL for all. The selection of an
+ * earlier pending download of this copy is added, if it fits the manifest. */
 static struct bitfield *choose_files(struct pending_item *o)
 {
     const struct manifest *m = o->attempt->manifest;
@@ -78,7 +79,9 @@ void pending_copy_forget(struct pending_item *o, struct index_row *row)
     timer_start(o->all->soon, 0);
 }
 
-/* False when a further copy lies there, which comes first. */
+/* Sets the attempt's `directory` and `file_name`. Returns false if a copy at
+ * that path must be dealt with first: a secondary one, or one that is being
+ * removed. */
 static bool choose_place(struct pending_item *o, const struct index_row *older)
 {
     struct pending_attempt *a = o->attempt;
@@ -89,7 +92,8 @@ static bool choose_place(struct pending_item *o, const struct index_row *older)
 
         mem_set_string(&a->directory, older->directory);
         mem_set_string(&a->file_name, older->file_name);
-        /* The wanted version may still be on its way out of this place. */
+        /* A copy of the wanted version may still be being removed from this
+         * path. */
         memcpy(key.hash, a->manifest->hash, sizeof key.hash);
         there = index_find(o->all->core->index, &key);
         return there == NULL || !transfer_is_going(there->transfer);
@@ -115,7 +119,8 @@ static bool choose_place(struct pending_item *o, const struct index_row *older)
     return false;
 }
 
-/* A named place has the main copy only if the item has no other. */
+/* Sets the role and claim of `r`. An update keeps the role of `older`. A named
+ * destination begins as the main copy only if the item has no other. */
 static void choose_role(const struct pending_item *o,
                         const struct index_row *older, struct item_record *r)
 {
@@ -136,8 +141,8 @@ static void choose_role(const struct pending_item *o,
     }
 }
 
-/* A new main copy has at least the files of the changed one that it replaces.
- */
+/* A new main copy selects at least the files of the modified copy that it
+ * replaces. */
 static void inherit_choice(const struct pending_item *o, struct item_record *r)
 {
     const struct index_row *held = pending_attempt_held(o);
@@ -155,7 +160,8 @@ static void inherit_choice(const struct pending_item *o, struct item_record *r)
     }
 }
 
-/* Whether a command has the chosen place, or a role that this copy may get. */
+/* Whether a lock is in the way: on the chosen path, or on the main role if this
+ * copy may get it. */
 static bool is_place_locked(const struct pending_item *o,
                             const struct index_row *older)
 {
@@ -229,13 +235,15 @@ void pending_copy_start(struct pending_item *o, const struct index_row *older)
     }
     pending_replace_selection(o, older, NULL);
     if (older != NULL && !transfer_update_prepare(older->transfer)) {
-        a->look = (struct pending_look){0}; /* the next waits for its files */
+        /* Check the path again at the next try. */
+        a->look = (struct pending_look){0};
         return;
     }
     r = mem_calloc(1, sizeof *r);
     choose_role(o, older, r);
     r->is_original = is_original;
-    r->is_adopted = is_original && !o->is_followed; /* whatever lies there */
+    /* A command vouches that the files at the path are the original. */
+    r->is_adopted = is_original && !o->is_followed;
     r->mode = o->is_followed || is_original ? ITEM_FOLLOW : ITEM_FETCH;
     r->chosen = choose_files(o);
     inherit_choice(o, r);

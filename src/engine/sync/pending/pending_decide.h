@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* pending_decide: decides whether to download, update, copy or do nothing. */
+/* pending_decide: given what this computer already has, decides whether a
+ * request downloads the item, updates a copy, makes another copy, does nothing
+ * or is refused. A pure function without I/O. */
 #ifndef P2P_ENGINE_PENDING_DECIDE_H
 #define P2P_ENGINE_PENDING_DECIDE_H
 
@@ -11,25 +13,26 @@ struct index_row;
 struct listing;
 
 struct pending_facts {
-    const struct listing *listed; /* the catalog's version; NULL: none counts */
-    const struct index_row *held; /* NULL: not on this computer */
-    enum place_state place;       /* of `held`, just looked at */
-    const char *directory;        /* that the user named; NULL: any */
+    const struct listing *listed; /* the catalog's valid listing, or NULL */
+    const struct index_row *held; /* the local copy, or NULL */
+    enum place_state place;       /* of the path of `held`, just checked */
+    const char *directory;        /* the named destination; NULL: any */
     const char *file_name;        /* NULL: any */
-    bool is_changed; /* `held` is a download that was changed, or lacks files */
-    bool is_on_same_disk; /* as the place that the user named */
-    bool is_older; /* `held` is an older version, where this one is wanted */
-    bool adopts;   /* the place of `held`: its content decides anew */
-    bool updates_original; /* `held` is the user's own, who asks for that */
-    bool is_followed;      /* what the user has deleted stays so */
-    bool is_forbidden; /* `held` counts as missing, but may only not be read */
+    bool is_changed; /* `held` is a download with changed or missing files */
+    bool is_on_same_disk; /* `held` and the destination share a disk */
+    bool is_older; /* `held` is another version, to be replaced in place */
+    bool adopts;   /* --adopt, and `held` is at the destination */
+    /* `held` is the user's original, and may be updated. */
+    bool updates_original;
+    bool is_followed;  /* by a follow rule, which restores no deleted copy */
+    bool is_forbidden; /* `held` counts as missing for lack of permission */
 };
 
 enum pending_verdict {
-    PENDING_DOWNLOAD,  /* a held row is forgotten first */
-    PENDING_LEAVE,     /* it is, or will be, where it is wanted */
-    PENDING_COPY,      /* a further copy */
-    PENDING_TAKE_OVER, /* the new main copy; `held` becomes a further one */
+    PENDING_DOWNLOAD,  /* forget `held`, if any, and download */
+    PENDING_LEAVE,     /* `held` is, or will be, where it is wanted */
+    PENDING_COPY,      /* make a secondary copy */
+    PENDING_TAKE_OVER, /* make a new main copy; `held` becomes secondary */
     PENDING_UPDATE,
     PENDING_REFUSE,
 };

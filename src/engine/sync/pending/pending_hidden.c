@@ -21,7 +21,7 @@
 
 enum { NAMES_SHOWN = 4 };
 
-/* One name more than is shown tells that there are more. */
+/* Holds one name more than is shown, to know whether the list needs "...". */
 struct hidden_names {
     char *paths[NAMES_SHOWN + 1];
     size_t count;
@@ -42,7 +42,8 @@ static bool is_harmless(const char *name, bool is_link)
            (is_known && !is_link);
 }
 
-/* Note `path` up to its first name that needs consent, if it has one. */
+/* Adds `path` to `h`, cut after its first component that needs consent. Does
+ * nothing if no component does. */
 static void note_path(struct hidden_names *h, const char *path, bool is_link)
 {
     char *copy = mem_strdup(path), *rest = copy, *name = strsep(&rest, "/");
@@ -64,7 +65,8 @@ static void note_path(struct hidden_names *h, const char *path, bool is_link)
     }
 }
 
-/* The first names that need consent, with commas; NULL if none does. free() */
+/* Returns the first few paths that need consent, separated by commas, or NULL
+ * if there are none. The caller frees it. */
 static char *list_names(const struct manifest *m,
                         const struct file_selection *filter)
 {
@@ -106,8 +108,8 @@ bool pending_hidden_needs_consent(const struct manifest *m,
     return has_any;
 }
 
-/* An update of a copy in another directory counts as one with a destination,
- * unless that copy's hidden names came without consent. */
+/* A named destination counts as consent. So does updating a copy outside the
+ * default directory, unless that copy's dotfiles came without consent. */
 static bool has_consent(const struct pending_item *o,
                         const struct index_row *older)
 {
@@ -115,7 +117,7 @@ static bool has_consent(const struct pending_item *o,
                                (older == NULL || !older->lacks_consent));
 }
 
-/* The names that need consent, among those that the copy will get. */
+/* Like list_names(), with the filter that the copy will have. */
 static char *list_coming(const struct pending_item *o, const struct manifest *m,
                          const struct index_row *older)
 {

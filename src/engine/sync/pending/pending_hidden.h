@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: MIT */
 /* pending_hidden: decides which dotfiles need consent before a download.
  *
- * Nobody sees such files, and programs obey some of them. So they arrive only
- * with consent: a named destination, a yes, or a follow rule with --hidden.
- * Names that run nothing, such as .nomedia, need no consent and give none.
+ * Users do not see such files, and programs take configuration or commands from
+ * some of them. So they are downloaded only with consent: a named destination,
+ * a yes to the question, or a follow rule with --hidden. Harmless names, such
+ * as .nomedia, need no consent, and having them does not count as consent to
+ * others.
  */
 #ifndef P2P_ENGINE_PENDING_HIDDEN_H
 #define P2P_ENGINE_PENDING_HIDDEN_H
@@ -15,18 +17,20 @@ struct index_row;
 struct manifest;
 struct pending_item;
 
-/* Names that `filter` excludes need none. */
+/* Whether `m` has a name that needs consent and that `filter` does not
+ * exclude. */
 bool pending_hidden_needs_consent(const struct manifest *m,
                                   const struct file_selection *filter);
 
-/* Will the download bring hidden names that nobody has agreed to, since they
- * need no consent? `older` is the copy that it updates, or NULL. */
+/* Whether the manifest has dotfiles, but the download goes ahead without
+ * consent because all of them are harmless or excluded. The copy records that
+ * as `lacks_consent`. `older` is the copy to update, or NULL. */
 bool pending_hidden_are_unasked(const struct pending_item *o,
                                 const struct index_row *older);
 
-/* End the download if its manifest lacks that consent. The refusal has the
- * first few names in the field "hidden". Returns false if the download goes on.
- * A follow rule checks its downloads itself. */
+/* Refuses the download if it would bring dotfiles without the needed consent,
+ * and then returns true; `o` may be freed. A command's answer has the first few
+ * names in the field "hidden". A follow rule checks its downloads itself. */
 bool pending_hidden_refuse(struct pending_item *o, const struct manifest *m,
                            const struct index_row *older);
 

@@ -23,7 +23,6 @@
 #include "util/fd.h"
 #include "wire/manifest.h"
 
-/* What belongs to another item, or lies in an original, is not written to. */
 enum item_entry pending_location_entry(const struct pending_item *o,
                                        const char *directory,
                                        const char *file_name)
@@ -44,8 +43,9 @@ enum item_entry pending_location_entry(const struct pending_item *o,
                        : ITEM_ENTER_COPY;
 }
 
-/* "IMG_0001 (bob).JPG". A name that is too long for that stays, and is refused
- * as any that is taken. */
+/* Returns `name` with `tag` before its extension: "IMG_0001 (bob).JPG". If that
+ * would be too long, returns the name unchanged, and it is later refused like
+ * any name that is taken. The caller frees the result. */
 static char *with_tag(const char *name, bool is_directory, const char *tag)
 {
     const char *dot = is_directory ? NULL : strrchr(name + 1, '.');
@@ -57,8 +57,6 @@ static char *with_tag(const char *name, bool is_directory, const char *tag)
     return mem_printf("%.*s (%s)%s", (int)stem, name, tag, name + stem);
 }
 
-/* Beside a namesake it is tagged with its publisher, or with its group if the
- * author does not tell them apart. */
 char *pending_location_new_name(const struct pending_item *o,
                                 const struct manifest *m)
 {
@@ -87,8 +85,6 @@ char *pending_location_new_name(const struct pending_item *o,
     return name;
 }
 
-/* The name that is asked for; NULL when any will do. Beside a namesake, or on a
- * disk that refuses its name, the item has another one, and needs no copy. */
 const char *pending_location_name(const struct pending_item *o,
                                   const struct transfer *t)
 {
@@ -104,7 +100,6 @@ const char *pending_location_name(const struct pending_item *o,
                : name;
 }
 
-/* Is a copy of its item remembered at the place that it names? */
 bool pending_location_has_copy(const struct pending_item *o,
                                const struct index_row *held,
                                const char *file_name)
@@ -118,7 +113,8 @@ bool pending_location_has_copy(const struct pending_item *o,
     return item_base_load(profile_db(o->all->core->profile), key, NULL) == 0;
 }
 
-/* Does the profile know a copy of the item there? */
+/* Whether the index has a copy of the item at this path, or the profile a
+ * base. */
 static bool is_copy(const struct pending_item *o, const char *directory,
                     const char *file_name)
 {
@@ -173,7 +169,8 @@ static void set_target(struct pending_item *o, const char *directory)
     o->target = target;
 }
 
-/* A place that has a row is that copy, through whichever path it is named. */
+/* If the target is another path to the directory of an existing copy, switches
+ * to the path that the copy's row has, so that the copy is recognised. */
 static void respell_target(struct pending_item *o)
 {
     const struct index_row *row = NULL, *found = NULL;
@@ -195,7 +192,9 @@ static void respell_target(struct pending_item *o)
     }
 }
 
-/* On the loop, so only for a command, which has just examined that place. */
+/* Whether the directory `path` has this item's extended attribute
+ * (xattr_tag.h). This does I/O on the loop's thread, so it is tried only for a
+ * command, which has just examined that path. */
 static bool has_mark(const struct pending_item *o, const char *path)
 {
     const int dir =
@@ -211,6 +210,8 @@ static bool has_mark(const struct pending_item *o, const char *path)
     return is_marked && memcmp(found.item, item, sizeof item) == 0;
 }
 
+/* If the target directory is itself a copy of the item, makes its parent the
+ * target, and its last component the file name. */
 static void step_out_of_copy(struct pending_item *o)
 {
     const char *path = o->target->directory, *slash = strrchr(path, '/');

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* pending_location: a pending download's destination, and what is there. */
+/* pending_location: works out the path of a pending download, and finds the
+ * copies that are already at that path. */
 #ifndef P2P_ENGINE_PENDING_LOCATION_H
 #define P2P_ENGINE_PENDING_LOCATION_H
 
@@ -13,25 +14,40 @@ struct listing;
 struct pending_item;
 struct transfer;
 
+/* Returns which existing files a new download may build on at this path. That
+ * is ITEM_ENTER_WHOLE if the path belongs to a main copy or lies inside an
+ * original, since those must not be written to. */
 enum item_entry pending_location_entry(const struct pending_item *o,
                                        const char *directory,
                                        const char *file_name);
 
-/* The name there: of a new download (free()), and of an item that is here. */
+/* Returns the file name for a new download; the caller frees it. If another
+ * item has the default name, the publisher is added to it, as in "a (bob).txt",
+ * or the group if both items have the same author. */
 char *pending_location_new_name(const struct pending_item *o,
                                 const struct manifest *m);
+/* Returns the file name that `o` asks for (borrowed), to compare with that of
+ * the existing copy `t`. NULL means that any name will do. That covers a copy
+ * in the target directory that got another name because the default one was
+ * taken, or refused by the disk. */
 const char *pending_location_name(const struct pending_item *o,
                                   const struct transfer *t);
 
+/* Whether the profile has a base (store/item_base.h) for the item of `held` in
+ * the target directory, which means that a copy was there before. A NULL
+ * `file_name` stands for that of `held`. */
 bool pending_location_has_copy(const struct pending_item *o,
                                const struct index_row *held,
                                const char *file_name);
 
-/* A target that is a copy of the folder means that, not a place inside it. */
+/* Normalises a named destination. A target directory that is itself a copy of
+ * the folder means that copy, not a new one inside it. A command's path that
+ * leads to an existing copy is respelled as that copy's row has it. */
 void pending_location_fix_target(struct pending_item *o, bool is_folder);
 
-/* The further copy of the item of `l` at a place, or NULL. The item's own name,
- * or NULL, also means a stand-in for it. */
+/* Returns the newest secondary copy of the item of `l` at this path, or NULL.
+ * If `file_name` is NULL or the item's own name, a copy under the escaped form
+ * of that name matches too. */
 struct index_row *pending_location_secondary(struct index *x,
                                              const struct listing *l,
                                              const char *directory,

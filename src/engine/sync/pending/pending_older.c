@@ -105,7 +105,7 @@ int pending_older_check(struct pending_item *o, const struct transfer *older,
     }
     row = pending_older(o);
     if ((old->has_hidden && !row->lacks_consent) || row->is_original) {
-        o->is_usual = false; /* hidden names were asked for */
+        o->is_usual = false; /* dotfiles were accepted for this copy */
         o->takes_hidden = true;
     }
     return 0;

@@ -10,20 +10,27 @@ struct index_row;
 struct pending_item;
 struct transfer;
 
+/* Whether `row` is in the target directory of `o`, and has the file name that
+ * `o` asks for, if any. */
 bool pending_is_at_target(const struct pending_item *o,
                           const struct index_row *row);
 
-/* The row of another version of its item where `o` wants that: the
- * newest there, and a download rather than an original, except in a turn. NULL
- * when there is none, or `o` is pinned to an older one. */
+/* Returns the main copy of another version that `o` would update: one at the
+ * target, or anywhere if `o` names no destination and wants the newest version.
+ * It prefers an original for which pending_is_turn() holds, then a download,
+ * then the higher serial. Returns NULL if there is none, or if `o` is pinned to
+ * a version that is not newer than that copy. */
 struct index_row *pending_older(const struct pending_item *o);
 
-/* May the version and manifest of its attempt change `older`? 0, or a code with
- * the attempt's error. */
+/* Checks that the attempt's version may replace `older`: its author must have
+ * signed it, and `older` must not be a version that the author signed with the
+ * same or a higher serial. Returns 0, or P2P_EVERIFY and sets the attempt's
+ * error. On success, `o` inherits the copy's consent to dotfiles. */
 int pending_older_check(struct pending_item *o, const struct transfer *older,
                         const struct group *g);
 
-/* Is `row` an original that `o` updates, rather than any download? */
+/* Whether `row` is the user's own original, is present and is older, and `o`
+ * may update it. The original is then updated in preference to any download. */
 bool pending_is_turn(const struct pending_item *o, const struct index_row *row);
 
 #endif /* P2P_ENGINE_PENDING_OLDER_H */

@@ -40,8 +40,8 @@
 #include "wire/manifest.h"
 
 enum {
-    LOOK_VALID_MS = 1000, /* a look at the target, for orders of a batch */
-    ABSENCES_MAX = 3,     /* a disk that was mounted anew is absent at first */
+    LOOK_VALID_MS = 1000, /* queued downloads share a target check this long */
+    ABSENCES_MAX = 3,     /* a remounted disk looks unmounted at first */
 };
 
 /* ---- Downloading -------------------------------------------------------- */
@@ -114,7 +114,9 @@ static void on_manifest(void *arg, int code, const char *text,
     on_group(a, code, text, NULL);
 }
 
-/* A command on a full disk gets a transfer all the same, which waits. */
+/* Whether the destination can take the download. If not, a check of it is still
+ * running, or the download has been deferred. A command gets a transfer even on
+ * a full disk, and that transfer waits for space. */
 static bool is_target_ready(struct pending_item *o)
 {
     enum pending_cause cause;
@@ -136,8 +138,9 @@ static bool is_target_ready(struct pending_item *o)
     return false;
 }
 
-/* The main copy, if a further one is to get the version that it has. Then
- * neither the tracker nor the group is needed. */
+/* Returns the main copy of the wanted version if a secondary copy can be made
+ * from it, otherwise NULL. Such a local copy needs neither the tracker nor the
+ * group. */
 static struct index_row *find_source(const struct pending_item *o)
 {
     struct index_row *row = pending_attempt_held(o);
@@ -148,8 +151,9 @@ static struct index_row *find_source(const struct pending_item *o)
                : NULL;
 }
 
-/* Has it a manifest that it may download? `older` is the version at the place,
- * or NULL. Otherwise it is asked for, or the download ends. */
+/* Returns true once the attempt has a manifest that has passed all checks.
+ * Otherwise the manifest or the group is being fetched, or the download has
+ * been refused and may be freed. `older` is the copy to update, or NULL. */
 static bool is_checked(struct pending_item *o, const struct index_row *older,
                        const struct group *ready)
 {
@@ -199,7 +203,8 @@ static void fetch(struct pending_item *o, const struct index_row *older,
     const bool is_local = find_source(o) != NULL;
 
     if (o->attempt->err.code != 0 && !is_local) {
-        pending_attempt_give_up(o); /* the stored list has named it */
+        /* Only the cached file list was available. */
+        pending_attempt_give_up(o);
     } else if ((!is_local && !is_target_ready(o)) ||
                !is_checked(o, older, ready)) {
         return;
@@ -212,8 +217,9 @@ static void fetch(struct pending_item *o, const struct index_row *older,
 
 /* ---- What is here ------------------------------------------------------- */
 
-/* The main row that it is about. While no list is confirmed, the version that
- * is here counts. */
+/* Returns the main copy that the download concerns, of the wanted version or
+ * one to update; or NULL. If the file list could not be fetched or lacks the
+ * item, it may fall back on the local copy with the typed name. */
 static struct index_row *find_main(const struct pending_item *o)
 {
     const struct pending_attempt *a = o->attempt;
@@ -239,13 +245,12 @@ static struct index_row *find_main(const struct pending_item *o)
                : NULL;
 }
 
-/* From now on it wants the version of `row`. */
+/* Makes `o` want the version that `row` has. */
 static void take_version(struct pending_item *o, const struct index_row *row)
 {
     struct pending_attempt *a = o->attempt;
 
-    /* A download may know its version, while this attempt has found no listing.
-     */
+    /* The hashes may be equal although this attempt has found no listing. */
     if ((memcmp(row->hash, o->hash, INDEX_HASH) != 0 ||
          a->listing.hash[0] == '\0') &&
         transfer_row_listing(o->all->core, row, &a->listing)) {
@@ -258,8 +263,9 @@ static void take_version(struct pending_item *o, const struct index_row *row)
     }
 }
 
-/* The main copy is found by its content, so it may be another author's item. A
- * copy of the requested item comes first. */
+/* Returns the secondary copy at the destination, or NULL. The main copy is
+ * found by its hash, so it may belong to another author's item. A copy of the
+ * requested item is preferred to a copy of that one. */
 static struct index_row *find_secondary(const struct pending_item *o,
                                         const struct index_row *main_copy)
 {
@@ -278,7 +284,8 @@ static struct index_row *find_secondary(const struct pending_item *o,
     return row;
 }
 
-/* The row that decides: the one at its place, or else the main copy's. */
+/* Returns the copy that pending_decide() is to judge: the one at the
+ * destination, or else the main copy. May return NULL. */
 static struct index_row *find_row(struct pending_item *o)
 {
     struct index_row *row = find_main(o), *further = NULL;
@@ -308,7 +315,8 @@ static bool may_write(const struct pending_item *o, const struct index_row *row)
                                COPYLOCK_FILES | COPYLOCK_RECORD, o->request);
 }
 
-/* No share holds up an order that merely copies from an original. */
+/* Whether `o` must wait for a lock on `row`. A running share of an original
+ * does not block a download that only copies from it. */
 static bool is_locked(const struct pending_item *o, const struct index_row *row)
 {
     return (!row->is_original ||
@@ -317,7 +325,9 @@ static bool is_locked(const struct pending_item *o, const struct index_row *row)
            !may_write(o, row);
 }
 
-/* False if the download has ended. `ask` gets the changes, for free(). */
+/* Applies the download's --only and --exclude to the existing copy `row`. Sets
+ * `ask->files` and `ask->filter_changes`, which the caller frees. Returns false
+ * if the download was refused, and so may be freed. */
 static bool choose_at(struct pending_item *o, const struct index_row *row,
                       struct transfer_ask *ask)
 {
@@ -332,7 +342,7 @@ static bool choose_at(struct pending_item *o, const struct index_row *row,
         return false;
     }
     if (row->lacks_consent && pending_hidden_refuse(o, m, row)) {
-        return false; /* an exclusion has kept those names away */
+        return false; /* it would add dotfiles that were excluded so far */
     }
     filter = pending_selection_filter(o, m, row);
     ask->filter_changes = pending_selection_changes(o, m, row);
@@ -351,7 +361,8 @@ static bool choose_at(struct pending_item *o, const struct index_row *row,
     return true;
 }
 
-/* An update without --only keeps its choice. */
+/* Hands the download over to the existing transfer of `row`. If that transfer
+ * is an update and there is no --only, its file selection stays as it is. */
 static void wait_for(struct pending_item *o, const struct index_row *row)
 {
     struct pending_attempt *a = o->attempt;
@@ -359,12 +370,12 @@ static void wait_for(struct pending_item *o, const struct index_row *row)
     struct transfer_ask ask = {.order = o};
 
     if (row->is_original && !may_write(o, row)) {
-        return; /* it would bring back the files that a share removes */
+        return; /* this would restore files that a running share removes */
     }
     if ((choice_has_wildcard(o->only) || o->filter != NULL ||
          row->is_partial) &&
         transfer_is_opening(t)) {
-        return; /* the opening would overwrite the patterns in its record */
+        return; /* opening would overwrite the patterns in the record */
     }
     if (!choose_at(o, row, &ask)) {
         bitfield_free(ask.files);
@@ -385,7 +396,8 @@ static void wait_for(struct pending_item *o, const struct index_row *row)
     bitfield_free(ask.files);
 }
 
-/* A version has one main copy, so one elsewhere becomes a further copy. */
+/* Updates `older` in place. A version may have only one main copy, so a main
+ * copy of the new version at another path is made secondary first. */
 static void update(struct pending_item *o, const struct index_row *older,
                    const struct group *ready)
 {
@@ -399,7 +411,7 @@ static void update(struct pending_item *o, const struct index_row *older,
     o->target = target;
     mem_set_string(&o->file_name, older->file_name);
     if (o->cause ==
-        PENDING_SLOW_TRACKER) { /* kept before its place was known */
+        PENDING_SLOW_TRACKER) { /* stored before its path was known */
         (void)pending_store_keep(o, NULL);
     }
     if (elsewhere == NULL) {
@@ -434,8 +446,10 @@ static void explain_refusal(struct pending_item *o,
     }
 }
 
-/* A command that is refused forgets nothing. One that has to wait for the
- * tracker needs the row. */
+/* Forgets the copy `row`, so that the item can be downloaded afresh. The
+ * manifest is checked first, so that a refused command forgets nothing. Without
+ * the tracker that check is skipped: the download must be stored to wait, which
+ * it cannot be while `row` exists. */
 static void replace(struct pending_item *o, struct index_row *row,
                     const struct group *ready)
 {
@@ -463,14 +477,15 @@ static void copy(struct pending_item *o, const struct pending_facts *f,
     const struct transfer *t = f->held->transfer;
     struct index_row *older = pending_older(o);
 
-    /* It may yet turn out to be changed, or fail to be made. */
+    /* Wait: the existing copy may yet turn out to be modified, or its creation
+     * may fail. */
     if (((f->is_on_same_disk || f->held->is_original) &&
          transfer_state(t) == TRANSFER_CHECKING) ||
         transfer_is_being_created(t)) {
         return;
     }
-    /* An original has the version, so a download at the place yields its role.
-     */
+    /* An original already has the wanted version, so an older download at the
+     * destination becomes a secondary copy. */
     if (f->held->is_original && older != NULL && !older->is_original &&
         pending_is_at_target(o, older)) {
         if (!transfer_is_going(older->transfer) && !is_locked(o, older)) {
@@ -479,7 +494,8 @@ static void copy(struct pending_item *o, const struct pending_facts *f,
         }
         return;
     }
-    /* A follow rule wants only a main copy, and this version has one now. */
+    /* A follow rule wants only a main copy, and this version already has
+     * one. */
     if (o->is_followed) {
         wait_for(o, f->held);
         return;
@@ -492,6 +508,8 @@ static void copy(struct pending_item *o, const struct pending_facts *f,
     fetch(o, NULL, ready);
 }
 
+/* The disk of the secondary copy `further` seems unmounted. Checks again, and
+ * gives up after ABSENCES_MAX checks. */
 static void miss_disk(struct pending_item *o, const struct index_row *further)
 {
     char *why;
@@ -520,7 +538,8 @@ static struct pending_facts gather_facts(struct pending_item *o,
     return (struct pending_facts){
         .listed = o->attempt->is_listed ? &o->attempt->listing : NULL,
         .held = row,
-        .place = t != NULL ? place : PLACE_MISSING, /* or has no record */
+        /* A copy whose record is unreadable counts as missing. */
+        .place = t != NULL ? place : PLACE_MISSING,
         .directory = names_place ? o->target->directory : NULL,
         .file_name = t != NULL ? pending_location_name(o, t) : NULL,
         .is_changed =
@@ -593,7 +612,8 @@ static void decide(struct pending_item *o, struct index_row *row,
         wait_for(o, row);
         break;
     case PENDING_COPY:
-        /* An older row at the place is updated once this one is complete. */
+        /* If an older copy is at the destination, wait until `row` is complete,
+         * and update the older copy then. */
         if (row->state != INDEX_INCOMPLETE || pending_older(o) == NULL) {
             copy(o, &facts, ITEM_CLAIM_NONE, ready);
         }
@@ -623,14 +643,18 @@ static void on_looked(void *arg, enum place_state place, const char *why)
     pending_reconcile(o, NULL);
 }
 
-/* Another look could begin another check, so one serves while it holds. */
+/* Whether the last check of the row's path is still valid. It is reused because
+ * each new check could start another verification of the copy. */
 static bool look_holds(const struct pending_look *l,
                        const struct index_row *row)
 {
     return index_key_equal(&l->row, &row->key) && l->was_away == row->is_away;
 }
 
-/* Scripts of 0.1, which had no versions, expect each item where they run. */
+/* Receives the manifest for a script's request without a destination. If it
+ * names no base version, the item was shared anew, and goes to `anew_directory`
+ * instead of updating the older copy. Scripts written for release 0.1, which
+ * had no versions, expect each item in the directory where they run. */
 static void on_lineage(void *arg, int code, const char *text,
                        struct manifest *m)
 {
@@ -656,7 +680,9 @@ static void on_lineage(void *arg, int code, const char *text,
     pending_reconcile(o, NULL);
 }
 
-/* Serials alone do not tell: upkeep.c gives an old copy the new listing. */
+/* Whether a complete copy of this version was downloaded under its current
+ * listing. Serials alone cannot tell, because upkeep.c gives an old copy the
+ * new listing. */
 static bool has_copy_since_listing(const struct pending_item *o)
 {
     const struct listing *l = &o->attempt->listing;
@@ -683,8 +709,7 @@ void pending_reconcile(struct pending_item *o, const struct group *ready)
     if (o->anew_directory != NULL && row != NULL &&
         row == pending_attempt_held(o) && row->state == INDEX_COMPLETE &&
         a->is_listed && !has_copy_since_listing(o)) {
-        o->is_usual =
-            false; /* the same content was shared anew: it is copied */
+        o->is_usual = false; /* the same content was shared anew: copy it */
     }
     if (o->anew_directory != NULL && a->manifest == NULL && a->err.code == 0 &&
         row != NULL && pending_attempt_held(o) == NULL) {
@@ -698,7 +723,8 @@ void pending_reconcile(struct pending_item *o, const struct group *ready)
         decide(o, row, PLACE_HERE, ready);
     } else if (!look_holds(&a->look, row)) {
         a->look.row = row->key;
-        /* An update finds the changed files itself. */
+        /* A follow rule's update finds the changed files itself, so it skips
+         * the check of the files inside the copy. */
         location_look_if(o->all->core, row,
                          !o->is_followed || !a->is_listed ||
                              row == pending_attempt_held(o),

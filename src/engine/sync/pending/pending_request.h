@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* pending_request: a download's parameters, and callbacks for follow rules. */
+/* pending_request: the parameters of a download request, and the callbacks
+ * through which follow rules (the "follower") supervise their downloads. */
 #ifndef P2P_ENGINE_PENDING_REQUEST_H
 #define P2P_ENGINE_PENDING_REQUEST_H
 
@@ -13,46 +14,57 @@ struct index_row;
 struct listing;
 struct manifest;
 
-/* All borrowed. */
+/* All pointers are borrowed. */
 struct pending_request {
-    const char *group; /* NULL: whichever of mine has it */
-    const char *words; /* the file, as typed */
+    const char *group; /* NULL: search all of the user's groups */
+    const char *words; /* the item's name, as the user typed it */
     const char *directory;
-    const char *file_name; /* NULL: its own */
-    const char *only;      /* paths in a folder, one a line; NULL: all */
-    /* Changes (store/selection.h), or NULL. admit() gets the whole filter. */
+    const char *file_name; /* NULL: the item's own name */
+    const char *only;      /* paths in a folder, one per line; NULL: all */
+    /* Changes to the copy's filter (store/selection.h), or NULL. In a call of
+     * admit() this is the complete filter instead. */
     struct file_selection *filter;
     enum keep_choice keep;
-    bool is_usual;     /* nobody asked for this place */
-    bool is_of_script; /* with is_usual: an item that was shared anew goes here
-                        */
+    bool is_usual; /* the user named no destination */
+    /* The request does not come from the TUI. With `is_usual`, an item that was
+     * shared anew (its manifest names no base version) then goes to
+     * `directory`, and does not update an older copy elsewhere. */
+    bool is_of_script;
     bool is_sequential;
-    bool is_interactive;   /* an abandoned download gives way to it */
-    bool takes_hidden;     /* also where nobody has named the place */
-    bool adopts;           /* whatever lies at the place is the base */
-    bool updates_original; /* the user's own, if that lies at the place */
-    /* For pending_enqueue(). A follower's download brings back no file that the
-     * user has deleted. It is for one version, is not stored, and its end is
-     * told in no notice. */
+    bool is_interactive;   /* may override an abandoned download */
+    bool takes_hidden;     /* consent to dotfiles (pending_hidden.h) */
+    bool adopts;           /* --adopt: build on the files at the path */
+    bool updates_original; /* may update the user's own original */
+    /* The request comes from a follow rule; only for pending_enqueue(). Such a
+     * download is for one fixed version, and restores no file that the user has
+     * deleted. It is not stored in profile.db, and its result goes to on_end()
+     * instead of a notice. */
     bool is_followed;
 };
 
-/* `e` has code 0 when the item may go to this place. NULL: the engine ends. */
+/* The follower's answer to admit(). If `e->code` is 0, the item may be
+ * downloaded to `directory`/`file_name`. `e` is NULL if the engine is
+ * stopping. */
 typedef void (*pending_admitted_cb)(void *arg, const struct err *e,
                                     const char *directory,
                                     const char *file_name);
 
 struct pending_follower {
-    /* The manifest is known, and nothing is written yet. `w` has the place. */
+    /* Asks whether the item may be downloaded, and to which path. Called when
+     * the manifest is known, before anything is written. `w` has the proposed
+     * path. */
     void (*admit)(void *arg, const struct pending_request *w,
                   const struct listing *l, const struct manifest *m,
                   pending_admitted_cb cb, void *cb_arg);
-    /* `code` 0: it is here; P2P_ECANCELED: the user has removed it, or a
-     * newer version has taken its place. Only takes a note. */
+    /* Reports the result of a download. `code` is 0 on success, and
+     * P2P_ECANCELED if the user removed the download or a newer version
+     * replaced it. The callback may only record the result. */
     void (*on_end)(void *arg, const uint8_t hash[32], int code,
                    const char *why);
-    /* Instead of on_end: the order goes on as that of a command. */
+    /* Called instead of on_end() when a command's download replaces the
+     * follower's. */
     void (*on_taken_over)(void *arg, const uint8_t hash[32]);
+    /* Whether a follow rule covers the item of `row`. */
     bool (*has_rule)(void *arg, const struct index_row *row);
 };
 

@@ -28,7 +28,7 @@
 #include "util/spelling.h"
 #include "wire/manifest.h"
 
-enum { SUCCESSOR_MS = 3000 /* from a withdrawal to the next version */ };
+enum { SUCCESSOR_MS = 3000 /* how long to wait for a next version */ };
 
 /* ---- The file list ------------------------------------------------------ */
 
@@ -67,7 +67,8 @@ static void set_version(struct pending_item *o, const struct listing *l,
     pending_location_fix_target(o, is_folder);
 }
 
-/* Words that name no item may be FOLDER/INSIDE, which means --only. */
+/* A typed name that matches no item may be FOLDER/PATH, which means --only PATH
+ * of that folder. If so, rewrites the request and returns true. */
 static bool take_inside(struct pending_item *o, const struct catalog *k)
 {
     const size_t length = o->by == NULL && o->only == NULL
@@ -104,7 +105,8 @@ static void take_list(struct pending_item *o, const struct catalog *k,
         set_version(o, &l, f->publisher, f->is_directory);
     } else if (k != NULL && o->by != NULL && o->request == 0 &&
                (o->is_unlisted || !route_is_open(o->all->core, o->group))) {
-        /* It is not withdrawn: its holders are off, or have yet to list it. */
+        /* A missing entry proves no withdrawal here: the members who offered
+         * the item are offline, or the tracker has not been asked. */
         pending_attempt_defer(o, o->is_unlisted ? PENDING_NO_HOLDER
                                                 : PENDING_NO_TRACKER);
         return;
@@ -137,7 +139,7 @@ static void on_list(void *arg, int code, const char *text,
     }
     if (code != 0 && o->request != 0 && !pending_attempt_has_group(o) &&
         !pending_attempt_is_tracker_away(code)) {
-        pending_attempt_refuse(o); /* a copy that is here may be outdated */
+        pending_attempt_refuse(o); /* a local copy may be outdated */
     } else if (pending_attempt_is_tracker_away(code) &&
                pending_attempt_has_group(o)) {
         filelist_ask_stored(o->all->core->files, o->group, o->name,
@@ -147,7 +149,8 @@ static void on_list(void *arg, int code, const char *text,
     }
 }
 
-/* A command gets the newest list; a batch shares the one that is kept. */
+/* Requests the group's file list. A command asks for the newest list; queued
+ * downloads share the cached one while that is current. */
 static void ask_list(struct pending_item *o)
 {
     struct filelist *files = o->all->core->files;
@@ -256,7 +259,9 @@ static bool take_withdrawal(struct pending_item *o, const struct index_row *row)
 
 /* ---- With the transfer -------------------------------------------------- */
 
-/* The row of a transfer that could not be opened is gone by now. */
+/* Handles a failed transfer. If the transfer could not be opened, its row is
+ * already gone; when the reason was lack of space, the download waits for
+ * space. */
 static void after_failure(struct pending_item *o)
 {
     const struct err *e = &o->attempt->err;
@@ -271,7 +276,8 @@ static void after_failure(struct pending_item *o)
     }
 }
 
-/* The copy may lie anywhere, and a script sees no notices. */
+/* Puts the path of an updated copy into the command's answer, because the copy
+ * may be in any directory, and a script sees no notices. */
 static void say_where(const struct pending_item *o)
 {
     char *name = spelling_shown(o->name);
@@ -297,7 +303,7 @@ bool pending_run_take_end(struct pending_item *o, const struct index_row *row,
     const bool has_command = o->request != 0;
 
     if (o->all->core->is_stopping) {
-        pending_store_free(o); /* the next start sees whether it has begun */
+        pending_store_free(o); /* the next start checks whether it began */
         return false;
     }
     timer_start(o->all->soon, 0);
@@ -326,7 +332,8 @@ bool pending_run_take_end(struct pending_item *o, const struct index_row *row,
         indexrow_listing(row, &l);
         updatenews_check_backup(o->all->core, o->request, row->group, &l);
     }
-    /* The update of a rule brings no deleted file back; a command does. */
+    /* The command joined a follow rule's update, which restores no deleted
+     * files. A command must restore them, so reconcile once more. */
     if (code == 0 && has_command && o->attempt->has_joined_rule) {
         o->attempt->has = PENDING_HAS_WISH;
         o->attempt->look = (struct pending_look){0};

@@ -1,25 +1,33 @@
 /* SPDX-License-Identifier: MIT */
-/* pending_run: resolves a pending download to a version, and handles its
- * transfer's result. Any function may free the pending download. */
+/* pending_run: starts an attempt at a pending download, resolves its name to a
+ * version, and handles the result of its transfer. The steps in between are in
+ * pending_reconcile.h. Any function here may free the pending download. */
 #ifndef P2P_ENGINE_PENDING_RUN_H
 #define P2P_ENGINE_PENDING_RUN_H
 
 #include "engine/sync/pending/pending_store.h"
 
+/* Starts an attempt: finds the group if none was named, looks the item up in
+ * the group's file list, and continues with pending_reconcile(). */
 void pending_run_begin(struct pending_item *o);
 
-/* The same for a version that counts; `m` is its manifest, and is taken. */
+/* Like pending_run_begin(), without the lookup. `l` must be a listing that is
+ * valid in the group, and `m` its manifest. Takes ownership of `m`. */
 void pending_run_known(struct pending_item *o, const struct listing *l,
                        const char *publisher, struct manifest *m);
 
-/* For any download in PENDING_STARTING, at any time. */
+/* Takes the next step of a download in PENDING_STARTING. Safe to call at any
+ * time: it does nothing while a callback is outstanding. */
 void pending_run_continue(struct pending_item *o);
 
-/* For core->pending. */
+/* The hook core->pending->take_end: the transfer at `row` has ended the wait of
+ * `o` with `code`. Returns true if the download goes on, so that its command
+ * must not be answered yet. Otherwise `o` has been freed. */
 bool pending_run_take_end(struct pending_item *o, const struct index_row *row,
                           int code, const char *why);
 
-/* Its version is withdrawn. True when it waits a moment for the next. */
+/* The version of `o` was withdrawn. Returns true if `o` now waits a few seconds
+ * for a next version, and false if the caller must end it. */
 bool pending_run_withdrawn(struct pending_item *o);
 
 #endif /* P2P_ENGINE_PENDING_RUN_H */

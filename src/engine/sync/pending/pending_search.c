@@ -21,11 +21,11 @@
 struct pending_search {
     struct core *core;
     char *words;
-    char *group, *other_group; /* the best, and a second one as good */
-    unsigned fit;              /* 1: as FOLDER/INSIDE; else 1 + spelling_fit */
-    char *nearest;             /* the name that may be meant, or NULL */
-    unsigned lists;            /* answers still to come */
-    struct err problem;        /* why a list could not be read */
+    char *group, *other_group; /* the best match, and one that ties with it */
+    unsigned fit;       /* 1: matched as FOLDER/PATH; else 1 + spelling_fit */
+    char *nearest;      /* a similar name to suggest, or NULL */
+    unsigned lists;     /* answers still to come */
+    struct err problem; /* why a list could not be read */
     pending_search_cb cb;
     void *arg;
 };
@@ -35,7 +35,8 @@ struct searched_group {
     char *group;
 };
 
-/* For the refusal, if the two groups have one name. */
+/* If the two matching groups have the same name, adds their owners, so that the
+ * error message tells them apart. */
 static void name_by_owners(struct pending_search *s)
 {
     const struct group *a = group_find(s->core, s->group);

@@ -6,10 +6,14 @@
 
 struct core;
 
-/* `group` is NULL unless the code is 0. May run inside the call. */
+/* On success `code` is 0, and `group` is valid during the call. Otherwise
+ * `group` is NULL, and `text` says why: for example, no group has the item
+ * (P2P_ENOENT), or several do (P2P_EINVAL). */
 typedef void (*pending_search_cb)(void *arg, int code, const char *text,
                                   const char *group);
 
+/* Searches for the item that the user calls `words`. Calls `cb` once, possibly
+ * before this function returns. */
 void pending_search_start(struct core *c, const char *words,
                           pending_search_cb cb, void *arg);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* pending_selection: how --exclude, and --only of a follow rule, change the
- * filter of the copy that a download is about (store/selection.h). `row` is
- * that copy, or NULL. Results are for selection_clear(). */
+/* pending_selection: computes how a download's --exclude, and the --only of a
+ * follow rule, change the filter of its copy (store/selection.h). `row` is that
+ * copy, or NULL for a new one. Free the results with selection_clear(). */
 #ifndef P2P_ENGINE_PENDING_SELECTION_H
 #define P2P_ENGINE_PENDING_SELECTION_H
 
@@ -12,25 +12,29 @@ struct index_row;
 struct manifest;
 struct pending_item;
 
-/* The changes, with the exceptions that --only makes; or NULL. */
+/* Returns the changes to the filter, including the exceptions that let files
+ * named by --only pass an exclusion; or NULL. */
 struct file_selection *pending_selection_changes(const struct pending_item *o,
                                                  const struct manifest *m,
                                                  const struct index_row *row);
 
-/* The filter after those changes; or NULL. */
+/* Returns the filter with those changes applied, or NULL if it excludes
+ * nothing. */
 struct file_selection *pending_selection_filter(const struct pending_item *o,
                                                 const struct manifest *m,
                                                 const struct index_row *row);
 
-/* Keep the filter of `row` for the download that replaces it. */
+/* Saves the filter of `row` in `o`, whose download replaces that copy. */
 void pending_selection_inherit(struct pending_item *o,
                                const struct index_row *row);
 
-/* Warn the command of doubtful words (word_check.h), once. `m` may be NULL. */
+/* Warns the download's command of --only and --exclude arguments that are
+ * probably mistakes (word_check.h), at most once. Does nothing if `m` is
+ * NULL. */
 void pending_selection_warn(struct pending_item *o, const struct manifest *m);
 
-/* Likewise. False, with the error in the attempt, if the exclusions match an
- * item that is a single file. */
+/* Calls pending_selection_warn(). Returns false, and sets the attempt's error,
+ * if the item is a single file that --exclude matches. */
 bool pending_selection_check(struct pending_item *o, const struct manifest *m);
 
 #endif /* P2P_ENGINE_PENDING_SELECTION_H */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* A value in the table "orders" (pack.h), under the key of its row: flags, the
- * typed words, `only`, the cause of a failure, and the row as indexrow.c writes
- * it.
- */
+/* A pending download is stored in the table "orders", under the `copy` key of
+ * its row. The value (pack.h) has: the STORED_ flags, the typed name if it is
+ * unresolved, `only`, the message of a failure, the row as indexrow.c encodes
+ * it, `anew_directory`, and the filter if there is one. */
 #include "config.h"
 
 #include "engine/sync/pending/pending_store.h"
@@ -220,8 +220,9 @@ void pending_store_hide(struct pending_item *o)
     }
 }
 
-/* Until the main copy has begun, or while that is away, any place that is named
- * is the main copy's. */
+/* The role of the pending row `own`. A named destination gets a secondary copy
+ * only if the item has a main download at another path, and that is not
+ * missing. */
 static enum index_role role_of(const struct pending_item *o,
                                const struct index_row *own)
 {
@@ -271,6 +272,7 @@ static struct index_row row_of(const struct pending_item *o)
     return row;
 }
 
+/* Puts `row` into the index as the row of `o`. */
 static void show(struct pending_item *o, struct index_row *row)
 {
     const struct group *g =
@@ -324,7 +326,8 @@ static void store(const struct pending_item *o, const struct index_row *row)
     free(encoded);
 }
 
-/* The other download that has a row for the copy `key`, or NULL. */
+/* Returns another pending download that has a row for the copy `key`, or
+ * NULL. */
 static struct pending_item *find_at(const struct pending_item *o,
                                     const struct index_key *key)
 {
@@ -394,7 +397,8 @@ void pending_store_inherit_place(struct pending_item *o)
     }
 }
 
-/* As with a download under way, choices add up. */
+/* Merges the request of `twin` into `o`. Their file selections add up, as they
+ * do for a running download. */
 static void inherit(struct pending_item *o, const struct pending_item *twin)
 {
     char *only = o->only != NULL && twin->only != NULL
@@ -453,7 +457,8 @@ static void replace_twin(struct pending_item *o)
             o->all->follower->on_taken_over(o->all->follower_arg, twin->hash);
         }
         pending_store_free(twin);
-    } else if (twin->list == PENDING_ASIDE) { /* nobody could resume it */
+    } else if (twin->list == PENDING_ASIDE) {
+        /* The twin has lost its row, so nobody could resume it. */
         pending_store_make_ready(twin);
         timer_start(o->all->soon, 0);
     }
@@ -464,7 +469,7 @@ static void keep(struct pending_item *o, struct index_row *row)
     if (!index_key_equal(&row->key, &o->row)) {
         unstore(o);
     }
-    if (!o->is_followed) { /* a follower orders anew after a start */
+    if (!o->is_followed) { /* follow rules request again after a restart */
         store(o, row);
     }
     show(o, row);
@@ -513,7 +518,7 @@ bool pending_store_hold(struct pending_item *o, enum pending_cause cause,
     if (row == NULL || o->list == PENDING_ASIDE || cause == PENDING_NO_DISK) {
         return pending_store_keep(o, NULL);
     }
-    index_changed(o->all->core->index, row); /* such a cause is not stored */
+    index_changed(o->all->core->index, row); /* this cause is not stored */
     return true;
 }
 
@@ -581,7 +586,7 @@ static void restore(struct pending_set *all, struct stored_pending *s)
     o->cause = o->detail != NULL ? PENDING_FAILED : PENDING_NO_CAUSE;
     if ((s->flags & STORED_NO_DISK) != 0 && o->cause == PENDING_NO_CAUSE) {
         o->cause = PENDING_NO_DISK;
-        o->target->mount.code = P2P_ENOENT; /* until it is looked at */
+        o->target->mount.code = P2P_ENOENT; /* until the check has run */
         (void)pending_target_is_fresh(o->target, 0);
     }
     all->first_rank = o->rank < all->first_rank ? o->rank : all->first_rank;
@@ -612,7 +617,7 @@ static bool read_order(struct pending_set *all, const struct profiledb_row *r)
     }
     if (index_get(all->core->index, s.row.hash) != NULL ||
         index_find(all->core->index, &s.row.key) != NULL) {
-        return false; /* it has begun */
+        return false; /* its transfer had already begun */
     }
     restore(all, &s);
     return true;
@@ -633,7 +638,8 @@ static int compare_ranks(const void *left, const void *right)
     return (a > b) - (a < b);
 }
 
-/* Up to release 0.3 the key was the hash. */
+/* Puts a restored download into its list. Up to release 0.3 a download was
+ * stored under its hash, so such an entry is moved to its current key. */
 static void enter_list(struct pending_item *o)
 {
     struct index_row row = row_of(o);
@@ -646,7 +652,7 @@ static void enter_list(struct pending_item *o)
         pending_store_make_ready(o);
     }
     if (!index_key_equal(&row.key, &o->row)) {
-        store(o, &row); /* first, since a kill may come */
+        store(o, &row); /* before the old entry is deleted, in case of a kill */
         keep(o, &row);
     }
 }

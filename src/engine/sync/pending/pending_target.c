@@ -50,7 +50,8 @@ static void look_work(void *arg)
     struct target_look *l = arg;
 
     if (place_check_mounted(l->db, l->target->directory, &l->mount) == 0) {
-        place_note(l->db, l->target->directory); /* it may be unplugged */
+        /* Remember the mount point, to notice if the disk is unplugged. */
+        place_note(l->db, l->target->directory);
     }
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* pending_target: a cached check of a destination directory, shared by all
- * pending downloads into it. */
+/* pending_target: a destination directory, shared by all pending downloads into
+ * it. It caches whether the directory's disk is mounted and has space, so that
+ * one check (a "look") serves many downloads. */
 #ifndef P2P_ENGINE_PENDING_TARGET_H
 #define P2P_ENGINE_PENDING_TARGET_H
 
@@ -12,8 +13,8 @@
 struct pending_targets {
     struct core *core;
     struct map *by_directory;
-    struct timer *on_looked;  /* started after each look, */
-    struct timer *on_changed; /* and after one that may end a cause */
+    struct timer *on_looked;  /* fires after each check */
+    struct timer *on_changed; /* fires when a check changes `mount.code` */
 };
 
 struct pending_target {
@@ -21,18 +22,22 @@ struct pending_target {
     char *directory;
     unsigned refs;
     bool is_looking;
-    int64_t looked_ms;  /* when the last finished look began; -1: never */
-    struct err mount;   /* set while its disk is not mounted */
-    uint64_t too_large; /* the least size that waits for room here; 0: none */
-    struct err refusal; /* a file could not be created for lack of room, */
-    int64_t refused_ms; /* and when */
+    int64_t looked_ms;  /* start of the last finished check; -1: none */
+    struct err mount;   /* an error while the disk is not mounted */
+    uint64_t too_large; /* smallest download that waits for space; 0: none */
+    /* The last failure to create a file for lack of space. */
+    struct err refusal;
+    int64_t refused_ms; /* the time of that failure */
 };
 
+/* Returns a new reference to the target for `directory`, which is created if
+ * needed. */
 struct pending_target *pending_target_get(struct pending_targets *all,
                                           const char *directory);
 void pending_target_unref(struct pending_target *t);
 
-/* True when it was looked at since then. Otherwise a look begins. */
+/* Whether the last finished check began at or after `since_ms`. If not, starts
+ * a check on a worker, unless one is running. */
 bool pending_target_is_fresh(struct pending_target *t, int64_t since_ms);
 
 #endif /* P2P_ENGINE_PENDING_TARGET_H */

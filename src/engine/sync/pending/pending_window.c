@@ -26,10 +26,14 @@
 
 enum {
     TICK_MS = 500,
-    PATIENCE_MS = 2000, /* for a tracker's answer, or a transfer's first peer */
-    QUIET_MS = 10000,   /* without a result: those so far are told */
+    /* Wait this long before a download counts as stalled, or the tracker as
+     * slow. */
+    PATIENCE_MS = 2000,
+    /* After this long without a new result, report those so far. */
+    QUIET_MS = 10000,
     RETRY_MS = 3000,
-    RETRY_PER_MS = 10, /* held downloads that make the pause 1 ms longer */
+    /* RETRY_MS grows by 1 ms for this many stored downloads. */
+    RETRY_PER_MS = 10,
 };
 
 /* ---- What holds a download back ---------------------------------------- */
@@ -45,8 +49,10 @@ static void count_stalled(struct pending_set *all, const char *by)
     ++*count;
 }
 
-/* Only a transfer judges room (swarm/room.c); larger downloads wait behind it.
- */
+/* The transfer of `o` is in TRANSFER_WAITING, which is taken for a lack of disk
+ * space. Only transfers check the free space (swarm/room.c), so record the
+ * size: pending downloads into the same directory that are at least as large
+ * are held back. */
 static void note_no_room(const struct pending_item *o)
 {
     if (o->target->too_large == 0 || o->size < o->target->too_large) {
@@ -87,7 +93,7 @@ static void look_at_running(struct pending_set *all, int64_t now)
         const struct index_row *row =
             own != NULL
                 ? own
-                : pending_attempt_held(o); /* it may have another name */
+                : pending_attempt_held(o); /* the copy's path may differ */
         struct transfer *t = row != NULL ? row->transfer : NULL;
 
         if (t != NULL && o->turn > 0 && transfer_queue_has(t)) {
@@ -141,7 +147,7 @@ static enum pending_cause holder_cause(const struct pending_item *o,
                                           : PENDING_BEHIND_STALLED;
 }
 
-/* As far as it is known without asking anybody. */
+/* Why `o` cannot start, judging only by cached state; or PENDING_NO_CAUSE. */
 static enum pending_cause cause_of(struct pending_item *o)
 {
     char hex[2 * INDEX_HASH + 1];
@@ -161,7 +167,8 @@ static enum pending_cause cause_of(struct pending_item *o)
     return cause != PENDING_NO_CAUSE ? cause : holder_cause(o, hex);
 }
 
-/* Ask what may end the cause, once for each group. */
+/* Refreshes the state that holds `o` back: checks its disk again, or requests
+ * its group's file list. `asked` limits the requests to one per group. */
 static void refresh(const struct pending_item *o, struct map *asked)
 {
     struct core *c = o->all->core;
@@ -255,7 +262,7 @@ static void count_active(struct pending_set *all, size_t out[PENDING_WINDOWS])
     }
 }
 
-/* Begin a ready download. False if it is held instead. */
+/* Starts a ready download. Returns false if it is held instead. */
 static bool admit(struct pending_item *o)
 {
     enum pending_cause cause = cause_of(o);
@@ -269,14 +276,16 @@ static bool admit(struct pending_item *o)
     return true;
 }
 
-/* A window is filled only then, so that manifests are asked for together. */
+/* A window is refilled only when a quarter of it is free, so that the manifests
+ * of the new downloads are requested together. */
 static bool has_quarter_free(uint64_t active, uint64_t size)
 {
     return active <= size - size / 4;
 }
 
-/* Each computer takes tiny followed items in another sequence, so that members
- * have something to give each other. A sequence that the user chose stays. */
+/* Returns the author's next small download, or NULL. Each computer takes tiny
+ * followed items in a different order, so that members have something to give
+ * each other. Positions that the user set are kept. */
 static struct pending_item *next_small(const struct pending_author *a)
 {
     struct pending_item *choices[PENDING_WINDOW_SMALL];
@@ -298,7 +307,8 @@ static struct pending_item *next_small(const struct pending_author *a)
     return choices[siphash(key, o->all->core->peer_id, CORE_PEER_ID) % count];
 }
 
-/* Begin at most `room` small orders of one author; returns how many. */
+/* Starts small downloads of one author, and returns their number. It starts at
+ * most `room`, except to bring the author up to PENDING_AUTHOR_SMALL. */
 static size_t fill_author(struct pending_author *a, size_t room)
 {
     struct pending_item *o;
@@ -306,7 +316,7 @@ static size_t fill_author(struct pending_author *a, size_t room)
 
     if (a->active[PENDING_SMALL] == 0 &&
         TAILQ_EMPTY(&a->ready[PENDING_SMALL])) {
-        a->window = ITEMWINDOW_MIN; /* the next batch may meet a busier line */
+        a->window = ITEMWINDOW_MIN; /* the link may be busier next time */
     }
     if (!has_quarter_free(a->use.active, a->window)) {
         room = 0;
@@ -348,7 +358,9 @@ static void fill_large(struct pending_set *all, size_t active, size_t size)
     if (limits_is_at_once_set(all->core->limits)) {
         return;
     }
-    /* Only a transfer can find out that its holder is idle. */
+    /* Start a few downloads of each author beyond the window. A download with
+     * an idle seeder may skip the queue, but only a transfer can find that
+     * out. */
     while ((a = map_next(all->authors, &cursor, NULL, NULL)) != NULL) {
         while (a->active[PENDING_LARGE] < PENDING_AUTHOR_MIN &&
                (o = TAILQ_FIRST(&a->ready[PENDING_LARGE])) != NULL) {
@@ -357,7 +369,7 @@ static void fill_large(struct pending_set *all, size_t active, size_t size)
     }
 }
 
-/* A step may end any download, so the list is turned over instead of walked. */
+/* A step may free any download, so the list is rotated instead of iterated. */
 static void reconcile_starting(struct pending_set *all)
 {
     struct pending_queue *list = &all->lists[PENDING_STARTING];
@@ -412,8 +424,9 @@ void pending_window_on_soon(void *orders)
 
 /* ---- The tick ----------------------------------------------------------- */
 
-/* From then on it is listed, and outlasts a kill. One at a time: it may end
- * its twin. */
+/* Stores a starting download whose tracker is slow to answer, so that it is
+ * listed and survives a kill. Returns false if there is none. It handles only
+ * one per call, because storing may free a twin in the same list. */
 static bool keep_slow(struct pending_set *all, int64_t now)
 {
     struct pending_item *o;

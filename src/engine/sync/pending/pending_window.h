@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT */
 /* pending_window: schedules the pending downloads that no command waits for.
  *
- * The number of concurrent transfers is limited, for small and large items
- * separately. A stalled transfer frees its slot; once many of a member's files
- * stall, the rest of them stay pending. */
+ * A "window" limits how many of them run at once; small and large items have
+ * one each. A stalled transfer frees its slot. Once many of one author's
+ * downloads are stalled, that author's others stay pending.
+ */
 #ifndef P2P_ENGINE_PENDING_WINDOW_H
 #define P2P_ENGINE_PENDING_WINDOW_H
 
@@ -11,21 +12,33 @@ struct pending_set;
 
 enum {
     PENDING_WINDOW_SMALL = 256,
-    PENDING_WINDOW_LARGE = 32, /* besides the setting for downloads at once */
-    PENDING_AUTHOR_MIN = 2, /* of each author begin, however full the window */
-    PENDING_AUTHOR_SMALL = 6,  /* the same of small ones */
-    PENDING_SHUFFLED = 131072, /* bytes; larger items are passed on in pieces */
-    PENDING_STALLED_FEW =
-        64, /* of one member: only files with a holder begin */
-    PENDING_STALLED_MAX = 512, /* none does */
+    PENDING_WINDOW_LARGE = 32, /* added to the setting for downloads at once */
+    /* Large downloads of each author that start even if the window is full,
+     * unless the user has set the number of downloads at once. */
+    PENDING_AUTHOR_MIN = 2,
+    /* Small downloads of each author that start even if the window is full. */
+    PENDING_AUTHOR_SMALL = 6,
+    /* Followed items of up to this many bytes start in a different order on
+     * each computer. Larger ones are passed on between members piece by
+     * piece. */
+    PENDING_SHUFFLED = 131072,
+    /* With this many stalled downloads of one author, that author's others
+     * start only if the tracker counts a peer for them. */
+    PENDING_STALLED_FEW = 64,
+    /* With this many, no more of that author's downloads start. */
+    PENDING_STALLED_MAX = 512,
 };
 
-/* The callbacks of the timers in struct pending_set. */
+/* The callbacks of the timers in struct pending_set, which is their argument.
+ * `soon` fills the windows and advances the starting downloads. `tick` also
+ * looks for stalls, resizes the authors' windows and posts notices. `retry`
+ * re-examines the held downloads. */
 void pending_window_on_soon(void *orders);
 void pending_window_on_tick(void *orders);
 void pending_window_on_retry(void *orders);
 
-/* Post the notices of pending_store_tally(). */
+/* Posts the summary notices for the results that pending_store_tally()
+ * counted. */
 void pending_window_tell(struct pending_set *all);
 
 #endif /* P2P_ENGINE_PENDING_WINDOW_H */

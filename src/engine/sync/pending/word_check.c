@@ -25,7 +25,7 @@ struct word_check {
     struct checked_word {
         char *text;
         bool is_only, matches;
-        char *missed, *wider; /* a file, and the word that would match it */
+        char *missed, *wider; /* a near miss, and a pattern that matches it */
     } words[2 * CHECKED_WORDS_MAX];
 };
 
@@ -53,14 +53,16 @@ struct word_check *word_check_new(const char *only, const char *exclude)
     return check;
 }
 
-/* Returns the word as a pattern that ignores case or depth; free(). */
+/* Returns `word` as a pattern that ignores case, depth or both, as `how` says.
+ * The caller frees it. */
 static char *widen(const char *word, unsigned how)
 {
     const bool is_path = !choice_has_wildcard(word);
     char *wide = mem_calloc(4, strlen(word) + 1), *to = wide;
     bool is_in_set = false;
 
-    /* Only a wildcard makes a pattern. A leading slash asks for the top. */
+    /* A plain path needs a wildcard to count as a pattern. A leading slash
+     * anchors the word at the item's top, so such a word gets no prefix. */
     if ((is_path || (how & ANY_DEPTH) != 0) && *word != '/') {
         to = stpcpy(to, "**/");
     }
@@ -94,8 +96,9 @@ static struct bitfield *match(const struct manifest *m, const char *word,
     return files;
 }
 
-/* Finds the narrowest pattern that matches all the files that `w` misses.
- * `known` has the files that the words of its kind match. */
+/* Looks for near misses: files that `w` would match if it ignored case or
+ * depth. Records one, and the narrowest pattern that matches them all. `known`
+ * has the files that the words of the same option already match. */
 static void find_missed(struct checked_word *w, const struct manifest *m,
                         const struct bitfield *known)
 {
