@@ -1,11 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* backlog: what this computer has on its disk and has not published. Watches
- * and served directories report it (struct backlog_state), and rows, `changes`
- * and `wait` show it.
- *
- *   wait: flush the watches and served directories --> compare the original
- *   with its version --> warn of the rest --> count copies (copywait.h)
- */
+/* backlog: local changes that are on disk but not published yet. Watches and
+ * served directories report them (struct backlog_state). The file list and the
+ * commands `changes` and `wait` show them. */
 #ifndef P2P_ENGINE_BACKLOG_H
 #define P2P_ENGINE_BACKLOG_H
 
@@ -18,14 +14,20 @@ struct index_row;
 struct row_file;
 struct rows;
 
-/* Sets `held_back`, `cause` and `reason`. */
+/* Set `held_back`, `cause` and `reason` in the file list row of `f`, and the
+ * fields of additionscmd_fill_row(). */
 void backlog_fill_row(struct core *c, const struct catalog_file *f,
                       struct row_file *out);
 
-/* Marks the ROWS_CHANGES that are held back, and warns. `row` may be NULL. */
+/* In `changes` (ROWS_CHANGES), mark the files whose publication is postponed,
+ * for example because they are in use, and warn `request` of them. Does nothing
+ * if `row` is NULL. */
 void backlog_mark_changes(struct core *c, const struct index_row *row,
                           uint64_t request, struct rows *changes);
 
+/* The command `wait`. It flushes the watches and served directories, compares
+ * the original with its published version and warns of what is still
+ * unpublished. Then it waits for enough copies (copywait.h). */
 void backlog_wait(struct core *c, const struct command *command);
 
 #endif /* P2P_ENGINE_BACKLOG_H */

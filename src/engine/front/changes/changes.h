@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: MIT */
-/* changes: how an item on the disk differs from the version that is held, and
- * that from the newest.
+/* changes: the command `changes`, which shows how an item on disk differs from
+ * the version that this computer has, and how that version differs from the
+ * newest.
  *
- * The rows of my originals get the counts before "list_files" answers, and from
- * time to time while a screen shows their group. A folder without a watch also
- * gets them after each of its checks (location_monitor.h).
+ * This module also counts the new, changed and removed files of the user's
+ * originals for the file list: before `list_files` answers a script, and
+ * periodically while a TUI shows the group. A folder without a watch is also
+ * counted after each of its checks (location_monitor.h).
  */
 #ifndef P2P_ENGINE_CHANGES_H
 #define P2P_ENGINE_CHANGES_H
@@ -15,15 +17,19 @@ struct command;
 struct core;
 struct manifest;
 
-/* While c->mirrors exists. */
+/* The state is stored in c->mirrors, which must exist from changes_open() to
+ * changes_close(). */
 void changes_open(struct core *c);
-void changes_stop(struct core *c); /* the engine ends */
+void changes_stop(struct core *c); /* cancels the running counts */
 void changes_close(struct core *c);
 
 void changes_command(struct core *c, const struct command *command);
+/* The command `list_files`. Unless a TUI asks, it first waits briefly for fresh
+ * counts. */
 void changes_list_files(struct core *c, const struct command *command);
 
-/* To ROWS_CHANGES; any thread. */
+/* Append to `rows` (ROWS_CHANGES) a row for each difference between two
+ * manifests. Any thread. */
 void changes_add_difference(struct rows *rows, enum change_source source,
                             const struct manifest *old,
                             const struct manifest *new);

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* sharecheck: before "upload_file" makes a new item of a folder, see whether
- * the group has that folder already. A screen is refused with a field that
- * names the item, and asks its user; a script is warned.
+/* sharecheck: the first step of `upload_file`. Before a folder becomes a new
+ * item, it checks whether the group has that folder already: as an original
+ * that was moved, or as a download with additions.
+ *
+ * If so, a TUI gets P2P_EEXIST with a field that names the item, and asks its
+ * user. A script gets a warning, and the folder is shared.
  */
 #ifndef P2P_ENGINE_SHARECHECK_H
 #define P2P_ENGINE_SHARECHECK_H
