@@ -1,39 +1,47 @@
 /* SPDX-License-Identifier: MIT */
-/* fetches: the tasks that get files from other members, seen from outside.
+/* fetches: shows and controls the commands that fetch files from other members
+ * without a transfer.
  *
- * `revert`, `get --version`, `take_additions`, the repair of an original and
- * `look` fetch without a transfer, so nothing that happens to transfers reaches
- * them. The engine calls these functions instead. They find the tasks by their
- * members `item` and `glimpse` (task.h), and keep no state.
+ * These are `revert`, `get --version`, `take_additions`, the repair of an
+ * original and `look`. The code that lists, pauses and removes transfers does
+ * not see them, so the engine also calls the functions here. They find the
+ * running commands by the fields `item` and `glimpse` of struct task, and keep
+ * no state.
  */
 #ifndef P2P_ENGINE_FETCHES_H
 #define P2P_ENGINE_FETCHES_H
 
 #include "engine/core/state/task.h"
 
+/* Pass a group's new membership to the running fetches. */
 void fetches_set_membership(struct core *c, struct membership *m);
 
-/* The version `hash` is withdrawn. Call this before the catalog drops it. */
+/* The version `hash` was withdrawn: end the tasks that need its item. Call this
+ * before the catalog drops the version. */
 void fetches_note_withdrawal(struct core *c, const char *group,
                              const char *hash);
 
-/* A list of files has changed: stop what a newer version makes obsolete. */
+/* A group's file list has changed: end the tasks that a newer version of their
+ * item makes obsolete. */
 void fetches_check_versions(struct core *c);
 
-/* Stop the tasks of the item that a `remove` or `forget` names. Returns true if
- * the item has no copy here, so that nothing else is left to do. */
+/* End the tasks of the item that a `remove` or `forget` names. Returns true if
+ * the item had only a fetch, and neither a copy nor a pending download, so that
+ * the caller need only reply. */
 bool fetches_remove(struct core *c, const struct command *command);
 
-/* On the screen, "Pause" and "Stop" of a fetch's row end that fetch; a shell
- * is warned that it goes on. Returns true if the command is answered, because
- * the item has no copy here. */
+/* Handle a pause or stop of an item that is being fetched. From a TUI this
+ * cancels the fetch; other front ends are warned that it continues. Returns
+ * true if the command has been answered, because the item has no copy here. */
 bool fetches_pause(struct core *c, const struct command *command);
 
-/* Add a row for the Transfers view, or a note of `status`, for each fetch. */
+/* For each fetch, add a row to the Transfers view, or a note to the list of
+ * `status`. */
 void fetches_add_transfers(struct core *c, struct rows *rows);
 void fetches_add_status(struct core *c, struct rows *list);
 
-/* Answer `why` if a task fetches for that item; else return false. */
+/* Answer `why` and return true if its item is being fetched. Returns false if
+ * it is not, or if the item also has an unfinished download. */
 bool fetches_answer_why(struct core *c, const struct command *command);
 
 #endif /* P2P_ENGINE_FETCHES_H */

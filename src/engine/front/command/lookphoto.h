@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* lookphoto: has p2p-thumbnail decode a JPEG for the screen. For a worker,
- * which waits until the child has ended.
- */
+/* lookphoto: decodes a JPEG for the TUI's preview in a child process,
+ * p2p-thumbnail. Blocks until the child has ended, so it runs on a disk
+ * worker. */
 #ifndef P2P_ENGINE_LOOKPHOTO_H
 #define P2P_ENGINE_LOOKPHOTO_H
 
@@ -10,9 +10,10 @@
 struct preview_file;
 struct row_look;
 
-/* Sets the row's pixels, width and height. P2P_EINVAL for a JPEG that is bad or
- * beyond a limit, P2P_ECANCELED soon after another thread has set
- * `is_canceled`, P2P_EIO if the file or the child fails. */
+/* Set the row's `pixels`, `width` and `height`. Returns 0, P2P_EINVAL if the
+ * JPEG is malformed or exceeds a limit, P2P_ECANCELED soon after another thread
+ * sets `is_canceled`, or P2P_EIO if reading the file or running the child
+ * fails. */
 int lookphoto_decode(const struct preview_file *jpeg,
                      const atomic_bool *is_canceled, struct row_look *row);
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* repair: `verify --repair` of an original, after its check. The item stays
- * complete and shared throughout: the bad pieces of each decayed file come by a
- * swarm of their own (glimpse.h), and repairjob.c replaces the file.
- */
+/* repair: the second half of `verify --repair` for an original, after the check
+ * has found bit rot. The bad pieces of each corrupt file are fetched by a
+ * separate swarm (glimpse.h), and repairjob.c replaces the file. The item stays
+ * complete and shared throughout. */
 #ifndef P2P_ENGINE_REPAIR_H
 #define P2P_ENGINE_REPAIR_H
 
@@ -10,6 +10,9 @@
 
 struct core;
 
+/* Repair the original with this hash, which must be in the index, and answer
+ * `request` at the end. The answer is P2P_EBUSY if it is being repaired
+ * already. */
 void repair_start(struct core *c, const uint8_t hash[32], uint64_t request);
 
 #endif /* P2P_ENGINE_REPAIR_H */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* repairjob: the disk's side of repair.h. Each decayed file is copied, the copy
- * gets the good pieces, and takes the file's place by a plan (plan.h).
- * So a kill leaves the bad file or the good one, and nothing between.
- */
+/* repairjob: the disk work of repair.h. Each file with bit rot is copied, the
+ * fetched pieces are written into the copy, and an update plan (plan.h) puts
+ * the copy in the file's place. A kill therefore leaves either the corrupt file
+ * or the repaired one, never a partial repair. */
 #ifndef P2P_ENGINE_REPAIRJOB_H
 #define P2P_ENGINE_REPAIRJOB_H
 
@@ -18,19 +18,22 @@ struct profiledb;
 struct repairjob {
     struct profiledb *db;
     struct index_key row;
-    struct item_record *record; /* read by the first step */
+    struct item_record *record; /* loaded by the first step */
+    /* The index of the file that is being repaired. */
     uint32_t file;
-    int fd;                  /* its copy, or -1 */
-    uint32_t first, count;   /* pieces of it to fetch */
-    struct content *fetched; /* has them; the next step takes it */
+    int fd;                  /* its temporary copy, or -1 */
+    uint32_t first, count;   /* the pieces to fetch next */
+    struct content *fetched; /* those pieces; the next step releases it */
     unsigned repaired;
-    struct err failure; /* the first; the other files are still tried */
+    struct err failure; /* the first error; other files are still tried */
 };
 
-/* Write what was fetched, and set the next pieces; `count` 0: done. Worker. */
+/* Write the fetched pieces, and set `first` and `count` to the next ones to
+ * fetch. `count` is 0 when the job is finished. Runs on a disk worker. */
 void repairjob_step(struct repairjob *j);
 
-/* The pieces cannot be had: the next step goes on with another file. */
+/* Give up on the current file, for example because nobody supplies its pieces,
+ * and record why. The next step continues with the next file. */
 void repairjob_skip(struct repairjob *j, int code, const char *why);
 
 void repairjob_close(struct repairjob *j);
