@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* logout: ends the login of this computer, at its user's command or on the
- * signed order of another one. docs/security.md has the design.
- */
+/* logout: ends this computer's login, either at its user's command or on a
+ * signed order from another computer of the same account (`sessions revoke`).
+ * docs/security.md has the design. */
 #ifndef P2P_ENGINE_LOGOUT_H
 #define P2P_ENGINE_LOGOUT_H
 
@@ -14,31 +14,37 @@ struct core;
 struct err;
 struct logout;
 
-enum { LOGOUT_ID_SIZE = 33 /* of a login id in hex, with its NUL */ };
+enum { LOGOUT_ID_SIZE = 33 /* a login id in hex, with its NUL */ };
 
 struct logout *logout_new(struct core *c);
-void logout_free(struct logout *l); /* after the session */
+void logout_free(struct logout *l); /* call after the session is freed */
 
-/* Tell tracker `n` this computer's name and login id; its answer may bring an
- * order. */
+/* Send this computer's name and login id to tracker `n` of the session. The
+ * reply may carry a logout order. */
 void logout_register(struct core *c, size_t n);
 
-/* The setting computer.name has changed. */
+/* Apply a new value of the setting computer.name, and tell the trackers. */
 void logout_rename(struct core *c, const char *name);
 
-/* The order that ends this login of this computer. */
+/* Sign, with the user's key, the order that ends the login `login` of the
+ * computer with the id `computer`. */
 void logout_sign(const struct core *c, const char *computer, const char *login,
                  char out[PUBKEY_SIGNATURE_MAX]);
 
-/* A tracker passes an order on; any but ours is ignored. */
+/* Handle a logout order that a tracker passes on. It is ignored unless it names
+ * this computer's current login and is signed with the user's key. */
 void logout_ordered(struct core *c, json_t *params);
 
-/* The obstacle to an order may be gone. */
+/* Try again to obey an order that had to be refused, for example after the user
+ * has written down the recovery note. */
 void logout_retry(struct core *c);
 
+/* Log out, and queue receipts for the trackers. Returns 0, or an error code
+ * with `e` set. */
 int logout_now(struct core *c, struct err *e);
 
-/* Tell the trackers of a new login id, or of the last logout. */
+/* Register the login id with the trackers if it is new, and send the queued
+ * receipts, which report a logout or a refusal to log out. */
 void logout_report(struct core *c);
 
 #endif /* P2P_ENGINE_LOGOUT_H */

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* sessioncmd: the commands 'sessions' and 'sessions revoke'. */
+/* sessioncmd: the commands `sessions`, which lists the computers that are
+ * logged in to the account, and `sessions revoke`, which orders one of them to
+ * log out (logout.h). */
 #ifndef P2P_ENGINE_SESSIONCMD_H
 #define P2P_ENGINE_SESSIONCMD_H
 
@@ -11,7 +13,8 @@ struct core;
 void sessioncmd_list(struct core *c, const struct command *command);
 void sessioncmd_revoke(struct core *c, const struct command *command);
 
-/* A computer of the account has logged out, or has refused to. */
+/* Handle the receipt of a computer that has logged out or refused to, and
+ * answer the `sessions revoke` that waits for it. */
 void sessioncmd_receipt(struct core *c, json_t *params);
 
 #endif /* P2P_ENGINE_SESSIONCMD_H */
