@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: MIT */
-/* copywait: the command `wait`, and this computer's answers to the waits of
- * others. Each round of a wait asks the holders that have not confirmed yet:
+/* copywait: the part of `wait` that waits until enough computers have confirmed
+ * a complete copy, and this computer's answers when others wait. Each round
+ * asks the seeders that have not confirmed yet, and each of them checks its
+ * disk before it answers:
  *
- *   waiter --copy.ask--> tracker --copy.asked--> holder, who looks at its disk
- *   waiter <--copy.confirmed-- tracker <--copy.confirm-- holder
+ *   waiter --copy.ask--> tracker --copy.asked--> seeder
+ *   waiter <--copy.confirmed-- tracker <--copy.confirm-- seeder
  *
- * Meanwhile its EVENT_PROGRESS has ROWS_TAKERS: who gets the item from here.
+ * Meanwhile the command's EVENT_PROGRESS carries ROWS_TAKERS: the peers that
+ * download the item from this computer.
  */
 #ifndef P2P_ENGINE_COPYWAIT_H
 #define P2P_ENGINE_COPYWAIT_H
@@ -18,23 +21,29 @@ struct core;
 struct index_row;
 
 enum {
-    COPYWAIT_GOAL = 2,         /* without --copies */
-    COPYWAIT_FIRST_MS = 250,   /* between rounds; it doubles */
-    COPYWAIT_PAUSE_MS = 2000,  /* up to this */
-    COPYWAIT_STALL_MS = 20000, /* without an upload, for content that is gone */
-    COPYWAIT_OF_USER = 8,      /* computers that count */
-    COPYWAIT_LOOKS = 16, /* at once; a further asker repeats its question */
+    COPYWAIT_GOAL = 2,        /* copies required without --copies */
+    COPYWAIT_FIRST_MS = 250,  /* first pause between rounds; it doubles */
+    COPYWAIT_PAUSE_MS = 2000, /* upper limit of that pause */
+    /* The wait fails after this long without an upload, if the item has no
+     * seeder because the original has changed since it was published. */
+    COPYWAIT_STALL_MS = 20000,
+    COPYWAIT_OF_USER = 8, /* most computers that count for one user */
+    /* Most disk checks at once. Further questions are dropped, and are repeated
+     * in the waiter's next round. */
+    COPYWAIT_LOOKS = 16,
 };
 
-/* An original that `is_ahead` of its version counts although it differs. */
+/* Whether the original `row` differs from its published version only by newer
+ * files whose publication is postponed. It then still counts as a copy. */
 typedef bool (*copywait_ahead_fn)(struct core *c, const struct index_row *row);
 void copywait_run(struct core *c, const struct command *command,
                   copywait_ahead_fn is_ahead);
 
-/* Receive the two notices from members too (trackerless_copy.h). */
+/* Also receive copy.asked and copy.confirmed directly from members
+ * (trackerless_copy.h). */
 void copywait_listen(struct core *c);
 
-/* The two notices. */
+/* Handle the notifications copy.asked and copy.confirmed. */
 void copywait_asked(struct core *c, json_t *params);
 void copywait_confirmed(struct core *c, json_t *params);
 
