@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* hostdht: what the tracker at this computer says of its name in the DHT, and
- * what people are told of that.
- */
+/* hostdht: the DHT state of the tracker that this computer hosts. A tracker
+ * without port forwarding publishes its address under a name in the DHT. This
+ * module reads the state from the tracker's status text (bulletin.h) and words
+ * it for the user. */
 #ifndef P2P_ENGINE_HOSTDHT_H
 #define P2P_ENGINE_HOSTDHT_H
 
@@ -13,13 +14,16 @@ struct core;
 struct rows;
 
 enum hostdht_state {
+    /* Built without ngtcp2. */
     HOSTDHT_UNSUPPORTED,
-    HOSTDHT_OFF,     /* by a setting */
-    HOSTDHT_UNASKED, /* the user has not agreed yet */
+    HOSTDHT_OFF,     /* net.dht is off */
+    HOSTDHT_UNASKED, /* the user has not consented yet */
     HOSTDHT_UNUSED,  /* on, but not needed */
-    HOSTDHT_TRYING,  /* for ten seconds at most */
+    HOSTDHT_TRYING,  /* first attempt; ten seconds at most */
     HOSTDHT_PUBLISHED,
-    /* Failures, after which the tracker goes on trying. */
+    /* Failures, after which the tracker keeps trying: the DHT does not answer,
+     * it has not stored the address, the tracker cannot save its name, or its
+     * DHT process is not running. */
     HOSTDHT_SILENT,
     HOSTDHT_NOT_STORED,
     HOSTDHT_NOT_SAVED,
@@ -32,24 +36,26 @@ struct hostdht {
     enum tunnel_router router;
     enum tunnel_cause cause;
     char cause_text[ERR_TEXT_MAX]; /* a translated sentence, or "" */
-    unsigned answered, stored;     /* nodes */
+    unsigned answered, stored;     /* counts of DHT nodes */
 };
 
-/* `setting` is that of struct core. */
+/* Parse the DHT fields of the tracker's status text. `setting` is the value of
+ * net.dht, or NULL if that is not set. */
 struct hostdht hostdht_read(const struct conf *bulletin, const char *setting);
 
-/* For a tracker that friends cannot reach: why the DHT does not help, and the
- * way out. NULL if it has nothing to do with that. */
+/* For a tracker that friends cannot reach, returns a translated sentence that
+ * says why the DHT does not help or how to enable it. Returns NULL if the DHT
+ * is not the problem. The result may point into `d`. */
 const char *hostdht_advice(const struct hostdht *d);
 
-/* Add "dht", and the sentence "dht_news" if it is on. */
+/* Add the field "dht" and, if the DHT is enabled, the sentence "dht_news". */
 void hostdht_add_state(const struct hostdht *d, struct rows *rows);
 
-/* Add the numbers of nodes and the kind of router, while it is in use. */
+/* If the DHT is in use, add fields for the node counts and the NAT type. */
 void hostdht_add_figures(const struct hostdht *d, struct rows *rows);
 
-/* Add "groups", "invitations" and "cuts_off": whom a new name leaves behind at
- * the tracker with this pin. */
+/* Add the fields "groups", "invitations" and "cuts_off", which say who loses
+ * access when the tracker with this pin gets a new DHT name. */
 void hostdht_add_cut_off(const struct core *c, const char *pin,
                          struct rows *rows);
 

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: MIT */
-/* hostfriend: the two messages by which a friend comes to host a group.
+/* hostfriend: the two messages that people exchange so that a friend hosts
+ * their group's tracker.
  *
- * The request is "host for" and an ordinary invitation. The reply is the line
- * of the friend's tracker, for 'move_group'. An invitation names its entry, not
- * the place of the history, so after the move it works at that tracker.
+ * The request is "host for" followed by an ordinary invitation. The reply is
+ * the address of the friend's tracker, to be given to `move_group`. An
+ * invitation is tied to its entry in the membership log, not to a tracker, so
+ * after the move it works at the friend's tracker.
  */
 #ifndef P2P_ENGINE_HOSTFRIEND_H
 #define P2P_ENGINE_HOSTFRIEND_H
@@ -14,11 +16,15 @@ struct hostnews;
 struct invitation;
 struct rows;
 
-/* 'host ask'. `own` is the line of this computer's tracker, or NULL. */
+/* The command `host ask`: create an invitation, and reply with the request to
+ * send. `own` is the address of the tracker that this computer hosts, or
+ * NULL. */
 void hostfriend_ask(struct core *c, const struct command *command,
                     const struct invitation *own);
 
-/* Make the ROWS_FIELDS of 'host for'. `n` is our tracker. */
+/* Initialise `rows` with the ROWS_FIELDS that answer `host for`: the message to
+ * send back, and the invitation `request` rewritten for this computer's
+ * tracker, which `n` describes. */
 void hostfriend_reply(const struct hostnews *n,
                       const struct invitation *request, struct rows *rows);
 

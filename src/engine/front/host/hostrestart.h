@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* hostrestart: starts the profile's tracker with the engine, and again after a
- * crash or a failed start, with a growing pause. A tracker that was stopped
- * stays off, and systemd restarts its own.
- */
+/* hostrestart: starts the tracker that this profile hosts together with the
+ * engine, and restarts it with backoff after a crash or a failed start. It does
+ * not restart a tracker that the user stopped, or one that systemd manages. */
 #ifndef P2P_ENGINE_HOSTRESTART_H
 #define P2P_ENGINE_HOSTRESTART_H
 
@@ -11,18 +10,21 @@
 struct core;
 struct hostrestart;
 
-/* `on_started` runs after each restart. */
+/* `on_started` is called after each successful restart. */
 struct hostrestart *hostrestart_new(struct core *c,
                                     void (*on_started)(void *arg), void *arg);
 void hostrestart_free(struct hostrestart *r);
 
-/* The first start, if the tracker is wanted. It blocks. */
+/* Start the tracker for the first time, if the user has enabled hosting.
+ * Blocks. */
 void hostrestart_start(struct hostrestart *r);
 
-/* Call it whenever the tracker may have come or gone. */
+/* Report whether the tracker is running; call it whenever that may have
+ * changed. A restart is scheduled if the tracker has crashed. */
 void hostrestart_update(struct hostrestart *r, bool is_running);
 
-/* Wait for a start that is under way, which could otherwise overtake a stop. */
+/* Cancel a scheduled restart. Blocks until a start in progress has finished,
+ * which could otherwise take effect after a stop. */
 void hostrestart_cancel(struct hostrestart *r);
 
 #endif /* P2P_ENGINE_HOSTRESTART_H */
