@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: MIT */
-/* namelist: names of people, each once, as a line of text.
- */
+/* namelist: collects people's names, without duplicates, into a comma-separated
+ * line. */
 #ifndef P2P_ENGINE_NAMELIST_H
 #define P2P_ENGINE_NAMELIST_H
 
 struct map;
 
-enum { NAMELIST_SHOWN = 24 /* the others are counted */ };
+enum { NAMELIST_SHOWN = 24 /* further names are only counted */ };
 
-/* All zero: empty. */
+/* A zeroed struct is an empty list. */
 struct namelist {
     struct map *seen;
     char *text;
@@ -16,7 +16,8 @@ struct namelist {
 
 void namelist_add(struct namelist *l, const char *name);
 
-/* "ann, ben, +3" in new memory, or NULL for nobody. `l` is empty afterwards. */
+/* Returns the line, such as "ann, ben, +3", or NULL if there are no names;
+ * free() it. Leaves `l` empty. */
 char *namelist_take(struct namelist *l);
 
 #endif /* P2P_ENGINE_NAMELIST_H */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* rescue: what an owner or admin is told of a group whose tracker is gone.
- */
+/* rescue: advises an owner or admin whose group has lost its tracker. It
+ * suggests moving the group, and before the move shows a review: the members,
+ * the last change, and who confirms that the membership log is current. */
 #ifndef P2P_ENGINE_RESCUE_H
 #define P2P_ENGINE_RESCUE_H
 
@@ -13,37 +14,50 @@ struct core;
 struct group;
 struct rows;
 
-enum { RESCUE_DAYS = 3 /* of silence, after which the move is offered */ };
+/* Days without an answer from the tracker, after which a move is suggested. */
+enum { RESCUE_DAYS = 3 };
 
-/* This member has shown us the group, at the tracker `pin`, and so is no
- * witness for its history. */
+/* Record that the membership log of `g` came from this member (the helper),
+ * through the tracker `pin`. The helper does not count as confirming that
+ * log. */
 void rescue_set_helper(struct group *g, const char *user_id, const char *pin);
-const struct card *rescue_helper(const struct group *g); /* NULL after a move */
+/* Returns the helper's card, or NULL if there was none or the group has moved
+ * since. */
+const struct card *rescue_helper(const struct group *g);
 
-/* Why the group must not move to this tracker, in new memory; or NULL. */
+/* Returns why the group must not move to the tracker `pin`, namely that it
+ * belongs to a helper who is no longer a member; free() it. NULL if the move is
+ * allowed. */
 char *rescue_refusal(const struct group *g, const char *pin);
 
-/* After trackerless_poll(): a warning with the members, the last change and who
- * confirms it. */
+/* Send `request` the review of `g` as a warning of the kind `word`, and record
+ * it as seen. Call trackerless_poll() first. */
 void rescue_warn(struct core *c, uint64_t request, const char *word,
                  struct group *g);
 
-/* It came from a helper, and has changed since it was reported last. */
+/* Whether the membership log came from a helper, and the user has not been
+ * shown a review of its current state. */
 bool rescue_is_unseen(const struct group *g);
 
-/* The command ask_members: the same as fields. */
+/* The command `ask_members`: poll the members, and reply with the review as
+ * fields. */
 void rescue_ask_members(struct core *c, const struct command *command);
 
-/* A sentence in new memory; NULL for an owner. */
+/* Returns a sentence that says what only the group's owners can do, or NULL if
+ * the user is an owner; free() it. */
 char *rescue_owner_limits(const struct group *g);
 
-/* Has its tracker been silent for so long, and may the user move it? */
+/* Whether to suggest a move: the group's tracker has not answered for
+ * RESCUE_DAYS, and the user is an admin or owner. */
 bool rescue_is_due(const struct core *c, const struct group *g);
 
-/* Trackers have come or gone: offer moves, once a day for a group. */
+/* Warn of each group for which rescue_is_due(), at most once a day. Call it
+ * when trackers come or go. */
 void rescue_offer(struct core *c);
 
-/* For an owner or admin, add the fields "recovery" and "recovery_holders". */
+/* If the user is an owner or admin of any group, add the field "recovery",
+ * which says whether the recovery note works without the tracker, and
+ * "recovery_holders" if any members can help. */
 void rescue_describe(struct core *c, struct rows *rows);
 
 #endif /* P2P_ENGINE_RESCUE_H */
