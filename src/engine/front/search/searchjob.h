@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* searchjob: which names fit a search, and the walk through one folder that a
- * worker does for it.
- */
+/* searchjob: matches names against a search text, and walks the file tree of
+ * one folder on a disk worker to collect the matches. */
 #ifndef P2P_ENGINE_SEARCHJOB_H
 #define P2P_ENGINE_SEARCHJOB_H
 
@@ -12,47 +11,55 @@
 #include "wire/manifest.h"
 
 enum {
-    SEARCH_OUTLINE = 1024,   /* bytes; longer names take the slow way */
-    SEARCHJOB_RESULTS = 500, /* of one step at most */
+    /* Buffer size for spelling_outline(), the fast prefilter. Longer names skip
+     * that filter. */
+    SEARCH_OUTLINE = 1024,
+    SEARCHJOB_RESULTS = 500, /* most results of one step */
 };
 
 enum search_mode {
     SEARCH_BY_WORDS,    /* each word, anywhere in the name */
-    SEARCH_WHOLE_FIRST, /* the same, but a name with the whole text fits better
-                         */
+    SEARCH_WHOLE_FIRST, /* the same, but the whole text ranks higher */
     SEARCH_BY_GLOB,
 };
 
-/* Only the best fit that occurs anywhere gives results. One walk finds it, so
- * all but SEARCH_FIT_FULLY must be kept back until the search ends. */
+/* How well a name matches, worst first. Only the best level found anywhere
+ * gives results. Each folder is walked once, so results below SEARCH_FIT_FULLY
+ * must be held back until the search ends. */
 enum search_fit {
     SEARCH_FIT_NONE,
     SEARCH_FIT_PATH, /* the words are spread over the path */
+    /* The name has all the words but not the whole text
+     * (SEARCH_WHOLE_FIRST). */
     SEARCH_FIT_WORDS,
     SEARCH_FIT_FULLY,
 };
 
+/* One word of the search text: normalised, and as its spelling_outline(). */
 struct search_word {
     char *key, *outline;
 };
 
-/* Matching reorders its words, so only one thread may use it at a time. */
+/* A compiled search text. Matching reorders `words`, so only one thread may use
+ * it at a time. */
 struct search_pattern {
+    /* Normalises a text for comparison. `key` is the normalised search text. */
     char *(*key_of)(const char *text);
     char *key;
     struct search_word *words; /* of the key; none for a glob */
     size_t word_count;
     struct ignore *glob; /* the key as a wildcard pattern; or NULL */
     bool prefers_whole;
-    bool has_slash;               /* so it is compared with whole paths */
-    struct spelling_search whole; /* for names that a stand-in has cut */
+    bool has_slash;               /* whole paths are matched, not only names */
+    struct spelling_search whole; /* finds names that escaping has shortened */
 };
 
 void search_pattern_init(struct search_pattern *p, const char *text,
                          bool ignores_accents, enum search_mode mode);
 void search_pattern_close(struct search_pattern *p);
 
-/* For the name of an item in a list, which may be a stand-in. */
+/* Returns how well the name of an item in a file list matches. The name may be
+ * escaped (a stand-in, name_escape.h). */
 enum search_fit search_pattern_fit_item(const struct search_pattern *p,
                                         const char *name, bool is_directory);
 
@@ -63,36 +70,44 @@ struct searchjob_copy {
     uint32_t files, piece_length;
     enum transfer_state state;
     bool is_complete, is_partial;
-    struct content *content; /* NULL while it is idle */
-    struct bitfield *chosen; /* choice.h; if it is idle, read from `db` */
+    struct content *content; /* NULL while the copy is idle */
+    struct bitfield *chosen; /* choice.h; read from `db` for an idle copy */
 };
 
-/* The caller sets the first seven members, and zeroes the others. */
+/* The search of one folder. The caller sets the fields from `pattern` to
+ * `best`, and zeroes the others. */
 struct searchjob {
     const struct search_pattern *pattern; /* borrowed */
     char *name;                           /* of the folder */
     struct searchjob_copy copy;
-    struct manifest *fetched; /* newer than the copy; NULL: search the copy */
-    size_t room;              /* for so many more results */
-    size_t limit; /* the room after a better fit has voided all results */
-    enum search_fit best; /* so far; the job raises it */
+    /* The folder's manifest if it had to be fetched, or NULL to search the
+     * copy. */
+    struct manifest *fetched;
+    size_t room; /* results that may still be added */
+    /* `room` is reset to this when a better match discards the earlier
+     * results. */
+    size_t limit;
+    enum search_fit best; /* best match so far; the job raises it */
 
-    /* What was found, named by its path in the folder. The caller takes these
-     * after each step, and adds what is the same for the whole folder. */
+    /* The results of the last step, named by their paths in the folder. The
+     * caller takes them after each step, and fills in the fields that are the
+     * same for the whole folder. */
     struct rows rows;
     bool is_done, has_failed;
-    bool is_cut; /* there are more results than room */
+    bool is_cut; /* there were more results than `room` */
 
     /* Private. */
     struct filetree *tree;
     uint8_t *memory; /* that `tree` reads */
     bool is_in_copy;
-    struct map *older; /* path -> what the older copy has of that result */
-    struct choice_sum sums[MANIFEST_DEPTH_MAX + 1]; /* of open directories */
+    struct map *older; /* path -> the older copy's state of that result */
+    /* Totals of the directories that are being walked, by depth. */
+    struct choice_sum sums[MANIFEST_DEPTH_MAX + 1];
 };
 
-/* Go on for a few hundredths of a second. Worker. */
+/* Continue the walk for a few hundredths of a second. Call it on a disk worker,
+ * until `is_done` is set. */
 void searchjob_step(struct searchjob *j);
-void searchjob_close(struct searchjob *j); /* it is all zeros afterwards */
+void searchjob_close(struct searchjob *j); /* leaves `j` zeroed */
 
 #endif /* P2P_ENGINE_SEARCHJOB_H */
