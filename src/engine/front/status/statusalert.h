@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* statusalert: runs the setting status.command when a problem comes, and when
- * it goes. Nothing waits for that program. */
+/* statusalert: runs the program of the setting status.command (an alert) when a
+ * problem appears, and again when it ends or is dismissed. Nothing waits for
+ * that program. */
 #ifndef P2P_ENGINE_STATUSALERT_H
 #define P2P_ENGINE_STATUSALERT_H
 
@@ -13,13 +14,15 @@ struct statusalert *statusalert_new(struct core *c);
 void statusalert_free(struct statusalert *a);
 
 void statusalert_set_program(struct statusalert *a,
-                             const char *program); /* or NULL */
+                             const char *program); /* NULL: none */
 
-/* Start the alerts that are due, and note that in their entries. One whose
- * program cannot start stays due. */
+/* Start an alert for each entry of `list` that has become or ceased to be a
+ * problem, and record that in its `is_alerted`. If the program cannot start,
+ * the next call tries again. */
 void statusalert_run(struct statusalert *a, struct rows *list);
 
-/* Add a note if the program cannot start, or its last run has failed. */
+/* Add a note to `list` if the program cannot start, or if its last run
+ * failed. */
 void statusalert_add(struct statusalert *a, struct rows *list);
 
 #endif /* P2P_ENGINE_STATUSALERT_H */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* statusarchive: the notes about files that --keep has archived in the trash:
- * that they take much room, and that a setting has deleted some. */
+/* statusarchive: the status notes about files that --keep has archived in the
+ * trash: that they use a lot of disk space, or that a trash setting has deleted
+ * some of them. */
 #ifndef P2P_ENGINE_STATUSARCHIVE_H
 #define P2P_ENGINE_STATUSARCHIVE_H
 

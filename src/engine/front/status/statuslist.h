@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* statuslist: makes the next list from the last one and the causes that hold
- * now. While its cause lasts, an entry keeps its date, and whether it was
- * alerted or dismissed. No I/O. */
+/* statuslist: builds the next status list from the previous one and the causes
+ * that hold now. While its cause lasts, an entry keeps its date and whether it
+ * was alerted or dismissed. No I/O. */
 #ifndef P2P_ENGINE_STATUSLIST_H
 #define P2P_ENGINE_STATUSLIST_H
 
@@ -12,24 +12,26 @@ struct row_status;
 struct rows;
 
 struct statuslist_step {
-    int64_t now, elapsed_ms; /* since the last step */
-    /* The entry's cause was not found now. True if it is too early to tell that
-     * the cause has ended, so that the entry stays. */
+    int64_t now, elapsed_ms; /* wall clock; time since the last step */
+    /* Called for an entry whose cause was not found this time. Returns true to
+     * keep the entry, because it is too early to tell that the cause has
+     * ended. */
     bool (*may_last)(void *arg, const struct row_status *entry);
     void *arg;
 };
 
-/* Replace `list` by the next list. Takes `found`, the present causes. */
+/* Replace `list` with the next list. Takes ownership of `found`, the entries
+ * whose causes hold now. */
 void statuslist_update(struct rows *list, struct rows *found,
                        const struct statuslist_step *step);
 
-/* Copy the entries that the user sees to `out`: those of `group`, or with NULL
- * all. */
+/* Initialise `out` with the entries that the user sees for `group`, or for all
+ * groups if that is NULL. */
 void statuslist_show(const struct rows *list, const char *group,
                      struct rows *out);
 
-/* A digest that changes with the list, but not with the running times of its
- * entries. */
+/* Returns a digest for detecting changes to the list. It ignores how long the
+ * entries have lasted. */
 uint64_t statuslist_fingerprint(const struct rows *list);
 
 #endif /* P2P_ENGINE_STATUSLIST_H */

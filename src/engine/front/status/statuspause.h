@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* statuspause: the notes for `pause --all`, and for the paused limits that are
- * in force. They explain every transfer that waits for them. */
+/* statuspause: the status notes for `pause --all` and for rate limits that are
+ * set to paused. They explain why the affected transfers wait. */
 #ifndef P2P_ENGINE_STATUSPAUSE_H
 #define P2P_ENGINE_STATUSPAUSE_H
 

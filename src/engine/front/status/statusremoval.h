@@ -1,15 +1,17 @@
 /* SPDX-License-Identifier: MIT */
-/* statusremoval: the note for an author whose version has removed many files
- * (removedfiles.h). It ends when they have left the members' trash. Also the
- * note for a member whose background updates have removed files. */
+/* statusremoval: the status notes about removed files. An author gets one when
+ * a version has removed many files (removedfiles.h); it ends when those files
+ * have expired from the members' trash. A member gets one when background
+ * updates have removed files. */
 #ifndef P2P_ENGINE_STATUSREMOVAL_H
 #define P2P_ENGINE_STATUSREMOVAL_H
 
 struct core;
 struct rows;
 
-/* After the entries of mass changes. Such an entry takes the place of the note,
- * unless it is dismissed in the `previous` list. */
+/* Add the notes to `list`, which must already hold the entries about mass
+ * changes. Such an entry replaces the note about the same item, unless it is
+ * dismissed in the `previous` list. */
 void statusremoval_add(struct core *c, struct rows *previous,
                        struct rows *list);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* statussummary: the three lines that `status` prints when there is no problem:
- * what is shared, what is followed, and who else has copies. For the last it
- * waits briefly for the trackers. */
+ * what is shared, what is downloaded automatically, and who else has copies. It
+ * waits briefly for the trackers to answer the last. */
 #ifndef P2P_ENGINE_STATUSSUMMARY_H
 #define P2P_ENGINE_STATUSSUMMARY_H
 
@@ -10,7 +10,8 @@ struct core;
 struct rows;
 struct statuscensus;
 
-/* Answers the command with `entries`, which it takes. */
+/* Answer the command with the summary and `entries`. Takes ownership of
+ * `entries`. */
 void statussummary_reply(struct core *c, const struct command *command,
                          const struct statuscensus *census,
                          struct rows *entries);
