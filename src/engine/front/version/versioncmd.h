@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* versioncmd: `versions`, and every command with --version. It finds the item
- * here and in the group's list; versionjob.h answers. */
+/* versioncmd: the commands `versions` and `revert`, and every command with
+ * --version. It finds the item on this computer and in the group's file list,
+ * and then runs a versionjob (versionjob.h) to get the answer. */
 #ifndef P2P_ENGINE_VERSIONCMD_H
 #define P2P_ENGINE_VERSIONCMD_H
 

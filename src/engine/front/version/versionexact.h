@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: MIT */
-/* versionexact: the strays of a reverted folder: what sharing it would publish,
- * and its version lacks. With --exact they go to the trash. For workers. */
+/* versionexact: finds the strays of a reverted folder: files that sharing the
+ * folder would publish, but that the restored version lacks. With --exact they
+ * are moved to the trash. Runs on a disk worker. */
 #ifndef P2P_ENGINE_VERSIONEXACT_H
 #define P2P_ENGINE_VERSIONEXACT_H
 
 struct item_record;
 struct versionjob;
 
-/* Once `r` is in place. Replaces a lost .p2pignore first, and sets j->strays
- * and j->publishable. */
+/* Call this once the files of `r` are in place. It first restores a lost
+ * .p2pignore, and then sets j->strays and j->publishable. Returns 0, or an
+ * error code with j->err set. */
 int versionexact_run(struct versionjob *j, const struct item_record *r);
 
 #endif /* P2P_ENGINE_VERSIONEXACT_H */

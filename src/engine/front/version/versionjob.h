@@ -1,27 +1,35 @@
 /* SPDX-License-Identifier: MIT */
-/* versionjob: what a worker does for versioncmd: list the versions of an item,
- * and the files or the changes of one. */
+/* versionjob: the disk worker's part of versioncmd.h. It loads an item's
+ * versions, and lists them, or the files or changes of one. versionjob_parts.h
+ * has the job's state. */
 #ifndef P2P_ENGINE_VERSIONJOB_H
 #define P2P_ENGINE_VERSIONJOB_H
 
 #include "engine/front/version/versionjob_parts.h"
 
-/* On the loop, as the last call of a step: run `next` with the lock of the main
- * copy, which is then j->held, or else of the place where one would be built.
- */
+/* Lock the item's main copy, set j->held to it, and call `next`. If there is no
+ * copy, lock the path where one would be built. Call this on the loop's thread,
+ * as the last action of a task step. */
 void versionjob_lock(struct versionjob *j, task_fn *next);
 
-/* Repeated after each wait for the members (versionpast.h). */
+/* Load the copy, the list of versions and the manifest of the version that the
+ * command names. It is called again after each wait for other members
+ * (versionpast.h). Returns 0 or an error code, which is P2P_EAGAIN while the
+ * job must wait. */
 int versionjob_open(struct versionjob *j);
 void versionjob_close(struct versionjob *j);
 
-/* Go on with another version, for which nothing is fetched yet. Takes `m`. */
+/* Continue the job with the version `v`, and discard the state of the previous
+ * version's revert and file search. Takes ownership of `m`. */
 void versionjob_switch(struct versionjob *j, const struct version *v,
                        struct manifest *m);
 
-/* A record of the named version, without a place; item_record_free(). */
+/* Returns a new record of j->version that has no path yet; free it with
+ * item_record_free(). */
 struct item_record *versionjob_make_record(const struct versionjob *j);
 
+/* The commands `versions`, `changes --version` and `contents --version`. Each
+ * sets j->rows or j->err. */
 void versionjob_list(struct versionjob *j);
 void versionjob_changes(struct versionjob *j);
 void versionjob_contents(struct versionjob *j);

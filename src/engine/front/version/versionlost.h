@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* versionlost: the user's folders in a group that this computer does not share,
- * also those whose listing is lost or no longer counts. */
+/* versionlost: COMMAND_LOST_FOLDERS, which lists the folders that the user has
+ * published in a group and whose original is not on this computer. It includes
+ * those whose listing the tracker has lost or that is no longer valid. */
 #ifndef P2P_ENGINE_VERSIONLOST_H
 #define P2P_ENGINE_VERSIONLOST_H
 

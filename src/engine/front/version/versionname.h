@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* versionname: which version a user means. No I/O.
+/* versionname: finds the version that a word typed by the user means. No I/O.
  *
- *   3fa9c1d2                     the start of its hash, from 4 digits on
+ *   3fa9c1d2                     a prefix of its hash, of at least 4 digits
  *   2026-12-24[ 18:30[:15]]      the newest at the end of that day or minute
- *   90m 12h 3d 2w                the newest so long ago
+ *   90m 12h 3d 2w                the version that was newest that long ago
  *   1798137000                   seconds since 1970, as in JSON
  */
 #ifndef P2P_ENGINE_VERSIONNAME_H
@@ -13,9 +13,11 @@
 
 #include "engine/local/update/versions.h"
 
-/* `date` is `word` as read in the user's time zone, which may not be the
- * engine's; 0 if it is no date. NULL with P2P_EUSAGE, P2P_ENOENT, or P2P_EINVAL
- * when several fit. */
+/* Returns the entry of `list` that `word` means. `date` is `word` parsed in the
+ * user's time zone, which may differ from the engine's, or 0 if it is not a
+ * date. On failure returns NULL and sets `e`: P2P_EUSAGE if `word` has none of
+ * the forms above, P2P_ENOENT if no version matches, P2P_EINVAL if several
+ * do. */
 const struct version *versionname_find(struct versions list, const char *word,
                                        int64_t date, int64_t now,
                                        struct err *e);

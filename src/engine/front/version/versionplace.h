@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* versionplace: `download_file --version`: choose the place, have the version
- * built there (update/checkout.h), and say what it lacks. For workers. */
+/* versionplace: `get --version`. It chooses a path, builds the version there
+ * (update/checkout.h), and reports the files that are missing. Runs on a disk
+ * worker. */
 #ifndef P2P_ENGINE_VERSIONPLACE_H
 #define P2P_ENGINE_VERSIONPLACE_H
 
@@ -9,8 +10,8 @@ struct versionjob;
 
 void versionplace_build(struct versionjob *j);
 
-/* As many as an error has room for; free(). Sets `missing` if there are more.
- */
+/* Returns the names of `files`, as many as fit in an error message; free() it.
+ * If the names fill that space, it also sets j->missing to a longer list. */
 char *versionplace_name_missing(struct versionjob *j,
                                 const struct bitfield *files);
 
