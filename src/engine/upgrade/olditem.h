@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: MIT */
-/* olditem: an item of release 0.1, a directory with these files:
+/* olditem: imports an item of release 0.1, which is a directory with these
+ * files:
  *
- *   item             key = value: group, name, place, wish, signature
+ *   item             key = value: group, name, path, run or paused, signature
  *   info, layers     the manifest
- *   stamps           of each file that was hashed, and the pieces that fitted
- *   chosen           a bit for each file
- *   receipt, peers   JSON; an address a line
- *   journal, leaves  as today
- *   data/            of a removed item, what 'undo' brings back
+ *   stamps           size, mtime, inode and device of each hashed file, and
+ *                    the pieces that matched
+ *   chosen           a bit for each file: whether it is selected
+ *   receipt, peers   JSON; one address a line
+ *   journal, leaves  as in the current format
+ *   data/            of a removed item: the files that `undo` brings back
  */
 #ifndef P2P_ENGINE_OLDITEM_H
 #define P2P_ENGINE_OLDITEM_H
@@ -15,29 +17,37 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define OLDITEM_KEPT "not-upgraded" /* each start warns while it is there */
+/* The profile's directory for records that could not be upgraded. Each start
+ * warns while it exists. */
+#define OLDITEM_KEPT "not-upgraded"
 
 struct err;
 struct item_record;
 struct profiledb;
 
-/* Fill the zeroed `r`; after a failure it has what could be read. */
+/* Read the item in `directory` into the zeroed `r`. Returns 0 or an error code;
+ * after a failure `r` has the parts that could be read. */
 int olditem_read(const char *directory, const uint8_t hash[32],
                  struct item_record *r, struct err *e);
 
-/* If it is missing, remember the likely mount point of its disk. */
+/* If the item's files are missing, remember the likely mount point of their
+ * disk. */
 void olditem_infer_mount(struct profiledb *db, const struct item_record *r);
 
-/* Queue its rows; no file is changed. `e` names the item if that is possible.
- * Removed items must come first: one may have been downloaded again. */
+/* Queue the item's database rows; none of its files is changed. Returns 0, or
+ * an error code with `e` naming the item if possible. Import removed items
+ * first, since one may have been downloaded again. */
 int olditem_import(struct profiledb *db, const char *path,
                    const uint8_t hash[32], bool is_removed, struct err *e);
 
-/* When its rows are durable: move the files that stay files. */
+/* Move the parts that do not go into the database (journal, leaves and data/)
+ * to their new paths. Call this once the item's rows are durable. Returns 0 or
+ * an error code. */
 int olditem_move_files(struct profiledb *db, const char *path,
                        const uint8_t hash[32], bool is_removed);
 
-/* Unknown files stay, and the directory with them. */
+/* Delete the item's old files and its directory. Unknown files are kept, and
+ * then so is the directory. */
 void olditem_delete(const char *path);
 
 #endif /* P2P_ENGINE_OLDITEM_H */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* oldkeys: the releases up to 0.3 stored a row under its hash. Each gets the
- * key of its item and place (store/item.h), and each further copy gets a row.
- */
+/* oldkeys: releases up to 0.3 stored an index row under the item's hash. This
+ * moves each row to the key made from its item and path (store/item.h), and
+ * gives each secondary copy a row of its own. */
 #ifndef P2P_ENGINE_OLDKEYS_H
 #define P2P_ENGINE_OLDKEYS_H
 
@@ -13,14 +13,16 @@ struct err;
 struct profile;
 struct profiledb;
 
-/* The key of a row that is not converted yet. */
+/* Returns the key of a row that is not converted yet. */
 struct index_key oldkeys_key(const uint8_t hash[INDEX_HASH]);
 
-/* Such rows are about to be added. */
+/* Make oldkeys_convert() run again, because rows with old keys are about to be
+ * added. */
 void oldkeys_expect(struct profiledb *db);
 
-/* Before the rows are loaded. It blocks, and may be repeated after a kill.
- * After an error it has to be: no row may be loaded before. */
+/* Convert the rows, before the index is loaded. Blocks, and is safe to repeat
+ * after a kill. Returns 0 or an error code; after an error, no row may be
+ * loaded until a repeat has succeeded. */
 int oldkeys_convert(struct profile *p, struct err *e);
 
 #endif /* P2P_ENGINE_OLDKEYS_H */

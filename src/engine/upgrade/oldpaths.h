@@ -1,17 +1,18 @@
 /* SPDX-License-Identifier: MIT */
-/* oldpaths: resolves ".." in the places that releases up to 0.4 have stored.
+/* oldpaths: resolves ".." in the paths that releases up to 0.4 have stored.
  *
  * A copy's key is made from its path, so its records move to a new key, once.
- * Every step can be repeated after a kill, and release 0.4 reads the result.
- * Rules, pending downloads and the trash resolve their paths when they are
- * loaded.
+ * Every step can be repeated after a kill, and release 0.4 can read the result.
+ * Follow rules, pending downloads and the trash resolve their paths when they
+ * are loaded.
  */
 #ifndef P2P_ENGINE_OLDPATHS_H
 #define P2P_ENGINE_OLDPATHS_H
 
 struct profiledb;
 
-/* After a read error, the next start tries again. */
+/* Convert the paths, unless that is done already. After a read error, the next
+ * start tries again. */
 void oldpaths_convert(struct profiledb *db);
 
 #endif /* P2P_ENGINE_OLDPATHS_H */

@@ -2,10 +2,10 @@
 /* pre01_login: the command `login`, which also migrates an account from before
  * release 0.1.
  *
- * That shows the tracker the password. So it is done only in a profile that
- * has shown it to this tracker before and has had no account since, or when the
- * user asks for it. Generated words are never shown: no account of that time
- * has any.
+ * Migration reveals the password to the tracker. So it is done only if the user
+ * asks for it, or if the profile has sent the password to this tracker before
+ * and has had no account since. A password of generated words is never sent,
+ * since no account of that time has one.
  */
 #ifndef P2P_ENGINE_PRE01_LOGIN_H
 #define P2P_ENGINE_PRE01_LOGIN_H
@@ -15,7 +15,8 @@ struct core;
 
 void pre01_login_run(struct core *c, const struct command *command);
 
-/* At the start: tell the user of an old profile to log in. */
+/* At startup, tell the user of an old profile to log in, unless that has
+ * happened. */
 void pre01_login_remind(struct core *c);
 
 #endif /* P2P_ENGINE_PRE01_LOGIN_H */

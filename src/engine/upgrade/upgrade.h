@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* upgrade: moves the files of release 0.1 into profile.db. That release ignores
- * the format and may write such files again, so each start looks for them, and
- * adds them to what the database has.
- */
+/* upgrade: moves the files of release 0.1 into profile.db, and runs the
+ * conversions for later releases. Release 0.1 ignores the profile's format
+ * number and may write such files again, so each start looks for them and
+ * merges them into the database. */
 #ifndef P2P_ENGINE_UPGRADE_H
 #define P2P_ENGINE_UPGRADE_H
 
@@ -12,19 +12,22 @@ struct core;
 struct err;
 struct profile;
 
-/* profile_open(), and the upgrade; it blocks. After a failure or a crash the
- * next call finishes it. */
+/* Open the profile like profile_open(), and upgrade it. Blocks. Returns 0, or
+ * an error code with `e` set. After a failure or a crash, the next call
+ * finishes the upgrade. */
 int upgrade_open_profile(const char *state_dir, struct profile **out,
                          struct err *e);
 
-/* The same if there are old items, and the profile is closed again. */
+/* If the profile has items of release 0.1, upgrade it and close it again.
+ * Blocks. Returns 0 or an error code. */
 int upgrade_items(const char *state_dir);
 
-/* Has a process begun with old items, and not ended? */
+/* Whether a process has begun to upgrade old items, and has not finished. */
 bool upgrade_has_begun(const char *state_dir);
 
-/* Before the loop runs: let workers delete the old files that are left, record
- * old decay, and warn as long as some are kept that could not be upgraded. */
+/* Call this before the loop runs. It starts deleting the remaining old files on
+ * disk workers, records old bit rot (oldbitrot.h), and warns if any records
+ * could not be upgraded. */
 void upgrade_finish(struct core *c);
 
 #endif /* P2P_ENGINE_UPGRADE_H */
