@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: MIT */
-/* groupfinder: finds the group of an item, for a subcommand that names none.
+/* groupfinder: finds the group of an item, for a subcommand that names no
+ * group.
  *
- * The query is COMMAND_LIST_MY_GROUPS with `name_as_path` set. With a `name` it
- * looks for that item, or for a copy at that path; without, for the group in
- * which the path is shared. The reply has the field "group". It fails with
- * P2P_EINVAL if several groups match.
+ * The query is COMMAND_LIST_MY_GROUPS with `name_as_path` set. If it has a
+ * `name`, the group is that of the item of this name, or of the copy at that
+ * path. Otherwise it is the group in which the path is shared. The reply has
+ * the field "group", or the error P2P_EINVAL if several groups match.
  */
 #ifndef P2P_ENGINE_GROUPFINDER_H
 #define P2P_ENGINE_GROUPFINDER_H

@@ -1,22 +1,22 @@
 /* SPDX-License-Identifier: MIT */
-/* operands: decides which group, item and place the words of a command mean.
+/* operands: decides which group, item and path the words of a command mean.
  *
  * A front end cannot tell a group from an item, or an item from a path, so it
- * sends the other readings of a word along (command.h). Every command passes
+ * also sends the other readings of each word (command.h). Every command passes
  * through here once, and its handler sees only the reading that was chosen:
  *
- * 1. The two words of `get` are GROUP FILE or FILE TO. In "get A B", A is a
- *    group if there is such a group. In "get A B/", A is an item if there is
- *    such an item. In the shell's "get A B DIR/", an A that is no group is
- *    refused with the field "items", and the shell sends A and B one by one.
- * 2. A word that names no item may be the path of a copy, and then sets `at`.
- * 3. A download of an item that is on this computer, or of an earlier version,
- *    gets its group, and so do "ls FOLDER" and "copies FILE".
- *    Any other download finds its group when it is ordered.
- * 4. Paths lose their "..", and typedname.h respells the names.
+ *  1. The two words of `get` are GROUP FILE or FILE TO. In "get A B", A is a
+ *     group if there is such a group. In "get A B/", A is an item if there is
+ *     such an item. In the shell's "get A B DIR/", an A that is not a group is
+ *     refused with the field "items", and the shell sends A and B one by one.
+ *  2. A word that names no item may be the path of a copy, and then sets `at`.
+ *  3. The group is filled in for a download of an item that is on this
+ *     computer or of an earlier version, and for "ls FOLDER" and
+ *     "copies FILE". Any other download finds its group when it is queued.
+ *  4. ".." is resolved in paths, and typedname.h corrects the names' spelling.
  *
  * Words that still name no item may be FOLDER/INSIDE, which the handlers of
- * `get` and `contents` see in the group's list.
+ * `get` and `contents` look up in the group's file list.
  *
  * No option changes how a word is read.
  */
@@ -25,7 +25,7 @@
 
 #include "engine/front/command/errand.h"
 
-/* Give the resolved command to `handler`, now or later; or refuse it.
+/* Pass the resolved command to `handler`, now or later, or reply with an error.
  * `traits` has bits of enum command_trait (typedname.h). */
 void operands_resolve(struct core *c, const struct command *command,
                       unsigned traits, errand_handler handler);

@@ -1,43 +1,48 @@
 /* SPDX-License-Identifier: MIT */
-/* typedname: the names in a command, respelled as they are stored here.
+/* typedname: replaces the names typed in a command with the spelling that is
+ * stored on this computer.
  *
- * Handlers look up what is on this computer by exact name. A typed name that
- * only resembles one of those may be the name of another file of the group, so
- * the group's catalog is asked before it is respelled.
+ * Handlers look up local items by exact name. A typed name that only resembles
+ * a local one may be the exact name of another item of the group, so the
+ * group's catalog is checked before the name is replaced.
  */
 #ifndef P2P_ENGINE_TYPEDNAME_H
 #define P2P_ENGINE_TYPEDNAME_H
 
 #include "engine/front/command/errand.h"
 
-/* What happens to a command before its handler runs. Its row in handlers.c has
- * these bits. */
+/* Flags that say how a command is prepared before its handler runs. The table
+ * in handlers.c sets them for each command. */
 enum command_trait {
-    TRAIT_NEW_GROUP = 1 << 0,   /* it names a group that the user is not in */
+    TRAIT_NEW_GROUP = 1 << 0,   /* its group is one to create or join */
     TRAIT_FINDS_GROUP = 1 << 1, /* without a group, all lists are searched */
     TRAIT_NO_ITEM = 1 << 2,     /* its `name` is not looked up */
-    TRAIT_EXACT_NAME = 1 << 3,  /* without a list, no similar name is taken */
+    /* Without a current file list, a name that is merely similar is refused. */
+    TRAIT_EXACT_NAME = 1 << 3,
     TRAIT_OWN_PATH = 1 << 4,    /* it resolves `path` itself, links included */
     TRAIT_TEXT_PATH = 1 << 5,   /* its `text` is a path */
-    TRAIT_MAIN_ONLY = 1 << 6,   /* the path of a further copy is refused */
-    TRAIT_UNOPENED = 1 << 7,    /* an idle copy stays idle */
-    TRAIT_LOOKS = 1 << 8,       /* the copy's place is examined first */
-    TRAIT_NEEDS_FILES = 1 << 9, /* the same, and a missing place is an error */
-    TRAIT_VERSIONS = 1 << 10,   /* with --version it works on the history */
-    TRAIT_ENDS_FETCH = 1 << 11, /* commands that fetch for the copy end */
-    TRAIT_MUST_SAVE = 1 << 12,  /* see commit_wait_require() */
-    /* It begins only when the disks of its paths answer. */
+    TRAIT_MAIN_ONLY = 1 << 6,   /* a secondary copy's path is refused */
+    TRAIT_UNOPENED = 1 << 7,    /* an idle copy is not opened */
+    TRAIT_LOOKS = 1 << 8,       /* the copy's path is checked first */
+    TRAIT_NEEDS_FILES = 1 << 9, /* the same; a missing copy is an error */
+    TRAIT_VERSIONS = 1 << 10,   /* with --version, versioncmd.h runs it */
+    TRAIT_ENDS_FETCH = 1 << 11, /* it ends the item's fetches (fetches.h) */
+    /* It fails if the profile cannot be saved (commit_wait_require()). */
+    TRAIT_MUST_SAVE = 1 << 12,
+    /* It waits until the disks of its paths respond. */
     TRAIT_AWAITS_DISK = 1 << 13,
 };
 
-/* The label of my group that `typed` is another composition of, or with
- * `takes_owner` names as NAME@OWNER; else `typed`, which may be NULL. `e` is
- * set if several groups fit. free(). */
+/* Returns the name of the user's group that `typed` means; free() it. The two
+ * may differ in Unicode composition, and with `takes_owner`, `typed` may be
+ * NAME@OWNER. If no group matches, returns a copy of `typed`, or NULL for NULL.
+ * Sets `e` if several match. */
 char *typedname_group(struct core *c, const char *typed, bool takes_owner,
                       struct err *e);
 
-/* Give the command to `handler`, now or later, with its user and file as they
- * are stored; or refuse it as ambiguous. */
+/* Pass the command to `handler`, now or later, with its user and item names
+ * spelled as they are stored. Replies with an error instead if the name is
+ * ambiguous, or if a condition of `traits` is not met. */
 void typedname_run(struct core *c, const struct command *command,
                    unsigned traits, errand_handler handler);
 
