@@ -34,7 +34,7 @@
 struct admission {
     struct follows *all;
     struct profiledb *db;
-    struct manifest *manifest, *base; /* `base`: only for the cost */
+    struct manifest *manifest, *base; /* `base`: old version, for the cost */
     struct bitfield *excluded;        /* or NULL */
     struct follow_place place;
     char author[CARD_ID_SIZE];
@@ -81,14 +81,15 @@ static void admission_work(void *arg)
         a->err.code == 0;
 }
 
-/* False when an update turns out too large. */
+/* Set the item's exact cost, and reserve any increase. Returns false if the
+ * increase would exceed --max. */
 static bool take_room(struct follow_item *i, uint64_t cost)
 {
     const uint64_t more = cost > i->cost ? cost - i->cost : 0;
     bool fits;
 
     if (i->is_update && i->rule->keeps_deleted) {
-        i->rule->is_counted = false; /* count_kept() may know more now */
+        i->rule->is_counted = false; /* the size of kept files may be newer */
     }
     fits = more <= follow_run_room(i->rule, more);
     i->cost = cost;
@@ -96,7 +97,9 @@ static bool take_room(struct follow_item *i, uint64_t cost)
     return fits;
 }
 
-/* What has moved aside is the user's now; its item may return as a new one. */
+/* Forget the withdrawn downloads that were renamed out of the way, and notify
+ * the user. Those files are the user's from here on; if such an item is shared
+ * again, it is downloaded as a new one. */
 static void note_aside(struct core *c, const struct follow_place *p)
 {
     struct index_row *row;
@@ -189,7 +192,9 @@ static void submit_admission(struct admission *a)
                                                        .class = DISK_NORMAL});
 }
 
-/* Only its author's signature puts an item among his others. */
+/* The top-level name is claimed for the listing's signer, not for the author
+ * that it names. So only the author's own signature puts an item into that
+ * author's directories. */
 static void set_owner(struct follow_place *p, struct follow_rule *r,
                       const struct listing *l)
 {
@@ -232,7 +237,8 @@ static void admit(void *follows, const struct pending_request *w,
         i->state = FOLLOW_DONE;
         i = NULL;
     }
-    /* `w` has the consent of the copy that it updates. */
+    /* `w->takes_hidden` is set if the user has already accepted hidden files
+     * for the copy that is being updated. */
     if (i == NULL || (!i->rule->takes_hidden && !w->takes_hidden &&
                       pending_hidden_needs_consent(m, w->filter) &&
                       !original_is_mine(c, held))) {
@@ -288,7 +294,8 @@ static void on_end(void *follows, const uint8_t hash[32], int code,
     follow_rule_touch(i);
 }
 
-/* That is no failure: the rule watches the command's download instead. */
+/* A command has taken over the rule's pending download. That is not a failure:
+ * the rule waits for the command's download instead. */
 static void on_taken_over(void *follows, const uint8_t hash[32])
 {
     struct follows *all = follows;

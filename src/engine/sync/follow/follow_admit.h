@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: MIT */
-/* follow_admit: what a rule decides once it has an item's manifest: whether its
- * selection leaves anything, hidden names, --max, and the place. */
+/* follow_admit: the checks that a rule's download must pass once its manifest
+ * is known, before anything is written: the selection, hidden files, --max and
+ * the destination. Also tells the rule when such a download ends. */
 #ifndef P2P_ENGINE_FOLLOW_ADMIT_H
 #define P2P_ENGINE_FOLLOW_ADMIT_H
 
 #include "engine/sync/pending/pending.h"
 
+/* Callbacks for pending_set_follower(). Their argument is the struct
+ * follows. */
 extern const struct pending_follower follow_admit_follower;
 
 #endif /* P2P_ENGINE_FOLLOW_ADMIT_H */

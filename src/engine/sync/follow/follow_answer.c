@@ -21,7 +21,8 @@
 
 enum { ANSWER_MS = 3000 };
 
-/* Whether file lists, or the first search for a moved copy, are still due. */
+/* Whether the reply still has to wait: for items to be examined, for manifests,
+ * or for the first search for a moved copy. */
 static bool awaits_lists(const struct follow_rule *r)
 {
     const bool needs_lists = !r->takes_hidden || r->words != NULL;
@@ -36,7 +37,7 @@ static bool awaits_lists(const struct follow_rule *r)
     return i != NULL || !r->is_walked;
 }
 
-/* The rule has looked at its items since the answer's row was filled. */
+/* Add the items' current states to the reply, whose row was filled earlier. */
 static void count_items(const struct follow_rule *r, struct row_follow *row)
 {
     const struct follow_item *i;
@@ -59,8 +60,9 @@ static void count_items(const struct follow_rule *r, struct row_follow *row)
     }
 }
 
-/* When a copy moves during an update, the row of its previous version names the
- * old place a little longer. */
+/* Whether the copy was found again below the rule's directory. If it moved
+ * during an update, the row of its previous version has the old path a little
+ * longer. */
 static bool has_moved_here(struct follow_rule *r, const struct index_row *row)
 {
     const struct follow_item *i =
@@ -70,7 +72,8 @@ static bool has_moved_here(struct follow_rule *r, const struct index_row *row)
            mounts_is_below(i->moved_directory, r->directory);
 }
 
-/* A copy is updated where it is, whatever --into says. */
+/* Warn of copies outside the rule's directory: a copy is updated where it is,
+ * whatever --into says. */
 static void warn_of_other_place(struct follow_rule *r)
 {
     struct core *c = r->all->core;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* follow_answer: holds back the answer to `follow` for up to 3 seconds, until
- * the file lists show which items wait for --hidden. It waits all that time if
- * a new selection may let a download go on that lacked room. */
+/* follow_answer: delays the reply to `follow` for up to 3 seconds, until the
+ * items' manifests show which need --hidden and what the selection excludes. It
+ * waits the full time if a new selection may resume a download that lacked disk
+ * space. */
 #ifndef P2P_ENGINE_FOLLOW_ANSWER_H
 #define P2P_ENGINE_FOLLOW_ANSWER_H
 
@@ -11,20 +12,22 @@ struct follow_rule;
 struct follows;
 struct rows;
 
-/* `request` has made this rule. */
+/* Record that `request` created the rule, and start the reply's deadline. */
 void follow_answer_expect(struct follow_rule *r, uint64_t request);
 
-/* Ends the rule's word check, and sends its warnings to `request`. */
+/* End the check of --only and --exclude (word_check.h), and send its warnings
+ * to `request`. */
 void follow_answer_warn_of_words(struct follow_rule *r, uint64_t request);
 
-/* Takes `rows`. They are sent at once if no rule expects `request`. */
+/* Reply to `request` with `rows`, taking over their contents. The reply may be
+ * delayed if a rule expects `request`; otherwise it is sent at once. */
 void follow_answer_give(struct follows *all, uint64_t request,
                         struct rows *rows);
 
 /* Send the answers that need not wait any longer. */
 void follow_answer_check(struct follows *all);
 
-/* The rule ends, so its answer cannot wait. */
+/* Send the rule's delayed reply, if any, because the rule is about to end. */
 void follow_answer_flush(struct follow_rule *r);
 
 #endif /* P2P_ENGINE_FOLLOW_ANSWER_H */

@@ -38,12 +38,15 @@ struct handover {
     struct profiledb *db;
     struct listing successor, orphan;
     char publisher[CARD_NAME_SIZE];
-    uint8_t copy[INDEX_HASH];           /* the orphan's */
-    struct item_record *record;         /* that copy, as the successor has it */
-    struct copylock old_lock, new_lock; /* the place, under both authors */
+    uint8_t copy[INDEX_HASH];   /* key of the orphan's copy */
+    struct item_record *record; /* that copy, converted to the successor */
+    /* The locks of that path under the old and the new author. */
+    struct copylock old_lock, new_lock;
     struct err err;
     follow_continue_cb cb;
-    bool holds_successor; /* no rule may fetch it during the handover */
+    /* The successor is marked as declined, so that no rule downloads it during
+     * the handover. */
+    bool holds_successor;
 };
 
 static void decline(const struct handover *h, const struct listing *l, bool is)
@@ -51,7 +54,8 @@ static void decline(const struct handover *h, const struct listing *l, bool is)
     follow_rule_decline(h->core, l->group, l->by, l->name, is);
 }
 
-/* A first download has no base, and so leaves nothing to go on with. */
+/* Store the orphan's base as a paused, outdated record of the successor. An
+ * unfinished first download has no base, so nothing is converted. Worker. */
 static void convert(void *task)
 {
     struct handover *h = ((struct pending_follow *)task)->handover;
@@ -81,8 +85,7 @@ static void convert(void *task)
             const enum keep_choice before = kept_choice(h->db, h->copy);
 
             kept_move(h->db, h->copy, r->copy);
-            if (before ==
-                KEEP_ON) { /* its files in the trash have the old key */
+            if (before == KEEP_ON) { /* trashed files keep the old key */
                 kept_set_choice(h->db, h->copy, KEEP_ON);
             }
             item_base_drop(h->db, old);
@@ -125,7 +128,9 @@ static void on_converted(void *task)
     }
 }
 
-/* False when the item has no download left. A rule drops its order with it. */
+/* Start forgetting the item's main download, and drop the item and its pending
+ * download from every rule. Returns false once the item has no such
+ * download. */
 static bool forget_download(struct handover *h, const struct listing *l)
 {
     struct index_row *row = index_main(h->core->index, l, INDEX_DOWNLOAD);
@@ -145,8 +150,9 @@ static bool forget_download(struct handover *h, const struct listing *l)
     return row != NULL;
 }
 
-/* The successor may have a secondary copy at the orphan's place. A place has
- * one record for each item, and convert() is about to write it. */
+/* Start forgetting a secondary copy of the successor at the orphan's path: a
+ * path has one record per item, and convert() is about to write it. Returns
+ * false once there is none. */
 static bool forget_secondary(struct handover *h)
 {
     struct index_row *row = NULL;
@@ -164,7 +170,8 @@ static bool forget_secondary(struct handover *h)
 
 static void lock_orphan(struct pending_follow *p);
 
-/* Forgetting an unfinished update gives its base a row, which goes next. */
+/* Forget one row at a time, and lock again until none is left. Forgetting an
+ * unfinished update turns its base into a row, which must be forgotten too. */
 static void forget_downloads(void *task)
 {
     struct handover *h = ((struct pending_follow *)task)->handover;
@@ -203,8 +210,9 @@ static void lock_orphan(struct pending_follow *p)
     lock_place(p, &p->handover->old_lock, &p->handover->orphan, lock_successor);
 }
 
-/* Of the former authors who are gone, the last whose item is here, or else the
- * last. False when there is none. */
+/* Set `h->orphan` from the former authors in `ids` who have left the group.
+ * Takes the most recent one whose item we have downloaded, or else the most
+ * recent one. Returns false if none has left. */
 static bool choose_orphan(struct handover *h, const char *group,
                           const char *ids)
 {

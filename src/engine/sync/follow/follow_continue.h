@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: MIT */
-/* follow_continue: `follow --continue`: the download of an orphan becomes an
- * older version of the item that continues it, with its history. Any rule or
- * command then updates it where it lies.
+/* follow_continue: implements `follow --continue`. An orphan is an item whose
+ * author has left the group, and its successor is another member's item that
+ * continues it. Our copy of the orphan becomes an outdated version of the
+ * successor, and keeps its history. Any rule or command then updates it in
+ * place.
  *
- *   the claim -> both items' rows are forgotten -> the orphan's base is stored
- *   as a row of the new item
+ *   1. Fetch the successor's manifest, which names the former authors.
+ *   2. Forget the download rows of both items.
+ *   3. Store the orphan's base (item_base.h) as a row of the successor.
  */
 #ifndef P2P_ENGINE_FOLLOW_CONTINUE_H
 #define P2P_ENGINE_FOLLOW_CONTINUE_H
@@ -14,23 +17,24 @@
 struct follows;
 struct handover;
 
-/* A `follow` command until its rule is made. */
+/* The task of a `follow` command, until its rule has been created. */
 struct pending_follow {
     struct task task;
-    char *usual;               /* the download directory of who asked */
-    struct handover *handover; /* or NULL */
+    char *usual;               /* the client's default download directory */
+    struct handover *handover; /* state of --continue; or NULL */
 };
 
-/* `orphan` has group, `by` and name. */
+/* Only `group`, `by` and `name` of `orphan` are valid. */
 typedef void (*follow_continue_cb)(struct pending_follow *p,
                                    const struct listing *orphan);
 
-/* The last call of a step of the task. A failure ends the task; else it is
- * committed when `cb` comes. */
+/* Hand the orphan's copy, if there is one, over to `successor`. Must be the
+ * last call in a step of the task. A failure ends the task. On success `cb`
+ * runs, and the task is committed (task_commit()). */
 void follow_continue(struct pending_follow *p, struct follows *all,
                      const struct listing *successor, follow_continue_cb cb);
 
-/* For the task's `clear`. */
+/* Unlock and free `p->handover`, if any. Call it from the task's `clear`. */
 void follow_continue_clear(struct pending_follow *p);
 
 #endif /* P2P_ENGINE_FOLLOW_CONTINUE_H */

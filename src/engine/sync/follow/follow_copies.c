@@ -21,7 +21,9 @@
 #include "util/intl.h"
 #include "wire/manifest.h"
 
-/* Without --only, a download that is an update would keep the selection. */
+/* Queue a download of all files of a partial copy. Returns false if that would
+ * exceed --max or cannot be queued. The request needs an explicit --only:
+ * without one, an update would keep the copy's selection. */
 static bool order_all(struct follow_rule *r, const struct catalog_file *f,
                       const struct index_row *row)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* follow_copies: warns a new rule of copies that will not have the files that
- * its user expects. A partial copy keeps its own selection, and an original
- * ignores the rule's. */
+/* follow_copies: when a rule is created, warns of existing copies that will not
+ * have the files that the user expects. A partial copy keeps its own selection,
+ * and an original ignores the rule's. */
 #ifndef P2P_ENGINE_FOLLOW_COPIES_H
 #define P2P_ENGINE_FOLLOW_COPIES_H
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* follow_decide: what a rule does about one listed item. No I/O. */
+/* follow_decide: decides what a follow rule does about one item of a group's
+ * file list. Pure functions, no I/O. */
 #ifndef P2P_ENGINE_FOLLOW_DECIDE_H
 #define P2P_ENGINE_FOLLOW_DECIDE_H
 
@@ -9,38 +10,51 @@
 struct index_row;
 
 enum follow_state {
-    FOLLOW_DONE,    /* here, or not wanted */
-    FOLLOW_REMOVED, /* by the user */
-    FOLLOW_WANTED,  /* to be ordered, at once or when it is due */
+    FOLLOW_DONE,    /* up to date, or not wanted */
+    FOLLOW_REMOVED, /* the user has removed or moved the copy */
+    FOLLOW_WANTED,  /* to be downloaded, now or after a delay */
+    /* Its download is pending, running or paused, or its copy is being
+     * checked. */
     FOLLOW_COMING,
     FOLLOW_AWAY,     /* the disk of its copy is not mounted */
-    FOLLOW_DAMAGED,  /* its copy is not that version, or cannot be read */
-    FOLLOW_ORIGINAL, /* an older version is here, which is never updated */
+    FOLLOW_DAMAGED,  /* the copy differs from that version, or is unreadable */
+    FOLLOW_ORIGINAL, /* the older copy is an original that must not change */
+    /* Its download would exceed --max. */
     FOLLOW_NO_ROOM,
-    /* Of one that is wanted: */
-    FOLLOW_BLOCKED, /* until its listing or its holders change */
+    /* follow_decide() never returns these. They say why a wanted item is not
+     * being downloaded. */
+    FOLLOW_BLOCKED, /* not signed by its author, or has no seeder */
+    /* It has hidden files, and the rule lacks --hidden. */
     FOLLOW_HIDDEN,
-    FOLLOW_FAILED, /* it is tried again */
+    FOLLOW_FAILED, /* its download failed and will be retried */
 };
 
 struct follow_facts {
-    const struct index_row *held; /* the newest that is here, or NULL */
+    const struct index_row *held; /* the local main copy, or NULL */
     bool is_newest;               /* `held` is the listed version */
     bool is_checking, is_damaged; /* of `held` */
-    bool is_own;                  /* the user shared it */
-    bool updates_original; /* `held` is his, and this rule is to update it */
+    bool is_own;                  /* the user is the item's author */
+    bool updates_original; /* `held` is an original that this rule may update */
+    /* Whether a download is pending; whether the user has removed the item. */
     bool is_ordered, is_declined;
-    uint64_t cost, room;   /* bytes that it needs, and that --max leaves */
-    uint32_t goal, copies; /* with the downloads under way; goal 0: none */
+    uint64_t cost, room; /* bytes needed, and bytes left under --max */
+    /* The number of --copies (0: none), and the copies that the group has,
+     * including running downloads. */
+    uint32_t goal, copies;
 };
 
 enum follow_state follow_decide(const struct follow_facts *f);
 
 enum { FOLLOW_SLOT_MS = 2000, FOLLOW_SLOTS = 100 };
 
-/* How long a volunteer leaves an item to the others. The item's `dice` rotates
- * the roster, so each member has another rank; the first `missing` ranks share
- * a slot. `own_dice` parts the computers of one member. */
+/* With --copies: how long to leave an item to the other members before
+ * downloading it, so that not all download it at once.
+ *
+ * The item's `dice` rotates the member list, which turns our `position` in it
+ * into a rank that differs from item to item. Ranks share a time slot in groups
+ * of `missing`, the number of copies still needed. `own_dice` adds jitter that
+ * separates the computers of one member.
+ */
 int64_t follow_delay_ms(uint32_t position, uint32_t members, uint32_t missing,
                         uint64_t dice, uint64_t own_dice);
 

@@ -21,10 +21,12 @@ struct follow_known {
     unsigned refs;
     struct map *served;    /* "BY SIZE NAME" */
     struct map *withdrawn; /* "SIZE PATH"; a staging file has size 0 */
-    struct map *foreign;   /* paths: each file of a directory asks about it */
+    /* Directories found to hold other files. Cached, because the download of
+     * each file in a directory asks again. */
+    struct map *foreign;
 };
 
-/* Both take `key`. */
+/* add() and has() free `key`. */
 static void add(struct map *set, char *key)
 {
     (void)map_put_text(set, key, set);
@@ -54,7 +56,8 @@ static bool is_listed(const struct catalog *k, const struct index_row *row)
     return f != NULL;
 }
 
-/* A computer that was off has had no notice, so the list says it. */
+/* Checks the catalog instead of `row->is_withdrawn`, because a computer that
+ * was off has missed the notice of the withdrawal. */
 bool follow_known_is_withdrawn(const struct catalog *k,
                                const struct index_row *row)
 {

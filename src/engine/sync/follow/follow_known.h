@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* follow_known: a snapshot of the files that a group lists or has withdrawn, by
- * which a worker tells whose a directory is. It goes by names and sizes; each
- * download still checks the content at its own place.
- */
+/* follow_known: a snapshot of the single files that a group lists or has
+ * withdrawn. A worker uses it to tell whether an existing directory holds only
+ * downloads, or also files of the user's. It compares only names and sizes;
+ * each download still verifies the content at its own path. */
 #ifndef P2P_ENGINE_FOLLOW_KNOWN_H
 #define P2P_ENGINE_FOLLOW_KNOWN_H
 
@@ -13,24 +13,27 @@ struct follow_known;
 struct index;
 struct index_row;
 
-/* For the loop. NULL is allowed for the last two. */
+/* Create and reference-count a snapshot, on the loop's thread only. Ref and
+ * unref accept NULL. */
 struct follow_known *follow_known_new(const struct catalog *k,
                                       const struct index *x, const char *group);
 struct follow_known *follow_known_ref(struct follow_known *known);
 void follow_known_unref(struct follow_known *known);
 
-/* Is it a downloaded file that its group has withdrawn? */
+/* Whether `row` is a downloaded single file that the group no longer lists. */
 bool follow_known_is_withdrawn(const struct catalog *k,
                                const struct index_row *row);
 
-/* ---- For one worker at a time ---- */
+/* ---- These block; one worker at a time ---- */
 
-/* Has the directory at `path` only files that `by` serves below `served`, or
- * that were downloaded from there? */
+/* Whether every file below the directory `path` is a staging file, or one that
+ * the author `by` serves below the relative path `served`, or was downloaded
+ * from there. */
 bool follow_known_has_only_served(struct follow_known *known, const char *path,
                                   const char *by, const char *served);
 
-/* Is `path` a withdrawn download, or a directory with some and nothing else? */
+/* Whether `path` is a withdrawn download, or a directory that holds at least
+ * one and no other files. */
 bool follow_known_has_only_withdrawn(struct follow_known *known,
                                      const char *path);
 

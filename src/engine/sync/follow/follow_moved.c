@@ -20,14 +20,15 @@
 #include "net/loop.h"
 #include "util/mem.h"
 
-/* The copy may arrive long after it has left, so the search is repeated. */
+/* A moved copy may appear long after it has vanished, so the search is repeated
+ * with exponential backoff. */
 enum { SEARCH_MS = 1000, SEARCH_DOUBLINGS = 9 };
 
 struct moved_search {
     struct follows *all;
     struct index_key key;
     char *directory, *name; /* of the missing copy */
-    char *staging; /* all that exists of an unfinished first download */
+    char *staging; /* an unfinished first download has only this name */
     char *top;     /* the rule's directory */
     char *found;   /* the directory that has `name` now, or NULL */
 };
@@ -40,13 +41,14 @@ bool follow_moved_is_elsewhere(const struct index_row *row,
                               : !mounts_is_below(row->directory, directory));
 }
 
-/* A served file lies in subdirectories, so each end of the old directory's path
- * is tried below the rule's, the longest first. */
+/* A served file may be in a subdirectory, so each suffix of the old directory's
+ * path is tried below the rule's directory, the longest first. */
 static void search_work(void *arg)
 {
     struct moved_search *s = arg;
 
-    /* A folder that was only emptied is away too, but stays the copy. */
+    /* A folder that was only emptied also counts as away, but it has not
+     * moved. */
     if (!diskping_answers(s->top, DISKPING_SPIN_UP) ||
         !diskping_answers(s->directory, DISKPING_SPIN_UP) ||
         place_exists(s->directory, s->name)) {
@@ -74,8 +76,8 @@ static void search_free(void *arg)
     free(s);
 }
 
-/* Every rule of the item gets the new place, or one that still has the old
- * directory would download the item there again. */
+/* Tell every rule that covers the item about the new location. A rule that
+ * still had the old directory would download the item there again. */
 static void search_done(void *arg)
 {
     struct moved_search *s = arg;

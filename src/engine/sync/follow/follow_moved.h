@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: MIT */
 /* follow_moved: finds a copy that the user has moved into a rule's directory.
  *
- * If a copy was deleted, and the rule's directory has an untracked file or
- * folder of its name, the old row is forgotten and the rule downloads the item
- * there. That download checks the content, and takes over --keep and the
- * selection (storage_update.c). The trash follows by itself (trash_roots.c).
+ * If a copy is missing, and the rule's directory has an untracked file or
+ * folder of the same name, the old row is forgotten and the rule downloads the
+ * item there. That download verifies the existing content, and inherits --keep
+ * and the selection (storage_update.c). trash_roots.c takes care of the trash.
  */
 #ifndef P2P_ENGINE_FOLLOW_MOVED_H
 #define P2P_ENGINE_FOLLOW_MOVED_H
@@ -14,8 +14,9 @@
 struct follow_item;
 struct index_row;
 
-/* Whether a rule with this directory would have put this download elsewhere.
- * Served files belong in its subdirectories. */
+/* Whether `row` is a download that lies elsewhere than a rule with this
+ * `directory` would put it. A single file may be in a subdirectory, as served
+ * files are. */
 bool follow_moved_is_elsewhere(const struct index_row *row,
                                const char *directory);
 

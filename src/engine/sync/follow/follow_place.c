@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* Keys in the table "follows", each with a `by` as its value: "top PATH", the
- * owner of a top-level name, and "dir PATH", a directory of ours that can bear
- * no mark. "disk PATH" has the identity of the disk of a rule's directory.
+/* Keys in the table "follows":
+ *
+ *   "top PATH"   the id of the member who owns this top-level name
+ *   "dir PATH"   the same for a directory of ours on a file system that cannot
+ *                store our extended attribute (the "mark", xattr_tag.h)
+ *   "disk PATH"  the identity of the disk of a rule's directory
  */
 #include "config.h"
 
@@ -45,7 +48,8 @@ char *follow_place_component(const char *name)
     return out;
 }
 
-/* Has `key`, which is taken, this value? With `may_take`, a new one gets it. */
+/* Whether `key` has this value. With `may_take`, a missing key is stored with
+ * the value, and the result is true. Frees `key`. */
 static bool has_value(struct profiledb *db, char *key, const char *value,
                       bool may_take)
 {
@@ -64,7 +68,8 @@ static bool has_value(struct profiledb *db, char *key, const char *value,
     return result;
 }
 
-/* The nearest directory that exists counts. */
+/* The identity of the disk of `directory`, or of its nearest existing
+ * parent. */
 static uint64_t disk_of(struct profiledb *db, const char *directory)
 {
     char *path = mem_printf("/.%s", directory);
@@ -167,8 +172,9 @@ static int refuse(const char *path, struct err *e)
                    path);
 }
 
-/* Make the directory at `path` ours, if it is empty or has only what is served
- * below `served`. One with another item's mark is that item. */
+/* Mark the directory at `path` as ours, if it is empty, has only files that are
+ * served below `served`, or is adopted. A directory with an item's mark belongs
+ * to that item. */
 static int claim(struct profiledb *db, const struct follow_place *p,
                  const char *path, const char *served, struct err *e)
 {
@@ -201,7 +207,9 @@ static int claim(struct profiledb *db, const struct follow_place *p,
     return rv;
 }
 
-/* download_file puts a served file anywhere, but under the name of its item. */
+/* The directory is claimed only if a rule has put the file there. `get` may put
+ * a served file anywhere, but names it after its item, not after the last
+ * component of its served path. */
 int follow_place_check(struct profiledb *db, const struct manifest *m,
                        struct follow_place *p, struct err *e)
 {
@@ -244,7 +252,9 @@ static int move_aside(struct follow_place *p, const char *name,
     return rv;
 }
 
-/* What else lies at the item's own name is for its download to judge. */
+/* Make room for the path component `name`: rename withdrawn downloads that are
+ * there. Anything else at the last component is left for the download to
+ * judge. */
 static int clear_way(struct follow_place *p, const char *name, bool is_last,
                      struct err *e)
 {
@@ -291,9 +301,9 @@ static bool owns(struct profiledb *db, const char *name,
                      may_take);
 }
 
-/* Whether the item at `relative` would take the place of a withdrawn original
- * of the user's, or lie in one. One around the rule's directory may get new
- * files. */
+/* Whether the item at `relative` would replace a withdrawn original of the
+ * user's, or lie inside one. An original that contains the rule's directory
+ * counts only if the path exists, so it may still get new files. */
 static bool overlaps_original(struct profiledb *db,
                               const struct follow_place *p,
                               const char *relative)
@@ -311,8 +321,9 @@ static bool overlaps_original(struct profiledb *db,
     return overlaps;
 }
 
-/* Replaces `*name` by "NAME (bob).EXT" if it is another member's. After a lost
- * profile only the disk tells who came second. */
+/* Claim the top-level `*name`, or replace it by "NAME (bob).EXT" if it belongs
+ * to another member. If the profile with the owners was lost, only an existing
+ * "NAME (bob)" on the disk shows that bob came second. */
 static int claim_top(struct profiledb *db, const struct follow_place *p,
                      const char *relative, char **name, bool is_file,
                      struct err *e)

@@ -24,7 +24,8 @@
 
 enum { NAMED_MAX = 10 /* items in a reason */ };
 
-/* Who has just shared it tells the tracker only next that he holds it. */
+/* A member announces itself as a seeder only after it has published an item, so
+ * a missing seeder is not reported for the first FILELIST_FRESH_MS. */
 static char *why_stalled(const struct follow_item *i,
                          const struct index_row *row)
 {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* follow_reason: the words for why a followed item is not up to date. */
+/* follow_reason: texts that tell the user why a followed item is not up to
+ * date. The caller frees every result. */
 #ifndef P2P_ENGINE_FOLLOW_REASON_H
 #define P2P_ENGINE_FOLLOW_REASON_H
 
@@ -8,13 +9,15 @@
 struct follow_item;
 struct follow_rule;
 
-/* The item as an operand of a command; free(). */
+/* The item's name as an operand for a suggested command line. */
 char *follow_reason_operand(const struct follow_item *i);
 
-/* NULL if it is simply on its way. free() the result of both. */
+/* Why the item is not up to date, or NULL if nothing is holding it up. */
 char *follow_reason_of_item(const struct follow_item *i);
 
-/* "a: why; b: why; and 7 more" for what is not simply on its way; or NULL. */
+/* The reasons of all the rule's items, as "a: why; b: why; and 7 more", or NULL
+ * if there are none. Items that the user has removed are included only
+ * `with_removed`. */
 char *follow_reason_of_rule(const struct follow_rule *r, bool with_removed);
 
 /* A sentence that names the items which wait for --hidden; or NULL. */

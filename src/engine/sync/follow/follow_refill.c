@@ -28,11 +28,11 @@ struct refill {
     struct core *core;
     struct follows *all;
     const char *directory;
-    const char *group; /* NULL: a refill; else its copies are only looked at */
+    const char *group; /* NULL: refill; else only check this group's copies */
     const char *name;  /* with `group`: the item of the command, or NULL */
     size_t cursor;
-    uint8_t hash[INDEX_HASH]; /* of the row that is looked at */
-    struct timer *timer;      /* while its transfer is waited for */
+    uint8_t hash[INDEX_HASH]; /* of the row being checked */
+    struct timer *timer;      /* polls that row's transfer */
     void (*step)(struct refill *f);
     void (*then)(void *arg);
     void *arg;
@@ -67,7 +67,8 @@ static void on_timer(void *arg)
     core_ask_ended(c);
 }
 
-/* Until the item is checked, or is stored as unfinished. */
+/* Call `step` once the current copy has been opened and checked, or is stored
+ * as unfinished. */
 static void when_settled(struct refill *f, void (*step)(struct refill *f))
 {
     f->core->asks++;
@@ -76,7 +77,7 @@ static void when_settled(struct refill *f, void (*step)(struct refill *f))
     timer_start(f->timer, 0);
 }
 
-/* So it is new to the rule. */
+/* Forget the copy, so that the rule downloads the item as a new one. */
 static void forget(struct refill *f)
 {
     if (row_of(f) != NULL) {
@@ -85,7 +86,8 @@ static void forget(struct refill *f)
     look_at_next(f);
 }
 
-/* A folder in which nothing fits is not the copy. */
+/* Download a folder's missing files. A folder without any valid piece is not
+ * the copy at all, and is forgotten. */
 static void fill(struct refill *f)
 {
     const struct index_row *row = row_of(f);
@@ -150,7 +152,8 @@ static bool is_of_rule(const struct refill *f, const struct index_row *row)
     return false;
 }
 
-/* What was ordered meanwhile has failed for want of the disk. */
+/* Downloads that were started during the refill have failed, because the disk
+ * was not accepted yet. Retry them at once. */
 static void retry_failed(const struct refill *f)
 {
     const struct follow_rule *r;

@@ -1,8 +1,12 @@
 /* SPDX-License-Identifier: MIT */
-/* Keys in the table "follows": "rule GROUP_KEY BY NAME" (pack.h), and without a
- * value "group GROUP_ID" and "removed GROUP_ID BY NAME". All clocks share one
- * row of "meta", so that a start reads once: {"GROUP_ID BY NAME": [ms,
- * alarm]}.
+/* Keys in the table "follows":
+ *
+ *   "rule GROUP_KEY [BY NAME]"   a rule, encoded with pack.h
+ *   "group GROUP_ID"             no value; the group was followed at some time
+ *   "removed GROUP_ID BY NAME"   no value; the user has removed the item
+ *
+ * All clocks share one row of the table "meta", so that startup needs one read:
+ * {"GROUP_ID BY NAME": [waited_ms, entry]}.
  */
 #include "config.h"
 
@@ -74,14 +78,16 @@ enum { CLOCK_KEPT_MS = 60000 };
 
 static const char clocks_key[] = "follow clocks";
 
-/* The ids are cut, since long keys slow down each start and stop; free(). */
+/* The item's key in `all->clocks`; the caller frees it. The ids are truncated
+ * because long keys slow down startup and shutdown. */
 static char *clock_key(const struct follow_item *i)
 {
     return mem_printf("%.10s %.10s %s", id_of(i->rule), i->by, i->name);
 }
 
-/* Pass the clock on to the profile's next write, and to the item's next rule.
- * Clocks of withdrawn items are never removed, so short times are left out. */
+/* Copy the item's clock to `all->clocks`, which is stored later, and from which
+ * another rule inherits it. Clocks of withdrawn items are never removed, so
+ * those below CLOCK_KEPT_MS are left out. */
 static void keep_clock(const struct follow_item *i)
 {
     struct follows *all = i->rule->all;
@@ -238,7 +244,7 @@ void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
 
 /* ---- In the profile ----------------------------------------------------- */
 
-/* `key` is taken; a NULL `value` deletes. */
+/* Store `value`, or delete the row if it is NULL. Frees `key`. */
 static void set(struct core *c, char *key, const void *value, size_t size)
 {
     if (value != NULL) {
@@ -294,7 +300,8 @@ void follow_rule_store(const struct follow_rule *r)
     buf_close(&value);
 }
 
-/* Its clocks end too, or a rule made months later would begin as a problem. */
+/* Also resets the clocks. Otherwise a rule made months later would report its
+ * items as overdue at once. */
 void follow_rule_delete(const struct follow_rule *r)
 {
     struct follow_item *i;
@@ -327,7 +334,8 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     const char *directory = unpack_text(&u);
     uint64_t max = unpack_number(&u), goal = unpack_number(&u);
     bool takes_hidden = unpack_number(&u) != 0;
-    bool updates_original = u.left > 0 && unpack_number(&u) != 0; /* not 0.2 */
+    /* Release 0.2 did not store this field. */
+    bool updates_original = u.left > 0 && unpack_number(&u) != 0;
     struct follow_rule *r;
 
     if (row->is_damaged || u.has_failed || key == NULL || group == NULL ||

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT */
-/* follow_rule: a rule, the items that it is not done with, and its rows in
- * profile.db; for the files of this folder alone.
+/* follow_rule: the data structures of auto-download, and their storage in
+ * profile.db. Private to this folder.
+ *
+ * A rule is one `follow` command: a subscription to a group or to one item. It
+ * has a follow_item for each item that it is not done with. An "order" is a
+ * pending download (pending.h). A "volunteer" is a rule with --copies, which
+ * downloads only items that have too few copies in the group.
  */
 #ifndef P2P_ENGINE_FOLLOW_RULE_H
 #define P2P_ENGINE_FOLLOW_RULE_H
@@ -12,42 +17,48 @@
 #include "engine/sync/follow/follow_decide.h"
 #include "trust/listing.h"
 
-/* How long an item has been behind without a piece, in running time. It
- * outlasts causes, versions, rules and restarts. follow_status.c advances it.
- */
+/* How long an item has been out of date without receiving a piece, counting
+ * only time in which p2ptui runs. The clock survives a new cause, version or
+ * rule, and a restart. follow_status.c advances it. */
 struct follow_clock {
     json_int_t waited_ms; /* set it to 0 when the item is no longer behind */
     int64_t seen_ms;   /* when it was last advanced; 0 while it stands still */
     int64_t queued_ms; /* how long the download has been in the queue */
-    unsigned entry;    /* 1 + the cause of its last entry in `status`; or 0 */
+    /* 1 + the enum stall of the item's last entry in `status`, or 0 for
+     * none. */
+    unsigned entry;
 };
 
 struct follow_item {
-    TAILQ_ENTRY(follow_item) link; /* while is_dirty */
+    TAILQ_ENTRY(follow_item) link; /* in rule->dirty, while is_dirty */
     struct follow_rule *rule;
     enum follow_state state;
     struct follow_clock clock;
-    uint8_t hash[INDEX_HASH]; /* the version that the rest is about */
-    uint64_t cost;            /* bytes */
-    uint64_t held_size;       /* of the version that its update replaces */
-    int64_t since_ms, due_ms; /* wanted since; 0 or the next look */
-    int64_t resume_ms;        /* 0 or the next try of its failed transfer */
-    uint64_t urgency;         /* for a volunteer: lowest first */
+    uint8_t hash[INDEX_HASH]; /* the version being followed */
+    uint64_t cost;            /* bytes counted against --max */
+    uint64_t held_size;       /* size of the copy that the update replaces */
+    /* When the item became FOLLOW_WANTED, and when to examine it again (0: not
+     * scheduled). */
+    int64_t since_ms, due_ms;
+    /* When to resume its failed transfer; 0 if not scheduled. */
+    int64_t resume_ms;
+    /* Priority with --copies, lowest first; otherwise 0. */
+    uint64_t urgency;
     unsigned failures;
-    char *why; /* of the last failure */
-    /* follow_moved.h: the time of the next search or 0, the number of finished
-     * ones, and the copy's new place, or NULL. */
+    char *why; /* text of the last failure or obstacle */
+    /* The search for a moved copy (follow_moved.h): the time of the next search
+     * or 0, the number of finished searches, and the new location or NULL. */
     int64_t search_ms;
     unsigned searches;
     char *moved_directory, *moved_name;
     bool is_dirty, is_update, is_told;
-    bool needs_look;      /* --once believes no copy without one */
-    bool may_adopt;       /* it was listed when --adopt was given */
-    bool awaits_list;     /* its file list may show that it needs consent */
-    bool is_skipped;      /* the selection leaves nothing of this version */
-    bool needs_selection; /* its copy has yet to get the rule's new one */
+    bool needs_look;  /* --once must check the copy on disk first */
+    bool may_adopt;   /* it was listed when --adopt was given */
+    bool awaits_list; /* its manifest may yet show hidden or excluded files */
+    bool is_skipped;  /* the selection excludes this whole version */
+    bool needs_selection; /* the copy lacks the rule's new selection */
     bool is_stuck; /* two downloads have failed, and none has succeeded since */
-    int failure;   /* the code of its last download */
+    int failure;   /* result code of its last download */
     char by[CARD_ID_SIZE];
     char name[];
 };
@@ -55,96 +66,125 @@ struct follow_item {
 struct follow_rule {
     TAILQ_ENTRY(follow_rule) link;
     struct follows *all;
-    char *key, *group; /* group_key(), and its last known label */
-    char *by, *name;   /* NULL: the whole group */
+    char *key, *group; /* group_key(), and the group's last known name */
+    char *by, *name;   /* the item's author and name; NULL: the whole group */
     char *directory;
     struct file_selection *words; /* --only and --exclude; or NULL */
-    bool has_new_selection;       /* some copies have yet to get it */
-    uint64_t max;                 /* 0: none */
+    bool has_new_selection;       /* some copies do not have `words` yet */
+    uint64_t max;                 /* --max in bytes; 0: no limit */
+    /* The number of --copies, or 0. */
     uint32_t goal;
     bool takes_hidden;
-    bool keeps_deleted;    /* for its copies that have no choice yet */
-    bool updates_original; /* it is for one item of the user's own */
+    bool keeps_deleted;    /* --keep, for copies without their own setting */
+    bool updates_original; /* names one of the user's own items to update */
     bool is_leaving;       /* the user has asked to leave or delete its group */
-    uint64_t once;         /* the command that it ends with; 0: it is stored */
+    /* With --once, the request that is answered when the rule ends. 0 for a
+     * stored rule. */
+    uint64_t once;
 
-    /* The answer to `follow` waits a little for the items' file lists. */
+    /* The reply to `follow` waits briefly for manifests (follow_answer.h). */
     uint64_t request;        /* 0 once it is answered */
-    struct rows answer;      /* empty until the disk has been looked at */
-    int64_t answer_ms;       /* its deadline */
-    uint32_t excluded_files; /* in the lists that have arrived */
+    struct rows answer;      /* empty until a worker has checked the disk */
+    int64_t answer_ms;       /* deadline of the reply */
+    uint32_t excluded_files; /* in the manifests received so far */
     uint64_t excluded_size;
-    struct word_check *check; /* of the command's words; or NULL */
+    struct word_check *check; /* checks --only and --exclude; or NULL */
     char *typed_exclude;      /* the command's --exclude; or NULL */
     bool names_directory;     /* the command had --into */
-    bool may_unpark; /* its selection may end the wait of a download for room */
+    /* The new selection may resume a download that waits for disk space. */
+    bool may_unpark;
 
     struct map *items; /* `by` and name, joined -> follow_item */
+    /* Items that are waiting to be examined. */
     TAILQ_HEAD(, follow_item) dirty;
-    uint64_t used;  /* at least what follow_run_count() would find */
-    uint64_t trash; /* of that, when it was counted */
+    uint64_t used;  /* upper bound of the bytes counted against --max */
+    uint64_t trash; /* the trash's part of `used` at the last count */
+    /* Whether `used` needs no recount; whether the whole catalog has been
+     * scanned; whether a request for the file list is in flight. */
     bool is_counted, is_walked, is_asking;
-    bool has_dropped; /* some file has left the catalog; it has no `by` then */
+    /* A file has left the catalog. A dropped entry has no valid `by`, so every
+     * item must be checked. */
+    bool has_dropped;
     bool has_lost_item; /* its one item was withdrawn before it arrived */
-    bool is_listed;     /* the tracker has answered */
-    bool has_wanted, is_fresh; /* a volunteer orders only right after a list */
-    uint32_t entries;          /* of the roster, when the list was asked for */
+    bool is_listed;     /* the tracker has sent the file list */
+    /* Whether an item is FOLLOW_WANTED, and whether the counts of copies have
+     * just been refreshed. A volunteer orders only on fresh counts. */
+    bool has_wanted, is_fresh;
+    uint32_t entries; /* the roster's `count` at the last list request */
+    /* When the last list request ended; the backoff between such requests; when
+     * a download was last wanted or making progress. */
     int64_t listed_ms, ask_pause_ms, moved_ms;
-    struct follow_known *known; /* while admissions ask for it; or NULL */
+    struct follow_known *known; /* cached for follow_admit.c; or NULL */
     int64_t known_ms;
-    int64_t recount_ms; /* when its kept files may be measured again */
+    int64_t recount_ms; /* earliest time to measure kept files again */
 };
 
+/* All rules of the engine. */
 struct follows {
     struct core *core;
     TAILQ_HEAD(, follow_rule) rules;
-    struct map *ordered; /* hash -> its follow_item */
-    json_t *clocks;      /* as stored, and those of dropped items */
-    int64_t store_ms; /* when they are due to be stored; INT64_MAX: unchanged */
+    struct map *ordered; /* infohash -> the follow_item that ordered it */
+    json_t *clocks;      /* the stored clocks, and those of dropped items */
+    /* When `clocks` is due to be stored; INT64_MAX if it is unchanged. */
+    int64_t store_ms;
     struct timer *soon, *tick;
+    /* The location check at startup has finished; no rule runs before that. */
     bool has_seen_places;
     void (*on_rules)(struct core *c);
     bool (*is_dismissed)(struct core *c, const struct index_row *row);
 };
 
+/* Create a rule and append it to `all->rules`. The strings are copied. */
 struct follow_rule *follow_rule_new(struct follows *all, const char *key,
                                     const char *group, const char *by,
                                     const char *name);
+/* Unlink and free the rule, and cancel its pending downloads. Its stored record
+ * stays. */
 void follow_rule_free(struct follow_rule *r);
 
-/* It gets the selection of `model`, and the command's lines; each may be NULL.
- */
+/* Set the rule's selection to that of `model`, changed by the command's `only`
+ * and `exclude` (one word per line). Each of the three may be NULL. */
 void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
                         const char *only, const char *exclude);
+/* Write the rule to profile.db. */
 void follow_rule_store(const struct follow_rule *r);
 void follow_rule_delete(const struct follow_rule *r);
 void follow_rule_store_clocks(struct follows *all);
 void follow_rule_load_all(struct follows *all);
 
-/* NULL while the user is not in it, or another is logged in. */
+/* The rule's group, or NULL if the user is no longer a member or another user
+ * is logged in. Updates `r->group` if the group's name has changed. */
 struct group *follow_rule_group(struct follow_rule *r);
 
-/* Was it made by the user who is logged in? */
+/* Whether the user who is logged in made the rule. */
 bool follow_rule_is_mine(const struct follow_rule *r);
 
-/* Does it name the item or its group? `group_id` as in a listing. */
+/* Whether the rule is for this item or for its whole group. `group_id` is the
+ * id that listings have. */
 bool follow_rule_covers(const struct follow_rule *r, const char *group_id,
                         const char *by, const char *name);
 
-/* What the user removes from a group that was ever followed is remembered. */
+/* An item that the user has removed is "declined": rules do not download it
+ * again. This is stored only for groups that were ever followed, which
+ * follow_rule_note_group() records. */
 void follow_rule_note_group(struct core *c, const char *group_id);
 void follow_rule_decline(struct core *c, const char *group_id, const char *by,
                          const char *name, bool is_declined);
 bool follow_rule_is_declined(struct core *c, const struct listing *l);
 
-/* NULL unless it is there or `may_add`. */
+/* Find the rule's follow_item. If there is none, creates it when `may_add` is
+ * set, and otherwise returns NULL. */
 struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
                                      const char *name, bool may_add);
-void follow_rule_touch(struct follow_item *i); /* NULL is allowed */
+/* Queue the item to be examined again. NULL is allowed. */
+void follow_rule_touch(struct follow_item *i);
+/* Free the item, and cancel its pending download. */
 void follow_rule_drop_item(struct follow_item *i);
 void follow_rule_drop_items(struct follow_rule *r);
 
-/* The item's list has arrived, and the selection excludes so much of it. */
+/* Call when the item's manifest has arrived. Adds the files and bytes that the
+ * selection excludes to the rule's totals, if the item has `awaits_list`, and
+ * clears that flag. */
 void follow_rule_count_excluded(struct follow_item *i, uint32_t files,
                                 uint64_t bytes);
 

@@ -41,18 +41,27 @@
 #include "util/log.h"
 
 enum {
-    BATCH = 2000,      /* items in a turn of the loop */
-    LOOKS_MAX = 64,    /* at once */
-    OWN_MS = 2000,     /* my listing may come before its row does */
-    COUNTED_MS = 5000, /* until the tracker counts who has just shared it */
-    RETRY_MS = 2000,   /* doubled with each failure, */
+    BATCH = 2000,   /* items examined per turn of the loop */
+    LOOKS_MAX = 64, /* concurrent disk checks for --once */
+    /* Delay for the user's own items: their listing may arrive before their row
+     * exists. */
+    OWN_MS = 2000,
+    /* Time for the tracker to count the author of a new item as a seeder. */
+    COUNTED_MS = 5000,
+    RETRY_MS = 2000, /* first retry delay; doubles with each failure */
     RETRY_DOUBLINGS = 10,
-    RESUME_MS = 8000, /* of a failed transfer, doubled likewise */
+    RESUME_MS = 8000, /* the same for resuming a failed transfer */
     RESUME_DOUBLINGS = 8,
-    ROOM_MS = 5000,     /* the trash may have shrunk */
-    RECOUNT_MS = 30000, /* the user may have deleted kept files */
-    KNOWN_MS = 1000,    /* of a snapshot: a second try gets a new one */
-    /* Others see a download only once it runs, so a volunteer orders little. */
+    /* Retry interval of an item that exceeds --max; the trash may have
+     * shrunk. */
+    ROOM_MS = 5000,
+    /* Interval for measuring kept files, which the user may have deleted. */
+    RECOUNT_MS = 30000,
+    /* Lifetime of a follow_known snapshot; short, so that a retry gets a new
+     * one. */
+    KNOWN_MS = 1000,
+    /* Other members see a download only once it runs, so a rule with --copies
+     * starts only about this much at a time. */
     VOLUNTEER_FILES = 32,
     VOLUNTEER_BYTES = 64 << 20,
 };
@@ -69,7 +78,8 @@ static int64_t now_of(const struct follow_rule *r)
 
 /* ---- Facts -------------------------------------------------------------- */
 
-/* With `or_unchecked`, also a version whose signature is yet to be checked. */
+/* The item's newest version in the catalog, or NULL. With `or_unchecked`,
+ * versions whose signature has not been checked yet count too. */
 static const struct catalog_file *newest(const struct follow_item *i,
                                          bool or_unchecked)
 {
@@ -89,7 +99,6 @@ static const struct catalog_file *newest(const struct follow_item *i,
     return best;
 }
 
-/* An original counts first. */
 struct index_row *follow_run_main_copy(struct index *x, const struct listing *l)
 {
     struct index_row *original = index_main(x, l, INDEX_ORIGINAL);
@@ -115,7 +124,8 @@ static void recount_work(void *arg)
     map_free(list, free);
 }
 
-/* The stored size of a folder's kept files, which may then be refreshed. */
+/* Returns the stored size of a folder's kept files. With `refreshes`, a worker
+ * measures them again for a later call. */
 static uint64_t count_kept(struct follow_rule *r, const struct index_row *row,
                            bool refreshes)
 {
@@ -167,7 +177,8 @@ uint64_t follow_run_count(struct follow_rule *r)
             r->used += row->is_directory ? count_kept(r, row, refreshes) : 0;
             if (i != NULL && row->state == INDEX_INCOMPLETE &&
                 row->order == NULL) {
-                r->used += i->held_size; /* its row has gone to the update */
+                /* The old version still takes space, but has no row. */
+                r->used += i->held_size;
             }
             updates += i != NULL && i->is_update ? size : 0;
         }
@@ -175,7 +186,8 @@ uint64_t follow_run_count(struct follow_rule *r)
     return r->used - updates;
 }
 
-/* The rows are counted again only when the running sum leaves too little. */
+/* Counting visits all rows of the group, so it is repeated only when the
+ * running sum leaves too little room. */
 uint64_t follow_run_room(struct follow_rule *r, uint64_t cost)
 {
     if (r->max == 0) {
@@ -240,12 +252,14 @@ static void order(struct follow_item *i, const struct catalog_file *f,
         .file_name = held != NULL ? held->file_name
                      : has_moved  ? i->moved_name
                                   : NULL,
-        /* Adopting a copy that can be updated would undo its deletions. */
+        /* Adopt an existing copy only if its update was refused: adopting would
+         * bring back files that the user has deleted. */
         .adopts = i->may_adopt && (held == NULL || i->failure == P2P_EOCCUPIED),
         .updates_original = r->updates_original,
         .takes_hidden = r->takes_hidden,
         .is_followed = true};
-    /* A new selection for the same version passes no admission. */
+    /* A new selection for the version that we have does not pass through
+     * follow_admit.c, so its manifest is checked here. */
     const struct manifest *m = selects && same != NULL && same == held &&
                                        transfer_of(core_of(r), same) != NULL
                                    ? transfer_manifest(same->transfer)
@@ -287,7 +301,8 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     r->used += i->cost;
     r->moved_ms = now_of(r);
     rival = map_put(r->all->ordered, i->hash, INDEX_HASH, i);
-    /* The later rule's selection wins, or the two would take turns for ever. */
+    /* If two rules order the same version, the later selection wins. Otherwise
+     * they would undo each other's selection for ever. */
     if (rival != NULL && rival != i) {
         rival->needs_selection = false;
     }
@@ -311,7 +326,8 @@ static uint32_t copies_of(const struct catalog_file *f)
     return listed > offered ? listed : offered;
 }
 
-/* Rarest first; among equals each volunteer has another sequence. */
+/* Schedule an item for --copies. The rarest items come first; among equally
+ * rare ones, each computer has a different order. */
 static void volunteer(struct follow_item *i, const struct catalog_file *f,
                       const struct roster *roster)
 {
@@ -392,7 +408,8 @@ bool follow_run_yields(const struct follow_rule *r, const struct listing *l)
     return false;
 }
 
-/* What it finds changes the row, and so comes to follow_run_on_row(). */
+/* Only wakes the rules. The check's findings change the row, and so arrive
+ * through follow_run_on_row(). */
 static void on_looked(void *core, enum place_state state, const char *why)
 {
     struct core *c = core;
@@ -415,7 +432,7 @@ static bool is_checking(const struct index_row *row)
            transfer_state(row->transfer) == TRANSFER_CHECKING;
 }
 
-/* The facts about a copy of the newest version. */
+/* Fill in `is_checking` and `is_damaged` for a copy of the newest version. */
 static void inspect(struct follow_item *i, struct index_row *row,
                     struct follow_facts *facts)
 {
@@ -442,8 +459,8 @@ static void inspect(struct follow_item *i, struct index_row *row,
     }
 }
 
-/* No file list is read for a single file that is here, so the command's words
- * are checked against its name. `copy` may be NULL. */
+/* No manifest is read for a single file that we already have, so --only and
+ * --exclude are checked against its name. `copy` may be NULL. */
 static void check_single_file(struct follow_item *i,
                               const struct index_row *copy)
 {
@@ -496,7 +513,8 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     if (is_here) {
         inspect(i, same, &facts);
     }
-    /* An older version is judged after its update, unless it can get none. */
+    /* Check for overwritten files (replaced.h). An older version is checked
+     * only after its update, unless it is away and so cannot be updated. */
     if (facts.held != NULL && (is_here || facts.held->is_away) &&
         replaced_has(facts.held) && !r->all->is_dismissed(c, facts.held)) {
         facts.is_damaged = true;
@@ -504,7 +522,7 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
             &i->why, _("most of its files were overwritten, or replaced by "
                        "unknown ones; 'verify --repair' downloads them again"));
     }
-    /* The cost of an update or a selection is known with the manifest. */
+    /* The cost of an update or a selection is known only from the manifest. */
     if (r->words == NULL &&
         (facts.held == NULL ||
          !mounts_is_below(facts.held->directory, r->directory))) {
@@ -530,8 +548,9 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
         follow_rule_drop_item(i);
     } else if ((i->state == FOLLOW_FAILED || i->state == FOLLOW_HIDDEN) &&
                facts.is_ordered) {
-        /* With a second order, two rules would take turns without a pause. So
-         * the other order counts as the retry. */
+        /* Another download of this version is already pending, and counts as
+         * the retry. If each rule queued its own, two rules would alternate
+         * without any backoff. */
         if (i->state == FOLLOW_FAILED && i->due_ms <= now_of(r) &&
             !follow_run_is_moving(i)) {
             follow_run_fail(i, FOLLOW_FAILED, i->why);
@@ -556,7 +575,8 @@ static void examine(struct follow_item *i, bool has_turn)
         l = catalog_listing(f);
         i->rule->has_lost_item = false;
     } else if (i->clock.waited_ms > 0 && newest(i, true) != NULL) {
-        /* Dropping the item between two versions would end its alarm. */
+        /* A new version awaits its signature check. Dropping the item meanwhile
+         * would clear its entry in `status`. */
         i->state = FOLLOW_WANTED;
         i->due_ms = now_of(i->rule);
         return;
@@ -588,7 +608,7 @@ static void touch_file(struct follow_rule *r, const struct catalog_file *f)
         r->has_dropped = true;
         return;
     }
-    if (f->is_directory) { /* the user is told if it continues a copy */
+    if (f->is_directory) { /* notifies the user if it continues an orphan */
         (void)continuation_held(core_of(r), r->group, f);
     }
     if (r->by == NULL || strcmp(r->by, f->by) == 0) {
@@ -596,7 +616,8 @@ static void touch_file(struct follow_rule *r, const struct catalog_file *f)
     }
 }
 
-/* The catalog has one queue for all rules of its group. */
+/* The catalog has one queue of changes for all rules of its group, so each
+ * change is passed to all of them. */
 static void read_changes(struct follow_rule *first, struct catalog *k)
 {
     const bool is_new = !catalog_has_reader(k, CATALOG_FOR_FOLLOW);
@@ -698,7 +719,8 @@ void follow_run_changes(struct follow_rule *r)
     follow_run_expire_known(r);
 }
 
-/* Pass --keep on to a copy, also to one that `get` has made. */
+/* Apply the rule's --keep to a copy that has no such setting yet, even if `get`
+ * made the copy. */
 static void pass_keeping(const struct follow_rule *r,
                          const struct index_row *row)
 {
@@ -744,7 +766,7 @@ void follow_run_on_row(void *follows, const struct index_row *row,
     }
 }
 
-/* ---- What was put off --------------------------------------------------- */
+/* ---- Delayed work ------------------------------------------------------- */
 
 static int compare_urgency(const void *left, const void *right)
 {
@@ -766,8 +788,8 @@ bool follow_run_is_moving(const struct follow_item *i)
     return row != NULL && transfer_row_state(c, row) == TRANSFER_QUEUED;
 }
 
-/* Nobody watches a follower, so a failed transfer is resumed: after growing
- * pauses, or a single time for --once. */
+/* Rules run unattended, so a failed transfer is resumed automatically: with
+ * exponential backoff, or a single time for --once. */
 static void resume_failed(struct follow_item *i)
 {
     struct follow_rule *r = i->rule;
@@ -805,7 +827,8 @@ static void evict_work(void *arg)
     (void)trash_make_room(e->db, e->directory, NULL, e->bytes);
 }
 
-/* Where the setting allows it, and only if that is enough for `cost`. */
+/* Delete old files from the trash so that `cost` fits under --max, but only if
+ * the setting allows it and the trash is large enough for that. */
 static void evict_trash(struct follow_rule *r, uint64_t cost)
 {
     struct eviction *e;

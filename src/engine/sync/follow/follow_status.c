@@ -36,39 +36,46 @@
 
 enum {
     DAY_S = 86400,
-    ASKED_MAX = 1000,  /* downloads of a rule that are asked why they stand */
-    STILL_MS = 15000,  /* without a piece, before a running download is asked */
-    QUEUED_MS = 60000, /* each start and version queues a stuck item briefly */
-    UNSAVED_MS = 3600 * 1000 /* of a clock's time that a crash may lose */
+    /* Most downloads per rule whose cause of delay is looked up. */
+    ASKED_MAX = 1000,
+    /* Time without a piece before the cause is looked up for a running
+     * download. */
+    STILL_MS = 15000,
+    /* Time in the queue before other downloads' progress restarts an item's
+     * clock. Each restart and each new version queues a stuck item briefly. */
+    QUEUED_MS = 60000,
+    UNSAVED_MS = 3600 * 1000 /* most clock time that a crash may lose */
 };
 
-/* Up to STALL_ERROR a rule is `stalled`, and from there on `behind`. Clocks
- * store the values below STALLS. */
+/* Why an item is not up to date. Causes up to and including STALL_ERROR give an
+ * entry of the kind `stalled`, and later ones `behind`. The values below STALLS
+ * are stored with the clocks. */
 enum stall {
     STALL_AWAY,
     STALL_NO_HOLDER,
     STALL_MAX, /* these three are problems at once */
     STALL_OCCUPIED,
     STALL_ERROR,
-    STALL_PAUSED, /* the user may have meant these four */
+    STALL_PAUSED, /* these four may be what the user intended */
     STALL_MOVED,
     STALL_REMOVED,
     STALL_ORIGINAL,
     STALL_HIDDEN,
-    STALL_OTHER, /* whatever is not declared fine */
+    STALL_OTHER, /* any other state not known to be harmless */
     STALLS,      /* the item is not behind */
     /* These have no entry until the item is overdue. */
     STALL_QUEUED, /* it waits for its turn to look for a seeder */
-    STALL_SILENT  /* it is moving, or another entry tells of it */
+    STALL_SILENT  /* it is progressing, or another entry covers it */
 };
 
 static const char *const causes[STALLS] = {
     "away",  "no_holder", "max",      "occupied", "error",  "paused",
     "moved", "removed",   "original", "hidden",   "waiting"};
 
+/* The items that share one entry of `status`. */
 struct stalled_items {
     const struct follow_item *first;
-    char *why; /* of the first, as are `stall` and `rank` */
+    char *why; /* of `first`, as are `stall` and `rank` */
     enum stall stall;
     unsigned rank, count, filed;
     uint64_t bytes;
@@ -152,7 +159,7 @@ static enum stall ask_download(const struct follow_item *i,
     return stall;
 }
 
-/* The copy of any version, or NULL. */
+/* The item's main copy, of any version, or NULL. */
 static const struct index_row *copy_of(const struct follow_item *i)
 {
     const struct index_row *row = NULL;
@@ -187,14 +194,14 @@ static enum stall classify(const struct follow_item *i,
         return STALL_AWAY;
     case FOLLOW_NO_ROOM:
     case FOLLOW_BLOCKED:
-        if (i->rule->goal > 0) { /* a volunteer leaves out what it cannot get */
+        if (i->rule->goal > 0) { /* --copies skips what it cannot get */
             return copy_of(i) != NULL ? STALL_OTHER : STALLS;
         }
         return i->state == FOLLOW_BLOCKED ? STALL_NO_HOLDER : STALL_MAX;
     case FOLLOW_REMOVED:
         return copy_of(i) != NULL && copy_of(i)->is_away ? STALL_MOVED
                                                          : STALL_REMOVED;
-    case FOLLOW_DAMAGED: /* the census lists the copies that have changed */
+    case FOLLOW_DAMAGED: /* statuscensus.c reports changed copies */
         return copy_of(i) != NULL && copy_of(i)->state == INDEX_DAMAGED
                    ? STALLS
                    : STALL_OTHER;
@@ -207,7 +214,8 @@ static enum stall classify(const struct follow_item *i,
     }
 }
 
-/* Does an entry about damage or a lost author explain this item already? */
+/* Whether `list` already has an entry about damage or a lost author that
+ * explains this item. */
 static bool is_told(const struct rows *list, const char *group,
                     const char *name)
 {
@@ -223,7 +231,8 @@ static bool is_told(const struct rows *list, const char *group,
     return false;
 }
 
-/* The rule as it is, but for these two; free(). */
+/* The `follow` command line that repeats the rule, with `max` as --max and with
+ * `option` added. The caller frees it. */
 static char *repeat_rule(const struct follow_item *i, uint64_t max,
                          const char *option)
 {
@@ -245,7 +254,7 @@ static char *repeat_rule(const struct follow_item *i, uint64_t max,
     return command;
 }
 
-/* free() */
+/* The reason to show for the entry's first item. The caller frees it. */
 static char *explain(enum stall stall, const struct stalled_items *s)
 {
     const struct follow_item *i = s->first;
@@ -303,7 +312,7 @@ static char *advise(enum stall stall, const struct stalled_items *s)
     }
 }
 
-/* `e` has all but the key and the group. */
+/* Add `e` to `list`, after filling in its key and group. */
 static void add_entry(const struct follow_rule *r, struct status_entry e,
                       struct rows *list)
 {
@@ -316,8 +325,8 @@ static void add_entry(const struct follow_rule *r, struct status_entry e,
     free(key);
 }
 
-/* `home` gives the entry its id, and the first item its kind and cause. They
- * differ when the cause of an overdue item has changed. */
+/* The entry's id comes from `home`, but its kind and cause from its first item.
+ * The two differ when the cause of an overdue item has changed. */
 static void add_stall(struct rows *list, enum stall home,
                       const struct stalled_items *s)
 {
@@ -343,7 +352,8 @@ static void add_stall(struct rows *list, enum stall home,
     }
 }
 
-/* The one item of a rule may have been withdrawn, or its signer has left. */
+/* For a rule that names one item: add an entry if the item is no longer listed,
+ * because it was withdrawn or its signer has left. */
 static void add_unlisted(const struct follow_rule *r, struct rows *list)
 {
     struct core *c = r->all->core;
@@ -373,7 +383,8 @@ static void add_unlisted(const struct follow_rule *r, struct rows *list)
     free(name);
 }
 
-/* An --only path may have vanished from an item without a rename to follow. */
+/* Add an entry for each --only path that has vanished from an item, and was not
+ * just renamed. */
 static void add_lost_words(const struct follow_rule *r, struct rows *list)
 {
     struct core *c = r->all->core;
@@ -408,7 +419,9 @@ static void add_lost_words(const struct follow_rule *r, struct rows *list)
     json_decref(row);
 }
 
-/* Under a group's rule, moving or deleting a single file is filing it away. */
+/* Whether the item is "filed": a single file that the user has moved or deleted
+ * under a rule for the whole group. That is normal tidying, and is reported
+ * only if it happens to many files. */
 static bool is_filed(const struct follow_item *i, enum stall stall)
 {
     const struct catalog *k;
@@ -425,8 +438,9 @@ static bool is_filed(const struct follow_item *i, enum stall stall)
     return f != NULL && !f->is_directory;
 }
 
-/* Have many of its `count` filed items gone within a day? The profile has the
- * count at the start of that day, and the last one. */
+/* Whether `count`, the number of filed items, has grown by MASSCHANGE_MANY
+ * within a day. The profile stores the count at the start of that day ("base"),
+ * and the latest count ("last"). */
 static bool are_many_filed(const struct follow_rule *r, json_int_t count)
 {
     struct core *c = r->all->core;
@@ -443,7 +457,8 @@ static bool are_many_filed(const struct follow_rule *r, json_int_t count)
         base = last;
         since = clock_wall();
     }
-    /* After a start the items are counted up again. */
+    /* After a restart the count grows from zero again, so a lower count is not
+     * stored at once. */
     if (count > last || (count < last && r->all->has_seen_places &&
                          filelist_is_current(c->files, r->group) &&
                          clock_wall() - since > DAY_S)) {
@@ -457,8 +472,9 @@ static bool are_many_filed(const struct follow_rule *r, json_int_t count)
     return count - base >= MASSCHANGE_MANY;
 }
 
-/* Release 0.8 counted the time in a rule's entries, and marked them temporary.
- * Such an entry names only the first of its items. */
+/* Take over the item's waiting time from release 0.8, which kept it in the
+ * rule's status entries and marked them temporary. Such an entry names only the
+ * first of its items. */
 static void inherit_time(struct follow_item *i, const struct row_status *e)
 {
     for (unsigned s = 0; e->is_temporary && e->count > 0 && s < STALLS; s++) {
@@ -472,8 +488,8 @@ static void inherit_time(struct follow_item *i, const struct row_status *e)
     }
 }
 
-/* Is the item up to date, or left as it is on purpose? A volunteer wants only
- * what it has begun to download. */
+/* Whether the item is up to date, or is left alone on purpose. A rule with
+ * --copies is only responsible for downloads that it has begun. */
 static bool is_exempt(const struct follow_item *i, enum stall stall)
 {
     return stall == STALLS ||
@@ -482,8 +498,8 @@ static bool is_exempt(const struct follow_item *i, enum stall stall)
             i->state != FOLLOW_COMING);
 }
 
-/* The time since the last call counts if the clock was running then, and is
- * now. */
+/* Add the time since the last call, if the clock was running then and still
+ * is. */
 static void advance_clock(struct follow_item *i, const struct index_row *row,
                           enum stall stall)
 {
@@ -509,8 +525,8 @@ static void advance_clock(struct follow_item *i, const struct index_row *row,
     }
     clock->waited_ms =
         MIN(before + elapsed, restart_ms != 0 ? now - restart_ms : INT64_MAX);
-    /* An overdue item stays in its entry, so a new cause sends no alert. The
-     * state of a dirty item is out of date. */
+    /* An overdue item stays in its entry, so that a new cause sends no second
+     * alert. A dirty item keeps its entry because its state is out of date. */
     if (is_exempt(i, stall)) {
         clock->entry = i->is_dirty ? clock->entry : 0;
     } else if (clock->entry == 0 ||
@@ -526,7 +542,8 @@ static void advance_clock(struct follow_item *i, const struct index_row *row,
     }
 }
 
-/* An entry describes its most urgent item. `all[STALLS]` is not shown. */
+/* Add the item to its entry in `all`. An entry describes its most urgent item.
+ * `all[STALLS]` collects the items that are not shown. */
 static void count_item(struct stalled_items *all, const struct follow_item *i,
                        enum stall stall, const char *why)
 {
@@ -550,7 +567,7 @@ static void count_item(struct stalled_items *all, const struct follow_item *i,
     }
 }
 
-/* True if its entries may change without an event. */
+/* Add one rule's entries. Returns true if they may change without an event. */
 static bool add_rule(const struct follow_rule *r, const struct rows *previous,
                      struct rows *list)
 {

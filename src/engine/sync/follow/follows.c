@@ -43,10 +43,13 @@
 
 enum {
     TICK_MS = 500,
-    TICK_PER_MS = 20,   /* items that make the pause 1 ms longer */
-    ASK_MAX_MS = 60000, /* the pause doubles while the list is not current */
+    TICK_PER_MS = 20, /* the tick is 1 ms longer per this many items */
+    /* Backoff of list requests stops doubling at this value. */
+    ASK_MAX_MS = 60000,
+    /* How often an idle rule with --copies requests the counts of copies. */
     POLL_MS = 15000,
-    PATIENCE_MS = 10000, /* of --once, while all that is missing stands still */
+    /* How long --once waits while none of its downloads makes progress. */
+    PATIENCE_MS = 10000,
 };
 
 static struct follows *follows_of(const struct core *c)
@@ -54,7 +57,7 @@ static struct follows *follows_of(const struct core *c)
     return c->pending != NULL ? pending_follower_arg(c) : NULL;
 }
 
-/* ---- As people see it --------------------------------------------------- */
+/* ---- Replies and notices ------------------------------------------------ */
 
 static uint32_t count_pending(const struct follow_rule *r)
 {
@@ -92,7 +95,8 @@ static char *label_of(const struct follow_rule *r)
     return f != NULL ? catalog_label(k, f) : mem_strdup(r->name);
 }
 
-/* The answer to `follow` gets the reasons of its items when it is sent. */
+/* For the reply to the rule's own `follow` command, the items' reasons are left
+ * out here: follow_answer.c adds them when it sends the reply. */
 static char *reason_or_advice(const struct follow_rule *r, uint64_t request)
 {
     char *advice = r->name != NULL ? continuation_advice(r->all->core, r->group,
@@ -134,14 +138,18 @@ static void add_row(struct rows *rows, struct follow_rule *r, uint64_t request)
         .is_adoptable = is_adoptable(r)};
 }
 
-/* Rows on their way to a worker, which adds what stops a rule on its disk. */
+/* A disk job that checks the directories of rules, and adds any problem to the
+ * `reason` of their rows. */
 struct rule_look {
     struct core *core;
     struct profiledb *db;
-    uint64_t request; /* is answered with `rows`; or 0 */
+    uint64_t request; /* gets `rows` as its reply; or 0 */
     struct rows rows;
-    bool begins;     /* at the command; with a request it accepts a disk */
-    bool needs_disk; /* without it, files only seem to be removed */
+    /* The rule was just created. With a `request`, a new disk is accepted. */
+    bool begins;
+    /* Fail if the disk is missing, since the files then only seem to be
+     * removed. */
+    bool needs_disk;
     bool has_new_disk;
     struct err err;
 };
@@ -154,7 +162,7 @@ static void look_work(void *arg)
         struct row_follow *row = rows_at(&l->rows, n);
         char *others = row->reason;
 
-        if (l->has_new_disk) { /* and it is refilled */
+        if (l->has_new_disk) { /* second pass, after the refill */
             follow_place_accept(l->db, row->path);
             l->has_new_disk = false;
         } else if (l->begins && follow_place_begin(l->db, row->path) &&
@@ -186,7 +194,7 @@ static void look_done(void *arg)
     if (l->has_new_disk) {
         struct row_follow *row = rows_at(&l->rows, 0);
 
-        mem_set_string(&row->reason, NULL); /* it calls the files removed */
+        mem_set_string(&row->reason, NULL); /* it said "you removed it" */
         follow_refill(follows_of(l->core), NULL, NULL, row->path, submit_look,
                       l);
         return;
@@ -199,8 +207,9 @@ static void look_done(void *arg)
     look_drop(l);
 }
 
-/* In the lane of the admissions, and so before them. A disk whose refill was
- * interrupted is not accepted. */
+/* The job shares its lane with those of follow_admit.c, so it runs before later
+ * admissions. If shutdown has interrupted a refill, the new disk is not
+ * accepted. */
 static void submit_look(void *arg)
 {
     struct rule_look *l = arg;
@@ -218,7 +227,8 @@ static void submit_look(void *arg)
                                                   .class = DISK_NORMAL});
 }
 
-/* At `only`, or with NULL at all of the user's rules. */
+/* Check the directory of the rule `only`, or with NULL those of all the user's
+ * stored rules. */
 static void look(struct core *c, struct follow_rule *only, struct rule_look l)
 {
     struct follow_rule *r;
@@ -235,7 +245,8 @@ static void look(struct core *c, struct follow_rule *only, struct rule_look l)
     submit_look(mem_dup(&l, sizeof l));
 }
 
-/* One notice for all that was newly left out; a failure may pass at once. */
+/* Send one notice for all items that newly cannot be downloaded. A first
+ * failure is not reported, since the retry may succeed. */
 static void tell_left(struct follow_rule *r)
 {
     struct follow_item *i, *first = NULL;
@@ -326,7 +337,7 @@ static void end_rule(struct follow_rule *r, int code, const char *text)
     TAILQ_FOREACH(other, &all->rules, link)
     {
         if (other != r && strcmp(other->key, r->key) == 0) {
-            other->is_walked = false; /* it takes over */
+            other->is_walked = false; /* it takes over the ended rule's items */
             k = NULL;
         }
     }
@@ -337,7 +348,7 @@ static void end_rule(struct follow_rule *r, int code, const char *text)
     timer_start(all->soon, 0);
 }
 
-/* The downloads that have begun go on without the rule. */
+/* Cancel a --once rule. Downloads that have begun continue without it. */
 static void cancel(void *rule)
 {
     struct follow_rule *r = rule;
@@ -355,7 +366,8 @@ static void cancel(void *rule)
     end_rule(r, P2P_ECANCELED, _("canceled"));
 }
 
-/* A `wait` elsewhere learns of a new copy from the tracker. */
+/* Whether --once should wait for announces to finish. A `wait` command on
+ * another computer learns of our new copy only from the tracker. */
 static bool is_announcing(const struct follow_rule *r, int64_t now)
 {
     struct core *c = r->all->core;
@@ -432,7 +444,8 @@ static void on_list(void *rule, int code, const char *text,
     timer_start(r->all->soon, 0);
 }
 
-/* No notice brings the counts of copies, so a volunteer asks for them. */
+/* The tracker does not push the counts of copies, so a rule with --copies polls
+ * for them. */
 static int64_t poll_pause_ms(const struct follow_rule *r, const struct group *g)
 {
     if (r->goal == 0) {
@@ -442,7 +455,8 @@ static int64_t poll_pause_ms(const struct follow_rule *r, const struct group *g)
                                                                  : POLL_MS;
 }
 
-/* True when it will have to ask for the list again. */
+/* Request the group's file list if that is due. Returns true if it will have to
+ * be requested again. */
 static bool keep_list(struct follow_rule *r, const struct group *g)
 {
     struct core *c = r->all->core;
@@ -450,7 +464,8 @@ static bool keep_list(struct follow_rule *r, const struct group *g)
 
     if (r->is_asking || !route_is_open(c, r->group)) {
         r->ask_pause_ms *= r->is_asking;
-        /* Members tell who holds what without being asked. */
+        /* Directly connected members push what they have, so their counts are
+         * always fresh. */
         r->is_fresh |=
             r->goal > 0 && filelist_has_neighbours(c->files, r->group);
         return false;
@@ -566,7 +581,7 @@ static char *choose_directory(const struct pending_follow *p,
     return path;
 }
 
-/* `path` may name the original, or its directory. */
+/* Whether `path` is the copy's own path or its parent directory. */
 static bool is_place_of(const char *path, const struct index_row *row)
 {
     char *place = mem_join(row->directory, row->file_name);
@@ -577,7 +592,8 @@ static bool is_place_of(const char *path, const struct index_row *row)
     return is;
 }
 
-/* Without --keep or --no-keep, a rule does as the one that it replaces. */
+/* Apply --keep or --no-keep to the rule and its copies. Without either, the
+ * rule inherits the setting of `model`. */
 static void choose_keeping(struct follow_rule *r, enum keep_choice choice,
                            const struct follow_rule *model)
 {
@@ -630,7 +646,8 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     choose_keeping(r, pending_keep_choice(command), model);
     follow_rule_select(r, model, command->only, command->exclude);
     r->typed_exclude = mem_strdup(command->exclude);
-    /* A rule that stays is also warned of the exclusions that it inherits. */
+    /* A stored rule also gets warnings about the exclusions that it
+     * inherits. */
     exclude = selection_words(r->words, SELECT_EXCLUDE);
     r->check = word_check_new(
         command->only,
@@ -702,7 +719,8 @@ static void inherit_lines(char **typed, const struct follow_rule *old,
     free(lines);
 }
 
-/* The new rule takes the place and the limits of the orphan's. */
+/* The new rule inherits the directory, the limits and the selection of the rule
+ * that covered the orphan. */
 static void on_continued(struct pending_follow *p, const struct listing *orphan)
 {
     struct command *command = p->task.command;
@@ -732,7 +750,8 @@ static void on_continued(struct pending_follow *p, const struct listing *orphan)
     ask_first_list(p);
 }
 
-/* A whole group can be followed while its tracker is away. */
+/* A whole group can be followed while its tracker is offline, except with
+ * --once or --adopt. */
 static void on_first_list(void *arg, int code, const char *text,
                           const struct catalog *k)
 {
@@ -800,7 +819,8 @@ void follows_follow(struct core *c, const struct command *command)
     }
 }
 
-/* The item may be listed no more, or be called by its label. */
+/* Whether `unfollow` refers to this rule. The item may no longer be listed, or
+ * the command may name it by its label (catalog_label()). */
 static bool is_meant(struct follow_rule *r, const struct command *command)
 {
     const bool has_group = follow_rule_group(r) != NULL;
@@ -858,7 +878,8 @@ static void list_rules(void *arg, int code, const char *text,
     }
 }
 
-/* Right after a start, a tracker that has not answered yet stops no rule. */
+/* Wait for a tracker that is not connected yet. Otherwise, right after startup,
+ * it would be listed as holding up its rules. */
 void follows_list(struct core *c, const struct command *command)
 {
     struct follow_rule *r;
@@ -894,7 +915,8 @@ static void decline(struct core *c, const struct index_row *row)
     }
 }
 
-/* The note counts only while the item has no row, so a refusal does no harm. */
+/* An item counts as declined only while it has no row, so marking it does no
+ * harm if the command is then refused. */
 void follows_note_command(struct core *c, const struct command *command)
 {
     struct index_row *row = NULL;
@@ -952,7 +974,8 @@ static void on_places_seen(void *core)
 
     if (!c->is_stopping) {
         follows_of(c)->has_seen_places = true;
-        look(c, NULL, (struct rule_look){0}); /* it renews disk identities */
+        /* This refreshes the stored identities of the disks. */
+        look(c, NULL, (struct rule_look){0});
         follows_wake(c);
     }
 }

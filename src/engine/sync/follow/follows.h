@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* follows: the commands follow, unfollow and follows, and the life of their
- * rules. docs/internals/versions.md has the overview.
- */
+/* follows: auto-download. A follow rule subscribes to a group or to one item,
+ * and downloads new items and versions as they appear. This module has the
+ * commands `follow`, `unfollow` and `follows`, and creates, runs and ends the
+ * rules. docs/internals/versions.md has the overview. */
 #ifndef P2P_ENGINE_FOLLOWS_H
 #define P2P_ENGINE_FOLLOWS_H
 
@@ -13,33 +14,41 @@ struct group;
 struct index_row;
 struct listing;
 
-/* After pending_load(); before pending_stop(); between the workers' end and
- * pending_close(). `on_rules` runs when one has come or gone. `is_dismissed`
- * tells whether the user has dismissed the damage of a copy. */
+/* Load the stored rules; call after pending_load(). `on_rules` runs whenever a
+ * rule has been added or has ended. `is_dismissed` tells whether the user has
+ * dismissed the warning about a damaged copy. */
 void follows_open(struct core *c, void (*on_rules)(struct core *c),
                   bool (*is_dismissed)(struct core *c,
                                        const struct index_row *row));
+/* End all rules; their records stay. Call before pending_stop(). */
 void follows_stop(struct core *c);
+/* Call after the workers have ended, and before pending_close(). */
 void follows_close(struct core *c);
 
+/* The handlers of the three commands. */
 void follows_follow(struct core *c, const struct command *command);
 void follows_unfollow(struct core *c, const struct command *command);
 void follows_list(struct core *c, const struct command *command);
 
-/* Sees each command first: what the user removes is not brought back. */
+/* Call before any command runs. Records which items the user removes, so that
+ * no rule downloads them again, and which groups the user is leaving. */
 void follows_note_command(struct core *c, const struct command *command);
 
-/* A catalog, a group, a tracker or the user has changed. */
+/* Run the rules soon. Call when a catalog, a group, a tracker or the logged-in
+ * user has changed. */
 void follows_wake(struct core *c);
+/* The user is no longer in `group`. Its rules are deleted if the user left or
+ * deleted the group, and otherwise stay, inactive. */
 void follows_group_lost(struct core *c, const char *group);
 
-/* Is there a lasting rule in any of my groups? */
+/* Whether there is a stored rule in any of the user's groups. */
 bool follows_has_any(const struct core *c);
 
-/* Is there a rule for the whole group? */
+/* Whether there is a stored rule for the whole group. */
 bool follows_has_group(const struct core *c, const struct group *g);
 
-/* Will a rule download this version, with nothing in its way? */
+/* Whether a stored rule covers this version, and nothing is known to hold up
+ * its download. */
 bool follows_has_item(const struct core *c, const struct listing *l);
 
 #endif /* P2P_ENGINE_FOLLOWS_H */
