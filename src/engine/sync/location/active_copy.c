@@ -20,28 +20,32 @@
 #include "util/mem.h"
 
 enum {
-    LIST_MS = 100,    /* while a worker reads the stored list */
-    TURN_MS = 10000,  /* that a stalled further download keeps its version */
-    YIELD_MS = 40000, /* and then leaves it to a copy that can be offered */
+    LIST_MS = 100, /* retry delay while a worker loads the catalog */
+    /* A stalled secondary download stays active for TURN_MS, and then yields
+     * for YIELD_MS to a copy that can be seeded. */
+    TURN_MS = 10000,
+    YIELD_MS = 40000,
 };
 
-/* The highest is active. */
+/* Of the copies of one version, the one with the highest rank is active.
+ * FURTHER means a secondary copy, and LOADING downloading. */
 enum active_copy_rank {
     RANK_NONE,
-    RANK_MAIN, /* it is neither offered nor downloaded */
+    RANK_MAIN, /* a main copy that neither seeds nor downloads */
     RANK_FURTHER_STALLED,
     RANK_FURTHER_PART,
     RANK_MAIN_PART,
     RANK_FURTHER_WHOLE,
     RANK_MAIN_WHOLE,
-    RANK_MAIN_PARKED, /* only its swarm sees that there is room again */
+    /* Waits for disk space, and only its swarm notices when there is some. */
+    RANK_MAIN_PARKED,
     RANK_FURTHER_LOADING,
     RANK_MAIN_LOADING,
 };
 
 struct active_copy {
     struct core *core;
-    struct map *names; /* of items that are due -> the same text */
+    struct map *names; /* names of the items to examine -> the same string */
     struct timer *timer, *turn;
 };
 
@@ -85,7 +89,8 @@ static bool is_gone(struct core *c, const struct index_row *row)
     return k != NULL && catalog_is_gone(k, &l);
 }
 
-/* Only the newest version, and only while the user shares the main copy. */
+/* Whether a secondary copy may be seeded: only if its version is still listed,
+ * and there is a main copy that the user has not stopped. */
 static bool may_be_offered(struct core *c, const struct index_row *row)
 {
     const struct catalog *k = filelist_loaded(c->files, row->group);
@@ -118,8 +123,8 @@ static enum active_copy_rank rank_of(const struct index_row *row,
                                           : RANK_FURTHER_PART;
 }
 
-/* Of the rows with the version of `first`. Among equals the active one stays
- * so. */
+/* Choose the active copy among the rows with the version of `first`. On a tie,
+ * the copy that is active stays so. */
 static void choose(struct core *c, const struct index_row *first)
 {
     const bool may_offer = may_be_offered(c, first);
@@ -145,7 +150,7 @@ static void choose(struct core *c, const struct index_row *first)
     }
 }
 
-/* ---- When --------------------------------------------------------------- */
+/* ---- Scheduling --------------------------------------------------------- */
 
 static void put_due(struct active_copy *s, const char *name, int64_t delay_ms)
 {
@@ -168,7 +173,8 @@ static void examine_further(struct active_copy *s, struct index_row *row)
     } else {
         (void)filelist_catalog(c->files, row->group);
     }
-    /* It may have taken over only after the end of its version was told. */
+    /* The main copy may have got that role only after the notice that its
+     * version was replaced or withdrawn, and would then wait for ever. */
     if (main_copy != NULL && main_copy->wish == INDEX_THIS_VERSION &&
         needs_others(main_copy) && is_gone(c, main_copy)) {
         transfer_update_retire(c, main_copy, true);
@@ -180,7 +186,7 @@ static void examine_further(struct active_copy *s, struct index_row *row)
     }
 }
 
-/* No step here removes a row. */
+/* Nothing here removes a row, so the pointers in `versions` stay valid. */
 static void examine(struct active_copy *s, const char *name)
 {
     struct index *x = s->core->index;

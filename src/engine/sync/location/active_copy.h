@@ -11,7 +11,8 @@ struct active_copy;
 struct active_copy *active_copy_open(struct core *c);
 void active_copy_close(struct active_copy *s);
 
-/* The group's list has changed for an item of this name. */
+/* Choose again for items called `name`, whose entry in the group's file list
+ * has changed. */
 void active_copy_note(struct active_copy *s, const char *name);
 
 #endif /* P2P_ENGINE_ACTIVE_COPY_H */

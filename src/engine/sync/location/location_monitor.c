@@ -31,28 +31,43 @@
 #include "util/mem.h"
 
 enum {
-    SWEEP_ROWS = 1024,     /* in one job */
-    SWEEP_FOLDERS = 32,    /* of them; each may be opened */
-    SWEEP_START_MS = 1000, /* before many rows, so that commands go first */
+    SWEEP_ROWS = 1024,  /* rows per disk job */
+    SWEEP_FOLDERS = 32, /* folders per job; each may have to be opened */
+    /* Delay of the first sweep over many rows, so that commands go first. */
+    SWEEP_START_MS = 1000,
     SWEEP_PAUSE_MS = 10,
-    SAMPLE_FIRST = 8,  /* away rows of a directory that every poll looks at, */
-    SAMPLE_STEP = 256, /* and of the others each so-manyth */
+    /* Each poll checks the first SAMPLE_FIRST away rows of a directory, and
+     * every SAMPLE_STEP-th of the others. */
+    SAMPLE_FIRST = 8,
+    SAMPLE_STEP = 256,
     POLL_MS = 500,
     POLL_MAX_MS = 8000,
-    ROUND_MS = 60000,    /* between rounds, and 1 more for each file */
-    POLLED_MS = 600000,  /* between those that take unwatched rows, */
-    POLLED_FILE_MS = 10, /* and so much more for each file */
-    RENEW_MS = 86400000, /* then all rows are looked at and watched anew */
-    TELL_MS = 200,       /* for one notice to cover many */
-    CHECK_STEP_MS = 20,  /* a command waits for a short check */
+    ROUND_MS = 60000, /* between rounds, plus 1 ms per file */
+    /* Between rounds that include the rows without an inotify watch, plus
+     * POLLED_FILE_MS per file. */
+    POLLED_MS = 600000,
+    POLLED_FILE_MS = 10,
+    RENEW_MS = 86400000, /* between rounds that renew all watches */
+    TELL_MS = 200,       /* delay, so that one notice covers many copies */
+    /* A command waits up to CHECK_STEPS times this long for a running check. */
+    CHECK_STEP_MS = 20,
     CHECK_STEPS = 100,
-    DELETED_S =
-        30 * 86400, /* a deleted further copy of this age is forgotten */
+    /* A deleted secondary copy is forgotten once its download is this old. */
+    DELETED_S = 30 * 86400,
 
 };
 
-/* Which rows a sweep is for. Each includes those before it, but for a round,
- * which is never merged with another. */
+/* A sweep is one pass over the index, which probes the rows of its kind:
+ *
+ *   SAMPLE  some of the away rows
+ *   AWAY    all away rows
+ *   MOUNT   also rows below a changed mount, and one row of each directory
+ *   ROUND   periodic: rows that inotify has named, or that have no watch
+ *   ALL     all rows
+ *
+ * Two requests merge into the later kind, which includes the earlier ones. A
+ * round is the exception, and is never merged.
+ */
 enum sweep_kind {
     SWEEP_NONE,
     SWEEP_SAMPLE,
@@ -64,9 +79,9 @@ enum sweep_kind {
 
 struct location_sweep {
     enum sweep_kind kind;
-    struct map *points;  /* SWEEP_MOUNT: of the mounts that came or went */
+    struct map *points;  /* SWEEP_MOUNT: mount points that came or went */
     struct map *changes; /* SWEEP_ROUND: copywatch_take_changes() */
-    bool takes_polled;   /* the same */
+    bool takes_polled;   /* SWEEP_ROUND: also rows without a watch */
 };
 
 struct location_batch {
@@ -78,7 +93,7 @@ struct location_batch {
     bool is_silent[SWEEP_ROWS]; /* its disk has not answered */
 };
 
-/* A location_look(), or with `on_seen` a location_when_seen(). */
+/* A pending location_look(), or with `on_seen` a location_when_seen(). */
 struct location_wait {
     LIST_ENTRY(location_wait) link;
     struct location_monitor *places;
@@ -102,23 +117,25 @@ struct location_monitor {
     void *arg;
     LIST_HEAD(, location_wait) looks, waits;
 
+    /* The running sweep, and the one that has been requested. */
     struct location_sweep now, next;
     size_t cursor;
-    struct map *directories; /* met by this sweep -> how many of their rows */
+    struct map *directories; /* directory -> its rows seen by this sweep */
     bool is_working;
     struct timer *step;
 
     struct timer *poll, *tell, *round;
     int64_t polled_due_ms, renew_due_ms;
-    struct map *changes;   /* for the next round; a worker's until it begins */
+    /* Result of take_changes(), owned by the worker until on_changes() runs. */
+    struct map *changes;
     struct map *unwatched; /* for location_take_unwatched(); or NULL */
     bool is_renewing;
     int64_t poll_ms;
     unsigned polls;
-    uint64_t
-        polled_files; /* by the last sample: the more, the longer the pause */
-    char *
-        why; /* the first reason that a sweep has found since the last notice */
+    /* Files visited by the current or last sweep; more lengthen the next
+     * pause. */
+    uint64_t polled_files;
+    char *why; /* first reason for a missing copy since the last notice */
 };
 
 static struct location_monitor *places_of(const struct core *c)
@@ -137,7 +154,8 @@ static void ask_sweep(struct location_monitor *p, enum sweep_kind kind,
     }
 }
 
-/* How many rows of its directory this sweep has met before. */
+/* Count the row, and return how many rows of its directory this sweep has
+ * counted before. */
 static size_t count_in_directory(struct location_monitor *p,
                                  const struct index_row *row)
 {
@@ -188,13 +206,16 @@ static bool is_due(const struct location_sweep *s, const struct index_row *row)
     return is_named;
 }
 
-/* A path may lead to a mount through a link: the first row of each directory is
- * looked at in any case, and if that is missing, all are. */
+/* Whether the running sweep probes `row`. A path may reach a mount through a
+ * symbolic link, so a mount sweep always probes the first row of each
+ * directory. If that one is missing, apply() has all rows probed. */
 static bool is_swept(struct location_monitor *p, const struct index_row *row)
 {
     size_t nth;
 
-    /* A backup is absent most of the time, and its return is a mount. */
+    /* Polling of secondary copies ends once the backoff is at its limit: a
+     * backup disk is absent most of the time, and returns with a mount
+     * event. */
     if (row->order != NULL ||
         (p->now.kind == SWEEP_SAMPLE && row->role == INDEX_FURTHER &&
          p->poll_ms == POLL_MAX_MS)) {
@@ -213,8 +234,9 @@ static bool is_swept(struct location_monitor *p, const struct index_row *row)
              count_in_directory(p, row) == 0));
 }
 
-/* A folder may be a mount point. Single files share their directory's answer.
- */
+/* Whether the disk of probe `i` does not respond. Each folder is pinged, since
+ * it may be a mount point; consecutive single files of a directory share one
+ * ping. */
 static bool is_silent(const struct location_batch *j, size_t i)
 {
     const struct location_probe *probe = &j->probes[i];
@@ -237,7 +259,7 @@ static void sweep_work(void *arg)
     const char *directory = ""; /* of the last single file */
     bool is_watched = false;
 
-    if (j->closes_files) { /* they may be of the disk before */
+    if (j->closes_files) { /* open files may be on the previous disk */
         filecache_close_idle(0);
     }
     for (size_t i = 0; i < j->count && !disk_is_ending(); i++) {
@@ -268,16 +290,16 @@ static void sweep_drop(void *arg)
     free(j);
 }
 
-/* A finished download that was gone already at the start. Its row shows that; a
- * notice would come again at every start. */
+/* Whether `row` is a finished download that was already missing at startup. Its
+ * row shows that; a notice would be repeated at every start. */
 static bool is_filed_away(const struct index_row *row)
 {
     return row->state != INDEX_INCOMPLETE && !row->is_original &&
            !row->was_here && !row->is_unmounted;
 }
 
-/* A served directory has a notice of its own, and a backup at rest needs none.
- */
+/* Whether a missing copy gets a notice. A served directory sends its own, and a
+ * secondary copy needs one only while it is being downloaded. */
 static bool is_worth_telling(const struct index_row *row)
 {
     return !row->is_origin && !is_filed_away(row) &&
@@ -302,7 +324,8 @@ struct map *location_take_unwatched(struct core *c)
     return taken;
 }
 
-/* A sample that has news stands for the rows that were passed over. */
+/* Apply a probe's result. If a sampled row is back, the rows that the sample
+ * skipped may be back too, so all away rows are probed. */
 static void apply(struct location_monitor *p,
                   const struct location_probe *probe)
 {
@@ -343,14 +366,15 @@ static void apply(struct location_monitor *p,
             ask_sweep(p, SWEEP_ALL, 0);
         }
     } else if (probe->looks_inside && !probe->is_quiet && !row->is_away) {
-        transfer_when_open(p->core, row, NULL, NULL); /* that looks inside */
+        /* Opening the transfer checks each file. */
+        transfer_when_open(p->core, row, NULL, NULL);
     }
     if (!was_seen && row->was_here && index_count_further(p->core->index) > 0) {
         location_row_join(p->core, row);
     }
 }
 
-/* The next round takes the row. */
+/* The disk did not respond: have the next round probe the row again. */
 static void postpone(struct location_monitor *p,
                      const struct location_probe *probe)
 {
@@ -378,7 +402,8 @@ static void sweep_done(void *arg)
     timer_start(p->step, LIST_EMPTY(&p->waits) ? SWEEP_PAUSE_MS : 0);
 }
 
-/* False at the end of the rows. */
+/* Submit the sweep's next batch of probes. Returns false if no rows are
+ * left. */
 static bool submit_rows(struct location_monitor *p)
 {
     struct location_batch *j = mem_calloc(1, sizeof *j);
@@ -437,8 +462,9 @@ static void end_waits(struct location_monitor *p)
     }
 }
 
-/* The first round comes late, so that a short run takes no inotify instance. So
- * does the one after an overflow, whose cause may last. */
+/* Schedule the next round. The first one comes late, so that a short-lived
+ * process needs no inotify instance. So does the round after an inotify
+ * overflow, whose cause may persist. */
 static void plan_round(struct location_monitor *p)
 {
     const int64_t files = (int64_t)p->polled_files;
@@ -542,7 +568,8 @@ static void on_changes(void *arg)
     on_step(p);
 }
 
-/* Or a copy that nobody asks for would count long after it was changed. */
+/* Start a round. Without rounds, a copy that nobody requests would still count
+ * as intact long after it was changed. */
 static void on_round(void *arg)
 {
     struct location_monitor *p = arg;
@@ -584,7 +611,7 @@ static void on_mount(void *arg, const char *point)
 
 /* ---- Rows that are away -------------------------------------------------- */
 
-/* A directory that is moved back gives no event. */
+/* Away rows are polled, because moving a directory back causes no event. */
 static void on_poll(void *arg)
 {
     struct location_monitor *p = arg;
@@ -679,7 +706,8 @@ static void end_look(struct location_wait *w, enum place_state state,
     wait_free(w);
 }
 
-/* A folder of which only directories are left cannot be opened. */
+/* Report the result of a location_look(). A folder with only directories left
+ * cannot be opened, but counts as PLACE_PARTLY, not as missing. */
 static void judge(struct location_wait *w, struct index_row *row)
 {
     struct transfer *t = row->transfer;
@@ -700,8 +728,9 @@ static void judge(struct location_wait *w, struct index_row *row)
 
 static void submit_look(struct location_wait *w, const struct index_row *row);
 
-/* Opening shows no missing file that is empty, or was known to be missing, so a
- * folder is looked at once more when it is open. */
+/* Wait for the transfer to open and check the copy. Opening does not report a
+ * missing file that is empty or was already known to be missing, so a folder is
+ * probed once more when it is open. */
 static void on_look_step(void *arg)
 {
     struct location_wait *w = arg;

@@ -29,36 +29,43 @@ struct location_monitor *
 location_monitor_open(struct core *c, unsigned check_days /* scrub.h */);
 void location_monitor_close(struct location_monitor *p); /* NULL is allowed */
 
-/* `cb` runs after each change of the mounts. There is one observer. */
+/* Call `cb` whenever a file system is mounted or unmounted. There is only one
+ * observer. */
 void location_observe(struct core *c, void (*cb)(void *arg), void *arg);
 
-/* The original folders without a watch that a round has checked since the last
- * call, as a set of their `copy`; or NULL. A check finds no new files. */
+/* Returns the original folders without `share --watch` that the periodic check
+ * has visited since the last call, or NULL. The result is a set of their `copy`
+ * keys, which the caller frees. That check does not detect new files. */
 struct map *location_take_unwatched(struct core *c);
 
-/* The group's list has changed for an item of this name (see active_copy.h). */
+/* The group's file list has changed for an item called `name` (see
+ * active_copy.h). */
 void location_note_listing(struct core *c, const char *name);
 
-/* Check the rows that are away, and one row of each directory. */
+/* Start a check of the rows that are away, and of one row in each directory. */
 void location_refresh(struct core *c);
 
-/* Check the place of `row`, and the files inside a folder, and update the row.
+/* Check that the copy is at its path, including each file of a folder, and
+ * update its row. location_look_if() checks a folder's files only with
+ * `looks_inside`.
+ *
  * `cb` runs later and must look the row up again; `why` is NULL when the copy
- * is here. While the engine stops, `cb` should only clean up. */
+ * is here. While the engine stops, `cb` should only clean up.
+ */
 typedef void (*location_look_cb)(void *arg, enum place_state state,
                                  const char *why);
 void location_look(struct core *c, struct index_row *row, location_look_cb cb,
                    void *arg);
 void location_look_if(struct core *c, struct index_row *row, bool looks_inside,
                       location_look_cb cb, void *arg);
-size_t location_count_looks(struct core *c,
-                            location_look_cb cb); /* under way */
+/* The number of unfinished location_look() calls with this callback. */
+size_t location_count_looks(struct core *c, location_look_cb cb);
 
-/* Is replaced.h still examining folders? */
+/* Whether replaced.h still has folders to examine. */
 bool location_is_judging(struct core *c);
 
-/* Call `cb` as soon as no check of many rows is running, which may be inside
- * this call. */
+/* Call `cb` once no check of many rows is running or queued; the checks of away
+ * rows alone do not count. `cb` may run inside this call. */
 void location_when_seen(struct core *c, void (*cb)(void *arg), void *arg);
 
 #endif /* P2P_ENGINE_LOCATION_MONITOR_H */

@@ -57,7 +57,8 @@ void location_probe_close(struct location_probe *p)
 
 /* ---- On a worker --------------------------------------------------------- */
 
-/* False when there is no such file. */
+/* Compare a single file with its stamp. Returns false if the probe has no
+ * stamp, or the file cannot be found. */
 static bool compare_file(struct location_probe *p, const char *path)
 {
     struct storage_stamp now;
@@ -145,7 +146,8 @@ struct index_row *location_probe_row(const struct location_probe *p,
     return c->is_stopping ? NULL : index_find(c->index, &p->row);
 }
 
-/* A served directory hashes its changed files itself. */
+/* A changed file of a served directory (`is_origin`) is left to that directory,
+ * which hashes it again itself. */
 bool location_probe_apply(const struct location_probe *p, struct core *c)
 {
     struct index_row *row = location_probe_row(p, c);
@@ -155,7 +157,7 @@ bool location_probe_apply(const struct location_probe *p, struct core *c)
     }
     if (row->transfer != NULL && !transfer_is_lost(row->transfer) &&
         (p->content == NULL || p->content != transfer_content(row->transfer))) {
-        return true; /* opening its files was a later look */
+        return true; /* the transfer has opened the files since the probe */
     }
     if (p->state != PLACE_HERE) {
         return location_row_set_away(c, row, p->state, p->why);
@@ -165,7 +167,7 @@ bool location_probe_apply(const struct location_probe *p, struct core *c)
     } else if (row->is_origin && !p->looks_inside) {
         return true;
     } else if (row->transfer == NULL) {
-        transfer_when_open(c, row, NULL, NULL); /* opening looks, too */
+        transfer_when_open(c, row, NULL, NULL); /* opening checks the files */
     } else if (transfer_is_lost(row->transfer)) {
         transfer_come_back(row->transfer);
     } else {

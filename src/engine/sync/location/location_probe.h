@@ -17,33 +17,37 @@ struct core;
 struct location_probe {
     struct index_key row;
     char *directory, *name;
-    char *staging;               /* NULL if the copy is complete */
-    struct storage_stamp hashed; /* of a single file; or its inode is 0 */
-    struct content *content;     /* of its transfer, or NULL */
+    char *staging; /* name of the partial download; NULL if complete */
+    struct storage_stamp hashed; /* a single file's stamp; else inode 0 */
+    struct content *content;     /* of the copy's transfer, or NULL */
     struct bitfield *chosen;
     bool looks_inside; /* examine each file of a folder */
     bool notes_mounts; /* remember its mount points: place_note() */
-    bool watches;      /* set its watches: copywatch.h */
+    bool watches;      /* set inotify watches: copywatch.h */
     bool is_directory;
 
+    /* The result. */
     enum place_state state;
     char *why; /* the reason, unless the state is PLACE_HERE */
     bool has_changed, lacks_files;
-    bool is_quiet;   /* unchanged, and an event will tell of a change */
+    bool is_quiet;   /* unchanged, and inotify will report any change */
     bool is_deleted; /* missing from the profile's disk, so not unplugged */
 };
 
+/* Prepare a probe of `row`. The caller may then set `looks_inside`,
+ * `notes_mounts` and `watches`. */
 void location_probe_init(struct location_probe *p, const struct index_row *row);
 void location_probe_close(struct location_probe *p);
-void location_probe_take(struct location_probe *p,
-                         struct profiledb *db); /* worker */
+/* Examine the disk, and fill in the result. Blocks; for a worker. */
+void location_probe_take(struct location_probe *p, struct profiledb *db);
 
-/* The row, unless it has gone or moved meanwhile. */
+/* The probed row, or NULL if it has gone, moved or changed its version
+ * meanwhile, or the engine is stopping. */
 struct index_row *location_probe_row(const struct location_probe *p,
                                      struct core *c);
 
 /* Act on the result: mark the copy as away or as back, or start a check of its
- * files. False when its transfer is busy. */
+ * files. Returns false if its transfer is too busy to be marked as away. */
 bool location_probe_apply(const struct location_probe *p, struct core *c);
 
 #endif /* P2P_ENGINE_LOCATION_PROBE_H */

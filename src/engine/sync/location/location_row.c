@@ -99,8 +99,8 @@ void location_row_set_back(struct core *c, struct index_row *row)
     }
 }
 
-/* At a new place, equal sizes and dates do not show that these are the files
- * that were hashed. A date that no file has makes the next look hash them. */
+/* At a new path, equal sizes and mtimes do not prove that these are the files
+ * that were hashed. An impossible mtime makes the next check hash them. */
 static void invalidate_stamps(struct item_record *r)
 {
     for (size_t i = 0; r->stamps != NULL && i < r->manifest->file_count; i++) {
@@ -135,7 +135,8 @@ static void set_place(struct item_record *r,
     selection_clear(&r->filter);
 }
 
-/* item_save() begins anew, but who sent the item and when is still true. */
+/* Store the record under its new key. item_save() replaces all of the copy's
+ * data, so the receipt (who sent the item, and when) is saved again. */
 static void save_moved(struct profiledb *db, struct index_key old,
                        const struct item_record *r)
 {
@@ -160,7 +161,9 @@ static void delete_staging(void *path)
     removal_delete_scratch(path);
 }
 
-/* An unfinished update has its base at either place, whenever a kill comes. */
+/* The base of an unfinished update is stored for the new path first, and
+ * dropped for the old path last, so that a kill never leaves the record without
+ * it. */
 static void move_record(struct core *c, struct item_record *r,
                         const struct location_row_files *at)
 {
@@ -216,7 +219,7 @@ static bool move_idle(struct core *c, struct index_row *row,
     (void)index_put(c->index, &moved);
     item_save_row(db, row);
     transfer_pool_set_away(c, row, false);
-    if (becomes_original) { /* its opening assigns the roles */
+    if (becomes_original) { /* opening the transfer assigns the roles */
         transfer_when_open(c, row, NULL, NULL);
     }
     item_record_free(r);
@@ -257,7 +260,7 @@ bool location_row_move(struct core *c, struct index_row *row,
     }
     r->is_paused = row->is_paused;
     move_record(c, r, at);
-    moved = *row; /* callers look it up by place before it has opened */
+    moved = *row; /* callers look it up by path before it has reopened */
     moved.directory = r->directory;
     moved.file_name = r->file_name;
     moved.key = item_key(r);
@@ -267,7 +270,9 @@ bool location_row_move(struct core *c, struct index_row *row,
     return true;
 }
 
-/* Links are resolved only on disks that have answered a worker. */
+/* Whether two rows are the same copy under two spellings of its directory.
+ * Resolving symbolic links may block, so it is done only if a worker has
+ * already seen both paths. */
 static bool is_duplicate(const struct index_row *a, const struct index_row *b)
 {
     return a != b && memcmp(a->copy, b->copy, XATTR_TAG_ITEM) == 0 &&

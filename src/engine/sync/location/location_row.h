@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* location_row: updates a copy's path and state, with or without a running
- * transfer. No function here creates a transfer for a single file. */
+/* location_row: updates a copy's path and state, whether or not it has a
+ * running transfer. An idle, complete single file gets no transfer from this,
+ * unless it becomes an original. */
 #ifndef P2P_ENGINE_LOCATION_ROW_H
 #define P2P_ENGINE_LOCATION_ROW_H
 
@@ -19,19 +20,23 @@ struct listing;
  * inode is 0. */
 struct storage_stamp location_row_stamp(const struct index_row *row);
 
+/* Set whether the row is a file of a served directory. */
 void location_row_set_origin(struct index_row *row, bool is_origin);
 
+/* Resume or pause the copy. */
 void location_row_set_running(struct core *c, struct index_row *row,
                               bool is_running);
 
-/* Mark the copy as away; it is not offered until it is back. `why` may be NULL.
- * False when its transfer is busy: try again later. */
+/* Mark the copy as away (missing); it is not seeded until it is back. `why` may
+ * be NULL. Returns false if its transfer is busy: try again later. */
 bool location_row_set_away(struct core *c, struct index_row *row,
                            enum place_state state, const char *why);
 
-/* Call when the place is there again and, for a single file, is unchanged. */
+/* Clear the away state. Call when the path exists again and, for a single file,
+ * is unchanged. */
 void location_row_set_back(struct core *c, struct index_row *row);
 
+/* The new location of a copy, for location_row_move(). */
 struct location_row_files {
     const char *directory, *name;
     const struct storage_stamp *stamps; /* NULL: an original, only renamed */
@@ -40,20 +45,22 @@ struct location_row_files {
     bool stays_download;                /* `remove` then needs --delete */
 };
 
-/* The user has shared the whole item from this place, which may be its old one.
- * That makes the row an original, unless `stays_download`. Call
- * transfer_read_first() before. False when the row is busy or its record is
+/* Point the row at the path from which the user has shared the whole item,
+ * which may be its old path. No files are moved. The row becomes an original,
+ * unless `at->stays_download`. Call transfer_read_first() before. Returns false
+ * if the row or a secondary copy at that path is busy, or the record is
  * unreadable. */
 bool location_row_move(struct core *c, struct index_row *row,
                        const struct location_row_files *at);
 
-/* Forget the further copy of the item of `l` at this place, which is about to
- * be the place of a main copy. False while that copy is not forgotten yet. */
+/* Forget the secondary copy of the item `l` at this path, because a main copy
+ * is about to take the path. Returns false until that copy is forgotten. */
 bool location_row_clear(struct core *c, const struct listing *l,
                         const char *directory, const char *name);
 
-/* Release 0.3 took two spellings of a path for two copies. If `row` has such a
- * duplicate, the later version stays, with the higher role. May free `row`. */
+/* Release 0.3 took two spellings of one path for two copies. If `row` has such
+ * a duplicate, keep the original or else the later version, and give it the
+ * main role if either had it. May free `row`. */
 void location_row_join(struct core *c, struct index_row *row);
 
 #endif /* P2P_ENGINE_LOCATION_ROW_H */

@@ -32,11 +32,13 @@
 #include "wire/manifest.h"
 
 enum {
-    PAUSE_FACTOR = 10, /* times as long as the last look took */
-    READ_ALL = 256,    /* new files; of more, ever fewer are read */
+    PAUSE_FACTOR = 10, /* pause after a scan, in multiples of its duration */
+    /* The first READ_ALL new files are all read; later ones are sampled ever
+     * more sparsely. */
+    READ_ALL = 256,
 };
 
-/* What recognises a file without reading more than its first piece. */
+/* Identifies a file by its size and the hash of its first piece. */
 struct start {
     uint64_t size;
     uint8_t hash[MANIFEST_HASH];
@@ -45,16 +47,16 @@ struct start {
 struct replaced {
     struct core *core;
     struct profiledb *db;
-    struct map *due; /* index_key -> a copy of it */
+    struct map *due; /* rows to examine: index_key -> a copy of that key */
     struct timer *timer;
     bool is_looking;
 
-    /* The worker's, while it looks. */
+    /* Owned by the worker while `is_looking`. */
     struct index_key row;
     int64_t began_ms;
-    struct map *names;    /* a set: of the item's files, without directories */
-    struct map *contents; /* a set: of their sizes, and their struct start */
-    struct map *kept;     /* the list of kept.h */
+    struct map *names;    /* set of the base names of the item's files */
+    struct map *contents; /* set of their sizes, and of their struct start */
+    struct map *kept;     /* the copy's kept files (kept.h) */
     uint32_t piece_length;
     uint32_t unknown, new_files, next_read;
     bool result;
@@ -151,7 +153,7 @@ static int on_directory(void *arg, struct treewalk_dir *d);
 
 static struct treewalk walk_of(struct replaced *r)
 {
-    static const atomic_bool never; /* on_file() ends it */
+    static const atomic_bool never; /* on_file() cancels the walk instead */
 
     return (struct treewalk){.cancel = &never,
                              .judge = judge,
@@ -181,7 +183,9 @@ static struct mass_loss count_gone(struct replaced *r,
                    *suffix = strrchr(name, '.');
 
         (void)map_put_text(r->names, name, r);
-        if (suffix != NULL) { /* gunzip or gpg may have output of any kind */
+        /* The name without its suffix is known too: the output of gunzip or gpg
+         * may have any content. */
+        if (suffix != NULL) {
             (void)map_put(r->names, name, (size_t)(suffix - name), r);
         }
         if (choice_has(item->chosen, i)) {
@@ -247,7 +251,8 @@ static void on_looked(void *arg)
     const char *user = profile_user_id(r->core->profile);
 
     r->is_looking = false;
-    /* What the user shares as his own item is his to change. */
+    /* A user who shares the folder as an item of their own may change it
+     * freely. */
     r->result &= row != NULL && user != NULL &&
                  !additions_is_continued(r->core->index, row, user);
     if (row != NULL && row->is_replaced != r->result) {

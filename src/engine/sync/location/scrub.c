@@ -28,13 +28,14 @@
 
 enum {
     FIRST_LOOK_MS = 5000,
-    LOOK_MS = 86400 * 1000,       /* so that a disk can sleep meanwhile */
+    LOOK_MS = 86400 * 1000,       /* idle time; long, so that disks can sleep */
     PAUSE_MS = 250,               /* between steps, so 16 MiB/s at most */
-    STEP_BYTES = 4 * 1024 * 1024, /* a piece counts as 64 KiB more */
+    STEP_BYTES = 4 * 1024 * 1024, /* each piece costs 64 KiB extra */
     SAVE_STEPS = 256,
 };
 
-static const char position[] = "scrub"; /* in META: `time` and `piece` */
+/* Key of the row in the table "meta" that stores `time` and `piece`. */
+static const char position[] = "scrub";
 
 struct scrub_item {
     int64_t time; /* at which it became due */
@@ -45,16 +46,16 @@ struct scrub {
     struct core *core;
     struct timer *timer;
     int64_t period;
-    int64_t time;           /* what became due before then is done */
-    int64_t until;          /* and before then is in `due` */
-    uint32_t piece;         /* the next one of the first item */
-    struct scrub_item *due; /* the next is the last */
+    int64_t time;           /* items due before this are done */
+    int64_t until;          /* the others due before this are in `due` */
+    uint32_t piece;         /* next piece of the current item */
+    struct scrub_item *due; /* latest first; the last is the current item */
     size_t count;
     unsigned steps;
-    struct scrub_step *step; /* of that item, between its jobs */
+    struct scrub_step *step; /* the current item's state between jobs */
 };
 
-/* A job owns it. */
+/* The state of scrubbing one item. A disk job owns it while it runs. */
 struct scrub_step {
     struct scrub *scrub;
     struct core *core;
@@ -92,8 +93,8 @@ static bool open_item(struct scrub_step *k)
     return true;
 }
 
-/* A file with another stamp was changed, which is no decay. Returns its cost.
- */
+/* Hash the current piece, and return its cost in bytes. A file whose stamp has
+ * changed was edited, which does not count as bit rot. */
 static uint32_t check_piece(struct scrub_step *k, uint8_t (*leaves)[32])
 {
     const struct item_record *r = k->record;

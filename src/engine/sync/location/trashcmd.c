@@ -25,7 +25,8 @@ struct trash_job {
     struct event *reply;
     struct err err;
 
-    /* Of `restore`, which moves files[first..end) into one copy at a time. */
+    /* For `restore`, which fills one copy at a time: choice.files[first..end)
+     * are the files of the current copy. */
     struct trash_choice choice;
     size_t first, end;
     struct copylock lock;

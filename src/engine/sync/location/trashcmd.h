@@ -6,6 +6,7 @@
 struct command;
 struct core;
 
+/* Run either command as a task, which sends the reply. */
 void trashcmd_run(struct core *c, const struct command *command);
 
 #endif /* P2P_ENGINE_TRASHCMD_H */
