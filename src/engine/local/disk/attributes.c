@@ -18,7 +18,8 @@
 #define ACCESS_ACL "system.posix_acl_access"
 #define DEFAULT_ACL "system.posix_acl_default"
 
-/* Our marks, capabilities and signatures are about the old content. */
+/* Whether to copy this extended attribute. Our own tags, file capabilities and
+ * signatures describe the old content, so they are dropped. */
 static bool is_carried(const char *name)
 {
     return strncmp(name, "user.p2ptui.", strlen("user.p2ptui.")) != 0 &&
@@ -35,14 +36,15 @@ static void copy_one(int from, int to, const char *name, char *value)
     }
 }
 
-/* The ACL comes last, since it may forbid setting the others. */
+/* The access ACL is copied last, since it may forbid setting the other
+ * attributes. */
 static void copy_extended(int from, int to)
 {
     char *names = mem_alloc(XATTR_LIST_MAX + XATTR_SIZE_MAX);
     char *value = names + XATTR_LIST_MAX;
     ssize_t length = flistxattr(from, names, XATTR_LIST_MAX);
 
-    (void)fremovexattr(to, ACCESS_ACL); /* inherited ones */
+    (void)fremovexattr(to, ACCESS_ACL); /* drop inherited ACLs */
     (void)fremovexattr(to, DEFAULT_ACL);
     for (ssize_t at = 0; at < length; at += (ssize_t)strlen(names + at) + 1) {
         if (is_carried(names + at) && strcmp(names + at, ACCESS_ACL) != 0) {
@@ -53,8 +55,8 @@ static void copy_extended(int from, int to)
     free(names);
 }
 
-/* Another member's content never becomes setuid, and another group gets no more
- * than everybody has. */
+/* Content from another member must never become setuid. If the file's group
+ * cannot be preserved, the new group gets no permission that others lack. */
 void attributes_copy(int from, int to)
 {
     struct stat old;
@@ -82,6 +84,7 @@ static int open_parent(int dir, const char *path)
     return fd;
 }
 
+/* Whether new files in `dir` inherit its group or a default ACL. */
 static bool bequeaths(int dir)
 {
     struct stat status;
@@ -91,7 +94,9 @@ static bool bequeaths(int dir)
             fgetxattr(dir, DEFAULT_ACL, NULL, 0) > 0);
 }
 
-/* A nameless file shows what the directory of `to` gives a new one. */
+/* Open an unnamed temporary file in the directory of `to`, to learn which
+ * attributes a new file inherits there. Returns -1 on failure, or if neither
+ * parent directory passes any on. */
 static int open_template(int from_dir, const char *from, int to_dir,
                          const char *to)
 {

@@ -1,17 +1,19 @@
 /* SPDX-License-Identifier: MIT */
-/* copyowner: the holders of copies' locks (core/state/copylock.h), in a form
- * that workers may read. It serves only their assertions. */
+/* copyowner: records which command holds the lock on each copy's files
+ * (core/state/copylock.h). The locks belong to the event loop; this table lets
+ * a worker thread check that it may write. */
 #ifndef P2P_ENGINE_COPYOWNER_H
 #define P2P_ENGINE_COPYOWNER_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Only jobs with the argument `job` may change the copy. NULL: no command has
- * the lock. */
+/* Record that only disk jobs whose argument is `job` may change the copy. Pass
+ * NULL when the lock is released. */
 void copyowner_set(const uint8_t copy[32], void *job);
 
-/* False if a command has the lock, and the calling job is not its own. */
+/* Returns false if a command holds the copy's lock and the calling disk job
+ * does not belong to that command. */
 bool copyowner_may_write(const uint8_t copy[32]);
 
 #endif /* P2P_ENGINE_COPYOWNER_H */

@@ -19,34 +19,39 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-enum { BUCKET_FILES = 8 /* on average, while there are buckets enough */ };
+enum { BUCKET_FILES = 8 /* average, until COPYWATCH_BUCKETS is reached */ };
 
-/* A directory of a tree. Trees that overlap get the same watch number. */
+/* One watched directory of a tree. inotify gives overlapping trees the same
+ * watch descriptor (`number`) for it. */
 struct watched_dir {
     LIST_ENTRY(watched_dir) link; /* in its tree */
-    struct watched_dir *twin;     /* the next with this number */
+    struct watched_dir *twin;     /* next with the same `number` */
     struct watched_tree *tree;
     int number;
-    char path[]; /* below the top; "" for that */
+    char path[]; /* relative to the top; "" for the top itself */
 };
 
-/* A folder; or, without buckets, a directory of single files. */
+/* A watched folder or, if `buckets` is 0, a directory of single-file copies. */
 struct watched_tree {
     LIST_HEAD(, watched_dir) dirs;
     char *path;
-    int top; /* its watch number */
+    int top; /* watch descriptor of the top directory */
     uint64_t device, inode;
     size_t buckets;
-    uint64_t digests[]; /* 0; or the ticket of a look that is under way */
+    /* For each bucket: the confirmed digest, 0 if there is none, or the ticket
+     * of a check that is in progress. */
+    uint64_t digests[];
 };
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct {
-    struct map *trees[2]; /* by path: folders, and flat ones; NULL: closed */
-    struct map *dirs;     /* by number */
+    /* By path: [0] has the folders, [1] the directories of single files. The
+     * maps are NULL while inotify is closed. */
+    struct map *trees[2];
+    struct map *dirs; /* by watch descriptor */
     struct map *changes;
     int notify;
-    size_t room; /* for watches */
+    size_t room; /* maximum number of watches */
     uint64_t tickets;
     bool is_lost, has_yielded;
 } all;
@@ -137,14 +142,16 @@ static void note_entry(const struct watched_dir *d, const char *name)
     free(path);
 }
 
-/* A directory that moves takes its files along without an event for them. The
- * top is known by its number, and gets an attribute from each update. */
+/* An event about a watched directory itself drops its tree, because a directory
+ * that moves takes its files along without events for them. The exception is a
+ * touched top directory: every update sets an attribute on it, and add_tree()
+ * detects a replaced one by its watch descriptor. */
 static void on_event(void *is_lost, const struct dirwatch_event *e)
 {
     *(bool *)is_lost |= e->change == DIRWATCH_LOST;
     for (struct watched_dir *d = dirs_of(e->watch), *twin; d != NULL;
          d = twin) {
-        twin = d->twin; /* of another tree */
+        twin = d->twin; /* belongs to another tree, so it survives */
         if (e->name != NULL) {
             note_entry(d, e->name);
         } else if (d->path[0] == '\0' && e->change == DIRWATCH_TOUCHED) {
@@ -167,7 +174,8 @@ static void read_events(void)
     }
 }
 
-/* Half of the user's watches stay for originals and for other programs. */
+/* Open inotify if needed; returns whether it is open. Half of the user's watch
+ * limit is left for shared directories and for other programs. */
 static bool open_all(void)
 {
     read_events();
@@ -194,7 +202,7 @@ static int add_watch(int fd)
     return number;
 }
 
-/* False if the tree has this directory under another path. */
+/* Returns false if the tree already has this directory under another path. */
 static bool add_dir(struct watched_tree *t, int number, const char *path)
 {
     const size_t size = strlen(path) + 1;
@@ -238,7 +246,8 @@ static struct watched_tree *add_tree(const char *path, int fd,
     return t;
 }
 
-/* Another look may have replaced it. */
+/* Returns the tree that `l` began with, or NULL if it has since been dropped,
+ * or replaced by a different one. */
 static struct watched_tree *tree_of(const struct copywatch_look *l)
 {
     struct watched_tree *t =
@@ -252,8 +261,9 @@ static struct watched_tree *tree_of(const struct copywatch_look *l)
 
 /* ---- Looks --------------------------------------------------------------- */
 
-/* Its descriptor, or -1. A folder that two groups share has one tree, so
- * `buckets` may grow. */
+/* Watch the top directory. Returns an O_PATH descriptor of it, or -1. A folder
+ * that is shared in two groups has only one tree, so `*buckets` may be raised
+ * to that tree's number. */
 static int watch_top(const char *path, size_t *buckets, struct stat *status)
 {
     const int flags = O_PATH | O_DIRECTORY | O_CLOEXEC;
@@ -327,7 +337,8 @@ void copywatch_recall(struct copywatch_look *l)
     pthread_mutex_unlock(&lock);
 }
 
-/* Another disk below the top may be one that gives no events. */
+/* Watch a subdirectory; returns false on failure. One on another device is
+ * refused, since that file system may deliver no events. */
 static bool watch_below(const struct copywatch_look *l, const char *path)
 {
     const int fd = beneath_open(l->fd, path, O_PATH | O_DIRECTORY, 0);

@@ -10,12 +10,12 @@
 
 #include "util/fd.h"
 
-/* On the stack of its thread. */
+/* One dirsync() call in progress. It lives on the caller's stack. */
 struct dirsync_call {
     LIST_ENTRY(dirsync_call) link;
     const char *path;
-    const struct dirsync_call
-        *leader; /* whose sync covers it; NULL: none yet */
+    /* The call whose running sync covers this one, or NULL. */
+    const struct dirsync_call *leader;
     bool is_done;
     int result;
 };
@@ -37,7 +37,8 @@ static bool is_running(const char *path)
     return false;
 }
 
-/* Under the lock, which is given up during the sync. */
+/* Run one sync for all calls that are waiting for this directory. Call it with
+ * the lock held; the lock is released during the sync. */
 static void lead(struct dirsync_call *own)
 {
     struct dirsync_call *k;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* A thread of its own asks each directory of the path, from the top. Where it
- * gets stuck, the silent disk begins, also if a link leads there.
- */
+/* Each ping is a thread that opens the components of a path one by one, from
+ * the root. The component at which it hangs is where the unresponsive disk
+ * begins, even if a symbolic link leads there. */
 #include "config.h"
 
 #include "engine/local/disk/diskping.h"
@@ -37,8 +37,8 @@ struct diskping {
     char *path;
     int done_fd;
 
-    /* Under the mutex. */
-    char *asked; /* the part of `path`; NULL before the first and at the end */
+    /* Protected by the mutex. */
+    char *asked; /* prefix of `path` being opened, or NULL */
     unsigned waited_ms;
     unsigned references;
     bool is_done;
@@ -46,7 +46,8 @@ struct diskping {
 
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 static LIST_HEAD(, diskping) pings;
-/* Those that have neither a block device nor a server, such as Btrfs. */
+/* The minor numbers of devices that are known to be local although they are no
+ * block devices (major 0), as with Btrfs. */
 static _Atomic unsigned local_minors[LOCAL_DEVICES];
 
 bool diskping_is_local(const char *path)
@@ -88,7 +89,7 @@ void diskping_note_mount(void)
     }
 }
 
-/* Under the mutex. */
+/* Call with the mutex held. */
 static void unref(struct diskping *p)
 {
     if (--p->references == 0) {
@@ -99,7 +100,9 @@ static void unref(struct diskping *p)
     }
 }
 
-/* False if the path ends here. `device` is that of the directory above. */
+/* Open one component, and note whether its device is local. Returns false if it
+ * cannot be opened. `*device` is the last device noted, which need not be
+ * examined again. */
 static bool ask(const char *directory, dev_t *device)
 {
     const int fd = open(directory, O_PATH | O_CLOEXEC);
@@ -141,8 +144,8 @@ static void *run(void *ping)
     return NULL;
 }
 
-/* The ping that has been stuck longest on the way to `path`, or NULL. Under the
- * mutex. */
+/* Returns the ping that has hung longest at `path` or at a directory above it,
+ * or NULL. Call with the mutex held. */
 static struct diskping *find_stuck(const char *path)
 {
     struct diskping *p, *longest = NULL;
@@ -157,7 +160,7 @@ static struct diskping *find_stuck(const char *path)
     return longest;
 }
 
-/* NULL without a thread. Under the mutex. */
+/* Start a ping; returns NULL on failure. Call with the mutex held. */
 static struct diskping *start(const char *path)
 {
     struct diskping *p = mem_calloc(1, sizeof *p);
@@ -175,7 +178,9 @@ static struct diskping *start(const char *path)
     return p;
 }
 
-/* A clock would also count the time that the process was stopped. */
+/* Add one step to the time waited, and warn once for each hung disk. Steps are
+ * counted because a clock would include time during which the process was
+ * stopped. */
 static void count_step(struct diskping *p)
 {
     const struct diskping *longest = find_stuck(p->asked);
@@ -189,8 +194,9 @@ static void count_step(struct diskping *p)
     }
 }
 
-/* True once `p` (or NULL) has ended, or has left the way to `path`. Under the
- * mutex, which is given up meanwhile. */
+/* Wait until `p` has ended, or has moved on to a component that is not part of
+ * `path`. Returns true then, or if `p` is NULL; false on timeout or shutdown.
+ * Call with the mutex held; it is released during the wait. */
 static bool await(struct diskping *p, const char *path, unsigned timeout_ms)
 {
     bool has_passed = false;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* diskping: does the disk of a path answer? A call to a network disk whose
- * server is gone may never return. So the loop, and work for another copy, ask
- * here before they touch a copy's disk. For any thread.
- */
+/* diskping: checks, with a timeout, whether the disk that holds a path
+ * responds. A system call on a network disk whose server is gone may never
+ * return. So the event loop, and jobs that work for another copy, check here
+ * before they touch a copy's disk. Any thread. */
 #ifndef P2P_ENGINE_DISKPING_H
 #define P2P_ENGINE_DISKPING_H
 
@@ -11,30 +11,34 @@
 
 /* In milliseconds. */
 enum diskping_timeout {
-    DISKPING_BRIEF = 1000,    /* for a look that can be left out */
-    DISKPING_SPIN_UP = 20000, /* for wanted files: the disk may be asleep */
+    DISKPING_BRIEF = 1000,    /* for a check that can be skipped */
+    DISKPING_SPIN_UP = 20000, /* for needed files; the disk may be asleep */
 };
 
-/* Any answer counts, also that the absolute `path` is missing. A timeout is
- * waited for once: while the disk stays silent, later calls fail at once. */
+/* Whether the disk of the absolute `path` responds within `timeout`. "No such
+ * file" counts as a response. The timeout is spent only once: while the disk
+ * stays unresponsive, later calls with that timeout fail at once. */
 bool diskping_answers(const char *path, enum diskping_timeout timeout);
 
-/* An O_PATH descriptor of `directory` if the wanted `file` below it answers,
- * or -1. */
+/* Open `directory` with O_PATH, after checking that the disk of `file` below it
+ * responds within DISKPING_SPIN_UP. Returns the descriptor, or -1. */
 int diskping_open(const char *directory, const char *file);
 
-/* Whether the kernel's cache shows that `path` needs no server. Never blocks;
- * always false before Linux 5.12. */
+/* Whether `path` is known to be on a local disk, judging only by the kernel's
+ * lookup cache. Never blocks; always false before Linux 5.12. */
 bool diskping_is_local(const char *path);
 
-/* The device number of a disk that has a server, else 0. Blocks. */
+/* Returns the device number if `directory` is on a file system with a server
+ * (see mounts_has_server()) and no block device; otherwise 0. Blocks. */
 uint64_t diskping_remote_device(const char *directory);
 
-/* A new mount may have got the device number of an old one. */
+/* Call this when the mounts change. It forgets which devices are local, since a
+ * new mount may reuse the device number of an old one. */
 void diskping_note_mount(void);
 
-/* Whether a disk that has missed `timeout` is still silent. `path` (or NULL)
- * then gets where it begins; free(). */
+/* Whether any disk has exceeded `timeout` and still does not respond. If so,
+ * `*path` receives the path at which the check hangs; free() it. `path` may be
+ * NULL. */
 bool diskping_find_silent(enum diskping_timeout timeout, char **path);
 
 #endif /* P2P_ENGINE_DISKPING_H */

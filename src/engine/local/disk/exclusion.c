@@ -59,15 +59,17 @@ int exclusion_check_damage(const struct exclusion *x, const char *top,
     return rv;
 }
 
-/* A link may lead from there into the scanned tree. The scan waits for that
- * disk only if it meets the download's name. */
+/* The directory of a download whose disk did not respond. It may still lead
+ * into the scanned tree through a symbolic link. The scan resolves it, and so
+ * waits for that disk, only if it meets an entry with the download's name. */
 struct unresolved {
-    struct unresolved *next; /* of the same name */
+    struct unresolved *next; /* next download with the same name */
     char *directory;
 };
 
-/* `known` keeps the real paths of the directories; "" for a missing one. NULL
- * if the disk does not answer. */
+/* Returns the realpath() of the first `length` bytes of `path`, "" if that
+ * fails, or NULL if the disk does not respond. The cache `known` owns the
+ * result. */
 static const char *real_directory(struct map *known, const char *path,
                                   size_t length)
 {
@@ -189,7 +191,8 @@ static bool is_upload(const char *name)
     return strncmp(name, EXCLUSION_UPLOAD, strlen(EXCLUSION_UPLOAD)) == 0;
 }
 
-/* The usual name, or that name with "-UID", as in staging_trash(). */
+/* Whether `name` is `usual`, alone or with a suffix such as the "-UID" that
+ * staging_trash() adds. */
 static bool is_named(const char *name, const char *usual)
 {
     const size_t length = strlen(usual);
@@ -273,7 +276,9 @@ static bool has_file(int directory, const char *name)
     return fstatat(directory, name, &status, 0) == 0 && S_ISREG(status.st_mode);
 }
 
-/* The first name and one of the others: one alone may be chance. */
+/* File names that identify a profile or a tracker's directory. A row matches if
+ * its first file and at least one other exist; one name alone may be a
+ * coincidence. */
 static const char *const signs[][4] = {
     {"account", "known-trackers", "last-user", "trackers"},
     {"known-trackers", "lock", "last-user", "trackers"},
@@ -348,7 +353,7 @@ static const char *const ignored[] = {
     ".download", ".crdownload", ".filepart", ".partial", ".aria2",
 };
 
-/* Not by fnmatch(), which converts each name to wide characters. */
+/* This avoids fnmatch(), which converts each name to wide characters. */
 bool exclusion_is_temporary(const char *name)
 {
     const char *end = name + strlen(name), *extension = strrchr(name, '.');

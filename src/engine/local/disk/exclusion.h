@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* exclusion: what a scan of a shared or served directory leaves out by rule:
- * litter, the patterns of its .p2pignore files, downloads from the group that
- * it goes to, and directories with private keys. Blocks; for workers.
- */
+/* exclusion: the rules by which a scan of a shared or served directory leaves
+ * entries out. They exclude junk files ("litter"), matches of .p2pignore
+ * patterns, downloads from the group that the directory is shared with, and
+ * directories that hold private keys. Blocks; for worker threads. */
 #ifndef P2P_ENGINE_EXCLUSION_H
 #define P2P_ENGINE_EXCLUSION_H
 
@@ -22,34 +22,38 @@ struct ignore;
 struct map;
 
 struct exclusion {
-    struct ignore *patterns; /* or NULL */
-    char *text;              /* of the .p2pignore; NULL: there is none */
-    struct map *downloads;   /* a set of relative paths; or NULL */
-    struct map *unresolved;  /* name -> downloads on a silent disk; or NULL */
-    char *real_top;          /* for those */
+    struct ignore *patterns; /* of the top .p2pignore, or NULL */
+    char *text;              /* contents of that file, or NULL */
+    struct map *downloads;   /* set of relative paths, or NULL */
+    /* Downloads on a disk that did not respond, by file name; or NULL. */
+    struct map *unresolved;
+    char *real_top;              /* realpath() of the top, for the downloads */
     struct ignore_files *nested; /* or NULL */
     bool keeps_litter;
 };
 
-/* Read the patterns of the directory `top`. A file that is there but cannot be
- * used is an error: it may name secrets. */
+/* Initialize `x` and read the .p2pignore of the directory `top`. Returns 0 or a
+ * negative error code; call exclusion_close() either way. A file that exists
+ * but cannot be read is an error, since its patterns may protect secrets. */
 int exclusion_open(struct exclusion *x, const char *top, bool keeps_litter,
                    struct err *e);
 void exclusion_close(struct exclusion *x);
 
-/* After exclusion_open(), before publishing automatically: P2P_EINVAL if the
- * patterns look encrypted, in place or under a name like .p2pignore.locked. */
+/* Call this after exclusion_open(), before publishing automatically. Returns
+ * P2P_EINVAL if the .p2pignore looks encrypted by ransomware, in place or under
+ * a name like .p2pignore.locked. Otherwise returns 0, or an error code if `top`
+ * cannot be read. */
 int exclusion_check_damage(const struct exclusion *x, const char *top,
                            struct err *e);
 
-/* `paths` (or NULL) are absolute; each ends with a NUL, and an empty one ends
- * all. Those below `top` count, by whatever links, and so does their NAME.part.
- */
+/* Exclude downloads. `paths` is NULL, or a list of NUL-terminated absolute
+ * paths that ends with an empty one. Each path whose directory resolves to
+ * `top` or below it is excluded, along with its NAME.part. */
 void exclusion_add_downloads(struct exclusion *x, const char *top,
                              const char *paths);
 
-/* LEFTOUT_IGNORED, LEFTOUT_LITTER, LEFTOUT_DOWNLOAD or LEFTOUT_NONE for a
- * relative path. */
+/* Returns why a relative path is left out: LEFTOUT_IGNORED, LEFTOUT_LITTER or
+ * LEFTOUT_DOWNLOAD; or LEFTOUT_NONE if it is not. */
 enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
                                    bool is_directory);
 
@@ -57,24 +61,32 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
 bool exclusion_is_ignored(const struct exclusion *x, const char *path,
                           bool is_directory);
 
-/* Whether the directory is published only if something below it is. */
+/* Whether a '!' pattern includes the directory only to reach the files below
+ * it. Such a directory is published only if something below it is. */
 bool exclusion_is_traversed(const struct exclusion *x, const char *directory);
 
-/* Whether only nested patterns that predate share.nested-ignore exclude it. */
+/* Whether the path is excluded only by nested patterns that do not withdraw
+ * files that are already published (NESTED_UNLESS_PUBLISHED). */
 bool exclusion_spares_published(const struct exclusion *x, const char *path,
                                 bool is_directory);
 
-/* A trash, staging or scratch file of ours, which is never published. */
+/* Whether this is the name of our trash, or of one of our staging or scratch
+ * files. Those are never published. */
 bool exclusion_is_own_name(const char *name);
 
-/* Is this open directory a profile, a tracker's directory, or a copy of one? */
+/* Whether the open directory holds private keys: it looks like a profile, a
+ * tracker's directory, or a copy of either. */
 bool exclusion_holds_keys(int directory);
-bool exclusion_is_key_name(const char *name); /* it may count towards that */
+/* Whether exclusion_holds_keys() looks for a file of this name. */
+bool exclusion_is_key_name(const char *name);
 
-/* P2P_EINVAL when `path` is such a directory or lies in one. */
+/* Check that `path` may be shared. Returns P2P_EINVAL if it is, or lies in, a
+ * directory with private keys, our trash or a directory of unfinished uploads.
+ * Otherwise returns 0, or an error code if it cannot be resolved. */
 int exclusion_check_place(const char *path, struct err *e);
 
-/* A hidden or temporary name, which is never published unasked. */
+/* Whether the name is hidden or looks temporary. Such a name is published only
+ * at the user's request. */
 bool exclusion_is_temporary(const char *name);
 
 #endif /* P2P_ENGINE_EXCLUSION_H */

@@ -18,9 +18,9 @@
 
 struct fs_names {
     const char *directory;
-    char *path; /* of the trials; NULL: not tried yet */
-    int dir;    /* -1: it could not be made */
-    int code;   /* why not, unless that is no failure */
+    char *path; /* of the test directory; NULL before first use */
+    int dir;    /* -1 if it could not be created */
+    int code;   /* error from creating it; 0 for a mere refusal */
     bool takes_all;
     char **reserved;
     size_t count, capacity;
@@ -57,7 +57,9 @@ void fs_names_free(struct fs_names *p)
     free(p);
 }
 
-/* Drivers refuse a name with many codes (exfat-fuse: ENOENT), but not these. */
+/* Returns a negative error code if this errno means a real failure, or 0 if it
+ * may mean that the name was refused. Drivers refuse names with many different
+ * errors (exfat-fuse uses ENOENT), so the failures are listed instead. */
 static int refusal_or_failure(int number)
 {
     return number == ENOSPC || number == EDQUOT || number == EIO ||
@@ -91,7 +93,9 @@ static int create(struct fs_names *p, const char *name)
     return 1;
 }
 
-/* vfat and Windows accept a last dot or blank, and drop it. */
+/* Returns 1 if the file was created under exactly this name, 0 if not, or a
+ * negative error code. vfat and Windows accept a trailing dot or space but
+ * silently drop it, which counts as a refusal. */
 static int try_name(struct fs_names *p, const char *name)
 {
     size_t length = strlen(name);
@@ -114,7 +118,8 @@ static int try_name(struct fs_names *p, const char *name)
     return rv;
 }
 
-/* Most file systems take any bytes. A few trials spare them all others. */
+/* Most file systems accept any bytes in a name. If these few difficult names
+ * work, no further name needs a test. */
 static bool takes_all(struct fs_names *p)
 {
     static const char *const names[] = {

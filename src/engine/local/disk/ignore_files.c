@@ -23,15 +23,15 @@
 #include "util/textfile.h"
 #include "wire/ignore.h"
 
-enum { NAMED_MAX = 10 /* files in the warning */ };
+enum { NAMED_MAX = 10 /* files named in the warning */ };
 
 struct ignore_directory {
     const struct ignore_directory *parent; /* NULL for the top */
     size_t prefix;                         /* length of its path with a slash */
     struct ignore *patterns;               /* or NULL */
-    bool is_old;                           /* they are older than the setting */
-    bool has_vanished;                     /* they are recalled */
-    enum nested_verdict inherited;         /* if it is excluded itself */
+    bool is_old;                   /* the patterns spare published files */
+    bool has_vanished;             /* the patterns came from `recall` */
+    enum nested_verdict inherited; /* if this directory is excluded */
 };
 
 struct ignore_files {
@@ -94,7 +94,8 @@ int ignore_files_check_text(const char *top, const char *name, struct err *e)
     return 0;
 }
 
-/* Ransomware appends a suffix. So do editors, for their own binary files. */
+/* Ransomware appends a suffix to the files that it encrypts. Editors also do so
+ * for their swap and backup files, which must not count. */
 bool ignore_files_is_renamed(const char *name)
 {
     return strncmp(name, IGNORE_FILE ".", sizeof IGNORE_FILE) == 0 &&
@@ -108,8 +109,9 @@ static double to_seconds(struct timespec t)
     return (double)t.tv_sec + (double)t.tv_nsec / 1e9;
 }
 
-/* The time is kept as a file's date, since it is compared with others. Without
- * that file nothing is withdrawn. */
+/* The time is stored as a file's mtime, since it is compared with the times of
+ * other files. If that file cannot be created, every nested .p2pignore counts
+ * as older, so nothing published is withdrawn. */
 void ignore_files_set_nested(const char *state_dir, bool is_on)
 {
     char *path = mem_join(state_dir, "nested-ignore-since");
@@ -178,8 +180,9 @@ void ignore_files_free(struct ignore_files *n)
     }
 }
 
-/* A directory that cannot be entered has no files to publish either. The path
- * is relative, because the absolute one may exceed PATH_MAX. */
+/* Returns false only if the .p2pignore `name` is certainly absent, or its
+ * directory cannot be entered and so has no files to publish either. The lookup
+ * is relative because the absolute path may exceed PATH_MAX. */
 static bool may_exist(const char *top, const char *name)
 {
     const int dir = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
@@ -208,7 +211,7 @@ static void load_patterns(struct ignore_files *n, struct ignore_directory *d,
         if (n->recall != NULL) {
             (void)n->recall(n->recall_arg, n->top, directory, text);
         }
-        /* The mtime may lie in the future. */
+        /* The ctime is checked too, since the mtime may lie in the future. */
         d->is_old = to_seconds(status.st_mtim) <= n->since ||
                     to_seconds(status.st_ctim) <= n->since;
     } else if (e.code == 0 && lstat(path, &status) == 0) { /* a broken link */
@@ -251,7 +254,8 @@ static enum nested_verdict match_in(struct ignore_files *n,
     return verdict;
 }
 
-/* The directory that holds `path`. Loads it and those above it if need be. */
+/* Returns the directory that holds `path`, loading it and its ancestors if
+ * necessary. */
 static const struct ignore_directory *find_parent(struct ignore_files *n,
                                                   const char *path)
 {
@@ -283,7 +287,8 @@ static const struct ignore_directory *find_parent(struct ignore_files *n,
         const char *text = n->recall(n->recall_arg, n->top, directory, NULL);
 
         d->patterns = text != NULL ? ignore_parse(text) : NULL;
-        d->has_vanished = d->is_old = text != NULL; /* it withdraws nothing */
+        /* Remembered patterns do not withdraw published files. */
+        d->has_vanished = d->is_old = text != NULL;
     }
     (void)map_put_text(n->directories, directory, d);
     free(name);

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* The stored form is a row of strings, each with its NUL: LINKS or NO_LINKS,
+/* The stored form is a sequence of NUL-terminated strings: LINKS or NO_LINKS,
  * then a path and its local name for each entry of the map. A moved file has
- * the key "/NUMBER/PATH", which matches no path, so release 0.4 ignores it.
- */
+ * the key "/NUMBER/PATH", which matches no path, so release 0.4 ignores it. */
 #include "config.h"
 
 #include "engine/local/disk/layout.h"
@@ -29,8 +28,10 @@ struct item_layout {
     struct map *names;
     bool omits_links;
     size_t count;
-    char **paths; /* files, then path and target of each extra; NULL: as is */
-    char **moved; /* by file; NULL if none has moved */
+    /* Local paths of the files, then the path and target of each extra. An
+     * entry is NULL where it equals the manifest's. */
+    char **paths;
+    char **moved; /* new path of each moved file; NULL if none has moved */
 };
 
 bool layout_is_name(const char *name)

@@ -39,19 +39,23 @@ enum {
 #define GET_XFS_GEOMETRY _IOR('X', 124, uint8_t[XFS_GEOMETRY_SIZE])
 #define GET_UUID _IOR(0x15, 0, uint8_t[1 + UUID_SIZE]) /* since Linux 6.9 */
 
-/* The last two bits of an identity, and the identities that tell nothing. */
+/* HAS_PROFILE and BY_FSID are flags in the two low bits of an identity: the
+ * profile is on this mount, and the identity does not use the UUID. ANONYMOUS
+ * and ANONYMOUS_PROFILE are whole identities, for disks that cannot be told
+ * apart. */
 enum { HAS_PROFILE = 1, BY_FSID = 2, ANONYMOUS = 1, ANONYMOUS_PROFILE = 5 };
 
 struct mounts_watch {
     int fd;
     struct readable *changes;
-    struct map *mounts; /* "NUMBER DEVICE ROOT POINT" -> mount point */
+    struct map *mounts; /* first five fields of a line -> mount point */
     void (*cb)(void *arg, const char *point);
     void *arg;
 };
 
-/* Before Linux 5.8 only the device is known, which a bind mount may share.
- * The system alone decides which: the two kinds of number do not compare. */
+/* Before Linux 5.8 only the device number is available, which a bind mount may
+ * share. Mount ids and device numbers are not comparable, so the fallback is
+ * used only if the system lacks mount ids, never after an ordinary error. */
 uint64_t mounts_id(int dir, const char *path)
 {
     struct stat status;
@@ -89,7 +93,8 @@ uint64_t mounts_directory_id(int dir, const char *path)
     return 0;
 }
 
-/* Of the directory that is mounted, which tells bind mounts apart. */
+/* Returns the inode of the mount's root directory, which tells bind mounts of
+ * one disk apart. */
 static uint64_t root_inode(int dir)
 {
     uint64_t id = mounts_id(dir, ""), inode = 0;
@@ -108,7 +113,8 @@ static uint64_t root_inode(int dir)
     return inode;
 }
 
-/* `dir` may be an O_PATH descriptor, which takes no ioctl. */
+/* The directory is reopened because `dir` may be an O_PATH descriptor, on which
+ * ioctl() fails. */
 static bool read_uuid(int dir, bool is_xfs, uint64_t uuid[2])
 {
     uint8_t answer[XFS_GEOMETRY_SIZE] = {0};
@@ -121,7 +127,8 @@ static bool read_uuid(int dir, bool is_xfs, uint64_t uuid[2])
     return is_read && (uuid[0] | uuid[1]) != 0;
 }
 
-/* FAT, exFAT or NTFS. FUSE hides the type, but only these have a device. */
+/* Whether the file system is FAT, exFAT or NTFS. FUSE hides the type, so a FUSE
+ * mount with a block device is taken for one of these. */
 static bool is_windows_disk(const struct statfs *disk,
                             const struct stat *status)
 {
@@ -186,8 +193,9 @@ char *mounts_disk_of(const char *directory, const char *name)
     return top;
 }
 
-/* The fsid of XFS and F2FS is only the device number, so the upper half comes
- * from the UUID. The lower half stays as release 0.2 stored it. */
+/* The fsid of XFS and F2FS is only the device number, so there the upper half
+ * of the identity comes from the UUID. The lower half stays as release 0.2
+ * stored it. */
 uint64_t mounts_identity(int dir, uint64_t profile)
 {
     const uint64_t own = mounts_id(dir, "") == profile ? HAS_PROFILE : 0;
@@ -232,8 +240,9 @@ static bool has_profile(uint64_t identity)
     return identity >= ANONYMOUS_PROFILE && (identity & HAS_PROFILE) != 0;
 }
 
-/* Some file systems get a new identity at each boot. For that reason `follow`
- * of release 0.2 stored 0 for the profile's disk. */
+/* Some file systems get a new identity at each boot, so any two identities of
+ * the profile's disk are assumed to match. For the same reason, `follow` in
+ * release 0.2 stored 0 for that disk. */
 enum mounts_match mounts_compare(uint64_t stored, uint64_t now)
 {
     if (now > ANONYMOUS_PROFILE &&
@@ -255,7 +264,7 @@ bool mounts_is_below(const char *path, const char *top)
            (path[length] == '/' || path[length] == '\0');
 }
 
-/* Blanks and backslashes stand as \ooo. */
+/* mountinfo writes whitespace and backslashes as octal escapes, \ooo. */
 static char *unescape(const char *from)
 {
     char *text = mem_strdup(from), *to = text;
@@ -314,7 +323,8 @@ static unsigned tell_missing(const struct mounts_watch *w,
     return count;
 }
 
-/* A disk that was mounted again at once may have got its old line. */
+/* A disk that was unmounted and at once mounted again may have the same line as
+ * before, so the callback runs even if no line differs. */
 static void on_change(void *arg)
 {
     struct mounts_watch *w = arg;

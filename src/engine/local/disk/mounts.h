@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* mounts: which mount a directory is on, and word of each mount that comes or
- * goes. inotify reports neither.
- */
+/* mounts: identifies the mount and the file system that a directory is on, and
+ * reports mounts and unmounts, which inotify does not. */
 #ifndef P2P_ENGINE_MOUNTS_H
 #define P2P_ENGINE_MOUNTS_H
 
@@ -17,46 +16,54 @@ enum mounts_match {
     MOUNTS_OTHER,
 };
 
-/* The number of the mount of `path` below `dir` ("": of `dir` itself), valid
- * until it is unmounted; 0 with errno. Blocks. */
+/* Returns an id of the mount that holds `path`, relative to `dir` ("" for `dir`
+ * itself). It is valid until the unmount. Returns 0 with errno on failure.
+ * Blocks. */
 uint64_t mounts_id(int dir, const char *path);
 
-/* What tells that directory from all others of its disk, under any name. Inodes
- * are used again, so it is 0 where the disk keeps no time of birth. */
+/* Returns an id that distinguishes a directory from all others on its disk, and
+ * survives renames. Inode numbers are reused, so it includes the birth time.
+ * Returns 0 if the file system keeps none, or on failure. */
 uint64_t mounts_directory_id(int dir, const char *path);
 
-/* The stored form of the disk or directory that is mounted; never 0. `profile`
- * is the profile's mounts_id(). Blocks. */
+/* Returns a persistent identity of the disk or bind-mounted directory that
+ * holds `dir`, for mounts_compare(); never 0. `profile` is the mounts_id() of
+ * the profile directory. Blocks. */
 uint64_t mounts_identity(int dir, uint64_t profile);
 
-/* The rule for "the same disk". Who goes on with `now` stores it. */
+/* Decide whether two results of mounts_identity() mean the same disk. A caller
+ * that accepts the disk should store `now` in place of `stored`. */
 enum mounts_match mounts_compare(uint64_t stored, uint64_t now);
 
-/* Is `path` the directory `top`, or below it? Only the texts are compared. */
+/* Whether `path` is the directory `top` or lies below it. Only the strings are
+ * compared. */
 bool mounts_is_below(const char *path, const char *top);
 
-/* `cb` gets the mount point of each mount that came or went, or NULL after a
- * change that left the table as it was. Returns NULL where the system does not
- * tell. */
+/* Watch the mount table. `cb` gets the mount point of each mount that appeared
+ * or disappeared, or NULL after an event that left the table unchanged. Returns
+ * NULL if the system cannot report changes. */
 struct mounts_watch *mounts_watch_new(struct loop *l,
                                       void (*cb)(void *arg, const char *point),
                                       void *arg);
 void mounts_watch_free(struct mounts_watch *w); /* NULL is allowed */
 
-/* A directory on the file system of the item DIRECTORY/NAME: the item itself if
- * it is a mount point or a subvolume, else `directory`; free(). Blocks. */
+/* Returns a directory on the same file system as the item DIRECTORY/NAME: the
+ * item itself if it is a mount point or a subvolume, else `directory`. free()
+ * the result. Blocks. */
 char *mounts_disk_of(const char *directory, const char *name);
 
+/* Whether a file system stores each file's permission bits. */
 enum mounts_modes {
     MODES_STORED,
-    MODES_FIXED,   /* by the options of the mount */
-    MODES_UNKNOWN, /* either: NTFS, SMB, FUSE, 9p, vboxsf */
+    MODES_FIXED,   /* no: the mount options set them */
+    MODES_UNKNOWN, /* it may: NTFS, SMB, FUSE, 9p, vboxsf */
 };
 enum mounts_modes mounts_find_modes(int dir); /* blocks */
 
 bool mounts_is_remote(int fd); /* NFS or SMB */
 
-/* A network disk, or FUSE. Blocks until that server has answered. */
+/* Whether `fd` is on a file system that depends on a server: a network disk or
+ * FUSE. Also true on failure. Blocks until that server has responded. */
 bool mounts_has_server(int fd);
 
 #endif /* P2P_ENGINE_MOUNTS_H */

@@ -20,7 +20,8 @@
 
 enum { COPY_STEP = 64 << 10, FUSE_TYPE = 0x65735546 };
 
-/* Its directory, which the caller closes, and its name there. */
+/* Returns the open parent directory of `p`, which the caller closes, and the
+ * name within it. `dir` is -1 on failure. */
 static struct move_path open_parent(struct move_path p, bool makes)
 {
     p.dir = beneath_open_parent(p.dir, p.path, makes, &p.path);
@@ -46,7 +47,7 @@ static int copy_data(int old, int new, off_t size)
         if (fd_is_hole(old, now, (uint64_t)at)) {
             continue;
         }
-        errno = EBUSY; /* if it has shrunk */
+        errno = EBUSY; /* the error if the file has shrunk */
         rv = fd_pread_all(old, data, now, (uint64_t)at);
         if (rv == 0 && (data[0] != 0 || memcmp(data, data + 1, now - 1) != 0)) {
             rv = fd_pwrite_all(new, data, now, (uint64_t)at);
@@ -89,7 +90,7 @@ static int copy_link(struct move_path from, int dir)
     return symlinkat(text, dir, EXCLUSION_MOVE);
 }
 
-/* Both are names. `status` is that of what was copied. */
+/* Both paths are single names. `status` receives the stat of the source. */
 static int copy(struct move_path from, struct move_path to, struct stat *status)
 {
     int rv = beneath_stat(to.dir, to.path, status), number;
@@ -101,7 +102,7 @@ static int copy(struct move_path from, struct move_path to, struct stat *status)
     if (beneath_stat(from.dir, from.path, status) < 0) {
         return -1;
     }
-    (void)unlinkat(to.dir, EXCLUSION_MOVE, 0); /* of a crash */
+    (void)unlinkat(to.dir, EXCLUSION_MOVE, 0); /* left by a crash */
     errno = EXDEV;
     rv = S_ISLNK(status->st_mode) ? copy_link(from, to.dir)
          : S_ISREG(status->st_mode)
@@ -141,7 +142,8 @@ int move_copy(struct move_path from, struct move_path to)
     return rv;
 }
 
-/* `old` is a name. */
+/* Fails with EBUSY if the file differs from `before` or has a writer.
+ * `old.path` is a single name. */
 static int check_unchanged(struct move_path old, const struct stat *before)
 {
     struct stat now;
@@ -182,7 +184,7 @@ int move_break_link(struct move_path path)
     /* Another user may be updating the same folder. */
     snprintf(temporary, sizeof temporary, EXCLUSION_MOVE "-%lu",
              (unsigned long)geteuid());
-    (void)unlinkat(path.dir, temporary, 0); /* of a crash */
+    (void)unlinkat(path.dir, temporary, 0); /* left by a crash */
     rv = copy_file(path, path.dir, temporary, &status);
     rv = rv == 0 ? check_unchanged(path, &status) : rv;
     rv = rv == 0 ? renameat(path.dir, temporary, path.dir, path.path) : rv;
@@ -244,7 +246,8 @@ static bool has_same_text(struct move_path a, struct move_path b)
            memcmp(one, other, (size_t)length) == 0;
 }
 
-/* Both are names. `status` is that of `old`. */
+/* Whether `new` has the same content or link target as `old`. Both paths are
+ * single names. `status` receives the stat of `old`. */
 static bool is_copy(struct move_path old, struct move_path new,
                     struct stat *status)
 {

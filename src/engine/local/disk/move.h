@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: MIT */
-/* move: give a file another path, also where rename(2) fails with EXDEV, as it
- * can inside one folder: on mergerfs, or across a subvolume or a mount.
+/* move: moves a file, even where rename(2) fails with EXDEV. That can happen
+ * inside one folder: on mergerfs, or across a subvolume or a mount.
  *
  * The file is then copied under a temporary name, synced and renamed. Only
- * after that does the source go, so a crash leaves one whole file or two.
+ * after that is the source deleted, so a crash leaves one complete file or two.
  *
- * Paths are as in beneath.h. Nothing is overwritten. All functions block, give
- * -1 with errno, and need the caller to keep other threads out of the
- * directory.
+ * Paths are as in beneath.h. A move or copy never overwrites its destination.
+ * All functions block, and return 0, or -1 with errno. The caller must keep
+ * other threads out of the directory.
  */
 #ifndef P2P_ENGINE_MOVE_H
 #define P2P_ENGINE_MOVE_H
@@ -17,21 +17,24 @@ struct move_path {
     const char *path;
 };
 
-/* Makes the directories above `to`. EBUSY if it must be copied, and a program
- * writes to it. */
+/* Move a file, creating the parent directories of `to`. Fails with EBUSY if the
+ * file must be copied and a program is writing to it. */
 int move_file(struct move_path from, struct move_path to);
 
-/* Of a file or a symbolic link, with its attributes, times and holes. */
+/* Copy a file, with its attributes, times and holes, or a symbolic link. The
+ * parent directories of `to` are created. */
 int move_copy(struct move_path from, struct move_path to);
 
-/* Replace a file that has several names by a copy, so that a change of its
- * attributes reaches no other name. Anything else is left alone. */
+/* Replace a file that has several hard links with a copy, so that changing its
+ * attributes does not affect the other links. Anything else is left alone. */
 int move_break_link(struct move_path path);
 
-/* Delete `from` if a crash has left it beside its whole copy `to`. */
+/* Complete a move that a crash interrupted: delete `from` if `to` is an
+ * identical copy of it. */
 void move_finish(struct move_path from, struct move_path to);
 
-/* The two change places, and neither name is ever free. Not every disk can. */
+/* Swap `a` and `b` atomically (RENAME_EXCHANGE). Not every file system supports
+ * this. */
 int move_exchange(struct move_path a, struct move_path b);
 
 #endif /* P2P_ENGINE_MOVE_H */

@@ -22,26 +22,27 @@
 enum { FORM_TRUE, FORM_STANDIN, FORM_ESCAPED, FORM_HASHED, FORM_SHORT };
 enum {
     FORMS = FORM_SHORT + 9,
-    SAFE_LENGTH = 128, /* bytes; eCryptfs, the strictest, takes 143 */
+    SAFE_LENGTH = 128, /* bytes; the strictest, eCryptfs, allows 143 */
     SHORT_STEM = 40,
     SHORT_EXTENSION = 16,
 };
 #define ALNUM "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"
 
-/* A file, link or directory, or a name that only a link mentions. */
+/* An entry that needs a local name: a file, link or directory, or a name that
+ * occurs only in a link's target. */
 struct naming_node {
-    const char *path;  /* in the file tree: its first `end` bytes */
+    const char *path;  /* its manifest path is the first `end` bytes */
     size_t start, end; /* of the last component */
     char *standin, *name;
     size_t rank;   /* the lower one wins a contested name */
     size_t number; /* among its siblings, from 1 */
-    bool is_own;   /* the user has given it */
+    bool is_own;   /* of the user's own original */
     char *local;
 };
 
 struct naming {
     const struct naming_disk *disk;
-    struct map *doubtful; /* directories with a name that needs a trial */
+    struct map *doubtful; /* directories whose names must be tested */
     struct map *seen;     /* paths that have a node */
     struct naming_node *nodes;
     size_t count, capacity;
@@ -80,7 +81,8 @@ static bool has_odd_character(const char *name, size_t length)
     return false;
 }
 
-/* Could some disk refuse it, or take it for another one? */
+/* Whether some file system might refuse the name, or confuse it with
+ * another. */
 static bool is_doubtful(const char *name, size_t length)
 {
     return length > SAFE_LENGTH || has_odd_character(name, length) ||
@@ -88,7 +90,8 @@ static bool is_doubtful(const char *name, size_t length)
            is_device(name, length);
 }
 
-/* What Windows and its file systems refuse in a stand-in, as %XX. */
+/* Escape as %XX the characters that an escaped name may still contain but that
+ * Windows file systems refuse. */
 static char *escape(const char *name)
 {
     char *escaped = mem_alloc(3 * strlen(name) + 1);
@@ -131,7 +134,8 @@ static char *shorten(const char *name, size_t number)
     return result;
 }
 
-/* NULL where it has no such form. */
+/* Returns the node's name in this form, or NULL if the form is not allowed;
+ * free() it. */
 static char *make_form(const struct naming_node *n, int form)
 {
     char *hashed, *name;
@@ -158,7 +162,8 @@ static char *make_form(const struct naming_node *n, int form)
 
 /* ---- Choosing ----------------------------------------------------------- */
 
-/* The item's own name is needed for its staging too. 1, 0 or a code. */
+/* Returns 1 if `name` is usable, 0 if not, or a negative error code. For the
+ * item's own name, the staging name derived from it must be usable too. */
 static int reserve(const struct naming_disk *disk, const struct naming_node *n,
                    const char *name)
 {
@@ -191,7 +196,8 @@ static int try_form(const struct naming_disk *disk, struct naming_node *n,
     return rv;
 }
 
-/* Form by form, so that no substitute takes the true name of a sibling. */
+/* Tries one form for all siblings before the next form, so that no substitute
+ * takes the true name of a sibling. */
 static int name_siblings(const struct naming_disk *disk,
                          struct naming_node *nodes, size_t count)
 {
@@ -250,7 +256,8 @@ static int name_nodes(struct naming *all)
 
 /* ---- The nodes of an item ----------------------------------------------- */
 
-/* Of two case twins the one without a stand-in comes first. */
+/* Of two names that differ only in case, the one that is not escaped in the
+ * manifest has priority. Names that occur only in link targets come last. */
 static void add_node(struct naming *all, struct naming_node n, bool is_target)
 {
     size_t class = is_target ? 2 : strcmp(n.name, n.standin) != 0;
@@ -305,7 +312,8 @@ static void add_nodes(struct naming *all, const char *path,
     }
 }
 
-/* Targets come last: most of them are entries too. */
+/* Link targets are visited last, since most of them are also entries and should
+ * be ranked as such. */
 static void visit_paths(struct naming *all, const struct manifest *m,
                         path_visitor visit)
 {
@@ -339,7 +347,7 @@ static void add_own_name(struct naming *all, const struct manifest *m)
     }
 }
 
-/* The map for layout_new(); the nodes are freed. */
+/* Returns the map for layout_new(), and frees the nodes. */
 static struct map *take_names(struct naming *all)
 {
     struct map *names = map_new();

@@ -13,8 +13,8 @@
 #include "engine/local/disk/sidecar.h"
 #include "util/fd.h"
 
-/* A read lease is refused while there is a writer (fcntl(2)); NFS and SMB
- * refuse it without one. */
+/* A read lease is refused while the file has a writer (fcntl(2)). NFS and SMB
+ * may refuse it without a writer, so there a refusal proves nothing. */
 static enum open_writers_state try_lease(int fd)
 {
     if (fcntl(fd, F_SETLEASE, F_RDLCK) == 0) {
@@ -31,13 +31,13 @@ enum open_writers_state open_writers_find(int dir, const char *path)
     const int fd = beneath_open_file(dir, path, O_RDONLY, &status);
     enum open_writers_state result = OPEN_WRITERS_UNKNOWN;
 
-    /* A broken lease sends SIGIO, which would end the process, so it gets a
-     * signal that is ignored by default. */
+    /* Breaking a lease sends SIGIO, which would kill the process. Ask for
+     * SIGURG instead, which is ignored by default. */
     if (fd >= 0 && fcntl(fd, F_SETSIG, SIGURG) == 0) {
         result = try_lease(fd);
     }
-    /* The writer may be our own cache: a download that a newer version took
-     * over has its files open until its storage is freed. */
+    /* The writer may be our own file cache: a download that was superseded by a
+     * newer version keeps its files open until its storage is freed. */
     if (result == OPEN_WRITERS_EXISTS) {
         filecache_close_idle(0);
         result = try_lease(fd);

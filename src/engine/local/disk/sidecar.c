@@ -29,7 +29,8 @@ bool sidecar_is_mapped(const char *path)
     return strcmp(path + sidecar_stem(path), "-shm") == 0;
 }
 
-/* Up to `size` bytes from the start of the stem of `name` with this suffix. */
+/* Read up to `size` bytes from the start of the file named by the stem of
+ * `name` plus `suffix`. Returns the number read; 0 on failure. */
 static size_t read_head(int dir, const char *name, const char *suffix,
                         void *head, size_t size)
 {
@@ -52,7 +53,7 @@ bool sidecar_has_database(int dir, const char *name)
            memcmp(head, magic, sizeof magic) == 0;
 }
 
-/* A journal that is only kept for reuse is empty, or begins with zeros. */
+/* A journal that SQLite keeps only for reuse is empty, or begins with zeros. */
 bool sidecar_is_needed(int dir, const char *name)
 {
     char first;

@@ -1,27 +1,31 @@
 /* SPDX-License-Identifier: MIT */
-/* sidecar: files that are valid only together, such as an SQLite database and
- * its journals. They share a stem. */
+/* sidecar: recognizes files that are valid only together, such as an SQLite
+ * database NAME and its sidecar files NAME-wal, NAME-shm and NAME-journal. The
+ * common NAME is called the stem. */
 #ifndef P2P_ENGINE_SIDECAR_H
 #define P2P_ENGINE_SIDECAR_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
-/* The length of `path` without a suffix -wal, -shm or -journal. */
+/* Returns the length of the stem: `path` without a suffix -wal, -shm or
+ * -journal. */
 size_t sidecar_stem(const char *path);
 
-/* Is it one that is written through mmap()? That changes the file's stamp only
- * if the page was clean, and on tmpfs never. */
+/* Whether `path` is a -shm file, which is written through mmap(). Such a write
+ * changes the file's timestamps only if the page was clean, and never on
+ * tmpfs. */
 bool sidecar_is_mapped(const char *path);
 
-/* Is the stem of `name` in `dir` an SQLite database? And is that incomplete
- * without a journal that lies beside it? Workers. */
+/* Whether the stem of `name` in `dir` is an SQLite database. Blocks. */
 bool sidecar_has_database(int dir, const char *name);
+/* Whether that database is incomplete without the -wal or -journal file beside
+ * it. Blocks. */
 bool sidecar_is_needed(int dir, const char *name);
 
-/* Whether `path` is a database that is not in WAL mode, and has no -wal, no
- * -shm and no data in a journal. SQLite refuses to change one that was
- * replaced. */
+/* Whether `path` is an SQLite database that is not in WAL mode, has no -wal or
+ * -shm file, and has no data in a journal. Such a database can be replaced
+ * while it is open, because SQLite then refuses to write to it. Blocks. */
 bool sidecar_is_standalone(int dir, const char *path);
 
 #endif /* P2P_ENGINE_SIDECAR_H */

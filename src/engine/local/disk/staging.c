@@ -25,7 +25,8 @@
 #define SUFFIX ".part"
 enum { DIGITS = 8, TAIL = 1 + DIGITS + sizeof SUFFIX - 1 };
 
-/* Shared within the process: a peer may still read through the last opening. */
+/* A lock is shared within the process, because a download may be reopened while
+ * a peer is still being served from its previous storage. */
 struct staging_lock {
     LIST_ENTRY(staging_lock) link;
     dev_t device;
@@ -78,8 +79,8 @@ char *staging_parent(const char *directory, const char *name)
     return mounts_disk_of(directory, name);
 }
 
-/* Once made, the personal name stays in use when the usual one is free again.
- */
+/* Whether to use the name with our UID. Once that exists, it stays in use even
+ * if the usual name is free again. */
 static bool needs_personal(const char *parent, const char *usual,
                            const char *personal)
 {
@@ -142,9 +143,12 @@ bool staging_is_name(const char *name)
            strcmp(tail + 1 + DIGITS, SUFFIX) == 0;
 }
 
-/* On SMB a lock is mandatory, and flock() covers the whole file: it would keep
- * our other descriptors from writing (flock(2), "CIFS details"). So a remote
- * file is locked at one byte that no file reaches. */
+/* Try to lock `fd`; returns true only if another process holds the lock.
+ *
+ * On SMB, locks are mandatory and flock() covers the whole file, which would
+ * keep our other descriptors from writing (flock(2), "CIFS details"). So a
+ * remote file is locked at a single byte beyond the end of any real file.
+ */
 static bool is_locked_by_other(int fd, bool is_remote_file)
 {
     struct flock byte = {
@@ -172,7 +176,8 @@ struct staging_lock *staging_lock(int fd, bool is_remote_file)
         }
     }
     if (l != NULL) {
-        /* On SMB both may share a handle, whose lock ends at any close(). */
+        /* Lock again: on SMB both descriptors may share a handle, whose lock
+         * ends at any close(). */
         close(fd);
         (void)is_locked_by_other(l->fd, is_remote_file);
     } else if (is_locked_by_other(fd, is_remote_file)) {
@@ -191,7 +196,7 @@ struct staging_lock *staging_lock(int fd, bool is_remote_file)
 
 void staging_unlock(struct staging_lock *l)
 {
-    if (l == NULL) { /* the mutex's holder may be waiting for a network disk */
+    if (l == NULL) { /* skip the mutex: its holder may hang on a network disk */
         return;
     }
     pthread_mutex_lock(&mutex);

@@ -20,7 +20,8 @@ static int leave_out(const struct treewalk *w, const char *path,
     return w->on_left_out != NULL ? w->on_left_out(w->arg, path, cause) : 0;
 }
 
-/* `d` has its descriptor, which is taken, its path and `only`. */
+/* The caller sets `fd`, `path` and `only` in `d`. The descriptor is closed
+ * here. */
 static int enter(const struct treewalk *w, const struct treewalk_dir *parent,
                  struct treewalk_dir d)
 {
@@ -52,14 +53,16 @@ static enum leftout_cause apply_rules(const struct treewalk *w,
     return LEFTOUT_NONE;
 }
 
-/* With `only` it is on the way there, and passes the same checks. */
+/* If `only` is set, `x` is merely a directory on the way to that path. It must
+ * pass the same checks as any other entry. */
 static int examine(const struct treewalk *w, struct treewalk_entry *x,
                    const char *only)
 {
     struct treewalk_dir d = {.path = x->path, .only = only};
     enum leftout_cause cause;
 
-    /* Guests' unfinished uploads are no files of the user to report. */
+    /* Unfinished uploads through browser links are not the user's files, so
+     * they are skipped without a report. */
     if (strncmp(x->name, EXCLUSION_UPLOAD, strlen(EXCLUSION_UPLOAD)) == 0) {
         return 0;
     }
@@ -90,7 +93,8 @@ static int examine(const struct treewalk *w, struct treewalk_entry *x,
     return enter(w, x->parent, d);
 }
 
-/* The first component of `rest`, a path of `size` bytes in `d`. */
+/* Visit the first component of `rest`, a path of `size` bytes relative to
+ * `d`. */
 static int visit(const struct treewalk *w, const struct treewalk_dir *d,
                  const char *rest, size_t size)
 {
@@ -101,7 +105,8 @@ static int visit(const struct treewalk *w, const struct treewalk_dir *d,
         *only++ = '\0';
     }
     path = *d->path == '\0' ? mem_strdup(name) : mem_join(d->path, name);
-    /* A directory that is named itself is walked anyway. */
+    /* Do not descend into a directory that is in `paths` itself: it gets a
+     * complete walk anyway. */
     if (rv == 0 && (only == NULL || map_get_text(w->paths, path) == NULL)) {
         rv = examine(
             w,
@@ -138,7 +143,7 @@ static int read_all(const struct treewalk *w, struct treewalk_dir *d)
     return rv;
 }
 
-/* The judge ends the recursion, at its limit of depth. */
+/* There is no depth limit here: the `judge` callback ends the recursion. */
 int treewalk_read(const struct treewalk *w, struct treewalk_dir *d)
 {
     const void *path;

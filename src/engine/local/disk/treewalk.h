@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* treewalk: the walk through a directory that is shared or served. It follows
- * no symbolic link, and enters no directory with private keys. Blocks.
- */
+/* treewalk: walks a shared or served directory, applies the exclusion rules,
+ * and calls back for each entry. It follows no symbolic link, and enters no
+ * subdirectory that holds private keys. Blocks. */
 #ifndef P2P_ENGINE_TREEWALK_H
 #define P2P_ENGINE_TREEWALK_H
 
@@ -18,8 +18,8 @@ struct treewalk_dir {
     unsigned depth;   /* 1: the top */
     uint64_t mount;   /* mounts_id() */
     bool is_mount;    /* the top, or on another mount than its parent */
-    void *data;       /* the user's; at first that of the parent */
-    const char *only; /* a path: all else in it is passed over; or NULL */
+    void *data;       /* for the callbacks; starts as the parent's */
+    const char *only; /* if set, the only relative path to visit */
 };
 
 struct treewalk_entry {
@@ -28,30 +28,44 @@ struct treewalk_entry {
     struct stat status;
 };
 
-/* A result other than 0 ends the walk, and is its result. */
+/* The options and callbacks of a walk. If an on_* callback returns nonzero, the
+ * walk ends with that result. */
 struct treewalk {
     struct exclusion exclusion;
     const atomic_bool *cancel;
-    const struct map *paths; /* a set: only these, and all below; NULL: all */
-    bool (*passes_over)(const struct dirent *entry); /* or NULL */
-    /* For exclusion_spares_published(). NULL: nothing is. */
+    /* The set of paths to visit, each with everything below it; NULL for
+     * all. */
+    const struct map *paths;
+    /* Returns true to skip an entry before any stat(). May be NULL. */
+    bool (*passes_over)(const struct dirent *entry);
+    /* Whether a path is already published, for exclusion_spares_published().
+     * NULL means that none is. */
     bool (*is_published)(void *arg, const char *path);
     /* May fill in the status of an entry that is known to be unchanged, which
      * saves its stat(). Returns whether it did. May be NULL. */
     bool (*recall)(void *arg, struct treewalk_entry *x);
     struct err *err; /* if set, an unusable nested .p2pignore ends the walk */
-    /* Why it is left out, given the verdict of `exclusion`. */
+    /* Returns why the entry is left out, or LEFTOUT_NONE to accept it. `rule`
+     * is the verdict of `exclusion`. This callback must also limit the
+     * depth. */
     enum leftout_cause (*judge)(void *arg, const struct treewalk_entry *x,
                                 enum leftout_cause rule);
-    /* LEFTOUT_NONE: a call has failed, and errno says why. May be NULL. */
+    /* Reports an entry that is left out. The cause LEFTOUT_NONE means that a
+     * system call failed; see errno. May be NULL. */
     int (*on_left_out)(void *arg, const char *path, enum leftout_cause cause);
-    int (*on_file)(void *arg, const struct treewalk_entry *x); /* any kind */
-    int (*on_directory)(void *arg, struct treewalk_dir *d);    /* may read it */
+    /* Called for every accepted entry that is not a directory. */
+    int (*on_file)(void *arg, const struct treewalk_entry *x);
+    /* Called for the top and every accepted directory. It descends by calling
+     * treewalk_read(). */
+    int (*on_directory)(void *arg, struct treewalk_dir *d);
     void *arg;
 };
 
-/* `fd` is taken. After a cancel the result is P2P_ECANCELED. */
+/* Walk the open directory `fd`, and close it. Returns 0, a callback's nonzero
+ * result, the error put in `err`, or P2P_ECANCELED once `cancel` is set. */
 int treewalk_run(const struct treewalk *w, int fd);
+/* Visit the entries of `d`. Call it from on_directory(); the results are those
+ * of treewalk_run(). */
 int treewalk_read(const struct treewalk *w, struct treewalk_dir *d);
 
 #endif /* P2P_ENGINE_TREEWALK_H */

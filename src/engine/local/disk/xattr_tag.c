@@ -15,8 +15,8 @@
 #include "util/hex.h"
 #include "util/mem.h"
 
-/* Its 48 bytes fit into an inode of ext4. Release 0.2 wrote only the version,
- * and 0.1 that in hex. */
+/* The 48-byte value fits inside an ext4 inode. Release 0.2 wrote only the
+ * version, and 0.1 wrote the version in hex. */
 #define ATTRIBUTE "user.p2ptui.item"
 enum { HEX_LENGTH = 2 * XATTR_TAG_VERSION };
 
@@ -65,7 +65,8 @@ void xattr_tag_write(int dir, const char *name, const struct xattr_tag *m)
     fd_close(fd);
 }
 
-/* Replacing an attribute that is not there fails on any disk, but says why. */
+/* Probes without changing anything: replacing an attribute that does not exist
+ * always fails, but with ENODATA only where attributes can be set. */
 bool xattr_tag_is_possible(int dir, const char *name)
 {
     int fd = open_top(dir, name);
