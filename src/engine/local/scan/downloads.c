@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* The entry of a complete single file has "KEY SIZE MTIME_NS " before its path.
- */
+/* Each entry of the list is a NUL-terminated absolute path. For a complete
+ * single file, "KEY SIZE MTIME_NS " precedes the path. */
 #include "config.h"
 
 #include "engine/local/scan/downloads.h"
@@ -53,7 +53,8 @@ static bool has_other_content(const struct item_record *r, uint64_t size)
     return rv == 0 && !matches;
 }
 
-/* A record that is gone has been replaced by a newer version. */
+/* Whether the user has changed the downloaded file's content. If its record is
+ * gone, a newer version has replaced the file, which is not an edit. */
 static bool is_edited(struct profiledb *db, const char *entry, const char *path)
 {
     char *digits = mem_strndup(entry, KEY_DIGITS), *rest;

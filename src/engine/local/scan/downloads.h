@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* downloads: the list of a group's downloads, which a scan leaves out. A file
- * that the user has edited is hers, and stays in.
- */
+/* downloads: lists the paths of a group's downloads, so that a scan does not
+ * publish them back to that group. A single-file download that the user has
+ * edited counts as the user's own file, and is not left out. */
 #ifndef P2P_ENGINE_SCAN_DOWNLOADS_H
 #define P2P_ENGINE_SCAN_DOWNLOADS_H
 
@@ -10,11 +10,13 @@ struct exclusion;
 struct index_row;
 struct profiledb;
 
-/* Append an entry; an empty one ends the list. No I/O. */
+/* Append the download `row` to `list`. The caller ends the list with an extra
+ * NUL. No I/O. */
 void downloads_add(struct buf *list, const struct index_row *row);
 
-/* exclusion_add_downloads(), without the edited files. `db` and `list` may be
- * NULL. Worker. */
+/* Call exclusion_add_downloads() for the entries of `list`, except edited
+ * files. `list` may be NULL. If `db` is NULL, edits are not detected. Blocks,
+ * and may hash files. */
 void downloads_exclude(struct exclusion *x, struct profiledb *db,
                        const char *top, const char *list);
 

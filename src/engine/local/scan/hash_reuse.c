@@ -31,8 +31,8 @@
 #include "wire/ignore.h"
 
 enum {
-    FLAPPING_MAX = 2,   /* files that come and go, such as locks */
-    SAMPLES_MAX = 64,   /* entries of a directory that may have moved */
+    FLAPPING_MAX = 2, /* tolerated deletions in progress, such as lock files */
+    SAMPLES_MAX = 64, /* entries examined in a directory that may have moved */
     MANY_PIECES = 8192, /* each version costs memory for each piece */
 };
 
@@ -46,7 +46,8 @@ static uint64_t inode_of(const struct storage_stamp *s)
     return is_gone(s) ? s->device : s->inode;
 }
 
-/* Not a map, which would allocate for each file of each version. */
+/* Returns the slot for `inode` in an open-addressing table. A struct map would
+ * need an allocation for each file of each version. */
 static uint32_t *find_slot(const struct hash_reuse *c, uint64_t inode)
 {
     const size_t slots = 2 * c->record->manifest->file_count + 1;
@@ -93,7 +94,8 @@ struct hash_reuse *hash_reuse_load(struct profiledb *db, struct index_key key,
     return c;
 }
 
-/* A tree that has changed little is compared in order, without the map. */
+/* The map is filled on first use, since a tree that has changed little can be
+ * compared in order without it. */
 static const struct map *paths_of(const struct hash_reuse *c)
 {
     const struct item_record *r = c->record;
@@ -143,7 +145,9 @@ static bool has_litter(const struct manifest *m)
     return has;
 }
 
-/* The list may be cut, and has odd bytes as %XX. */
+/* The list in `l` may be truncated, and escapes odd bytes as %XX. So this
+ * starts from the totals, and subtracts only entries that the item certainly
+ * lacks. */
 bool hash_reuse_may_keep(const struct hash_reuse *c, const struct leftout *l)
 {
     const bool is_nested = ignore_files_is_nested_on();
@@ -226,7 +230,8 @@ uint32_t hash_reuse_find(const struct hash_reuse *c,
     return s != NULL && storage_stamp_equal(s, stamp) ? n : 0;
 }
 
-/* A file that was only renamed is as quiet as its content. */
+/* A rename changes the ctime too, so a file whose inode, size and mtime are
+ * known does not count as fresh. */
 bool hash_reuse_is_fresh(const struct hash_reuse *c,
                          const struct storage_stamp *stamp, int64_t quiet_ms)
 {
@@ -235,7 +240,8 @@ bool hash_reuse_is_fresh(const struct hash_reuse *c,
     return age_ms >= 0 && age_ms < quiet_ms && hash_reuse_find(c, stamp) == 0;
 }
 
-/* A check stores the stamps of changed files, too. */
+/* A stored stamp alone proves nothing: a check also stores the stamps of files
+ * that it found changed. */
 static bool is_intact(const struct item_record *r, uint32_t file)
 {
     const struct manifest_file *f = &r->manifest->files[file];
@@ -280,7 +286,7 @@ uint32_t hash_reuse_guess_renamed(const struct hash_reuse *c,
     return n > 0 && is_intact(r, n - 1) ? n : 0;
 }
 
-/* Is this the very file that was hashed as `file`, and untouched since? */
+/* Whether `now` is the very file that was hashed as `file`, untouched since. */
 static bool is_proven(const struct item_record *r, uint32_t file,
                       const struct storage_stamp *now)
 {
@@ -292,7 +298,9 @@ static bool is_proven(const struct item_record *r, uint32_t file,
                      storage_stamp_compare(was, now) == STAMP_PROVEN;
 }
 
-/* A rename changes the ctime of a file, but not of those in a directory. */
+/* Whether this is an untouched file of the item whose old path ends in `tail`.
+ * Renaming a file changes its ctime, but renaming a directory above it does
+ * not. */
 static bool has_moved_file(const struct hash_reuse *c,
                            const struct stat *status, const char *tail)
 {
@@ -372,7 +380,8 @@ static uint32_t find_source(const struct hash_reuse *c, const struct tree *t,
     return moved > 0 && is_proven(r, moved - 1, &f->stamp) ? moved : 0;
 }
 
-/* Compares paths, since the disk's inode numbers may mean nothing. */
+/* Whether the scanned path is where the item lies. It compares paths, since the
+ * disk's inode numbers may be meaningless. */
 static bool is_same_place(const struct item_record *r, const struct tree *t)
 {
     char *place = mem_join(r->directory, r->file_name);
@@ -385,7 +394,8 @@ static bool is_same_place(const struct item_record *r, const struct tree *t)
     return is_same;
 }
 
-/* Another disk may be mounted inside the folder. */
+/* This is checked for each file, since another disk may be mounted inside the
+ * folder. */
 static bool has_stable_inode(const struct tree *t, const struct tree_file *f)
 {
     char *path = mem_join(t->path, f->path);
@@ -407,7 +417,8 @@ bool hash_reuse_match(const struct hash_reuse *c, struct tree *t)
         struct tree_file *f = &t->files[i];
 
         f->source = find_source(c, t, f, has_inodes);
-        /* Another folder may have the same names, sizes and dates. */
+        /* Without reliable inodes, a different folder with the same names,
+         * sizes and mtimes would pass for the item. */
         if (is_elsewhere && !(has_inodes && has_stable_inode(t, f))) {
             f->source = 0;
         }
@@ -442,7 +453,8 @@ bool hash_reuse_is_same(const struct hash_reuse *c, const struct tree *t)
     return is_same;
 }
 
-/* Only at a doubling of the size: a user may have chosen more pieces. */
+/* The size must also have passed the next power of two, since the user may have
+ * chosen a large number of pieces on purpose. */
 bool hash_reuse_is_outgrown(const struct hash_reuse *c, uint64_t size)
 {
     const struct manifest *m = c->record->manifest;
@@ -505,7 +517,7 @@ bool hash_reuse_keep_decayed(const struct hash_reuse *c, struct tree *t,
             continue;
         }
         if (memcmp(old->root, root, sizeof old->root) == 0) {
-            return true; /* it is published as it is already */
+            return true; /* this content is already published */
         }
         if (bitrot_has_root(c->db, old->root, root)) {
             bitrot_note_file(c->db, old->root, INDEX_STAMP_OF(stamp), true);
@@ -515,7 +527,8 @@ bool hash_reuse_keep_decayed(const struct hash_reuse *c, struct tree *t,
     return false;
 }
 
-/* The verdict of the last check holds if that saw the same bad content. */
+/* All pieces of a corrupted file count as bad, unless the last check saw the
+ * same bad content: then its result for each piece still holds. */
 struct bitfield *hash_reuse_find_good(const struct hash_reuse *c,
                                       const struct tree *t,
                                       const struct manifest *m)
@@ -545,11 +558,12 @@ struct bitfield *hash_reuse_find_good(const struct hash_reuse *c,
 
 /* ---- Entries that are not in the tree ------------------------------------ */
 
+/* The state of one hash_reuse_keep(). */
 struct absence {
     const struct hash_reuse *carry;
     struct tree *tree;
     const struct map *recent;
-    char *directory;          /* the last one whose mounts were looked at */
+    char *directory;          /* the last one checked for a missing mount */
     struct bitfield *missing; /* files, by their number plus 1 */
     struct exclusion exclusion;
     bool has_ctimes;
@@ -574,7 +588,8 @@ static bool lacks_disk(struct absence *a, const char *path)
     return lacks;
 }
 
-/* A rename changes the ctime, as an edit does, so then the hash decides. */
+/* Whether the file at `path` has the content of the item's `file`. A rename
+ * changes the ctime just as an edit does, so a renamed file must be hashed. */
 static bool has_content(const struct absence *a, uint32_t file,
                         const char *path, const struct storage_stamp *now)
 {
@@ -664,15 +679,16 @@ static void find_moved(struct absence *a, const char *path, unsigned depth)
     closedir(list);
 }
 
-/* A watch publishes no new hidden name, and half of a move would be a deletion.
- */
+/* Keep the entries of files that have moved to a path that is not published. A
+ * watch publishes no new hidden name, so such a move would otherwise reach
+ * other members as a deletion. */
 static void keep_hidden(struct absence *a)
 {
     size_t cursor = 0, size;
     const void *key;
 
     a->has_ctimes = guard_works(a->tree->path);
-    /* The scan has just read it. */
+    /* Errors are ignored: the scan has just read the .p2pignore. */
     (void)exclusion_open(&a->exclusion, a->tree->path, true, NULL);
     while (bitfield_count(a->missing) > 0 &&
            map_next(a->tree->temporary, &cursor, &key, &size) != NULL) {
@@ -701,7 +717,8 @@ struct tree_file *hash_reuse_add_file(const struct hash_reuse *c,
     struct tree_file *f =
         tree_add_file(t, layout_file(r->layout, r->manifest, file));
 
-    /* With no stamp it is checked before any of it is served. */
+    /* A file that is not intact gets no valid stamp, so it is verified before
+     * any of it is served. */
     if (is_intact(r, file) || is_gone(&r->stamps[file])) {
         f->stamp = r->stamps[file];
     }
@@ -722,7 +739,8 @@ void hash_reuse_add_extra(const struct hash_reuse *c, struct tree *t,
                    mem_strdup(layout_target(r->layout, r->manifest, extra)));
 }
 
-/* By the number of a file plus 1; bit 0 is set. */
+/* Returns which of the item's files are in `t`, indexed by file number plus 1.
+ * Bit 0 is always set. */
 static struct bitfield *find_present(const struct hash_reuse *c,
                                      const struct tree *t)
 {

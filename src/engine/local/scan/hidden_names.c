@@ -18,7 +18,7 @@
 struct hidden_list {
     struct map *seen; /* a set of names */
     char *text;
-    unsigned room; /* for names that are no secrets */
+    unsigned room; /* how many more non-secret names may be listed */
 };
 
 static bool is_secret(const char *name)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* hidden_names: collects the names with a leading dot in the paths of a folder,
- * so that the user can be told what a share publishes. No I/O.
- */
+/* hidden_names: lists the hidden names (those with a leading dot) in a folder's
+ * paths, to warn the user of what sharing it publishes. The "secrets" among
+ * them are .ssh, .gnupg, .env, .aws and .netrc. No I/O. */
 #ifndef P2P_ENGINE_HIDDEN_NAMES_H
 #define P2P_ENGINE_HIDDEN_NAMES_H
 
@@ -14,20 +14,23 @@ struct tree;
 
 enum { HIDDEN_NAMES_SHOWN = 3 /* in a report, besides the secrets */ };
 
-/* Whether `path` is a well-known secret, or lies inside one. */
+/* Whether any component of `path` is a secret. */
 bool hidden_names_is_secret(const char *path);
 
-/* Both return a list such as ".ssh, .env", or NULL for none; free(). */
+/* The next two functions return a list such as ".ssh, .env", or NULL if it is
+ * empty; free() it. */
 
-/* The well-known secrets, then up to `others` other hidden names. */
+/* Lists the secrets in `m`, then up to `others` other hidden names. */
 char *hidden_names_list(const struct manifest *m, unsigned others);
 
-/* The well-known secrets with files that `base` (or NULL) does not have. */
+/* Lists the secrets in the paths of files that are in `t` but not in the
+ * previous version `base`, which may be NULL. */
 char *hidden_names_new_secrets(const struct tree *t,
                                const struct hash_reuse *base);
 
-/* Fails with this internal code if there are any, or if a new item is itself a
- * secret. `e` gets the text of the question to ask. */
+/* hidden_names_check() returns this internal code if `t` has new secrets, or if
+ * there is no `base` and the item is itself in a secret. `e` then holds the
+ * text for asking the user. Otherwise it returns 0. */
 enum { HIDDEN_NAMES_ESECRETS = -200 };
 int hidden_names_check(const struct tree *t, const struct hash_reuse *base,
                        struct err *e);

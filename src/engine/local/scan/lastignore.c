@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* Stored (pack.h): state, patterns, the directory's id; then path, inode, ctime
- * and checksum of each file of the sample. */
+/* A directory's row is packed (pack.h) as the state, the patterns and the
+ * directory's id, then the path, inode, ctime and checksum of each sampled
+ * file. */
 #include "config.h"
 
 #include "engine/local/scan/lastignore.h"
@@ -27,20 +28,22 @@
 #include "wire/ignore.h"
 #include "wire/manifest.h"
 
-/* In the table meta. */
-#define PATTERNS_KEY "patterns " /* and the path */
+/* Keys in the table PROFILEDB_META. An item's "place" is the path under which
+ * its patterns are stored. */
+#define PATTERNS_KEY "patterns " /* followed by the path */
 #define PLACE_PREFIX "patterns-at "
 #define PLACE_KEY PLACE_PREFIX "%s/%s" /* group, name */
 
-/* A pseudo-group, with a path as the name: its place is where
+/* A pseudo-group whose item names are paths. The place of such an item is where
  * lastignore_release() has moved the patterns of that path. */
 #define RELEASED "/released"
-/* Appended to that place, for an item that was then shared without them. */
+/* Appended to that place for an item that was later shared from the path
+ * without those patterns. */
 #define UNUSED_SUFFIX "-unused"
 
 enum {
     SAMPLE_FILES = 16,
-    SUBDIRECTORY_FILES = 4, /* of these, so that no subdirectory has all */
+    SUBDIRECTORY_FILES = 4, /* at most, from one subdirectory of the top */
     SAMPLE_DIRECTORIES = 64,
     HEAD_BYTES = 4096,
     SECOND_NS = 1000000000,
@@ -63,7 +66,8 @@ static struct stored_patterns decode(const uint8_t *value, size_t size)
     return s.patterns != NULL ? s : (struct stored_patterns){0};
 }
 
-/* The result points into *value; free() that. */
+/* Returns the row of `top`, or all zeros. The result points into `*value`,
+ * which the caller frees. */
 static struct stored_patterns load(struct profiledb *db, const char *top,
                                    uint8_t **value)
 {
@@ -77,7 +81,7 @@ static struct stored_patterns load(struct profiledb *db, const char *top,
     return rv == 0 ? decode(*value, size) : (struct stored_patterns){0};
 }
 
-/* NULL if none is stored; free(). */
+/* Returns the item's stored place, or NULL; free() it. */
 static char *load_place(struct profiledb *db, const char *group,
                         const char *name)
 {
@@ -135,7 +139,8 @@ struct sampler {
     unsigned files, limit, directories;
 };
 
-/* Of a file's size and first bytes; 0 if it cannot be read. */
+/* Returns a checksum of a file's size and first bytes, or 0 if it cannot be
+ * read. */
 static uint64_t checksum(int dir, const char *path)
 {
     uint8_t head[HEAD_BYTES];
@@ -158,7 +163,8 @@ static void pack_file(struct buf *out, const char *path,
     pack_number(out, sum);
 }
 
-/* Hidden files stay behind when a folder is emptied, and so prove nothing. */
+/* Hidden files are not sampled: they stay behind when a folder is emptied with
+ * "rm *", and so prove nothing. */
 static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
                                 enum leftout_cause rule)
 {
@@ -195,8 +201,9 @@ static int on_directory(void *arg, struct treewalk_dir *d)
     return s->files >= limit || s->directories >= SAMPLE_DIRECTORIES;
 }
 
-/* With a new sample, unless no file is left: the old one may find them at their
- * new place. A row that would stay the same is not written. */
+/* Store the patterns with a new sample. If no file is left, the old sample is
+ * kept, since it may identify the files at their new location. An unchanged row
+ * is not rewritten. */
 static void store_anew(struct profiledb *db, const char *top,
                        enum lastignore_state state, const char *patterns)
 {
@@ -230,7 +237,7 @@ static void store_anew(struct profiledb *db, const char *top,
     free(value);
 }
 
-/* 0 where the disk keeps no such time. */
+/* Returns the file's birth time, or 0 if the file system keeps none. */
 static int64_t find_birth_ns(int dir, const char *path)
 {
 #ifdef STATX_BTIME
@@ -247,7 +254,8 @@ static int64_t find_birth_ns(int dir, const char *path)
     return 0;
 }
 
-/* Inode numbers are used again, so the file must also be old enough. */
+/* Whether `path` is still the sampled file. Inode numbers are reused, so the
+ * file must also have existed at `ctime_ns`. */
 static bool is_same_inode(int dir, const char *path, uint64_t inode,
                           int64_t ctime_ns)
 {
@@ -264,8 +272,10 @@ static bool is_same_inode(int dir, const char *path, uint64_t inode,
 }
 
 struct comparison {
-    unsigned all, same, copied; /* copied: another inode with that content */
-    int64_t newest_ns;          /* the sample's latest ctime */
+    /* Counts of sampled files: all, those with the same inode, and those with
+     * another inode but the same checksum. */
+    unsigned all, same, copied;
+    int64_t newest_ns; /* the sample's latest ctime */
     uint64_t top_id;
 };
 
@@ -294,6 +304,7 @@ static struct comparison compare(const char *top, struct unpack sample)
 
 /* ---- One place ----------------------------------------------------------- */
 
+/* Decide whether a missing .p2pignore was deleted or lost. */
 static enum lastignore_state judge_absence(const char *top,
                                            struct stored_patterns s,
                                            enum lastignore_mode mode)
@@ -313,7 +324,8 @@ static enum lastignore_state judge_absence(const char *top,
     if (s.top_id != 0 && s.top_id != n.top_id) { /* a new directory */
         return LASTIGNORE_LOST;
     }
-    /* A single copy may be a file that an editor has saved by renaming. */
+    /* One copied file is tolerated: an editor may have saved it by renaming a
+     * new file over it. */
     if (n.copied > 1 || n.same == 0 || 2 * n.same < n.all) {
         return LASTIGNORE_LOST;
     }
@@ -346,7 +358,8 @@ enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
         store_anew(db, top, state, s.patterns);
     } else if (state != s.state && mode != LASTIGNORE_LOOK) {
         s.state = state;
-        store_place(db, RELEASED, top, NULL); /* a deletion ends those too */
+        /* Released patterns of this path end too. */
+        store_place(db, RELEASED, top, NULL);
         store(db, top, s);
     }
     free(value);
@@ -363,8 +376,10 @@ enum lastignore_state lastignore_get_state(struct profiledb *db,
     return state;
 }
 
-/* When the copy's files were surely still beside their .p2pignore. A check that
- * has missed that file has also renewed the stamps of the others. */
+/* Returns a time at which the copy's files were certainly still beside their
+ * .p2pignore: the latest ctime in the record. If the record has no stamp for
+ * that file, a check may have renewed the other stamps after its loss, so the
+ * publication time (the serial) is used instead. */
 static int64_t find_last_seen_ns(const struct item_record *r)
 {
     int64_t seen_ns = 0;
@@ -390,7 +405,9 @@ void lastignore_put(struct profiledb *db, const char *top, const char *patterns,
     const int64_t seen_ns = files != NULL ? find_last_seen_ns(files) : 0;
     struct buf sample;
 
-    /* The copy's row may have followed its files into a new directory. */
+    /* If the directory was created after `seen_ns`, the files were moved into
+     * it and the copy's index row followed them, so the .p2pignore counts as
+     * lost. */
     if (files == NULL || find_birth_ns(AT_FDCWD, top) > seen_ns) {
         store_anew(db, top, LASTIGNORE_LOST, patterns);
         return;
@@ -418,8 +435,8 @@ void lastignore_put(struct profiledb *db, const char *top, const char *patterns,
 
 /* ---- A new place --------------------------------------------------------- */
 
-/* The place of an item at `top` that has no patterns: NULL, unless some were
- * released there. free(). */
+/* Returns the place to store for an item at `top`, which has no patterns: NULL,
+ * unless some were released there. free() it. */
 static char *place_without_patterns(struct profiledb *db, const char *top)
 {
     char *released = load_place(db, RELEASED, top);
@@ -441,7 +458,9 @@ void lastignore_set_place(struct profiledb *db, const char *group,
     free(place);
 }
 
-/* The .p2pignore at `from` may have been edited since its last scan. */
+/* Give `top` the patterns stored for `from`; returns false if there are none. A
+ * readable .p2pignore at `from` takes precedence, since it may have been edited
+ * after its last scan. */
 static bool copy_patterns(struct profiledb *db, const char *from,
                           const char *top)
 {
@@ -460,9 +479,10 @@ static bool copy_patterns(struct profiledb *db, const char *from,
     return s.state != LASTIGNORE_NONE;
 }
 
-/* An item has no place if the patterns at `top` were stored for another group
- * or for a download. It gets them back too, unless it is newer than their
- * release. */
+/* Restore the patterns that were released at `top`. This covers an item that
+ * has no stored place, because the patterns were stored for another group or
+ * for a download. An item that was shared after their release does not get
+ * them. */
 static bool inherit_released(struct profiledb *db, const char *place,
                              const char *top)
 {
@@ -507,7 +527,8 @@ static void change_place(void *arg, const struct profiledb_row *row)
     }
 }
 
-/* The row moves to a path that cannot exist, as if its items had lain there. */
+/* The row is moved to a path that cannot exist, and that path becomes the place
+ * of the items that were at `top`. */
 void lastignore_release(struct profiledb *db, const char *top)
 {
     uint8_t *value;

@@ -1,8 +1,13 @@
 /* SPDX-License-Identifier: MIT */
-/* lastignore: the last patterns of each shared or served directory, which go on
- * holding when its .p2pignore is lost. A sample of the directory's files tells
- * a loss from a deletion: after a deletion they are still the same inodes.
- * `top` is the directory's path. For workers, unless noted.
+/* lastignore: remembers the last .p2pignore patterns of each shared or served
+ * directory, so that losing that file does not publish private files.
+ *
+ * If the user deletes the file, its patterns end. If it is lost, as when the
+ * directory is recreated without it, they still apply. A stored sample of the
+ * directory's files tells the two apart: after a deletion those are still the
+ * same inodes.
+ *
+ * `top` is the directory's path. For worker threads, unless noted.
  */
 #ifndef P2P_ENGINE_LASTIGNORE_H
 #define P2P_ENGINE_LASTIGNORE_H
@@ -13,52 +18,59 @@ struct exclusion;
 struct item_record;
 struct profiledb;
 
-/* Stored: add at the end only. */
+/* The state of a directory's .p2pignore. The values are stored, so add new ones
+ * only at the end. */
 enum lastignore_state {
     LASTIGNORE_NONE,
     LASTIGNORE_PRESENT,
-    LASTIGNORE_PENDING, /* it looks deleted, but its patterns still apply */
-    LASTIGNORE_LOST,    /* they apply until there is a .p2pignore again */
-    LASTIGNORE_DELETED, /* only as a result: they have just ended */
+    LASTIGNORE_PENDING, /* looks deleted, but its patterns still apply */
+    LASTIGNORE_LOST,    /* its patterns apply until there is a new file */
+    LASTIGNORE_DELETED, /* never stored: its patterns have just ended */
 };
 
 enum lastignore_mode {
-    LASTIGNORE_LOOK,   /* as the last, but nothing is stored */
+    LASTIGNORE_LOOK,   /* like LASTIGNORE_DECIDE, but nothing is stored */
     LASTIGNORE_WAIT,   /* a deletion stays pending */
     LASTIGNORE_DECIDE, /* a deletion ends the patterns */
 };
 
-/* After exclusion_open(): store the patterns of `x`, or give it the last ones.
- * Without `db` nothing happens. */
+/* Call this after exclusion_open(). If `x` has a .p2pignore, its patterns are
+ * stored. If not, `x` gets the remembered patterns if they still apply. Returns
+ * the resulting state. Does nothing if `db` is NULL. */
 enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
                                        enum lastignore_mode mode,
                                        struct exclusion *x);
 
-/* What the last scan has stored. Any thread. */
+/* Returns the stored state, without looking at the directory. Any thread. */
 enum lastignore_state lastignore_get_state(struct profiledb *db,
                                            const char *top);
 
-/* Store patterns that no scan has read. `files` is the record of the copy at
- * `top`, and gives the sample; with NULL the patterns count as lost. */
+/* Store patterns for `top` that did not come from a scan of it. `files` is the
+ * record of the copy at `top`, from which the sample is taken. If it is NULL,
+ * the patterns are stored as LASTIGNORE_LOST. */
 void lastignore_put(struct profiledb *db, const char *top, const char *patterns,
                     const struct item_record *files);
 
-/* As `group` below, with `top` as the name: a served directory. */
+/* For a served directory, pass this as `group` below, and `top` as `name`. */
 #define LASTIGNORE_SERVED ""
 
-/* The item with this true name now lies at `top`. Any thread. */
+/* Record that the item with this true (unescaped) name lies at `top`, for
+ * lastignore_inherit(). Any thread. */
 void lastignore_set_place(struct profiledb *db, const char *group,
                           const char *name, const char *top);
 
-/* Give `top` the patterns of the item's last place, if that is another one. */
+/* If the item was last at another path, give `top` the patterns of that path.
+ * Returns whether `top` got any. */
 bool lastignore_inherit(struct profiledb *db, const char *group,
                         const char *name, const char *top);
 
-/* If no sampled file is left in `top`, detach the patterns from that path. The
- * items that had them get them back through lastignore_inherit(). */
+/* If none of the sampled files is left in `top`, detach the patterns from that
+ * path, so that they do not apply to unrelated content. The items that had them
+ * get them back through lastignore_inherit(). */
 void lastignore_release(struct profiledb *db, const char *top);
 
-/* If `top` has none, give it those of a directory of which it is a copy. */
+/* If `top` has no stored patterns, give it those of a directory from which it
+ * was copied or moved, judging by the samples. Returns whether it got any. */
 bool lastignore_inherit_from_source(struct profiledb *db, const char *top);
 
 #endif /* P2P_ENGINE_LASTIGNORE_H */

@@ -16,7 +16,8 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-/* In the table meta: group and name, and then a directory's id. */
+/* Key prefix in PROFILEDB_META, with the group and the item's name. The
+ * directory's id follows it. */
 #define NESTED_PREFIX "nested patterns %s/%s/"
 
 static void on_row(void *arg, const struct profiledb_row *row)
@@ -64,7 +65,7 @@ const char *lastnested_recall(void *arg, const char *top, const char *directory,
     }
     path = mem_join(top, directory);
     number = mounts_directory_id(AT_FDCWD, path);
-    if (number == 0 && lstat(path, &status) == 0) { /* no times of birth */
+    if (number == 0 && lstat(path, &status) == 0) { /* no birth time */
         number = status.st_ino;
     }
     id = mem_printf("%" PRIx64, number);
@@ -91,8 +92,9 @@ static void put(struct profiledb *db, const char *prefix, const char *id,
     free(key);
 }
 
-/* A later directory of the same name is another one. The old one keeps its
- * patterns by its id, since it may come back. */
+/* If the directory is gone, remove the path from its row, so that a new
+ * directory of the same name does not get its patterns. They stay stored under
+ * its id, since it may come back. */
 static void detach_if_gone(struct profiledb *db, const char *prefix,
                            const char *id, const char *top, const char *value)
 {

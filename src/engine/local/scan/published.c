@@ -16,7 +16,7 @@
 #include "util/name_escape.h"
 #include "wire/manifest.h"
 
-enum { DATE_STEP_S = 2 /* of FAT */ };
+enum { DATE_STEP_S = 2 /* the mtime resolution of FAT */ };
 
 /* ---- Modes and dates ---------------------------------------------------- */
 
@@ -40,7 +40,8 @@ static void restore_attributes(const struct hash_reuse *base, struct tree *t)
 
 /* ---- Links and directories ---------------------------------------------- */
 
-/* The user cannot have changed a link that was never made. */
+/* If this copy never had the item's symbolic links, add them back: the user
+ * cannot have deleted them. Returns whether any were added. */
 static bool restore_links(const struct hash_reuse *base, struct tree *t)
 {
     const struct item_record *r = base->record;
@@ -55,7 +56,10 @@ static bool restore_links(const struct hash_reuse *base, struct tree *t)
     return t->extra_count > before;
 }
 
-/* Litter keeps no deleted directory alive. The one above may be empty then. */
+/* Drop directories that hold only junk files and are not in `base`, so that
+ * junk does not bring back a deleted directory. The entry becomes its nearest
+ * ancestor in `base`, which may now be empty. Returns whether anything
+ * changed. */
 static bool drop_littered(const struct hash_reuse *base, struct tree *t)
 {
     bool has_changed = false;
@@ -86,8 +90,8 @@ static bool drop_littered(const struct hash_reuse *base, struct tree *t)
 struct renaming {
     const struct hash_reuse *base;
     struct map *by_path; /* local path -> the true name of its last component */
-    struct map *by_name; /* the same by local name, for what was moved */
-    struct map *taken;   /* a set: the paths on disk */
+    struct map *by_name; /* the same by local name, for moved entries */
+    struct map *taken;   /* set of the paths on disk */
     struct map *local;
 };
 
@@ -118,8 +122,9 @@ static void collect_substitutes(struct renaming *n, const struct item_record *r)
     }
 }
 
-/* Of the component from `start` to `end`. NULL: it has no other, or the user
- * has given that to a sibling. */
+/* Returns the true name of the component of `path` from `start` to `end`.
+ * Returns NULL if the local name is no substitute, or if a sibling on disk has
+ * the true name. */
 static const char *find_true_name(const struct renaming *n, const char *path,
                                   size_t start, size_t end)
 {

@@ -17,13 +17,15 @@
 #include "util/err.h"
 #include "util/mem.h"
 
-enum { CHANGES_MAX = 10000 /* more count as all, which bounds the memory */ };
+/* With more changes than this, everything is scanned. That bounds the
+ * memory. */
+enum { CHANGES_MAX = 10000 };
 
 struct rescan {
     const struct hash_reuse *base;
     struct map *changed, *above, *skipped; /* sets of paths */
-    struct bitfield *files;                /* of the base, below `skipped` */
-    struct leftout left_out;               /* by a rule, in the last scan */
+    struct bitfield *files;  /* the base's files below `skipped` */
+    struct leftout left_out; /* what rules excluded in the last scan */
 };
 
 struct rescan *rescan_new(void)
@@ -113,7 +115,9 @@ static int64_t mtime_of(const struct storage_stamp *s)
     return s->mtime_ns / 1000000000;
 }
 
-/* Without a ctime it may lie on NFS, where others' changes give no event. */
+/* Whether the stored entry can stand in for a stat(). A stamp without a ctime
+ * cannot: the file may be on NFS, where changes by other computers cause no
+ * event. */
 static bool is_current(const struct hash_reuse *base, uint32_t file)
 {
     const struct item_record *r = base->record;
@@ -126,6 +130,8 @@ static bool is_current(const struct hash_reuse *base, uint32_t file)
            strcmp(layout_file(r->layout, r->manifest, file), f->true_path) == 0;
 }
 
+/* If the directory need not be read, record that and return the number of the
+ * base's files below it. Otherwise return 0. */
 static size_t skip(struct rescan *r, const char *directory)
 {
     const struct manifest *m = r->base->record->manifest;
@@ -163,8 +169,9 @@ static struct timespec timespec_of(int64_t ns)
                              .tv_nsec = (long)(ns % 1000000000)};
 }
 
-/* In a directory that is read, a file that no event named keeps the status of
- * the last version. A write through a mapping gives no event. */
+/* In a directory that is read, a file that no event named gets its stat()
+ * result from the previous version. Memory-mapped sidecars are excepted, since
+ * writes through a mapping cause no event. */
 static bool recall(const struct rescan *r, const char *path, struct stat *out)
 {
     const struct manifest *m = r->base->record->manifest;
@@ -187,7 +194,8 @@ static bool recall(const struct rescan *r, const char *path, struct stat *out)
     return true;
 }
 
-/* The walk has counted the names down to a skipped directory. */
+/* Add to `set` the hidden components of `path` that lie below a skipped
+ * directory. The walk has already counted those down to that directory. */
 static void note_hidden(const struct rescan *r, struct map *set,
                         const char *path)
 {
@@ -233,8 +241,9 @@ static bool fill(const struct rescan *r, struct tree *t)
     return m->has_standins;
 }
 
-/* A missing file may have moved into a directory that was skipped, unless an
- * event named the file: then another one has named the destination. */
+/* If a file is missing and no event named it, it may have moved into a skipped
+ * directory, so a full scan is needed. If an event did name it, another event
+ * has named its destination. */
 bool rescan_run(struct rescan *r, const struct hash_reuse *base, struct tree *t,
                 const struct tree_setup *setup)
 {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* rescan: which directories of a watched folder must be read for its next
- * version: those above and below a changed path. The entries of the others,
- * and the status of unchanged files, come from the last version.
- */
+/* rescan: an incremental scan of a watched folder. It reads only the
+ * directories above and below changed paths. The entries of the other
+ * directories, and the stat() results of unchanged files, come from the
+ * previous version. */
 #ifndef P2P_ENGINE_RESCAN_H
 #define P2P_ENGINE_RESCAN_H
 
@@ -18,16 +18,20 @@ struct tree_setup;
 struct rescan *rescan_new(void);
 void rescan_free(struct rescan *r); /* NULL is allowed */
 
-/* A changed path of `size` bytes; the empty one stands for all. */
+/* Add a changed relative path of `size` bytes. The empty path, or too many
+ * paths, mean that everything has changed. */
 void rescan_add(struct rescan *r, const char *path, size_t size);
 void rescan_add_all(struct rescan *r);
 bool rescan_is_all(const struct rescan *r);
 
-/* The report of the last scan. What failed there counts as changed. */
+/* Add what the previous scan left out. Entries that were not excluded on
+ * purpose count as changed, so they are tried again. If the list is truncated,
+ * everything counts as changed. */
 void rescan_add_left_out(struct rescan *r, const struct leftout *l);
 
-/* tree_scan() for those directories; once. False, with `t` closed, when it
- * takes a whole scan. */
+/* Like tree_scan(), but incremental against the previous version `base`. Call
+ * it only once for each `r`. Returns false, with nothing in `t` to close, if a
+ * full scan is needed instead. */
 bool rescan_run(struct rescan *r, const struct hash_reuse *base, struct tree *t,
                 const struct tree_setup *setup);
 

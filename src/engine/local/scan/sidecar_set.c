@@ -14,7 +14,8 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-/* The values of a map by stem. */
+/* The states of a family. Their addresses are the values of a map keyed by
+ * stem. */
 static char at_rest, in_use, unreadable;
 
 static void note_sidecar(struct map *families, const char *path)
@@ -36,7 +37,8 @@ static void set_in_use(struct map *families, const char *path)
     (void)map_put(families, path, sidecar_stem(path), &in_use);
 }
 
-/* Also a file that was not hashed: a checkpoint may have written to it. */
+/* This also checks files whose hashes were reused, since an SQLite checkpoint
+ * may have written to them. */
 static bool has_changed(const struct tree *t, const struct tree_file *f)
 {
     struct storage_stamp now;
@@ -49,7 +51,8 @@ static bool has_changed(const struct tree *t, const struct tree_file *f)
     return !storage_stamp_equal(&f->stamp, &now);
 }
 
-/* A member that cannot be read will not come to rest by itself. */
+/* Mark the families that have a held member. An unreadable member gets its own
+ * state, because waiting will not fix it. */
 static void note_held(struct map *families, const struct tree *t)
 {
     const struct map *held = t->held;
@@ -95,7 +98,7 @@ static struct map *find_families(const struct tree *t,
 
         if (state_of(families, path) == &at_rest &&
             tree_is_below(recent, path)) {
-            set_in_use(families, path); /* a member that has just gone */
+            set_in_use(families, path); /* it may just have been deleted */
         }
     }
     return families;

@@ -19,7 +19,9 @@
 
 enum finding {
     FOUND_OTHER,
-    FOUND_ALIKE, /* as after a remount, or in an older profile */
+    /* The stamp differs but shows no change, as after a remount or in an older
+     * profile. */
+    FOUND_ALIKE,
     FOUND_EXACT,
 };
 
@@ -31,7 +33,8 @@ static uint64_t digest_of(const char *path, const struct storage_stamp *s)
     return siphash(key, (const uint8_t *)path, strlen(path));
 }
 
-/* A file with several links may be written through another directory. */
+/* A file with several hard links counts as FOUND_OTHER, since it can be written
+ * through a directory that is not watched. */
 static enum finding examine(struct copywatch_look *l,
                             struct beneath_cache *cache, const char *path,
                             const struct storage_stamp *hashed)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* unchanged: which files of a folder still have their stamps. It examines only
- * those for which copywatch.h cannot vouch. For workers.
- */
+/* unchanged: finds which files of a folder copy still match their stored
+ * stamps. It calls stat() only on files that inotify (copywatch.h) cannot vouch
+ * for. For worker threads. */
 #ifndef P2P_ENGINE_UNCHANGED_H
 #define P2P_ENGINE_UNCHANGED_H
 
@@ -12,9 +12,10 @@ struct item_record;
 
 enum { UNCHANGED_FILES_MIN = 1000 /* a smaller folder is cheap to examine */ };
 
-/* True if no chosen file has changed, and an event will tell when one does.
- * `exact`, if given, gets files of which that holds and whose stamps are equal
- * in every field; of the others nothing is known. */
+/* Returns true if no selected file has changed, and inotify will report any
+ * later change. If `exact` is not NULL, it sets the bit of each file for which
+ * that holds and whose stamp is equal in every field. Nothing is known about
+ * the other files. */
 bool unchanged_find(const struct item_record *r, struct bitfield *exact);
 
 #endif /* P2P_ENGINE_UNCHANGED_H */

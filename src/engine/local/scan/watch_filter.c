@@ -14,8 +14,8 @@
 #include "util/mem.h"
 #include "util/name_escape.h"
 
-/* A file that no rule leaves out; a recent change of such a file; or a recent
- * change of any file or directory. */
+/* What find() looks for, in order: a file that no rule excludes; a recent
+ * change to such a file; a recent change to any file or directory. */
 enum search_goal { FIND_FILE, FIND_CHANGE, FIND_ANY_CHANGE };
 
 /* A search in the new directory `path` below `top`. */
@@ -89,7 +89,8 @@ static int on_file(void *arg, const struct treewalk_entry *x)
     return s->goal == FIND_FILE || is_fresh(s, &x->status);
 }
 
-/* Creating an ignored file changes the stamp of its directory, too. */
+/* A directory's own stamp counts only for FIND_ANY_CHANGE, because creating an
+ * ignored file changes it too. */
 static int on_directory(void *arg, struct treewalk_dir *d)
 {
     const struct entry_search *s = arg;
@@ -100,7 +101,8 @@ static int on_directory(void *arg, struct treewalk_dir *d)
            treewalk_read(&s->walk, d);
 }
 
-/* A path that cannot be opened as a directory counts as a file. */
+/* Search below s->path. If that cannot be opened as a directory, it counts as a
+ * file without a recent change. */
 static bool find(struct entry_search *s, enum search_goal goal)
 {
     static const atomic_bool never;
@@ -117,9 +119,11 @@ static bool find(struct entry_search *s, enum search_goal goal)
     return fd >= 0 ? treewalk_run(&s->walk, fd) != 0 : goal == FIND_FILE;
 }
 
-/* The outermost new directory decides for all in it. No event tells of changes
- * from before it was watched, so the disk is searched. Ignored files count only
- * if a nested .p2pignore, which may arrive after them, would apply. */
+/* Whether s->path is a new directory that is still being filled. Only the
+ * outermost new directory is tested, and decides for everything in it. Changes
+ * from before it was watched caused no event, so the disk is searched. Ignored
+ * files count only if nested .p2pignore files are enabled, since one may arrive
+ * after them. */
 static bool is_arriving(struct entry_search *s)
 {
     const struct watch_filter *f = s->filter;
@@ -140,7 +144,8 @@ static bool is_arriving(struct entry_search *s)
     return is;
 }
 
-/* A directory that would not be published anyway is not reported as waiting. */
+/* Returns `cause`, or LEFTOUT_IGNORED for a directory that would not be
+ * published anyway, so that it is not reported as waiting. */
 static enum leftout_cause hold(struct entry_search *s, enum leftout_cause cause)
 {
     return exclusion_is_traversed(s->rules, s->path) && !find(s, FIND_FILE)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* watch_filter: what the scan of a watch holds back: new hidden names, files
- * that are not quiet, and new directories that are still being filled, since
- * their .p2pignore may come last. */
+/* watch_filter: decides what the automatic scan of a watched folder holds back:
+ * new hidden names, files that have changed recently, and new directories that
+ * are still being filled, since their .p2pignore may arrive last. */
 #ifndef P2P_ENGINE_WATCH_FILTER_H
 #define P2P_ENGINE_WATCH_FILTER_H
 
@@ -14,20 +14,24 @@ struct hash_reuse;
 struct map;
 struct storage_stamp;
 
-/* As in struct share_setup. */
+/* `recent`, `urgent` and `is_private` are as in struct share_setup. A file
+ * counts as recently changed for `quiet_ms`. */
 struct watch_filter {
     struct map *recent, *urgent;
-    struct map *restless; /* a set: the directories above `recent` */
+    struct map *restless; /* set of the directories above `recent` */
     bool (*is_private)(const char *name);
     int quiet_ms;
 };
 
-/* The sets are copied. The caller sets the last two fields. */
+/* Copy the two sets into `f`. The caller then sets `is_private` and
+ * `quiet_ms`. */
 void watch_filter_open(struct watch_filter *f, const struct map *recent,
                        const struct map *urgent);
 void watch_filter_close(struct watch_filter *f);
 
-/* As `filter` in struct tree_setup. Blocks. */
+/* Returns why the entry at `path` below `top` is held back, or LEFTOUT_NONE.
+ * `base` is the previous version, and `stamp` is NULL unless the entry is a
+ * file, as for `filter` in struct tree_setup. Blocks. */
 enum leftout_cause watch_filter_judge(const struct watch_filter *f,
                                       const struct hash_reuse *base,
                                       const struct exclusion *rules,
