@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* additions_name: the name that marks a member's additions to a folder
- * (share/additions.h).
- */
+/* additions_name: recognises a member's additions by their name. Additions are
+ * files that a member has put into a copy of somebody else's folder, and shares
+ * as a separate item such as "photos (+bob)" (share/additions.h). */
 #ifndef P2P_ENGINE_ADDITIONS_NAME_H
 #define P2P_ENGINE_ADDITIONS_NAME_H
 
@@ -12,22 +12,25 @@ struct index_row;
 
 #define ADDITIONS_NAME "%s (+%s)" /* the folder's listed name, the member */
 
-/* "photos" for the name "photos (+bob)" and the user bob; free(). NULL if the
- * name is not that of additions by `user`. */
+/* Returns "photos" for the name "photos (+bob)" and the user bob; free().
+ * Returns NULL if `name` does not have that form for `user`, or either is
+ * NULL. */
 char *additions_folder(const char *name, const char *user);
 
-/* Is the item that is shared from `path` such additions? It is not if the
- * folder at `path` itself has that name. `name` and `user` may be NULL. */
+/* Whether the item `name`, which `user` shares from `path`, is additions. A
+ * folder that is itself called "photos (+bob)" on disk is an ordinary share.
+ * `name` and `user` may be NULL. */
 bool additions_lie_in(const char *name, const char *user, const char *path);
 
-/* The row of additions has the same place as the copy that they lie in. The
- * second function finds the row at a place that is not of additions. */
+/* Whether `row` is the original from which additions are shared. Such a row has
+ * the same path as the copy of the folder that contains them. */
 bool additions_is_row(const struct index_row *row);
+/* Returns the main copy at this path, skipping rows of additions; or NULL. */
 struct index_row *additions_find_owner(struct index *x, const char *directory,
                                        const char *file_name);
 
-/* Does `by` share the place of this downloaded folder as a whole item of his
- * own, in the same group? */
+/* Whether the user id `by` has continued the downloaded folder `copy`: shares
+ * its path as a whole item of their own, in the same group. */
 bool additions_is_continued(struct index *x, const struct index_row *copy,
                             const char *by);
 

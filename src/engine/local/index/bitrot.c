@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* Keys in the table meta, with empty values: "decay GOOD BAD", "decay GOOD
- * INODE/CTIME/MTIME" and "decay bad BAD". */
+/* Findings are keys with empty values in the table `meta`: "decay GOOD BAD",
+ * "decay GOOD INODE/CTIME/MTIME" and "decay bad BAD". */
 #include "config.h"
 
 #include "engine/local/index/bitrot.h"
@@ -50,7 +50,7 @@ static char *bad_key(const uint8_t bad[ROOT])
     return mem_printf("decay bad %s", hex);
 }
 
-/* Both take `key`. */
+/* put() and has() free `key`. */
 static void put(struct profiledb *db, char *key, bool is_true)
 {
     if (is_true) {

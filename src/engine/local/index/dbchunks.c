@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* Chunks have no reference counts: each version would rewrite all of them. */
+/* Chunks have no reference counts, because each new version would have to
+ * rewrite all of them. Unused chunks are found by a sweep of the lists
+ * instead. */
 #include "config.h"
 
 #include "engine/local/index/dbchunks.h"
@@ -22,8 +24,9 @@ enum {
     CUT_BITS = 12, /* a cut follows CHUNK_MIN after 4 KiB on average */
 };
 
-/* A gear hash, whose top bits depend on the last 32 bytes. Reading does not
- * depend on where the cuts are. */
+/* Returns the length of the next chunk. Boundaries come from a rolling gear
+ * hash, whose top bits depend on the last 32 bytes. They are not part of the
+ * format: reading works wherever they are. */
 static size_t chunk_size(const uint32_t gear[256], const uint8_t *data,
                          size_t size)
 {
@@ -46,7 +49,8 @@ static bool find(const struct dbchunks *c, const uint8_t *key, size_t size,
     return c->get(c->file, out);
 }
 
-/* Two bytes longer than the key of `row`; free(). */
+/* Returns the key of the row's chunk list, of row->key_size + 2 bytes;
+ * free(). */
 static uint8_t *list_key(enum profiledb_table table,
                          const struct profiledb_row *row)
 {

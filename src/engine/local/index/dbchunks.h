@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: MIT */
-/* dbchunks: a large value of profile.db as content-defined chunks, each stored
- * once. The next version of a manifest or of its stamps then writes only the
- * chunks that differ. No I/O of its own.
+/* dbchunks: stores a large value of profile.db as content-defined chunks, each
+ * of which is stored once. The next version of a manifest or of its stamps then
+ * writes only the chunks that differ. All I/O goes through the callbacks of
+ * struct dbchunks. The keys are:
  *
- *   'x' ID          a chunk; ID is the start of its SHA-256
- *   'y' TABLE KEY   the IDs of that row's value, in order
+ *    'x' ID          a chunk; ID is the start of its SHA-256
+ *    'y' TABLE KEY   a chunk list: the IDs of that row's value, in order
  */
 #ifndef P2P_ENGINE_DBCHUNKS_H
 #define P2P_ENGINE_DBCHUNKS_H
@@ -17,40 +18,48 @@ struct map;
 
 enum { DBCHUNKS_LEAST = 128 * 1024 /* bytes; a smaller value stays whole */ };
 
-/* Access to the table that has the chunks and their lists. Errors are
- * remembered in `file`. */
+/* Access to the table that holds the chunks and the chunk lists. The callbacks
+ * record their errors in `file`. */
 struct dbchunks {
     struct dbfile *file;
-    /* Fill in the row with this key; it is valid until the next call. */
+    /* Look up row->key, and fill in `row`, which is valid until the next call.
+     * Returns false if the row is missing or cannot be read. */
     bool (*get)(struct dbfile *f, struct profiledb_row *row);
-    /* The rows from the key `first` on, until `take` returns false. */
+    /* Pass the rows to `take` in key order, starting at the one-byte key
+     * `first`, until `take` returns false. */
     void (*scan)(struct dbfile *f, uint8_t first,
                  bool (*take)(void *arg, const struct profiledb_row *row),
                  void *arg);
-    /* Without a value the row is deleted. */
+    /* Store `row`, or delete it if its value is NULL. */
     void (*write)(struct dbfile *f, const struct profiledb_row *row);
-    struct map *released; /* a set of IDs, until dbchunks_sweep(); or NULL */
-    struct map *whole;    /* the IDs that were written or checked; or NULL */
+    /* Set of IDs that may have become unused since the last sweep; or NULL. */
+    struct map *released;
+    /* Set of IDs written or found intact since the last sweep; or NULL. */
+    struct map *whole;
 };
 
-/* Append the value of `row`. False when some of it is damaged or missing. */
+/* Append the chunked value that belongs to the key of `row` to `out`. Returns
+ * false if its list or one of its chunks is damaged or missing. */
 bool dbchunks_read(const struct dbchunks *c, enum profiledb_table table,
                    const struct profiledb_row *row, struct buf *out);
 
-/* Call before any row is replaced or deleted: its chunks may become unused. */
+/* Call before a row is replaced or deleted. Deletes the row's chunk list, if it
+ * has one, and leaves its chunks for dbchunks_sweep() to examine. */
 void dbchunks_release(struct dbchunks *c, enum profiledb_table table,
                       const struct profiledb_row *row);
 
-/* After a list of IDs was damaged: the next sweep examines every chunk. */
+/* Make the next sweep examine every chunk. This is needed when a chunk list is
+ * damaged or lost, because its chunks are then unknown. */
 void dbchunks_release_all(struct dbchunks *c);
 
-/* Store the value of `row`. That also mends damaged chunks which other rows
- * share with it. */
+/* Store the value of `row` as chunks and a chunk list. A chunk that exists but
+ * is damaged is rewritten, which also repairs other rows that share it. */
 void dbchunks_write(struct dbchunks *c, enum profiledb_table table,
                     const struct profiledb_row *row,
                     const struct profiledb_insert *insert /* or NULL */);
 
-/* Before the commit: delete the released chunks that no list names. */
+/* Call before the commit. Deletes the released chunks that no list refers
+ * to. */
 void dbchunks_sweep(struct dbchunks *c);
 
 #endif /* P2P_ENGINE_DBCHUNKS_H */

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: MIT */
-/* The VFS "unix-excl" keeps the index of the WAL on the heap and shares it
- * among the connections of this process. So there is no "-shm" to map, which
- * NFS and FUSE may refuse, and readers still run beside the writer. It does so
- * only for connections that were opened for writing.
+/* The VFS "unix-excl" keeps the WAL index on the heap and shares it among the
+ * connections of this process. So there is no "-shm" file to map, which NFS and
+ * FUSE may refuse, and readers still run concurrently with the writer. This
+ * works only for connections that were opened for writing, so the reader is
+ * opened that way too.
  *
- * SQLite takes a damaged WAL for a short one. So the commits are counted in the
- * table meta, and afterwards in the file "-commits", which needs no sync.
+ * SQLite treats a damaged WAL as a short one, and silently loses commits. To
+ * detect that, each commit updates a counter in the table `meta`, and
+ * afterwards in the file "-commits", which needs no sync.
  */
 #include "config.h"
 
@@ -36,8 +38,9 @@ enum {
     DBFILE_BUSY_MS = 10000,
     DBFILE_PAGE = 4096,
 };
-#define COMMITS "commits" /* the key */
-/* Added to the checksum of an empty row whose value is in dbchunks.h. */
+#define COMMITS "commits" /* key of the commit counter in the table `meta` */
+/* Added to the checksum of a row that is stored empty, because its value is
+ * stored in chunks (dbchunks.h). */
 #define IS_CHUNKED (INT64_C(0x5a) << 32)
 
 enum { SQL_GET = DBFILE_DELETE + 1, SQL_FROM, SQL_CHUNK, SQL_KINDS };
@@ -48,7 +51,8 @@ static const char *const sql_formats[SQL_KINDS] = {
     [SQL_GET] = "SELECT key, checksum, value FROM %s WHERE key = ?1",
     [SQL_FROM] =
         "SELECT key, checksum, value FROM %s WHERE key >= ?1 ORDER BY key",
-    /* It runs while one of those two has a row. */
+    /* A second SQL_GET, because chunks are read while SQL_GET or SQL_FROM is
+     * still on a row. */
     [SQL_CHUNK] = "SELECT key, checksum, value FROM %s WHERE key = ?1",
 };
 
@@ -68,7 +72,7 @@ struct dbfile {
     int count_fd; /* the writer's "-commits", or -1 */
     uint64_t commits;
     struct dbchunks chunks;
-    struct err failure; /* the first of this transaction */
+    struct err failure; /* the first error of this transaction */
 };
 
 /* ---- Statements --------------------------------------------------------- */
@@ -80,7 +84,7 @@ static int code_of(const struct dbfile *f, int status)
     switch (status) {
     case SQLITE_NOMEM:
         return err_from_errno(ENOMEM);
-    case SQLITE_CORRUPT: /* SQLite says this of a read that fails, too */
+    case SQLITE_CORRUPT: /* SQLite also reports a failed read this way */
         return errno == EIO ? P2P_EIO : P2P_EVERIFY;
     case SQLITE_NOTADB:
     case SQLITE_CONSTRAINT:
@@ -100,7 +104,8 @@ static int code_of(const struct dbfile *f, int status)
     }
 }
 
-/* False, with the failure kept, unless `status` is a success. */
+/* Whether the SQLite `status` is a success. If not, the error is recorded in
+ * f->failure, unless that has one already. */
 static bool check(struct dbfile *f, int status)
 {
     if (status == SQLITE_OK || status == SQLITE_ROW || status == SQLITE_DONE) {
@@ -206,7 +211,7 @@ static void change_row(struct dbfile *f, enum profiledb_table table,
         return;
     }
     bind_blob(f, q, 1, row->key, row->key_size);
-    if (action == DBFILE_PUT) { /* a damaged row stays one */
+    if (action == DBFILE_PUT) { /* a damaged row stays marked as damaged */
         sqlite3_bind_int64(q, 2,
                            row->is_damaged ? -1 : flags + checksum(table, row));
         bind_blob(f, q, 3, row->value, row->size);
@@ -268,7 +273,8 @@ int dbfile_commit(struct dbfile *f, struct err *e)
         write_count(f);
     } else {
         sqlite3_exec(f->sql, "ROLLBACK", NULL, NULL, NULL);
-        /* On a full disk, the next try can reuse the room of the WAL. */
+        /* After a checkpoint, a retry on a full disk can reuse the WAL's
+         * space. */
         sqlite3_wal_checkpoint(f->sql, NULL);
     }
     return take_failure(f, e);
@@ -281,7 +287,8 @@ static int64_t flags_of(sqlite3_stmt *q)
     return sqlite3_column_int64(q, 1) >= IS_CHUNKED ? IS_CHUNKED : 0;
 }
 
-/* Steps `q`; false at its end, or after an error. */
+/* Fetch the next row of `q`, and verify its checksum. Returns false at the end,
+ * or after an error. */
 static bool next_row(struct dbfile *f, sqlite3_stmt *q,
                      enum profiledb_table table, struct profiledb_row *row)
 {
@@ -316,7 +323,8 @@ static bool get_chunk(struct dbfile *f, struct profiledb_row *row)
            next_row(f, q, PROFILEDB_COPIES, row);
 }
 
-/* While `q` has a row, its chunks are read from the same commit. */
+/* Chunks are read while `q` is still on their row, so both come from the same
+ * commit. */
 static void read_rows(struct dbfile *f, sqlite3_stmt *q,
                       enum profiledb_table table, dbfile_take_cb take,
                       void *arg)
@@ -395,7 +403,8 @@ int dbfile_start_count(struct dbfile *f, struct err *e)
                        _(err_text(code)));
     }
     path = mem_printf("%s-commits", f->path);
-    if (access(path, F_OK) != 0) { /* so that no crash leaves it empty */
+    /* Create the file atomically, so that a crash cannot leave it empty. */
+    if (access(path, F_OK) != 0) {
         (void)fd_replace_file(path, count, sizeof count, 0600);
     }
     f->count_fd = open(path, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
@@ -418,7 +427,8 @@ static struct dbfile *connect_as(const char *path, int flags)
     f->count_fd = -1;
     f->chunks =
         (struct dbchunks){f, get_chunk, scan_chunks, write_chunk, NULL, NULL};
-    /* Counting takes a lock for each allocation. Only the first call counts. */
+    /* SQLite's memory statistics take a lock for each allocation. Only the
+     * first call, before SQLite is initialised, has an effect. */
     (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     if (check(f, sqlite3_open_v2(path, &f->sql, flags | SQLITE_OPEN_NOMUTEX,
                                  "unix-excl"))) {
@@ -461,7 +471,8 @@ static int hand_over(struct dbfile *f, struct dbfile **out, struct err *e)
     return code;
 }
 
-/* A search in a table without row ids reads whole rows. */
+/* Tables with large values keep their row ids, because a search in a WITHOUT
+ * ROWID table reads whole rows. */
 static void make_tables(struct dbfile *f)
 {
     for (int table = 0; table < PROFILEDB_TABLES; table++) {
@@ -475,7 +486,8 @@ static void make_tables(struct dbfile *f)
     }
 }
 
-/* An empty database in a transaction, under a name that no start looks at. */
+/* Create an empty database as "PATH.new", a name that startup ignores. The
+ * returned connection is in a transaction; end_fresh() installs the file. */
 static struct dbfile *begin_fresh(const char *path)
 {
     char *fresh = mem_printf("%s.new", path);
@@ -501,7 +513,9 @@ static struct dbfile *begin_fresh(const char *path)
     return f;
 }
 
-/* One that `stays` is replaced later, so that its name is never missing. */
+/* Rename PATH + `suffix` to PATH.damaged + `suffix`. With `stays` it is
+ * hard-linked instead, if possible, so that the old name exists until the
+ * caller replaces it. */
 static void move_aside(const char *path, const char *suffix, bool stays)
 {
     char *from = mem_printf("%s%s", path, suffix);
@@ -517,9 +531,9 @@ static void move_aside(const char *path, const char *suffix, bool stays)
     free(from);
 }
 
-/* If there is a "PATH.ready", give it the name `path`. A WAL there belongs to
- * the old database, and the two cannot move at once: so each start calls this.
- */
+/* If "PATH.ready" exists, rename it to `path`. The old database and its WAL
+ * must be moved aside first, and the two cannot move atomically. So every start
+ * calls this, to finish a replacement that a crash interrupted. */
 static int install_ready(const char *path, struct err *e)
 {
     char *ready = mem_printf("%s.ready", path);
@@ -568,7 +582,8 @@ int dbfile_open(const char *path, struct dbfile **out, struct err *e)
     if (code == 0 && stat(path, &status) != 0 && errno == ENOENT) {
         code = end_fresh(begin_fresh(path), path, e);
     }
-    if (code < 0 || status.st_size == 0) { /* SQLite would delete its WAL */
+    /* SQLite would delete the WAL of an empty database file. */
+    if (code < 0 || status.st_size == 0) {
         return code < 0 ? code : err_set(e, P2P_EVERIFY, "%s is empty", path);
     }
     f = connect_to(path);
@@ -624,8 +639,10 @@ int dbfile_open_snapshot(const char *path, struct dbfile **out)
 
 /* ---- Repair ------------------------------------------------------------- */
 
-/* Header and schema are page 1, and every database of this version has its
- * tables at the same pages. Offsets: sqlite.org/fileformat.html, 1.3. */
+/* Overwrite page 1 of the damaged file, its header and schema, with that of the
+ * empty database `fresh`. This works because every database of this version has
+ * its tables at the same root pages. For the offsets, see
+ * sqlite.org/fileformat.html, 1.3. */
 static void replace_first_page(const char *path, const char *fresh)
 {
     int from = open(fresh, O_RDONLY | O_CLOEXEC);
@@ -634,14 +651,15 @@ static void replace_first_page(const char *path, const char *fresh)
 
     if (fd_pread_all(from, page, sizeof page, 0) == 0) {
         page[18] = page[19] = 2; /* WAL */
-        memset(page + 28, 0, 4); /* as many pages as the file has */
+        memset(page + 28, 0, 4); /* page count: take it from the file's size */
         (void)fd_pwrite_all(to, page, sizeof page, 0);
     }
     fd_close(to);
     fd_close(from);
 }
 
-/* False when it ended at damage. */
+/* Copy the rows that the SQL `clause` selects. Returns false if the scan
+ * stopped at damage. */
 static bool copy_rows(struct dbfile *from, struct dbfile *to,
                       enum profiledb_table table, const char *clause)
 {
@@ -656,7 +674,8 @@ static bool copy_rows(struct dbfile *from, struct dbfile *to,
     }
     sqlite3_finalize(q);
     free(format);
-    /* A failed read or a lack of descriptors says nothing about the file. */
+    /* A failed read or a lack of descriptors is no sign of damage, so the
+     * repair fails instead of dropping rows. */
     if (take_failure(from, &e) < 0 && e.code != P2P_EVERIFY &&
         to->failure.code == 0) {
         to->failure = e;
@@ -664,8 +683,8 @@ static bool copy_rows(struct dbfile *from, struct dbfile *to,
     return e.code != P2P_EVERIFY;
 }
 
-/* A damaged page ends a scan: go on from the other end, and from both ends of
- * each first byte of the keys. */
+/* A damaged page ends a scan. To reach the rows behind it, scan the table
+ * backwards too, and then the keys with each first byte from both ends. */
 static void copy_table(struct dbfile *from, struct dbfile *to,
                        enum profiledb_table table)
 {
@@ -688,7 +707,8 @@ static void copy_table(struct dbfile *from, struct dbfile *to,
     }
 }
 
-/* Lists ('y') whose row is lost, and chunks whose list is. */
+/* Delete the chunk lists (keys that begin with 'y', 0x79) whose row is lost,
+ * and then the chunks that no list refers to. */
 static void drop_orphans(struct dbfile *f)
 {
     for (unsigned table = 0; table < PROFILEDB_TABLES; table++) {

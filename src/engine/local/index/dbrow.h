@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* dbrow: the tables of profile.db, and a row of one. */
+/* dbrow: the tables of profile.db, and the types that describe a row. Every
+ * table maps binary keys to binary values. */
 #ifndef P2P_ENGINE_DBROW_H
 #define P2P_ENGINE_DBROW_H
 
@@ -7,8 +8,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* X(constant, name, has large values). The order is part of the checksums, so
- * a new table goes to the end. */
+/* X(constant, name, has large values). A table's position in this list is part
+ * of its rows' checksums, so add new tables at the end. */
 #define PROFILEDB_TABLE_LIST(X)     \
     X(META, "meta", false)          \
     X(ITEMS, "items", false)        \
@@ -40,17 +41,19 @@ enum profiledb_table {
 };
 
 struct profiledb_row {
-    const uint8_t *key, *value; /* each with a NUL behind it; borrowed */
+    /* Borrowed. Both are NUL-terminated in a row from profiledb_each(). */
+    const uint8_t *key, *value;
     size_t key_size, size;
     bool is_damaged; /* the key or the value is not what was stored */
 };
 
-/* Borrowed bytes that are inserted into a row's value, before the offset `at`,
- * when it is written. That saves copying a large manifest. */
+/* Borrowed bytes that are inserted into a row's value at the offset `at` when
+ * the row is written. This avoids copying a large manifest. */
 struct profiledb_insert {
     const uint8_t *data;
     size_t size, at;
-    void (*release)(void *owner); /* on any thread */
+    /* Called, on any thread, when `data` is no longer needed. */
+    void (*release)(void *owner);
     void *owner;
 };
 

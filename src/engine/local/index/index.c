@@ -18,24 +18,25 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 
-/* The tables are chained through the rows, since a struct map would cost more
- * than a row for each of them. All but the first are built at their first use,
- * so that a start does not pay for them. */
+/* The hash tables are chained through the nodes, because an entry in a struct
+ * map for each of them would take more memory than the row itself. All but
+ * BY_HASH are built on first use, to keep startup fast. */
 enum index_table { BY_HASH, BY_NAME, BY_PLACE, BY_SPELLING, TABLES };
 enum index_list { OF_ALL, OF_GROUP, OF_LIVE, LISTS };
 enum { TEXTS = 9, FIRST_BUCKETS = 64, BUILD_BATCH = 64, WALK_AHEAD = 16 };
 
 struct index_node {
-    struct index_row row; /* first, so that a row finds its node */
+    struct index_row row; /* first, so that node_of() can cast */
     struct index_node *next[TABLES];
-    uint32_t code; /* of its hash, for growing */
+    uint32_t code; /* bucket hash of row.hash, cached for rehashing */
     uint32_t slot[LISTS];
     bool is_in_block;
     char name[];
 };
 
-/* The rows of a large load lie in blocks, which spares a system call and a page
- * fault for every dozen. The room of those that are removed stays unused. */
+/* When many rows are loaded, their nodes are allocated from large blocks. That
+ * saves a system call and a page fault for every dozen rows. The space of a
+ * removed node is not reused. */
 enum { BLOCK_AFTER = 4096 /* rows */, BLOCK_BYTES = 512 << 10 };
 struct node_block {
     struct node_block *older;
@@ -48,14 +49,16 @@ struct buckets {
     size_t count;              /* a power of two */
 };
 
-/* A node keeps its slot, so a cursor is a number. */
+/* A list of nodes, as an array with gaps. A node never changes its slot, so a
+ * cursor can be a plain index. */
 struct slots {
-    struct index_node **nodes; /* NULL: free */
+    struct index_node **nodes; /* NULL marks a free slot */
     size_t room, end, count;
     size_t hole; /* no slot before it is free */
     char *group; /* or NULL */
 };
 
+/* An interned string, with a reference count. */
 struct shared_text {
     size_t users;
     char text[];
@@ -69,15 +72,17 @@ struct observer {
 };
 
 struct index {
-    pthread_mutex_t lock; /* for changing what index_find_offered() reads */
+    pthread_mutex_t lock; /* held to change what index_find_offered() reads */
     uint64_t secret[2];
     struct buckets tables[TABLES];
     struct slots all, live;
-    size_t further;          /* rows */
-    struct map *groups;      /* name -> struct slots */
-    struct slots *largest;   /* of them, to spare lookups; or NULL */
-    struct map *texts;       /* text -> struct shared_text */
-    struct index_node *last; /* put last, as the next may have its texts */
+    size_t further;        /* number of further copies */
+    struct map *groups;    /* name -> struct slots */
+    struct slots *largest; /* cached entry of `groups`; or NULL */
+    struct map *texts;     /* text -> struct shared_text */
+    /* The node put last, or NULL. The next one probably has the same
+     * strings. */
+    struct index_node *last;
     struct node_block *block;
     SLIST_HEAD(, observer) observers;
 };
@@ -122,7 +127,8 @@ static struct index_row *slots_next(const struct slots *s, size_t *cursor)
         struct index_node *n = s->nodes[(*cursor)++];
         size_t ahead = *cursor + WALK_AHEAD;
 
-        if (ahead < s->end && s->nodes[ahead] != NULL) { /* walks test flags */
+        /* Callers mostly test the rows' flags, so prefetch those. */
+        if (ahead < s->end && s->nodes[ahead] != NULL) {
             __builtin_prefetch(&s->nodes[ahead]->row.state);
             __builtin_prefetch(&s->nodes[ahead]->row.is_offered);
         }
@@ -142,7 +148,8 @@ static void slots_free(void *value)
     free(s);
 }
 
-/* A load and its walks ask for the same group with every row. */
+/* Loading and iterating ask for the same group for every row, so the largest
+ * group is tried before the map. */
 static struct slots *group_slots(const struct index *x, const char *group)
 {
     return x->largest != NULL && strcmp(x->largest->group, group) == 0
@@ -290,7 +297,8 @@ static void chain(struct index_node **head, enum index_table table,
     *head = n;
 }
 
-/* In batches, so that the cache misses of nodes and of buckets overlap. */
+/* Build or grow a hash table. Nodes are processed in batches with prefetching,
+ * so that the cache misses on nodes and buckets overlap. */
 static void build(struct index *x, enum index_table table)
 {
     struct buckets *b = &x->tables[table];
@@ -321,7 +329,8 @@ static void build(struct index *x, enum index_table table)
     } while (count > 0);
 }
 
-/* `n` is in the list of all already. */
+/* Add `n` to each hash table that is built. It must be in x->all already,
+ * because growing a table rebuilds it from that list. */
 static void enter_tables(struct index *x, struct index_node *n)
 {
     for (enum index_table table = 0; table < TABLES; table++) {
@@ -350,7 +359,8 @@ static void leave_tables(struct index *x, const struct index_node *n)
     }
 }
 
-/* The next candidate; the caller compares. */
+/* Returns the node after `after` in its chain, or the first in the bucket of
+ * `code`. The caller must still compare the key. */
 static struct index_node *candidate(struct index *x, enum index_table table,
                                     uint64_t code,
                                     const struct index_row *after)
@@ -652,7 +662,8 @@ static struct shared_text *shared_of(const char *text)
                                   offsetof(struct shared_text, text));
 }
 
-/* `likely` is a shared text, or NULL. */
+/* Intern `text` for the node `n`. `likely` is an interned string that is
+ * compared first, to save the lookup; or NULL. */
 static const char *take_text(struct index *x, const struct index_node *n,
                              const char *text, const char *likely)
 {
@@ -694,7 +705,8 @@ static void take_texts(struct index *x, struct index_node *n)
     x->last = n;
 }
 
-/* `texts` is the row of `n`, or an earlier copy of it. */
+/* Release the interned strings in `texts`, which is the row of `n` or an
+ * earlier copy of that row. */
 static void drop_texts(struct index *x, const struct index_node *n,
                        struct index_row *texts)
 {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* The stored form: NUMBERS unsigned LEB128 numbers, the hash, then TEXTS texts
- * that end in NUL. An empty file name is the item's name. */
+/* The stored form of a row: NUMBERS unsigned LEB128 numbers, the hash, then
+ * TEXTS NUL-terminated strings. An empty file name stands for the item's
+ * name. */
 #include "config.h"
 
 #include "engine/local/index/indexrow.h"
@@ -21,7 +22,7 @@
 
 enum number {
     STATE,
-    PAUSED, /* 1 or 2 */
+    PAUSED, /* 0: no; 1 and 2 both read as paused */
     WISH,
     FLAGS,
     SERIAL,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* The three records of a copy are separate rows, because different threads
- * write them. */
+/* A copy's choice, totals and file list are separate rows, because different
+ * threads write them. */
 #include "config.h"
 
 #include "engine/local/index/kept.h"
@@ -27,7 +27,8 @@
 enum record { CHOICE = 'i', TOTALS = 'j', LIST = 'k' };
 enum { KEY = 1 + INDEX_HASH, PLACE = INDEX_HASH - XATTR_TAG_ITEM };
 
-/* The caller frees `*value`, which `u` reads. It is empty after an error. */
+/* Read one of the three rows, and point `u` at it. The caller frees `*value`.
+ * After an error, `u` is empty. */
 static int get(struct profiledb *db, const uint8_t *copy, enum record record,
                uint8_t **value, struct unpack *u)
 {
@@ -78,7 +79,7 @@ void kept_set_choice(struct profiledb *db, const uint8_t *copy,
     struct buf value;
 
     if (choice == KEEP_OFF && kept_choice(db, copy) == KEEP_OFF) {
-        return; /* its time stays */
+        return; /* keep the time of the first --no-keep */
     }
     if (choice == KEEP_ON) {
         profiledb_require_format(db, PROFILE_FORMAT_KEEP);
@@ -146,8 +147,8 @@ int kept_load(struct profiledb *db, const uint8_t *copy, struct map *list)
     return rv == P2P_EIO ? rv : 0;
 }
 
-/* A leftover's size and date follow its root, in the same field. Release 0.8
- * skips such an entry. */
+/* A leftover's size and mtime follow its root within the same field. Release
+ * 0.8 skips such an entry. */
 void kept_save(struct profiledb *db, const uint8_t *copy,
                const struct map *list)
 {
@@ -239,7 +240,8 @@ void kept_move(struct profiledb *db, const uint8_t *from, const uint8_t *to)
     }
 }
 
-/* A copy is entered under the digest of its path, and under its inode. */
+/* Enter a copy in the map twice: under the digest of its path, and under its
+ * folder's inode, which still finds it after a move. */
 static void index_copy(void *copies, const struct profiledb_row *row)
 {
     const struct kept_totals t =
@@ -254,7 +256,9 @@ static void index_copy(void *copies, const struct profiledb_row *row)
     }
 }
 
-/* The mark rules out an inode that was reused, or is on another disk. */
+/* Returns the key of the copy at the directory `fd`, or NULL. A match by inode
+ * counts only if the xattr tag names the same item, because the inode may have
+ * been reused or be on another disk. */
 static const uint8_t *find_copy(const struct map *copies, int fd,
                                 const char *path)
 {
@@ -276,7 +280,8 @@ static const uint8_t *find_copy(const struct map *copies, int fd,
     return map_get(copies, digest, PLACE);
 }
 
-/* If `directory` is a copy, collect its kept files that lie below the top. */
+/* If `directory` is a copy, add those of its listed files that lie below s->top
+ * to s->paths. */
 static int collect(struct kept_scan *s, int fd, const char *directory)
 {
     const uint8_t *copy = find_copy(s->copies, fd, directory);
@@ -285,7 +290,9 @@ static int collect(struct kept_scan *s, int fd, const char *directory)
     struct map *list;
     int rv;
 
-    /* A partial scan comes here for each path. Only these keys are absolute. */
+    /* A partial scan gets here once for each of its paths, so collected
+     * directories are marked in s->paths. The marks are its only absolute
+     * keys. */
     if (copy == NULL || map_get_text(s->paths, directory) != NULL) {
         return 0;
     }

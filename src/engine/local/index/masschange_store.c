@@ -16,7 +16,7 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-/* Each is the first byte of keys in the table `copies`. */
+/* The first byte of this module's keys in the table `copies`. */
 enum { NOTED = 'l', ROW = 'm', OPEN = 'n', ROOTS = 'o' };
 enum { KEY = 1 + XATTR_TAG_ITEM, ANSWERED_S = 7 * 86400 };
 
@@ -104,7 +104,7 @@ void masschange_store_load(struct profiledb *db, const struct listing *item,
     free(value);
 }
 
-/* NULL deletes it. */
+/* A NULL `value` deletes the row. */
 static void put(struct profiledb_batch *batch, uint8_t kind,
                 const struct masschange_row *row, const struct buf *value)
 {
@@ -118,7 +118,8 @@ static void put(struct profiledb_batch *batch, uint8_t kind,
     }
 }
 
-/* An open or noted row is stored twice, so that their lists read no others. */
+/* An open or noted row is also stored under the prefix OPEN or NOTED, so that
+ * those rows can be listed without reading all others. */
 static void save(struct profiledb *db, const struct masschange_row *row)
 {
     struct profiledb_batch *batch = profiledb_batch_new();

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* masschange_store: stores the mass changes detected in a folder
- * (masschange.h). `item` is the listing of any of its versions. Any thread. */
+/* masschange_store: stores what masschange.h has detected in a folder. A mass
+ * change is the loss of many files in a short time, as by ransomware. An item
+ * has one row, and `item` is the listing of any of its versions. Any thread may
+ * call. */
 #ifndef P2P_ENGINE_MASSCHANGE_STORE_H
 #define P2P_ENGINE_MASSCHANGE_STORE_H
 
@@ -13,69 +15,89 @@ struct manifest;
 struct map;
 struct profiledb;
 
-/* A version, and how many of its files a later one has changed or removed. */
+/* A version, and how many of its files (`lost` of `all`) a later version has
+ * changed or removed. */
 struct mass_loss {
     uint8_t hash[32];
     uint32_t lost, all;
-    uint32_t added; /* files that only the later one has */
+    uint32_t added; /* files that only the later version has */
 };
 
 struct mass_verdict {
     bool is_mass;   /* `way_back` has lost most of its files */
-    bool is_repair; /* it brings earlier content back */
+    bool is_repair; /* the judged version restores earlier content */
+    /* The earlier version to return to. */
     struct mass_loss way_back;
 };
 
 struct masschange_row {
-    struct listing item; /* group, by and name; and the serial judged last */
+    /* The item's group, author and name, and the serial of the version that was
+     * judged last. */
+    struct listing item;
     struct mass_verdict verdict; /* of that version */
-    uint64_t floor;              /* the serial before which no version counts */
+    /* Serial at which comparisons stop: older versions are not examined. */
+    uint64_t floor;
     uint32_t slack; /* files that may change before the next comparison */
 
-    /* The version that stays in the trash. */
+    /* The version from before the mass change, which is held in the trash from
+     * `since` to `until`. */
     struct mass_loss held;
-    int64_t since, until; /* seconds since 1970; 0: there is none */
-    bool is_open;         /* nobody has answered */
-    uint64_t restored;    /* serial of the download that was put back to it */
+    int64_t since, until; /* seconds since 1970; 0: none is held */
+    bool is_open;         /* the user has not answered yet */
+    /* Serial of the download whose files were reverted to the version in `held`
+     * or `noted`; or 0. */
+    uint64_t restored;
 
-    /* A mass change of recent files. It is only a note, and holds nothing. */
+    /* A lesser mass change, such as one of recent files. It is only reported,
+     * and holds nothing in the trash. */
     struct mass_loss noted;
-    int64_t noted_until;  /* 0: there is none */
-    uint32_t noted_slack; /* files that must come before it can be repaired */
+    int64_t noted_until; /* seconds since 1970; 0: there is no note */
+    /* Files that may be added or changed before the next check for a repair. */
+    uint32_t noted_slack;
 
-    bool may_be_work; /* until the changed files have been read */
+    /* The change may be ordinary editing; masschange_review() has yet to read
+     * the files. */
+    bool may_be_work;
 
-    /* Old files that were lost within a day, however many the folder has. */
+    /* Files with an old mtime that were lost within a day, counted regardless
+     * of the folder's size. */
     struct mass_loss tally;
     uint64_t tally_since; /* the serial of the first loss */
 };
 
-/* Without a row, `out` is an empty one for `item`. */
+/* Load the item's row. If it has no readable one, `out` is an empty row for
+ * `item`. */
 void masschange_store_load(struct profiledb *db, const struct listing *item,
                            struct masschange_row *out);
 
-/* False, with nothing stored, when `is_open` has changed since it was loaded.
- */
+/* Store `row`, unless the stored `is_open` differs from `was_open`, its value
+ * when the caller loaded the row. Returns false in that case. */
 bool masschange_store_save(struct profiledb *db,
                            const struct masschange_row *row, bool was_open);
 
 typedef void (*masschange_store_cb)(void *arg,
                                     const struct masschange_row *row);
+/* Call `found` for each row with `is_open`, or with a `noted_until`, which may
+ * have passed. */
 void masschange_store_each_open(struct profiledb *db, masschange_store_cb found,
                                 void *arg);
 void masschange_store_each_noted(struct profiledb *db,
                                  masschange_store_cb found, void *arg);
 
-/* The user has seen the mass change, so the next one counts from here. A held
- * version stays for a week more. */
+/* Record that the user has acknowledged the mass change, so that later ones are
+ * measured from the last judged version. A held version stays for one more
+ * week. */
 void masschange_store_answer(struct profiledb *db, const struct listing *item);
 
-/* The download of the version `item` has got the files of version `hash`. */
+/* Record that the download of the version `item` was reverted to the files of
+ * version `hash`. */
 void masschange_store_note_restored(struct profiledb *db,
                                     const struct listing *item,
                                     const uint8_t hash[32]);
 
-/* The held version's roots, as a set of MASSCHANGE_STORE_ROOT bytes each. */
+/* Save and load the Merkle roots of the held version's files, each cut to
+ * MASSCHANGE_STORE_ROOT bytes. Loading returns them as a set, which may be
+ * empty; map_free(set, NULL). */
 enum { MASSCHANGE_STORE_ROOT = 8 };
 void masschange_store_save_roots(struct profiledb *db,
                                  const struct listing *item,
@@ -83,7 +105,8 @@ void masschange_store_save_roots(struct profiledb *db,
 struct map *masschange_store_load_roots(struct profiledb *db,
                                         const struct listing *item);
 
-/* Delete the rows that have had no use since `before`. */
+/* Delete the rows that are not open, and whose hold, note and last judged
+ * version are all older than `before`, in seconds since 1970. */
 void masschange_store_expire(struct profiledb *db, int64_t before);
 
 #endif /* P2P_ENGINE_MASSCHANGE_STORE_H */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* pack: encodes the fields in a row's value. A number is unsigned LEB128. Bytes
- * follow their count. A text is bytes that include its NUL; zero bytes stand
- * for NULL. */
+/* pack: serialises the fields of a value in profile.db. A number is unsigned
+ * LEB128. A byte string is preceded by its length. A text is a byte string that
+ * includes its NUL, and length 0 stands for a NULL pointer. */
 #ifndef P2P_ENGINE_PACK_H
 #define P2P_ENGINE_PACK_H
 
@@ -20,8 +20,8 @@ void pack_bytes(struct buf *out, const void *data, size_t size);
 void pack_text(struct buf *out, const char *text);
 void pack_bits(struct buf *out, const struct bitfield *bits); /* or NULL */
 
-/* Once a field runs past the end, `has_failed` is set, and it and all later
- * fields read as empty. */
+/* A read cursor. Once a field runs past the end, `has_failed` is set, and that
+ * field and all later ones read as empty. */
 struct unpack {
     const uint8_t *at;
     size_t left;
@@ -32,10 +32,11 @@ uint64_t unpack_number(struct unpack *u);
 const uint8_t *unpack_bytes(struct unpack *u, size_t *size); /* borrowed */
 const char *unpack_text(struct unpack *u);                   /* borrowed */
 
-/* A text, cut to fit `size`; NULL gives "". */
+/* Copy the next text to `out`, truncated to fit `size`. NULL becomes "". */
 void unpack_into(struct unpack *u, char *out, size_t size);
 
-/* NULL for none, and after a failure; bitfield_free(). */
+/* Returns a bitfield of `count` bits (bitfield_free()), or NULL if none was
+ * packed or it is malformed. The latter sets `has_failed`. */
 struct bitfield *unpack_bits(struct unpack *u, size_t count);
 
 #endif /* P2P_ENGINE_PACK_H */

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* Locks, in this order: write_lock, read_lock, lock. Only `lock` is never held
- * during I/O. A change leaves the queue only after its commit, so a reader
- * looks into the queue first and into the file then.
- */
+/* The lock order is write_lock, read_lock, lock. The first two are held during
+ * I/O, `lock` never is. A change leaves the queue only after its commit, so a
+ * reader looks in the queue first, and then in the file. */
 #include "config.h"
 
 #include "engine/local/index/profiledb.h"
@@ -28,23 +27,25 @@
 
 enum {
     FORMAT_FILE_MAX = 256 * 1024,
-    LINGER_MS = 200, /* until a commit that nobody waits for */
-    /* After a commit of many rows. A download changes its rows three times, and
-     * in a large table each commit of a row writes a page of its own. */
+    LINGER_MS = 200, /* delay of a commit that nobody waits for */
+    /* The longer delay after a commit of BURST_ROWS rows or more. A download
+     * changes its rows three times, and in a large table each committed row
+     * costs a page write, so merging those changes saves writes. */
     BURST_MS = 1500,
     BURST_ROWS = 200,
     RETRY_MS = 2000,
-    REPORTS_TOLD = 3,      /* at once; the log has all */
-    QUEUE_BYTES = 2 << 20, /* committed without lingering */
+    REPORTS_TOLD = 3,      /* reports in one message; the log has all */
+    QUEUE_BYTES = 2 << 20, /* a queue this large is committed at once */
     PAGE_ROWS = 512,       /* read at once by profiledb_each() */
     PAGE_BYTES = 256 << 10,
 };
 
-/* Also a copy of a row that was read. */
+/* A queued change, or a copy of a row that was read from the file. Reference
+ * counted. */
 struct db_change {
     TAILQ_ENTRY(db_change) link;
     atomic_uint users;
-    uint64_t number; /* from 1 */
+    uint64_t number; /* sequence number, from 1 */
     enum profiledb_table table;
     enum dbfile_action action;
     struct profiledb_row row;
@@ -66,7 +67,7 @@ struct profiledb {
     pthread_mutex_t write_lock, read_lock;
     struct dbfile *writer, *reader; /* NULL after a repair that failed */
     bool is_checked;
-    int count_state; /* of dbfile_start_count() */
+    int count_state; /* result of dbfile_start_count() */
 
     pthread_mutex_t lock;
     pthread_cond_t work, committed;
@@ -74,7 +75,7 @@ struct profiledb {
     struct map *latest[PROFILEDB_TABLES]; /* key -> its last queued change */
     size_t queued_bytes;
     _Atomic uint64_t changes, durable;
-    uint64_t begun, ended; /* commits, also failed ones */
+    uint64_t begun, ended; /* counts of commits, including failed ones */
     bool is_awaited, is_closing, is_burst;
     struct err failure;
     char *damage;
@@ -92,7 +93,8 @@ static size_t change_size(const struct profiledb_row *row)
            ~(size_t)7;
 }
 
-/* In `room`, which its users never free; or with NULL in memory of its own. */
+/* Copy `row` into a new change. If `room` is not NULL, the change is built
+ * there, with an extra reference so that change_unref() never frees it. */
 static struct db_change *change_new(void *room, enum profiledb_table table,
                                     enum dbfile_action action,
                                     const struct profiledb_row *row)
@@ -141,7 +143,7 @@ static size_t value_size(const struct db_change *c)
     return c->row.size + (c->insert != NULL ? c->insert->size : 0);
 }
 
-/* In one piece, with its NUL; free(). */
+/* Returns the value with its insert spliced in, NUL-terminated; free(). */
 static uint8_t *copy_value(const struct db_change *c)
 {
     const struct profiledb_insert *in = c->insert;
@@ -168,8 +170,8 @@ static void dequeue(struct profiledb *db, struct db_change *c)
     change_unref(c);
 }
 
-/* The next commit takes the whole queue, so it can do without an older change
- * of the same row. */
+/* Queue `c`, and drop an older change of the same row. That is safe because the
+ * next commit takes the whole queue. */
 static void enqueue(struct profiledb *db, struct db_change *c)
 {
     struct db_change *old =
@@ -386,7 +388,7 @@ static int connect_both(struct profiledb *db, struct err *e)
     return code < 0 ? code : 0;
 }
 
-/* With write_lock and read_lock. */
+/* The caller holds write_lock and read_lock. */
 static int repair(struct profiledb *db, struct err *e)
 {
     uint64_t items;
@@ -395,7 +397,7 @@ static int repair(struct profiledb *db, struct err *e)
     disconnect(db);
     code = dbfile_salvage(db->path, &items, e);
     db->is_checked = code != P2P_EIO;
-    if (code < 0) { /* what is whole can still be read */
+    if (code < 0) { /* reconnect, so that intact rows can still be read */
         (void)connect_both(db, NULL);
         return code;
     }
@@ -409,7 +411,9 @@ static int repair(struct profiledb *db, struct err *e)
     return connect_both(db, e);
 }
 
-/* Only once: a repair may fail for want of room. */
+/* Repair the file if `is_damaged`, or if an integrity check fails. Returns true
+ * after a successful repair. Only an I/O error leads to another try, because a
+ * repair that fails for lack of space would fail each time. */
 static bool check(struct profiledb *db, bool is_damaged)
 {
     bool is_repaired = false;
@@ -550,7 +554,8 @@ static int write_changes(struct profiledb *db, const struct db_list *l,
     return code;
 }
 
-/* With `lock`, which it gives up meanwhile. */
+/* Commit the whole queue. Called with `lock` held, which is released during the
+ * I/O. */
 static void commit(struct profiledb *db)
 {
     uint64_t last = db->changes;
@@ -567,7 +572,8 @@ static void commit(struct profiledb *db)
     db->is_burst = taken.count >= BURST_ROWS;
     db->begun++;
     pthread_mutex_unlock(&db->lock);
-    /* No row is in it twice. In order, each page is read and written once. */
+    /* No row occurs twice, so the changes can be reordered. In key order, each
+     * database page is read and written only once. */
     qsort(taken.at, taken.count, sizeof(struct db_change *), by_table_and_key);
     if (format == 0 || profiledb_write_format(db, format, &e) == 0) {
         e.code = write_changes(db, &taken, &e);
@@ -686,7 +692,8 @@ static bool has_prefix(const struct profiledb_row *row,
            memcmp(row->key, prefix->key, prefix->key_size) == 0;
 }
 
-/* Rows of the file, copied so that no lock is held while they are used. */
+/* A batch of rows read from the file. They are copied, so that no lock is held
+ * while the caller uses them. */
 struct db_page {
     enum profiledb_table table;
     const struct profiledb_row *prefix;
@@ -694,7 +701,7 @@ struct db_page {
     bool is_exact, has_more, is_disordered, has_damage;
     struct db_list rows;
     size_t bytes;
-    uint8_t *room; /* PAGE_BYTES for the rows of each page but the first */
+    uint8_t *room; /* buffer of PAGE_BYTES, reused from the second page on */
 };
 
 static bool take_row(void *arg, const struct profiledb_row *row)
@@ -704,7 +711,8 @@ static bool take_row(void *arg, const struct profiledb_row *row)
         p->rows.count > 0 ? &p->rows.at[p->rows.count - 1]->row : &p->from;
     const size_t size = change_size(row);
 
-    /* A damaged key may misdirect searches for its neighbours. */
+    /* Keys out of order mean damage: a damaged key can misdirect the searches
+     * for its neighbours. */
     p->is_disordered = is_before(row, last);
     p->has_damage |= row->is_damaged;
     if (p->is_disordered || !has_prefix(row, p->prefix)) {
@@ -749,8 +757,9 @@ static int read_page(struct profiledb *db, struct db_page *p)
     return code < 0 ? P2P_EIO : 0;
 }
 
-/* The first row's memory becomes its value, which saves the page faults of a
- * large copy. Only for rows that were just read, and so have no other user. */
+/* Returns the first row's value, moved to the start of that row's allocation;
+ * free(). This avoids the page faults of a large copy. Only for rows that were
+ * just read, and so have no other reference. */
 static uint8_t *take_value(struct db_list *rows)
 {
     struct db_change *c = rows->at[0];
@@ -793,7 +802,8 @@ int profiledb_get(struct profiledb *db, enum profiledb_table table,
     return code;
 }
 
-/* Key -> its queued change, which hides the row of the file. */
+/* Returns a map from key to queued change for the table and prefix of `p`, with
+ * a reference to each change. These override the rows in the file. */
 static struct map *copy_queued(struct profiledb *db, const struct db_page *p)
 {
     struct map *queued = map_new();

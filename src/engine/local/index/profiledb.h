@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: MIT */
-/* profiledb: profile.db, tables of (key, value) with a checksum in each row.
+/* profiledb: the profile's key-value store, profile.db. Each row of its tables
+ * (dbrow.h) has a checksum.
  *
  * Changes are queued in memory, where readers see them at once. The thread
- * p2p-db commits all that are queued together: soon, or at once when somebody
- * waits. A commit that fails is repeated. Any thread may call.
+ * p2p-db commits the whole queue in one transaction: after a short delay, or at
+ * once when somebody waits. A commit that fails is retried. Any thread may
+ * call.
  */
 #ifndef P2P_ENGINE_PROFILEDB_H
 #define P2P_ENGINE_PROFILEDB_H
@@ -18,8 +20,9 @@ struct err;
 struct profiledb;
 struct profiledb_batch;
 
-/* Open (and make) DIR/profile.db; the caller holds the profile's lock.
- * P2P_ENOTSUP, with nothing changed, when a newer version wrote it. */
+/* Open or create DIR/profile.db, and repair it if it is found damaged. The
+ * caller must hold the profile's lock. Returns 0 or a negative error code:
+ * P2P_ENOTSUP, with nothing changed, if a newer release wrote the file. */
 int profiledb_open(const char *dir, struct profiledb **out, struct err *e);
 void profiledb_close(struct profiledb *db); /* commits; NULL is allowed */
 const char *profiledb_dir(const struct profiledb *db);
@@ -31,18 +34,20 @@ void profiledb_put(struct profiledb *db, enum profiledb_table table,
                    size_t size);
 void profiledb_delete(struct profiledb *db, enum profiledb_table table,
                       const void *key, size_t key_size);
-/* Unlike the others, this one has to read the database to find the keys. */
+/* Delete all rows whose key begins with `prefix`. Unlike the others, this has
+ * to read the database, to find the keys. */
 void profiledb_delete_prefix(struct profiledb *db, enum profiledb_table table,
                              const void *prefix, size_t prefix_size);
 
-/* Changes that are seen and stored together or not at all. A batch belongs to
- * one thread; profiledb_submit() and profiledb_batch_free() end it. */
+/* A batch is a set of changes that become visible and durable atomically. It
+ * belongs to one thread. profiledb_submit() queues and frees it;
+ * profiledb_batch_free() discards it. */
 struct profiledb_batch *profiledb_batch_new(void);
 void profiledb_batch_put(struct profiledb_batch *b, enum profiledb_table table,
                          const void *key, size_t key_size, const void *value,
                          size_t size);
-/* The same, but the bytes of `insert` are borrowed instead of copied. Only for
- * a table of large values. */
+/* Like profiledb_batch_put(), but the bytes of `insert` are borrowed instead of
+ * copied. Only for a table of large values. */
 void profiledb_batch_lend(struct profiledb_batch *b, enum profiledb_table table,
                           const struct profiledb_row *row,
                           struct profiledb_insert insert);
@@ -54,66 +59,76 @@ void profiledb_batch_free(struct profiledb_batch *b);
 
 /* ---- Waiting until all earlier changes are durable ---------------------- */
 
-/* Blocks. After an error the changes are still queued. */
+/* Wait for the commit of all changes queued so far. Returns 0, or the commit's
+ * error code, after which the changes are still queued. Blocks. */
 int profiledb_flush(struct profiledb *db, struct err *e);
 
-/* The number of changes since the start, and how many of them are durable. */
+/* The number of changes since the database was opened, and how many of them are
+ * durable. */
 uint64_t profiledb_changes(struct profiledb *db);
 uint64_t profiledb_durable(struct profiledb *db);
 
-/* The error of the last commit, or 0. */
+/* Returns the error code of the last commit, or 0 if it succeeded. */
 int profiledb_failure(struct profiledb *db, struct err *e);
 
-/* Log a sentence about damage, and keep it for the user. */
+/* Log a sentence about damage, and keep it for profiledb_take_damage(). */
 void profiledb_report(struct profiledb *db, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Call when a row is missing that must be there. Checks and repairs the whole
- * file, at most once in a run. True if it did, so that a second read may
- * succeed. */
+/* Call when a row that must exist is missing. Checks the whole file and repairs
+ * it if it is damaged. That is done once in a run, unless an I/O error
+ * interrupts it. Returns true if the file was repaired, so that a second read
+ * may succeed. Blocks. */
 bool profiledb_check(struct profiledb *db);
 
-/* True once after a repair, also one of an earlier run: rows may be missing. */
+/* Whether the file was repaired since the last call, even in an earlier run. If
+ * so, rows may be missing. */
 bool profiledb_take_repaired(struct profiledb *db);
 
-/* The reports since the last call, or NULL. free() */
+/* Returns the text of the damage reports since the last call (free()), or
+ * NULL. */
 char *profiledb_take_damage(struct profiledb *db);
 
-/* `cb` runs, on any thread, after a report and when commits begin or cease to
- * fail. It must not use `db`. NULL removes it. */
+/* Set the callback that runs, on any thread, after a damage report and when
+ * commits start or stop failing. It must not use `db`. NULL removes it. */
 void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg);
 
-/* Profile formats that lock out releases which would misread a row. */
+/* Numbers of the profile format. A release refuses a profile with a higher
+ * number than it knows, so that it cannot misread newer rows. */
 enum {
     PROFILE_FORMAT_KEEP = 5, /* 0.6 refuses it: --keep, patterns of --only */
     /* 0.7 refuses it too: exclusions, pauses, several limits in a scope. */
     PROFILE_FORMAT_CHOICES = 6,
-    /* Raise it with any change to a file of the profile that the release before
-     * would misread, drop or overwrite. */
+    /* Raise this with any change to the profile's files that the previous
+     * release would misread, drop or overwrite. */
     PROFILE_FORMAT = PROFILE_FORMAT_CHOICES,
 };
 
-/* The number in DIR/format: 0 without that file, as release 0.1 leaves a
- * profile, and -1 if it is damaged. Writing never lowers it. */
+/* Returns the number in DIR/format, 0 if the file cannot be read (release 0.1
+ * wrote none), or -1 if its content is damaged. */
 long profiledb_read_format(const char *dir);
+/* Raise the number in that file to `least`; it is never lowered. Returns 0 or a
+ * negative error code. */
 int profiledb_write_format(struct profiledb *db, int least, struct err *e);
 
-/* Call this before queueing a row that needs `format`. The row's commit writes
- * the format first, and fails if it cannot. */
+/* Call this before queueing a row that needs `format`. The commit of that row
+ * first raises the number in the format file, and fails if it cannot. */
 void profiledb_require_format(struct profiledb *db, int format);
 
 /* ---- Reading: never waits for a commit ---------------------------------- */
 
-/* The value, with a NUL behind it; free() it. `value` and `size` may be NULL.
- * P2P_ENOENT, P2P_EVERIFY for a wrong checksum, or P2P_EIO, which may be
- * temporary. */
+/* Read a row. `*value` gets a NUL-terminated copy of its value; free(). `value`
+ * and `size` may be NULL, and `*size` is set only together with `*value`.
+ * Returns 0, P2P_ENOENT, P2P_EVERIFY for a wrong checksum, or P2P_EIO, which
+ * may be temporary. */
 int profiledb_get(struct profiledb *db, enum profiledb_table table,
                   const void *key, size_t key_size, uint8_t **value,
                   size_t *size);
 
-/* The rows whose key begins with `prefix`, in no fixed order. `visit`
- * may use `db`; rows that change meanwhile come in their old or new state.
- * 0 or P2P_EIO. */
+/* Call `visit` for each row whose key begins with `prefix`, in no fixed order.
+ * Damaged rows are included, with `is_damaged` set. `visit` may use `db`; a row
+ * that changes meanwhile is seen in its old or its new state. Returns 0 or
+ * P2P_EIO. */
 typedef void (*profiledb_visit_cb)(void *arg, const struct profiledb_row *row);
 int profiledb_each(struct profiledb *db, enum profiledb_table table,
                    const void *prefix, size_t prefix_size,

@@ -24,7 +24,8 @@ static int compare(const void *left, const void *right)
     return b->tiebreak - a->tiebreak;
 }
 
-/* Two rows at one place are one copy, between two versions. */
+/* Whether only one of the two may be main. Two rows at one path do not compete:
+ * they are one copy that is changing its version. */
 static bool are_rivals(const struct role_candidate *a,
                        const struct role_candidate *b)
 {

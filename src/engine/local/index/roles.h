@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* roles: which copies stay main. No I/O. An item has at most one original and
- * one main download, and a version at most one main copy. */
+/* roles: decides which copies stay main when several compete. No I/O. An item
+ * has at most one original and one main download, and a version at most one
+ * main copy. */
 #ifndef P2P_ENGINE_ROLES_H
 #define P2P_ENGINE_ROLES_H
 
@@ -9,7 +10,8 @@
 /* A main copy, or one that claims the role. */
 struct role_candidate {
     struct index_row *row;
-    /* The order of precedence, after which the higher serial wins. */
+    /* Precedence: `is_original` first, then `claims`, then the higher
+     * serial. */
     bool is_original, claims;
     int tiebreak;             /* for equal serials: the higher wins */
     struct index_row *winner; /* the copy that it loses to; NULL at first */

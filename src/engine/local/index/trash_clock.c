@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* trash_clock: the age of the trash counts only time with two witnesses: the
- * wall clock, and the last run's wall clock plus the uptime of this run. */
+/* Time counts as passed only if two clocks agree on it: the wall clock, and the
+ * last run's stored time plus the duration of this run. */
 #include "config.h"
 
 #include "engine/local/index/trash_clock.h"
@@ -15,8 +15,8 @@
 
 static const char key[] = "trash clock";
 
-static _Atomic int64_t boot_wall_ms; /* the boot, by the last run's clock */
-static _Atomic int64_t passed_ms;    /* what the last run had agreed */
+static _Atomic int64_t boot_wall_ms; /* boot time, by the last run's clock */
+static _Atomic int64_t passed_ms; /* the agreed time that the last run stored */
 
 void trash_clock_start(struct profiledb *db, bool has_history,
                        int64_t newest_ms)
@@ -32,7 +32,8 @@ void trash_clock_start(struct profiledb *db, bool has_history,
         passed = (int64_t)unpack_number(&u);
         free(value);
     }
-    /* An empty trash has kept no time, and risks nothing. */
+    /* Without trash or history the stored time may be stale, and nothing can
+     * expire early. So trust the wall clock, unless it has gone back. */
     if (newest_ms == 0 && !has_history) {
         last_ms = clock_wall_ms() >= passed ? clock_wall_ms() : last_ms;
     }
@@ -53,7 +54,8 @@ int64_t trash_clock_agreed(void)
     return agreed_ms() / 1000;
 }
 
-/* A clock that is behind would make a new bin look old. */
+/* A wall clock that is behind would make a new bin look old later, so the
+ * counted time is used in that case. */
 int64_t trash_clock_stamp(struct profiledb *db)
 {
     const int64_t wall = clock_wall_ms(), passed = atomic_load(&passed_ms);
