@@ -23,7 +23,7 @@ enum { KEY = 1 + ITEM_COPY_KEY };
 
 struct base_walk {
     struct profiledb *db;
-    const uint8_t *own; /* the key that is passed over */
+    const uint8_t *own; /* key of the copy to skip */
     item_base_cb found;
     void *arg;
 };
@@ -59,7 +59,8 @@ static int load(struct profiledb *db, const uint8_t key[ITEM_COPY_KEY],
     return item_get_all(s, NULL, out, NULL);
 }
 
-/* A damaged one is none: the files are known again by their content. */
+/* A damaged base counts as missing, because the files can be recognised again
+ * by their content. */
 int item_base_load(struct profiledb *db, const uint8_t copy[ITEM_COPY_KEY],
                    struct item_record **out)
 {
@@ -177,7 +178,8 @@ static void put(struct profiledb *db, struct profiledb_batch *batch,
     struct stored s = {db, item_key(base), SHELF_BASES, batch, NULL};
 
     item_copy_key(base, s.key.copy);
-    (void)item_put_all(&s, base, NULL); /* its names were stored before */
+    /* Only too many local names can fail, and these were stored before. */
+    (void)item_put_all(&s, base, NULL);
     item_put_since(&s, clock_wall_ms());
 }
 
@@ -197,7 +199,8 @@ void item_base_restore(struct profiledb *db, const struct item_record *base,
 
     item_drop_all(&s);
     s.shelf = SHELF_ROWS;
-    (void)item_put_all(&s, base, NULL); /* its names were stored before */
+    /* Only too many local names can fail, and these were stored before. */
+    (void)item_put_all(&s, base, NULL);
     item_commit_version(&s);
     item_save_row(db, row);
 }
@@ -280,7 +283,8 @@ int item_begin(struct profiledb *db, const struct item_record *previous,
     return 0;
 }
 
-/* The parts are copied as they are, so that no manifest is parsed. */
+/* The stored parts are copied without loading the record, to avoid parsing the
+ * manifest. */
 void item_forget_row(struct profiledb *db, struct index_key key)
 {
     const struct stored from = {.db = db, .key = key};

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* A record from its stored parts, which are checked and healed on the way. */
+/* item_read: loads a record from its stored parts, checks them, and repairs
+ * damaged ones where it can. Declared in item.h. */
 #include "config.h"
 
 #include "engine/local/store/item.h"
@@ -25,7 +26,8 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-/* Of a part that every item has: damage nearby can hide it. */
+/* item_get() for a part that every item has. If it is missing, damage elsewhere
+ * in the database may hide it, so check the file and read again. */
 static int get_needed(const struct stored *s, enum item_part part,
                       uint8_t **value, size_t *size)
 {
@@ -63,7 +65,8 @@ static void take_row(struct item_record *r, const struct index_row *row)
     r->rank = row->rank;
 }
 
-/* Without a name of its own it was begun by an older release. */
+/* An unfinished download without a stored staging name was begun by an older
+ * release, which used "NAME.part". */
 static void unpack_staging(struct unpack *u, unsigned flags,
                            struct item_record *r)
 {
@@ -130,7 +133,9 @@ static void read_wish(const struct stored *s, struct item_record *r)
     free(value);
 }
 
-/* The signature comes back with the group's list, or is made anew. */
+/* Fall back on the index row when the details are unreadable. The row lacks the
+ * listing's signature, which comes back with the group's file list or is made
+ * anew. */
 static int read_row_instead(const struct stored *s, struct item_record *r,
                             unsigned *flags)
 {
@@ -150,7 +155,8 @@ static int read_row_instead(const struct stored *s, struct item_record *r,
     return rv;
 }
 
-/* Append the certificate, and what follows it. */
+/* Append the group's certificate, which is stored separately, and the info
+ * bytes that follow it. */
 static int complete_info(const struct stored *s, struct unpack *u,
                          struct buf *info)
 {
@@ -234,7 +240,8 @@ static int read_bits(const struct stored *s, enum item_part part, size_t count,
     return rv == 0 && u.has_failed ? P2P_EVERIFY : rv;
 }
 
-/* False when they are damaged. Without stamps the files are hashed again. */
+/* Returns false if the stamps are damaged. Without stamps the files are hashed
+ * again. */
 static bool read_stamps(const struct stored *s, struct item_record *r)
 {
     size_t count = r->manifest->file_count;
@@ -263,8 +270,9 @@ static bool read_stamps(const struct stored *s, struct item_record *r)
     return !u.has_failed;
 }
 
-/* False when it is damaged: then the files that have a stamp are chosen, or
- * all if none has. */
+/* Returns false if the choice of files is damaged. A complete copy then chooses
+ * the files that have a stamp. If none has, or the copy is incomplete, all
+ * files are chosen and it becomes a paused download. */
 static bool read_choice(const struct stored *s, struct item_record *r,
                         bool is_needed)
 {
@@ -307,7 +315,7 @@ static void report_restored(struct profiledb *db, const char *name,
                      name, group);
 }
 
-/* Write it anew, without the rows that were damaged. */
+/* Store the record again, replacing its damaged parts, and tell the user. */
 static void heal(const struct stored *from, const struct item_record *r)
 {
     struct stored s = item_writing(from->db, from->key);
@@ -317,7 +325,7 @@ static void heal(const struct stored *from, const struct item_record *r)
     item_drop(&s, STAMPS);
     item_drop(&s, BLOCKED);
     item_put_record(&s, r, &row, true);
-    if (!r->complete && r->is_paused) { /* it may have lost its choice */
+    if (!r->complete && r->is_paused) { /* read_choice() may have paused it */
         item_put_row(&s, &row);
     }
     (void)item_commit(&s);
@@ -365,8 +373,8 @@ int item_get_all(struct stored s, const struct manifest *known,
         is_whole &= (!r->manifest->is_directory && (flags & HAS_CHOICE) == 0) ||
                     read_choice(&s, r, (flags & HAS_CHOICE) != 0);
     }
-    if (s.shelf == SHELF_ROWS &&
-        item_has_other_version(&s)) { /* even meanwhile */
+    /* Checked last, because the copy may have been updated during the reads. */
+    if (s.shelf == SHELF_ROWS && item_has_other_version(&s)) {
         rv = P2P_EAGAIN;
     }
     if (rv < 0 || has_failed) {

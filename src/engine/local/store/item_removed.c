@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* item_removed: the records of removed items; declared in item.h. */
+/* item_removed: keeps the records of removed items in the table `aside`, so
+ * that a removal can be undone. Declared in item.h. */
 #include "config.h"
 
 #include "engine/local/store/item.h"
@@ -37,7 +38,7 @@ void item_put_aside(struct profiledb *db, struct index_key key,
     const struct stored to = aside(db, key, profiledb_batch_new());
     struct stored from = to;
 
-    (void)fd_make_dirs(directory); /* else the data is deleted at once */
+    (void)fd_make_dirs(directory); /* on failure, the data is deleted at once */
     from.shelf = SHELF_ROWS;
     change_shelf(&from, &to);
     item_put_since(&to, since_ms);
@@ -101,7 +102,8 @@ void item_move_aside(struct profiledb *db, const struct item_aside *one,
     free(old);
 }
 
-/* Returns its time. One whose time is damaged counts as old. */
+/* Parse a SINCE row into `key`, and return the time of the removal. A damaged
+ * row gives 0, so that it counts as old. */
 static int64_t read_since(const struct profiledb_row *row,
                           struct index_key *key)
 {

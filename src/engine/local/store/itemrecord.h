@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* itemrecord: all that is kept of a copy; item.h stores it. */
+/* itemrecord: the record of a copy, which is all that is stored about one item
+ * at one path. item.h loads and saves it. */
 #ifndef P2P_ENGINE_ITEMRECORD_H
 #define P2P_ENGINE_ITEMRECORD_H
 
@@ -9,63 +10,74 @@
 #include "engine/local/index/indexrow.h"
 #include "trust/listing.h"
 
-/* What an unfinished download does about the files that are at its place.
- * Stored: add at the end only. */
+/* How an unfinished download treats files that the user has deleted or changed
+ * at its path. The values are stored: add at the end only. */
 enum item_mode {
-    ITEM_FETCH,  /* deleted ones come back */
-    ITEM_FOLLOW, /* they stay deleted */
-    ITEM_REPAIR, /* they come back, and changed ones are replaced */
-    ITEM_MEND,   /* only those that have a stamp and do not fit are replaced */
+    ITEM_FETCH,  /* deleted files are downloaded again */
+    ITEM_FOLLOW, /* deleted files stay deleted */
+    ITEM_REPAIR, /* like FETCH, and changed files are replaced */
+    /* Only files that have a stamp but fail verification are replaced. */
+    ITEM_MEND,
 };
 
-/* What a new download may find at its place, and go on from. */
+/* What a new download may find at its path, and continue from. */
 enum item_entry {
-    ITEM_ENTER_COPY,  /* a copy of the item */
-    ITEM_ENTER_ANY,   /* --adopt */
-    ITEM_ENTER_WHOLE, /* only all that it wants: the place is another item's */
+    ITEM_ENTER_COPY, /* a copy of the item */
+    ITEM_ENTER_ANY,  /* anything (--adopt) */
+    /* Only all the files that it wants, unchanged. The path belongs to another
+     * item, so nothing may be written there. */
+    ITEM_ENTER_WHOLE,
 };
 
 /* Whether a new download that begins as a further copy becomes the main one. */
 enum item_claim {
     ITEM_CLAIM_NONE,
-    ITEM_CLAIM_VACANT, /* if the main copy's place is missing */
+    ITEM_CLAIM_VACANT, /* only if the main copy's path is missing */
     ITEM_CLAIM_ALWAYS, /* the main copy becomes a further one */
 };
 
 struct item_record {
-    uint8_t copy[INDEX_HASH]; /* it is stored under this; item_set_key() */
+    uint8_t copy[INDEX_HASH]; /* its database key; see item_set_key() */
     char *group, *name;       /* as published */
-    char *directory;          /* absolute, where the data lies */
-    char *file_name;          /* name there (differs from `name` on request) */
-    char *staging;          /* beside that (staging.h), until it is complete */
-    struct listing listing; /* as it counted when it came */
-    char publisher[CARD_NAME_SIZE]; /* who signed that */
-    bool is_withdrawn;              /* from its group, while we were away */
-    bool is_served;  /* of a directory, which gives it again; not kept */
-    bool is_ordered; /* queued, with no command waiting; not kept */
-    enum index_role
-        role; /* these two begin a row, which then alone says them */
-    bool is_paused, is_retired; /* of its row, when it was read */
+    char *directory;          /* absolute; contains the data */
+    char *file_name;          /* name in `directory`; may differ from `name` */
+    /* Temporary name of the download (staging.h), until it is complete. */
+    char *staging;
+    struct listing listing; /* the signed entry in the group's file list */
+    char publisher[CARD_NAME_SIZE]; /* who signed the listing */
+    bool is_withdrawn;              /* this version has left the group's list */
+    /* A file of a served directory, whose next scan would share it again. Not
+     * stored. */
+    bool is_served;
+    /* A queued download that no command waits for. Not stored. */
+    bool is_ordered;
+    /* `role` and `is_paused` initialise a new row. After that, only the row's
+     * values count. */
+    enum index_role role;
+    bool is_paused, is_retired; /* as its row had them at loading */
     bool complete;              /* all verified, under its final name */
-    bool is_original;           /* shared from where it lies, not loaded */
+    bool is_original;           /* shared from this path, not downloaded */
     bool is_sequential;
-    bool is_adopted;    /* files of it lay there before we wrote */
-    bool is_shared;     /* a download that was shared again; adopted too */
+    bool is_adopted;    /* its path had files before the download */
+    bool is_shared;     /* a download that was shared again; also adopted */
     bool lacks_consent; /* as in struct index_row */
     bool is_shared_anew;
     enum item_mode mode;
-    enum item_entry entry; /* these two are not kept */
+    enum item_entry entry; /* `entry` and `claim` are not stored */
     enum item_claim claim;
-    struct bitfield
-        *chosen;   /* files that `complete` is about; NULL: all; owned */
-    uint32_t rank; /* in the queue, lowest first; 0: none yet */
-    /* Owned (selection.h): the patterns of `get --only`, for later versions,
-     * and the filter. Before an opening, `filter` holds the changes to it. */
+    struct bitfield *chosen; /* the wanted files; NULL: all; owned */
+    uint32_t rank; /* in the download queue, lowest first; 0: none yet */
+    /* Both owned (selection.h). `patterns` are those of `get --only`, and
+     * choose files in later versions. `filter` has the words of --only and
+     * --exclude; until the download is opened, it holds the changes to apply to
+     * them. */
     struct file_selection *patterns, *filter;
-    struct manifest *manifest;    /* owned */
-    struct item_layout *layout;   /* owned; like `manifest` it never changes */
-    struct storage_stamp *stamps; /* file_count, when complete; owned */
-    struct bitfield *good; /* pieces that fitted then; NULL: all; owned */
+    struct manifest *manifest; /* owned */
+    /* The files' local paths. Owned. Like `manifest`, it never changes. */
+    struct item_layout *layout;
+    struct storage_stamp *stamps; /* one per file, when complete; owned */
+    /* Pieces that were intact when the stamps were taken. NULL: all. Owned. */
+    struct bitfield *good;
 };
 
 #endif /* P2P_ENGINE_ITEMRECORD_H */

@@ -28,15 +28,15 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-#define KEY "mount " /* in the table meta, before each mount point */
+#define KEY "mount " /* key prefix of mount points in the table `meta` */
 
 struct point_search {
     const char *path;
     struct err *err;
     int code;
     size_t directory; /* bytes of `path` before its last slash */
-    bool
-        is_for_name; /* the result may not hold for the rest of the directory */
+    /* The result may not apply to other names in the same directory. */
+    bool is_for_name;
 };
 
 static _Atomic uint64_t points_remembered;
@@ -48,9 +48,11 @@ static size_t directory_length(const char *path)
     return slash != NULL ? (size_t)(slash - path) : 0;
 }
 
-/* Thousands of items go into one directory, and what was found out for one
- * holds for the next while this stays the same: the profile, the directory, its
- * mount, the remembered points and, for fstab, the second. 0: it is missing. */
+/* Returns a cache key for the directory of `path`, or 0 if that is missing.
+ * Thousands of items may go into one directory, and a result for one holds for
+ * the next while these stay the same: the profile, the directory, its mount,
+ * the remembered mount points and, since fstab may change, the current
+ * second. */
 static uint64_t directory_state(const struct profiledb *db, const char *path,
                                 uint64_t *mount)
 {
@@ -83,7 +85,8 @@ bool place_has_entries(const char *path)
     return has_one;
 }
 
-/* Links are followed, so one that leads to another disk is a mount point. */
+/* Symbolic links are followed, so a link to another disk counts as a mount
+ * point. */
 static bool is_mounted(const char *point)
 {
     char *parent =
@@ -127,8 +130,8 @@ static const char *next_name(const char *path)
     return path;
 }
 
-/* Unlike realpath(), O_PATH asks no server that may hang, and starts no
- * automount. */
+/* Returns the real path (free()), or NULL. Unlike realpath(), O_PATH does not
+ * contact a file server that may hang, or trigger an automount. */
 static char *resolve(const char *path)
 {
     const int fd = open(path, O_PATH | O_CLOEXEC);
@@ -230,8 +233,9 @@ void place_note(struct profiledb *db, const char *path)
     free(point);
 }
 
-/* The deepest directory that exists is the mount point if it is empty. Or the
- * one below was, and went with its disk. */
+/* Find the deepest ancestor that exists. If it is empty, it is the mount point.
+ * Otherwise its missing child may have been, and was removed along with the
+ * disk. */
 void place_infer(struct profiledb *db, const char *directory, const char *name,
                  uint64_t device, bool may_be_bound)
 {
@@ -347,15 +351,16 @@ bool place_is_same(const char *a, const char *b)
     if (!diskping_answers(b, DISKPING_SPIN_UP) || stat(b, &other) < 0) {
         return false;
     }
-    /* Only a path to the same disk is worth a long wait. */
+    /* Wait long for `a` only if it can be on the same disk as `b`. */
     return diskping_answers(a, diskping_is_local(b) ? DISKPING_BRIEF
                                                     : DISKPING_SPIN_UP) &&
            stat(a, &one) == 0 && one.st_dev == other.st_dev &&
            one.st_ino == other.st_ino;
 }
 
-/* Cut the last name off. A directory that is gone was most likely the current
- * one of a command, and so no link. False for a link that leads nowhere. */
+/* Replace `*directory` with its parent. A missing directory was most likely a
+ * command's working directory, so it is assumed not to be a symbolic link.
+ * Returns false, with `*directory` NULL, for a dangling link. */
 static bool go_up(char **directory)
 {
     char *slash;
@@ -423,7 +428,9 @@ bool place_exists(const char *directory, const char *name)
     return result;
 }
 
-/* 0 or an errno. It may get its final name between two looks. */
+/* Returns 0 if the copy or its staging exists, else an errno. The final name is
+ * checked again last, because the download may be renamed between the
+ * checks. */
 static int find(const char *path, const char *directory, const char *name,
                 const char *staging)
 {

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* place: is an item where it is said to be? The profile remembers the mount
- * points that items were seen on, so that an unplugged disk is told from
- * deleted files. All functions block.
- */
+/* place: checks whether a copy is still at its path. The profile remembers the
+ * mount points on which items were seen, to tell an unplugged disk from deleted
+ * files. Functions block, unless they say otherwise. */
 #ifndef P2P_ENGINE_PLACE_H
 #define P2P_ENGINE_PLACE_H
 
@@ -16,79 +15,94 @@ struct storage;
 
 enum place_state {
     PLACE_HERE,
-    PLACE_MISSING,   /* deleted, moved, or not to be reached */
+    PLACE_MISSING,   /* deleted, moved, or permission denied */
     PLACE_UNMOUNTED, /* its disk is not mounted, or does not answer */
     PLACE_PARTLY, /* a folder that lacks files; only from location_monitor.h */
 };
 
-/* Is DIRECTORY/NAME there, or the `staging` (NULL: none) of an unfinished one?
- * `e` gets the reason if not. */
+/* Check whether DIRECTORY/NAME exists, or else `staging`, the temporary name of
+ * an unfinished download (NULL: none). `e` gets the reason for any result but
+ * PLACE_HERE. */
 enum place_state place_look(struct profiledb *db, const char *directory,
                             const char *name, const char *staging,
                             struct err *e);
 
-/* The same for an open storage (NULL: none). A download whose directory has
- * been replaced, as by a remount, counts as unmounted: it must be opened anew.
- */
+/* Like place_look(), for a copy with the open storage `s` (NULL: none). A
+ * download whose directory has been replaced, as by a remount, counts as
+ * unmounted, because it must be reopened. */
 enum place_state place_look_at(struct profiledb *db, const char *directory,
                                const char *name, const char *staging,
                                const struct storage *s, struct err *e);
 
-/* PLACE_MISSING, for the work on another copy: a disk that hangs gives false.
- */
+/* Whether place_look() gives PLACE_MISSING. A disk that does not answer
+ * promptly gives false, so that it cannot block the work on another copy. */
 bool place_is_missing(struct profiledb *db, const char *directory,
                       const char *name, const char *staging);
 
-/* Is the name taken, be it by a dangling link? */
+/* Whether DIRECTORY/NAME exists, even as a dangling symbolic link. */
 bool place_exists(const char *directory, const char *name);
 
-/* Do two paths lead to one directory? Those that are missing, or on a disk
- * that hangs, do if they differ only in "." and slashes. */
+/* Whether two paths lead to the same directory. If one is missing or on a disk
+ * that hangs, only their spelling is compared. */
 bool place_is_same(const char *a, const char *b);
-bool place_is_spelled_alike(const char *a, const char *b); /* does not block */
+/* Whether two paths differ only in "." components and slashes. Does not
+ * block. */
+bool place_is_spelled_alike(const char *a, const char *b);
 
-/* Replace an absolute path (or NULL) by one without "..", so that it does not
- * depend on the directories that it leaves. Only a link that ".." leaves is
- * resolved. Returns true if the path has changed. */
+/* Remove the ".." components from the absolute `*path` (may be NULL), so that
+ * it stays valid when the directories before them are deleted. Only a symbolic
+ * link just before a ".." is resolved. Returns true if `*path` was freed and
+ * replaced. */
 bool place_resolve_parents(char **path);
 
-/* Is `path`, as far as it exists, on the file system of `other`? */
+/* Whether `path`, or its deepest existing ancestor, is on the same file system
+ * as `other`. */
 bool place_is_on_disk_of(const char *path, const char *other);
 
-/* False for an empty or a missing directory. */
+/* Returns false for an empty or a missing directory. A file, or a directory
+ * that we may not read, gives true. */
 bool place_has_entries(const char *path);
 
-/* The reason where nothing more is known; free(). Does not block. */
+/* Returns the message for a missing copy whose cause is unknown; free(). Does
+ * not block. */
 char *place_missing_text(const char *directory, const char *name);
 
-/* P2P_ENOENT when `path` is or lies below a missing or empty directory that is
- * a mount point, by the profile or by fstab. Nothing may be written there. */
+/* Returns P2P_ENOENT if `path` is at or below an unmounted mount point whose
+ * directory is missing or empty; nothing may be written there. Otherwise
+ * returns 0. Mount points are those that the profile remembers, and those in
+ * fstab. */
 int place_check_mounted(struct profiledb *db, const char *path, struct err *e);
 
-/* Remember the mount points on the way to `path`, as far as it exists. */
+/* Remember the mount points along `path`, as far as it exists. */
 void place_note(struct profiledb *db, const char *path);
 
-/* For an item whose mounts were never noted: if it is missing, remember the
- * likely mount point, unless that lies on `device` (0: not known) and is not
- * taken for a bind mount. */
+/* For an item whose mount points were never recorded: if it is missing, guess
+ * its mount point and remember it. A directory on the item's own `device` (0:
+ * unknown) is ruled out, unless `may_be_bound` says that the item may be on a
+ * bind mount. */
 void place_infer(struct profiledb *db, const char *directory, const char *name,
                  uint64_t device, bool may_be_bound);
 
 /* A served directory also remembers which disk it saw at its top and at each
- * mount point below, under the prefix from place_served_prefix(); free(). */
-#define PLACE_UNSEEN UINT64_C(3) /* no mounts_identity() is this */
+ * mount point below. PLACE_UNSEEN stands for a disk that has not been seen
+ * yet. */
+#define PLACE_UNSEEN UINT64_C(3) /* never a mounts_identity() */
 struct place_mount {
-    uint64_t identity; /* 0: it is no mount point */
+    uint64_t identity; /* mounts_identity(); 0: not a mount point */
     bool is_away;      /* not stored */
     char path[];       /* relative; "" for the top */
 };
+/* Returns the prefix of the database keys for this served directory; free(). */
 char *place_served_prefix(const char *group, const char *top);
 
-/* A map by path, with values to free(). While the top is PLACE_UNSEEN it
- * includes the mount points that are known from items. */
+/* Returns a map from path to struct place_mount; map_free(map, free). If the
+ * top is PLACE_UNSEEN, the map includes the mount points below `top` that are
+ * known from items. */
 struct map *place_served_load(struct profiledb *db, const char *prefix,
                               const char *top);
+/* Returns the entry for `path`, and adds one if the map has none. */
 struct place_mount *place_served_get(struct map *mounts, const char *path);
+/* Store the disk's identity for `path`; 0 deletes the entry. */
 void place_served_store(struct profiledb *db, const char *prefix,
                         const char *path, uint64_t identity);
 

@@ -24,7 +24,8 @@
 #define DAMAGE_KEY "mass change %s/%s/%s" /* group id, by, name */
 
 /* Kept files are not verified, so an edit does not change their owner. A
- * leftover needs no entry, because release 0.8 wrote none. */
+ * leftover is recognised even without an entry in the list, because release 0.8
+ * wrote none. */
 enum file_owner provenance_owner(bool is_selected,
                                  const struct kept_file *listed,
                                  bool is_unmodified)
@@ -70,7 +71,7 @@ static char *own_key(const struct storage_stamp *s)
     return mem_printf("displaced %" PRIu64 " %" PRId64, s->size, s->mtime_ns);
 }
 
-/* Both take `key`. */
+/* put() and has() free `key`. */
 static void put(struct profiledb *db, char *key)
 {
     profiledb_put(db, PROFILEDB_META, key, strlen(key), "1", 1);
@@ -109,7 +110,8 @@ void provenance_note_own(struct profiledb *db, int dir, const char *path)
     }
 }
 
-/* Without a whole base, the file may be an old one of hers. */
+/* Unless the previous version was here in full, the file may be an older one of
+ * the author's, so it is not recorded. */
 void provenance_note_arrival(struct profiledb *db,
                              const struct item_record *copy, int dir,
                              const char *path)
@@ -128,7 +130,8 @@ bool provenance_is_edit(struct profiledb *db, const struct item_record *copy,
     return has(db, edit_key(copy, inside));
 }
 
-/* The same place may be named through a symbolic link. */
+/* The directory is resolved, because the same path may also be reached through
+ * a symbolic link. */
 static char *original_key(const char *path)
 {
     const char *name = strrchr(path, '/');

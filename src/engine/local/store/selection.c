@@ -16,7 +16,7 @@
 #include "wire/ignore.h"
 #include "wire/manifest.h"
 
-enum { RENAME_SAMPLE = 32 /* files of a vanished directory to look for */ };
+enum { RENAME_SAMPLE = 32 /* files to sample when a directory vanishes */ };
 
 /* A selection is the first node of a linked list of its words. */
 struct file_selection {
@@ -27,7 +27,8 @@ struct file_selection {
 
 /* ---- The list of words -------------------------------------------------- */
 
-/* Returns the link after the new word, where appending goes on at no cost. */
+/* Appends a word. Returns its `next` link, so that the caller can append more
+ * without walking the list again. */
 static struct file_selection **
 add_word(struct file_selection **s, enum selection_kind kind, const char *text)
 {
@@ -135,8 +136,8 @@ struct file_selection *selection_merge(const struct file_selection *s,
         } else if (w->kind != SELECT_END_EXCEPTION) {
             add_unique(&merged, w->kind, w->text);
         }
-        /* An exclusion ends its file's exception only if it is new, because a
-         * rule repeats its exclusions at each update. */
+        /* An exclusion removes its file's exception only if it is new, because
+         * a follow rule repeats its exclusions at each update. */
         if (w->kind == SELECT_END_EXCEPTION ||
             (w->kind == SELECT_EXCLUDE &&
              !selection_has(s, w->kind, w->text))) {
@@ -216,7 +217,7 @@ static char *resolve(const struct manifest *m, const char *word)
     return path;
 }
 
-/* Whether a path of `m` is a file, whose number is then in `*file`. */
+/* Whether `path` is a file of `m`. If so, `*file` is its index. */
 static bool is_file(const struct manifest *m, const char *path, size_t *file)
 {
     return path != NULL && choice_find(m, path, strlen(path), file) > 0 &&
@@ -247,7 +248,7 @@ static char *path_of(const struct file_selection *w, const struct manifest *m)
     return path != NULL ? path : mem_strdup(word);
 }
 
-/* Adds the pattern that matches just this path. */
+/* Adds a pattern that matches exactly this path, with wildcards escaped. */
 static void add_path(struct file_selection **patterns, const char *path)
 {
     char *escaped = mem_calloc(2, strlen(path) + 1), *to = escaped;
@@ -337,7 +338,8 @@ void selection_admit(struct file_selection **changes, const struct manifest *m,
 
 /* ---- Renamed directories ------------------------------------------------ */
 
-/* Returns the ONLY word that `w` is or comes from; NULL for other kinds. */
+/* Returns the text of an ONLY word, or of the ONLY word that a RENAMED word
+ * comes from; NULL for other kinds. */
 static const char *origin_of(const struct file_selection *w)
 {
     const char *at = w->kind == SELECT_RENAMED ? strstr(w->text, "//") : NULL;
@@ -364,8 +366,8 @@ static void add_renamed(struct file_selection **s, const char *path,
     free(text);
 }
 
-/* Whether `m` has a directory at this path that `old` did not have. One that
- * has replaced another is recognised by the loss of that one's first file. */
+/* Whether `m` has a directory at this path that `old` did not have. If `old`
+ * had one too, it counts as replaced when its first file is gone or changed. */
 static bool is_new_directory(const char *path, size_t length,
                              const struct manifest *old,
                              const struct manifest *m)
@@ -379,9 +381,10 @@ static bool is_new_directory(const char *path, size_t length,
            memcmp(m->files[now].root, f->root, sizeof f->root) != 0;
 }
 
-/* Adds the new directory in which `m` has the file `f` of `old`, with the same
- * content and the same last `kept` bytes of its path. Of several equal files,
- * the one whose path ends most like that of `f` is taken. */
+/* Looks in `m` for the file `f` of `old`, and adds its new directory as a
+ * RENAMED word. The file must have the same content, and the same last `kept`
+ * bytes of its path. Of several such files, the one with the longest common
+ * path suffix is taken. */
 static void follow_file(struct file_selection **s, const char *origin,
                         const struct manifest_file *f, size_t kept,
                         const struct manifest *old, const struct manifest *m)
@@ -432,8 +435,8 @@ static void follow_word(struct file_selection **s,
     free(path);
 }
 
-/* The RENAMED words come first, so that repeating a rule's words gives an equal
- * selection. */
+/* The RENAMED words come first, so that repeating a follow rule's words gives
+ * an equal selection. */
 struct file_selection *selection_update(const struct file_selection *s,
                                         const struct file_selection *changes,
                                         const struct manifest *old,
@@ -477,7 +480,8 @@ const char *selection_lost_word(const struct file_selection *s,
 
 /* ---- From words to files ------------------------------------------------ */
 
-/* Returns NULL if `s` has no word of that kind. */
+/* Compiles the words of one kind into a matcher. Returns NULL if `s` has
+ * none. */
 static struct ignore *compile(const struct file_selection *s,
                               const struct manifest *m,
                               enum selection_kind kind)
@@ -559,8 +563,8 @@ bool selection_matcher_excludes(const struct selection_matcher *f,
            !either_matches(f->exception, path, NULL, is_directory);
 }
 
-/* `follows_mismatch`: the previous file did not match, so the directories that
- * both are in need no second test. */
+/* `follows_mismatch` says that the previous file did not match. If `f` is in
+ * the same directory, its parent directories need not be tested again. */
 static bool file_matches(const struct ignore *g, const struct manifest_file *f,
                          bool follows_mismatch)
 {

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: MIT */
-/* selection: the words of --only and --exclude, and the files that they select
- * in any version of an item. No other module reads or writes their stored text.
- * No I/O.
+/* selection: the arguments ("words") of --only and --exclude, and the files
+ * that they select in any version of an item. No other module reads or writes
+ * their stored text. No I/O.
  *
- * A selection is an ordered list of words. Each is a path from the item's top,
- * or a pattern if it has a wildcard and names no path. NULL is the selection
- * without words, and selects every file. A list of changes has the same type:
- * see selection_merge().
+ * A selection is an ordered list of words. Each is a path relative to the
+ * item's top directory, or a pattern if it has a wildcard and names no existing
+ * path. NULL is the empty selection, and selects every file. A list of changes
+ * to a selection has the same type: see selection_merge().
  */
 #ifndef P2P_ENGINE_SELECTION_H
 #define P2P_ENGINE_SELECTION_H
@@ -18,15 +18,17 @@
 struct buf;
 struct file_selection;
 
-/* A kind is stored as the first character of its line, except for the last. */
+/* A word is stored as one line that begins with the character of its kind.
+ * SELECT_PATTERN words are stored without it. */
 enum selection_kind {
     SELECT_EXCLUDE = '-',
     SELECT_ONLY = '+',      /* if there are any, all else is excluded */
-    SELECT_EXCEPTION = '=', /* a file that neither of them excludes */
-    /* Only in changes: ends the exception of that file. */
+    SELECT_EXCEPTION = '=', /* a file that is selected despite those two */
+    /* Only in a list of changes: removes the exception for that file. */
     SELECT_END_EXCEPTION = '!',
-    /* "PATH//WORD": a path that the ONLY word has had in this copy's item. It
-     * is selected too, for as long as that word stays. */
+    /* "PATH//WORD": an old or new path of what the ONLY word WORD named, after
+     * a rename in the item. PATH is selected too, for as long as that word
+     * stays. */
     SELECT_RENAMED = '>',
     /* A pattern of `get --only`. It adds new files to a partial copy, and is
      * never in one selection with the other kinds. */
@@ -35,7 +37,7 @@ enum selection_kind {
 
 /* ---- Building. A NULL `*s` is allocated with its first word. ---- */
 
-/* Appends each line of `typed`, which may be NULL. */
+/* Appends each line of `typed` as a word of this kind. `typed` may be NULL. */
 void selection_add(struct file_selection **s, enum selection_kind kind,
                    const char *typed);
 void selection_append(struct file_selection **s,
@@ -43,35 +45,43 @@ void selection_append(struct file_selection **s,
 struct file_selection *selection_copy(const struct file_selection *s);
 void selection_clear(struct file_selection **s); /* frees it, and sets NULL */
 
-/* Returns `s` with `changes` applied and without duplicates, or NULL if that
- * excludes nothing. An empty word removes all earlier words of its kind. */
+/* Returns a new selection: `s` with `changes` applied and without duplicates,
+ * or NULL if that excludes nothing. An empty word removes all earlier words of
+ * its kind. */
 struct file_selection *selection_merge(const struct file_selection *s,
                                        const struct file_selection *changes);
 
-/* Like selection_merge(), for a copy that goes from version `old` to `m`. An
- * ONLY path that `m` lacks follows its files to their new directory. */
+/* Like selection_merge(), for a copy that is updated from version `old` to `m`.
+ * If `m` lacks the path of an ONLY word, the directories to which its files
+ * have moved are added as RENAMED words. */
 struct file_selection *selection_update(const struct file_selection *s,
                                         const struct file_selection *changes,
                                         const struct manifest *old,
                                         const struct manifest *m);
 
-/* Returns the first ONLY word that named files in an earlier version and names
- * none in `m`, also not by a rename; or NULL. It is borrowed from `s`. */
+/* Returns the first ONLY word that named files in an earlier version but names
+ * none in `m`, even through a rename; or NULL. It is borrowed from `s`. */
 const char *selection_lost_word(const struct file_selection *s,
                                 const struct manifest *m);
 
-/* Respells the END_EXCEPTION words of `*changes` as `m` spells those paths. */
+/* Rewrites the END_EXCEPTION words of `*changes` to the exact spelling that
+ * those paths have in `m`. */
 void selection_respell(struct file_selection **changes,
                        const struct manifest *m);
 
-/* Adds to `*changes` what lets the files of `get --only` pass `filter`: a
- * file's exact path beats an exclusion, and a pattern or directory does not. */
+/* Adds words to `*changes` that let the lines of `get --only` pass `filter`.
+ * The exact path of an excluded file becomes an exception. A pattern or
+ * directory only extends the filter's ONLY words, if it has any, and so does
+ * not override an exclusion. */
 void selection_admit(struct file_selection **changes, const struct manifest *m,
                      const struct file_selection *filter, const char *only);
 
-/* Adds those lines of `only` that select files in later versions of `m`. */
+/* Adds the lines of `only` that are patterns, which choose files in later
+ * versions too. If there are patterns, the directories that `only` names are
+ * added as well. */
 void selection_add_patterns(struct file_selection **patterns,
                             const struct manifest *m, const char *only);
+/* Adds the patterns of `old` that `*patterns` lacks. */
 void selection_inherit_patterns(struct file_selection **patterns,
                                 const struct file_selection *old);
 
@@ -86,12 +96,14 @@ bool selection_has(const struct file_selection *s, enum selection_kind kind,
 bool selection_equal(const struct file_selection *a,
                      const struct file_selection *b);
 
-/* Returns the words of one kind, one a line, or NULL; free(). */
+/* Returns the words of one kind, one per line, or NULL if there are none;
+ * free(). */
 char *selection_words(const struct file_selection *s, enum selection_kind kind);
 
 /* ---- The stored text ---- */
 
-/* Accepts any text, and NULL. Patterns are read with selection_add(). */
+/* Parses the text that selection_pack() wrote. Accepts any text, and NULL.
+ * Stored SELECT_PATTERN words must be read with selection_add() instead. */
 struct file_selection *selection_parse(const char *stored);
 void selection_pack(struct buf *out, const struct file_selection *s);
 
@@ -102,7 +114,8 @@ void selection_pack(struct buf *out, const struct file_selection *s);
 struct bitfield *selection_files(const struct file_selection *s,
                                  const struct manifest *m);
 
-/* The other files, their sum, and the excluded links and empty directories. */
+/* Return the files that `s` does not select, their totals, and the excluded
+ * symbolic links and empty directories (extras). */
 struct bitfield *selection_excluded(const struct file_selection *s,
                                     const struct manifest *m);
 struct choice_sum selection_sum_excluded(const struct file_selection *s,
@@ -110,19 +123,21 @@ struct choice_sum selection_sum_excluded(const struct file_selection *s,
 struct bitfield *selection_excluded_extras(const struct file_selection *s,
                                            const struct manifest *m);
 
-/* The files that the lines of `get --only` name; all if `only` is NULL. Fails
- * like choice_resolve() if a line matches no file. */
+/* Sets `*out` to the files that the lines of `get --only` name, or to all files
+ * if `only` is NULL. Returns 0, or an error as from choice_resolve() if a line
+ * matches no file or is ambiguous. */
 int selection_choose(const struct manifest *m, const char *only,
                      struct bitfield **out, struct err *e);
 
-/* A selection compiled for the names of `m`, to test single paths. `other` is a
- * second path of the same entry, or NULL. */
+/* A selection compiled for the names of `m`, to test single paths. */
 struct selection_matcher {
     struct ignore *exclude, *only, *exception, *patterns;
 };
 struct selection_matcher selection_matcher_open(const struct file_selection *s,
                                                 const struct manifest *m);
 void selection_matcher_close(struct selection_matcher *f);
+/* Whether the selection excludes `path`. `other` is a second path of the same
+ * entry, or NULL. */
 bool selection_matcher_excludes(const struct selection_matcher *f,
                                 const char *path, const char *other,
                                 bool is_directory);

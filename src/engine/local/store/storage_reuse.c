@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* storage_reuse: blocks that need no peer: zeros, and those of a local file. */
+/* storage_reuse: fills blocks of a download without a peer: blocks of zeros,
+ * and blocks that a local file already has. Declared in storage.h. */
 #include "config.h"
 
 #include "engine/local/store/storage.h"
@@ -26,17 +27,17 @@
 
 enum { CLONE_LEAST = 4 * MANIFEST_BLOCK };
 
-/* A guess at the content of a piece. */
+/* A guess at the content of a piece. It is hashed before any of it is used. */
 struct old_piece {
     uint32_t piece;
     const struct manifest_file *file;
     int fd;
-    struct stat status; /* before it was read */
+    struct stat status; /* of the source `fd`, before it was read */
     bool is_in_place;   /* the source has it at the same offset */
     uint8_t *data;
-    merkle_hash *found; /* the leaves of `data` */
+    merkle_hash *found; /* the block hashes (Merkle leaves) of `data` */
     uint64_t offset;
-    uint32_t length; /* of the new piece; `data` is filled up with zeros */
+    uint32_t length; /* of the new piece; `data` is padded with zeros */
 };
 
 static int open_source(const struct storage_source *source, struct stat *status)
@@ -49,7 +50,8 @@ static int open_source(const struct storage_source *source, struct stat *status)
     return fd;
 }
 
-/* `start` may lie before the source's first byte. */
+/* Read and hash the source from the offset `start`, which may be negative.
+ * Bytes outside the file are zeros. Returns false if nothing could be read. */
 static bool read_old(struct old_piece *o, int64_t start)
 {
     const int64_t low = start > 0 ? start : 0, end = start + o->length;
@@ -95,7 +97,8 @@ const uint32_t *storage_find_twins(struct storage *s)
     if (s->twins != NULL) {
         return s->twins;
     }
-    random_fill(key, sizeof key); /* the roots are the author's choice */
+    /* A random key, because the author could choose roots that collide. */
+    random_fill(key, sizeof key);
     table = mem_calloc(slots, sizeof *table); /* by root: a file's index + 1 */
     twins = mem_calloc(count + 1, sizeof *twins);
     for (uint32_t i = 0; i < count; i++) {
@@ -146,7 +149,8 @@ static bool guess_in_place(struct storage *s, struct old_piece *o)
     return read_old(o, (int64_t)o->offset);
 }
 
-/* Behind an insertion or a cut, all has moved by the change of size. */
+/* After an insertion or a deletion, the rest of the file has moved by the
+ * change in size. */
 static bool guess_shifted(struct storage *s, struct old_piece *o)
 {
     const int64_t shift = o->status.st_size - (int64_t)o->file->size;
@@ -155,8 +159,9 @@ static bool guess_shifted(struct storage *s, struct old_piece *o)
     return shift != 0 && read_old(o, (int64_t)o->offset + shift);
 }
 
-/* A clone holds what was hashed only if the file has not changed since, which
- * a young ctime may not show. */
+/* Try to reflink the span from the source instead of writing it. The clone has
+ * the hashed data only if the source is unchanged since. A ctime from the last
+ * second or two cannot prove that, so such a file is not cloned. */
 static bool clone_span(struct storage *s, const struct old_piece *o,
                        uint32_t offset, uint32_t size)
 {
@@ -195,8 +200,8 @@ static int write_matches(struct storage *s, const struct old_piece *o,
 {
     const uint32_t count = bitfield_size(blocks);
     struct bitfield *matches = bitfield_new(count);
-    struct bitfield *holes =
-        bitfield_new(count); /* written apart, to stay so */
+    /* Zero blocks are written separately, so that they can stay holes. */
+    struct bitfield *holes = bitfield_new(count);
     merkle_hash root, zeros;
     int rv;
 

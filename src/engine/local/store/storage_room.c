@@ -27,7 +27,7 @@
 
 #define FAT_FILE_MAX UINT64_C(0xffffffff)
 
-enum { ROOM_PART = 20 /* the reserve is no more than this part of a disk */ };
+enum { ROOM_PART = 20 /* the reserve is at most 1/20 of the disk */ };
 
 uint64_t storage_free_space(const char *directory, uint64_t *reserve)
 {
@@ -72,7 +72,7 @@ uint64_t storage_unallocated(struct storage *s)
     return sum;
 }
 
-/* What 'ulimit -f' allows, where that is less than `size`; else 0. */
+/* Returns the limit of 'ulimit -f' if `size` exceeds it, else 0. */
 static uint64_t exceeded_limit(uint64_t size)
 {
     struct rlimit limit;
@@ -101,7 +101,8 @@ int storage_refuse_size(const struct storage *s, size_t file, struct err *e)
         name, units_size(size, size_text), s->directory);
 }
 
-/* FUSE hides the type, so the file gets its size now instead of later. */
+/* FUSE hides the type of the file system. So a file that FAT could not hold is
+ * created at its full size now, to see whether that fails. */
 static bool is_too_big(struct storage *s, int dir, size_t file)
 {
     uint64_t size = s->m->files[file].size;
@@ -124,7 +125,8 @@ static bool is_too_big(struct storage *s, int dir, size_t file)
     return is_refused;
 }
 
-/* Only what holds no data. */
+/* Remove the file that is_too_big() may have created, and its empty parent
+ * directories. A file that may hold data stays. */
 static void remove_attempt(const struct storage *s, int dir, size_t file)
 {
     char *path = storage_relative_path(s, file);

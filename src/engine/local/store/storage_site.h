@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* storage_site: where an item lies. */
+/* storage_site: the paths of an item on this computer, from which a storage is
+ * opened. */
 #ifndef P2P_ENGINE_STORAGE_SITE_H
 #define P2P_ENGINE_STORAGE_SITE_H
 
@@ -11,14 +12,14 @@ struct storage_site {
     const struct manifest *m;
     struct item_layout *layout; /* the paths below `name` */
     const char *directory;      /* absolute */
-    const char *name;           /* NULL: that of the manifest */
-    const char *staging;        /* beside it; NULL: "NAME.part" */
+    const char *name;           /* in `directory`; NULL: the manifest's name */
+    const char *staging;        /* temporary name; NULL: "NAME.part" */
 };
 
-/* A file on this computer that may have blocks of one that is downloaded. */
+/* A local file that may have blocks of a file being downloaded. */
 struct storage_source {
     char *directory;
-    char *path; /* beneath that; NULL: there is none */
+    char *path; /* relative to `directory`; NULL: there is no source */
 };
 
 #endif /* P2P_ENGINE_STORAGE_SITE_H */

@@ -12,7 +12,7 @@
 #include "wire/manifest.h"
 
 static const uint8_t block[MERKLE_BLOCK];
-static merkle_hash roots[MERKLE_LAYERS_MAX]; /* of 1, 2, 4... such blocks */
+static merkle_hash roots[MERKLE_LAYERS_MAX]; /* of 1, 2, 4... zero blocks */
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 
 static void make_roots(void)
