@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* mirror_parts: what a mirror is made of; for mirror*.c alone.
+/* mirror_parts: the internal state of a mirror (a served directory, in which
+ * each file is an item of its own). Private to this folder.
  *
- * mirror.c turns it on and off, serve_diff.c compares a scan with the index,
- * and mirror_work.c carries out the steps. They call each other in this order.
+ * mirror.c turns a mirror on and off, serve_diff.c compares each scan with the
+ * index, and mirror_work.c carries out the resulting steps. Each of these files
+ * calls only those that are named after it.
  */
 #ifndef P2P_ENGINE_MIRROR_PARTS_H
 #define P2P_ENGINE_MIRROR_PARTS_H
@@ -19,30 +21,42 @@
 #include "util/state.h"
 
 enum {
-    MIRROR_RETRY_MS = 5000, /* after the tracker was busy or did not answer */
-    MIRROR_PROBLEM_MS = 60000, /* after a full disk, here or at the tracker */
-    MIRROR_FULL_MS = 600000,   /* after a quota, which may be raised */
-    MIRROR_TRIM_MS = 15000,    /* after work, when its transfers are gone too */
-    MIRROR_RELEASE_MS = 500,   /* between looks at the files that are held */
-    MIRROR_PARALLEL = 8,       /* files hashed or published at once */
-    MIRROR_SMALL =
-        256 * 1024, /* bytes of files that mostly wait for the tracker */
+    /* Delay before a rescan when the tracker was busy or did not answer in
+     * time. */
+    MIRROR_RETRY_MS = 5000,
+    /* Delay before a rescan when a disk was full, here or at the tracker, or
+     * the tracker's cluster had no majority. */
+    MIRROR_PROBLEM_MS = 60000,
+    /* Delay before files over a quota are retried, since it may be raised. */
+    MIRROR_FULL_MS = 600000,
+    /* Delay from the last step to malloc_trim(), long enough for the steps'
+     * transfers to be gone too. */
+    MIRROR_TRIM_MS = 15000,
+    MIRROR_RELEASE_MS = 500, /* interval for polling the held files */
+    MIRROR_PARALLEL = 8,     /* files hashed or published at once */
+    /* A file of at most this many bytes spends most of its time waiting for the
+     * tracker, so the higher limit below applies to it. */
+    MIRROR_SMALL = 256 * 1024,
     MIRROR_PARALLEL_SMALL = 64,
-    MIRROR_NOTICES = 5, /* refused files that are told one by one */
+    MIRROR_NOTICES = 5, /* limit on notices about individual files */
 };
 
-/* A file that is not shared as long as it is as it was. */
+/* A file that was refused, and is not tried again until its stamp or its
+ * permissions change. */
 struct mirror_refusal {
     struct storage_stamp stamp;
     struct dirscan_rights rights;
     enum leftout_cause cause;
-    bool is_unpublished; /* taken out of the group: the rights do not matter */
+    /* Somebody withdrew the file from the group, so a change of its permissions
+     * does not bring it back. */
+    bool is_unpublished;
 };
 
-/* A scan that is being compared, a slice at each turn of the loop. */
+/* The comparison of a scan with the index. It runs in slices, one per turn of
+ * the loop, so that a large directory does not stall the engine. */
 struct mirror_plan {
-    struct dirscan *found;  /* borrowed from the watch; NULL: none */
-    struct bitfield *known; /* its files that have a row */
+    struct dirscan *found;  /* borrowed from the treewatch; NULL: idle */
+    struct bitfield *known; /* the files of `found` that have a row */
     size_t row_cursor, file_cursor;
     bool has_seen_rows;
     struct timer *timer;
@@ -56,29 +70,29 @@ struct mirror {
     struct state state;
     bool keeps_litter;
     enum lastignore_state ignore; /* of the last scan */
-    struct treewatch *watch;      /* while it is on */
+    struct treewatch *watch;      /* NULL unless the mirror is on */
     char *disks_prefix;
-    struct map *disks; /* place_served_load() */
+    struct map *disks; /* path -> struct place_mount */
     struct mirror_plan plan;
-    struct err away;        /* why its top is; else the code is 0 */
-    const char *away_cause; /* the same as a word for scripts */
+    struct err away;        /* why the directory is unavailable, or code 0 */
+    const char *away_cause; /* that reason as a keyword for scripts */
 
     struct map *refused; /* path -> struct mirror_refusal */
     struct map *held;    /* path -> struct mirror_hold */
     struct map *steps;   /* path -> struct mirror_step, waiting or under way */
-    struct map *names;   /* listed names of the shares under way */
+    struct map *names;   /* listed name -> running step of a new file */
     TAILQ_HEAD(, mirror_step) queue;
     unsigned running;
     struct timer *retry, *trim, *release;
-    int64_t planned_ms; /* when the last scan of all was compared */
-    int64_t asked_ms;   /* for the last scan of all that somebody waits for */
-    struct err problem; /* keeps it from being settled, until it passes */
-    struct err full;    /* a limit that no new file gets past */
+    int64_t planned_ms; /* when the last full scan was compared */
+    int64_t asked_ms;   /* when a command last asked for a full scan */
+    struct err problem; /* the error that holds up publishing, or code 0 */
+    struct err full;    /* the limit that keeps new files out, or code 0 */
 
     struct mirroranswer answer;
-    bool is_count_stale; /* the answer's figures */
-    bool is_settled;     /* once everything found was shared */
-    struct map *told;    /* path -> enum leftout_cause; each had a notice */
+    bool is_count_stale; /* the counts in `answer` need a full scan */
+    bool is_settled;     /* the initial publishing has finished */
+    struct map *told;    /* path of a scan failure -> enum leftout_cause */
     bool told_unwatched, told_full;
     unsigned notices;
     struct mirrornews shared, withdrawn;

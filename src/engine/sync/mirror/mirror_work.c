@@ -29,19 +29,19 @@
 #include "wire/manifest.h"
 
 struct mirror_step {
-    TAILQ_ENTRY(mirror_step) link; /* while it waits for its turn */
-    struct mirror *mirror;         /* NULL: given up */
-    struct dirscan_file file;      /* of a withdrawal only the path */
-    uint8_t hash[INDEX_HASH];      /* of the item before */
+    TAILQ_ENTRY(mirror_step) link; /* in the mirror's queue */
+    struct mirror *mirror;         /* NULL: canceled by mirror_work_end() */
+    struct dirscan_file file;      /* for a withdrawal only `path` is set */
+    uint8_t hash[INDEX_HASH];      /* the file's current item, if `has_old` */
     bool has_file, has_old, is_running, is_hashed;
     bool is_decayed;
-    bool has_changed; /* again, while it was running */
-    char *name;       /* as listed, while a new file is being shared */
-    uint64_t order;   /* of sharecmd */
+    bool has_changed; /* the file changed again while the step ran */
+    char *name;       /* its entry in the mirror's `names`, or NULL */
+    uint64_t order;   /* from sharecmd_order(), or 0 */
     int64_t planned_ms;
     struct publication *withdrawal;
-    struct manifest *restored; /* the tracker lacked the version to withdraw */
-    bool is_unlisted;          /* and has refused it as withdrawn */
+    struct manifest *restored; /* set by start_restoring(), else NULL */
+    bool is_unlisted; /* the tracker refused `restored` as already withdrawn */
 };
 
 bool mirror_work_path(const struct mirror *s, const struct index_row *row,
@@ -67,7 +67,8 @@ static void step_free(struct mirror_step *w)
     free(w);
 }
 
-/* Take it out of all lists. */
+/* Remove the step from the mirror's maps, and from the queue or the count of
+ * running steps. */
 static void step_detach(struct mirror_step *w)
 {
     struct mirror *s = w->mirror;
@@ -154,7 +155,8 @@ static bool stays_held(const struct mirror *s, const struct mirror_hold *h)
     return h->needs_journal || treewatch_is_in_use(s->watch, h->path, h->size);
 }
 
-/* Rest is no event, and the close of a file is none for its sidecars. */
+/* Held files are polled, because no event says that a file has become quiet,
+ * and closing a file gives no event for its sidecars (sidecar.h). */
 void mirror_work_on_release(void *mirror)
 {
     struct mirror *s = mirror;
@@ -183,8 +185,8 @@ void mirror_work_on_release(void *mirror)
     }
 }
 
-/* Later changes may never end, so after a while only the earlier steps count.
- */
+/* A busy directory may never become idle. So after BACKLOG_FLUSH_MS only the
+ * steps that were planned by then, or by the last full scan, are waited for. */
 bool mirror_work_is_flushed(const struct mirror *s, int64_t since_ms)
 {
     int64_t late_ms = since_ms + BACKLOG_FLUSH_MS;
@@ -256,7 +258,8 @@ bool mirror_work_is_running(const struct mirror *s, const char *path)
     return w != NULL && w->is_running;
 }
 
-/* Orders that are under way end by themselves, and find nobody. */
+/* A share that is running may outlive the mirror. Its callback then finds
+ * w->mirror NULL and only frees the step. */
 void mirror_work_end(struct mirror *s)
 {
     struct mirror_step *w;
@@ -275,7 +278,8 @@ void mirror_work_end(struct mirror *s)
     }
 }
 
-/* The item before, unless it has gone or has got another place meanwhile. */
+/* The row of the item that the step replaces or withdraws. NULL if there is
+ * none, or if it was removed or moved since the step was planned. */
 static struct index_row *old_row(const struct mirror_step *w)
 {
     struct index_row *row =
@@ -290,7 +294,8 @@ static struct index_row *old_row(const struct mirror_step *w)
 
 /* ---- Outcomes ------------------------------------------------------------ */
 
-/* Remember that this file, as it is, cannot be shared; `text` says why. */
+/* Record that the file cannot be shared until it changes, and report the reason
+ * `text`. */
 static void refuse(struct mirror *s, const struct mirror_step *w, int code,
                    const char *text)
 {
@@ -313,13 +318,15 @@ static void refuse(struct mirror *s, const struct mirror_step *w, int code,
     }
 }
 
-/* Files past a limit, which are tried again when there may be room. */
+/* The number of files that a limit on items keeps out. They are retried
+ * later. */
 static unsigned count_surplus_files(const struct mirror *s)
 {
     return s->answer.left_out.totals[LEFTOUT_TOO_MANY];
 }
 
-/* A new session wakes the mirror by itself. */
+/* Record an error that is not the fault of one file, and schedule a retry. A
+ * lost connection needs no timer, since the next session wakes the mirror. */
 static void note_problem(struct mirror *s, int code, const char *text)
 {
     if (s->problem.code == 0) {
@@ -366,7 +373,7 @@ static void note_shared(struct mirror *s, struct mirror_step *w, int code,
         mirroranswer_refuse(&s->answer, &w->file, LEFTOUT_TOO_MANY);
     } else if (mirrorplan_is_transient(code) || err_is_no_room(code)) {
         note_problem(s, code, text);
-        mirror_work_drop_all(s); /* each would be hashed in vain */
+        mirror_work_drop_all(s); /* the others would be hashed in vain */
     } else {
         refuse(s, w, code, text);
     }
@@ -405,8 +412,10 @@ static void on_restored(void *arg, int code, const char *text)
     step_end(w);
 }
 
-/* The tracker may list the version before one that was shared without it, and
- * holders would bring it the later one. So it gets that one to withdraw. */
+/* Upload a version that the tracker lacks, so that it can be withdrawn. If the
+ * version was shared while the tracker was offline, the tracker may still list
+ * the previous one, and seeders would bring it the later one. Returns false if
+ * this was tried before or cannot start. */
 static bool start_restoring(struct mirror *s, struct mirror_step *w,
                             const struct index_row *row)
 {
@@ -432,7 +441,8 @@ static void on_withdrawn(void *arg, int code, const char *text)
     if (code == P2P_ENOENT && row != NULL && start_restoring(s, w, row)) {
         return;
     }
-    /* Somebody else's item is only forgotten here. */
+    /* On P2P_EACCES the item is another member's, and is only forgotten
+     * locally. */
     if (code != 0 && code != P2P_ENOENT && code != P2P_EACCES) {
         note_problem(s, code, text);
     } else if (row != NULL) {
@@ -469,7 +479,9 @@ static void on_left_out(void *arg, const struct leftout *l)
     w->is_decayed = l->totals[LEFTOUT_DECAYED] > 0;
 }
 
-/* Two paths may give one name; false when the other was first. */
+/* Reserve the name under which the group will list a new file. Two paths can
+ * map to one name ("a/b" and "a--b"); returns false if the other path has
+ * it. */
 static bool take_name(struct mirror *s, struct mirror_step *w)
 {
     char *name = mirrorplan_listed_name(w->file.path, false);
@@ -490,7 +502,9 @@ static bool take_name(struct mirror *s, struct mirror_step *w)
     return is_free;
 }
 
-/* An item keeps its name, whatever becomes of the file that had the other. */
+/* An existing item keeps its name, even if it has the fallback name of a
+ * collision and the other file is gone. Returns false if the group is not
+ * ready. */
 static bool start_sharing(struct mirror *s, struct mirror_step *w,
                           const struct index_row *old)
 {
@@ -517,7 +531,8 @@ static bool start_sharing(struct mirror *s, struct mirror_step *w,
     return w->order != 0;
 }
 
-/* The current item of a file that is served to `group`. */
+/* The current row of the file at the absolute `path` that is served to `group`,
+ * or NULL. */
 static struct index_row *row_at(const struct core *c, const char *group,
                                 const char *path)
 {
@@ -597,7 +612,8 @@ static bool start_withdrawal(struct mirror *s, struct mirror_step *w,
     return w->withdrawal != NULL;
 }
 
-/* False when the step is over at once. */
+/* Start a step. Returns false if nothing was started; the caller frees the
+ * step. */
 static bool start(struct mirror *s, struct mirror_step *w)
 {
     const struct index_row *old = old_row(w);
@@ -605,7 +621,7 @@ static bool start(struct mirror *s, struct mirror_step *w)
     if (publication_check(s->core, s->group, &s->problem) < 0) {
         return false;
     }
-    if (treewatch_is_in_use(s->watch, w->file.path, 1)) { /* since the plan */
+    if (treewatch_is_in_use(s->watch, w->file.path, 1)) { /* newly in use */
         mirror_work_hold(s, w->file.path, w->has_file ? &w->file : NULL, old);
         return false;
     }
@@ -628,7 +644,7 @@ static void tell_full(struct mirror *s)
 {
     unsigned surplus = count_surplus_files(s);
 
-    if (surplus > 0 && s->full.code == 0) { /* the scan has stopped */
+    if (surplus > 0 && s->full.code == 0) { /* the scan hit its limit */
         (void)index_check_room(s->core->index, DIRSCAN_FILES_MAX + 1, &s->full);
     }
     if (surplus > 0 && (!s->told_full || mirroranswer_is_due(&s->answer))) {
@@ -643,7 +659,7 @@ static void tell_full(struct mirror *s)
     }
 }
 
-/* Nothing is left to do. */
+/* Called when no step or scan is left: report the results, or the error. */
 static void settle(struct mirror *s)
 {
     unsigned served = mirroranswer_count_served(&s->answer);
@@ -671,8 +687,9 @@ static void settle(struct mirror *s)
     }
 }
 
-/* A running step may have its row already, so near the limit of items a new
- * file waits until the count is exact. */
+/* Whether the step may start now. A running step may already have its row and
+ * so be counted twice. Near the limit on rows, a new file therefore waits until
+ * no step is running. */
 static bool has_room(const struct mirror *s, const struct mirror_step *w)
 {
     if (!w->has_old && s->running > 0 &&

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* mirroranswer: the "serve" commands that wait for a directory, and the figures
- * that they are answered with.
- */
+/* mirroranswer: the reply to `serve`. Keeps the commands that wait for a served
+ * directory to be published, and the file counts that they are answered
+ * with. */
 #ifndef P2P_ENGINE_MIRRORANSWER_H
 #define P2P_ENGINE_MIRRORANSWER_H
 
@@ -16,12 +16,12 @@ struct dirscan;
 struct dirscan_file;
 struct map;
 
-/* A change that waits until its file is closed and quiet. */
+/* A change that is postponed (held) until its file is closed and quiet. */
 struct mirror_hold {
     int64_t since_ms;
     uint64_t size;
     bool is_new;        /* the file has no item yet */
-    bool needs_journal; /* at the last scan */
+    bool needs_journal; /* sidecar_is_needed() at the last scan */
     bool is_told;
     char path[];
 };
@@ -31,30 +31,38 @@ struct mirroranswer {
     const char *group, *directory; /* borrowed */
     const struct map *held;        /* borrowed: path -> struct mirror_hold */
     STAILQ_HEAD(, mirroranswer_wait) waits;
-    unsigned files;    /* of the last scan */
+    unsigned files;    /* found by the last full scan */
     unsigned refusals; /* how many of those are not shared */
-    unsigned failures; /* entries that the scan could not take */
+    unsigned failures; /* entries left out by the scan because of an error */
     uint64_t bytes;
     struct leftout left_out;
 };
 
-/* Start the figures anew; takes the left_out of `found`. */
+/* Reset the counts from a full scan. Takes over found->left_out. */
 void mirroranswer_count(struct mirroranswer *a, struct dirscan *found);
+/* Count a scanned file as not shared, for the reason `cause`. */
 void mirroranswer_refuse(struct mirroranswer *a,
                          const struct dirscan_file *file,
                          enum leftout_cause cause);
 
-/* A file that is shared was among those past the limit of the scan. False when
- * there were none. */
+/* Count a shared file of `size` bytes as served although the scan hit its file
+ * limit before reaching it. Returns false, and counts nothing, if no file is
+ * counted as over that limit. */
 bool mirroranswer_count_unseen(struct mirroranswer *a, uint64_t size);
 
+/* The number of scanned files, less the refused ones and the new ones that are
+ * still held. */
 unsigned mirroranswer_count_served(const struct mirroranswer *a);
+/* Add the held files to `out`, as LEFTOUT_BUSY. */
 void mirroranswer_list_held(const struct mirroranswer *a, struct leftout *out);
 
+/* Make the command `request` wait for mirroranswer_send(). */
 void mirroranswer_wait(struct mirroranswer *a, uint64_t request);
-bool mirroranswer_is_due(const struct mirroranswer *a); /* somebody waits */
+/* Whether any command is waiting. */
+bool mirroranswer_is_due(const struct mirroranswer *a);
 
-/* Answer all that wait: with the figures when `code` is 0. */
+/* Answer all waiting commands: with the counts if `code` is 0, else with that
+ * error and `text`. */
 void mirroranswer_send(struct mirroranswer *a, int code, const char *text);
 
 #endif /* P2P_ENGINE_MIRRORANSWER_H */

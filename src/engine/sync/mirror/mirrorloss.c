@@ -18,7 +18,7 @@
 
 enum { DAY_S = 86400 };
 
-/* By these a file is recognised after a move. */
+/* Identifies a file after a move. */
 struct size_and_date {
     uint64_t size;
     int64_t mtime_ns;
@@ -69,7 +69,9 @@ void mirrorloss_note(struct mirrorloss *l, const char *path,
     }
 }
 
-/* A file that has moved, or has its old content, is not lost. */
+/* Drop the entries of files that were only moved or have their old content
+ * again, and return how many remain. Those that were already old
+ * (MASSCHANGE_OLD_S) at the first loss are also added to *old. */
 static uint32_t count_lost(struct mirrorloss *l, uint32_t *old)
 {
     const struct lost_file *f;
@@ -102,7 +104,7 @@ void mirrorloss_judge(struct mirrorloss *l)
     if (2 * loss.lost < l->most) {
         mirrorloss_close(l);
     } else if ((is_many || masschange_is_most(loss)) && loss.lost > l->most) {
-        const uint32_t now = count_served(l); /* it may have grown */
+        const uint32_t now = count_served(l); /* files may be new */
 
         l->all = loss.all = MAX(MAX(now, l->all), loss.lost);
         l->most = is_many || masschange_is_most(loss) ? loss.lost : l->most;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* mirrors_parts: all that follows the disk. Only for this folder. */
+/* mirrors_parts: the state behind everything that publishes changes on disk
+ * automatically: served directories (mirrors) and watched items. */
 #ifndef P2P_ENGINE_MIRRORS_PARTS_H
 #define P2P_ENGINE_MIRRORS_PARTS_H
 
@@ -8,14 +9,17 @@
 #include "msgq/leftout.h"
 
 enum {
-    BACKLOG_FLUSH_MS = 3000,  /* the time that a flush gives a file to rest */
-    BACKLOG_NOTICE_MS = 4000, /* a file is busy so long before a notice */
+    /* How long a flush waits for files to become quiet. */
+    BACKLOG_FLUSH_MS = 3000,
+    BACKLOG_NOTICE_MS = 4000, /* how long a file is busy before a notice */
 };
 
-/* What a watch or a served directory does not publish. */
+/* The changes that a watch or a served directory has not published. */
 struct backlog_state {
-    const char *cause, *reason; /* of a stop, borrowed; else NULL */
-    struct leftout left_out;    /* relative paths */
+    /* If publishing has stopped, the reason as a keyword and as a sentence;
+     * else NULL. Borrowed. */
+    const char *cause, *reason;
+    struct leftout left_out; /* relative paths */
 };
 
 struct mirrors {
@@ -25,8 +29,8 @@ struct mirrors {
     struct treewatch_hub *hub;
     struct watches *watches;
     struct changes *changes;
-    struct map
-        *recovered; /* a set: the hashes that share_resume.c has taken up */
+    /* A set: the hashes of the shares that share_resume.c has taken up. */
+    struct map *recovered;
 };
 
 #endif /* P2P_ENGINE_MIRRORS_PARTS_H */

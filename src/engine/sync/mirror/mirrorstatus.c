@@ -36,11 +36,13 @@
 
 struct left_out_count {
     unsigned count;
-    struct leftout_entry first; /* of the gravest cause; free() its path */
-    const struct map *recent;   /* the watch's paths that change; or NULL */
+    /* The first entry with the most serious cause; free() its path. */
+    struct leftout_entry first;
+    const struct map *recent; /* the watch's `recent`, or NULL */
 };
 
-/* What the user has excluded is fine, and so is what no longer exists. */
+/* Count one left-out path, unless it is left out on purpose or no longer
+ * exists. */
 static void count_left_out(struct left_out_count *n, const void *path,
                            size_t length, enum leftout_cause cause)
 {
@@ -49,7 +51,8 @@ static void count_left_out(struct left_out_count *n, const void *path,
         cause == LEFTOUT_DOWNLOAD || cause == LEFTOUT_VANISHED) {
         return;
     }
-    /* Writing that file is what the note about hidden names advises. */
+    /* Do not count .p2pignore itself: the note on hidden names tells the user
+     * to write that file. */
     if (cause == LEFTOUT_TEMPORARY && length == strlen(EXCLUSION_FILE) &&
         memcmp(path, EXCLUSION_FILE, length) == 0) {
         return;
@@ -61,7 +64,8 @@ static void count_left_out(struct left_out_count *n, const void *path,
     }
 }
 
-/* A new directory is described by a file that keeps it waiting. free(). */
+/* Describe n->first; free() the result. For a new directory that is held back,
+ * name a file in it that keeps changing. */
 static char *describe_first(const struct left_out_count *n)
 {
     const size_t length = strlen(n->first.path);
@@ -82,8 +86,10 @@ static char *describe_first(const struct left_out_count *n)
     return text != NULL ? text : leftout_describe(&n->first);
 }
 
-/* `e` has the key, the group and the name. The cause is part of the key, so
- * that a dismissed symbolic link does not hide unreadable files. */
+/* Add one entry for the files counted in `n`, and free n->first.path. Here and
+ * below, the caller has set the key, group and name of `e`. The cause becomes
+ * part of the key, so that dismissing a note on a symbolic link does not hide
+ * unreadable files. */
 static void add_left_out(struct rows *list, struct status_entry e,
                          const char *place, struct left_out_count *n)
 {
@@ -112,7 +118,6 @@ static void add_left_out(struct rows *list, struct status_entry e,
     free(n->first.path);
 }
 
-/* `e` has the key, the group and the name. */
 static void add_lost_patterns(struct rows *list, struct status_entry e,
                               const char *place, enum lastignore_state state)
 {
@@ -141,7 +146,6 @@ static void add_lost_patterns(struct rows *list, struct status_entry e,
     free(key);
 }
 
-/* `e` has the key, the group and the name. */
 static void add_nested_ignore(struct rows *list, struct status_entry e,
                               const struct leftout *l)
 {
@@ -151,14 +155,17 @@ static void add_nested_ignore(struct rows *list, struct status_entry e,
         e.kind = STATUS_UNPUBLISHED;
         e.cause = "nested_ignore";
         e.key = key;
-        e.count = ignore_files_is_nested_on(); /* so a dismissed note returns */
+        /* A higher count makes a dismissed note appear again. */
+        e.count = ignore_files_is_nested_on();
         e.message = mem_strdup(l->warning);
         status_add(list, e);
         free(key);
     }
 }
 
-/* Takes the message. Without a tracker, the entry about that says it all. */
+/* Add a temporary entry for delayed publishing; takes e.message. Nothing is
+ * added while the tracker cannot be written to, which has an entry of its
+ * own. */
 static void add_delay(struct core *c, struct rows *list, struct status_entry e)
 {
     if (route_is_writable(c, e.group)) {
@@ -172,7 +179,8 @@ static void add_delay(struct core *c, struct rows *list, struct status_entry e)
 
 /* ---- Watches ------------------------------------------------------------- */
 
-/* `e` has the message. */
+/* Suggest a `revert` as the command of `e`, and append to e->message how many
+ * files it would move to the trash. */
 static void advise_revert(const struct item_watch *w,
                           const struct index_row *row, struct status_entry *e)
 {
@@ -190,7 +198,8 @@ static void advise_revert(const struct item_watch *w,
     free(operand);
 }
 
-/* Restoring loses nothing, where sharing would publish the loss. */
+/* Advise a revert unless no copy exists to restore from: a revert loses
+ * nothing, while sharing again would publish the loss. */
 static void advise_on_vanished(const struct item_watch *w,
                                const struct index_row *row, const char *name,
                                struct status_entry *e)
@@ -213,7 +222,8 @@ static void advise_on_vanished(const struct item_watch *w,
     }
 }
 
-/* No item can be empty. That is the everyday state of an outbox. */
+/* Whether a small folder fails only because it is empty, which no item can be.
+ * That is the normal state of an outbox, so it is not shown as a problem. */
 static bool is_emptied(const struct item_watch *w, const struct index_row *row)
 {
     return w->failure == P2P_EINVAL && w->is_directory && !w->is_away &&
@@ -251,7 +261,6 @@ static void add_stall(const struct item_watch *w, const struct index_row *row,
     free(name);
 }
 
-/* `e` has the key, the group and the name. */
 static void add_vanished_patterns(const struct item_watch *w,
                                   struct status_entry e, struct rows *list)
 {
@@ -272,7 +281,7 @@ static void add_vanished_patterns(const struct item_watch *w,
     free(key);
 }
 
-/* Has this new directory waited long enough for a note? */
+/* Whether the new directory `path` has been held back for ARRIVAL_NOTE_MS. */
 static bool is_overdue(const struct item_watch *w, const char *path)
 {
     const int64_t *since = map_get_text(w->arrivals, path);
@@ -281,7 +290,8 @@ static bool is_overdue(const struct item_watch *w, const char *path)
            loop_now_ms(w->core->loop) - *since >= ARRIVAL_NOTE_MS;
 }
 
-/* The census has the states of its row, such as paused or behind. */
+/* The states of the watch's row, such as paused or behind, are reported by
+ * statuscensus.c instead. */
 static void add_watch(const struct item_watch *w, struct rows *list)
 {
     const struct index_row *row =
@@ -313,7 +323,7 @@ static void add_watch(const struct item_watch *w, struct rows *list)
             (x->cause == LEFTOUT_ARRIVING && !is_overdue(w, x->path))) {
             continue;
         }
-        /* A file that was busy only for a moment has had no notice. */
+        /* Skip files that were busy too briefly to get a notice. */
         if (x->cause != LEFTOUT_BUSY ||
             map_get_text(w->told, x->path) != NULL) {
             count_left_out(&n, x->path, strlen(x->path), x->cause);
@@ -388,8 +398,9 @@ static void add_lost_files(const struct mirror *s, struct rows *list)
                 .key = s->directory,
                 .group = s->group,
                 .cause = STATUS_SERVED,
-                .count =
-                    s->loss.replaced / (s->loss.all / 4 + 1), /* quarters */
+                /* Counts in quarters of the directory, so that a dismissed note
+                 * returns after each further quarter. */
+                .count = s->loss.replaced / (s->loss.all / 4 + 1),
                 .message = mem_printf(
                     _("%u of the %u files of %s were changed or removed within "
                       "a day. If you did not mean that, members who had them "

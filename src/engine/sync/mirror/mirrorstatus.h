@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* mirrorstatus: what watches and served directories add to the list of what
- * needs a person. */
+/* mirrorstatus: the entries that watches and served directories add to the
+ * status list, which shows what needs the user's attention: stopped publishing,
+ * files that are left out, and lost files. */
 #ifndef P2P_ENGINE_MIRRORSTATUS_H
 #define P2P_ENGINE_MIRRORSTATUS_H
 
@@ -11,13 +12,16 @@ struct index_row;
 struct mirrors;
 struct rows;
 
-/* Returns how many of them the user has, stopped or not. */
+/* Append the entries to `list`. Returns how many watches and served directories
+ * the current user has, including stopped ones. */
 size_t mirrorstatus_add(const struct mirrors *v, struct rows *list);
 
+/* Whether `directory` is served to `group`. */
 bool mirrorstatus_serves(const struct mirrors *v, const char *group,
                          const char *directory);
 
-/* Does the watch of `row` leave out hidden or temporary names? */
+/* Whether the watch of `row` has left out files with hidden or temporary names.
+ * False if `row` has no watch. */
 bool mirrorstatus_has_hidden(const struct mirrors *v,
                              const struct index_row *row);
 

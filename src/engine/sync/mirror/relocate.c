@@ -26,7 +26,7 @@
 
 struct relocate {
     struct relocate_setup setup;
-    char *path, *parent; /* the latter ends with a slash */
+    char *path, *parent; /* `parent` ends with a slash */
     char *found;
 };
 
@@ -40,7 +40,8 @@ static void relocate_free(void *job)
     free(r);
 }
 
-/* A hidden or temporary name means that the folder was put away. */
+/* Worker. Hidden and temporary names are skipped: a folder that was renamed to
+ * one was put aside, and is not meant to be shared. */
 static void search(void *job)
 {
     struct relocate *r = job;
@@ -70,7 +71,7 @@ struct index_row *relocate_find_row(const struct relocate_setup *from)
                                              from->name, from->path);
 }
 
-/* A version that is under way gets its row at the old path. */
+/* Wait for a running share of the old path, which would store its row there. */
 int relocate_move(const struct relocate_setup *from, const char *to)
 {
     struct core *c = from->core;
@@ -86,7 +87,7 @@ int relocate_move(const struct relocate_setup *from, const char *to)
             return P2P_EBUSY;
         }
     }
-    if (strcmp(to, from->path) == 0) { /* it is back */
+    if (strcmp(to, from->path) == 0) { /* the folder is back at its old path */
         return P2P_EBUSY;
     }
     directory = mem_strndup(to, slash > to ? (size_t)(slash - to) : 1);

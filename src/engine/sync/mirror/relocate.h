@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* relocate: find a watched folder under a new name in the same directory,
- * and move its item there.
- */
+/* relocate: follows the rename of a watched folder. A worker searches the
+ * parent directory for the folder's directory id, and the item's row is then
+ * moved to the new path. */
 #ifndef P2P_ENGINE_RELOCATE_H
 #define P2P_ENGINE_RELOCATE_H
 
@@ -16,26 +16,31 @@ struct watches;
 struct relocate_setup {
     struct core *core;
     const char *group, *name; /* borrowed */
-    const char *path;         /* that is missing */
+    const char *path;         /* the old path, which is missing */
     uint64_t id;              /* mounts_directory_id() */
-    /* Once, later. 0 with the new path, P2P_ENOENT, or P2P_EBUSY. */
+    /* Called once, in a later turn of the loop. `code` is 0 if the item was
+     * moved to `path`, P2P_ENOENT if the folder was not found or the item
+     * cannot be moved, and P2P_EBUSY if it is worth trying again. */
     void (*on_done)(void *arg, int code, const char *path);
     void *arg;
 };
 
+/* Start the search. The result frees itself after on_done. */
 struct relocate *relocate_start(const struct relocate_setup *setup);
-void relocate_cancel(
-    struct relocate *r); /* No call follows. NULL is allowed. */
+/* Suppress the call of on_done, and the move. NULL is allowed. */
+void relocate_cancel(struct relocate *r);
 
-/* The item at `from->path`, also during its update; or NULL. */
+/* The row of the user's item at `from->path`, even while it is being updated;
+ * or NULL. */
 struct index_row *relocate_find_row(const struct relocate_setup *from);
 
-/* Without a search; the codes of on_done. transfer_read_first() comes before.
- */
+/* Move the item to the known path `to`, without a search. Returns the same
+ * codes as on_done. Call transfer_read_first() for the row beforehand. */
 int relocate_move(const struct relocate_setup *from, const char *to);
 
-/* Is a watch about to find its folder, with this mounts_directory_id(), at
- * `path`? */
+/* Whether the folder at `path`, whose mounts_directory_id() is `id`, is a
+ * watched folder that was renamed within its parent directory. If so, the watch
+ * is made to scan at once, so that it finds the new name. */
 bool relocate_is_expected(struct watches *all, const char *path, uint64_t id);
 
 #endif /* P2P_ENGINE_RELOCATE_H */

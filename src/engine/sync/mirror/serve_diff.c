@@ -29,16 +29,17 @@ enum { PLAN_SLICE = 4096 /* rows or files in one turn of the loop */ };
 
 /* ---- Away ---------------------------------------------------------------- */
 
-/* The served files below one mount point. */
+/* Counts of the served files below one mount point. */
 struct served_count {
     size_t all;
-    size_t fetched;   /* by p2ptui, so they say nothing about the disk */
-    size_t awaited;   /* `revert` is about to fetch them */
-    size_t present;   /* the others that the scan has found */
-    size_t unchanged; /* of those */
+    size_t fetched; /* written by p2ptui, so no evidence of which disk it is */
+    size_t awaited; /* missing, and about to be fetched by `revert` */
+    size_t present; /* other files that the scan has found */
+    size_t unchanged; /* present files whose size and mtime match */
 };
 
-/* Whether a download brings one of the user's files to `path` (PATH_MAX). */
+/* Whether `row` is a running download of one of the user's own files into this
+ * directory. If so, `path` (PATH_MAX bytes) gets its relative path. */
 static bool is_being_fetched(const struct mirror *s,
                              const struct index_row *row, char *path)
 {
@@ -48,7 +49,9 @@ static bool is_being_fetched(const struct mirror *s,
                               path);
 }
 
-/* A `serve` accepts any file of the right size, however it came there. */
+/* Count the served files below the relative path `top`. While a `serve` command
+ * waits, any file of the right size counts as unchanged, however it got
+ * there. */
 static struct served_count count_served(const struct mirror *s, const char *top,
                                         const struct map *reverts)
 {
@@ -111,7 +114,9 @@ static uint64_t identity_in(const struct dirscan *found, const char *path)
     return 0;
 }
 
-/* A top that is seen for the first time is only doubted when it is empty. */
+/* Whether the disk `now` may differ from the one that was recorded in `m`. A
+ * top directory that is seen for the first time is doubted only if it is
+ * empty. */
 static bool is_doubtful(const struct place_mount *m, uint64_t now,
                         const struct dirscan *found)
 {
@@ -125,8 +130,9 @@ static bool is_doubtful(const struct place_mount *m, uint64_t now,
             (now != m->identity || found->is_remounted || m->is_away));
 }
 
-/* Whether files that are missing on the disk `now` count as deleted. They do
- * not while the disk is absent, or is being restored file by file. */
+/* Whether the disk `now` is the served one, so that files missing from it count
+ * as deleted. They do not while the disk is absent, or is being restored file
+ * by file. */
 static bool is_served_disk(const struct mirror *s, const struct place_mount *m,
                            uint64_t now, const struct map *reverts)
 {
@@ -143,7 +149,8 @@ static bool is_served_disk(const struct mirror *s, const struct place_mount *m,
         mirroranswer_is_due(&s->answer)) {
         return n.unchanged > 0;
     }
-    /* A clone has most of the files from the moment it is mounted. */
+    /* Accept another disk only as a clone, which has most of the files from the
+     * moment it is mounted. */
     return n.unchanged > n.all / 2 &&
            (!m->is_away || s->plan.found->is_remounted);
 }
@@ -158,8 +165,9 @@ static bool is_empty_below(const struct dirscan *found, const char *top)
     return true;
 }
 
-/* Stored for a disk that an empty one of the same identity has replaced, as
- * with FAT. It matches no disk, so one restored file does not end the wait. */
+/* The identity that is stored when an empty disk with the same identity has
+ * replaced the served one, as can happen with FAT. It matches no disk, so that
+ * one restored file does not make all the others count as deleted. */
 enum { IDENTITY_LOST = 2 };
 
 static void check_disk(struct mirror *s, struct place_mount *m,
@@ -203,7 +211,7 @@ static bool is_away(const struct mirror *s, const char *path)
     return false;
 }
 
-/* Did the scan pass through this directory, or walk it? */
+/* Whether a partial scan has walked `directory`, or a path below it. */
 static bool was_met(const struct dirscan *found, const char *directory)
 {
     const void *key;
@@ -218,7 +226,8 @@ static bool was_met(const struct dirscan *found, const char *directory)
     return own == 0 || dirscan_covers(found, directory);
 }
 
-/* Did a scan of some paths meet only disks that are known and here? */
+/* Whether all disks that a partial scan has touched are present and have their
+ * recorded identity. */
 static bool disks_agree(const struct mirror *s, const struct dirscan *found)
 {
     const struct place_mount *m;
@@ -267,15 +276,17 @@ static bool is_as_refused(const struct mirror_refusal *before,
 {
     struct storage_stamp stamp = before->stamp;
 
-    /* An edit that keeps size and date ends decay. */
+    /* The ctime counts only for bit rot, where an edit that keeps size and
+     * mtime must end the refusal. */
     stamp.ctime_ns = before->cause == LEFTOUT_DECAYED ? stamp.ctime_ns : 0;
     return storage_stamp_compare(&stamp, &now->stamp) != STAMP_CHANGED &&
            (before->is_unpublished ||
             dirscan_same_rights(&before->rights, &now->rights));
 }
 
-/* Is the file a download from this group, or in one? Served again, it would go
- * back and forth between members who follow each other. */
+/* Whether the file is a download from this group, or lies inside one. Serving
+ * it again would send it back and forth between members who follow each
+ * other. */
 static bool is_download(const struct mirror *s, const struct dirscan_file *file)
 {
     char *path = mem_printf("%s/%s", s->directory, file->path), own[PATH_MAX];
@@ -298,7 +309,8 @@ static bool is_download(const struct mirror *s, const struct dirscan_file *file)
     return row != NULL;
 }
 
-/* Unless it is a download, or was refused as it is. */
+/* Queue a step to publish `file`, unless it is a download, or was refused and
+ * has not changed since. */
 static void share(struct mirror *s, const struct dirscan_file *file,
                   const struct index_row *row)
 {
@@ -325,14 +337,16 @@ static bool is_unchanged(const struct mirror *s, const struct index_row *row,
     const struct group *g = group_find(s->core, s->group);
     struct storage_stamp hashed = location_row_stamp(row);
 
-    /* A check that found other content has stamped the file anew. */
+    /* A damaged row may have a matching stamp, because the check that found
+     * other content has stamped the file again. */
     return row->state != INDEX_DAMAGED && row->is_original &&
            (g == NULL || strcmp(row->group_id, group_roster(g)->group) == 0) &&
            storage_stamp_compare(&hashed, &file->stamp) != STAMP_CHANGED;
 }
 
-/* A scan that stopped at its limit has not seen every row: these get one of
- * their own. */
+/* Handle a row whose file the scan did not find. If a full scan stopped at its
+ * file limit, the path gets a scan of its own. Otherwise the item is withdrawn,
+ * unless the scan may have missed the file. */
 static void compare_unseen(struct mirror *s, struct index_row *row,
                            const char *path)
 {
@@ -358,7 +372,8 @@ static void compare_row(struct mirror *s, struct index_row *row)
     location_row_set_origin(row, true);
     file = found != NULL ? dirscan_find(found, path) : NULL;
     if (found == NULL || is_away(s, path)) {
-        if (file == NULL || row->is_original) { /* a fetched file is offered */
+        /* A file that was fetched to this place is still offered. */
+        if (file == NULL || row->is_original) {
             (void)location_row_set_away(s->core, row, PLACE_UNMOUNTED, NULL);
         }
         return;
@@ -370,7 +385,7 @@ static void compare_row(struct mirror *s, struct index_row *row)
     (void)bitfield_set(s->plan.known, (uint32_t)(file - found->files));
     if (is_unchanged(s, row, file)) {
         mirror_work_drop(s, path);
-        if (file->needs_journal) { /* which has changes that no item has */
+        if (file->needs_journal) { /* its journal has unpublished changes */
             mirror_work_hold(s, path, file, row);
         } else {
             mirror_work_release(s, path);
@@ -381,7 +396,8 @@ static void compare_row(struct mirror *s, struct index_row *row)
     }
 }
 
-/* Without a directory among the paths, the index knows the rows by place. */
+/* Compare a partial scan that names only files. Their rows can be looked up by
+ * path, which avoids a pass over all rows. */
 static void compare_paths(struct mirror *s)
 {
     const void *key;
@@ -402,7 +418,7 @@ static void compare_paths(struct mirror *s)
     }
 }
 
-/* False when a slice is used up. */
+/* Compare up to PLAN_SLICE rows. Returns true once all rows are done. */
 static bool compare_rows(struct mirror *s)
 {
     struct mirror_plan *p = &s->plan;
@@ -437,7 +453,8 @@ static bool compare_files(struct mirror *s)
 
 /* ---- Scans --------------------------------------------------------------- */
 
-/* Only a withdrawal stays held without its file. */
+/* Remove the holds of files that are gone or unavailable. Only the withdrawal
+ * of an existing item stays held, while its path is in use. */
 static void release_gone(struct mirror *s)
 {
     const struct dirscan *found = s->plan.found;
@@ -472,7 +489,8 @@ void serve_diff_on_timer(void *mirror)
     mirror_work_run(s);
 }
 
-/* The new plan holds all of the old one. */
+/* A full scan finds every difference again, so the queued steps and the
+ * recorded errors are dropped. */
 static void begin_whole(struct mirror *s, struct dirscan *found)
 {
     if (s->problem.code != 0 || s->away.code != 0) {

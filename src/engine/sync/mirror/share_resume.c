@@ -29,7 +29,9 @@ struct share_resume {
     struct listing listing;
 };
 
-/* Has no later share taken its place? A watch publishes by itself. */
+/* Whether the share still needs finishing. It does not if this version or a
+ * later one has a row, or if the path has a watch, which publishes by
+ * itself. */
 static bool is_wanted(void *arg)
 {
     const struct share_resume *r = arg;
@@ -43,7 +45,9 @@ static bool is_wanted(void *arg)
                                       r->path)));
 }
 
-/* Files that have changed since are not published unasked. */
+/* After a transient error the next share_resume_run() tries again. If the files
+ * no longer match, the user is only warned: nobody asked to publish the
+ * changes. */
 static void on_end(void *arg, int code, const char *text)
 {
     struct share_resume *r = arg;

@@ -79,7 +79,8 @@ static bool is_same(const struct stat_compare_job *s, struct storage *storage,
                      (r->good == NULL || choice_is_whole(old, r->good));
 }
 
-/* A copy may lie on a disk that has no modes. */
+/* Whether the executable bit has changed. Only an original counts, since a
+ * download may lie on a disk that stores no modes. */
 static bool has_other_mode(const struct item_record *r, const struct tree *t,
                            const struct tree_file *f, uint32_t file)
 {
@@ -88,7 +89,8 @@ static bool has_other_mode(const struct item_record *r, const struct tree *t,
            t->has_modes;
 }
 
-/* `met` gets the numbers of the item's files that were found, plus 1. */
+/* Report the changed, new and renamed files. For each file of the manifest that
+ * is found, bit (index + 1) is set in `met`. */
 static void compare_files(struct stat_compare_job *s,
                           const struct hash_reuse *c, const struct tree *t,
                           struct bitfield *met)

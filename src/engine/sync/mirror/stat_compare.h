@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* stat_compare: finds an item's changed files by their metadata. Workers. */
+/* stat_compare: lists the files of a copy that are new, changed, renamed or
+ * removed, by comparing their metadata with the item's record. For workers. */
 #ifndef P2P_ENGINE_STAT_COMPARE_H
 #define P2P_ENGINE_STAT_COMPARE_H
 
@@ -15,17 +16,21 @@ struct leftout;
 struct stat_compare_job {
     const atomic_bool *cancel;
     const char *downloads; /* sharing_list_downloads(); or NULL */
-    /* Gets a row for each change, and then a file of the old size is hashed.
-     * NULL: only stamps are compared. */
+    /* If set, gets a row for each change, and a file that may have changed but
+     * kept its size is hashed to be sure. If NULL, only stamps are compared. */
     struct rows *rows;
-    struct leftout *left_out; /* takes that of the scan; or NULL */
+    struct leftout *left_out; /* receives the scan's list; or NULL */
+    /* The result: the number of changes of each enum change_kind. */
     uint32_t counts[CHANGE_REMOVED + 1];
 };
 
+/* Scan the copy of `item` and add its changes to `s`. Returns 0, or a negative
+ * error code if the scan fails. Blocks. */
 int stat_compare_run(struct stat_compare_job *s, const struct hash_reuse *item,
                      struct err *e);
 
-/* `from` may be NULL. */
+/* Append a change to `rows`; the strings are copied. `from` is the old path of
+ * a renamed file, else NULL. */
 void stat_compare_add_row(struct rows *rows, enum change_source source,
                           enum change_kind kind, const char *path,
                           const char *from, uint64_t size);

@@ -29,21 +29,25 @@
 #include "util/text.h"
 
 enum {
-    RESTLESS_WRITES = 4, /* in a row, each within SHARE_QUIET_MS */
-    QUEUE_MAX = 16384,   /* events; as many as the kernel keeps by default */
-    POLL_MS = 600000,    /* between scans for changes that give no event, */
-    POLL_ENTRY_MS = 10,  /* and so much more for each entry that was found */
-    DATE_SET_S = 2,      /* a write leaves mtime and ctime closer than this */
+    /* So many writes in a row, each within SHARE_QUIET_MS of the last, mark a
+     * file as in use. */
+    RESTLESS_WRITES = 4,
+    QUEUE_MAX = 16384,  /* queued events; the kernel's default limit */
+    POLL_MS = 600000,   /* interval of scans for changes without an event */
+    POLL_ENTRY_MS = 10, /* added to POLL_MS for each entry found */
+    /* If mtime and ctime are further apart than this, the mtime was set
+     * explicitly and not by a write. */
+    DATE_SET_S = 2,
 };
 
-/* Of a file and its sidecars, until they are quiet. */
+/* The recent writes to a file and its sidecars. Dropped once they are quiet. */
 struct activity {
     int64_t last_ms;
     unsigned writes;
 };
 
 struct treewatch_job {
-    struct treewatch *watch; /* NULL: nobody wants it any more */
+    struct treewatch *watch; /* NULL: the treewatch has been freed */
     struct treewatch_hub *hub;
     struct dirscan_request request;
     char *top, *group, *name;
@@ -53,14 +57,17 @@ struct treewatch_job {
     bool is_done;
     int64_t began_ms;
     struct dirscan found;
-    struct map *closed; /* a set: files that were written, and have no writer */
+    /* A set of files that were written. The worker removes those that may still
+     * have a writer. */
+    struct map *closed;
     bool has_unknown_writer;
     struct err err;
 };
 
-/* A stat() of the top, which needs no disk while inotify holds its inode. */
+/* A periodic stat() of the top, to notice that its path leads elsewhere. It
+ * needs no disk access while inotify holds the inode. */
 struct top_probe {
-    struct treewatch *watch; /* NULL: nobody wants it any more */
+    struct treewatch *watch; /* NULL: the treewatch has been freed */
     struct stat status;
     char top[];
 };
@@ -73,7 +80,7 @@ struct queued_event {
 };
 
 struct treewatch_hub {
-    int notify; /* or a code */
+    int notify; /* the inotify descriptor, or a negative error code */
     struct readable *events;
     LIST_HEAD(, treewatch) watches;
 };
@@ -84,22 +91,22 @@ struct treewatch {
     bool keeps_litter, has_unwatched;
     struct map *kept; /* as in dirscan_request */
     STAILQ_HEAD(, queued_event) queue;
-    const struct queued_event *last; /* of these */
+    const struct queued_event *last; /* tail of `queue`, or NULL */
     size_t queued;
     struct mounts_watch *mounts;
-    struct map *watched; /* watch number -> path of a directory */
-    struct map *open;    /* path -> created or written */
+    struct map *watched; /* watch descriptor -> relative path */
+    struct map *open;    /* path -> &created or &written */
     struct map *active;  /* stem -> struct activity */
     struct timer *soon, *look, *sweep, *next_probe, *deletion;
     struct top_probe *probe; /* under way, or NULL */
-    uint64_t device, inode;  /* of the top at the last scan of all */
+    uint64_t device, inode;  /* of the top, at the last full scan */
     int64_t scanned_ms;
-    int64_t soon_ms;    /* when that one ends */
-    int64_t away_ms;    /* the last pause for a missing top */
+    int64_t soon_ms;    /* when the timer `soon` fires */
+    int64_t away_ms;    /* current backoff for a missing top */
     int64_t confirm_ms; /* when a deletion of .p2pignore counts; 0: none */
     struct treewatch_job *scan;
 
-    /* What the next scan is for. */
+    /* What the next scan has to cover. */
     bool is_due, needs_all, has_directories, is_remounted, is_confirmed;
     struct map *paths;
 };
@@ -168,7 +175,9 @@ void treewatch_hub_scan(struct treewatch_hub *hub)
     }
 }
 
-/* Without a point, inotify tells whether a disk of this tree was unmounted. */
+/* `point` is NULL if the mount table changed and ended up as before. That needs
+ * a scan only without inotify, which would report an unmount within this
+ * tree. */
 static void on_mount(void *arg, const char *point)
 {
     struct treewatch *w = arg;
@@ -204,7 +213,7 @@ static void probe_done(void *arg)
     free(p);
 }
 
-/* After a mismatch, the next scan of all that succeeds starts the timer. */
+/* After a mismatch, probing pauses until the next successful full scan. */
 static void on_next_probe(void *arg)
 {
     struct treewatch *w = arg;
@@ -241,7 +250,8 @@ static void on_sweep(void *arg)
     }
 }
 
-/* A sidecar that changes shows a database in use at once. */
+/* Count a write to `path`. A single write to a sidecar is enough to mark its
+ * database as in use. */
 static void note_activity(struct treewatch *w, const char *path)
 {
     size_t stem = sidecar_stem(path);
@@ -262,7 +272,8 @@ static void note_activity(struct treewatch *w, const char *path)
     }
 }
 
-/* No event tells of writes from before a directory was watched. */
+/* Count recently modified sidecars as writes, since there are no events from
+ * before a directory was watched. */
 static void note_fresh_sidecars(struct treewatch *w, const struct dirscan *d)
 {
     int64_t now = clock_wall_ms();
@@ -303,13 +314,14 @@ static void on_entry_event(struct treewatch *w, const char *path,
     if (!e->is_directory && path[sidecar_stem(path)] != '\0') {
         char *stem = mem_strndup(path, sidecar_stem(path));
 
-        treewatch_scan(w, stem, TREEWATCH_GATHER_MS); /* it may need this one */
+        /* Whether the database can be published depends on this sidecar. */
+        treewatch_scan(w, stem, TREEWATCH_GATHER_MS);
         free(stem);
     }
 }
 
-/* A directory's own events come from its parent as well, unless it is the top.
- */
+/* Whether the event needs a full scan: it concerns a .p2pignore, or the top
+ * itself. The events of any other directory also arrive from its parent. */
 static bool concerns_all(const char *directory, const struct dirwatch_event *e)
 {
     return e->change != DIRWATCH_WRITTEN &&
@@ -328,7 +340,7 @@ static void on_event(void *arg, const struct dirwatch_event *e)
          (e->change == DIRWATCH_GONE && directory != NULL))) {
         w->confirm_ms = loop_now_ms(w->setup.loop) + TREEWATCH_DELETION_MS;
     }
-    if (e->change == DIRWATCH_LOST) { /* who knows what is closed by now */
+    if (e->change == DIRWATCH_LOST) { /* close events may be lost too */
         map_free(w->open, NULL);
         w->open = map_new();
         treewatch_scan(w, NULL, TREEWATCH_GATHER_MS);
@@ -338,7 +350,8 @@ static void on_event(void *arg, const struct dirwatch_event *e)
         on_mount(w, w->setup.top);
     } else if (concerns_all(directory, e)) {
         treewatch_scan(w, NULL, TREEWATCH_GATHER_MS);
-    } else if (e->change == DIRWATCH_ENDED) { /* perhaps by another watch */
+    } else if (e->change == DIRWATCH_ENDED) {
+        /* Another treewatch may have removed this inotify watch. */
         w->has_directories = true;
         treewatch_scan(w, directory, TREEWATCH_GATHER_MS);
     } else if (e->name != NULL && (w->setup.on_change != NULL ||
@@ -352,7 +365,9 @@ static void on_event(void *arg, const struct dirwatch_event *e)
     }
 }
 
-/* Which directory a watch number stands for is known when the scan is done. */
+/* Queue an event that arrives during a scan: the directories of new watch
+ * descriptors are known only when the scan is done. An overflow becomes
+ * DIRWATCH_LOST. */
 static void enqueue(struct treewatch *w, const struct dirwatch_event *e)
 {
     size_t size = e->name != NULL ? strlen(e->name) + 1 : 0;
@@ -384,7 +399,8 @@ static void drain_queue(struct treewatch *w, bool replays)
     w->queued = 0;
 }
 
-/* As the kernel does, so that a fast writer in another tree fills no queue. */
+/* Whether `e` repeats the last queued event. Repeats are merged, as in the
+ * kernel, so that a fast writer in another tree does not fill the queue. */
 static bool is_repeat(const struct treewatch *w, const struct dirwatch_event *e)
 {
     const struct dirwatch_event *last =
@@ -417,7 +433,8 @@ static void on_events(void *arg)
     dirwatch_read(hub->notify, broadcast, hub);
 }
 
-/* Trees that overlap get the same number for a directory. */
+/* Remove an inotify watch unless a treewatch still uses it. Overlapping trees
+ * get the same watch descriptor for a directory. */
 static void unwatch_if_unused(const struct treewatch_hub *hub, int number)
 {
     const struct treewatch *w = LIST_FIRST(&hub->watches);
@@ -449,8 +466,8 @@ static void scan_free(void *arg)
     free(n);
 }
 
-/* For a file whose writer cannot be found: its date was set last, or it has
- * rested for long. */
+/* Guess whether a file is closed when its writers cannot be determined: its
+ * mtime was set after the last write, or it has not changed for POLL_MS. */
 static bool seems_closed(int top, const char *path)
 {
     struct stat s;
@@ -461,7 +478,8 @@ static bool seems_closed(int top, const char *path)
             s.st_ctime <= clock_wall() - POLL_MS / 1000);
 }
 
-/* Setting a date looks like a write, and no close follows. */
+/* Reduce n->closed to the files that have no writer. This check is needed
+ * because setting an mtime gives a write event that no close event follows. */
 static void keep_closed(struct treewatch_job *n)
 {
     const int top = open(n->top, O_PATH | O_DIRECTORY | O_CLOEXEC);
@@ -492,7 +510,7 @@ static void forget_closed(struct treewatch *w, const struct map *closed)
     }
 }
 
-/* Of the paths that the next scan covers. */
+/* A new set of the paths in the next scan that were written and not closed. */
 static struct map *list_written(const struct treewatch *w)
 {
     const struct map *covered = w->needs_all ? w->open : w->paths;
@@ -516,7 +534,9 @@ static void scan_work(void *arg)
         map_count(n->closed) > 0) {
         keep_closed(n);
     }
-    /* Loaded only now: the scan recalls nothing, and so watches all. */
+    /* The stored patterns are loaded only after the scan, so that it does not
+     * apply those of a vanished .p2pignore, and watches those directories
+     * too. */
     if (n->nested.seen != NULL) {
         lastnested_load(&n->nested, n->nested_db, n->group, n->name);
         lastnested_store(&n->nested, n->nested_db, n->group, n->name, n->top,
@@ -524,7 +544,9 @@ static void scan_work(void *arg)
     }
 }
 
-/* A directory that was moved keeps its watch under the new path. */
+/* Record the inotify watches that the scan has added, and remove those of
+ * directories that it no longer found. A directory that was moved keeps its
+ * watch under the new path. */
 static void take_watches(struct treewatch *w, const struct dirscan *found)
 {
     struct map *fresh = map_new();
@@ -572,7 +594,7 @@ static void plan_polling(struct treewatch *w, const struct treewatch_job *n)
 {
     const struct dirscan *d = &n->found;
 
-    /* Only a scan of all can show that every directory is watched again. */
+    /* Only a full scan can show that every directory is watched again. */
     w->has_unwatched = d->is_unwatched || d->misses_events ||
                        (w->has_unwatched && d->paths != NULL);
     if (n->request.notify < 0 || d->is_unwatched) {
@@ -609,7 +631,9 @@ static void scan_done(void *arg)
         forget_closed(w, n->closed);
         note_fresh_sidecars(w, &n->found);
     }
-    drain_queue(w, true); /* what came meanwhile: is anything being written? */
+    /* Handle the events from during the scan first, so that on_scan knows which
+     * files are being written. */
+    drain_queue(w, true);
     if (n->hub->events != NULL) {
         on_events(n->hub);
     }

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: MIT */
-/* treewatch: follows a directory tree. Changes (dirwatch.h) are gathered, then
- * a worker scans only the paths that they name (dirscan.h). The whole tree is
- * scanned at first, after a mount, and when changes were lost. While the top
- * cannot be read, it is tried again at growing pauses.
+/* treewatch: watches a directory tree for changes. inotify events (dirwatch.h)
+ * are collected for a moment, then a worker scans only the paths that they name
+ * (dirscan.h). The whole tree is scanned at the start, after a mount, and when
+ * events were lost. While the top directory cannot be read, the scan is retried
+ * with backoff.
  *
- * inotify misses two things, which are polled: that a directory above the top
- * has moved, and changes that others make on a file system such as NFS.
+ * inotify misses two things, which are polled for: the move of a directory
+ * above the top, and changes that other hosts make on a file system such as
+ * NFS.
  */
 #ifndef P2P_ENGINE_TREEWATCH_H
 #define P2P_ENGINE_TREEWATCH_H
@@ -22,18 +24,21 @@ struct treewatch;
 struct treewatch_hub;
 
 enum {
-    TREEWATCH_GATHER_MS = 100, /* between an event and the scan; more come */
-    TREEWATCH_LOOK_MS =
-        60000,                /* between scans where the system tells nothing */
-    TREEWATCH_AWAY_MS = 8000, /* the longest pause for a missing top */
+    /* Delay from an event to its scan, so that one scan covers many events. */
+    TREEWATCH_GATHER_MS = 100,
+    /* Interval between full scans when inotify is unavailable or out of
+     * watches, and between checks that the top has not moved. */
+    TREEWATCH_LOOK_MS = 60000,
+    TREEWATCH_AWAY_MS = 8000, /* upper limit of the backoff for a missing top */
     TREEWATCH_DELETION_MS = 60000, /* see treewatch_note_pending() */
 };
 
-/* The one inotify instance of all watches, since a user has only 128. It is
- * freed after them. */
+/* The hub is the one inotify instance that all treewatches share, since a user
+ * may have only 128 by default. Free it after the treewatches. */
 struct treewatch_hub *treewatch_hub_new(void);
 void treewatch_hub_free(struct treewatch_hub *hub);
-void treewatch_hub_scan(struct treewatch_hub *hub); /* every tree, wholly */
+/* Request a full scan of every tree. */
+void treewatch_hub_scan(struct treewatch_hub *hub);
 
 struct treewatch_setup {
     struct treewatch_hub *hub;
@@ -41,61 +46,75 @@ struct treewatch_setup {
     struct disk_port *port;
     const char *top;       /* absolute and without links; borrowed */
     const char *state_dir; /* borrowed */
-    /* `found` is valid, and no other scan comes, until treewatch_go_on(). */
+    /* A scan has finished. `found` stays valid, and no other scan starts, until
+     * treewatch_go_on() is called. */
     void (*on_scan)(void *arg, struct dirscan *found);
     /* The top, or its .p2pignore, cannot be read. */
     void (*on_failure)(void *arg, const struct err *e);
-    /* If set, each path that changes comes here at once, hidden ones too, and a
-     * scan finds only directories; with `is_flat` only the top. */
+    /* If set, it is called at once for each path that changes, including hidden
+     * ones. Scans then find only directories, or with `is_flat` only the
+     * top. */
     void (*on_change)(void *arg, const char *path);
     bool is_flat;
-    /* If set, a scan stores this item's nested patterns (scan/lastnested.h). */
+    /* If set, each scan stores the patterns of the nested .p2pignore files
+     * (scan/lastnested.h) under `group` and `name`. */
     struct profiledb *nested_db;
     const char *group, *name; /* borrowed */
-    /* Makes `published` of struct dirscan_request. Or NULL. */
+    /* Returns a new set for `published` in struct dirscan_request, which the
+     * scan frees. May be NULL. */
     struct map *(*list_published)(void *arg, bool is_whole_scan);
     struct profiledb *ignore_db; /* as in struct dirscan_request */
-    bool is_new;                 /* the same */
+    bool is_new;                 /* likewise */
     void *arg;
 };
 
-/* Not inside a callback. The first scan follows treewatch_scan(). */
+/* Do not call these from a treewatch callback. Nothing is scanned or watched
+ * until the first treewatch_scan(). */
 struct treewatch *treewatch_new(const struct treewatch_setup *setup);
 void treewatch_free(struct treewatch *w); /* NULL is allowed */
 
-/* Why changes are only seen each TREEWATCH_LOOK_MS: a code, or 0. */
+/* Returns 0, or the error code that made inotify unavailable. Changes are then
+ * seen only every TREEWATCH_LOOK_MS. */
 int treewatch_problem(const struct treewatch *w);
 
-/* Have the scans found a directory whose changes may give no event? */
+/* Whether the scans have found a directory whose changes may produce no
+ * event. */
 bool treewatch_has_unwatched(const struct treewatch *w);
 
+/* Set whether later scans include junk files (litter). */
 void treewatch_keep_litter(struct treewatch *w, bool keeps_litter);
 
-/* The litter at this relative path is scanned from now on. */
+/* Include the junk file or directory at this relative path in later scans. */
 void treewatch_keep_path(struct treewatch *w, const char *path);
 
-/* Scan the file at the relative `path` (NULL: all) at most `delay_ms` later. */
+/* Request a scan of the relative `path`, or with NULL of the whole tree. It
+ * starts within `delay_ms`, or once the current scan has been released. */
 void treewatch_scan(struct treewatch *w, const char *path, int64_t delay_ms);
+/* Release the scan that was passed to on_scan, so that the next one can
+ * start. */
 void treewatch_go_on(struct treewatch *w);
 
-/* After a scan by others: does .p2pignore look deleted (scan/lastignore.h)? All
- * files may be about to go. So the deletion is confirmed, and all is scanned,
- * only when nothing has been removed for TREEWATCH_DELETION_MS. */
+/* Report whether .p2pignore looks deleted (scan/lastignore.h), after a scan
+ * that the caller made itself. The user may be deleting the whole tree, and the
+ * ignored files must not be published meanwhile. So the deletion is confirmed,
+ * and a full scan starts, only when nothing has been removed for
+ * TREEWATCH_DELETION_MS. */
 void treewatch_note_pending(struct treewatch *w, bool is_pending);
 bool treewatch_is_deletion_confirmed(const struct treewatch *w);
 
-/* The user has asked for the next scan, which confirms such a deletion. */
+/* Confirm such a deletion for the next scan, because the user has asked for
+ * that scan. */
 void treewatch_confirm_deletion(struct treewatch *w);
 
-/* Is a scan due, under way or in use? */
+/* Whether a scan is scheduled, running, or not yet released. */
 bool treewatch_is_busy(const struct treewatch *w);
 
-/* When the last scan of all began that has ended; 0: none has. */
+/* The start time of the last full scan that has ended, or 0 if none has. */
 int64_t treewatch_scanned_ms(const struct treewatch *w);
 
-/* Is the file, or one that belongs to it (sidecar.h), open for writing or
- * changing again and again? One of this `size` that was only created counts
- * when it is empty. */
+/* Whether the file at `path`, or one of its sidecars (sidecar.h), is open for
+ * writing or keeps changing. A file that was created, but not yet written or
+ * closed, counts only if `size` is 0. */
 bool treewatch_is_in_use(const struct treewatch *w, const char *path,
                          uint64_t size);
 

@@ -49,13 +49,20 @@
 enum {
     GATHER_MS = 100, /* so that a burst of changes is one version */
     RETRY_MAX_MS = 300000,
-    PAUSE_MS = 250,        /* after a version, */
-    PAUSE_HASHES = 128,    /* and 1 ms for so many of its files and pieces */
-    STREAK_MAX = 16,       /* versions in a row that lengthen it; */
-    STREAK_GAP_MS = 10000, /* such a gap ends the row */
-    RESCAN_FILES = 1000,   /* fewer are scanned whole in no time */
-    WHOLE_SCAN_MS =
-        600000, /* after a partial one, for changes without an event */
+    /* The pause after a version is PAUSE_MS, plus 1 ms for every PAUSE_HASHES
+     * of its files and pieces. */
+    PAUSE_MS = 250,
+    PAUSE_HASHES = 128,
+    /* With an older tracker the pause grows for up to STREAK_MAX versions in a
+     * row. A gap of STREAK_GAP_MS ends the streak. */
+    STREAK_MAX = 16,
+    STREAK_GAP_MS = 10000,
+    /* An item with fewer files is always scanned in full, which is fast
+     * enough. */
+    RESCAN_FILES = 1000,
+    /* Delay from a partial scan to a full one, which finds the changes that
+     * gave no event. */
+    WHOLE_SCAN_MS = 600000,
 };
 
 /* The changes of a path since it was last quiet. */
@@ -114,7 +121,8 @@ static struct item_watch *watch_of(const struct watches *all,
     return w;
 }
 
-/* Its row, which shows the watch from now on; or NULL. */
+/* Copy the watch's state to its row, and return the row; NULL if it has
+ * none. */
 static struct index_row *mark_row(const struct item_watch *w)
 {
     struct index_row *row =
@@ -164,7 +172,8 @@ static void end(struct item_watch *w)
     watch_free(w);
 }
 
-/* NULL: there is none any more. */
+/* Set why changes are not published, and warn if `text` is new. A NULL `text`
+ * clears the problem. */
 static void set_problem(struct item_watch *w, const char *cause,
                         const char *text)
 {
@@ -177,7 +186,8 @@ static void set_problem(struct item_watch *w, const char *cause,
     (void)mark_row(w);
 }
 
-/* The problem that remains while its disk is here. `text` may be NULL. */
+/* Set the problem from w->block, or clear it if the watch is not blocked.
+ * `text`, if not NULL, replaces the default message of BLOCK_VANISHED. */
 static void show_block(struct item_watch *w, const char *text)
 {
     if (w->block == BLOCK_VANISHED) {
@@ -201,7 +211,8 @@ static void show_block(struct item_watch *w, const char *text)
 
 /* ---- Publishing ---------------------------------------------------------- */
 
-/* In a folder an order tells whether the path counts, and what goes with it. */
+/* Report a path that keeps changing. For a folder this is left to a share,
+ * whose scan knows whether the path is ignored, and which files go with it. */
 static void name_busy(struct item_watch *w, const char *path)
 {
     if (w->is_directory) {
@@ -248,8 +259,9 @@ static void retry(struct item_watch *w)
     look_in(w, w->retry_ms);
 }
 
-/* Everybody reads the whole manifest of each version. An older tracker also
- * writes it whole, so there the pause grows. */
+/* Set the pause after a new version. It is proportional to the size of the
+ * manifest, which every member reads in full. An older tracker also writes it
+ * in full, so there the pause grows with each version in a row. */
 static void pause_after(struct item_watch *w, const struct index_row *row)
 {
     int64_t now = loop_now_ms(w->core->loop);
@@ -338,12 +350,14 @@ static void on_left_out(void *arg, const struct leftout *l)
         if (x.cause == LEFTOUT_ARRIVING) {
             w->is_partial = true;
             is_news = false;
-            note_change(w, "/"); /* look again; this names no path */
+            note_change(w, "/"); /* scan again later; "/" matches no file */
         } else if (x.cause == LEFTOUT_CHANGED) {
             x.cause = LEFTOUT_BUSY;
             w->is_partial = true;
             is_news = b != NULL && b->is_long;
-            if (b == NULL) { /* no event may follow; "" holds no file back */
+            /* No event may follow, so schedule another scan. The path "" holds
+             * back no file. */
+            if (b == NULL) {
                 note_change(w, "");
             }
         }
@@ -356,12 +370,13 @@ static void on_left_out(void *arg, const struct leftout *l)
 
 static void on_withdrawn(void *arg, int code, const char *text)
 {
-    (void)arg; /* the watch tries again while it has a row */
+    (void)arg; /* the watch retries for as long as it has a row */
     (void)code;
     (void)text;
 }
 
-/* No item can be empty, so it leaves the list until more is added. */
+/* No additions are left. An item cannot be empty, so it is withdrawn until the
+ * user adds more files. */
 static int on_empty(void *arg)
 {
     static const struct publication_ops ops = {.on_done = on_withdrawn};
@@ -372,7 +387,9 @@ static int on_empty(void *arg)
     if (row == NULL) {
         return 0;
     }
-    if (!w->is_empty) { /* stored first, or a kill would end the watch */
+    /* Store the flag before withdrawing, or a kill in between would end the
+     * watch. */
+    if (!w->is_empty) {
         w->is_empty = true;
         watches_record_save(w);
         core_notice(w->core, NOTICE_INFO, w->group, name_of(w),
@@ -386,8 +403,10 @@ static int on_empty(void *arg)
     return P2P_EAGAIN;
 }
 
-/* The events tell only what differs from the version of the last order. A move
- * into an unwatched directory would look like a deletion. */
+/* Choose between a partial and a full scan. The events describe only the
+ * changes since the version of the last share, so another version needs a full
+ * scan. So does a tree with unwatched directories, where a move into one would
+ * look like a deletion. */
 static void plan_scan(struct item_watch *w, const struct index_row *row)
 {
     size_t cursor = 0, size;
@@ -419,7 +438,8 @@ static void block_until_shared(struct item_watch *w)
     }
 }
 
-/* Without a row it is a first version. */
+/* Start a share (an order) of the watched path. `row` is NULL if the item has
+ * no version at present. */
 static void publish(struct item_watch *w, const struct index_row *row)
 {
     const bool is_undone = watches_record_is_undone(w);
@@ -461,7 +481,8 @@ static void publish(struct item_watch *w, const struct index_row *row)
     }
 }
 
-/* Forget the paths that are quiet; when will the next one be? */
+/* Move the paths that have become quiet from w->recent to the next scan.
+ * Returns when the next one will be quiet, or INT64_MAX if none is left. */
 static int64_t settle(struct item_watch *w, int64_t now)
 {
     int64_t next = INT64_MAX;
@@ -551,14 +572,15 @@ static void on_change(void *arg, const char *path)
 
     if (w->is_directory || strcmp(path, strrchr(w->path, '/') + 1) == 0) {
         note_change(w, path);
-        if (w->retry_ms > 0) { /* it may have mended what failed */
+        if (w->retry_ms > 0) { /* the change may have fixed the failure */
             w->retry_ms = 0;
             look_in(w, SHARE_QUIET_MS + GATHER_MS);
         }
     }
 }
 
-/* After a scan of all, changes may have been missed, and may go on. */
+/* A full scan means that events may have been missed. The item is then shared
+ * after a quiet period, since the changes may still be going on. */
 static void on_scan(void *arg, struct dirscan *found)
 {
     struct item_watch *w = arg;
@@ -589,7 +611,7 @@ static void on_scan(void *arg, struct dirscan *found)
 
 static void on_looked(void *arg, enum place_state state, const char *why)
 {
-    (void)arg; /* the look has taken the tick from the row */
+    (void)arg; /* the check itself has marked the row as away */
     (void)state;
     (void)why;
 }
@@ -611,7 +633,8 @@ static void show_absence(struct item_watch *w)
     free(name);
 }
 
-/* While the folder is missing, on_failure() comes again. */
+/* P2P_EBUSY needs no retry here: on_failure() is called again for as long as
+ * the folder is missing. */
 static void on_searched(void *arg, int code, const char *path)
 {
     struct item_watch *w = arg;
@@ -650,7 +673,7 @@ static void set_path(struct item_watch *w, const char *path)
     mem_set_string(&w->path, path);
     w->top = w->is_directory ? mem_strdup(w->path)
                              : mem_strndup(w->path, parent > 0 ? parent : 1);
-    w->is_away = true; /* until it is seen */
+    w->is_away = true; /* until a scan has found it */
     w->tree = treewatch_new(&(struct treewatch_setup){
         .hub = c->mirrors->hub,
         .loop = c->loop,
@@ -669,7 +692,8 @@ static void set_path(struct item_watch *w, const char *path)
     treewatch_scan(w->tree, NULL, 0);
 }
 
-/* `from` has the stored fields; its key is taken. */
+/* Start a watch from the stored fields in `from`. Takes over from->key, and
+ * copies the other strings. */
 static struct item_watch *begin(struct watches *all,
                                 const struct item_watch *from)
 {
@@ -694,7 +718,9 @@ static struct item_watch *begin(struct watches *all,
 
 /* ---- All of them --------------------------------------------------------- */
 
-/* A version that takes additions in need not change the disk. */
+/* Recheck the additions when their folder is removed or gets a new version. A
+ * version that includes the additions may change nothing on disk, and so give
+ * no event. */
 static void on_copy(void *watches, const struct index_row *row, bool is_removed)
 {
     struct item_watch *w = is_removed || row->state >= INDEX_COMPLETE
@@ -707,7 +733,8 @@ static void on_copy(void *watches, const struct index_row *row, bool is_removed)
     }
 }
 
-/* After an update of its original, a watch publishes what still differs. */
+/* Index observer. After the original has been updated to a version from another
+ * computer, its watch publishes whatever still differs. */
 static void on_row(void *watches, const struct index_row *row, bool is_removed)
 {
     const struct watches *all = watches;
@@ -764,7 +791,8 @@ void watches_load(struct watches *all)
                          NULL, 0, on_stored, all);
 }
 
-/* It begins anew, since the user has agreed to what is there now. */
+/* After a share by command, start or restart the item's watch. A restart clears
+ * any block, since the user has accepted what is on disk. */
 static void on_shared(const struct sharecmd *s)
 {
     struct watches *all = s->core->mirrors->watches;
@@ -938,7 +966,8 @@ const char *watches_get_stop(const struct watches *all, const char *group,
     return NULL;
 }
 
-/* One order as soon as all is quiet, and one more for files that were not. */
+/* A flush starts one share as soon as all paths are quiet, and another after
+ * BACKLOG_FLUSH_MS for the files that were still changing. */
 bool watches_flush(struct watches *all, const struct index_row *row,
                    int64_t since_ms)
 {

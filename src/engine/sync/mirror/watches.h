@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* watches: items of mine whose changes are published without a command.
+/* watches: auto-share. A watch belongs to one of the user's own items, and
+ * publishes its changes as new versions without a command.
  *
- * treewatch.c tells which paths change. When one has been quiet for
- * SHARE_QUIET_MS the item is shared again; the others stay as they were.
+ * treewatch.c reports which paths change. When a path has been quiet for
+ * SHARE_QUIET_MS, the item is shared again. Paths that are still changing keep
+ * their published content in that version.
  */
 #ifndef P2P_ENGINE_WATCHES_H
 #define P2P_ENGINE_WATCHES_H
@@ -20,48 +22,58 @@ struct watches;
 struct watches *watches_new(struct core *c);
 void watches_free(struct watches *all);
 
-/* Go on with those of the profile. After the items are loaded. */
+/* Start the watches that are stored in the profile. Call it after the items are
+ * loaded. */
 void watches_load(struct watches *all);
 
-/* "upload_file", perhaps with --watch, and "unwatch". */
+/* The commands "upload_file", with or without --watch, and "unwatch". */
 void watches_share(struct core *c, const struct command *command);
 void watches_unwatch(struct core *c, const struct command *command);
 
-/* After relocate_move(); the item need not have a watch. */
+/* Point the item's watch, if it has one, at `path`. Call it after
+ * relocate_move(). */
 void watches_move(struct watches *all, const char *group, const char *name,
                   const char *path);
 
-/* Are my additions to this copy published as they come? */
+/* Whether the files that the user adds to this copy of another member's folder
+ * (additions.h) have a watch that is working. */
 bool watches_has_additions(const struct watches *all,
                            const struct index_row *copy);
 
-/* Does the watch of `row` wait because most files have vanished, or a mass
- * change was undone? With `now` it begins to. */
+/* Whether the watch of `row` is blocked because most files have vanished, or a
+ * mass change was undone. With `now`, first block it in that way, unless its
+ * original is behind a newer version. False if `row` has no watch. */
 bool watches_stall(struct core *c, const struct index_row *row, bool now);
 
-/* False when `row` has no watch. */
+/* Fill `out`, which must be zeroed, with the reason why the watch of `row` has
+ * stopped, or else with the paths that it has left out. The caller closes
+ * out->left_out. Returns false if `row` has no watch. */
 bool watches_get_backlog(const struct watches *all, const struct index_row *row,
                          struct backlog_state *out);
 
-/* The path of my watch of the item with this listed name if it has stopped,
- * with or without a row; else NULL. */
+/* If the user's watch of the item listed as `name` has stopped, store the
+ * reason in `out` and return the watched path (borrowed); else NULL. The item
+ * need not have a row. */
 const char *watches_get_stop(const struct watches *all, const char *group,
                              const char *name, struct backlog_state *out);
 
-/* Publish without a pause. True once every change from before `since_ms` is
- * published or in the backlog; until then call it again. */
+/* Have the watch of `row` publish without its usual pause. Returns true once
+ * every change made before `since_ms` is published or in the backlog, or if
+ * there is no watch that could publish. Poll it until then. */
 bool watches_flush(struct watches *all, const struct index_row *row,
                    int64_t since_ms);
 
-/* The tracker is there again. */
+/* Retry the watches that have unpublished changes. Call it when a tracker
+ * session becomes ready. */
 void watches_wake(struct watches *all);
 
-/* watches_share() for a set of paths, which is taken; NULL: all. With a set,
- * the watch waits for the next "upload_file". */
+/* Like watches_share(), but share only the set of paths `only`, which this call
+ * frees; NULL means all. With a set, the item's watch is blocked until the next
+ * "upload_file". */
 void watches_share_only(struct core *c, const struct command *command,
                         struct map *only);
 
-/* End those of a group that the user is no longer in. */
+/* End the watches in a group of which the user is no longer a member. */
 void watches_group_lost(struct watches *all, const char *group);
 
 #endif /* P2P_ENGINE_WATCHES_H */

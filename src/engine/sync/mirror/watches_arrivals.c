@@ -14,7 +14,8 @@
 #include "util/mem.h"
 #include "util/name_escape.h"
 
-enum { FLUSH_GAP_MS = 1000 /* without a call, `wait` has been canceled */ };
+/* If watches_flush() is not called for this long, `wait` has been canceled. */
+enum { FLUSH_GAP_MS = 1000 };
 
 void watches_arrivals_open(struct item_watch *w)
 {
@@ -35,7 +36,8 @@ void watches_arrivals_note(struct item_watch *w, const struct leftout *l)
     size_t cursor = 0, size;
     const void *key;
 
-    /* A recent change may be a guest's upload that the scan has missed. */
+    /* Clear the urgent set only when all paths are quiet: a recent change may
+     * be a browser upload that this scan has missed. */
     while (map_count(w->recent) == 0 &&
            map_next(w->urgent, &cursor, &key, &size) != NULL) {
         (void)map_remove(w->urgent, key, size);

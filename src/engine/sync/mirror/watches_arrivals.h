@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* watches_arrivals: how long a watch waits for the new directories that
- * scan/watch_filter.h holds back. */
+/* watches_arrivals: limits how long a watch waits for a new directory. A new
+ * directory that is still being filled (an arrival) is held back by
+ * scan/watch_filter.h. It becomes urgent, and is no longer held back as a
+ * whole, after ARRIVAL_MAX_MS, during a `wait`, or when a browser link uploads
+ * into it. */
 #ifndef P2P_ENGINE_WATCHES_ARRIVALS_H
 #define P2P_ENGINE_WATCHES_ARRIVALS_H
 
@@ -9,18 +12,22 @@ struct item_watch;
 struct leftout;
 struct map;
 
+/* `status` reports a directory that has been held back for ARRIVAL_NOTE_MS. */
 enum { ARRIVAL_NOTE_MS = 60000, ARRIVAL_MAX_MS = 3600000 };
 
 void watches_arrivals_open(struct item_watch *w);
 void watches_arrivals_close(struct item_watch *w);
 
-/* Takes in the report of a scan. */
+/* Update the waiting times from the list of paths that a scan has left out. */
 void watches_arrivals_note(struct item_watch *w, const struct leftout *l);
 
-/* For `urgent` of the next order. */
+/* The set for `urgent` in the watch's next struct sharecmd_order. Borrowed from
+ * `w`. */
 const struct map *watches_arrivals_get_urgent(struct item_watch *w);
 
-/* A guest has added `path` below `inside` (or NULL) in the listed item. */
+/* A visitor of a browser link has uploaded `path` into the directory `inside`
+ * (NULL: the top) of the item listed as `name`. Make the directories above the
+ * file urgent. */
 void watches_arrivals_add_upload(struct core *c, const char *group,
                                  const char *name, const char *inside,
                                  const char *path);

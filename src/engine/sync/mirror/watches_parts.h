@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* watches_parts: a watch, for the files of this folder alone. */
+/* watches_parts: the internal state of a watch (watches.h). Private to this
+ * folder. An "order" is a share that the watch starts with sharecmd_order(). */
 #ifndef P2P_ENGINE_WATCHES_PARTS_H
 #define P2P_ENGINE_WATCHES_PARTS_H
 
@@ -13,12 +14,16 @@
 
 enum { WATCH_TOLD_MAX = 100 /* paths that get a notice */ };
 
-/* Why a watch waits until the user shares again. The letters are stored. */
+/* Why a watch is blocked until the user shares the item again. The characters
+ * are stored in the profile. */
 enum watch_block {
     BLOCK_NONE = 0,
     BLOCK_UNKNOWN = ' ', /* also stored by release 0.2 */
+    /* Most of the item's files have vanished. */
     BLOCK_VANISHED = 'v',
-    BLOCK_UNDONE = 'u', /* PROVENANCE_UNDONE, and changes remain */
+    /* Another computer has undone a mass change (PROVENANCE_UNDONE), and this
+     * one has further changes. */
+    BLOCK_UNDONE = 'u',
 };
 
 struct item_watch {
@@ -27,41 +32,44 @@ struct item_watch {
     char *key; /* "USER_ID/GROUP/NAME" */
     char *group, *path;
     uint64_t disk;   /* mounts_identity() of `top`; 0: not seen yet */
-    uint64_t top_id; /* its mounts_directory_id() */
+    uint64_t top_id; /* mounts_directory_id() of `top` */
     bool is_directory, keeps_litter;
     enum watch_block block;
-    bool is_empty; /* additions that were all taken in: it needs no row */
+    /* The watch is for additions, and none are left that the folder lacks. It
+     * goes on without a row. */
+    bool is_empty;
 
+    /* The watched directory: `path`, or for a single file its parent. */
     char *top;
     struct treewatch *tree;
-    struct relocate *search; /* under way, or NULL */
-    struct map *recent;      /* path -> struct burst */
-    struct map *told;        /* a set: paths that were left out */
-    struct map *arrivals;    /* new directory -> since when it waits, in ms */
+    struct relocate *search; /* for the renamed folder; or NULL */
+    struct map *recent;      /* path not yet quiet -> struct burst */
+    struct map *told;        /* a set: left-out paths that were reported */
+    struct map *arrivals;    /* new directory -> start of its wait, in ms */
     struct map *urgent;      /* as in struct share_setup */
-    int64_t flush_ms;        /* when a `wait` last asked; 0: none is waiting */
+    int64_t flush_ms;        /* last watches_flush(); 0: no `wait` runs */
     struct timer *timer;
     struct timer *whole_scan;
     struct rescan *rescan; /* the changes since the last order */
-    uint64_t order;        /* under way, or 0 */
+    uint64_t order;        /* the running order, or 0 */
     uint8_t version[INDEX_HASH];
     bool is_due, is_away, is_ended;
-    bool waits_for_tracker; /* that is its problem */
-    int failure;            /* the code of its last order */
-    bool is_behind; /* it waits until its original has a newer version */
+    bool waits_for_tracker; /* `failure` is a transient tracker error */
+    int failure;            /* result code of the last order */
+    bool is_behind;         /* waits for its original to be updated */
     int64_t resume_ms, retry_ms;
     unsigned streak;
-    uint64_t copy_serial;    /* of the folder that it adds to */
-    char *problem;           /* that was told last */
-    const char *cause;       /* the same as a word for scripts */
-    struct leftout left_out; /* by the last order */
-    int64_t shared_ms;       /* when a command began it; 0: in an earlier run */
-    int64_t began_ms;        /* the last order */
-    int64_t checked_ms;      /* the same, of the last one that had a result */
-    bool only_checks;        /* that order publishes no change */
-    bool is_partial;         /* that order has passed over a change */
-    struct stray_count *counting; /* under way, or NULL */
-    uint32_t strays; /* while blocked: files that its version lacks */
+    uint64_t copy_serial;         /* version of the folder that it adds to */
+    char *problem;                /* why it does not publish, or NULL */
+    const char *cause;            /* that reason as a keyword for scripts */
+    struct leftout left_out;      /* paths that the last order left out */
+    int64_t shared_ms;            /* when a command started it; 0: at startup */
+    int64_t began_ms;             /* start of the last order */
+    int64_t checked_ms;           /* start of the last one that had a result */
+    bool only_checks;             /* the last order must publish no change */
+    bool is_partial;              /* the last order may have skipped a change */
+    struct stray_count *counting; /* the scan for `strays`, or NULL */
+    uint32_t strays; /* while blocked: files on disk that its version lacks */
     struct watches *all;
 };
 

@@ -16,7 +16,7 @@
 #include "util/mem.h"
 
 struct stray_count {
-    struct item_watch *watch; /* unless it is canceled */
+    struct item_watch *watch; /* invalid once `is_canceled` is set */
     atomic_bool is_canceled;
     struct profiledb *db;
     struct index_key row;
