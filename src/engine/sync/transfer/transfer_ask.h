@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_ask: what a command wants of an item that has a transfer. */
+/* transfer_ask: the types that describe what a command asks of a transfer, and
+ * what it waits for. */
 #ifndef P2P_ENGINE_TRANSFER_ASK_H
 #define P2P_ENGINE_TRANSFER_ASK_H
 
@@ -9,25 +10,31 @@ struct bitfield;
 struct pending_item;
 struct transfer;
 
-/* What a command waits for. A repair passes through all but the first. */
+/* The event that a command waits for. A repair passes through all goals but the
+ * first. */
 enum transfer_goal {
-    GOAL_SETTLED, /* the files are open or away, and the wish has its effect */
-    GOAL_CHECK,   /* the start of the next check */
-    GOAL_VERDICT, /* the end of the running one */
+    /* The files are open or known to be missing, and a pause or resume has
+     * taken effect. */
+    GOAL_SETTLED,
+    GOAL_CHECK,   /* the start of the next hash check */
+    GOAL_VERDICT, /* the end of the running check */
     GOAL_REPAIR,  /* the start of a repair */
     GOAL_COMPLETE,
     GOALS,
 };
 
-/* What it wants checked; each includes those before it. */
+/* How much a command wants checked. Each scope includes those before it. */
 enum transfer_scope { SCOPE_NONE, SCOPE_CHANGED, SCOPE_ALL, SCOPE_REPAIR };
 
 typedef void (*transfer_reply_fn)(struct transfer *t, uint64_t request);
 
 struct transfer_ask {
-    struct pending_item
-        *order;             /* waits beside the command, or alone; or NULL */
-    struct bitfield *files; /* NULL: whatever is chosen, and changed or not */
+    /* A pending download that waits together with the command, or without one;
+     * or NULL. */
+    struct pending_item *order;
+    /* The files that are wanted. NULL: the current selection, even if files in
+     * it were changed locally. */
+    struct bitfield *files;
     struct file_selection *filter_changes; /* or NULL */
 };
 

@@ -21,18 +21,20 @@
 #include "util/mem.h"
 
 struct bitrot_job {
-    struct transfer *transfer; /* the loop's */
+    struct transfer *transfer; /* used only on the loop */
     struct content *content;
-    struct storage_stamp *stamps; /* under which the files were hashed */
+    struct storage_stamp *stamps; /* the files' stamps during this check */
     struct bitfield *good;
-    struct bitfield *untouched; /* files that were whole under that stamp */
-    struct err err;             /* of the check */
+    /* The files that were intact before, under the same stamp. */
+    struct bitfield *untouched;
+    struct err err; /* the check's error, if any */
     transfer_bitrot_cb then;
 };
 
 /* ---- On a worker -------------------------------------------------------- */
 
-/* Only the bad pieces are read; a failure gives the good root. */
+/* Compute the Merkle root of the file's current content. Only the bad pieces
+ * are read. After a read error, `root` is the manifest's root. */
 static void find_root(const struct bitrot_job *j, const struct manifest_file *f,
                       merkle_hash root)
 {
@@ -90,7 +92,9 @@ static void judge(const struct bitrot_job *j, uint32_t file,
         (stamp->ctime_ns != 0 && bitrot_has_file(db, good, stamp));
     bool has_root = memcmp(root, good, sizeof(merkle_hash)) != 0;
 
-    if (has_root || j->err.code == 0) { /* else it may only be unreadable */
+    /* Record nothing if the check had an error and no different content was
+     * read: the file may only be unreadable. */
+    if (has_root || j->err.code == 0) {
         bitrot_note_file(db, good, stamp, is_decayed);
     }
     if (is_decayed && has_root) {
@@ -98,7 +102,8 @@ static void judge(const struct bitrot_job *j, uint32_t file,
     }
 }
 
-/* A file that was written to while it was hashed has not decayed. */
+/* The stamps are taken again after hashing, because a file that was written to
+ * meanwhile was edited and has no bit rot. */
 static void record_work(void *arg)
 {
     const struct bitrot_job *j = arg;
@@ -156,8 +161,9 @@ void transfer_bitrot_record(struct transfer *t, int code, const char *why,
                             struct bitfield *good, transfer_bitrot_cb then)
 {
     const struct item_record *r = t->record;
-    /* Without a ctime it may be an edit. An original is then held back all the
-     * same, but a download would lose the edit to its repair. */
+    /* Without a ctime, an edit can look like bit rot. That is acceptable for an
+     * original, which is only kept from being published, but the automatic
+     * repair of a download would overwrite the edit. */
     enum storage_likeness enough =
         r->is_original ? STAMP_ASSUMED : STAMP_PROVEN;
     struct bitrot_job *j = mem_alloc(sizeof *j);

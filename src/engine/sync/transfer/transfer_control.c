@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_control: what users, groups and the server ask of transfers;
- * declared in transfer.h. */
+/* transfer_control: the commands and events that reach transfers from users,
+ * groups and the server. The functions are declared in transfer.h. */
 #include "config.h"
 
 #include <stdio.h>
@@ -36,7 +36,8 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-/* Not for those that members ask for, which may never end. */
+/* Items that are offered are not waited for: members' requests open them, and
+ * those may never stop coming. */
 bool transfer_wait_opened(struct core *c, void (*cb)(void *arg), void *arg)
 {
     struct transfer *t;
@@ -69,7 +70,9 @@ static bool refuse_busy(struct transfer *t, uint64_t request)
 
 /* ---- What the user asks ------------------------------------------------ */
 
-/* The main copy stands for its item, also where only a backup is offered. */
+/* The main copy holds the paused state of the whole item. So it can be paused
+ * even while it is unavailable, if a secondary copy (a backup) is being
+ * offered. */
 void transfer_pause(struct transfer *t, uint64_t request)
 {
     if (transfer_is_lost(t) && !transfer_is_going(t) &&
@@ -80,13 +83,17 @@ void transfer_pause(struct transfer *t, uint64_t request)
         index_changed(t->core->index, t->row);
         transfer_reply_row(t, request);
     } else if (!refuse_busy(t, request)) {
-        t->row->is_retired &= !t->record->complete; /* the user's stop now */
+        /* A complete copy then counts as stopped by the user, not as
+         * retired. */
+        t->row->is_retired &= !t->record->complete;
         transfer_set_paused(t, true);
         transfer_when_settled(t, request, transfer_reply_row);
     }
 }
 
-/* Its version stays retired, but the user's stop ends. */
+/* Resume a copy whose version is no longer shared. It stays paused, but a
+ * complete one no longer counts as stopped by the user. The command succeeds
+ * only if a secondary copy offers a newer version. */
 static void resume_outdated(struct transfer *t, uint64_t request)
 {
     const struct index_row *backup = transfer_row_backup(t->core, t->row);
@@ -169,7 +176,8 @@ void transfer_pass_waiters(struct transfer *t, struct transfer *next)
     transfer_touch(next);
 }
 
-/* Somebody wants it now. If its group was left, it may be ours again. */
+/* Make the transfer run for a new request. This also retries one that failed or
+ * left its group, which the user may have rejoined. */
 static void want(struct transfer *t)
 {
     if (t->row->is_paused || transfer_is_in(t, STAGE_FAILED) ||
@@ -180,7 +188,8 @@ static void want(struct transfer *t)
     }
 }
 
-/* `w` is NULL when nobody waits. */
+/* Handle a request that adds no files to the selection. `w` is NULL if nobody
+ * waits. */
 static void wait_as_chosen(struct transfer *t, const struct transfer_ask *ask,
                            struct waiting *w)
 {
@@ -189,7 +198,8 @@ static void wait_as_chosen(struct transfer *t, const struct transfer_ask *ask,
             transfer_waiter_refuse(
                 w, P2P_EBUSY, _("it is being removed; try again in a moment"));
         }
-    } else if (transfer_is_lost(t) && !t->comes_back) { /* for its disk */
+    } else if (transfer_is_lost(t) && !t->comes_back) {
+        /* Keep waiting until the disk is back. */
         want(t);
         core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
                     _("%s waits: %s"), t->record->name, t->reason);
@@ -234,14 +244,16 @@ void transfer_set_origin(struct transfer *t, bool is_origin)
     }
 }
 
-/* What is away learns of its listing when it is back. */
+/* A copy that is unavailable ignores changes to its listing until it is
+ * back. */
 static bool takes_listing(const struct transfer *t)
 {
     return !transfer_is_going(t) && (!transfer_is_lost(t) || t->comes_back);
 }
 
-/* A download stays with its author's item, or the next version of anybody who
- * lists the same hash would change it. No such version changes an original. */
+/* A download stays tied to its author's item. Otherwise anybody could list the
+ * same hash, and then change the copy by publishing a next version. An original
+ * needs no such protection, since those versions never change it. */
 static bool accepts_author(const struct transfer *t, const char *by)
 {
     const struct item_record *r = t->record;
@@ -264,7 +276,8 @@ void transfer_set_listing(struct transfer *t, const struct listing *l,
 {
     struct item_record *r = t->record;
 
-    /* Another group may copy the root, and so have an item of the same hash. */
+    /* Compare the group too: another group may copy this group's root
+     * certificate, and so have an item with the same hash. */
     if (!takes_listing(t) || !accepts_author(t, l->by) ||
         strcmp(r->listing.group, l->group) != 0 ||
         strcmp(r->name, l->name) != 0 || r->listing.size != l->size ||
@@ -314,7 +327,7 @@ void transfer_changed_on_disk(struct core *c, const uint8_t hash[32],
                               const char *why)
 {
     struct index_row *row = index_active(c->index, hash);
-    struct transfer *t = /* opening looks, too */
+    struct transfer *t = /* opening checks the files anyway */
         transfer_must_wait(c, row) ? NULL : transfer_of(c, row);
 
     if (t != NULL) {
@@ -359,7 +372,8 @@ void transfer_incoming(struct core *c, const uint8_t hash[32],
     core_stir(c);
 }
 
-/* The tracker's notice may come before its answer to our own command. */
+/* Whether an `unpublish` command is running on this computer. The tracker's
+ * notice of the withdrawal may arrive before its reply to that command. */
 static bool is_withdrawing(const struct core *c)
 {
     const struct task *t = NULL;
@@ -371,7 +385,8 @@ static bool is_withdrawing(const struct core *c)
     return t != NULL;
 }
 
-/* The user's own `unpublish` on this computer has an answer that says it. */
+/* Tell the user of a withdrawal, unless the reply to their own `unpublish` on
+ * this computer says so. */
 static void tell_withdrawn(struct core *c, const struct index_row *row,
                            const char *by)
 {
@@ -394,8 +409,7 @@ void transfer_unpublished(struct core *c, const uint8_t hash[32],
 
     while ((row = index_with_hash(c->index, hash, row)) != NULL) {
         if (row->role == INDEX_FURTHER) {
-            index_changed(c->index,
-                          row); /* location/active_copy.c looks again */
+            index_changed(c->index, row); /* active_copy.c chooses again */
         }
     }
     row = index_get(c->index, hash);
@@ -403,7 +417,7 @@ void transfer_unpublished(struct core *c, const uint8_t hash[32],
         transfer_is_going(row->transfer)) {
         return;
     }
-    /* The watch of additions says why it withdraws them. */
+    /* A watch that withdraws its additions posts a notice of its own. */
     if (!is_replaced && !(additions_is_row(row) && row->is_watched &&
                           text_equal(by, row->publisher))) {
         tell_withdrawn(c, row, by);
@@ -411,7 +425,8 @@ void transfer_unpublished(struct core *c, const uint8_t hash[32],
     if (row->is_original && text_equal(row->by, profile_user_id(c->profile)) &&
         (!is_replaced || row->is_origin)) {
         provenance_note_original(profile_db(c->profile), row);
-        /* The status list keeps a note of a row that is removed with this. */
+        /* With this flag set, the status list keeps a note after the row is
+         * removed. */
         row->is_taken_down =
             !row->is_origin && !additions_is_row(row) && !is_withdrawing(c);
         transfer_pool_forget(c, row, 0);
@@ -528,8 +543,10 @@ void transfer_leave_group(struct core *c, const char *group, const char *why)
         }
         transfer_withdraw(t);
         transfer_end_swarm(t);
+        /* A transfer that is being opened or checked finds out when it
+         * starts. */
         if (!transfer_is_in(t, STAGE_OPENING) && !transfer_is_checking(t)) {
-            transfer_move(t, STAGE_PAUSED, why); /* they learn it later */
+            transfer_move(t, STAGE_PAUSED, why);
         }
         transfer_refuse_waiters(t, GOAL_COMPLETE, P2P_EACCES, why);
     }

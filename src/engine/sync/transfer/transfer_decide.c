@@ -27,8 +27,9 @@ static enum transfer_step decide_reopening(const struct transfer_facts *f)
     return is_quiet(f) && !f->waits_for_share ? STEP_OPEN : STEP_NONE;
 }
 
-/* A stop waits for nothing. A download has one swarm at a time, and a complete
- * copy is offered only with its stamps. */
+/* Stopping never has to wait. Starting does: a download waits for its previous
+ * swarm to end, and a complete copy for its jobs, since it is offered only once
+ * its stamps are taken. */
 static enum transfer_step decide_queued(const struct transfer_facts *f)
 {
     if (!f->wants_run) {

@@ -18,8 +18,9 @@
 #include "util/intl.h"
 #include "util/mem.h"
 
-/* Nobody gives another version, and its place may be an update's already. A
- * further copy may find what it needs on this computer. */
+/* A version that was replaced or withdrawn cannot be repaired: nobody seeds it,
+ * and an update may already own its path. A secondary copy is the exception,
+ * since it may find the data on this computer. */
 static bool is_repairable(const struct transfer *t)
 {
     return t->row->wish == INDEX_THIS_VERSION || t->row->role == INDEX_FURTHER;
@@ -53,7 +54,9 @@ void transfer_heal_unchecked(struct transfer *t)
                    _("it is not complete; the download verifies every piece"));
     } else if (!is_repairable(t)) {
         transfer_refuse_outdated(t, transfer_waiter_take(w));
-    } else { /* an update leaves changed files as they are */
+    } else {
+        /* An update leaves changed files alone, so let it finish and repair
+         * afterwards. */
         transfer_waiter_move(w, GOAL_COMPLETE);
         transfer_set_paused(t, false);
     }
@@ -78,8 +81,9 @@ static void tell_decay(struct transfer *t)
     free(text);
 }
 
-/* Of the files that do not fit, only decayed ones keep their stamp, which marks
- * them for the repair. */
+/* Download the files with bit rot again. ITEM_MEND replaces only the
+ * mismatching files that have a stamp, so the stamps of the other mismatching
+ * files are cleared. */
 static void repair_decay(struct transfer *t)
 {
     struct item_record *r = t->record;
@@ -115,13 +119,14 @@ void transfer_heal(struct transfer *t)
 {
     struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_REPAIR]);
 
-    /* An update may have begun at its place, and has the copy's record now. */
+    /* An update may have begun at this path and taken over the copy's
+     * record. */
     if (t->record->stamps == NULL ||
         index_copy_at(t->core->index, &t->record->listing, t->row->directory,
                       t->row->file_name) != t->row) {
         core_reply(t->core, transfer_waiter_take(w), P2P_EBUSY,
                    _("it changed while it was checked; try again"));
-    } else if (w->request == 0) { /* the check has found decay */
+    } else if (w->request == 0) { /* no command: a check found bit rot */
         (void)transfer_waiter_take(w);
         tell_decay(t);
         if (repairs_itself(t) && t->more == NULL &&

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_internal: steps of transfer.c and transfer_remove.c that the files
- * above them take, too; for transfer*.c alone. */
+/* transfer_internal: functions of transfer.c and transfer_remove.c that other
+ * transfer*.c files need. Private to those files. */
 #ifndef P2P_ENGINE_TRANSFER_INTERNAL_H
 #define P2P_ENGINE_TRANSFER_INTERNAL_H
 
@@ -12,25 +12,33 @@ struct core;
 struct index_row;
 struct transfer;
 
-/* Steps of the reconciler. The last may free the transfer. */
+/* Steps for transfer_reconcile(): STEP_OPEN, STEP_FILL, STEP_START and
+ * STEP_FORGET. The last may free the transfer. */
 void transfer_open_again(struct transfer *t);
 void transfer_fill(struct transfer *t);
 void transfer_start(struct transfer *t);
 void transfer_finish_removal(struct transfer *t);
 
+/* Announce the item with `event` (may be NULL), unless the copy is on
+ * standby. */
 void transfer_announce(struct transfer *t, const char *event);
 
-/* End an unfinished download, whose base gets its row back. */
+/* Remove an unfinished download without deleting data. If it was an update, the
+ * previous version (its base) may get its row back. */
 void transfer_give_up(struct transfer *t);
 
-/* End one that was never complete. Its finished files get their names. */
+/* Remove a download that was never complete. Its finished files get their final
+ * names, and the rest is deleted. */
 void transfer_discard(struct transfer *t);
 
-/* Remove the row. If it `was_update`, its base may get one again. */
+/* Remove `row` from the index. With `was_update`, the version that the update
+ * started from may get a row again. */
 void transfer_unlist(struct core *c, struct index_row *row, bool was_update);
 
-/* Out of the index and released; nothing may be under way. */
+/* Free the transfer and remove its row from the index. No job may be
+ * running. */
 void transfer_forget(struct transfer *t);
-void transfer_drop(struct transfer *t); /* the latter only */
+/* Free the transfer, but leave its row in the index. */
+void transfer_drop(struct transfer *t);
 
 #endif /* P2P_ENGINE_TRANSFER_INTERNAL_H */

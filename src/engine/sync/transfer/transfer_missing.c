@@ -28,12 +28,13 @@
 
 enum {
     LOOK_MS = 1000,
-    STALL_LOOKS = 5, /* in a row without a holder */
+    STALL_LOOKS = 5, /* polls in a row without a seeder that make a stall */
 };
 
 /* ---- Names -------------------------------------------------------------- */
 
-/* A named file that the user has changed is not waited for. */
+/* Whether the file is selected and waited for. An unfinished download skips a
+ * selected file that the user has changed. */
 static bool is_wanted(const struct transfer *t, size_t file)
 {
     const struct bitfield *skipped =
@@ -45,7 +46,8 @@ static bool is_wanted(const struct transfer *t, size_t file)
             !choice_is_whole(&t->record->manifest->files[file], skipped));
 }
 
-/* `stamps` may be NULL. */
+/* Whether a wanted file that should be empty has content. `stamps` may be
+ * NULL. */
 static bool has_grown(const struct transfer *t,
                       const struct storage_stamp *stamps, size_t file)
 {
@@ -68,7 +70,8 @@ uint32_t transfer_missing_count_grown(const struct transfer *t)
     return count;
 }
 
-/* Appends the first `most` names. Returns how many files there are. */
+/* Append the names of the first `most` missing files to `out`. Returns the
+ * total number of missing files. */
 static uint32_t list_missing(const struct transfer *t, const char *separator,
                              uint32_t most, bool with_deleted, struct buf *out)
 {
@@ -215,7 +218,7 @@ char *transfer_missing_damage(const struct transfer *t)
     if (t->unreadable != NULL) {
         return mem_strdup(t->unreadable);
     }
-    /* The changes are those of the user's own item, and need no repair. */
+    /* The changes belong to the user's own item, and need no repair. */
     if (is_continued(t)) {
         return NULL;
     }
@@ -251,8 +254,9 @@ static void placing_drop(void *arg)
     free(p);
 }
 
-/* A waiting command is told by transfer_lose_patience() what is missing, so a
- * person at a shell is spared this notice. Takes `text`. */
+/* Post the notice about the placed files; takes `text`. While a command waits,
+ * the notice is marked so that the shell omits it, since
+ * transfer_lose_patience() tells that command what is missing. */
 static void post_placed(const struct transfer *t, char *text)
 {
     transfer_post_warning(t, spelling_shown_in(text, t->record->name),
@@ -280,7 +284,8 @@ static void tell_placed(const struct transfer *t, const struct bitfield *placed,
     free(names);
 }
 
-/* The user may have put one there by hand, which the swarm still wants. */
+/* Whether a file with its final name has unverified pieces. The user may have
+ * put it there by hand, and the swarm would still download it. */
 static bool has_unverified(const struct transfer *t,
                            const struct bitfield *placed)
 {
@@ -315,8 +320,9 @@ static void placing_done(void *arg)
     transfer_touch(t);
 }
 
-/* In the lane of the journal, so that the download cannot finish meanwhile; and
- * nothing is requested, because directories of the staging are removed. */
+/* Give the complete files their final names. The job runs in the same disk lane
+ * as the journal, so that the download cannot finish meanwhile. The swarm
+ * requests nothing during it, because it removes staging directories. */
 static void place_complete(struct transfer *t)
 {
     const struct placing p = {.transfer = t,
@@ -353,9 +359,10 @@ static void on_look(void *arg)
     }
     swarm_get_stats(t->swarm, &stats);
     t->stall.looks = transfer_why_is_alone(&stats) ? t->stall.looks + 1 : 0;
+    /* A queued download of a replaced version may still reuse local data. */
     if (t->stall.looks < STALL_LOOKS || t->stall.is_placing ||
         storage_has_unsynced(content_storage(t->content)) ||
-        (t->turn.is_queued && pool->is_outdated(t))) { /* may reuse data */
+        (t->turn.is_queued && pool->is_outdated(t))) {
         timer_start(t->stall.timer, LOOK_MS);
     } else if (pool->is_outdated(t)) {
         pool->halt(t);

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_missing: a folder of which some files cannot be had.
+/* transfer_missing: reports the files of a copy that are missing or changed,
+ * and handles a download that stalls.
  *
- * When its download has found no holder for some seconds, the complete files
- * get their final names. It goes on waiting for the rest.
+ * When a folder's download has found no seeder for some seconds, its complete
+ * files get their final names, and it goes on waiting for the rest. A stalled
+ * download of a version that has been replaced is halted instead.
  */
 #ifndef P2P_ENGINE_TRANSFER_MISSING_H
 #define P2P_ENGINE_TRANSFER_MISSING_H
@@ -13,35 +15,41 @@
 struct transfer;
 
 enum {
-    MISSING_IN_SENTENCE = 3, /* names */
+    MISSING_IN_SENTENCE = 3, /* most names in a message */
     MISSING_IN_LIST = 1000,
 };
 
-/* Watch for a stall, after a start or a new piece. */
+/* Restart the stall detection. Call it when a download starts or gets a
+ * piece. */
 void transfer_missing_watch(struct transfer *t);
 
-/* The wanted files of a folder that lack a piece: at most MISSING_IN_LIST
- * lines, or "a, b, c and 5 more". Safe to print; free(). NULL when there are
- * none. */
+/* The wanted files of a folder that lack a piece: one per line up to
+ * MISSING_IN_LIST, or as "a, b, c and 5 more" with at most `most` names. The
+ * text is safe to print; free() it. NULL if there are none, or if the item is a
+ * single file. */
 char *transfer_missing_lines(const struct transfer *t);
 char *transfer_missing_text(const struct transfer *t, uint32_t most);
 
-/* Is its place shared, as this item or as one that continues it? */
+/* Whether the user shares from this copy's path, either as this item or as an
+ * item of their own that continues it. */
 bool transfer_is_at_original(const struct transfer *t);
 
-/* Why a copy is not its version: files that were changed or cannot be read, and
- * the way out; free(). NULL when it is whole but for deleted files. */
+/* A message that says why a copy differs from its version (changed or
+ * unreadable files), and what to do; free() it. NULL if files were at most
+ * deleted, or if the changes belong to an item of the user's that continues
+ * this one. */
 char *transfer_missing_damage(const struct transfer *t);
 
-/* The same sentence when files are known to be changed; never NULL. */
+/* The message for a copy that is known to have changed files. Never NULL;
+ * free() it. */
 char *transfer_missing_changes(const struct transfer *t);
 
-/* Takes `text`, and adds the command `revert` if this is the user's original;
- * free(). */
+/* If the copy is the user's own original and still listed, append advice to run
+ * `revert` to `text`. Takes `text`; free() the result. */
 char *transfer_missing_advise_revert(const struct transfer *t, char *text);
 
-/* How many chosen files should be empty, and were not at the last look. They
- * have no piece that could show it. */
+/* The number of selected files that should be empty, but were not when last
+ * checked. An empty file has no piece, so hashing cannot detect this. */
 uint32_t transfer_missing_count_grown(const struct transfer *t);
 
 #endif /* P2P_ENGINE_TRANSFER_MISSING_H */

@@ -23,7 +23,8 @@
 #include "util/text.h"
 #include "wire/manifest.h"
 
-enum { LIST_MAX = 8 * 1024 * 1024 /* bytes; what follows is only counted */ };
+/* Size limit of a list, in bytes. Further entries are only counted. */
+enum { LIST_MAX = 8 * 1024 * 1024 };
 
 struct name_list {
     struct buf lines;
@@ -32,7 +33,7 @@ struct name_list {
 
 struct differences {
     struct name_list renamed, links;
-    struct map *seen; /* directories among the renamed */
+    struct map *seen; /* a set: the paths already in `renamed` */
 };
 
 /* ---- The lists ---------------------------------------------------------- */
@@ -45,7 +46,7 @@ static void put_path(struct buf *out, const char *path, size_t length)
     free(text);
 }
 
-/* "PATH\n", or with `local` "PATH\tLOCAL\n". */
+/* Append "PATH\n", or "PATH\tLOCAL\n" if `local` is not NULL. */
 static void add_line(struct name_list *list, const char *path, size_t length,
                      const char *local, size_t local_length)
 {
@@ -61,7 +62,8 @@ static void add_line(struct name_list *list, const char *path, size_t length,
     (void)buf_append_text(&list->lines, "\n");
 }
 
-/* A directory is named once, not with all that is in it. */
+/* List each component of `path` that differs in `local`. A renamed directory is
+ * listed once, not with every file in it. */
 static void compare_paths(struct differences *d, const char *path,
                           const char *local)
 {
@@ -131,7 +133,8 @@ static void fill_lists(const struct manifest *m, const struct item_layout *l,
     map_free(d.seen, NULL);
 }
 
-/* Without a layout, release 0.1 has put it under its stand-in. */
+/* Release 0.1 stored no layout, and saved an item under its escaped name
+ * (m->name). */
 static bool is_renamed(const struct manifest *m, const struct item_layout *l,
                        const char *name)
 {
@@ -147,7 +150,8 @@ bool transfer_names_is_renamed(const struct transfer *t)
 
 /* ---- For people --------------------------------------------------------- */
 
-/* As %XX, a true name may read like the name that replaces it. */
+/* The original `name`, safe to print; free() it. With %XX escapes it may read
+ * exactly like its replacement `local`, and is then spelled differently. */
 static char *distinct_name(const char *name, const char *local)
 {
     char *shown =
@@ -284,7 +288,8 @@ void transfer_names_tell(struct transfer *t)
     rows_close(&holder);
 }
 
-/* A field for each line, since keys must differ: PREFIX_1, PREFIX_2 ... */
+/* Add one field per line. Keys must be unique, so they are numbered: PREFIX_1,
+ * PREFIX_2 and so on. */
 static void add_lines(struct rows *fields, const char *prefix,
                       const char *label, char *lines)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_names: what a download has not as the sharer has it: names that were
- * replaced, links that were left out, dates that were not set.
- */
+/* transfer_names: reports where a download differs from what was shared because
+ * of the local disk or unsafe names: renamed files, symbolic links that were
+ * left out, and modification times that could not be set. */
 #ifndef P2P_ENGINE_TRANSFER_NAMES_H
 #define P2P_ENGINE_TRANSFER_NAMES_H
 
@@ -12,24 +12,26 @@ struct row_transfer;
 struct rows;
 struct transfer;
 
-/* Did the item's own name have to be replaced? */
+/* Whether the item's top-level name had to be replaced. */
 bool transfer_names_is_renamed(const struct transfer *t);
 
-/* Put it into a row. Returns the same in a few sentences (free()); NULL when
- * nothing differs. */
+/* Store the differences in `row`. Returns them as a message (free() it), or
+ * NULL if nothing differs or the files are not open. */
 char *transfer_names_fill_row(const struct transfer *t,
 
                               struct row_transfer *row);
 
-/* The same for files that have no transfer; any thread. */
+/* The same for a record without a transfer. The caller sets row->undated. Any
+ * thread. */
 char *transfer_names_fill_record(const struct item_record *r,
                                  struct row_transfer *row);
 
-/* The same as a notice at the end of a download, unless a command gets it in
- * its answer. A screen shows no such answer. */
+/* Post the differences as a notice at the end of a download, unless a command
+ * that waits for the main copy gets them in its reply. Commands from the TUI do
+ * not count, since it does not show such replies. */
 void transfer_names_tell(struct transfer *t);
 
-/* The same for 'info'. */
+/* Append the differences to the fields of `info`. */
 void transfer_names_add_fields(const struct transfer *t, struct rows *fields);
 
 #endif /* P2P_ENGINE_TRANSFER_NAMES_H */

@@ -32,10 +32,11 @@
 #include "util/mem.h"
 
 enum {
-    POOL_BURST = 1000,   /* changes of rows */
-    POOL_TRIM_MS = 1000, /* after the last burst */
-    POOL_OPENING = 64,   /* at once, for work that nobody waits for */
-    POOL_LARGE = 2000,   /* files or pieces, whose manifest is slow to read */
+    POOL_BURST = 1000,   /* row changes that trigger a malloc_trim() */
+    POOL_TRIM_MS = 1000, /* delay before that call */
+    POOL_OPENING = 64, /* concurrent openings at which background work waits */
+    /* With more files or pieces than this, a manifest is slow to read. */
+    POOL_LARGE = 2000,
 };
 
 /* ---- Making ------------------------------------------------------------- */
@@ -132,11 +133,13 @@ static void call_when_open(struct transfer *t, void (*cb)(void *arg), void *arg)
 }
 
 struct record_job {
-    struct record_job *next; /* waits for the same record */
+    struct record_job *next; /* another waiter for the same record */
     struct core *core;
     struct profiledb *db;
     struct index_key row;
-    uint64_t drops; /* if more came meanwhile, `record` may be outdated */
+    /* pool->large_drops at the start. If that has grown since, `record` may be
+     * outdated. */
+    uint64_t drops;
     struct item_record *record;
     void (*cb)(void *arg);
     void *arg;
@@ -148,7 +151,7 @@ static void read_work(void *arg)
     struct err e = {0};
 
     if (item_load(j->db, j->row, &j->record, &e) < 0) {
-        j->record = NULL; /* wake() says why */
+        j->record = NULL; /* wake() retries, and reports the error */
     }
 }
 
@@ -167,7 +170,7 @@ static void read_done(void *arg)
     }
     c->pool->has_failed = transfer_of(c, row) == NULL;
     (void)map_remove(c->pool->reading, &j->row, sizeof j->row);
-    if (!c->is_stopping) { /* else this may run on a worker */
+    if (!c->is_stopping) { /* while stopping, this may run on a worker */
         copylocks_wake(c->pool->locks);
     }
     for (struct record_job *next; j != NULL; j = next) {
@@ -289,7 +292,9 @@ bool transfer_must_wait(struct core *c, struct index_row *row)
     if (map_get(c->pool->reading, &row->key, sizeof row->key) != NULL) {
         return true;
     }
-    if (c->pool->has_failed) { /* or the polling would never end */
+    /* Return false once after a failed read, or the caller would poll
+     * forever. */
+    if (c->pool->has_failed) {
         c->pool->has_failed = false;
         return false;
     }
@@ -307,7 +312,8 @@ bool transfer_pool_is_busy(const struct core *c)
     return c->pool->waking >= POOL_OPENING;
 }
 
-/* Opening ends in server_serve(), or else in transfer_withdraw(). */
+/* The server needs an answer. Opening the item gives one: it ends in
+ * server_serve(), or else in transfer_withdraw(). */
 void transfer_pool_wanted(struct core *c, const uint8_t hash[32])
 {
     struct index_row *row = index_active(c->index, hash);
@@ -315,7 +321,7 @@ void transfer_pool_wanted(struct core *c, const uint8_t hash[32])
     if (row == NULL || !transfer_row_is_announced(row) || c->is_stopping) {
         server_withdraw(c->server, hash);
     } else if (row->transfer != NULL) {
-        row->transfer->is_leaving = true; /* the server has let go of it */
+        row->transfer->is_leaving = true; /* so that use() serves it again */
         use(row->transfer);
     } else {
         transfer_when_open(c, row, NULL, NULL);
@@ -375,7 +381,8 @@ static bool is_idle(const struct transfer *t)
                                 COPYLOCK_FILES);
 }
 
-/* Whoever stores a record knows neither its progress nor its receipt. */
+/* The row that was stored with the record lacks the transfer's progress and
+ * receipt, so store it again. */
 static void store_row(struct transfer *t)
 {
     transfer_update_row(t);
@@ -590,7 +597,8 @@ void transfer_pool_offer(struct core *c, const char *group)
     }
 }
 
-/* After a change of an idle row: it is offered if, and only if, it may be. */
+/* Call after an idle row was paused, resumed, or found missing or back: stop
+ * offering it if it was offered, else offer it if it may be. */
 static void reconsider(struct core *c, struct index_row *row)
 {
     const struct transfer_group *g = group_of(c, row->group);
@@ -642,7 +650,7 @@ void transfer_pool_activate(struct core *c, struct index_row *row)
     index_set_standby(c->index, row, false);
     if (t != NULL && !t->record->complete && !transfer_is_in(t, STAGE_PAUSED)) {
         transfer_run(t);
-    } else if (row->is_offered) { /* the server asks for its files */
+    } else if (row->is_offered) { /* the server opens it on demand */
         announce_item(c->announce, row->hash, "completed");
     }
     if (c->on_item != NULL) {
@@ -690,7 +698,8 @@ struct copylocks *transfer_pool_locks(const struct core *c)
     return c->pool->locks;
 }
 
-/* Call `visit` for each transfer of the locked copy. It may remove rows. */
+/* Call `visit` for each transfer of the locked copy. `visit` may remove
+ * rows. */
 static void visit_locked(struct core *c, const struct copylock *l,
                          void (*visit)(struct transfer *t))
 {
@@ -713,7 +722,8 @@ static void visit_locked(struct core *c, const struct copylock *l,
     free(keys);
 }
 
-/* A swarm could give files their names at any moment. */
+/* End the swarm for the sake of a lock, since a swarm could rename files to
+ * their final names at any moment. */
 static void stop_swarm(struct transfer *t)
 {
     const bool is_downloading =
@@ -725,11 +735,13 @@ static void stop_swarm(struct transfer *t)
         transfer_run(t);
     } else if (transfer_is_in(t, STAGE_REMOVING) && t->jobs == 0 &&
                t->ending == NULL) {
-        transfer_touch(t); /* it waited for a holder that now asks again */
+        /* Its removal waited for a lock holder, which is now asking again. */
+        transfer_touch(t);
     }
 }
 
-/* Opening an unfinished copy writes to it, so that must not come later. */
+/* Whether the lock has to wait for this row. An idle, unfinished copy is opened
+ * first, because opening writes to it and must not happen under the lock. */
 static bool is_at_work(struct core *c, const struct copylock *l,
                        struct index_row *row)
 {
@@ -794,8 +806,9 @@ static void on_row(void *arg, const struct index_row *stored)
     index_put(c->index, stored);
 }
 
-/* A kill, or release 0.7, may have left two main copies. Stored rows are read
- * in the order of their keys, so those of one item are adjacent. */
+/* Give each item one main copy: a kill, or release 0.7, may have left two.
+ * Stored rows are read in the order of their keys, so those of one item are
+ * adjacent. */
 static void assign_roles(struct core *c)
 {
     uint8_t last_item[XATTR_TAG_ITEM] = {0};
@@ -851,12 +864,13 @@ void transfer_pool_trim_soon(struct core *c)
     }
 }
 
-/* After a long manifest glibc keeps up to 64 MiB at the top of each worker's
- * arena, where malloc_trim() does not reach. */
+/* After a large manifest, glibc would keep up to 64 MiB at the top of each
+ * worker's arena, where malloc_trim() does not reach. */
 static void limit_spare_memory(void)
 {
 #ifdef __GLIBC__
-    (void)mallopt(M_MMAP_THRESHOLD, 2 << 20); /* it no longer adapts */
+    /* This also turns off glibc's dynamic adjustment of the threshold. */
+    (void)mallopt(M_MMAP_THRESHOLD, 2 << 20);
     (void)mallopt(M_TRIM_THRESHOLD, 2 << 20);
 #endif
 }

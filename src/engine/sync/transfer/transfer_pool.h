@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_pool: transfers on demand. An idle item is only its row in the
- * index, and is offered and announced from there. Its transfer is made when a
- * member or a command asks, and is dropped when it has been idle for a while:
+/* transfer_pool: creates transfers on demand and frees idle ones. An idle item
+ * is only a row in the index, and is offered and announced from there. It gets
+ * a transfer when a member or a command needs its files:
  *
- *   row --transfer_of()--> OPENING --> SHARING or PAUSED
- *       <-- the server has let go of it <-- idle for POOL_IDLE_MS, or
- * POOL_SPARE others have become idle
+ *   row --transfer_of()--> OPENING --> SHARING or PAUSED --idle--> row
  *
- * A pointer to a transfer is therefore valid only in this turn of the loop,
- * unless the transfer has a job or somebody waits for it.
+ * A transfer is freed after POOL_IDLE_MS without use, or sooner when more than
+ * POOL_SPARE are idle, once the server has released it. A pointer to a transfer
+ * is therefore valid only in the current turn of the loop, unless the transfer
+ * has a job or somebody waits for it.
  */
 #ifndef P2P_ENGINE_TRANSFER_POOL_H
 #define P2P_ENGINE_TRANSFER_POOL_H
@@ -23,82 +23,100 @@ struct manifest;
 struct location_monitor;
 struct transfer;
 
-/* Sets c->pool. Closing stores the rows of the idle transfers, and drops all.
- */
+/* Create and free c->pool. Closing stores the rows of the idle transfers, and
+ * frees all transfers. */
 void transfer_pool_open(struct core *c);
 void transfer_pool_close(struct core *c);
 
-/* Read the rows of the profile, and start what is unfinished. */
+/* Load the profile's rows into the index, start the unfinished items, and offer
+ * the complete ones. */
 void transfer_pool_load(struct core *c);
 
-/* Its record and manifest are there at once, its files a moment later; for a
- * large item one of the next two calls comes first, or the loop stands. NULL
- * for NULL, for a row that is only ordered, and when its record is unreadable.
+/* The transfer of `row`, created if the item is idle. Its record and manifest
+ * are available at once, and its files are opened in the background. For a
+ * large item, call one of the next two functions first, or reading the manifest
+ * stalls the loop.
+ *
+ * Returns NULL if `row` is NULL or a pending download, if its record is
+ * unreadable, or if it is idle and the engine is stopping.
  */
 struct transfer *transfer_of(struct core *c, struct index_row *row);
 
-/* Call `cb` (or NULL) once, perhaps inside this call, when the files of `row`
- * are open or cannot be. It looks the item up again; while the engine stops it
- * only cleans up. A large manifest is read by a worker. */
+/* Open `row`, and call `cb` (may be NULL) once when its files are open or have
+ * failed to open, possibly before this call returns. `cb` must look the item up
+ * again, and only clean up if the engine is stopping. A large manifest is read
+ * by a worker. */
 void transfer_when_open(struct core *c, struct index_row *row,
                         void (*cb)(void *arg), void *arg);
 
-/* For who polls instead: true while a worker reads the manifest of `row` (or
- * NULL), which this starts. */
+/* The polling form of transfer_when_open(). If `row` (may be NULL) is large and
+ * idle, have a worker read its manifest, and return true while that is under
+ * way. */
 bool transfer_must_wait(struct core *c, struct index_row *row);
 
-/* The record of an idle item, which stays closed; NULL when it is unreadable.
- * Of a large item a worker reads it first: then the first call returns true,
- * and `cb` runs later, inside which it returns false. */
+/* Read the record of an idle item without creating a transfer. Call
+ * transfer_read_first() first. For a large item it returns true: a worker reads
+ * the record, and `cb` is called later to repeat both calls. When it returns
+ * false, transfer_read() gives the record (item_record_free()), or NULL if it
+ * is unreadable. */
 bool transfer_read_first(struct core *c, const struct index_row *row,
                          void (*cb)(void *arg), void *arg);
 struct item_record *transfer_read(struct core *c, const struct index_row *row);
 
-/* The same for the manifest, also of an open item; manifest_free(). */
+/* Like transfer_read(), but returns only the manifest, and also works for an
+ * item that has a transfer. Release it with manifest_free(). */
 struct manifest *transfer_read_manifest(struct core *c,
                                         const struct index_row *row);
 
-/* Right after transfer_adopt(): `cb` runs later, when the record is queued for
- * the profile, or the item is gone because it could not be opened. */
+/* Call this right after transfer_adopt(). `cb` runs later, when the record is
+ * queued for writing to the profile, or the item is gone because it could not
+ * be opened. */
 void transfer_when_stored(struct transfer *t, void (*cb)(void *arg), void *arg);
 
-/* Who would open many waits while this holds. */
+/* Whether so many idle items are being opened that background work should wait
+ * before it opens more. */
 bool transfer_pool_is_busy(const struct core *c);
 
-/* As transfer_remove() without the data, but it opens nothing. */
+/* Like transfer_remove(), which keeps the data, but creates no transfer for an
+ * idle item. May free `row`. */
 void transfer_pool_forget(struct core *c, struct index_row *row,
                           uint64_t request);
 
-/* Offer the idle items of a group (NULL: of each) once it is ready; or no
- * longer, for the reason `why`. */
+/* Start offering the idle items of `group` once it is ready, or stop offering
+ * them for the reason `why`. NULL means every group. */
 void transfer_pool_offer(struct core *c, const char *group);
 void transfer_pool_withdraw(struct core *c, const char *group, const char *why);
 
-/* An idle item is no longer offered, or again. */
+/* Mark an idle item as unavailable (away) and stop offering it, or undo
+ * that. */
 void transfer_pool_set_away(struct core *c, struct index_row *row,
                             bool is_away);
 
-/* Stop sharing a complete item whose files are not open, or go on. */
+/* Pause or resume an item whose files are not open, and store that. Does
+ * nothing for an item that is open. */
 void transfer_pool_set_running(struct core *c, struct index_row *row,
                                bool is_running);
 
-/* For location/active_copy.c. At most one row of a version is active. */
+/* Make a copy the active one of its version, or put it on standby; for
+ * location/active_copy.c. At most one row of a version is active. */
 void transfer_pool_activate(struct core *c, struct index_row *row);
 void transfer_pool_deactivate(struct core *c, struct index_row *row);
 
-/* Where location/location_monitor.c keeps itself. */
+/* The slot in which location/location_monitor.c keeps its state. */
 struct location_monitor **transfer_pool_places(const struct core *c);
 
-/* As in struct server_ops. */
+/* The handlers for on_wanted and on_rested in struct server_ops. */
 void transfer_pool_wanted(struct core *c, const uint8_t hash[32]);
 void transfer_pool_rested(struct core *c, const uint8_t hash[32], bool is_busy,
                           uint64_t total_up);
 
-/* A `verify` of this item waits for a look at its place, and will tell what a
- * check finds meanwhile; or no longer. */
+/* Set whether a `verify` command is about to check this copy. Meanwhile an
+ * automatic check posts no notices, since the command will report the
+ * result. */
 void transfer_pool_expect(struct core *c, const uint8_t copy[32], bool is);
 
-/* Give the memory that records have left back to the system. */
+/* Schedule a malloc_trim(), to return the memory of freed records to the
+ * system. */
 void transfer_pool_trim_soon(struct core *c);
 
 /* The locks of all copies (core/state/copylock.h). */

@@ -21,7 +21,8 @@ static enum transfer_step next_step(const struct transfer *t)
     const struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_COMPLETE]);
     const uint8_t *copy = t->row->copy;
 
-    /* A lock's holder counts as a job, and a request for it allows no swarm. */
+    /* A held copy lock counts as a job. A requested one counts as standby, so
+     * that no swarm starts. */
     return transfer_decide(&(struct transfer_facts){
         .stage = (enum transfer_stage)t->stage.now,
         .is_stopping = t->core->is_stopping,
@@ -67,7 +68,8 @@ static void stop(struct transfer *t)
     transfer_move(t, STAGE_PAUSED, NULL);
 }
 
-/* Does its row show the effect of the wish? */
+/* Whether the transfer's state reflects the last pause or resume, so that
+ * commands waiting for GOAL_SETTLED can be answered. */
 static bool is_settled(const struct transfer *t)
 {
     return !transfer_is_opening(t) &&
@@ -102,7 +104,7 @@ void transfer_reconcile(struct transfer *t)
     };
     enum transfer_step step;
 
-    if (t->is_reconciling) { /* the loop below sees what has changed */
+    if (t->is_reconciling) { /* the outer call's loop sees the change */
         return;
     }
     t->is_reconciling = true;

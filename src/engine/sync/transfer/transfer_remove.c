@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_remove: the end of one item; declared in transfer.h. */
+/* transfer_remove: removes a transfer, with or without its data. The functions
+ * are declared in transfer.h and transfer_internal.h. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -34,7 +35,7 @@ void transfer_drop(struct transfer *t)
     swarm_free(t->swarm);
     swarm_free(t->ending);
     if (t->content != NULL) {
-        t->record->manifest = NULL; /* goes with the content */
+        t->record->manifest = NULL; /* freed with the content */
     }
     content_unref(t->content);
     item_record_free(t->record);
@@ -76,7 +77,8 @@ void transfer_forget(struct transfer *t)
     transfer_unlist(c, row, was_update);
 }
 
-/* The answer to who asked for the removal: what became of the data. */
+/* Answer the remove command with what became of the data. `changed` describes
+ * locally changed files that were kept, or is NULL. */
 static void tell_removed(struct transfer *t, const char *changed)
 {
     const struct item_record *r = t->record;
@@ -113,7 +115,8 @@ static void tell_removed(struct transfer *t, const char *changed)
     free(text);
 }
 
-/* 'clear' removes many, with no request for each. */
+/* Report a failed removal. `clear` removes many items without a request for
+ * each, so those get a warning instead. */
 static void refuse_removal(struct transfer *t, int code, const char *why)
 {
     if (t->remove_request == 0) {
@@ -135,7 +138,7 @@ static void on_forgotten(void *arg, int code, const char *why)
         return;
     }
     refuse_removal(t, code, why);
-    /* It is still on the disk, so it stays in the list. */
+    /* The item is still stored on disk, so it stays in the list. */
     t->remove_request = 0;
     core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
                 "%s: %s", t->record->name, why);
@@ -159,7 +162,9 @@ void transfer_finish_removal(struct transfer *t)
         return;
     }
     if (t->is_update && t->record->complete) {
-        t->data = TRANSFER_DATA_KEPT; /* only its staging was meant */
+        /* The update has completed meanwhile, and only its temporary files were
+         * meant to be deleted. */
+        t->data = TRANSFER_DATA_KEPT;
     }
     t->jobs++;
     filejob_forget(t->core->port, t->content, t->record,
@@ -201,8 +206,8 @@ void transfer_discard(struct transfer *t)
     remove_as(t, TRANSFER_DATA_FINISHED, 0);
 }
 
-/* Is the same place shared or loaded as another item, too? A share that is
- * under way has no row yet. */
+/* Whether another item is shared from, or downloaded to, the same path. A
+ * running share has no row yet, so its lock is checked too. */
 static bool is_used_by_other(const struct transfer *t)
 {
     const struct index_row *o = NULL;
@@ -217,7 +222,9 @@ static bool is_used_by_other(const struct transfer *t)
                             COPYLOCK_SHARING) != NULL;
 }
 
-/* A folder for the download's own group leaves it out. */
+/* Whether `o` lies inside `place`, the path of `row`, or is a folder that
+ * contains it. A folder that is shared to the download's own group does not
+ * count, since it leaves that download out. */
 static bool is_nested(const struct index_row *o, const struct index_row *row,
                       const char *place)
 {
@@ -232,7 +239,8 @@ static bool is_nested(const struct index_row *o, const struct index_row *row,
     return is;
 }
 
-/* Is something inside it shared, or a folder around it? */
+/* Whether the user shares something inside this copy, or a folder that contains
+ * it. */
 static bool is_in_original(const struct transfer *t)
 {
     char *place = mem_join(t->record->directory, t->record->file_name);

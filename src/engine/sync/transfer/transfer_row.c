@@ -91,7 +91,8 @@ char *transfer_row_label(struct core *c, const struct catalog *k,
             needs_hash |= strcmp(o->publisher, publisher) == 0;
         }
     }
-    /* A listed one is called the same on every computer. */
+    /* A published item must have the same label on every computer, so local
+     * rows count only for an unlisted one. */
     while (!is_listed && (row = index_named(c->index, l->name, row)) != NULL) {
         if (row != own && has_name(row, group) && row->by[0] != '\0' &&
             strcmp(row->by, by) != 0) {
@@ -162,7 +163,8 @@ int transfer_row_choose(struct core *c, const char *group, const char *name,
     return 0;
 }
 
-/* A place that is known to be away is not touched. */
+/* For a copy that is known to be unavailable, only the spelling is compared, so
+ * that its disk is not touched. */
 bool transfer_row_is_in(const struct index_row *row, const char *directory)
 {
     return (row->is_away ? place_is_spelled_alike
@@ -293,7 +295,8 @@ bool transfer_row_is_unreadable(const struct index_row *row)
     return row->state == INDEX_DAMAGED && row->transfer == NULL;
 }
 
-/* While an idle item is opened, its row knows more than its transfer. */
+/* The transfer to describe, or NULL to use the row. While an idle item is being
+ * opened, its row knows more than its transfer. */
 static const struct transfer *transfer_to_show(const struct index_row *row)
 {
     return row->transfer != NULL && !row->transfer->is_waking ? row->transfer
@@ -423,7 +426,8 @@ static bool is_older(const struct catalog *k, const struct index_row *row)
     return k != NULL && catalog_is_older(k, &l);
 }
 
-/* A backup is absent and outdated most of the time, and neither is an error. */
+/* A secondary copy is typically a backup, which is absent or outdated most of
+ * the time. Neither is shown as an error. */
 static void fill_further(struct core *c, const struct catalog *k,
                          const struct index_row *row, struct row_transfer *out)
 {

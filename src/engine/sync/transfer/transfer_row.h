@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_row: questions about an item that its row answers, whether it has a
- * transfer or not. None of them makes one. */
+/* transfer_row: finds and describes items through their rows in the index,
+ * whether they have a transfer or are idle. No function here creates a
+ * transfer. */
 #ifndef P2P_ENGINE_TRANSFER_ROW_H
 #define P2P_ENGINE_TRANSFER_ROW_H
 
@@ -15,66 +16,84 @@ struct err;
 struct index_row;
 struct listing;
 
-/* By group (NULL: any) and name (listing_is_called()), of several the newest.
- * NULL when not here, or only ordered. */
+/* Find a row by group (NULL: any) and name (see listing_is_called()); of
+ * several, the newest. Returns NULL if the item is not on this computer, or is
+ * only a pending download. */
 struct index_row *transfer_row_named(struct core *c, const char *group,
                                      const char *name);
 
-/* The same for what a user named: P2P_ENOENT when it is not here, P2P_EINVAL
- * when it is here in several groups, or from several people. */
+/* The same for a name that the user gave. Returns 0, P2P_ENOENT if the item is
+ * not on this computer, or P2P_EINVAL if the name matches in several groups or
+ * items of several authors. */
 int transfer_row_choose(struct core *c, const char *group, const char *name,
                         struct index_row **out, struct err *e);
 
-/* The same, or the copy at the place that `command` names with --at. */
+/* Like transfer_row_choose() for the item that `command` names. With --at it
+ * finds the copy at that path, which may be a secondary one. */
 int transfer_row_of_command(struct core *c, const struct command *command,
                             struct index_row **out, struct err *e);
 
-/* However its place is spelled. These may ask the disk. */
+/* Whether the copy lies in `directory`, or at `path`, however that is spelled.
+ * May block on the disk. */
 bool transfer_row_is_in(const struct index_row *row, const char *directory);
 bool transfer_row_is_at(const struct index_row *row, const char *path);
 
-/* Its signed listing; of an idle item that is read from the profile. */
+/* Copy the row's signed listing to `out`; for an idle item it is read from the
+ * profile. Returns false for a pending download, or if it cannot be read. */
 bool transfer_row_listing(struct core *c, const struct index_row *row,
                           struct listing *out);
 
+/* Whether this is the active copy of its version, and is offered or otherwise
+ * announced to the tracker. */
 bool transfer_row_is_announced(const struct index_row *row);
 
-/* All of it is here, as far as is known; if it is offered too, it is a copy. */
+/* Whether all of the item's files are present and complete, as far as is known.
+ * Such a row counts as a full copy if it is also offered. */
 bool transfer_row_is_whole(const struct index_row *row);
 
-/* Its record could not be read: it can be forgotten, or be added again. */
+/* Whether the item's record could not be read. The user can then forget the
+ * item, or add it again. */
 bool transfer_row_is_unreadable(const struct index_row *row);
 enum transfer_state transfer_row_state(struct core *c,
                                        const struct index_row *row);
 
-/* As transfer_fill_row(), with a name that tells it from its namesakes. */
+/* Like transfer_fill_row(), but also for an idle item, and with the name from
+ * transfer_row_label(). */
 void transfer_row_fill(struct core *c, const struct index_row *row,
                        struct row_transfer *out);
-/* Lists leave out what is withdrawn, and what an update is about to replace. */
+/* Whether lists leave the row out, because it is withdrawn, or an update is
+ * about to replace it. */
 bool transfer_row_is_hidden(struct core *c, const struct index_row *row);
 
-/* The newest further copy of its item that is fit to be offered, or NULL. */
+/* The newest secondary copy of the item of `first` that is offered and not
+ * withdrawn, or NULL. */
 const struct index_row *transfer_row_backup(struct core *c,
                                             const struct index_row *first);
 
-/* row_transfer.places of the item whose main copy is `first`; free(). */
+/* The text for row_transfer.places: a line for the main copy `first` and for
+ * each secondary copy; free() it. NULL if there are no secondary copies. */
 char *transfer_row_places(struct core *c, const struct catalog *k,
                           const struct index_row *first);
 
+/* Fill in the local state of the item for the list of a group's files. */
 void transfer_row_fill_file(struct core *c, const struct index_row *row,
                             struct row_file *out);
 
-/* An item's name in every list; free(). It is "bob/NAME" while another of that
- * name is on this computer or in the catalog `k` (NULL: none is loaded). */
+/* The name under which lists show an item; free() it. If another item has the
+ * same name, it is "bob/NAME", or "HASH/NAME" if the publisher is the same too.
+ * Such namesakes are sought in the catalog `k` (NULL if none is loaded), and
+ * for an item that `k` does not list also on this computer. */
 char *transfer_row_label(struct core *c, const struct catalog *k,
                          const char *group, const struct listing *l,
                          const char *publisher);
 
-/* The same for a row, as a word of an advised command. */
+/* The same for a row, in a form that can be an argument of a suggested
+ * command. */
 char *transfer_row_operand(struct core *c, const struct catalog *k,
                            const struct index_row *row);
 
-/* transfer_row_fill() for a list, under that name. */
+/* Like transfer_row_fill(), but uses the catalog `k` for the name, and to tell
+ * whether a secondary copy is outdated. */
 void transfer_row_fill_listed(struct core *c, const struct catalog *k,
                               const struct index_row *row,
                               struct row_transfer *out);

@@ -39,7 +39,7 @@
 
 /* ---- Roles -------------------------------------------------------------- */
 
-/* The key in the table meta of a place that has lost the main role. */
+/* The key in the table meta that marks a copy as having lost the main role. */
 struct demotion_key {
     char prefix[sizeof "was main"];
     uint8_t copy[INDEX_HASH];
@@ -90,8 +90,9 @@ void transfer_secondary_demote(struct core *c, struct index_row *row)
     (void)item_save_wish(profile_db(c->profile), row);
 }
 
-/* An original never becomes a download, whose files `remove` would delete.
- * Returns a sentence for the user; free(). */
+/* Take the main role from `loser`. An original is forgotten rather than
+ * demoted, because it must never become a download, whose files `remove` would
+ * delete. Returns a message for the user; free() it. */
 static char *take_role(struct core *c, const struct role_candidate *loser)
 {
     struct profiledb *db = profile_db(c->profile);
@@ -110,7 +111,8 @@ static char *take_role(struct core *c, const struct role_candidate *loser)
 
     core_notice(c, NOTICE_INFO, row->group, row->name, "%s: %s", row->name,
                 text);
-    /* Of two active rows with one hash, only the earlier has begun to serve. */
+    /* If both rows are active with the same hash, only the earlier one has
+     * begun to serve, so the loser may have nothing to stop. */
     if (memcmp(row->hash, winner->hash, INDEX_HASH) == 0 &&
         !winner->is_standby) {
         if (row->is_offered ||
@@ -135,8 +137,9 @@ static char *take_role(struct core *c, const struct role_candidate *loser)
     return text;
 }
 
-/* A copy that is being created competes once it is open. On a tie the copy that
- * has just changed yields, unless it was shared. */
+/* Collect the copies that compete for the main role; the caller frees *out. A
+ * copy that is being created competes only once it is open. On a tie the copy
+ * that has just changed loses, unless the user has shared it. */
 static size_t list_candidates(struct index *x, struct role_change change,
                               struct role_candidate **out)
 {
@@ -174,7 +177,8 @@ void transfer_secondary_assign(struct core *c, struct role_change change)
     if (count > 0) {
         roles_assign(all, count);
     }
-    /* Losers come after their winners, and a kill must not leave both main. */
+    /* Losers are sorted after their winners. Go backwards, so that a kill in
+     * between does not leave both as main copies. */
     for (size_t i = count; i-- > 0;) {
         if (all[i].winner != NULL && all[i].row->role == INDEX_MAIN) {
             char *text = take_role(c, &all[i]);
@@ -234,7 +238,6 @@ void transfer_secondary_opened(struct transfer *t, bool is_download)
     }
 }
 
-/* Other downloads of its version look for their sources again. */
 void transfer_secondary_completed(struct transfer *t)
 {
     struct index_row *row = NULL;
@@ -279,7 +282,8 @@ static void identify_drop(void *arg)
     free(k);
 }
 
-/* The version before becomes the base, so that the history keeps it. */
+/* Switch the transfer to the record `r`, which it takes over if this returns
+ * true. The previous version becomes the base, so that the history keeps it. */
 static bool take_version(struct transfer *t, struct item_record *r)
 {
     struct profiledb *db = profile_db(t->core->profile);
@@ -342,14 +346,15 @@ struct filling {
     struct transfer *transfer;
     transfer_filled_cb on_end;
     struct content *content;
-    struct item_record record; /* borrows from the transfer's */
+    struct item_record record; /* a shallow copy of the transfer's record */
     struct bitfield *filled;
     uint32_t next;
     int result; /* of fill_some() */
     struct err err;
 };
 
-/* A full disk is left as it was, unless a plan needs the staging. */
+/* If the disk is full, the temporary files are deleted to free the space again,
+ * unless the stored plan of an update needs them. */
 static void fill_work(void *arg)
 {
     struct filling *f = arg;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_secondary: the steps of a transfer that concern other local copies
- * of its item, and their promotion and demotion. */
+/* transfer_secondary: handles an item that has several copies on this computer.
+ * It assigns the roles of main and secondary ("further") copy, and fills a
+ * secondary copy from the other ones. */
 #ifndef P2P_ENGINE_TRANSFER_SECONDARY_H
 #define P2P_ENGINE_TRANSFER_SECONDARY_H
 
@@ -12,33 +13,42 @@ struct transfer;
 
 struct role_change {
     const char *name;      /* of the item */
-    struct index_row *row; /* that is new or has changed; or NULL */
-    bool claims;           /* that row is to be main, if it can be */
-    uint64_t request;      /* whose answer names a copy that loses; or 0 */
+    struct index_row *row; /* the new or changed copy, or NULL */
+    bool claims;           /* `row` asks to be the main copy */
+    uint64_t request;      /* its reply reports any demotion; or 0 */
 };
 
-/* Apply roles_assign() to the copies with that name. A download that loses
- * becomes secondary. An original is forgotten, which may free its row. */
+/* Apply roles_assign() to the copies named change.name. A download that loses
+ * the main role becomes secondary. An original that loses it is forgotten,
+ * which may free its row. */
 void transfer_secondary_assign(struct core *c, struct role_change change);
 
 /* Make a main download secondary. An unfinished one is paused. */
 void transfer_secondary_demote(struct core *c, struct index_row *row);
 
-/* Whether this further copy of the item of `l` was its main copy once, and the
- * item has no main copy now, or one that was deleted. */
+/* Whether `row`, a secondary copy of the item of `l`, may become main again: it
+ * was the main copy once, and the item has either no main copy, or a completed
+ * download whose path is missing. */
 bool transfer_secondary_may_return(struct core *c, const struct index_row *row,
                                    const struct listing *l);
 
-/* Before a complete one is opened: give it the version that lies there. */
+/* Find out on a worker which version lies at the path of a complete secondary
+ * copy, since another disk may be mounted there. Switch the transfer to that
+ * version, and call `then`. Call it before the files are opened. */
 void transfer_secondary_identify(struct transfer *t,
                                  void (*then)(struct transfer *t));
 
-/* A copy of any role is open, or a download has just become complete. */
+/* Call when a copy of any role has been opened. Assigns the roles, and decides
+ * whether a download is filled from local copies. */
 void transfer_secondary_opened(struct transfer *t, bool is_download);
+/* Call when a download of any role has become complete. Standby downloads of
+ * the same version then search for local sources again. */
 void transfer_secondary_completed(struct transfer *t);
 
-/* Take some pieces from the other copies. `on_end` runs if it has failed, or
- * with NULL if all its files have their names now. */
+/* Copy the next batch of pieces from the other local copies, on a worker.
+ * `on_end` is called with the error after a failure, or with NULL once all
+ * files have their final names. Otherwise the reconciler takes the next
+ * step. */
 typedef void (*transfer_filled_cb)(struct transfer *t, const struct err *e);
 void transfer_secondary_fill(struct transfer *t, transfer_filled_cb on_end);
 

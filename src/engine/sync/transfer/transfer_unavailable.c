@@ -18,8 +18,10 @@
 
 enum {
     RECHECK_MS = 2000,
-    RECHECK_IDLE_DOUBLINGS = 5,   /* of the pause, while no peer is connected */
-    RECHECK_CHECK_DOUBLINGS = 11, /* and after checks that were in vain */
+    /* Upper limits of the backoff, in doublings of the pause: while no peer is
+     * connected, and after checks that still found damage. */
+    RECHECK_IDLE_DOUBLINGS = 5,
+    RECHECK_CHECK_DOUBLINGS = 11,
 };
 
 void transfer_unavailable_mark(struct transfer *t, enum place_state state,
@@ -52,7 +54,8 @@ struct item_record *transfer_close(struct transfer *t)
 bool transfer_go_away(struct transfer *t, enum place_state state,
                       const char *why)
 {
-    char *text = mem_strdup(why); /* it may be t->reason, which closing frees */
+    /* Copy `why`: it may be t->reason, which closing frees. */
+    char *text = mem_strdup(why);
     const bool is_closed = !transfer_is_locked(t) && transfer_close(t) != NULL;
 
     if (is_closed) {
@@ -74,8 +77,10 @@ void transfer_come_back(struct transfer *t)
 
 /* ---- After a failure ---------------------------------------------------- */
 
-/* Only an opening finds out which files have left the staging, and clears it of
- * a directory that has the name of one. */
+/* Close an unfinished download whose temporary files may be gone, so that it is
+ * reopened. Only opening finds out which files have left the staging directory,
+ * and removes a directory that has taken a file's name. Every RENEWALS_MAX-th
+ * failure is reported instead. */
 static bool close_if_files_gone(struct transfer *t)
 {
     if ((t->failure == P2P_ENOENT || t->failure == P2P_EINVAL) &&
@@ -125,8 +130,8 @@ void transfer_unavailable_look(struct transfer *t)
 
 /* ---- Files that are put back ------------------------------------------- */
 
-/* A served directory follows its files itself. A disk with read errors, or with
- * a further copy, is left alone. */
+/* Whether to poll for files being put back. A served directory tracks its files
+ * itself. A disk with read errors, or with a secondary copy, is left alone. */
 static bool is_watched(const struct transfer *t)
 {
     return !t->is_origin && t->row->role == INDEX_MAIN &&
@@ -136,7 +141,8 @@ static bool is_watched(const struct transfer *t)
                 : transfer_is_in(t, STAGE_FAILED) && transfer_check_is_due(t));
 }
 
-/* Has a damaged file its old size, and is not the one that was hashed? */
+/* Whether a damaged file has the right size again, and has changed since it was
+ * last hashed. */
 static bool may_be_back(const struct transfer *t,
                         const struct storage_stamp *now)
 {
@@ -160,7 +166,8 @@ static bool may_be_back(const struct transfer *t,
     return result;
 }
 
-/* A check reads the whole file, so a file that keeps changing gets few. */
+/* Back off after each check, because a check reads the whole file, which may
+ * keep changing. */
 static void schedule_look(struct transfer *t)
 {
     struct transfer_recheck *r = &t->recheck;

@@ -8,27 +8,34 @@
 struct item_record;
 struct transfer;
 
-/* Its place is missing: offer nothing, and close its files. Who waits for it
- * goes on waiting only for a disk. False, and nothing happens, while a worker
- * has it. */
+/* Mark the copy as unavailable (away) because its path is missing: stop
+ * offering it, and close its files. Commands that wait for it fail, unless
+ * `state` is PLACE_UNMOUNTED. Returns false, and does nothing, while the
+ * transfer has a job or the copy is locked. For a transfer that is being
+ * removed it does nothing and returns true. */
 bool transfer_go_away(struct transfer *t, enum place_state state,
                       const char *why);
 
-/* The same without a word, so that its record may be changed; NULL when busy.
- */
+/* Stop using the files and go to STAGE_LOST without marking the copy as away,
+ * so that the caller may change its record. Returns the record (borrowed), or
+ * NULL if the transfer has a job or is being removed. */
 struct item_record *transfer_close(struct transfer *t);
 
-/* Open its files again after one of these. */
+/* Reopen the files after transfer_go_away() or transfer_close(). */
 void transfer_come_back(struct transfer *t);
 
-/* Its files are closed, or could not be opened. */
+/* Enter STAGE_LOST with the error `code` and mark the row as away, after the
+ * files were closed or could not be opened. */
 void transfer_unavailable_mark(struct transfer *t, enum place_state state,
                                int code, const char *why);
 
-/* After a failure, which may only mean that its disk was unplugged. */
+/* After a failure, have a worker check the copy's path, since the disk may only
+ * have been unplugged. The copy is then marked as away or reopened, or the
+ * failure is reported. */
 void transfer_unavailable_look(struct transfer *t);
 
-/* While files are changed or gone, look now and then whether one is back. */
+/* While files of a main copy are changed or missing, poll their stamps, and
+ * start a check when one may have been put back. */
 void transfer_unavailable_watch(struct transfer *t);
 
 #endif /* P2P_ENGINE_TRANSFER_UNAVAILABLE_H */

@@ -26,7 +26,8 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-/* Nobody gives more files of it. */
+/* Pause the transfer and fail its waiters, since nobody seeds its version any
+ * more. */
 static void halt(struct transfer *t)
 {
     struct item_record *r = t->record;
@@ -83,8 +84,9 @@ void transfer_update_halt(struct transfer *t)
     transfer_update_retire(t->core, t->row, true);
 }
 
-/* Its version was replaced before the download began, as with an old .torrent.
- * So no seeder will come. An item that is merely unlisted may yet return. */
+/* Whether the version was replaced before the download began, as with an old
+ * .torrent, so that no seeder will come. An item that is merely unlisted does
+ * not count, since it may return. */
 static bool is_outdated(const struct transfer *t)
 {
     const struct catalog *k = filelist_loaded(t->core->files, t->row->group);
@@ -129,10 +131,11 @@ void transfer_update_suspend(struct transfer *t, const char *staging)
     t->row->is_paused = t->is_update = true;
     previous = item_record_copy(r);
     item_record_unfinish(r, ITEM_FOLLOW);
-    if (r->staging == NULL) { /* else it would be read as 0.2's NAME.part */
+    /* NULL would be read as release 0.2's NAME.part. */
+    if (r->staging == NULL) {
         r->staging = mem_strdup(staging);
     }
-    (void)item_begin(db, previous, r, NULL); /* one version: it cannot fail */
+    (void)item_begin(db, previous, r, NULL); /* same version: cannot fail */
     item_record_free(previous);
     t->row->state = INDEX_INCOMPLETE;
     t->row->needs_details = true;
@@ -148,7 +151,8 @@ static bool may_be_main(const struct core *c, const struct item_record *base,
            index_main(c->index, &base->listing, INDEX_DOWNLOAD) == NULL;
 }
 
-/* The unfinished row of a copy (item_base.h) is gone. */
+/* Called when the row of an unfinished update is gone: give the last complete
+ * version at that path (item_base.h) its row back. */
 static void restore(struct core *c, struct index_key ended,
                     enum index_role role)
 {

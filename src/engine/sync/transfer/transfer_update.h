@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_update: a download that replaces another version of its copy.
- * docs/internals/versions.md has the steps.
- */
+/* transfer_update: updates, which are downloads that replace another version at
+ * the same path, and the retiring of versions that are no longer shared.
+ * docs/internals/versions.md describes the steps. */
 #ifndef P2P_ENGINE_TRANSFER_UPDATE_H
 #define P2P_ENGINE_TRANSFER_UPDATE_H
 
@@ -14,30 +14,36 @@ struct index_row;
 struct transfer;
 
 bool transfer_is_update(const struct transfer *t);
-bool transfer_is_of_rule(const struct transfer *t); /* such an update */
+/* Whether this is an update in the mode of a follow rule (ITEM_FOLLOW), of a
+ * copy that is not an original. */
+bool transfer_is_of_rule(const struct transfer *t);
 
-/* Before a new version is adopted at the place of `older`, whose row it takes.
- * False while that is being opened or stored, or its download is being ended.
- */
+/* Prepare `older` for a new version that will take over its path and row; a
+ * running download of it is stopped. Returns false, and must be called again,
+ * while `older` is being opened or stored, or its download is still ending. */
 bool transfer_update_prepare(struct transfer *older);
 
-/* Turn a download into a paused update with closed files, in the turn in which
- * its lock (copylock.h) was granted. transfer_come_back() opens it again. */
+/* Turn a download into a paused update with closed files. Call it in the turn
+ * of the loop in which the copy's lock (copylock.h) was granted.
+ * transfer_come_back() reopens the files. */
 void transfer_update_suspend(struct transfer *t, const char *staging);
 
-/* A copy needs other computers, but its version is no longer shared. */
+/* Retire a copy that needs data from other computers, but whose version is no
+ * longer shared. The commands that wait for it fail. */
 void transfer_update_halt(struct transfer *t);
 
-/* Sets the pool's hooks. They list a version again once its update is removed,
- * and end a stalled download of a replaced version. */
+/* Install the pool's hooks. They give the previous version its row back when an
+ * update is removed, and halt a stalled download of a replaced version. */
 void transfer_update_open(struct core *c);
 
-/* It is withdrawn or replaced, and so no longer offered or downloaded. Its row
- * stays for a later version; only that of a replaced one is listed. */
+/* Stop offering and downloading a version that was withdrawn or replaced. The
+ * row stays, for a later version to start from; lists show it only if
+ * `is_replaced`. */
 void transfer_update_retire(struct core *c, struct index_row *row,
                             bool is_replaced);
 
-/* Add the row of a main copy that waits for a later version. */
+/* Add a copy of `row` to the index as a retired main copy, which waits for a
+ * later version. */
 void transfer_update_add_outdated(struct core *c, const struct index_row *row);
 
 #endif /* P2P_ENGINE_TRANSFER_UPDATE_H */
