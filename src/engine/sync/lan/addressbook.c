@@ -21,8 +21,10 @@
 #define SUBJECT "met"
 
 enum {
-    PEERS_MAX = 64,     /* of one message of a tracker */
-    STALE_SECONDS = 60, /* that it may name members whom it has lost */
+    PEERS_MAX = 64, /* peers read from one tracker message */
+    /* For this long after a group has moved, a tracker may still report members
+     * who are no longer connected to it. */
+    STALE_SECONDS = 60,
 };
 
 static bool has(const struct endpoint *p, const char *address)
@@ -109,7 +111,9 @@ static void store(struct group *g, const char *user_id,
     json_decref(note);
 }
 
-/* A computer keeps its port. Its former address is a stranger's by now. */
+/* Whether an address in `by` supersedes `address`. A computer keeps its port,
+ * so the same port, family and scope mean that its IP address has changed. The
+ * old one may belong to a stranger. */
 static bool is_replaced(const char *address, const struct endpoint *by)
 {
     struct peermsg_address old, now;
@@ -125,7 +129,8 @@ static bool is_replaced(const char *address, const struct endpoint *by)
     return false;
 }
 
-/* The order stays while nothing is new: each change costs a write. */
+/* Put the `named` addresses first in the entry. If none of them is new, the
+ * order is left alone, because each change costs a disk write. */
 static void merge(struct addressbook_entry *e, const struct endpoint *named,
                   int64_t time)
 {
@@ -159,7 +164,8 @@ static bool has_just_moved(const struct group *g)
     return n > 0 && h->entries[n]->time > clock_wall() - STALE_SECONDS;
 }
 
-/* Only public addresses are tested. */
+/* Whether the peer is expected to accept connections. Only public addresses are
+ * tested for that, so an untested private one counts as reachable. */
 static bool is_open(const struct endpoint *p)
 {
     struct peermsg_address a;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* addressbook: where the members of a group could last be called. One note of
- * the group for each. Only the tracker and the member himself are sources.
- */
+/* addressbook: a cache of the last known addresses of a group's members, for
+ * dialling them while the tracker is offline. Each member's entry is stored as
+ * a note of the group (group_note()). An address is accepted only from the
+ * tracker, or from the member it belongs to. */
 #ifndef P2P_ENGINE_ADDRESSBOOK_H
 #define P2P_ENGINE_ADDRESSBOOK_H
 
@@ -15,36 +16,41 @@
 struct core;
 struct group;
 
-enum { ADDRESSBOOK_EACH = 4 /* addresses of a member, the newest first */ };
+enum { ADDRESSBOOK_EACH = 4 /* addresses kept for each member */ };
 
 struct addressbook_entry {
-    struct endpoint at;        /* only its addresses */
-    struct endpoint closed;    /* where no call is known to arrive */
-    int64_t time;              /* of their last change; seconds since 1970 */
-    uint32_t entries;          /* of the history that he is known to have */
-    char item[CARD_HASH_SIZE]; /* that both hold, or "" */
+    struct endpoint at;     /* newest first; only the addresses are set */
+    struct endpoint closed; /* addresses not known to accept connections */
+    int64_t time;           /* when `at` last changed; seconds since 1970 */
+    /* How many entries of the membership log the member is known to have. */
+    uint32_t entries;
+    char item[CARD_HASH_SIZE]; /* an item that we both have, or "" */
 };
 
-/* False when no address of this user is known. */
+/* Read a member's entry into `out`. Returns false if it has no address. */
 bool addressbook_get(const struct group *g, const char *user_id,
                      struct addressbook_entry *out);
+/* Whether any current member of `g` has an entry. */
 bool addressbook_has_any(const struct group *g);
 
-/* A peer that the tracker names. */
+/* Store the addresses of a peer that the tracker has reported. */
 void addressbook_put_peer(struct group *g, const struct endpoint *p);
 
-/* The answer to group.peers, or the push of that name. */
+/* Store all peers of the tracker's group.peers response or push. */
 void addressbook_put_peers(struct core *c, struct group *g, json_t *list);
 
-/* He was there at `time`. Ignored if the book is newer: it may be a replay. */
+/* Store an address that the member had at `time` (seconds since 1970). A time
+ * before the entry's last change is ignored, since it may be a replay. */
 void addressbook_put_address(struct group *g, const char *user_id,
                              const char *address, int64_t time);
 
-/* He holds this one, too. `key` is his id, or that of endpoint.h. */
+/* Record an item that both the member and this computer have, unless the one
+ * recorded earlier is still in the index. `key` is a user id or an endpoint key
+ * (endpoint.h). Does nothing for a member without a known address. */
 void addressbook_put_item(struct core *c, struct group *g, const char *key,
                           const uint8_t item[32]);
 
-/* He has our whole history. */
+/* Record that the member has our whole membership log. */
 void addressbook_set_current(struct group *g, const char *user_id);
 
 #endif /* P2P_ENGINE_ADDRESSBOOK_H */

@@ -95,7 +95,8 @@ void membernames_exchange(struct core *c, const struct group *g)
                on_names, call);
 }
 
-/* False unless it is another computer of a member. */
+/* Parse a cached name. Returns false if it is malformed, is not a current
+ * member's, or is this computer's. */
 static bool read_entry(const struct core *c, const struct group *g,
                        const char *key, const json_t *name,
                        struct membername *out)

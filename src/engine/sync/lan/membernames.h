@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: MIT */
-/* membernames: the names in the DHT of a group's computers.
+/* membernames: the secret DHT names under which the computers of a group find
+ * each other while the tracker is offline.
  *
- * A computer has one name for all its groups. It comes from the member key and
- * the computer's id, so nobody can guess it, and a new password changes it. The
- * tracker passes the names on, and a note of the group keeps them. They need no
- * signature, since a talk proves who has answered.
+ * A computer has one name for all its groups. The name is derived from the
+ * member's private key and the computer's id, so nobody can guess it, and a new
+ * password changes it. The tracker distributes the names, and a note of the
+ * group caches them. They need no signature, because each connection (talk.h)
+ * authenticates the peer.
  */
 #ifndef P2P_ENGINE_MEMBERNAMES_H
 #define P2P_ENGINE_MEMBERNAMES_H
@@ -23,13 +25,16 @@ struct membername {
     char name[TUNNEL_NAME_SIZE];
 };
 
+/* Derive this computer's name. The profile must have a member key. */
 void membernames_own(const struct core *c, char out[TUNNEL_NAME_SIZE]);
 
-/* Give the tracker ours, and store its list, if `g` may use the DHT. */
+/* Send our name to the tracker, and cache the group's names from its response.
+ * Does nothing unless `g` may use the DHT. */
 void membernames_exchange(struct core *c, const struct group *g);
 
-/* The other computers of present members, in an order that is the same for all.
- * Returns how many; 0 if `g` may not use the DHT. */
+/* List the computers of current members, except this one, in an order that is
+ * the same for all members. Returns their number; 0 if `g` may not use the
+ * DHT. */
 size_t membernames_list(const struct core *c, const struct group *g,
                         struct membername out[TUNNEL_GROUP_NAMES]);
 size_t membernames_count(const struct core *c, const struct group *g);

@@ -34,7 +34,9 @@
 #include "wire/jsonrpc.h"
 
 enum {
-    CROSSING_MS = 3000, /* within which both may have called each other */
+    /* Two connections that begin within this time may be the result of both
+     * sides dialling at once. */
+    CROSSING_MS = 3000,
     WISHES_PER_SECOND = 10,
     WISHES_BURST = 64,
 };
@@ -50,7 +52,8 @@ void trackerless_conn_free(struct trackerless_conn *k)
     free(k);
 }
 
-/* Those with this key; "" counts the guests, NULL all others. */
+/* Count the connections with this member key. "" counts the unauthenticated
+ * incoming ones, NULL all others. */
 static unsigned count_lines(const struct lan *l, const char *key)
 {
     const struct trackerless_conn *k;
@@ -91,8 +94,8 @@ void trackerless_conn_probe(struct trackerless_conn *k)
     }
 }
 
-/* When neither misses a tracker, a talk with an older program ends by silence.
- */
+/* Keepalive timer. An older release is pinged only while we lack a tracker, so
+ * that the connection times out once neither side needs it. */
 static void on_ping(void *arg)
 {
     struct trackerless_conn *k = arg;
@@ -151,7 +154,8 @@ static struct trackerless_conn *find_twin(const struct trackerless_conn *of)
     return k;
 }
 
-/* A member comes or goes with its files, and the lists show both. */
+/* Refresh the file lists, which show a member's files only while that member is
+ * connected. */
 static void show_change(struct core *c)
 {
     if (c->on_files != NULL) {
@@ -178,8 +182,9 @@ static void welcome(struct trackerless_conn *k)
     timer_start(k->ping, k->ping_ms > 0 ? k->ping_ms : TRACKERLESS_OLD_PING_MS);
 }
 
-/* Beacons lead to new calls all the time. Who calls our port again has lost the
- * old talk. */
+/* Whether `k` is a duplicate to be closed. Beacons keep triggering new
+ * connections, so normally the existing one stays. But a peer that dials our
+ * peer port again later has lost the old connection, and `k` replaces it. */
 static bool is_needless(const struct trackerless_conn *k)
 {
     const struct trackerless_conn *twin = find_twin(k);
@@ -198,8 +203,9 @@ static json_t *read_computer(json_t *hello)
     return json_pack("{s:s*,s:s*}", "computer", id, "computer_name", name);
 }
 
-/* Both call, and in both families. Who has the lower id chooses one talk by
- * going on there. */
+/* Handle "lan.hello"; returns false to close the connection. Duplicates are
+ * common, since both sides dial, over IPv4 and IPv6. The side with the lower id
+ * chooses the connection to keep, by sending the next message on it. */
 static bool hear_hello(struct trackerless_conn *k, json_t *params)
 {
     const char *id = lanmsg_text(params, "id");
@@ -235,7 +241,8 @@ static bool hear_hello(struct trackerless_conn *k, json_t *params)
 
 /* ---- Messages ----------------------------------------------------------- */
 
-/* Once in a talk, since it costs a call for each download. */
+/* The peer has begun to relay, so let downloads dial their peers again. This is
+ * done once per connection, because it costs a request for each download. */
 static void hear_relay(struct trackerless_conn *k)
 {
     size_t cursor = 0;
@@ -310,7 +317,9 @@ static void on_item_open(void *arg)
     free(q);
 }
 
-/* They compare histories only on a connection for an item. */
+/* Release 0.1 accepts no control connection at its peer port, and compares
+ * membership logs only on an item's connection. So dial it for a common
+ * item. */
 static void call_about_items(const struct trackerless_conn *k)
 {
     struct trackerless_old_call q = {.core = k->lan->core, .to.count = 1};
@@ -338,7 +347,8 @@ static void call_about_items(const struct trackerless_conn *k)
 
 /* ---- Life --------------------------------------------------------------- */
 
-/* A hub that has no use for us ends each talk soon: then the pauses grow. */
+/* Redial soon after losing a hub. A hub that has no use for us closes each
+ * connection early, so only a lasting connection resets the backoff. */
 static void call_again(const struct trackerless_conn *k)
 {
     struct lan *l = k->lan;

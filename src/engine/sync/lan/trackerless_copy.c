@@ -17,7 +17,7 @@
 #include "net/loop.h"
 #include "util/mem.h"
 
-enum { TEXT_MAX = 64 /* bytes of a text that is passed on */ };
+enum { TEXT_MAX = 64 /* longest string that is forwarded, in bytes */ };
 
 void trackerless_copy_set_ops(struct lan *l,
                               const struct trackerless_copy_ops *ops)
@@ -43,7 +43,7 @@ static bool has_all(const struct trackerless_conn *k, const char *hash)
     return o != NULL && o->has_all;
 }
 
-/* Adds who is at the other end. */
+/* Add the peer's user id, computer id and computer name to `copy`. */
 static json_t *describe(const struct trackerless_conn *k, const struct group *g,
                         json_t *copy)
 {
@@ -52,7 +52,8 @@ static json_t *describe(const struct trackerless_conn *k, const struct group *g,
     return copy;
 }
 
-/* What both messages have, and nothing else that the sender put in. */
+/* Copy the fields common to copy.ask and copy.confirm, and drop anything else
+ * that the sender has added. */
 static json_t *pack(json_t *params)
 {
     static const char *const keys[] = {"group_id", "hash", "ticket", "waiter"};
@@ -135,7 +136,8 @@ static void hear_question(const struct trackerless_conn *from,
     }
 }
 
-/* Only a hub's has "user_id", and goes no further. */
+/* Handle copy.confirm. One that has "user_id" was forwarded by a hub, and is
+ * not forwarded again. */
 static void hear_answer(const struct trackerless_conn *from,
                         const struct group *g, json_t *params)
 {
@@ -166,7 +168,7 @@ void trackerless_copy_hear(struct trackerless_conn *k, const char *method,
 
     if (!is_in(k, g) ||
         !ratelimit_take(&k->copy_notices, 1, loop_now_ms(c->loop))) {
-        return; /* the waiter asks again */
+        return; /* dropping is safe: the waiter asks again */
     }
     if (strcmp(method, "copy.ask") == 0) {
         hear_question(k, g, params);
@@ -175,7 +177,8 @@ void trackerless_copy_hear(struct trackerless_conn *k, const char *method,
     }
 }
 
-/* By the id of each run: several hubs may name one computer. */
+/* Collect the seeders known through `k`. They are keyed by endpoint id, because
+ * several hubs may report the same computer. */
 static void add_holders(const struct trackerless_conn *k, const struct group *g,
                         const char *hash, json_t *by_id)
 {

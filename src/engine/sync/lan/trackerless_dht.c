@@ -24,54 +24,62 @@
 #include "util/mem.h"
 
 enum {
-    HEAD_START_MS = 12000, /* of a call: a look-up, and the other's next poll */
-    BREAK_MS = 2000,       /* in which a lost tracker is often back */
-    NOTICE_MS = 35000,     /* until idle members miss a tracker, and call */
-    RETURN_MS = 5000,      /* until our own tracker has published its name */
-    ASK_MS = 120000,       /* for all first calls, while the DHT is silent */
-    HURRIES = 12,          /* calls ahead of their time; then one in */
+    /* How long an attempt runs before the next name is dialled: the time for a
+     * DHT lookup and for the peer's next poll. */
+    HEAD_START_MS = 12000,
+    BREAK_MS = 2000,   /* a lost tracker is often back within this time */
+    NOTICE_MS = 35000, /* time for idle members to miss the tracker and dial */
+    RETURN_MS = 5000,  /* time for our own tracker to publish its name */
+    ASK_MS = 120000,   /* limit for all first attempts, if the DHT is silent */
+    /* Attempts that may skip the backoff in one burst. After that, one is
+     * allowed every HURRY_EVERY_S. */
+    HURRIES = 12,
     HURRY_EVERY_S = 3 * 3600,
 };
 
 static const struct dht_redial_pace pace = {
     .min_ms = 5000, .max_ms = 3600000, .share = 1};
 
-/* A member's name is never shown or resolved, so it is the whole secret. */
+/* A member's name is never shown or resolved, so it can be the whole secret,
+ * and zeros take the place of a tracker's fingerprint. */
 static const uint8_t no_pin[TUNNEL_HALF_PIN];
 
+/* The dialling state of one other computer. */
 struct dht_callee {
     struct trackerless_dht *owner;
     char key[PUBKEY_SIZE];
     struct dht_redial redial;
     struct tunnel_call *call; /* or NULL */
     int64_t called_ms;
-    int64_t talk_ms;         /* when the talk with it began; 0: there is none */
-    bool is_asked;           /* a call has got as far as the DHT */
-    struct ratelimit *hurry; /* pays for a call ahead of its time; or NULL */
-    bool is_listed;          /* by the last review */
+    int64_t talk_ms;         /* when its connection began; 0 if there is none */
+    bool is_asked;           /* an attempt has reached the DHT */
+    struct ratelimit *hurry; /* bucket for skipping the backoff, or NULL */
+    bool is_listed;          /* seen in this review; else it is dropped */
 };
 
-/* A group's tracker:
+/* The state of a group's tracker:
  *
  *   UNKNOWN --> AWAITED --> ABSENT <--> PRESENT <-- RETURNED
  *
  * Phases may be skipped. A tracker on this computer becomes PRESENT by way of
- * RETURNED, and passes that again when an outage of the DHT ends. */
+ * RETURNED, and goes through RETURNED again when an outage of the DHT ends.
+ */
 enum tracker_phase {
-    PHASE_UNKNOWN, /* after the start, or waking */
-    PHASE_AWAITED, /* by a command: members are called once */
-    PHASE_ABSENT,  /* they are called, and can call us */
+    PHASE_UNKNOWN, /* after startup or waking */
+    PHASE_AWAITED, /* a command waits for it: dial members once */
+    PHASE_ABSENT,  /* offline: dial members, and publish our name */
     PHASE_PRESENT,
-    PHASE_RETURNED, /* they are called once, to hear of it */
+    PHASE_RETURNED, /* ours is back: dial members once to tell them */
 };
 
 struct dht_group {
     enum tracker_phase phase;
-    int64_t since_ms; /* of that phase's calls; it may lie ahead */
+    /* When this phase's dialling starts; it may be in the future. */
+    int64_t since_ms;
     bool had_tracker;
-    bool was_published; /* our own tracker, at the last review */
-    bool has_calls;     /* under way, or about to begin */
-    bool has_unasked;   /* computers that have not had their first call */
+    bool was_published; /* at the last review, our own tracker was in the DHT */
+    bool has_calls;     /* attempts are under way, or about to begin */
+    bool has_unasked;   /* some computers await their first attempt */
 };
 
 struct trackerless_dht {
@@ -82,10 +90,10 @@ struct trackerless_dht {
     struct tunnel_publication *publication;
     char published[TUNNEL_NAME_SIZE];
     struct ratelimit own_hurries, hub_hurries;
-    bool is_offline; /* the publication has failed */
+    bool is_offline; /* publishing our name has failed */
     int64_t begun_ms;
     struct timer *next;
-    int64_t next_ms; /* of the next review that the clock asks for */
+    int64_t next_ms; /* when the next timed review is due */
 };
 
 static int64_t now_of(const struct trackerless_dht *d)
@@ -93,7 +101,7 @@ static int64_t now_of(const struct trackerless_dht *d)
     return loop_now_ms(d->lan->core->loop);
 }
 
-/* If so, a review follows at that time. */
+/* Whether `ms` is in the future. If so, schedules a review for that time. */
 static bool waits_until(struct trackerless_dht *d, int64_t ms)
 {
     if (ms <= now_of(d)) {
@@ -119,7 +127,8 @@ static void callee_free(void *callee)
 
 /* ---- Being called ---- */
 
-/* Who is back on the internet has come online, and must call. */
+/* If publishing works again after a failure, this computer is back online. The
+ * others rarely retry, so it resets all backoffs and dials them. */
 static void on_published(void *arg)
 {
     struct trackerless_dht *d = arg;
@@ -212,7 +221,8 @@ static void on_step(void *arg, enum tunnel_step step)
     t->redial.has_searched |= step == TUNNEL_STEP_SEARCH;
 }
 
-/* A rest follows every call, since the other may yet refuse the talk. */
+/* Even a successful attempt starts a backoff, because the peer may still refuse
+ * the connection. */
 static void on_called(void *arg, const struct tunnel_result *result)
 {
     struct dht_callee *t = arg;
@@ -233,7 +243,8 @@ static void on_called(void *arg, const struct tunnel_result *result)
     timer_start(l->review, 0);
 }
 
-/* Most members who are off have left an old record, which is not tried. */
+/* Dial `name` unless its backoff is running. Records older than TUNNEL_FRESH_S
+ * are not tried: most members who are offline have left one behind. */
 static void call_if_due(struct dht_callee *t, const struct group *g,
                         const char *name)
 {
@@ -256,7 +267,9 @@ static void call_if_due(struct dht_callee *t, const struct group *g,
                           MAX(tried, wall - TUNNEL_FRESH_S), &caller, t);
 }
 
-/* By any route. Before its greeting, a stream may be any of his computers. */
+/* Find a connection to this computer by any route, or NULL. Before its
+ * greeting, a DHT stream may lead to any of the member's computers, so it
+ * counts too. */
 static struct trackerless_conn *find_talk(const struct lan *l,
                                           const struct membername *m)
 {
@@ -277,7 +290,8 @@ static struct trackerless_conn *find_talk(const struct lan *l,
     return greeting;
 }
 
-/* `k` is the talk with it, or NULL. One that has lasted ends its failures. */
+/* `k` is the current connection to the computer, or NULL. A connection that has
+ * lasted LAN_LASTING_MS resets the backoff. */
 static void follow_talk(struct dht_callee *t, const struct trackerless_conn *k)
 {
     if (t->talk_ms != 0 && now_of(t->owner) - t->talk_ms >= LAN_LASTING_MS) {
@@ -333,7 +347,7 @@ static void follow_tracker(const struct trackerless_dht *d,
         enter(d, s, PHASE_RETURNED, is_back ? BREAK_MS : RETURN_MS);
     } else if (s->phase != PHASE_RETURNED || !s->has_unasked ||
                (d->lan->router.port != 0 && !is_published)) {
-        s->phase = PHASE_PRESENT; /* an open router needs no DHT */
+        s->phase = PHASE_PRESENT; /* a forwarded port needs no DHT */
     }
     s->had_tracker = true;
 }
@@ -345,8 +359,9 @@ static bool is_greeting(struct trackerless_dht *d,
            waits_until(d, k->begun_ms + LAN_LASTING_MS);
 }
 
-/* A call keeps later names waiting, but only a talk takes a hub's place. The
- * computers of one member count as one hub, since he may have been removed. */
+/* Dial the names in order until LAN_HUBS hubs are connected. A running attempt
+ * delays later names, but only a connection counts as a hub. The computers of
+ * one member count as one hub, since that member may have been removed. */
 static void call_members(struct trackerless_dht *d, const struct group *g,
                          struct dht_group *s, const struct membername *names,
                          size_t count)
@@ -381,7 +396,7 @@ static void call_members(struct trackerless_dht *d, const struct group *g,
     }
 }
 
-/* Returns whether this computer has to be published for it. */
+/* Returns whether this group needs our name to be published. */
 static bool review_group(struct trackerless_dht *d, const struct group *g)
 {
     struct dht_group *s = state_of(d, g);
@@ -469,7 +484,7 @@ void trackerless_dht_hurry(struct trackerless_dht *d, const char *key)
     timer_start(d->lan->review, 0);
 }
 
-/* Until a review has found the tracker absent, the calls are yet to begin. */
+/* Until a review has found the tracker offline, dialling has yet to begin. */
 bool trackerless_dht_is_calling(const struct trackerless_dht *d,
                                 const struct group *g)
 {
@@ -480,7 +495,8 @@ bool trackerless_dht_is_calling(const struct trackerless_dht *d,
            membernames_count(d->lan->core, g) > 0;
 }
 
-/* One of the names is that of the tracker's own computer. */
+/* One of the names is that of the tracker's own computer, so a single name is
+ * not worth waiting for. */
 bool trackerless_dht_expects_members(const struct trackerless_dht *d,
                                      const struct group *g)
 {
@@ -492,8 +508,8 @@ bool trackerless_dht_expects_members(const struct trackerless_dht *d,
     if (s->has_calls) {
         return now_of(d) - s->since_ms < TUNNEL_CALL_SEARCH_MS;
     }
-    /* Also after a start: the tracker may have gone only just now, and members
-     * cannot be found until they have noticed that. */
+    /* This also applies after startup: the tracker may have gone offline just
+     * now, and members cannot be found until they have noticed that. */
     return now_of(d) - s->since_ms < NOTICE_MS &&
            session_absent_seconds(d->lan->core->session, group_pin(g)) * 1000 <
                TUNNEL_CALL_SEARCH_MS &&

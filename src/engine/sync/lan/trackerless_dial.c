@@ -23,7 +23,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-enum { TARGETS_MAX = 4096 /* then all are forgotten */ };
+enum { TARGETS_MAX = 4096 /* above this, all targets are forgotten */ };
 
 static int64_t now_of(const struct lan *l)
 {
@@ -57,7 +57,8 @@ static struct lan_target *target_of(struct lan *l, const char *key,
     return t;
 }
 
-/* The call there, or a talk with the computer that is there. */
+/* Find the connection that dialled this address, or an established one with the
+ * computer that is there. NULL if there is none. */
 static struct trackerless_conn *line_to(const struct lan *l, const char *key,
                                         const char *address,
                                         const struct lan_target *t)
@@ -76,7 +77,8 @@ static struct trackerless_conn *line_to(const struct lan *l, const char *key,
     return k;
 }
 
-/* NULL: it has failed in this round, or is this computer. */
+/* Return the connection to this address, and dial it if there is none. NULL if
+ * it cannot be dialled, as when it was tried in this round or is our own. */
 static struct trackerless_conn *reach(struct lan *l, const char *key,
                                       const char *address)
 {
@@ -101,7 +103,8 @@ static bool is_promising(const struct trackerless_conn *k)
            now_of(k->lan) - k->begun_ms < TRACKERLESS_HEAD_START_MS;
 }
 
-/* Whether one of his computers answers, or may in a moment. */
+/* Dial a member's addresses. Returns whether one of them is connected, or was
+ * dialled too recently to tell. */
 static bool call_member(struct lan *l, const struct card *who,
                         const struct endpoint *at, bool is_kept)
 {
@@ -133,8 +136,9 @@ static int compare_ids(const void *left, const void *right)
     return strcmp((*a)->card.id, (*b)->card.id);
 }
 
-/* How many entries somebody needs to know the group's new place, while that is
- * news for an admin to tell; else 0. The old tracker cannot tell it. */
+/* If we are an admin and the group has moved within TRACKERLESS_NEWS_S, return
+ * how many log entries a member needs to know the new tracker; else 0. Admins
+ * spread this news because the old tracker cannot. */
 static uint32_t entries_of_news(const struct lan *l, const struct group *g)
 {
     const struct history *h = group_history(g);
@@ -154,7 +158,9 @@ static uint32_t entries_of_news(const struct lan *l, const struct group *g)
                : 0;
 }
 
-/* When nobody else answers, or for news: a port may have been opened since. */
+/* Dial addresses that are not known to accept connections, since a port may
+ * have been opened meanwhile. Used when nobody else answers, or to spread news
+ * of a move. Returns the number of members tried. */
 static unsigned try_closed(struct lan *l, const struct group *g,
                            const struct roster_member *const *order,
                            unsigned hubs, uint32_t news)
@@ -175,8 +181,9 @@ static unsigned try_closed(struct lan *l, const struct group *g,
     return tried;
 }
 
-/* Admins make removals, so they are asked even when they are no hubs. Returns
- * whether a later round may have something to do. */
+/* Dial the members of one group. While uploads are held, admins are dialled
+ * even if they are not hubs, because removals come from them. Returns whether a
+ * later round may have something to do. */
 static bool plan_group(struct lan *l, const struct group *g)
 {
     const struct roster *r = group_roster(g);
@@ -237,8 +244,9 @@ void trackerless_dial_hold(struct lan *l)
     l->has_called = false;
 }
 
-/* Calls that are under way count: a former member may be the first to answer.
- */
+/* Whether all reachable members of `g` have sent their membership logs. Pending
+ * attempts are waited for, because a removed member may be the first to
+ * answer. */
 static bool has_asked_all(const struct lan *l, const struct group *g)
 {
     const struct trackerless_conn *k;
@@ -282,7 +290,8 @@ static void review_hold(struct lan *l)
 
 /* ---- All groups --------------------------------------------------------- */
 
-/* An older program ends the talk by silence. */
+/* Whether to keep `k` open. One with an older release (`ping_ms` is 0) is left
+ * to time out. */
 static bool is_needed(const struct trackerless_conn *k)
 {
     const struct group *g;
@@ -315,7 +324,8 @@ static void note_current(const struct trackerless_conn *k)
     }
 }
 
-/* Returns when to look again; -1: not by the clock. */
+/* Close the unneeded connections that are old enough. Returns the milliseconds
+ * until the next check, or -1 if no timer is needed. */
 static int64_t end_needless(struct lan *l)
 {
     int64_t wait = -1;

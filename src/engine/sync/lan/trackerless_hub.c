@@ -58,14 +58,15 @@ bool trackerless_hub_has_talk(void *lan, const struct group *g)
     return false;
 }
 
-/* NULL unless he is a member of `g`, which may be NULL. */
+/* The peer's user id, or NULL unless it is a member of `g`. `g` may be NULL. */
 static const char *user_in(const struct trackerless_conn *k,
                            const struct group *g)
 {
     return neighbour_user_in(k->neighbour, g);
 }
 
-/* Two in our LAN talk with each other. */
+/* Whether we forward between `a` and `b`. Two peers that were both found by LAN
+ * discovery connect to each other directly. */
 static bool are_joined(const struct trackerless_conn *a,
                        const struct trackerless_conn *b)
 {
@@ -75,7 +76,8 @@ static bool are_joined(const struct trackerless_conn *a,
 
 /* ---- Files -------------------------------------------------------------- */
 
-/* What `from` holds, if `to` misses its tracker; or NULL. */
+/* The offer of `from` for this item, if it is to be forwarded to `to`; else
+ * NULL. Only a peer that has lost the group's tracker gets offers. */
 static const struct catalog_offer *
 offer_for(const struct trackerless_conn *to,
           const struct trackerless_conn *from, const char *hash)
@@ -92,7 +94,8 @@ offer_for(const struct trackerless_conn *to,
                : NULL;
 }
 
-/* Of too many, one with all of the file is among those who are named. */
+/* Add the peer `k` to the holders in `f`. If the list is full, only a seeder
+ * replaces an entry, so that one complete copy is always named. */
 static void add_holder(struct lanmsg_forwarded *f,
                        const struct trackerless_conn *k,
                        const struct catalog_offer *o)
@@ -117,8 +120,9 @@ static bool counts(struct core *c, const struct listing *l)
            LISTING_COUNTS;
 }
 
-/* Anybody can sign a listing that claims a later history, so that one yields.
- */
+/* Collect the other peers who have the item, for `to`. A verified listing is
+ * preferred, because anybody can sign one that claims a later membership log
+ * than ours. */
 static bool forward(struct trackerless_conn *to, const char *hash,
                     struct lanmsg_forwarded *out)
 {
@@ -142,7 +146,8 @@ static bool forward(struct trackerless_conn *to, const char *hash,
     return out->count > 0;
 }
 
-/* Nobody learns that something moves in a group that he is not in. */
+/* Forward a changed offer. Only members of its group are told, so that others
+ * learn nothing of the group's activity. */
 static void on_offer(struct trackerless_conn *from, const struct listing *l)
 {
     const struct group *g = group_find_id(from->lan->core, l->group);
@@ -175,7 +180,7 @@ static bool is_checked(struct trackerless_conn *of, const struct listing *l)
 
 struct trackerless_proxy {
     struct core *core;
-    uint64_t asker; /* 0: he has his answer */
+    uint64_t asker; /* ticket of the asking connection; 0 once answered */
     struct timer *patience;
 };
 
@@ -190,7 +195,8 @@ static void answer_asker(struct trackerless_proxy *p, int code, json_t *result)
     p->asker = 0;
 }
 
-/* Before the asker's own limit, which would end his talk with us. */
+/* Report a timeout before the asker's own expires, which would close its
+ * connection with us. */
 static void on_silent_holder(void *arg)
 {
     answer_asker(arg, P2P_ETIMEDOUT, NULL);
@@ -206,7 +212,9 @@ static void on_proxied(void *arg, int code, const char *text, json_t *result)
     free(p);
 }
 
-/* Each item.get goes to the next holder: the last one may have lied. */
+/* Forward a manifest request to a peer who has the item. Returns false if we
+ * serve the item ourselves, or no peer has it. Each item.get goes to the next
+ * peer in turn, because the previous one may have sent false data. */
 static bool proxy(struct trackerless_conn *asker, const char *method,
                   json_t *params)
 {
@@ -244,8 +252,8 @@ static bool proxy(struct trackerless_conn *asker, const char *method,
 
 /* ---- Addresses ---------------------------------------------------------- */
 
-/* We sign only a host that we know to be ours, or he could make others call
- * anybody in our name. */
+/* The peer reports our host, but we sign it only if we know it to be ours.
+ * Otherwise the peer could make members dial any address in our name. */
 void trackerless_hub_tell_address(struct trackerless_conn *k)
 {
     const struct lan *l = k->lan;
@@ -301,8 +309,9 @@ static bool is_at(const char *address, const char *host)
     return contact_parse(address, &c, NULL) == 0 && strcmp(c.host, host) == 0;
 }
 
-/* A member names only the host that he talks from; another's needs that one's
- * recent signature. */
+/* Store and forward the address from a "lan.address". A peer's own address must
+ * have the host that it connects from. Another member's address needs that
+ * member's recent signature, and is not forwarded. */
 static void take_address(struct trackerless_conn *k,
                          const struct lanmsg_address *a, json_t *params)
 {
@@ -340,7 +349,8 @@ static void take_address(struct trackerless_conn *k,
     timer_start(k->lan->review, 0);
 }
 
-/* Members seldom call a name that has failed, but it may be a better hub. */
+/* Tell a peer that came through the DHT that `of` is online. Members rarely
+ * retry a DHT name that has failed, but `of` may be a better hub. */
 static void pass_arrival(const struct trackerless_conn *of,
                          const struct trackerless_conn *to,
                          const struct group *g)
@@ -369,7 +379,7 @@ static void on_state(struct trackerless_conn *to, const struct group *g)
     } else if (to->ping_ms > 0 && l->core->session != NULL &&
                now - l->retried_ms >= TRACKERLESS_RETRY_MIN_MS) {
         l->retried_ms = now;
-        session_retry(l->core->session); /* he has the tracker */
+        session_retry(l->core->session); /* the peer can reach the tracker */
     }
     if (!neighbour_is_away(to->neighbour, g) && l->core->session != NULL &&
         !route_is_open(l->core, group_name(g))) {
@@ -405,7 +415,8 @@ static struct trackerless_conn *find_giver(const struct lan *l,
     return k;
 }
 
-/* As the tracker's methods of these names. */
+/* Handle reach.meet or reach.relay as the tracker would: notify the uploader
+ * (giver) that `wish` names. Returns 0 or an error code. */
 static int introduce(struct lan *l, const struct group *g, const char *asker,
                      const char *method, json_t *wish)
 {
@@ -492,7 +503,7 @@ bool trackerless_hub_hear(struct trackerless_conn *k, const char *method,
         if (!lanmsg_read_address(params, &a)) {
             return false;
         }
-        if (may_wish(k)) { /* each may cost a write */
+        if (may_wish(k)) { /* rate-limited: each may cost a disk write */
             take_address(k, &a, params);
         }
     } else if (strcmp(method, "reach.asked") == 0 &&
@@ -513,7 +524,8 @@ bool trackerless_hub_hear(struct trackerless_conn *k, const char *method,
     return true;
 }
 
-/* Our own port is a rendezvous too, for one who has called it. */
+/* Act as the rendezvous server for our own request. That works only if the
+ * uploader has dialled our peer port, and so can reach it. */
 static int ask_self(void *arg, const struct group *g, json_t *wish,
                     struct reach_hub *out)
 {

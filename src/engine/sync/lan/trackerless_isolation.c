@@ -14,7 +14,9 @@
 #include "trust/roster.h"
 #include "util/map.h"
 
-/* The silence of the tracker's own computer is no second opinion. */
+/* Whether failing to reach `m` is evidence of isolation. That takes another
+ * member with a public address. The tracker's owner does not count, since the
+ * tracker's computer may simply be off. */
 static bool is_witness(const struct core *c, const struct group *g,
                        const struct roster_member *m)
 {

@@ -7,10 +7,12 @@
 #include "engine/sync/lan/lan_parts.h"
 
 enum {
-    TRACKERLESS_UNANSWERED_MS = 1200 /* of a call: its SYN was repeated once */
+    /* After this, an attempt counts as unanswered: its SYN was resent once. */
+    TRACKERLESS_UNANSWERED_MS = 1200
 };
 
-/* Tell the session of a change. True while calls are too young to judge. */
+/* Check for isolation, and report a change to the session. Returns true if some
+ * attempts are too recent to judge, so that the check must be repeated. */
 bool trackerless_isolation_review(struct lan *l);
 
 #endif /* P2P_ENGINE_TRACKERLESS_ISOLATION_H */

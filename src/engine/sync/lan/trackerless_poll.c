@@ -74,7 +74,9 @@ static void call_members(struct lan *l, const struct group *g)
     }
 }
 
-/* Until the next look, the keyring may lack members. */
+/* Whether every member who is connected or being dialled has sent a log. False
+ * while `l->look` is pending, because the keyring may lack members until
+ * then. */
 static bool has_heard_all(const struct lan *l, const struct group *g)
 {
     const struct trackerless_conn *k;
@@ -94,16 +96,19 @@ static void end(struct lan *l, struct trackerless_poll *p, int code,
                 struct group *g)
 {
     STAILQ_REMOVE(&l->polls, p, trackerless_poll, link);
-    timer_start(l->review, 0); /* talks were kept for it */
+    timer_start(l->review, 0); /* close the connections kept for the poll */
     if (p->cb != NULL) {
         p->cb(p->arg, code, NULL, g);
     } else if (g != NULL && l->wakings == loop_wakings(l->core->loop)) {
-        headcheck_end(g); /* else the talks are stale; lan_moved() follows */
+        /* Only if there was no suspend meanwhile. After one the connections are
+         * stale, and lan_moved() follows. */
+        headcheck_end(g);
     }
     free(p);
 }
 
-/* They are the polls without a callback. */
+/* Start the head checks that are due (headcheck.h), as polls without a
+ * callback. */
 static void start_headchecks(struct lan *l)
 {
     const struct group *g;
@@ -162,7 +167,7 @@ void trackerless_poll(struct lan *l, const struct group *g, group_ready_cb cb,
                                    .arg = arg};
     memcpy(p->group_id, group_id(g), sizeof p->group_id);
     STAILQ_INSERT_TAIL(&l->polls, p, link);
-    l->round++; /* addresses that have failed are called again */
+    l->round++; /* so that failed addresses are dialled again */
     timer_start(l->poll_look, 0);
 }
 

@@ -10,17 +10,20 @@
 
 struct lan;
 
-/* Calls up to TRACKERLESS_CANDIDATES members, admins first. `cb` comes once,
- * after TRACKERLESS_HOLD_MS at most; inside this call only when `l` is NULL. It
- * gets P2P_ECANCELED when the engine stops, P2P_EACCES when we are out. */
+/* Dial up to TRACKERLESS_CANDIDATES members of `g`, highest role first, and
+ * call `cb` once when those who can be reached have sent their logs, or after
+ * TRACKERLESS_HOLD_MS. `cb` runs inside this call only if `l` is NULL. Its code
+ * is 0, P2P_ECANCELED if the engine stops, or P2P_EACCES if we have left the
+ * group. */
 void trackerless_poll(struct lan *l, const struct group *g, group_ready_cb cb,
                       void *arg);
 
-/* Is a talk open in which this key has shown the same history as ours? */
+/* Whether the member with this key is connected and has shown the same
+ * membership log as ours. */
 bool trackerless_poll_agrees(const struct lan *l, const struct group *g,
                              const char *key);
 
-/* The talks were ended, so each poll gets its time anew. */
+/* Restart the timeout of each poll, after all connections were closed. */
 void trackerless_poll_restart(struct lan *l);
 
 void trackerless_poll_open(struct lan *l);

@@ -14,7 +14,8 @@
 #include "engine/sync/lan/talk.h"
 #include "util/text.h"
 
-enum { NOTICE_MAX = 1024 /* bytes that a hub passes on */ };
+/* The longest notification that a hub forwards, in bytes. */
+enum { NOTICE_MAX = 1024 };
 
 static bool leads_to(const struct trackerless_conn *k, const struct group *g,
                      const char *user_id, const char *id)
@@ -35,8 +36,9 @@ find_receiver(const struct lan *l, const struct group *g, json_t *notice)
     return k;
 }
 
-/* Without a talk with the receiver all members get it, since any may be the hub
- * that the two have in common. The receiver follows a ticket only once. */
+/* Without a connection to the receiver, send to all connected members, since
+ * any of them may be the common hub. Duplicates do no harm: the receiver acts
+ * on each ticket only once. */
 bool trackerless_udp_pass(void *lan, const struct group *g, json_t *wish)
 {
     const struct lan *l = lan;

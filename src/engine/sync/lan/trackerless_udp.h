@@ -6,12 +6,14 @@
 
 #include "engine/sync/lan/lan_parts.h"
 
-/* As `pass_udp` and `is_informed` of struct reach_hubs. */
+/* These implement `pass_udp` and `is_informed` of struct reach_hubs
+ * (reach_hub.h). */
 bool trackerless_udp_pass(void *lan, const struct group *g, json_t *wish);
 bool trackerless_udp_is_informed(void *lan, const struct group *g,
                                  const char *asker);
 
-/* The notification reach.udp, from a member of `g`. */
+/* Handle a reach.udp notification from a member of `g`: deliver it if it is for
+ * this computer, or else forward it to its receiver. */
 void trackerless_udp_hear(const struct trackerless_conn *k, struct group *g,
                           json_t *params);
 
