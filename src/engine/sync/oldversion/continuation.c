@@ -23,7 +23,8 @@
 #include "util/text.h"
 #include "wire/manifest.h"
 
-/* In the table meta: the hash of a version, and its "p2p continues". */
+/* Key of a claim in the table meta. The value is a version's hash, followed by
+ * the "p2p continues" field of its manifest. */
 #define CLAIM_KEY "continues %s/%s/%s" /* group id, by, name */
 enum { HASH_DIGITS = CARD_HASH_SIZE - 1 };
 
@@ -40,7 +41,7 @@ bool continuation_is_gone(struct core *c, const char *group, const char *by)
            by[0] != '\0' && strcmp(by, LISTING_NOBODY) != 0;
 }
 
-/* NULL when none is stored; free(). */
+/* The stored claim for the item of `l`, or NULL; free(). */
 static char *load_claim(struct core *c, const struct listing *l)
 {
     char *key = mem_printf(CLAIM_KEY, l->group, l->by, l->name);
@@ -99,7 +100,9 @@ static void on_manifest(void *fetch, int code, const char *text,
     free(f);
 }
 
-/* Only its author's signature makes a claim. */
+/* Whether `f` claims to continue an item by the author `by`. Only a listing
+ * signed by its own author counts. Fetches the manifest if the stored claim is
+ * missing or is for another version. */
 static bool claims(struct core *c, const char *group,
                    const struct catalog_file *f, const char *by)
 {
@@ -131,7 +134,8 @@ static bool is_mine(const struct core *c, const struct catalog_file *f)
     return text_equal(f->by, profile_user_id(c->profile));
 }
 
-/* Of `*count` continuations the user's own, or else the latest. */
+/* Return the user's own continuation, or else the latest, or NULL. `*count`
+ * gets the number of continuations. */
 static const struct catalog_file *find_best(struct core *c, const char *group,
                                             const char *by, const char *name,
                                             unsigned *count)
@@ -253,7 +257,8 @@ char *continuation_advice(struct core *c, const char *group, const char *by,
     return text;
 }
 
-/* Nobody lists an older version for an author who is gone. */
+/* Whether the orphan is missing from the group's list although this copy is
+ * still wanted. Nobody lists an older version for an author who has left. */
 static bool is_unlisted(struct core *c, const struct index_row *row)
 {
     const struct catalog *k = filelist_loaded(c->files, row->group);
@@ -283,7 +288,8 @@ void continuation_add_status(struct core *c, const struct index_row *row,
 
     if (f != NULL && !is_mine(c, f)) {
         e.kind = STATUS_CONTINUED;
-        /* With several, 0.4 had an entry only for an unlisted item. */
+        /* With several continuations, release 0.4 had an entry only for an
+         * unlisted item, so only that case is a problem. */
         e.is_problem = is_followed && (count == 1 || is_unlisted(c, row));
         e.message =
             mem_printf(_("The author of %s has left, and %s continues it. Your "

@@ -3,8 +3,9 @@
  * author is no longer a member.
  *
  * A continuation has the orphan's name, and its manifest names the orphan's
- * author. The first call about a version starts fetching that manifest. Until
- * it has come, what the version before claimed still counts.
+ * author; this is called its claim. The first call about a version starts
+ * fetching that manifest. Until it arrives, the previous version's claim
+ * counts.
  */
 #ifndef P2P_ENGINE_CONTINUATION_H
 #define P2P_ENGINE_CONTINUATION_H
@@ -18,15 +19,16 @@ struct listing;
 struct row_file;
 struct rows;
 
-/* Is `by` an author who is no member of the group? */
+/* Whether `by` is the id of an author who is no longer in the group. */
 bool continuation_is_gone(struct core *c, const char *group, const char *by);
 
-/* Store the `authors` that the manifest of `l` names, and announce a change. */
+/* Store the claim of the version `l`: `authors` is its manifest's `continues`.
+ * If the claim has changed, the views of the item are refreshed. */
 void continuation_save_claim(struct core *c, const char *group,
                              const struct listing *l, const char *authors);
 
-/* The listed item that continues the item `name` of `by`. NULL if there is
- * none, or more than one. */
+/* The listed item that continues the item `name` by the author `by`. NULL if
+ * there is none, or more than one. */
 const struct catalog_file *continuation_find(struct core *c, const char *group,
                                              const char *by, const char *name);
 
@@ -35,20 +37,23 @@ const struct catalog_file *continuation_find(struct core *c, const char *group,
 const struct index_row *continuation_held(struct core *c, const char *group,
                                           const struct catalog_file *f);
 
-/* Screens show a continuation in place of its orphan, and under the plain name.
- * The first function says whether `f` is an orphan that is hidden so. */
+/* The TUI shows a continuation in place of its orphan, and under the plain
+ * name. continuation_hides() returns whether `f` is an orphan that is hidden
+ * this way. continuation_fill_row() sets `continues_copy` and `hides_namesakes`
+ * in the row that shows `f`. */
 bool continuation_hides(struct core *c, const char *group,
                         const struct catalog_file *f);
 void continuation_fill_row(struct core *c, const struct catalog_file *f,
                            struct row_file *row);
 
-/* What the user can do about an orphan, with the command; NULL for another
- * item. free(). */
+/* A sentence on what the user can do about an orphan, with the command if there
+ * is one; free(). NULL if the item is no orphan, or the user already continues
+ * it. */
 char *continuation_advice(struct core *c, const char *group, const char *by,
                           const char *name);
 
-/* Add the status entry `continued` or `unlisted` for an orphan's downloaded
- * folder, if one applies. */
+/* Add the status entry `continued`, `unlisted` or `behind` for an orphan's
+ * downloaded folder, if one applies. */
 void continuation_add_status(struct core *c, const struct index_row *row,
                              bool is_followed, struct rows *list);
 

@@ -17,7 +17,7 @@
 #include "engine/sync/transfer/filelist.h"
 #include "util/mem.h"
 
-/* In the table meta, with a serial as its value. */
+/* Key in the table meta. The value is the highest withheld serial. */
 #define WITHHELD_KEY "withheld %s/%s/%s" /* group id, by, name */
 
 bool oldversion_access_is_withheld(struct core *c, const struct listing *l)
@@ -122,7 +122,8 @@ bool oldversion_access_is_author(const struct group *g, const char *by,
     return m != NULL && m->role >= ROSTER_MEMBER && strcmp(m->card.id, by) == 0;
 }
 
-/* A tracker that is back from a backup may list an earlier version again. */
+/* Whether a later version than `f` is known to be withdrawn. A tracker that was
+ * restored from a backup may list an earlier version again. */
 static bool is_withdrawn(const struct catalog *k, const struct catalog_file *f)
 {
     struct listing last = catalog_listing(f);
@@ -156,7 +157,8 @@ bool oldversion_access_find(struct core *c, const struct group *g,
     out->is_listed_version =
         q->kind == OLDVERSION_MSG_OPEN &&
         memcmp(q->version, opening.version, sizeof q->version) == 0;
-    /* A holder may sign any listing, also one with a removed file's root. */
+    /* Members get only the version that the author has signed. Any member could
+     * sign a listing whose manifest has the Merkle root of a removed file. */
     out->is_for_members = out->is_listed_version && is_current(f) &&
                           listing_is_by_author(&out->listed, group_roster(g)) &&
                           (!row->is_paused || row->is_retired);

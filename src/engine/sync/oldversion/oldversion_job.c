@@ -23,7 +23,8 @@ static bool is_archived(const struct version *v)
     return v->has_own_here && versions_is_old(v);
 }
 
-/* If not all fit, those that lead to archived files get most of the room. */
+/* Answer with the newest versions. If not all fit, up to three quarters of the
+ * entries go to older versions that have archived files here. */
 static void list_versions(struct oldversion_job *j,
                           const struct item_record *copy)
 {
@@ -66,7 +67,8 @@ static struct manifest *load(const struct oldversion_job *j,
                    ? NULL
                    : manifest_ref(copy->manifest);
     }
-    /* versions_load() would also give another item that has a row. */
+    /* Check the item's history first: versions_load() would also return any
+     * other item that has a row. */
     if (versions_get(j->db, &copy->listing, hash, &v) == 0 &&
         !versions_is_inherited(&v.listing)) {
         (void)versions_load(j->db, &copy->listing, hash, copy->manifest, &m,
@@ -99,7 +101,9 @@ static void give_manifest(struct oldversion_job *j,
     manifest_free(base);
 }
 
-/* No piece counts as verified, so each block is hashed before it is sent. */
+/* Build a content that reads the files of version `m` wherever they lie on this
+ * computer, and set those found in `here`. No piece counts as verified, so each
+ * block is hashed before it is sent. */
 static struct content *map_files(const struct oldversion_job *j,
                                  const struct item_record *copy,
                                  const struct manifest *m,

@@ -17,15 +17,18 @@ struct oldversion_job {
     struct profiledb *db;
     struct oldversion_msg_query query;
     struct index_key held;   /* the item's row */
-    struct manifest *newest; /* set if it is asked for and has no row */
-    char *scratch;           /* directory for the leaves of `content` */
+    struct manifest *newest; /* the listed manifest, if needed and not stored */
+    char *scratch;           /* directory for the block hashes of `content` */
 
-    struct buf answer; /* a frame; empty: nothing is given */
-    struct content
-        *content; /* OLDVERSION_MSG_OPEN: what is to be served, or NULL */
+    /* Result: one frame, or empty if there is nothing to give. */
+    struct buf answer;
+    /* Result of OLDVERSION_MSG_OPEN: the files to seed, or NULL. */
+    struct content *content;
 };
 
-void oldversion_job_run(struct oldversion_job *j); /* may be repeated */
+/* Compute the results, replacing those of an earlier run. Blocks. */
+void oldversion_job_run(struct oldversion_job *j);
+/* Free the fields of `j`, but not `j` itself. */
 void oldversion_job_close(struct oldversion_job *j);
 
 #endif /* P2P_ENGINE_OLDVERSION_JOB_H */

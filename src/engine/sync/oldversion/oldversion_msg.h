@@ -14,13 +14,14 @@ struct bitfield;
 struct buf;
 
 enum {
-    OLDVERSION_MSG_HEADER = 4,       /* the length of a frame */
+    OLDVERSION_MSG_HEADER = 4,       /* bytes of a frame's length prefix */
     OLDVERSION_MSG_QUERY_MAX = 2048, /* bytes */
     OLDVERSION_MSG_JSON_MAX = 8 * 1024 * 1024,
-    OLDVERSION_MSG_CHUNK =
-        256 * 1024,                 /* of an answer, for each acknowledgement */
-    OLDVERSION_MSG_VERSIONS = 4096, /* in one answer */
-    OLDVERSION_MSG_WHOLE = 'w',     /* the first byte of a manifest's answer */
+    /* An answer is sent in chunks of this size, one per acknowledgement. */
+    OLDVERSION_MSG_CHUNK = 256 * 1024,
+    OLDVERSION_MSG_VERSIONS = 4096, /* most versions in one answer */
+    /* The first byte of a manifest answer: a whole manifest, or a patch. */
+    OLDVERSION_MSG_WHOLE = 'w',
     OLDVERSION_MSG_PATCH = 'p',
 };
 
@@ -41,29 +42,34 @@ struct oldversion_msg_query {
     uint8_t base[32]; /* a manifest that the asker has */
 };
 
-/* The hash that a connection for queries names in its handshake, in place of an
- * item's. `group` is the group's id, as in a listing. */
+/* Compute the hash that a query connection sends in its handshake, in place of
+ * an infohash. `group` is the group's id, as in a listing. */
 void oldversion_msg_service(const char *group, uint8_t out[32]);
 
+/* Append a frame: a big-endian length, followed by the data. */
 void oldversion_msg_put_frame(struct buf *out, const uint8_t *data,
                               size_t size);
-void oldversion_msg_put_json(struct buf *out, json_t *value); /* takes it */
+/* Append `value` as a frame, and release the reference to it. */
+void oldversion_msg_put_json(struct buf *out, json_t *value);
 
-/* The length that the frame at `data` claims; 0 while its header is short. */
+/* The payload length in the header at `data`; 0 if the header is incomplete. */
 size_t oldversion_msg_frame_size(const uint8_t *data, size_t size);
 
-/* A query about the item of `l`. */
+/* Make a query about the item and version of `l`. */
 struct oldversion_msg_query
 oldversion_msg_query_of(enum oldversion_msg_kind kind, const struct listing *l);
 json_t *oldversion_msg_write_query(const struct oldversion_msg_query *q);
 bool oldversion_msg_read_query(json_t *o, struct oldversion_msg_query *out);
 
-/* Reading accepts only a version of the same item that is not later than
- * `newest`. It does not check the signature. */
+/* Encode or parse one entry of a version list. Parsing returns false unless the
+ * entry is a version of the same item that is not later than `newest`. It does
+ * not check the signature. */
 json_t *oldversion_msg_write_version(const struct version *v);
 bool oldversion_msg_read_version(json_t *o, const struct listing *newest,
                                  struct version *out);
 
+/* Encode or parse a set of files as a bitfield in hex. Parsing returns false
+ * unless `text` fits the size of `files`. */
 json_t *oldversion_msg_write_files(const struct bitfield *files);
 bool oldversion_msg_read_files(json_t *text, struct bitfield *files);
 

@@ -13,10 +13,10 @@ struct oldversion {
     void (*relist)(struct core *c, const struct group *g,
                    const struct oldversion_msg_query *q,
                    void (*then)(void *arg), void *arg);
-    struct map *services; /* oldversion_msg_service() -> the group's id */
+    struct map *services; /* hash from oldversion_msg_service() -> group id */
     LIST_HEAD(, oldversion_request) requests; /* oldversion_serve.c */
     struct map *seeds;                        /* oldversion_seed.c, by hash */
-    unsigned scratches; /* numbers the scratch directories */
+    unsigned scratches; /* counter for naming scratch directories */
     struct oldversion_seek *seek;
 };
 

@@ -38,7 +38,7 @@ struct oldversion_poll {
     uint8_t service[MANIFEST_HASH];
     struct oldversion_call *calls[OLDVERSION_POLL_PEERS];
     size_t count, running;
-    unsigned lookups; /* at the tracker */
+    unsigned lookups; /* pending requests to the tracker */
     struct timer *timer;
 };
 
@@ -245,7 +245,8 @@ static void on_timer(void *poll)
     }
 }
 
-/* The tracker names only 32 members, so holders of the newest are added. */
+/* Query all members that are online. The tracker's group.peers names only 32,
+ * so the peers who have the newest version are looked up as well. */
 static void find_members(struct oldversion_poll *p, const struct group *g,
                          const struct listing *newest)
 {

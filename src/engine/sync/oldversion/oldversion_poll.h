@@ -12,14 +12,14 @@ struct oldversion_poll;
 
 enum {
     OLDVERSION_POLL_PEERS = 64,
-    OLDVERSION_POLL_REACH_MS = 10000, /* for a computer to confirm the query */
-    OLDVERSION_POLL_ANSWER_MS = 120000, /* for each chunk */
+    OLDVERSION_POLL_REACH_MS = 10000, /* for a peer to acknowledge the query */
+    OLDVERSION_POLL_ANSWER_MS = 120000, /* for each chunk of the answer */
 };
 
 enum oldversion_poll_outcome {
     OLDVERSION_POLL_ANSWERED,
     OLDVERSION_POLL_UNREACHED,
-    OLDVERSION_POLL_UNSUPPORTED, /* it closed without a byte, as 0.2 does */
+    OLDVERSION_POLL_UNSUPPORTED, /* closed without a byte, like release 0.2 */
 };
 
 struct oldversion_poll_answer {
@@ -27,26 +27,30 @@ struct oldversion_poll_answer {
     const char *user;
     enum oldversion_poll_outcome outcome;
     const uint8_t *data;
-    size_t size; /* 0: it gives nothing */
+    size_t size; /* 0 if the peer has nothing to give */
 };
 
-/* Neither callback runs inside oldversion_poll_start(). */
+/* `on_answer` runs once for each peer, with a borrowed answer; `on_done` after
+ * the last. Neither runs inside oldversion_poll_start(). */
 struct oldversion_poll_setup {
     struct core *core;
     const struct listing *newest;
     struct oldversion_msg_query query;
-    const struct endpoint *only; /* or NULL */
+    const struct endpoint *only; /* the one peer to ask; NULL: all */
     void (*on_answer)(void *arg, const struct oldversion_poll_answer *a);
     void (*on_done)(void *arg); /* may free the poll */
     void *arg;
 };
 
+/* Send the query. The caller frees the poll with oldversion_poll_free(), which
+ * also cancels it. */
 struct oldversion_poll *
 oldversion_poll_start(const struct oldversion_poll_setup *setup);
 
-/* If the tracker has lost the user's item, ask its holders to list it again.
- * With OLDVERSION_MSG_FOLDERS, all of the user's folders. NULL if they cannot
- * be asked now. */
+/* Ask the members who have the user's item `name` to list it again, if the
+ * tracker has lost it. OLDVERSION_MSG_FOLDERS stands for all the user's
+ * folders. Returns NULL if they cannot be asked now, as when the tracker is
+ * offline. */
 struct oldversion_poll *
 oldversion_poll_relist(struct core *c, const char *group, const char *name,
                        void (*on_done)(void *arg), void *arg);

@@ -38,7 +38,7 @@ struct oldversion_seed {
     struct swarm *swarm;
     struct timer *look;
     unsigned idle_looks;
-    bool has_others; /* somebody but the author was let in */
+    bool has_others; /* a peer other than the author was admitted */
 };
 
 static void delete_work(void *directory)
@@ -87,7 +87,8 @@ static void stop(struct oldversion_seed *s)
     swarm_stop(s->swarm);
 }
 
-/* May it go on? `*is_for_members`: others than the author may connect. */
+/* Whether access control still allows this seed. Sets `*is_for_members` if
+ * others than the author may connect. */
 static bool judge(const struct oldversion_seed *s, bool *is_for_members)
 {
     struct core *c = s->past->core;
@@ -142,8 +143,9 @@ static bool has_same_sources(const struct content *a, const struct content *b)
     return true;
 }
 
-/* An update moves files to the trash, so a seed stays only while somebody uses
- * it and its files lie where `now` has found them. */
+/* Whether an existing seed of `hash` can be kept; if not, it is stopped. An
+ * update moves files to the trash, so a seed is kept only while it has peers
+ * and its files are where `now` has found them. */
 static bool is_in_use(struct oldversion *p, const uint8_t *hash,
                       const struct content *now)
 {

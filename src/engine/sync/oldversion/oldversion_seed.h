@@ -21,18 +21,21 @@ enum {
     OLDVERSION_SEED_IDLE_S = 150, /* longer than a poll waits for the others */
 };
 
-/* Serve `content`, which gets a reference. Its scratch directory is deleted
- * when the swarm ends, or at once if none is started, as with `g` NULL. False
- * when the version is not served. */
+/* Seed `content` as the version that `q` asks for, keeping a reference to it.
+ * Its scratch directory is deleted when the swarm ends, or at once if no swarm
+ * is started, as when `g` is NULL. Returns whether the version is served, by a
+ * new swarm or an existing one. */
 bool oldversion_seed_start(struct oldversion *p, const struct group *g,
                            const struct oldversion_msg_query *q,
                            struct content *content);
 
-/* The manifest of a version that is being served; or NULL. */
+/* The manifest of a version that is being seeded (borrowed), or NULL. */
 const struct manifest *oldversion_seed_manifest(const struct oldversion *p,
                                                 const uint8_t hash[32]);
 
-/* False, and `parcel` is not taken, when there is no such swarm. */
+/* Take over a connection for a seeded version, and close it if the peer has no
+ * access. Returns false if there is no such seed; `parcel` then stays the
+ * caller's. */
 bool oldversion_seed_incoming(struct oldversion *p, const uint8_t hash[32],
                               struct conn *parcel, const uint8_t handshake[68]);
 void oldversion_seed_set_membership(struct oldversion *p, struct membership *m);

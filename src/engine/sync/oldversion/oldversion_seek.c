@@ -29,18 +29,18 @@
 #include "wire/manifest.h"
 
 enum {
-    FIRST_MS = 1500, /* the tracker's holders come first */
+    FIRST_MS = 1500, /* initial delay, to let the tracker's peers come first */
     NEXT_MS = 1000,
 };
 
 struct oldversion_seek {
     struct core *core;
-    struct map *due; /* set of hashes */
+    struct map *due; /* set of the hashes of queued downloads */
     size_t cursor;
     struct timer *timer;
     struct oldversion_poll *poll;
     uint8_t hash[MANIFEST_HASH];
-    uint64_t whole; /* the serial of the advice; 0: none yet */
+    uint64_t whole; /* serial of the complete version suggested; 0: none yet */
 };
 
 static struct transfer *download_of(const struct oldversion_seek *s)
@@ -117,7 +117,7 @@ static void on_answer(void *seek, const struct oldversion_poll_answer *a)
     if (has_missing(t, json_object_get(o, "files"))) {
         struct endpoint holder = *a->from;
 
-        holder.has_all = true; /* it makes no calls */
+        holder.has_all = true; /* like a seeder, it will not dial us */
         transfer_add_peer(t, &holder);
     }
     core_stir(s->core);

@@ -31,14 +31,15 @@ struct oldversion_request {
     LIST_ENTRY(oldversion_request) link;
     struct oldversion *past;
     char group[ENTRY_HASH_SIZE], key[PUBKEY_SIZE];
-    struct conn *conn; /* NULL: it has ended */
+    struct conn *conn; /* NULL once the request has ended */
     struct timer *deadline;
     uint8_t query[OLDVERSION_MSG_QUERY_MAX];
     size_t length;
     bool is_read;
-    bool is_busy; /* a callback is due, which frees it if it has ended */
+    /* A callback is pending, which frees the request if it has ended. */
+    bool is_busy;
     struct oldversion_job job;
-    const struct content *lane; /* in which the job ran; only compared */
+    const struct content *lane; /* disk lane of the job; never dereferenced */
 };
 
 static void request_free(void *request)
@@ -90,7 +91,8 @@ static void reply(struct oldversion_request *r, bool is_given)
     send_chunk(r);
 }
 
-/* Its group, if the query is allowed now. Sets the job's row. */
+/* Returns the query's group if the peer has access now, or else NULL. Also sets
+ * the job's row. */
 static const struct group *check_access(struct oldversion_request *r,
                                         struct oldversion_access *a)
 {
@@ -116,7 +118,8 @@ static void work(void *request)
 
 static void on_worked(void *request);
 
-/* The lane of the copy's update, which moves its files. */
+/* The disk lane of the copy's update. Jobs of one lane run in sequence, so the
+ * update cannot move files while our job looks for them. */
 static const struct content *lane_of(const struct index_row *row)
 {
     return row->transfer != NULL ? row->transfer->content : NULL;
@@ -175,7 +178,8 @@ static void refuse(void *request)
     reply(request, false);
 }
 
-/* The author asks again when the list has her item. */
+/* If the query is from the item's author, first try to restore its listing. The
+ * author asks again once the file list has the item. */
 static void refuse_after_relisting(struct oldversion_request *r)
 {
     struct core *c = r->past->core;
