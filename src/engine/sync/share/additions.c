@@ -67,12 +67,12 @@ struct index_row *additions_find_copy(struct core *c, const char *group,
 
 struct selector {
     struct additions_scan *scan;
-    struct hash_reuse *copy, *shared; /* the latter may be NULL */
-    /* Sets of sizes and roots: of every remembered version, and of the copy's.
-     */
+    struct hash_reuse *copy, *shared; /* `shared` may be NULL */
+    /* Sets of file sizes and Merkle roots: `contents` for all remembered
+     * versions, `current` for the copy's version. */
     struct map *contents, *current;
-    struct map *placed; /* a set: paths of an abandoned update */
-    struct map *kept;   /* the list of kept.h */
+    struct map *placed; /* set of the paths written by an abandoned update */
+    struct map *kept;   /* the copy's kept files (kept.h) */
     struct tree tree;
 };
 
@@ -125,9 +125,9 @@ static int fill_sets(struct selector *x, struct err *e)
     return rv;
 }
 
-/* Release 0.8 kept no record of an exclusion's leftovers, so the content of an
- * earlier version counts too, unless the user has restored or offered the file.
- */
+/* Whether `f` has the content of one of the author's files. Release 0.8 did not
+ * record the files that an exclusion left behind, so earlier versions count
+ * too, unless the user has restored or already shared the file. */
 static bool is_duplicate(const struct selector *x, const struct tree_file *f,
                          bool is_shared)
 {
@@ -155,8 +155,9 @@ static bool is_duplicate(const struct selector *x, const struct tree_file *f,
     return is_read && map_get(known, root, VERSIONFILES_SHORT_ROOT) != NULL;
 }
 
-/* An edit of the author's file is no addition, also after an update has moved
- * it aside. An addition that had to give way to her file still is one. */
+/* Collect `f` if it is an addition. An edit of the author's file is not, even
+ * after an update has moved it aside. An addition that was moved aside for a
+ * new file of the author's still is. */
 static void select_file(const struct selector *x, const struct tree_file *f)
 {
     const bool is_shared =
@@ -181,7 +182,8 @@ static void select_file(const struct selector *x, const struct tree_file *f)
     }
 }
 
-/* All of another folder in its place would count as added. */
+/* Whether the scanned folder really is the copy. If another folder had taken
+ * its path, all of its files would count as additions. */
 static bool is_copy(const struct selector *x)
 {
     const struct item_record *r = x->copy->record;
@@ -231,8 +233,8 @@ static int select_files(struct selector *x, struct err *e)
         const struct manifest *m = x->shared->record->manifest;
 
         (void)hash_reuse_match(x->shared, &x->tree);
-        for (size_t i = 0; i < m->file_count;
-             i++) { /* unreadable is not gone */
+        for (size_t i = 0; i < m->file_count; i++) {
+            /* A shared file that is unreadable for now is not deleted. */
             if (tree_is_below(x->tree.held, m->files[i].true_path)) {
                 tree_collect_path(x->scan->paths, m->files[i].true_path);
             }

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* additions: the files that a member has put into his copy of somebody else's
- * folder. They are shared from where they lie, as his own item "photos (+bob)".
- * Only that name ties it to the folder.
- */
+/* additions: the files that a member has added to a downloaded copy of somebody
+ * else's folder. They are shared in place, as the member's own item with a name
+ * like "photos (+bob)". Only that name ties the item to the folder. */
 #ifndef P2P_ENGINE_ADDITIONS_H
 #define P2P_ENGINE_ADDITIONS_H
 
@@ -18,25 +17,29 @@ struct err;
 struct map;
 struct profiledb;
 
+/* Whether `copy` can have additions: it is a folder by another author, and its
+ * download has begun. */
 bool additions_are_possible(const struct core *c, const struct index_row *copy);
 
-/* The copy at `path` to which my item `name` adds, or NULL. During an update it
- * is the unfinished row. */
+/* The copy at `path` to which the user's item `name` adds files, or NULL.
+ * During an update, this is the row of the unfinished version. */
 struct index_row *additions_find_copy(struct core *c, const char *group,
                                       const char *name, const char *path);
 
 struct additions_scan {
     struct profiledb *db;
     const atomic_bool *cancel;
-    const char *downloads; /* sharing_list_downloads() */
+    const char *downloads; /* from sharing_list_downloads() */
     struct index_key copy;
-    struct index_key shared; /* the additions so far; or zeros */
-    /* Gets them for tree_setup.only, without contents that the folder has.
-     * NULL: nothing is hashed. */
+    struct index_key shared; /* the additions shared so far, or zeros */
+    /* Receives the paths of the additions, for tree_setup.only. Files whose
+     * content the folder already has are left out. If NULL, files are only
+     * counted, without that comparison. */
     struct map *paths;
-    uint32_t unshared; /* files that `shared` lacks */
+    uint32_t unshared; /* result: additions that `shared` lacks */
 };
 
-int additions_scan(struct additions_scan *s, struct err *e); /* Worker. */
+/* Scan the copy for additions. Returns 0 or a negative error code. Blocks. */
+int additions_scan(struct additions_scan *s, struct err *e);
 
 #endif /* P2P_ENGINE_ADDITIONS_H */

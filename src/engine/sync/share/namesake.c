@@ -15,7 +15,7 @@
 #include "wire/manifest.h"
 
 struct namesake {
-    struct namesake_setup setup; /* borrowed parts: not after a cancel */
+    struct namesake_setup setup; /* its pointers are invalid after a cancel */
     struct namesake **handle;    /* NULL: canceled */
     struct listing *candidates;
     size_t count, next;
@@ -41,7 +41,8 @@ static void finish(struct namesake *n)
     setup.on_done(setup.arg, best);
 }
 
-/* Has `other` all our files, and only litter besides? Both are in one order. */
+/* Whether `other` has all our files, and differs only as the setup allows. Both
+ * manifests list their files in the same order. */
 static bool is_similar(const struct namesake_setup *s,
                        const struct manifest *other)
 {
@@ -83,7 +84,8 @@ static void compare(struct namesake *n, const struct manifest *m)
 
 static void fetch_next(struct namesake *n);
 
-/* A manifest that cannot be had must not keep us from publishing. */
+/* A manifest that cannot be fetched is skipped, so that it does not block
+ * publishing. */
 static void on_manifest(void *arg, int code, const char *text,
                         struct manifest *m)
 {
@@ -161,7 +163,7 @@ void namesake_start(const struct namesake_setup *setup,
     }
 }
 
-/* The answer that it waits for comes in any case, and releases it. */
+/* The pending callback still comes, and frees the search. */
 void namesake_cancel(struct namesake *n)
 {
     if (n != NULL) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* namesake: find the item of a group that has the name and content of what was
- * just hashed. Dates are part of an item's hash, so the manifests are compared.
- */
+/* namesake: finds the item of a group that has the same name and content as
+ * files that were just hashed. Modification times are part of an item's hash,
+ * so manifests are fetched and compared. */
 #ifndef P2P_ENGINE_NAMESAKE_H
 #define P2P_ENGINE_NAMESAKE_H
 
@@ -11,27 +11,28 @@ struct core;
 struct manifest;
 struct namesake;
 
-enum { NAMESAKE_FETCHES_MAX = 16 /* manifests read for one search */ };
+enum { NAMESAKE_FETCHES_MAX = 16 /* most manifests fetched per search */ };
 
 struct namesake_setup {
     struct core *core;
     const char *group;
     const struct manifest *own;
-    const struct manifest *held; /* of an item that is here, or NULL */
-    bool is_catalog_fresh;       /* no need to ask what is new */
-    /* Without an equal item, one is of interest that has litter besides, or
-     * other pieces. */
+    const struct manifest *held; /* of a local item of that name, or NULL */
+    bool is_catalog_fresh;       /* the cached file list is up to date */
+    /* If no item is equal, accept one that has additional junk files (litter),
+     * or another piece length. */
     bool allows_litter, allows_other_pieces;
-    /* Once, perhaps inside namesake_start(). `m` is the caller's; NULL when
-     * there is none. */
+    /* Called once, perhaps inside namesake_start(). `m` is the match, or NULL;
+     * the callee frees it. */
     void (*on_done)(void *arg, struct manifest *m);
     void *arg;
 };
 
-/* *handle is set while the search runs, and NULL from on_done on. */
+/* Start a search. `*handle` is set while it runs, and is NULL again when
+ * `on_done` is called. */
 void namesake_start(const struct namesake_setup *setup,
                     struct namesake **handle);
-void namesake_cancel(
-    struct namesake *n); /* No call follows. NULL is allowed. */
+/* Cancel a search; `on_done` is not called. NULL is allowed. */
+void namesake_cancel(struct namesake *n);
 
 #endif /* P2P_ENGINE_NAMESAKE_H */

@@ -29,7 +29,7 @@ static enum publish_verdict decide_obstacle(const struct publish_facts *f)
                                                 : decide_refusal(f);
 }
 
-/* A watch brings back nothing that somebody may have withdrawn. */
+/* A watch must not republish an item that somebody may have withdrawn. */
 static bool must_wait(const struct publish_facts *f)
 {
     return f->origin == FROM_WATCH && f->may_be_withdrawn;

@@ -1,26 +1,26 @@
 /* SPDX-License-Identifier: MIT */
-/* publish_decide: what becomes of hashed files, given what the group lists. No
- * I/O.
- */
+/* publish_decide: decides whether and how hashed files are published, given
+ * what the group lists under their name. The "base" is the version that the new
+ * one was built on. No I/O. */
 #ifndef P2P_ENGINE_PUBLISH_DECIDE_H
 #define P2P_ENGINE_PUBLISH_DECIDE_H
 
 #include <stdbool.h>
 
-/* The user's listing under the same name. */
+/* What the group lists as the user's item of the same name. */
 enum publish_listed {
     LISTED_NOTHING,
     LISTED_BASE,    /* the new manifest names it as its base */
-    LISTED_EARLIER, /* the base is later, and has not reached the tracker */
+    LISTED_EARLIER, /* an earlier version; the tracker lacks the base */
     LISTED_OTHER,
 };
 
 /* What this computer has of the item. */
 enum publish_held {
     HELD_NOTHING,
-    HELD_ELSEWHERE, /* an original at another place */
-    HELD_PART,      /* a copy made with --only, at this place */
-    HELD_HERE,      /* a version at this place */
+    HELD_ELSEWHERE, /* an original at another path */
+    HELD_PART,      /* a copy made with --only, at this path */
+    HELD_HERE,      /* a version at this path */
 };
 
 enum publish_origin {
@@ -34,18 +34,20 @@ struct publish_facts {
     enum publish_origin origin;
     enum publish_listed listed;
     enum publish_held held;
-    bool has_tracker;      /* else it goes to the members in reach */
-    bool is_published;     /* these very files, under a listing that counts */
+    bool has_tracker;      /* else publish to the reachable members */
+    bool is_published;     /* this very version has a valid listing */
     bool may_be_withdrawn; /* nothing shows that the base is still shared */
     bool replaces;         /* --replace */
-    bool is_exhausted;     /* others keep publishing under its name */
+    bool is_exhausted;     /* too many retries: others keep publishing it */
 
-    /* Of LISTED_OTHER. */
+    /* About the listed version, for LISTED_OTHER: */
     bool was_sent_from_here;
-    bool is_held_as_other; /* by a row that is not the base */
-    bool is_base_stale;    /* this place has got a later version meanwhile */
+    bool is_held_as_other; /* it has a local row that is not the base */
+    bool is_base_stale;    /* this path has got a later version meanwhile */
 
-    /* Without the tracker, which would refuse these. */
+    /* Checks that the tracker would make, for when it is offline: the user may
+     * not share; this version's withdrawal is pending; this computer has
+     * another item of the user's with that name. */
     bool is_forbidden, is_withdrawing, has_twin;
 };
 
@@ -54,13 +56,14 @@ enum publish_verdict {
     PUBLISH_FIRST,
     PUBLISH_NEXT,
     PUBLISH_SKIPPING, /* the next version, whose base the tracker lacks */
+    /* Offer it to the reachable members, without the tracker. */
     PUBLISH_NEARBY,
-    PUBLISH_LATER, /* upkeep.c restores the base, or ends the watch */
+    PUBLISH_LATER, /* wait: upkeep.c restores the base, or ends the watch */
     PUBLISH_REHASH,
-    PUBLISH_REBASE,      /* the listed version becomes the base */
-    PUBLISH_ASK_HOLDERS, /* the same, unless another computer serves that */
+    PUBLISH_REBASE,      /* hash again, with the listed version as the base */
+    PUBLISH_ASK_HOLDERS, /* rebase, unless the user serves it elsewhere */
     PUBLISH_REFUSE_BEHIND,
-    PUBLISH_REFUSE_UNKNOWN, /* it may be behind: nothing here tells */
+    PUBLISH_REFUSE_UNKNOWN, /* the copy may be outdated; we cannot tell */
     PUBLISH_REFUSE_PART,
     PUBLISH_REFUSE_NAME,
     PUBLISH_REFUSE_RIGHTS,

@@ -27,8 +27,8 @@ struct relist {
     char *group;
     const struct oldversion_msg_query *query;
     size_t cursor;
-    struct listing listing;    /* under way */
-    struct manifest *manifest; /* of that */
+    struct listing listing;    /* the one being restored */
+    struct manifest *manifest; /* of `listing` */
     void (*then)(void *arg);
     void *arg;
 };
@@ -42,7 +42,8 @@ static bool is_asked(const struct oldversion_msg_query *q,
                 : strcmp(row->name, q->name) == 0);
 }
 
-/* Unlisted, and not known here to be withdrawn. */
+/* Whether the item is missing from the group's list, and is not known here to
+ * be withdrawn. */
 static bool is_lost(struct core *c, const struct index_row *row)
 {
     const struct catalog *k = filelist_catalog(c->files, row->group);
@@ -72,7 +73,8 @@ static const struct manifest *manifest_of(void *relist)
 
 static void next(void *relist, int code, const char *text);
 
-/* The row keeps its listing: an earlier version is not offered again. */
+/* Start restoring the listing of `row`; returns false if the row is skipped.
+ * The row itself is not changed, so an earlier version is not offered again. */
 static bool restore(struct relist *r, const struct index_row *row)
 {
     static const struct publication_ops ops = {.manifest = manifest_of,
@@ -90,8 +92,9 @@ static bool restore(struct relist *r, const struct index_row *row)
     if (listing_state(&l, group_roster(g)) != LISTING_COUNTS) {
         if (!row->is_original &&
             text_equal(row->by, profile_user_id(c->profile))) {
-            return false; /* her new key would vouch for what a thief has made
-                           */
+            /* A thief of the user's old key may have made this version, so the
+             * new key must not vouch for it. */
+            return false;
         }
         l.entries = group_roster(g)->count;
         listing_sign(&l, profile_key(c->profile));
@@ -103,7 +106,8 @@ static bool restore(struct relist *r, const struct index_row *row)
                              &(struct err){0}) != NULL;
 }
 
-/* The list tells the author what has come of it. */
+/* Go on to the next row. Errors are not reported: the author sees the outcome
+ * in the file list. */
 static void next(void *relist, int code, const char *text)
 {
     struct relist *r = relist;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* relist: an author asks for the past of an item that the list lacks. The
- * holder restores the listing of his own version, under its serial. A tracker
- * that has lost the item takes that, and refuses it after a withdrawal. */
+/* relist: restores an item that the tracker has lost, when its author asks for
+ * earlier versions of it. A member who has a copy publishes that copy's listing
+ * again, with the same serial. The tracker accepts it, unless the item was
+ * withdrawn. */
 #ifndef P2P_ENGINE_RELIST_H
 #define P2P_ENGINE_RELIST_H
 
@@ -9,7 +10,8 @@ struct core;
 struct group;
 struct oldversion_msg_query;
 
-/* `q` is borrowed until `then`, which may run inside. */
+/* Restore the lost items that `q` names, and then call `then`, perhaps inside
+ * this call. `q` is borrowed until then. */
 void relist_start(struct core *c, const struct group *g,
                   const struct oldversion_msg_query *q, void (*then)(void *arg),
                   void *arg);

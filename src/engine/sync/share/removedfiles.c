@@ -20,14 +20,14 @@
 #include "util/spelling.h"
 #include "wire/manifest.h"
 
-/* Keys in the table meta, before GROUP/AUTHOR/NAME. The paths are a row of
- * their own, which `status` need not read. */
+/* Key prefixes in the table meta, followed by GROUP/AUTHOR/NAME. The paths have
+ * a row of their own, so that `status` need not read them. */
 #define NOTE_KEY "removal note "
 #define PATHS_KEY "removal paths "
 
 enum {
-    TRASH_S = 30 * 86400, /* the members' settings are not known here */
-    ONLY_MAX = 50,        /* options in the command */
+    TRASH_S = 30 * 86400, /* assumed: the members' trash settings are unknown */
+    ONLY_MAX = 50,        /* most --only options in the command */
 };
 
 /* ---- The record ---------------------------------------------------------- */
@@ -52,7 +52,7 @@ static void unpack_note(struct unpack u, struct removal_note *n)
     n->has_later_work = unpack_number(&u) != 0;
 }
 
-/* With no file missing, the record is deleted. */
+/* Store the record, or delete it if no file is missing. */
 static void save(struct profiledb *db, const struct removal_note *n,
                  const struct buf *paths)
 {
@@ -87,7 +87,8 @@ static void save(struct profiledb *db, const struct removal_note *n,
     buf_close(&note);
 }
 
-/* Returns what to free(). A missing row is empty. */
+/* Point `out` at a stored row; a missing row reads as empty. Returns the buffer
+ * to free(). */
 static uint8_t *read_row(struct profiledb *db, const char *prefix,
                          const struct listing *item, struct unpack *out)
 {
@@ -136,8 +137,8 @@ static bool has_path(const struct manifest *m, const char *path, size_t length)
     return choice_find(m, path, length, &(size_t){0}) > 0;
 }
 
-/* The paths of the files that the step removes, as a set. Those that are still
- * on the disk were only excluded. */
+/* The set of paths that the new version removes. Files that are still on disk
+ * were only excluded, and do not count. */
 static struct map *list_removed(const struct diff *d,
                                 const struct manifest *old, const char *top)
 {
@@ -152,8 +153,9 @@ static struct map *list_removed(const struct diff *d,
     return paths;
 }
 
-/* A mass change has an entry of its own, and its repair removes the encrypted
- * files. */
+/* Whether this version is a mass change (masschange.h), as by ransomware, or
+ * its repair. Neither counts as a removal: the first has its own status entry,
+ * and the second removes the encrypted files. */
 static bool is_mass_change(struct profiledb *db, const struct diff *d,
                            const struct listing *item)
 {
@@ -167,7 +169,8 @@ static bool is_mass_change(struct profiledb *db, const struct diff *d,
              2 * (n.of[DIFF_NEW] + n.of[DIFF_CHANGED]) > n.of[DIFF_REMOVED]));
 }
 
-/* A slow restore takes several versions; one way back then serves them all. */
+/* Whether the recorded version `way_back` has all of `paths`. A slow restore
+ * from a backup spans several versions, and one revert should undo them all. */
 static bool way_back_has(struct profiledb *db, const struct removal_note *n,
                          const struct manifest *near, const struct map *paths)
 {
@@ -186,8 +189,9 @@ static bool way_back_has(struct profiledb *db, const struct removal_note *n,
     return has;
 }
 
-/* Name the highest directory above `path` of which `m` has no file, so that the
- * revert touches nothing else. False when the options grow too long. */
+/* Add an --only option for the highest directory above `path` in which `m` has
+ * no file, or else for `path`, so that the revert touches nothing else. Returns
+ * false if the options grow too long. */
 static bool add_only(struct removal_note *n, struct map *named,
                      const struct manifest *m, const char *path)
 {
@@ -272,7 +276,7 @@ void removedfiles_record(struct profiledb *db, const char *top,
         n = (struct removal_note){.until = (uint64_t)clock_wall() + TRASH_S,
                                   .files_before = old->file_count};
         hex_encode(old->hash, MANIFEST_HASH, n.way_back);
-        u.left = 0; /* the earlier paths */
+        u.left = 0; /* drop the paths of the earlier record */
     } else {
         n.has_later_work |= d->files[DIFF_CHANGED] > 0;
     }

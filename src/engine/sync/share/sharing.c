@@ -98,7 +98,8 @@ void sharing_leave_command(struct sharecmd *s)
     }
 }
 
-/* The answer names the cause, after what earlier steps of the command did. */
+/* Answer a stopped command: first what its earlier steps did, then why it
+ * stopped. */
 static void answer_stop(const struct sharecmd *s, const char *text)
 {
     const struct err *verdict = &s->task->verdict;
@@ -119,7 +120,7 @@ void sharing_drop(struct sharecmd *s)
     sharing_close_first(&s->first);
     free(s->report.left_out);
     if (s->leaves_path != NULL) {
-        unlink(s->leaves_path); /* gone already when it was adopted */
+        unlink(s->leaves_path); /* already gone if the item was adopted */
     }
     sharing_leave_command(s);
     map_remove(s->core->shares, &s->request, sizeof s->request);
@@ -166,7 +167,7 @@ void sharing_end(struct sharecmd *s, int code, const char *text)
              text != NULL ? text
              : code != 0  ? _(err_text(code))
                           : "");
-    sharing_drop(s); /* first: the next order may come inside the call */
+    sharing_drop(s); /* first, because on_end may start the next order */
     on_end(arg, code, why);
 }
 

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: MIT */
-/* sharing: one file or folder that is being shared.
+/* sharing: the state of one share operation (struct sharecmd), which publishes
+ * a file or folder. It is started by a command, or by an "order" from the
+ * engine itself (sharecmd.h). Its steps are:
  *
- *   group -> hashing -> the search for a namesake    sharecmd.c
- *   -> publishing                                    sharing_publish.c
- *      (as the next version of an item)              sharing_version.c
- *   -> a new item, or an old one in this place       sharing_adopt.c
+ *   hash the files, look for an equal item (namesake.h)   sharecmd.c
+ *   sign and publish                                      sharing_publish.c
+ *     perhaps as the next version of an item              sharing_version.c
+ *   add the item to the index, or move it to this path    sharing_adopt.c
  */
 #ifndef P2P_ENGINE_SHARING_H
 #define P2P_ENGINE_SHARING_H
@@ -19,7 +21,8 @@
 #include "trust/listing.h"
 #include "wire/manifest.h"
 
-/* The result of the first hashing, while a second one follows a namesake. */
+/* The result of the first hashing, set aside while the files are hashed again
+ * to see whether they match a similar item (namesake.h). */
 struct sharing_first {
     struct manifest *namesake; /* NULL: there is no second hashing */
     struct manifest *manifest;
@@ -35,16 +38,16 @@ struct leftout;
 struct sharecmd;
 struct task;
 
-/* A command's files are published, and have their row. */
+/* Called when a command's files are published and have their index row. */
 typedef void (*sharing_cb)(const struct sharecmd *s);
 
 struct sharecmd {
     struct core *core;
     uint64_t request;
-    struct task *task; /* while it answers for a command, else NULL */
+    struct task *task; /* while the share must answer a command; else NULL */
     char *group;
-    char *directory; /* where the file lies */
-    char *name;      /* of the file or directory in it */
+    char *directory; /* the parent directory of `path` */
+    char *name;      /* the last component of `path` */
     char *path;
     uint32_t piece_length;
     char *leaves_path;
@@ -52,94 +55,110 @@ struct sharecmd {
     enum transfer_state phase;
     uint64_t done, total;
     int64_t asked_ms;
-    int64_t started_ms;              /* the phase */
-    struct publication *publication; /* while the tracker is written to */
+    int64_t started_ms;              /* when `phase` began */
+    struct publication *publication; /* while sending to the tracker */
     struct listing listing;
     char publisher[CARD_NAME_SIZE];
-    struct manifest *model; /* of an import */
+    /* The manifest that the files must match, as in an import; or NULL. */
+    struct manifest *model;
     struct manifest *manifest;
     struct storage_stamp *stamps;
     struct bitfield *good; /* as in struct item_record */
     bool keeps_litter, refuses_secrets;
     struct item_layout *layout;
-    bool has_layout; /* else the files have their true names */
+    /* Whether `layout` applies. If not, the files have their true names. */
+    bool has_layout;
     struct manifest_extent extent;
-    bool has_lost_dates; /* our own manifest had no room for them */
+    bool has_lost_dates; /* the manifest had no room for modification times */
     struct receipt_report report;
-    struct namesake *search; /* while it runs */
+    struct namesake *search; /* while the search runs */
     struct sharing_first first;
-    /* An item of the group that these files may be, under any name or path. */
+    /* The hash of a local item that these files may be, under any name or
+     * path. */
     uint8_t former[MANIFEST_HASH];
     bool has_former;
-    bool is_former;               /* the stamps of all files prove it */
-    bool is_looking, is_canceled; /* a cancel waits for location_look() */
-    struct copylock lock;         /* asked for while a copy is busy */
-    struct copylock place;        /* COPYLOCK_SHARING */
-    bool has_yielded;             /* it waited for a lock after the scan */
-    bool is_adopted;              /* its transfer answers */
-    bool resumes; /* it is a stopped download, and still listed */
-    /* Of a version. */
+    bool is_former; /* the stamps of all files prove that */
+    /* `is_looking` is set while a callback is pending that cannot be canceled.
+     * A cancel then only sets `is_canceled`; see sharing_go_on(). */
+    bool is_looking, is_canceled;
+    struct copylock lock;  /* requested while a copy is busy */
+    struct copylock place; /* COPYLOCK_SHARING on `path` */
+    bool has_yielded;      /* it waited for a lock after the scan */
+    bool is_adopted;       /* the item's transfer answers the command */
+    bool resumes; /* the files are a stopped download that is still listed */
+    /* For a new version of an item. If `has_old`, `replaces` is the hash of the
+     * local version that it follows. */
     uint8_t replaces[MANIFEST_HASH];
     bool has_old;
-    bool was_shared;          /* also while its original was being updated */
-    struct manifest *base;    /* of that item, if it could be read */
-    struct manifest *parent;  /* the tracker's newest, if that is another */
+    bool was_shared;          /* an original was here, perhaps being updated */
+    struct manifest *base;    /* of `replaces`, if it could be read */
+    struct manifest *parent;  /* listed version to build on instead of `base` */
     bool takes_over, watches; /* --replace, --watch */
-    bool is_first;            /* the tracker lists none before it */
-    bool skips_versions;      /* it lacks the base, and lists an older one */
+    bool is_first;            /* the tracker lists no earlier version */
+    bool skips_versions;      /* the tracker lists a version before the base */
     unsigned rounds;
     bool is_in_history;
-    const char *remedy;                 /* for core_refuse(), or NULL */
-    struct index_key old_row, base_row; /* for that; zeros: none */
-    bool is_nearby;                     /* it is shared without the tracker */
+    const char *remedy; /* for core_refuse(), or NULL */
+    /* For sharing_keep_history(): the rows of `replaces` and of the manifest's
+     * base; zeros if there is none. */
+    struct index_key old_row, base_row;
+    bool is_nearby; /* shared without the tracker */
     void (*hash_again)(struct sharecmd *s);
     void (*after_note)(struct sharecmd *s);
     sharing_cb on_shared; /* or NULL */
-    char *item_name;      /* or NULL: `name` */
-    struct map *only;     /* of additions: their paths; else NULL */
-    /* Of an order; NULL when a command asked for it. */
+    char *item_name;      /* if NULL, the item is called `name` */
+    struct map *only;     /* the paths to share, as for additions; NULL: all */
+    /* Mostly copied from struct sharecmd_order. `on_end` is NULL when a command
+     * started the share. */
     char *top;
     bool is_served;
     const struct map *recent,
         *urgent;           /* of a watch, as in struct share_setup */
-    struct rescan *rescan; /* the same, until the scan takes it */
+    struct rescan *rescan; /* likewise, until the scan takes it */
     bool accepts_decay, accepts_deletion, refuses_changes;
     void (*on_left_out)(void *arg, const struct leftout *l);
     bool (*is_private)(const char *name);
-    struct listing in_the_way; /* becomes the parent, if nobody else has it */
+    /* The listed version that conflicts with ours. A rebase makes it
+     * `parent`. */
+    struct listing in_the_way;
     bool (*is_wanted)(void *arg);
     int (*on_empty)(void *arg);
     void (*on_end)(void *arg, int code, const char *text);
     void *arg;
 };
 
-const char *sharing_name(const struct sharecmd *s); /* of the item */
+const char *sharing_name(const struct sharecmd *s); /* the item's true name */
 
-struct item_layout *
-sharing_layout(const struct sharecmd *s); /* layout_unref() */
+/* The local paths of the shared files. The caller calls layout_unref(). */
+struct item_layout *sharing_layout(const struct sharecmd *s);
 
-/* Does a download lie at its place, and not something of the user's? */
+/* Whether the row's path holds a download, rather than the user's own files. */
 bool sharing_is_download(const struct index_row *row);
 
-/* The places of a group's downloads that the user has not shared, for
+/* The paths of a group's downloads that the user has not shared, for
  * downloads_exclude(); free(). */
 char *sharing_list_downloads(const struct core *c, const char *group);
 
-/* Hold its place, with this scope for copylock_share(). */
+/* Lock the shared path with copylock_share(). `holds_up` is the scope of the
+ * writers who must wait. */
 void sharing_reserve(struct sharecmd *s, unsigned holds_up);
 
+/* Free the contents of `first`, and delete its file of block hashes. */
 void sharing_close_first(struct sharing_first *first);
+/* Release the locks and free `s`, without reporting a result. */
 void sharing_drop(struct sharecmd *s);
 
-/* Somebody else answers its command from now on. */
+/* Free the command's task, because somebody else will answer the command. */
 void sharing_leave_command(struct sharecmd *s);
 
-/* Answer, and free it. */
+/* Report the result to the command or to `on_end`, and free `s`. */
 void sharing_end(struct sharecmd *s, int code, const char *text);
 
-/* After a wait with `is_looking`. False when it has ended instead. */
+/* Call this after a wait with `is_looking`. If the share was canceled meanwhile
+ * or the engine is stopping, it ends and frees `s`, and returns false. */
 bool sharing_go_on(struct sharecmd *s);
 
+/* Record progress, and send it to the waiting command, if there is one. */
 void sharing_tell_progress(struct sharecmd *s, enum transfer_state phase,
                            uint64_t done, uint64_t total);
 

@@ -43,8 +43,8 @@ static bool is_same_place(const struct sharecmd *s, const char *directory,
 
 /* ---- The report ---------------------------------------------------------- */
 
-/* A screen shows no answer, so its log gets the first entries one by one, and
- * one line for all litter, which ends the list. */
+/* The TUI does not show a command's answer, so its log gets the first left-out
+ * entries one by one. Junk files come last, and share one line. */
 static void tell_entries(const struct sharecmd *s, const char *name)
 {
     enum { NAMED = 20 };
@@ -139,7 +139,8 @@ static void warn_of_secrets(const struct sharecmd *s, const struct transfer *t)
     free(names);
 }
 
-/* Tell what a folder's item lacks; `t` keeps it for the answer and for info. */
+/* Report what was left out of a folder, and any warnings. `t` keeps the report
+ * for the command's answer and for `info`. */
 static void tell_report(struct sharecmd *s, struct transfer *t)
 {
     const struct receipt_report *r = &s->report;
@@ -186,7 +187,8 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
     }
 }
 
-/* The answers to --replace and revert name the links that give the files. */
+/* Report the new version, so that the answer to --replace or `revert` can name
+ * the browser links that serve its files. */
 static void tell_links(const struct sharecmd *s, const struct transfer *t)
 {
     if (s->core->on_published != NULL) {
@@ -206,7 +208,8 @@ static bool is_same_file(const struct index_row *row,
     return storage_stamp_equal(&hashed, stamp);
 }
 
-/* Equal numbers are only a hint, and the name is the better one. */
+/* An equal size and file count are only a hint, so an item with the same file
+ * name is preferred. */
 bool sharing_find_former(struct sharecmd *s, uint64_t size, size_t count,
                          const struct storage_stamp *first)
 {
@@ -234,8 +237,9 @@ static bool is_proven(const struct sharecmd *s, const struct index_row *row)
     return s->is_former && memcmp(s->former, row->hash, sizeof s->former) == 0;
 }
 
-/* Hashes must tell if stamps cannot: a rename changes the ctime of a single
- * file, and some disks have no ctimes. */
+/* Whether Merkle roots must be compared because stamps cannot identify the
+ * files: a rename changes a single file's ctime, and some disks have no
+ * ctimes. */
 static bool needs_root(const struct sharecmd *s, const struct index_row *row)
 {
     return !is_proven(s, row) &&
@@ -292,7 +296,8 @@ static void look(struct sharecmd *s, struct index_row *row, location_look_cb cb)
     const struct transfer *t = row->transfer;
 
     s->is_looking = true;
-    /* What a command has closed here reopens only after this share. */
+    /* Do not wait for a copy at this path that a command has closed: it reopens
+     * only after this share. */
     if (t != NULL && transfer_is_lost(t) &&
         (transfer_is_opening(t) || transfer_is_locked(t)) &&
         is_same_place(s, row->directory, row->file_name)) {
@@ -305,7 +310,8 @@ static void look(struct sharecmd *s, struct index_row *row, location_look_cb cb)
 /* ---- The lock ------------------------------------------------------------ */
 
 /* A share changes rows within one turn of the loop, and then leaves the copy to
- * its transfer. So it queues only behind other work, and then decides anew. */
+ * its transfer. So it takes the lock only to wait for other writers, releases
+ * it at once, and decides again. */
 static void on_locked(void *arg)
 {
     struct sharecmd *s = arg;
@@ -316,12 +322,12 @@ static void on_locked(void *arg)
 
 static void wait_for(struct sharecmd *s, const struct index_row *row)
 {
-    /* A further copy whose disk hangs must not hold up the main one. */
+    /* A secondary copy whose disk hangs must not hold up the main one. */
     const struct copylock_target target = {
         row->copy, row->name,
         COPYLOCK_FILES | (row->role == INDEX_MAIN ? COPYLOCK_MAIN : 0)};
 
-    /* The holder may need a second lock at this place before it can finish. */
+    /* The lock's holder may need a second lock at this path to finish. */
     sharing_reserve(s, COPYLOCK_UPDATE | COPYLOCK_RECORD);
     s->has_yielded = true;
     copylock_take(transfer_pool_locks(s->core), &s->lock, target, on_locked, s);
@@ -332,8 +338,8 @@ static void on_checked(void *arg, enum place_state state, const char *why)
     (void)arg, (void)state, (void)why;
 }
 
-/* The row has the stamps of the scan, so it must show what a writer did since.
- */
+/* If the share waited for a lock, check the files again: the row has the stamps
+ * of the scan, and the lock's holder may have written since. */
 static void check_if_yielded(const struct sharecmd *s, struct index_row *row)
 {
     if (s->has_yielded && row != NULL && !s->core->is_stopping) {
@@ -341,7 +347,8 @@ static void check_if_yielded(const struct sharecmd *s, struct index_row *row)
     }
 }
 
-/* Whether the shared place can get the main copy of `l` now. Else it waits. */
+/* Returns true if the shared path can become the main copy of `l` now.
+ * Otherwise queues for the lock, after which sharing_adopt() runs again. */
 static bool claim_place(struct sharecmd *s, const struct listing *l)
 {
     struct index_row row = {.group_id = l->group,
@@ -366,8 +373,8 @@ static bool claim_place(struct sharecmd *s, const struct listing *l)
 
 /* ---- A new item ---------------------------------------------------------- */
 
-/* Only now may the old version go, and "serve" count it: its answer waits for
- * what is queued. */
+/* The new row is stored. Only now may the old version be forgotten, and may
+ * `serve` count the file, since its answer waits for the queued writes. */
 static void on_stored(void *arg)
 {
     struct sharecmd *s = arg;
@@ -377,7 +384,7 @@ static void on_stored(void *arg)
     if (!s->core->is_stopping) {
         sharing_retire(s);
     }
-    /* The tracker has returned before there was a row to bring to it. */
+    /* The tracker came back before there was a row for upkeep.c to publish. */
     if (!s->core->is_stopping && s->is_nearby &&
         route_is_open(s->core, s->group)) {
         upkeep_look(s->core->upkeep, s->group);
@@ -416,7 +423,8 @@ static void add_item(struct sharecmd *s)
     r->good = choice_copy(s->good);
     s->manifest = NULL;
     s->stamps = NULL;
-    if (r->manifest->has_base && !s->is_served) { /* of an update given up */
+    /* Clear the stored steps of an abandoned update. */
+    if (r->manifest->has_base && !s->is_served) {
         plan_save_done(profile_db(s->core->profile), r, NULL);
     }
     transfer_adopt(s->core, r, FILEJOB_SHARE, s->leaves_path,
@@ -444,7 +452,8 @@ static void add_item(struct sharecmd *s)
     transfer_when_stored(t, on_stored, s);
 }
 
-/* Under its old name a renamed item is served from the new path, too. */
+/* Point the former item at the new path, so that a renamed item is still served
+ * under its old name too. */
 static void move_former(void *arg)
 {
     struct sharecmd *s = arg;
@@ -499,7 +508,8 @@ static void keep_item(struct sharecmd *s, struct index_row *row)
     if (t != NULL) {
         transfer_set_listing(t, &s->listing, s->publisher);
     }
-    if (t == NULL || !transfer_is_being_stored(t)) { /* else on_stored() does */
+    /* If the row is still being stored, on_stored() does this. */
+    if (t == NULL || !transfer_is_being_stored(t)) {
         check_if_yielded(s, row);
         sharing_retire(s);
     }
@@ -566,8 +576,8 @@ static void move_item(struct sharecmd *s, struct index_row *row)
     }
 }
 
-/* It has another place. Unless that is gone or spoilt, these files are a copy.
- */
+/* The item already has a copy that is unfinished or at another path. Unless
+ * that copy is missing or damaged, the shared files are only a duplicate. */
 static void on_looked(void *arg, enum place_state state, const char *why)
 {
     struct sharecmd *s = arg;
@@ -592,7 +602,8 @@ static void on_looked(void *arg, enum place_state state, const char *why)
     } else if (row->state == INDEX_COMPLETE && !row->is_partial) {
         keep_item(s, row);
     } else if (row->state == INDEX_INCOMPLETE && row->have == 0) {
-        move_item(s, row); /* the download may wait for this very copy */
+        /* The download may be waiting for these very files. */
+        move_item(s, row);
     } else {
         sharing_end(s, P2P_EEXIST,
                     _("this item is on this computer already, but not "

@@ -20,11 +20,12 @@
 #include "util/mem.h"
 #include "wire/ignore.h"
 
-/* In the table meta, without a value. */
+/* Key in the table meta, with an empty value. */
 #define INHERITED_KEY "patterns-inherited %s/%s%s" /* group, name, path */
 
-/* What the last share has left out, if patterns excluded any of it; or NULL.
- * `is_whole`: it names each entry, and exactly. free(). */
+/* The list of entries that the last share left out, if patterns excluded any of
+ * them, or else NULL; free(). Sets `*is_whole` if the list is complete and its
+ * paths are exact. */
 static char *load_left_out(struct profiledb *db, const struct item_record *copy,
                            bool *is_whole)
 {
@@ -68,9 +69,10 @@ bool sharing_ignore_had_exclusions(struct profiledb *db,
 
 struct guess {
     struct treewalk walk;
-    struct map *published; /* a set: paths of the last version */
-    struct map
-        *extensions; /* of those: `published`; with a pattern: `patterns` */
+    struct map *published; /* set of the paths in the last version */
+    /* Maps a file extension to `published` if a published file has it, or to
+     * `&patterns` once it has a pattern. */
+    struct map *extensions;
     struct buf patterns;
 };
 
@@ -96,7 +98,8 @@ static void add_pattern(struct guess *g, const char *prefix, const char *text)
     (void)buf_append_text(&g->patterns, "\n");
 }
 
-/* An extension that no published file has was likely excluded as a whole. */
+/* Add a pattern for `path`. If no published file has its extension, that
+ * extension was probably excluded as a whole. */
 static void exclude(struct guess *g, const char *path)
 {
     const char *extension = find_extension(path);
@@ -130,8 +133,9 @@ static int on_directory(void *arg, struct treewalk_dir *d)
     return treewalk_read(&g->walk, d);
 }
 
-/* They exclude what `left_out` lists as ignored, or with NULL all below `top`
- * that the version `last` lacks. free(). */
+/* Build patterns that exclude what `left_out` lists as ignored. If that is
+ * NULL, they exclude everything below `top` that the version `last` lacks.
+ * free(). */
 static char *guess_patterns(const char *top, const struct manifest *last,
                             const char *left_out)
 {
@@ -184,8 +188,8 @@ static bool has_patterns(const struct manifest *m)
            m->files[i].size > 0;
 }
 
-/* Whether a nested .p2pignore may have caused the exclusions in `left_out`. It
- * is missing from the version `last` if it lists itself. */
+/* Whether a nested .p2pignore may have caused the exclusions in `left_out`. One
+ * that ignores itself is missing from the version `last`. */
 static bool has_nested_patterns(const char *top, const struct manifest *last,
                                 const char *left_out)
 {
@@ -277,14 +281,15 @@ bool sharing_ignore_recover(const struct share_scan *scan)
     if (!t->is_directory) {
         return false;
     }
-    if (last == NULL) { /* a new item: its name alone proves nothing */
+    if (last == NULL) { /* a new item: an equal name proves nothing */
         const bool is_copy = t->ignore == LASTIGNORE_NONE &&
                              lastignore_inherit_from_source(scan->db, t->path);
 
         set_inherited(scan, is_copy || t->ignore == LASTIGNORE_LOST);
         return is_copy;
     }
-    /* With only a parent, the first scan mistook it for a new item. */
+    /* With a parent but no local base, the first scan mistook the folder for a
+     * new item. */
     if (t->ignore == LASTIGNORE_PRESENT || scan->base == NULL) {
         set_inherited(scan, false);
     }

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* sharing_ignore: finds the last patterns (scan/lastignore.h) for a folder that
- * is shared without a .p2pignore. If none are stored, as after an upgrade or on
- * the author's other computer, they are derived from the last version. Workers.
- */
+/* sharing_ignore: recovers the last ignore patterns (scan/lastignore.h) of a
+ * folder that is shared without a .p2pignore, so that private files stay
+ * private. If none are stored, as after an upgrade or on the author's other
+ * computer, they are derived from the last version. The functions block, and
+ * run on workers unless noted. */
 #ifndef P2P_ENGINE_SHARING_IGNORE_H
 #define P2P_ENGINE_SHARING_IGNORE_H
 
@@ -12,11 +13,12 @@ struct item_record;
 struct profiledb;
 struct share_scan;
 
-/* True if it has stored patterns that the scan did not apply. */
+/* Recover and store lost patterns. Returns true if the scan did not apply them,
+ * and so has to be repeated. */
 bool sharing_ignore_recover(const struct share_scan *scan);
 
-/* The warning for an item that has only had the patterns of another item, from
- * which it seems to be copied; else NULL. free(). Any thread. */
+/* Returns a warning if the item's only patterns were inherited from another
+ * item, of which it seems to be a copy; free(). Otherwise NULL. Any thread. */
 char *sharing_ignore_describe_inherited(struct profiledb *db, const char *group,
                                         const char *name, const char *top);
 

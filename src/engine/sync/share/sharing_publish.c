@@ -32,7 +32,8 @@
 #include "util/mem.h"
 #include "util/log.h"
 
-enum { ROUNDS_MAX = 4 /* while others keep publishing under its name */ };
+/* Limit of attempts while others keep publishing under the same name. */
+enum { ROUNDS_MAX = 4 };
 
 static void refuse_twin(struct sharecmd *s)
 {
@@ -80,7 +81,8 @@ static bool is_manifest(const struct manifest *m, const char *hash)
            memcmp(m->hash, bytes, sizeof bytes) == 0;
 }
 
-/* A manifest names its base, so it is built again. */
+/* The listed version's manifest has arrived. Our manifest must name it as its
+ * base, so the files are hashed again. */
 static void on_parent(void *arg, int code, const char *text, struct manifest *m)
 {
     struct sharecmd *s = arg;
@@ -101,8 +103,9 @@ static void on_parent(void *arg, int code, const char *text, struct manifest *m)
     }
 }
 
-/* Without a version of its own, this computer may have published that one from
- * another path, so no other computer is blamed. */
+/* Name a conflicting version in a message; free(). If we have no version at
+ * this path, this computer may have published it from another path, so the text
+ * does not blame another computer. */
 static char *name_version(const struct sharecmd *s, const char *hash,
                           const char *computer)
 {
@@ -111,8 +114,8 @@ static char *name_version(const struct sharecmd *s, const char *hash,
                : mem_printf("%.8s", hash);
 }
 
-/* What the version in the way has changed; free(). `newer` is its manifest, or
- * NULL. */
+/* Describe the conflicting version and its changes; free(). `newer` is its
+ * manifest, or NULL. */
 static char *describe_newer(const struct sharecmd *s,
                             const struct manifest *newer)
 {
@@ -135,7 +138,7 @@ static char *describe_newer(const struct sharecmd *s,
     return text;
 }
 
-/* `sentence` and `m` are taken. */
+/* End the share with the error `sentence`. Frees `sentence` and `m`. */
 static void refuse_version(struct sharecmd *s, char *sentence,
                            struct manifest *m)
 {
@@ -191,7 +194,8 @@ static void fetch_obstacle(struct sharecmd *s, inquiry_cb then)
     inquiry_start(s->core, &s->in_the_way, then, s);
 }
 
-/* Does another computer of ours offer the item that is in the way? */
+/* Refuse if another of the user's computers offers the conflicting version.
+ * Otherwise build on that version. */
 static void on_holders(void *arg, int code, const char *text, json_t *result)
 {
     struct sharecmd *s = arg;
@@ -215,7 +219,7 @@ static void on_holders(void *arg, int code, const char *text, json_t *result)
     fetch_obstacle(s, on_parent);
 }
 
-/* What the group lists as mine under its name. */
+/* The user's item of this name in the tracker's list, or NULL. */
 static const struct catalog_file *find_own(const struct sharecmd *s,
                                            const struct catalog *k)
 {
@@ -227,7 +231,7 @@ static const struct catalog_file *find_own(const struct sharecmd *s,
     return f;
 }
 
-/* As a notice, and in the answer to a command; `text` is taken. */
+/* Show `text` as a notice and in the command's answer, and free it. */
 static void tell(const struct sharecmd *s, char *text)
 {
     if (s->on_end == NULL && s->only == NULL && s->item_name != NULL &&
@@ -243,7 +247,8 @@ static void tell(const struct sharecmd *s, char *text)
     free(text);
 }
 
-/* The version before, if it is signed as mine; else NULL. */
+/* The row of the previous version, if the user is its author and signer; else
+ * NULL. */
 static const struct index_row *own_old(const struct sharecmd *s)
 {
     const struct index_row *old =
@@ -256,7 +261,8 @@ static const struct index_row *own_old(const struct sharecmd *s)
                : NULL;
 }
 
-/* Is the version before as new as `f`, as one shared without the tracker? */
+/* Whether our previous version is at least as new as `f`, as when it was shared
+ * without the tracker. */
 static bool is_ahead_of(const struct sharecmd *s, const struct catalog_file *f)
 {
     const struct index_row *old = own_old(s);
@@ -264,8 +270,8 @@ static bool is_ahead_of(const struct sharecmd *s, const struct catalog_file *f)
     return old != NULL && s->parent == NULL && old->serial >= f->serial;
 }
 
-/* The download that these files are, if a plain upload_file names its place,
- * and it is stopped or was shared so before; else NULL. */
+/* If a plain upload_file names the path of a complete download that is stopped
+ * or was shared this way before, return its row; else NULL. */
 static const struct index_row *find_stopped(const struct sharecmd *s)
 {
     const struct index_row *row = index_get(s->core->index, s->manifest->hash);
@@ -298,7 +304,8 @@ static void keep_listing(struct sharecmd *s, const struct listing *l,
     sharing_sign_again(s, sharing_adopt);
 }
 
-/* Has a version been sent on top of the base, whatever is listed now? */
+/* Whether this is a watch whose item has a send note (sharing_version.h): a
+ * version was sent on top of the base, whatever is listed now. */
 static bool has_notes(const struct sharecmd *s)
 {
     const struct index_row *old = index_get(s->core->index, s->replaces);
@@ -322,8 +329,8 @@ static enum publish_held find_held(const struct sharecmd *s)
                                                      : HELD_NOTHING;
 }
 
-/* `f` may be a version that this computer sent before it lost its power, or one
- * that it has published meanwhile. */
+/* Gather the facts about the conflicting listing `f`. It may be a version that
+ * this computer sent just before a crash, or has published since the scan. */
 static void examine_obstacle(struct sharecmd *s, const struct catalog_file *f,
                              struct publish_facts *facts)
 {
@@ -430,7 +437,8 @@ static void compare(struct sharecmd *s)
     filelist_ask(s->core->files, s->group, s->listing.name, on_compared, s);
 }
 
-/* The newest of mine under its name, listed or offered. */
+/* The user's newest item of this name, whether the tracker lists it or a member
+ * offers it; or NULL. */
 static const struct catalog_file *find_newest(const struct sharecmd *s,
                                               const struct catalog *k)
 {
@@ -447,7 +455,8 @@ static const struct catalog_file *find_newest(const struct sharecmd *s,
     return best;
 }
 
-/* Have I shared something else under this name from here? */
+/* Whether this computer has another item that the user shares under this
+ * name. */
 static bool has_twin(const struct sharecmd *s)
 {
     char *words = mem_printf("%s/%s", s->publisher, s->listing.name);
@@ -463,7 +472,8 @@ static bool has_twin(const struct sharecmd *s)
 
 static void tell_published(const struct sharecmd *s);
 
-/* Two versions may be shared within a second, the unit of serials. */
+/* Make our serial higher than `serial`. Serials count seconds, and two versions
+ * may be shared within one. */
 static void sign_after(struct sharecmd *s, uint64_t serial)
 {
     if (s->listing.serial <= serial) {
@@ -472,7 +482,8 @@ static void sign_after(struct sharecmd *s, uint64_t serial)
     }
 }
 
-/* Without our own claim, status would advise another member's continuation. */
+/* Store our claim to continue an orphan first. Without it, `status` would
+ * recommend another member's continuation. */
 static void adopt_published(struct sharecmd *s)
 {
     if (s->manifest->continues != NULL) {
@@ -499,7 +510,8 @@ static void adopt_nearby(struct sharecmd *s)
     adopt_published(s);
 }
 
-/* The row that has this version already, as after the user moved its files. */
+/* The row that already has this version, as after the user has moved its files;
+ * or NULL. */
 static const struct index_row *find_same(const struct sharecmd *s)
 {
     const struct index_row *row = index_listed(s->core->index, &s->listing);
@@ -510,8 +522,9 @@ static const struct index_row *find_same(const struct sharecmd *s)
                : find_stopped(s);
 }
 
-/* Neighbours hear of all that is served, and upkeep.c brings to the tracker
- * what it lacks. So only the tracker's refusals are left to do. */
+/* Publish without the tracker. Connected members hear of every item that we
+ * seed, and upkeep.c sends it to the tracker later. So all that is left to do
+ * here is to refuse what the tracker would. */
 static void share_nearby(struct sharecmd *s)
 {
     const struct roster *r = group_roster(group_find(s->core, s->group));
@@ -548,7 +561,8 @@ static void share_nearby(struct sharecmd *s)
     }
 }
 
-/* The callers handle the verdicts that need their own listing. */
+/* Act on a verdict. The callers handle PUBLISH_KEEP_LISTING and PUBLISH_NEARBY
+ * themselves. */
 static void carry_out(struct sharecmd *s, enum publish_verdict verdict)
 {
     s->rounds++;
@@ -636,7 +650,8 @@ static void on_published(void *arg, int code, const char *text)
     struct sharecmd *s = arg;
 
     s->publication = NULL;
-    /* After a cancel that came too late, nothing else would stop it. */
+    /* A cancel came after the request was sent. Unless publishing has succeeded
+     * and may go on, end here: nothing else would stop the share. */
     if (s->task != NULL && s->task->is_committed &&
         (code != 0 ||
          publication_check(s->core, s->group, &(struct err){0}) < 0)) {
@@ -688,7 +703,7 @@ static void start_sending(struct sharecmd *s)
     }
 }
 
-/* False when it has ended instead. */
+/* Sign the listing. On failure, ends `s` and returns false. */
 static bool sign(struct sharecmd *s)
 {
     struct err e = {0};
@@ -703,8 +718,9 @@ static bool sign(struct sharecmd *s)
     return true;
 }
 
-/* The list may have raised the serial. Of the many files of a served directory
- * none waits for a note. */
+/* Send the item to the tracker. After a look at the file list it is signed
+ * again, because the list may have raised the serial. A served directory has
+ * many files, so these do not wait for a send note to reach the disk. */
 static void send_item(struct sharecmd *s)
 {
     if (s->rounds > 0 && !sign(s)) {
@@ -724,7 +740,8 @@ void sharing_publish(struct sharecmd *s)
     bool is_same = s->has_old &&
                    memcmp(s->manifest->hash, s->replaces, MANIFEST_HASH) == 0;
 
-    if (is_same && s->is_served && s->base != NULL) { /* only touched */
+    /* A served file that was only touched needs no new listing. */
+    if (is_same && s->is_served && s->base != NULL) {
         sharing_adopt(s);
     } else if (!sign(s)) {
         return;

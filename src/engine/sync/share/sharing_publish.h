@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: MIT */
-/* sharing_publish: signs what was hashed, and lists it in its group.
- */
+/* sharing_publish: the step of a share that signs the hashed files and lists
+ * them in their group, at the tracker or else with the reachable members. */
 #ifndef P2P_ENGINE_SHARING_PUBLISH_H
 #define P2P_ENGINE_SHARING_PUBLISH_H
 
 struct sharecmd;
 
-/* Goes on with sharing_adopt(), or ends `s`. With s->has_old it is the next
- * version of that item, unless it is the same. */
+/* Publish `s`, and then continue with sharing_adopt(), or end `s` on failure.
+ * With s->has_old, changed files become the next version of that item. */
 void sharing_publish(struct sharecmd *s);
 
 #endif /* P2P_ENGINE_SHARING_PUBLISH_H */

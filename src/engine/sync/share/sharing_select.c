@@ -46,7 +46,8 @@ static void work(void *job)
     }
 }
 
-/* The files that an update brings would look like additions. */
+/* Fail unless the copy is complete and still has the scanned version. The files
+ * that an update brings would look like additions. */
 static void check_copy(struct select_job *j, const struct index_row *copy)
 {
     if (copy == NULL) {

@@ -39,7 +39,7 @@
 
 enum { SERIAL_AHEAD_S = 86400 };
 
-/* In the table meta. */
+/* Key in the table meta. The value is the item's name. */
 #define ALIAS_KEY "as %s %s" /* group, path */
 
 static bool lies_at(const struct index_row *row, const char *path)
@@ -183,7 +183,8 @@ static char *note_key(const struct sharecmd *s, const char *hash)
     return mem_printf(SENT_KEY, s->listing.group, s->listing.name, hash);
 }
 
-/* A profile that cannot be written refuses the item later. */
+/* An error is ignored here: if the profile cannot be written, storing the item
+ * fails later. */
 static void flush_work(void *arg)
 {
     const struct sharecmd *s = arg;
@@ -330,7 +331,7 @@ void sharing_put_alias(struct core *c, const char *group, const char *path,
     free(key);
 }
 
-/* Of the row that it has, or is about to get. */
+/* The key of the row that the share has, or is about to get. */
 static struct index_key key_of(const struct sharecmd *s)
 {
     const struct index_row row = {.group_id = s->listing.group,
@@ -351,7 +352,8 @@ void sharing_save_alias(const struct sharecmd *s)
         merged_additions_note(profile_db(s->core->profile), s->path, key_of(s));
         return;
     }
-    /* An order with a model finishes a command. */
+    /* Imports get no alias, but an order with a model does: it finishes an
+     * interrupted command. */
     if ((s->on_end == NULL) == (s->model == NULL) && s->item_name != NULL) {
         sharing_put_alias(s->core, s->group, s->path, s->item_name);
     }
@@ -414,7 +416,8 @@ static void history_work(void *arg)
         removedfiles_record(profile_db(s->core->profile), s->path,
                             sharing_base(s), new);
         note_damage(profile_db(s->core->profile), &s->listing);
-    } else if (sharing_base(s) != NULL && !s->is_served) { /* mirrorloss.h */
+    } else if (sharing_base(s) != NULL && !s->is_served) {
+        /* Served files are counted by mirrorloss.h. */
         masschange_count_file(profile_db(s->core->profile), sharing_base(s),
                               new);
     }
@@ -437,7 +440,7 @@ static void history_work(void *arg)
     }
 }
 
-/* It is published, so a cancel comes too late. */
+/* The version is already published, so a cancel is ignored. */
 static void history_done(void *arg)
 {
     struct sharecmd *s = arg;
@@ -495,8 +498,8 @@ static void on_signed(void *arg, int code, const char *text)
     }
 }
 
-/* The tracker keeps the serial, so none is signed that a holder has raised
- * far into the future. */
+/* The tracker keeps the listing's serial, so a listing is not signed if another
+ * member has raised its serial far into the future. */
 void sharing_sign_again(struct sharecmd *s, void (*then)(struct sharecmd *s))
 {
     static const struct publication_ops ops = {.on_done = on_signed};
@@ -546,7 +549,8 @@ struct index_row *sharing_find_later(const struct sharecmd *s)
                : NULL;
 }
 
-/* A place has one record of an item, which the share has just stored. */
+/* Whether `row` is at the same path as `shared`, whose record has replaced its
+ * own: a path has only one record of an item. */
 static bool is_overwritten(const struct core *c, const struct index_row *row,
                            const struct index_row *shared)
 {
@@ -559,7 +563,8 @@ static bool is_overwritten(const struct core *c, const struct index_row *row,
            item_exists(profile_db(c->profile), shared->key);
 }
 
-/* An open item leaves the profile later, which must not be after the note. */
+/* The record of a row with a transfer would be deleted only later. Delete it at
+ * once, so that it does not outlive the note. */
 static void forget_row(struct core *c, struct index_row *row,
                        const struct index_row *shared)
 {
@@ -570,8 +575,9 @@ static void forget_row(struct core *c, struct index_row *row,
     transfer_pool_forget(c, row, 0);
 }
 
-/* `s` has made `shared`; NULL after a restart. An orphan's unfinished update
- * must not go on in the folder that continues it. */
+/* Forget the rows that `shared` replaces. `s` is the share that made it, or
+ * NULL after a restart. That includes an orphan's unfinished update, which must
+ * not go on in the folder that continues the orphan. */
 static void retire(struct core *c, const struct index_row *shared,
                    const char *path, const struct sharecmd *s)
 {

@@ -11,8 +11,9 @@
 #include "util/map.h"
 #include "wire/manifest.h"
 
-/* Our own .torrent matches its data under true names and under stand-ins; a
- * foreign one has no stand-ins. */
+/* The path by which files are matched. Our own .torrent matches its data under
+ * both true and escaped names; one from another program has no escaped
+ * names. */
 static const char *key_of(const struct manifest *torrent,
                           const struct manifest_file *f)
 {
