@@ -43,8 +43,8 @@ static struct manifest *load_common(struct profiledb *db,
     return m;
 }
 
-/* Files that `held` has too lie under its names; the disk may take no others.
- */
+/* Choose the local names for `m`. Files that `held` has too keep the names that
+ * they have there, since the disk may accept no others. */
 static struct item_layout *find_names(const struct manifest *m,
                                       const struct item_record *held,
                                       const struct diff *d)
@@ -67,7 +67,8 @@ static struct item_layout *find_names(const struct manifest *m,
     return layout_new(m, names, layout_omits_links(held->layout));
 }
 
-/* Files that `held` has too keep their stamps, and need no hashing. */
+/* Carry names and stamps over from `held`, so that the files that are the same
+ * in both need no hashing. */
 static void take_same(struct item_record *r, const struct item_record *held)
 {
     struct diff *d = diff_new(held->manifest, r->manifest);
@@ -104,7 +105,9 @@ struct item_record *ancestor_find(struct profiledb *db,
     r = mem_calloc(1, sizeof *r);
     r->file_name = mem_strdup(held->file_name);
     r->manifest = load_common(db, held, wanted);
-    if (r->manifest == NULL) { /* the spare bit leaves out the links */
+    /* No common ancestor. The selection has one spare bit, so that it never
+     * counts as "all files", which would include the links. */
+    if (r->manifest == NULL) {
         r->manifest = manifest_ref(wanted);
         r->chosen = bitfield_new((uint32_t)wanted->file_count + 1);
     }

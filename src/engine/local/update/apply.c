@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* It compares local paths, not the manifests (diff.h): names may differ from
- * one layout to the next, and an earlier plan may have replaced some files. */
+/* The planner compares local paths, not the manifests as diff.h does: local
+ * names may differ between the two versions, and an earlier plan may already
+ * have replaced some files. */
 #include "config.h"
 
 #include "engine/local/update/apply.h"
@@ -42,7 +43,8 @@
 
 /* ---- Entries ------------------------------------------------------------ */
 
-/* `unchosen` is of item_unchosen_extras(). */
+/* Whether entry `i` of `r` is selected. `unchosen` is the result of
+ * item_unchosen_extras(). */
 static bool is_chosen(const struct item_record *r,
                       const struct bitfield *unchosen, const struct planfile *f,
                       size_t i)
@@ -83,8 +85,8 @@ static void put_in_place(struct planner *p, size_t i,
     }
 }
 
-/* Stamps are taken anew after a change, so they prove nothing without `good`.
- */
+/* Whether the stored stamp of file `i` vouches for its content. Stamps are
+ * taken again after a file has changed, so its pieces must also be `good`. */
 static bool has_proof(const struct item_record *r, size_t i)
 {
     return r->stamps != NULL && r->stamps[i].ctime_ns != 0 &&
@@ -116,8 +118,9 @@ static bool is_same_entry(const struct manifest_file *a,
            memcmp(a->root, b->root, sizeof a->root) == 0;
 }
 
-/* Most files are the same in both versions and on the disk. They are in place
- * at once, and get no nodes. */
+/* The fast path for a file that is the same in both versions and unchanged on
+ * disk, as most are. It counts as in place at once, and gets no nodes. Returns
+ * false if file `i` of `old` is no such file. */
 static bool take_unchanged(struct planner *p, const struct item_record *old,
                            size_t i)
 {
@@ -158,14 +161,16 @@ static bool is_repair(const struct planner *p)
     return p->t->new->mode == ITEM_REPAIR;
 }
 
-/* The folder may have been renamed since that step; free(). */
+/* The path of a stored step under the folder's present name, since the folder
+ * may have been renamed after that step. The caller frees it. */
 static char *present_path(const struct planner *p, const char *path)
 {
     return mem_printf("%s%s", p->t->old->file_name, strchrnul(path, '/'));
 }
 
-/* Only for a rule's update of a download, and only for the files that it leaves
- * alone. */
+/* Whether inotify's events may stand in for a stat() of each file. That is done
+ * only when a follow rule updates a large download, and only for the files that
+ * the update leaves alone. */
 static bool may_trust_events(const struct planner *p)
 {
     const struct apply_task *t = p->t;
@@ -177,6 +182,8 @@ static bool may_trust_events(const struct planner *p)
            p->home.has_ctimes;
 }
 
+/* Build the held nodes: the user's merged additions, the entries of the old
+ * version, and then the changes that earlier plans have made. */
 static void load_held(struct planner *p)
 {
     struct item_record *ancestor =
@@ -223,7 +230,9 @@ static void load_held(struct planner *p)
         } else if (i < m->file_count && r->stamps != NULL &&
                    r->stamps[i].inode != 0 && p->t->new->mode == ITEM_MEND) {
             f.stamp = r->stamps[i];
-            memset(f.root, 0, sizeof f.root); /* as an older content */
+            /* A corrupt file is to be replaced. With a stamp and no root, it
+             * counts as an older content of ours. */
+            memset(f.root, 0, sizeof f.root);
         }
         if (is_chosen(r, unchosen, &f, i) && !is_spared(p, &f)) {
             hold(p, &f);
@@ -248,7 +257,8 @@ static void load_held(struct planner *p)
     item_record_free(ancestor);
 }
 
-/* After a crash a path may be both held and kept. Its content tells which. */
+/* Load the list of kept files. After a crash a path may be both held and kept;
+ * it counts as kept if both have the same root. */
 static int load_kept(struct planner *p)
 {
     item_copy_key(p->t->old, p->copy);
@@ -284,7 +294,8 @@ static void add_step(struct planner *p, struct plan_step s,
     }
 }
 
-/* Its stamp tells it from a deleted one. */
+/* Count a file that stays because the user has changed it. Report its stamp, so
+ * that the caller can tell it from a deleted file. */
 static void note_changed(struct planner *p, size_t i)
 {
     struct stat status;
@@ -297,7 +308,8 @@ static void note_changed(struct planner *p, size_t i)
     }
 }
 
-/* It may only have moved to a name that is not published yet. */
+/* Report a file that the user has deleted. It may only have been renamed to a
+ * path that is not published yet, so its stamp keeps what identifies it. */
 static void note_deleted(struct planner *p, const struct node *w,
                          const struct node *h)
 {
@@ -308,8 +320,9 @@ static void note_deleted(struct planner *p, const struct node *w,
     }
 }
 
-/* A file of ours that stayed outside the selection would be forgotten, and
- * later taken for the user's. */
+/* Whether entry `i` is to be updated. That includes an unselected file that we
+ * have put on disk earlier: it would otherwise be forgotten, and later be taken
+ * for the user's. */
 static bool is_wanted(struct planner *p, size_t i)
 {
     const struct node *w = &p->wanted[i];
@@ -326,7 +339,9 @@ static bool is_wanted(struct planner *p, size_t i)
     return true;
 }
 
-/* What is unchanged, unwanted or deleted by the user needs nothing. */
+/* Compare wanted entry `i` with what is at its path. It is settled if it is not
+ * wanted, is the same in both versions, or was deleted by the user, unless the
+ * mode restores such files. */
 static int settle_path(struct planner *p, size_t i)
 {
     struct node *w = &p->wanted[i];
@@ -376,8 +391,9 @@ static struct node *pop_twin(struct map *roots, const struct node *w)
     return h;
 }
 
-/* A deleted file stays deleted under its new name too, unless a twin of it is
- * here. */
+/* Look for a held file with the content of `w`, which can be moved to its path.
+ * A file that the user has deleted stays deleted under its new name too, unless
+ * another held file has the same content. */
 static int find_source(struct planner *p, struct node *w)
 {
     struct node *h;
@@ -416,7 +432,8 @@ static bool is_trashed(const struct planner *p, size_t i)
            p->t->trashed_at[i] != NULL;
 }
 
-/* Use a kept file that returns unchanged. The step records that it is held. */
+/* If the new version brings back a kept file unchanged, use the one on disk.
+ * The step records that it is held again. */
 static void adopt_kept(struct planner *p, size_t i)
 {
     struct node *w = &p->wanted[i];
@@ -439,7 +456,9 @@ static void adopt_kept(struct planner *p, size_t i)
     }
 }
 
-/* The user may have the same file there already. */
+/* Find the content for wanted file `i`, or mark the file as missing. It may
+ * come from the staging, the trash or a move, or the user may have put the same
+ * content at its path already. */
 static int find_content(struct planner *p, size_t i)
 {
     struct node *w = &p->wanted[i];
@@ -517,7 +536,7 @@ static void add_directories(struct map *to, const char *path, void *value)
     }
 }
 
-/* Do two files take each other's names? */
+/* Whether the held file `h` and another one exchange their names. */
 static bool swaps(const struct node *h)
 {
     const struct node *other = h->to != NULL ? h->to->old : NULL;
@@ -525,8 +544,8 @@ static bool swaps(const struct node *h)
     return other != NULL && other->to != NULL && other->to->old == h;
 }
 
-/* An open file cannot wait in the trash. So it takes a free name before
- * another file needs its old one. */
+/* A file that is open for writing cannot be parked in the trash. So if its new
+ * name is free, it moves there before another file needs its old one. */
 static bool moves_early(const struct planner *p, const struct node *w)
 {
     struct stat status;
@@ -537,6 +556,7 @@ static bool moves_early(const struct planner *p, const struct node *w)
            beneath_stat(p->home.fd, w->f.path, &status) < 0 && errno == ENOENT;
 }
 
+/* Plan the step that puts wanted entry `i` at its path. */
 static void add_arrival(struct planner *p, size_t i)
 {
     struct node *w = &p->wanted[i];
@@ -563,8 +583,8 @@ static void add_arrival(struct planner *p, size_t i)
         s.from = staged.path;
         w->f.stamp = p->built[i];
     }
-    /* With --keep, a file that is moved onto a name is no edit of the old one.
-     */
+    /* With --keep, a file that is moved onto a name does not count as an edit
+     * of the old file there, so it does not replace that file. */
     if (is_file(&w->f) && w->old != NULL && is_file(&w->old->f) &&
         w->old->fate == FATE_OPEN && (w->from == NULL || !p->keeps)) {
         w->old->fate = FATE_REPLACED;
@@ -579,8 +599,9 @@ static void add_arrival(struct planner *p, size_t i)
     planfile_close(&staged);
 }
 
-/* Does the directory that goes with this file come back in another case? On a
- * disk that ignores case, it would keep its old spelling. */
+/* Whether the directory that is removed with this file comes back in another
+ * letter case. If so it must go first, or a case-insensitive disk would keep
+ * its old spelling. */
 static bool is_respelled(const struct planner *p, const struct plan_step *s)
 {
     const char *end = strchrnul(s->old.path + s->stays + 1, '/');
@@ -591,8 +612,9 @@ static bool is_respelled(const struct planner *p, const struct plan_step *s)
     return result;
 }
 
-/* Those that must come first go to `first`, the others behind all steps. A
- * moved file that neither replaces one nor is in the way is gone by then. */
+/* Plan the removals. Those that must free a name go to `first`, and the others
+ * after all other steps. A moved file that neither replaces a file nor is in
+ * the way is gone by then, so its step only deletes empty directories. */
 static void add_removals(struct planner *p, struct buf *first, bool is_whole)
 {
     struct map *needed = map_new();
@@ -632,7 +654,8 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
         s.is_reported = h->to == NULL && is_file(&h->f) &&
                         state == PLANFILE_FITS && !apply_is_revert(p);
         if (h->to != NULL && h->to->moves_early) {
-            planfile_pack(&p->early, &s); /* for its directories */
+            /* After the move, this step deletes the emptied directories. */
+            planfile_pack(&p->early, &s);
         } else if ((h->to != NULL && h->to->old != NULL &&
                     h->to->old->fate == FATE_REPLACED) ||
                    apply_find_conflict(p, h->f.path) > 0) {
@@ -652,7 +675,8 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
     map_free(needed, NULL);
 }
 
-/* No plan makes the folder, since a missing one may just have been renamed. */
+/* Create the item's folder if it is missing. A plan never does that, since a
+ * missing folder may just have been renamed. */
 static int make_top(const struct planner *p)
 {
     const struct item_record *r = p->t->new;
@@ -667,7 +691,8 @@ static int make_top(const struct planner *p)
                : 0;
 }
 
-/* A file counts as missing until its step is known to be done. */
+/* Build the plan and run it. A file counts as missing until its step is known
+ * to be done. */
 static int run_plan(struct planner *p)
 {
     size_t files = p->t->new->manifest->file_count;
@@ -701,14 +726,16 @@ static int run_plan(struct planner *p)
     rv = buf_append(&all, buf_head(&p->early), buf_length(&p->early));
     rv = rv < 0 ? rv
                 : buf_append(&all, buf_head(&p->steps), buf_length(&p->steps));
-    /* A copy with no chosen file needs its folder too, or counts as lost. */
+    /* A copy with no selected file needs its folder too, or it would count as
+     * lost. */
     if (rv == 0 && (buf_length(&all) > 0 || (is_whole && p->brings_back))) {
         rv = make_top(p);
     }
     if (rv == 0 && buf_length(&all) > 0) {
         rv = plan_run(p->t->db, p->t->old, &all, p->e);
     } else if (rv == 0 && map_count(p->kept) > 0) {
-        /* A plan would commit the list. The folder's mark must not be first. */
+        /* No plan commits the list of kept files, so do it here. The list must
+         * be on disk before the folder gets its new mark. */
         rv = profiledb_flush(p->t->db, p->e);
     }
     buf_close(&all);
@@ -749,7 +776,8 @@ static char *make_notice(const struct planner *p, unsigned kept,
                             p->stay, directory, p->t->new->file_name);
 }
 
-/* The user is told once, so PLAN_KEPT leaves the stored steps. */
+/* Fill in the result from the steps that were carried out. PLAN_KEPT steps are
+ * then dropped from the stored ones, so that the user is told only once. */
 static int take_results(struct planner *p)
 {
     size_t earlier = buf_length(&p->done);
@@ -765,7 +793,8 @@ static int take_results(struct planner *p)
     u = (struct unpack){buf_head(&p->done), buf_length(&p->done), false};
     while (planfile_unpack(&u, &s)) {
         if (s.action == PLAN_KEPT) {
-            /* A database counts as one file, and comes after its journals. */
+            /* A database with its journals counts as one file. Its own step
+             * comes after theirs. */
             if (kept == 0 || apply_is_kept(p, first, NULL)) {
                 first = s.from;
             }
@@ -789,7 +818,8 @@ static int take_results(struct planner *p)
     return rv;
 }
 
-/* Mostly only the directories of the built files are left in the staging. */
+/* Delete the staging. Usually it holds only the empty directories of the built
+ * files by now. */
 static void clean_up(const struct planner *p)
 {
     const struct item_record *r = p->t->new;
@@ -812,7 +842,9 @@ static int refuse_missing(const struct planner *p)
                          p->t->old->directory, p->t->old->file_name);
 }
 
-/* A missing folder is away, not a folder of deleted files. */
+/* Open the directory that contains the item. A missing folder counts as
+ * unavailable, not as a folder whose files were all deleted. So it is an error,
+ * unless the update restores deleted files or replaces the folder by a file. */
 static int open_home(struct planner *p)
 {
     const struct item_record *r = p->t->old;
@@ -840,7 +872,8 @@ static int open_home(struct planner *p)
                : 0;
 }
 
-/* If it was renamed during the survey, its files have looked deleted. */
+/* Fail if the folder was renamed during the survey, since its files would have
+ * looked deleted. */
 static int check_still_here(const struct planner *p)
 {
     struct stat status;
@@ -948,15 +981,15 @@ int apply_update(const struct apply_task *t, const struct storage_stamp *built,
 
     rv = rv == 0 ? run_plan(&p) : rv;
     rv = rv == 0 ? take_results(&p) : rv;
-    /* An original gets no mark, but one from its time as a download stays true.
-     */
+    /* An original gets no mark. But if it still has one from its time as a
+     * download, that is kept up to date. */
     if (rv == 0 && t->new->manifest->is_directory &&
         (!t->new->is_original || xattr_tag_read(p.home.fd, t->new->file_name,
                                                 &(struct xattr_tag){0}))) {
         struct xattr_tag mark;
 
         item_mark(t->new, &mark);
-        if (bitfield_count(out->missing) > 0) { /* it is no version yet */
+        if (bitfield_count(out->missing) > 0) { /* no complete version yet */
             memset(mark.version, 0, sizeof mark.version);
         }
         xattr_tag_write(p.home.fd, t->new->file_name, &mark);

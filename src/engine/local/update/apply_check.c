@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: MIT */
+/* apply_check: the checks before an update, and its handling of filters and
+ * .p2pignore files; declared in apply_internal.h. */
 #include "config.h"
 
 #include "engine/local/update/apply_internal.h"
@@ -39,7 +41,8 @@ void apply_let_go(struct planner *p, const char *path)
     }
 }
 
-/* Let go of an excluded entry, and list it if it is the author's file. */
+/* Stop holding an excluded entry. If it is an unchanged file of the author's,
+ * list it as a leftover. */
 static void leave_over(struct planner *p, const char *path)
 {
     const struct node *h = map_get_text(p->paths, path);
@@ -56,8 +59,8 @@ static void leave_over(struct planner *p, const char *path)
     apply_let_go(p, path);
 }
 
-/* A filter is about the item's paths, but the entries of earlier steps have
- * only their local ones. */
+/* A filter matches the paths of the manifest, but held entries have only local
+ * paths, so these are mapped back where `old` has the file. */
 void apply_let_go_excluded(struct planner *p, const struct item_record *old)
 {
     const struct manifest *m = old->manifest;
@@ -127,7 +130,8 @@ static bool has_mark(const struct planner *p)
                    XATTR_TAG_VERSION) == 0);
 }
 
-/* `held` is only the ancestor of an original. */
+/* Check that an original still has one of the files that were shared from it.
+ * p->held cannot tell, as it may describe only the common ancestor. */
 static int check_original(struct planner *p)
 {
     const struct item_record *r = p->t->old;
@@ -148,7 +152,7 @@ static int check_original(struct planner *p)
                           r->directory, r->file_name);
 }
 
-/* What has neither our mark nor one of our files is not the copy. */
+/* Something that has neither our mark nor one of our files is not the copy. */
 int apply_check_top(struct planner *p)
 {
     const struct item_record *r = p->t->old;
@@ -172,7 +176,8 @@ int apply_check_top(struct planner *p)
                          r->directory, r->file_name);
 }
 
-/* As it is listed, or as what lies at its name. */
+/* Whether `x` excludes `f`, which counts as a directory if it is one in the
+ * manifest or on disk. */
 static bool is_ignored(const struct planner *p, const struct exclusion *x,
                        const struct planfile *f)
 {
@@ -213,8 +218,9 @@ static bool conflicts_with_nested(struct planner *p,
             differs(p, w->old));
 }
 
-/* The next scan would publish an ignored arrival as removed. And a private file
- * loses its pattern when it, or the file of patterns, becomes "my changes". */
+/* There are two kinds of conflict. If a new file is ignored here, the next scan
+ * would publish it as removed. And if the update renames a private file or a
+ * .p2pignore to "my changes", the private file is no longer excluded. */
 int apply_check_ignored(struct planner *p)
 {
     const struct item_record *r = p->t->new;
@@ -224,7 +230,9 @@ int apply_check_ignored(struct planner *p)
 
     if (p->t->old->manifest->is_directory && r->manifest->is_directory) {
         rv = exclusion_open(&x, top, true, p->e);
-        if (!has_ignore_file(r)) { /* else the last patterns end now */
+        /* The remembered patterns end if the new version brings a
+         * .p2pignore. */
+        if (!has_ignore_file(r)) {
             (void)lastignore_apply(p->t->db, top, LASTIGNORE_LOOK, &x);
         }
     }
@@ -292,7 +300,9 @@ void apply_keep_patterns(const struct planner *p)
                                  top);
         }
     }
-    /* The author has ended them, and a download is shared whole. */
+    /* If the new version has a file that the remembered patterns exclude, the
+     * author has dropped them. Drop them here too, so that the download is
+     * complete when it is shared again. */
     if (!r->is_original &&
         lastignore_get_state(p->t->db, top) == LASTIGNORE_LOST) {
         (void)lastignore_apply(p->t->db, top, LASTIGNORE_LOOK, &x);
@@ -305,7 +315,8 @@ void apply_keep_patterns(const struct planner *p)
     free(top);
 }
 
-/* A walk that ends with 1 at the first private file. */
+/* A search for a private file: one that is ignored and not published. The walk
+ * ends with 1 at the first. */
 struct private_search {
     struct treewalk walk;
     struct exclusion rules;
@@ -337,7 +348,8 @@ static int is_private(void *search, const struct treewalk_entry *x)
     return is;
 }
 
-/* `file` is "NAME/DIRECTORY/.p2pignore". */
+/* Whether the nested ignore file `file` ("NAME/DIRECTORY/.p2pignore") excludes
+ * a file that is not published. */
 static bool excludes_private_file(const struct planner *p, const char *file)
 {
     static const atomic_bool never;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* A journal belongs to one state of its database. If the user has changed one
- * of these files he has changed them all, and a program that has them open
- * knows them by their names. */
+/* apply_database: treats an SQLite database and its journals as one file in an
+ * update. A journal is valid only for one state of its database, so a change to
+ * one of these files counts as a change to all. A program that has them open
+ * finds them by their names, so renaming them under it is not safe. */
 #include "config.h"
 
 #include "engine/local/update/apply_internal.h"
@@ -21,7 +22,7 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-/* The last is only an index, which SQLite builds again. */
+/* The -shm file holds no data, only an index that SQLite rebuilds. */
 static const char *const suffixes[] = {"", "-wal", "-journal", "-shm"};
 enum {
     MEMBERS = sizeof suffixes / sizeof suffixes[0],
@@ -74,7 +75,8 @@ static bool differs(const struct database_file *m)
                : m->held != m->wanted;
 }
 
-/* It gives way if the new version has one of its name, and stays otherwise. */
+/* Treat a database and its journals as changed by the user. They are renamed if
+ * the new version has a file with one of their names, and stay otherwise. */
 static void count_as_changed(struct planner *p, const struct database_file *all)
 {
     bool is_wanted = false;
@@ -102,8 +104,8 @@ static void settle_members(struct planner *p, struct database_file *all)
     if (!is_touched && !is_repair) {
         return;
     }
-    /* A deleted file has no header to tell by, and matters only if it comes
-     * back. */
+    /* Only its header shows that a file is a database. A deleted file has none
+     * to read, and matters only if the update restores it. */
     all->has_data = beneath_stat(p->home.fd, all->path, &status) == 0;
     if (all->has_data
             ? !sidecar_has_database(p->home.fd, all->path)
@@ -188,7 +190,8 @@ static bool has_stem(const struct map *stems, const struct node *n)
            map_get(stems, n->f.path, sidecar_stem(n->f.path)) != NULL;
 }
 
-/* Old journals go only with the last plan. */
+/* Old journals are removed only by the last plan, so a database that has one
+ * waits for that plan too. */
 void apply_hold_back_databases(struct planner *p)
 {
     struct map *stems = map_new();
@@ -234,8 +237,9 @@ static bool is_taken(const struct planner *p, const char *stem)
     return is;
 }
 
-/* The plan has the names, so that a crash cannot part the files. A journal may
- * yet appear, so each has a step; the database goes last. */
+/* Plan to rename a database and its journals to "my changes". The new names are
+ * stored in the plan, so that a crash cannot separate the files. A journal may
+ * still appear, so each suffix gets a step. The database is renamed last. */
 static void keep(const struct planner *p, const char *stem, struct buf *steps)
 {
     char date[TRASH_DATE_MAX], *kept = NULL;

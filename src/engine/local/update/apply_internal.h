@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* apply_internal: what the files of apply.h share. */
+/* apply_internal: the planner's state, shared by apply.c and apply_*.c. An
+ * entry is a file, a symbolic link or an empty directory. "Held" entries are
+ * those that we have put on disk, and "wanted" entries are those of the new
+ * version. */
 #ifndef P2P_ENGINE_APPLY_INTERNAL_H
 #define P2P_ENGINE_APPLY_INTERNAL_H
 
@@ -13,17 +16,23 @@
 
 struct map;
 
-/* What we have put into the item's place, or want there. */
+/* A held or a wanted entry. Most fields are used by only one of the two. */
 struct node {
-    struct planfile f; /* its texts are owned; wanted: none if unchanged */
-    struct node *twin; /* held: the next one with this root that may move */
-    struct node *old;  /* wanted: what is held at its path */
-    struct node *from; /* wanted: what moves there */
-    struct node *to;   /* held: where it moves */
-    enum { FATE_OPEN, FATE_STAYS, FATE_MOVES, FATE_REPLACED } fate; /* held */
-    bool is_settled;  /* wanted: it needs no step, or gets none */
-    bool displaces;   /* wanted: a database of the user's must give way first */
-    bool moves_early; /* wanted: its source is open, and its name free */
+    /* Owns its strings. All zero in the wanted node of an unchanged file. */
+    struct planfile f;
+    struct node *twin; /* held: the next movable entry with the same root */
+    struct node *old;  /* wanted: the held entry at the same path */
+    struct node *from; /* wanted: the held file that is moved to this path */
+    struct node *to;   /* held: the wanted file that it becomes by a move */
+    /* Held: what the plan does with the entry. It is removed if this is still
+     * FATE_OPEN at the end. */
+    enum { FATE_OPEN, FATE_STAYS, FATE_MOVES, FATE_REPLACED } fate;
+    bool is_settled; /* wanted: it needs no step, or gets none */
+    /* Wanted: a database that the user has changed must be renamed first. */
+    bool displaces;
+    /* Wanted: `from` is open for writing and this path is free, so the move
+     * comes before the other new files get their names. */
+    bool moves_early;
 };
 
 struct planner {
@@ -31,59 +40,75 @@ struct planner {
     const struct storage_stamp *built;
     struct apply_result *out;
     struct err *e;
+    /* The directory that contains the item. */
     struct plan_top home;
+    /* Whether files that the user has deleted are restored. */
     bool brings_back;
-    bool lacks_top; /* nothing has the item's name */
+    bool lacks_top; /* nothing exists at the item's path */
+    /* The packed steps that earlier plans have carried out. */
     struct buf done;
     struct node *held, *wanted; /* files first, then extras */
     size_t held_count, wanted_count;
     size_t own_count; /* the first held files are the user's additions */
-    struct bitfield *unchanged; /* wanted files whose nodes stay untouched */
+    /* The wanted files that are in place without a node. */
+    struct bitfield *unchanged;
     struct bitfield *unchosen_extras; /* of the new version */
     struct bitfield *vouched; /* held files that unchanged_find() confirms */
-    size_t next;              /* of the wanted files, for take_unchanged() */
-    struct map *paths;        /* of `held` */
-    struct map
-        *databases; /* a set: paths that have a journal in either version */
-    struct map *movable, *deleted; /* of `held`, by root */
-    char *busy;       /* a database that a program has open; or NULL */
-    struct buf early; /* steps of open files, before the other arrivals */
+    size_t next;       /* take_unchanged()'s position in the wanted files */
+    struct map *paths; /* path -> held node */
+    /* A set of the paths that have a journal in either version. */
+    struct map *databases;
+    /* Held files by Merkle root: those that may be moved, and those that the
+     * user has deleted. */
+    struct map *movable, *deleted;
+    char *busy;       /* path of a database that is open; or NULL */
+    struct buf early; /* the steps of nodes with `moves_early` */
     struct buf steps;
-    struct map *taken; /* spelling_key() of the paths that they make; with the
-                          NUL too, unless it is a directory */
-    unsigned stay;     /* files that the user has changed */
+    /* A set of the spelling_key() of each path that the steps create, with its
+     * parents. Anything but a directory is also entered with its final NUL. */
+    struct map *taken;
+    unsigned stay; /* files that stay because the user has changed them */
     uint8_t copy[ITEM_COPY_KEY];
     bool keeps;            /* --keep applies to this plan */
-    struct map *kept;      /* the copy's list (kept.h) */
-    bool has_kept_changed; /* since that was stored */
+    struct map *kept;      /* the copy's list of kept files (kept.h) */
+    bool has_kept_changed; /* `kept` differs from the stored list */
 };
 
 /* ---- apply_check.c: looking at the place ---- */
 
-/* The first wanted entry from `i` on that has a node; or BITFIELD_NONE. */
+/* The index of the first wanted entry from `i` on that has a node, which
+ * unchanged files do not. BITFIELD_NONE if there is none. */
 size_t apply_next_node(const struct planner *p, size_t i);
 
-/* Hold it no longer, so that the plan leaves it alone: the entry at this path,
- * or all of `old` that the new filter excludes, which become leftovers. */
+/* Stop treating entries as held, so that the plan leaves them alone. The first
+ * function does that for the entry at `path`. The second does it for all that
+ * the new filter excludes, and lists the author's unchanged files among them as
+ * leftovers (kept.h). */
 void apply_let_go(struct planner *p, const char *path);
 void apply_let_go_excluded(struct planner *p, const struct item_record *old);
 
-/* Does an original take a version of its author's other computer? */
+/* Whether this updates an original to a version from its author's other
+ * computer. */
 bool apply_is_turn(const struct planner *p);
 
+/* Whether two entries have the same type, and the same content or link text. */
 bool apply_is_same(const struct planfile *a, const struct planfile *b);
 
-/* planfile_examine() at its own path, with a code in place of -1. */
+/* planfile_examine() at f->path. On failure it sets p->e and returns a negative
+ * error code. */
 int apply_examine(struct planner *p, const struct planfile *f,
                   enum storage_likeness enough, struct storage_stamp *now);
 
-/* May it be updated at all? 0 or a code. */
+/* Check that what lies at the item's path is the copy. Returns 0 or a negative
+ * error code. */
 int apply_check_top(struct planner *p);
-int apply_check_ignored(struct planner *p); /* of an original */
+/* Check that the new version of an original does not conflict with its local
+ * .p2pignore files. Returns 0 or a negative error code. */
+int apply_check_ignored(struct planner *p);
 
 /* If the new version lacks .p2pignore, the author's other computer may just
- * have lost it. So its patterns are stored, and hold when this copy is shared.
- */
+ * have lost that file. So store its patterns, which then still apply when this
+ * copy is shared. */
 void apply_keep_patterns(const struct planner *p);
 
 /* A nested .p2pignore that the new version moves or removes stays while it
@@ -92,34 +117,43 @@ void apply_keep_nested_patterns(struct planner *p);
 
 /* ---- apply_database.c: a database and its journals change together ---- */
 
+/* Add the files of `r` that have a journal there to p->databases. */
 void apply_find_databases(struct planner *p, const struct item_record *r);
 
-/* Once all nodes are there, and before any is settled. */
+/* Find the databases that are open or that the user has changed. Call it once
+ * all nodes exist, and before the single files are examined. */
 void apply_settle_databases(struct planner *p);
 
-/* For a plan that lacks files: those of an incomplete database wait too. */
+/* For a plan that still lacks files: postpone all files of a database that
+ * cannot be replaced as a whole yet. */
 void apply_hold_back_databases(struct planner *p);
 
-/* Append the steps that make way for the nodes with `displaces`. */
+/* Append the steps that rename the user's databases where a node has
+ * `displaces`. */
 void apply_keep_databases(struct planner *p, struct buf *steps);
 
 /* ---- apply_keep.c: kept files, and the leftovers of an exclusion ---- */
 
 bool apply_is_revert(const struct planner *p);
 
-/* The length of the part of `path` whose name a new file needs, or 0. */
+/* If the new version needs the name of `path`, or of a directory above it, for
+ * something else, returns the length of that prefix of `path`. Otherwise 0. */
 size_t apply_find_conflict(const struct planner *p, const char *path);
 
-/* Whether `path` ("NAME/...") is listed, with this root unless that is NULL. */
+/* Whether `path` ("NAME/...") is on the list of kept files. Unless `root` is
+ * NULL, the entry must have that Merkle root too. */
 bool apply_is_kept(const struct planner *p, const char *path,
                    const uint8_t *root);
 void apply_unkeep(struct planner *p, const char *path);
 
-/* Before the removals: list the deleted files, and append steps that rename the
- * kept files that are in the way. The list is committed with the plan. */
+/* With --keep, put the files that the author has deleted on the list of kept
+ * files. Also append steps that rename the listed files that are in the way.
+ * Call it before the removals are planned; the list is committed with the plan.
+ * `is_whole`: no file of the new version is missing. */
 void apply_keep_deleted(struct planner *p, struct buf *steps, bool is_whole);
 
-/* After the plan: drop the files that have returned or are gone. */
+/* After the plan, take the files off the list that are part of the version
+ * again or are gone from the disk. */
 void apply_update_kept(struct planner *p);
 
 #endif /* P2P_ENGINE_APPLY_INTERNAL_H */

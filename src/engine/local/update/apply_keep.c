@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* apply_keep: the part of an update that implements --keep, and that looks
- * after the leftovers of an exclusion. Such a file leaves the held files for
- * the copy's list (index/kept.h), so no later plan removes or replaces it. */
+ * after leftovers, the author's files that stayed when an exclusion began. A
+ * file of either kind is no longer held, but is on the copy's list
+ * (index/kept.h), so no later plan removes or replaces it. */
 #include "config.h"
 
 #include <errno.h>
@@ -30,7 +31,8 @@ bool apply_is_revert(const struct planner *p)
            (p->t->new->is_original && p->t->new->mode == ITEM_REPAIR);
 }
 
-/* Names that differ only in case may be one on this disk. */
+/* Paths are compared by spelling_key(), since the disk may treat names that
+ * differ only in case as the same. */
 size_t apply_find_conflict(const struct planner *p, const char *path)
 {
     const char *end = path;
@@ -71,8 +73,9 @@ void apply_unkeep(struct planner *p, const char *path)
     free(map_remove_text(p->kept, relative(path)));
 }
 
-/* A stale journal would corrupt its database, and a stale file in a directory
- * such as .git would confuse its program. */
+/* Whether --keep applies to `f`. A stale journal would corrupt its database,
+ * and a stale file in a hidden directory such as .git would confuse its
+ * program. */
 static bool may_keep(const struct planner *p, const struct planfile *f)
 {
     const char *hidden = strstr(f->path, "/.");
@@ -84,8 +87,9 @@ static bool may_keep(const struct planner *p, const struct planfile *f)
            (hidden == NULL || strchr(hidden + 1, '/') == NULL);
 }
 
-/* A free path with "(kept DATE)" in the name that ends at `length`; free(). A
- * leftover leaves a directory such as .git, whose program it would confuse. */
+/* Returns an unused path with "(kept DATE)" in the component that ends at
+ * `length`, for free(). If that lies in a hidden directory such as .git, the
+ * directory gets the label, so that the file does not confuse its program. */
 static char *choose_new_path(const struct planner *p, const char *path,
                              size_t length)
 {
@@ -112,8 +116,9 @@ static char *choose_new_path(const struct planner *p, const char *path,
 }
 
 /* Plan to rename a kept file if the new version needs its name, or that of a
- * directory above it. The removal only deletes directories that are empty. A
- * leftover that the user has edited gives way like his other files. */
+ * directory above it. The PLAN_REMOVE step only deletes empty directories. A
+ * leftover that the user has edited leaves the list, and is then treated like
+ * any other file of the user's. */
 static void make_way(struct planner *p, struct kept_file *f,
                      struct map *renamed, struct buf *steps)
 {
@@ -121,7 +126,8 @@ static void make_way(struct planner *p, struct kept_file *f,
     const size_t length = apply_find_conflict(p, path);
     struct storage_stamp now;
     struct stat status;
-    /* Before any hashing, so that an edit meanwhile changes the date again. */
+    /* Stat before any hashing, so that an edit in between changes the date
+     * again and is noticed later. */
     const bool is_there = beneath_stat(p->home.fd, path, &status) == 0;
 
     if (provenance_find_owner(f, p->home.fd, path,

@@ -31,7 +31,9 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-enum { PAST_FILES_MAX = 2000000 /* of all earlier versions that are tried */ };
+/* The search gives up once the earlier versions that it has tried have this
+ * many files in total. */
+enum { PAST_FILES_MAX = 2000000 };
 
 /* ---- Names -------------------------------------------------------------- */
 
@@ -52,7 +54,8 @@ static size_t count_present(const struct manifest *m, int dir,
     return count;
 }
 
-/* `layout` is handed over. */
+/* Give `r` this layout and name if more of its files exist under them than
+ * under its present ones. Takes over the reference to `layout`. */
 static void try_names(struct item_record *r, int dir,
                       struct item_layout *layout, const char *name)
 {
@@ -83,8 +86,9 @@ void base_choose_names(struct item_record *r, int dir, const char *asked)
 
 /* ---- Earlier versions --------------------------------------------------- */
 
-/* As a complete download at the wanted place; NULL unless it may be replaced.
- */
+/* Load version `v` of the history as the record of a complete download at the
+ * wanted path. Returns NULL if the wanted version may not replace it, or it
+ * cannot be loaded. */
 static struct item_record *load_past(const struct base_search *s,
                                      const struct version *v,
                                      const struct manifest *near)
@@ -116,12 +120,13 @@ static struct item_record *load_past(const struct base_search *s,
 
 struct findings {
     struct plan_top top;
-    struct map *paths; /* of the files and links that fit */
-    struct buf steps;  /* as if we had put them there */
+    struct map *paths; /* a set: the files and links that match */
+    struct buf steps;  /* done steps, as if a plan had put them there */
 };
 
-/* Returns how many of its chosen files are not there. Those that are the
- * same in `tried` (or NULL) are not hashed again. */
+/* Add the entries of `r` that are on disk below `name` to `found`. Files that
+ * were found before, or are the same in `tried` (may be NULL), are not hashed
+ * again. Returns how many selected files this call has not added. */
 static size_t find_version(struct findings *found, const struct item_record *r,
                            const char *name, const struct diff *tried)
 {
@@ -151,7 +156,8 @@ static size_t find_version(struct findings *found, const struct item_record *r,
     return missing;
 }
 
-/* Is anything at or below `path` neither found nor a readable directory? */
+/* Whether there is anything at or below `path` other than the entries that were
+ * found and readable directories. */
 static bool has_other(const struct findings *found, const char *path,
                       unsigned depth)
 {
@@ -181,7 +187,8 @@ static bool has_other(const struct findings *found, const char *path,
     return result;
 }
 
-/* Newest first, until all that lies there is found. */
+/* Try the versions of the history, newest first, until everything at the path
+ * is accounted for. */
 static void find_in_history(const struct base_search *s, struct findings *found)
 {
     const char *name = s->wanted->file_name;
@@ -248,7 +255,9 @@ static bool is_version(const struct xattr_tag *mark,
     return memcmp(mark->version, r->manifest->hash, XATTR_TAG_VERSION) == 0;
 }
 
-/* Only its content says that it is still that. */
+/* Returns a copy of the record `version` at the path of `wanted`. It has no
+ * stamps, so only hashing can show that a file there has that version's
+ * content. */
 static struct item_record *move_to(const struct item_record *version,
                                    const struct item_record *wanted)
 {
@@ -265,7 +274,8 @@ static struct item_record *move_to(const struct item_record *version,
     return base;
 }
 
-/* The selection was that of another copy. */
+/* The selection of `base` is that of another copy, so add the files that exist
+ * here. */
 static void choose_present(struct item_record *base, int dir)
 {
     for (uint32_t i = 0; base->chosen != NULL && i < base->manifest->file_count;
@@ -300,7 +310,8 @@ static struct item_record *load_marked(const struct base_search *s,
             ? load_past(s, &v, s->wanted->manifest)
             : NULL;
 
-    if (past != NULL && s->wanted->chosen != NULL) { /* choose_present() adds */
+    /* Start with an empty selection, which choose_present() fills. */
+    if (past != NULL && s->wanted->chosen != NULL) {
         past->chosen = bitfield_new((uint32_t)past->manifest->file_count);
     }
     return past;
@@ -312,7 +323,7 @@ struct item_record *base_empty(const struct item_record *wanted)
 
     bitfield_free(base->chosen);
     base->chosen = bitfield_new((uint32_t)base->manifest->file_count);
-    /* With these it would seem to have had links. */
+    /* With a filter or patterns, the base would seem to have had links. */
     selection_clear(&base->filter);
     selection_clear(&base->patterns);
     return base;
@@ -356,7 +367,9 @@ int base_find(const struct base_search *s, struct item_record **out,
     found.paths = map_new();
     buf_init(&found.steps, PACK_MAX);
     *out = NULL;
-    /* Files that are restored into a directory leave its newer mark. */
+    /* Trust the mark, unless it names the wanted version while the database had
+     * another: restoring older files into a directory leaves its newer mark in
+     * place. */
     if (marked != NULL && r->entry == ITEM_ENTER_COPY &&
         !(s->had_base && is_version(&mark, r))) {
         *out = move_to(marked, r);
@@ -394,7 +407,8 @@ static bool has_file(const struct plan_top *top, const struct item_record *r,
     return fits;
 }
 
-/* Has it all files, and no other? Nothing is hashed. */
+/* Whether the copy has all its selected files with their stored size and date,
+ * and no foreign ones. Nothing is hashed. */
 static bool is_as_left(const struct plan_top *top, const struct item_record *r)
 {
     const struct manifest *m = r->manifest;
@@ -420,8 +434,10 @@ static bool is_as_left(const struct plan_top *top, const struct item_record *r)
     return is;
 }
 
-/* Of the files of `r` that `other` lacks: how many more are there than not. A
- * kept file is no sign of an older version. */
+/* Score the evidence that `r` rather than `other` is on disk. Of the files in
+ * which `r` differs, each that is there counts 1, and each selected one that is
+ * not counts -1. Kept files do not count, as they are no sign of an older
+ * version. */
 static int64_t count_votes(const struct plan_top *top, const struct map *kept,
                            const struct item_record *r,
                            const struct item_record *other)
@@ -493,7 +509,8 @@ static struct item_record *find_best(const struct base_search *s)
     return best;
 }
 
-/* The files that both have need not be hashed, if their stamps fit. */
+/* Copy the stamps of the files that are the same in `hint`, so that these need
+ * no hashing if their stamps still match. */
 static void carry_stamps(struct item_record *r, const struct item_record *hint)
 {
     struct diff *d = diff_new(hint->manifest, r->manifest);
@@ -516,7 +533,7 @@ struct item_record *base_identify(struct profiledb *db,
         .db = db,
         .wanted = hint,
         .dir = open(hint->directory, O_PATH | O_DIRECTORY | O_CLOEXEC),
-        .is_by_author = true, /* as all of the history */
+        .is_by_author = true, /* true of the whole history */
         .takes_newer = true};
     struct item_record *found = NULL;
     struct xattr_tag mark, own;

@@ -47,7 +47,8 @@ int checkout_copy_file(const struct checkout *k, struct storage *s, size_t file,
     return rv;
 }
 
-/* Its first pieces may have been good. */
+/* Unselect a file that has no source, and delete what was written of it: its
+ * first pieces may have been good. */
 static int leave_out(struct storage *s, int dir, uint32_t file, struct err *e)
 {
     char *path = storage_relative_path(s, file);
@@ -87,7 +88,7 @@ static int fill(struct checkout *k, struct storage *s, int dir, struct err *e)
     return rv < 0 ? rv : 0;
 }
 
-/* What a killed run has left goes first. */
+/* Create the staging, after clearing what a killed run has left there. */
 static int stage(const struct checkout *k, struct storage *s, int dir,
                  struct err *e)
 {
@@ -122,7 +123,8 @@ static int choose_names(struct profiledb *db, struct item_record *r,
     if (layout_own_name(r->layout) != NULL) {
         mem_set_string(&r->file_name, layout_own_name(r->layout));
     }
-    /* Not that of a download of the item. */
+    /* Named after the hash, so that it differs from the staging of a download
+     * of the same item. */
     r->staging = staging_name(r->file_name, r->listing.group, r->listing.by,
                               r->listing.hash);
     return rv;

@@ -20,20 +20,23 @@
 
 enum {
     BUCKETS = 1 << 16,
-    TRIES = 8, /* for one root */
-    /* Reading is paid from a credit, so that its cost does not grow with the
-     * rows. The unit is one file of a manifest; a wanted block earns one. */
+    TRIES = 8, /* candidates that are tried for one root */
+    /* Reading manifests is paid from a budget, so that its cost does not grow
+     * with the number of rows. The unit is one file of a manifest, and each
+     * block that a download wants adds one unit. */
     FIRST_CREDIT = 1 << 15,
     ITEM_COST = 16,
-    FOLDER_CLASSES = 32, /* by log2 of the cost; they stand in for a size */
+    /* A folder is entered by the log2 of its cost, in place of a size. */
+    FOLDER_CLASSES = 32,
 };
 
-/* A row that is not read yet, by size; or a file of one, by root. */
+/* An entry of the table: either a row whose manifest is unread, keyed by its
+ * size, or one file of a row, keyed by its Merkle root. */
 struct dedup_source {
     struct dedup_source *next;
     uint64_t key;
     struct index_key row;
-    char path[]; /* "" or "/...", behind the row's file name */
+    char path[]; /* "" or "/...", to append to the row's file name */
 };
 
 struct dedup_sources {
@@ -42,13 +45,14 @@ struct dedup_sources {
     void *arg;
     struct dedup_source **buckets; /* NULL until a download needs them */
     uint64_t secret[2], credit;
-    size_t count, stale; /* entries; at most so many are of removed rows */
-    unsigned searches;   /* under way */
+    /* The number of entries, and an upper bound of those of removed rows. */
+    size_t count, stale;
+    unsigned searches; /* number of searches in progress */
 };
 
 struct dedup_search {
     struct dedup_sources *s;
-    uint64_t secret[2]; /* of the group */
+    uint64_t secret[2]; /* SipHash key for the download's group */
     const struct manifest_file **files;
     size_t file_count;
     struct dedup_source *unread, *read;
@@ -149,7 +153,8 @@ static void on_row(void *siblings, const struct index_row *row, bool is_removed)
     }
 }
 
-/* Anew when half of it may be stale. */
+/* Build the table at the first use, and again when over half of a large table
+ * may be stale. */
 static void prepare(struct dedup_sources *s)
 {
     struct index_row *row;
@@ -187,7 +192,8 @@ void dedup_sources_free(struct dedup_sources *s)
 
 /* ---- A search ----------------------------------------------------------- */
 
-/* An update looks only for what its previous version lacks. */
+/* Choose the files to search for, and add their blocks to the budget. An update
+ * looks only for contents that its previous version lacks. */
 static void choose_files(struct dedup_search *k)
 {
     const struct item_record *r = k->record, *old = k->wish.previous;
@@ -210,6 +216,8 @@ static void choose_files(struct dedup_search *k)
     diff_free(d);
 }
 
+/* Move the unread rows of this size or folder class to k->unread, as far as the
+ * budget allows. */
 static void take_unread(struct dedup_search *k, uint64_t size)
 {
     struct dedup_sources *s = k->s;
@@ -258,7 +266,8 @@ static void read_work(void *search)
     }
 }
 
-/* `judged` keeps the rows that have passed. */
+/* Add the sources of `f` to the wish. `judged` caches the rows that the judge
+ * has accepted. */
 static void find_file(struct dedup_search *k, const struct manifest_file *f,
                       struct map *judged)
 {
@@ -345,7 +354,8 @@ void dedup_sources_open_download(struct dedup_sources *s,
                                              : i - k->file_count);
         }
     }
-    /* An earlier search may be reading what this one needs. */
+    /* Go through the worker if there are manifests to read, or to queue behind
+     * an earlier search, which may be reading those that this one needs. */
     if (s->searches++ > 0 ? k->file_count == 0 : k->unread == NULL) {
         search_done(k);
         return;

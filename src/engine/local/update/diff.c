@@ -44,8 +44,9 @@ static void pair_at_path(struct diff *d, const struct manifest *old, uint32_t k,
          is_same(&old->files[k], &new->files[i]) ? DIFF_SAME : DIFF_CHANGED);
 }
 
-/* Both lists are sorted, but by stand-ins, which may change: those that the
- * merge leaves are looked up. */
+/* Pair the files that have the same path. Both lists are sorted, so a merge
+ * finds most. But they are sorted by escaped names, which may differ between
+ * versions, so the rest is looked up in a map. */
 static void match_paths(struct diff *d, const struct manifest *old,
                         const struct manifest *new)
 {
@@ -83,7 +84,8 @@ static void match_paths(struct diff *d, const struct manifest *old,
     map_free(left, NULL);
 }
 
-/* Files of equal content are paired in their order: `next` chains them. */
+/* Pair the moved files. Several with the same content are paired in their
+ * order; `next` chains them. */
 static void match_roots(struct diff *d, const struct manifest *old,
                         const struct manifest *new)
 {

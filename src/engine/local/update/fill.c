@@ -17,10 +17,12 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-/* Between two syncs; a piece counts as PIECE_COST more than its length. */
+/* fill_some() copies about STEP_BYTES between two syncs. Each piece counts as
+ * PIECE_COST more than its length. */
 enum { STEP_BYTES = 64 << 20, PIECE_COST = 32 << 10 };
 
-/* 1, 0 when its source lacks it, or a code. */
+/* Returns 1 if the piece was copied, 0 if its source lacks it, or a negative
+ * error code. */
 static int copy_piece(struct storage *s, uint32_t piece, uint8_t (*leaves)[32],
                       struct err *e)
 {

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* fill: the files of a download from their sources on this computer
- * (sources.h), verified, and without a swarm. For workers.
- */
+/* fill: copies the files of a download from their sources on this computer
+ * (sources.h) and verifies them, without a swarm. For workers. */
 #ifndef P2P_ENGINE_FILL_H
 #define P2P_ENGINE_FILL_H
 
@@ -14,14 +13,17 @@ struct content;
 struct err;
 struct storage;
 
-/* Fill some pieces from `*next` on, which becomes BITFIELD_NONE at the end.
- * They are recorded in the journal, and set in `filled`. Returns 1 when no
- * piece is missing and storage_finish() has succeeded, else 0 or a code. */
+/* Copy one batch of the missing pieces, starting at piece `*next`, which is
+ * advanced and becomes BITFIELD_NONE at the end. The copied pieces are set in
+ * `filled` and, unless they complete the download, recorded in the journal.
+ * Returns 1 if no piece is missing any more and storage_finish() has succeeded,
+ * otherwise 0 or a negative error code. */
 int fill_some(struct content *c, uint32_t *next, struct bitfield *filled,
               struct err *e);
 
-/* 1, 0 when its source lacks a piece, or a code: P2P_ECANCELED soon after
- * `is_cancelled` is set. */
+/* Copy one file from its source. Returns 1 on success, 0 if the source lacks a
+ * piece, or a negative error code: P2P_ECANCELED soon after `is_cancelled` is
+ * set. */
 int fill_file(struct storage *s, size_t file, const atomic_bool *is_cancelled,
               struct err *e);
 

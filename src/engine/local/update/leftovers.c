@@ -31,14 +31,17 @@ struct leftovers {
     const struct item_record *item;
     int dir;
     struct map *downloaded, *kept; /* sets of paths */
-    char *trash;                   /* made and locked for the first file */
+    /* Created and locked when the first file goes to the trash; else NULL. */
+    char *trash;
     struct keylock lock;
     int trash_fd;
     unsigned trashed;
 };
 
-/* Our files have their full size from the start, and the guard's sign or, if
- * they are small, their date. */
+/* Whether a staged file is as we wrote it. Our files bear the sign of guard.h
+ * in their mtime, or else have their full size and the manifest's date, as
+ * small files do. For an empty file, or on a disk that cannot keep the sign,
+ * the size must do. */
 static bool is_as_written(const struct manifest_file *f,
                           const struct stat *status, bool is_guarded)
 {
@@ -70,8 +73,9 @@ static void find_downloaded(struct leftovers *l, const struct item_record *r)
     beneath_cache_close(&cache);
 }
 
-/* A file of the overtaken version gets its new size and our sign, so that
- * storage_claim() does not take it for the user's. */
+/* Mark a needed file to stay. If the overtaken version wrote it, it gets its
+ * new size and our sign, so that storage_claim() does not take it for the
+ * user's. */
 static void keep_file(struct leftovers *l, size_t file, bool is_overtaken)
 {
     const struct planfile f =
@@ -93,7 +97,9 @@ static void keep_file(struct leftovers *l, size_t file, bool is_overtaken)
     planfile_close(&f);
 }
 
-/* The row is stored first, or a crash would leave files that nobody lists. */
+/* Returns the descriptor of the trash directory, which is created at the first
+ * call, or -1 with errno. Its row is committed before any file moves, or a
+ * crash would leave files in the trash that nothing lists. */
 static int open_trash(struct leftovers *l)
 {
     if (l->trash == NULL) {

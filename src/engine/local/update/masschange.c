@@ -29,7 +29,9 @@ enum {
     OVERHEAD = 1024, /* bytes that encryption may add to a file */
     DAY_S = 86400,
     HELD_S = 90 * DAY_S,
-    TURNS_MAX = 8, /* changes of all files; nothing older is better then */
+    /* Stop looking further back once the losses add up to this many times the
+     * number of files. No older version would be a better way back then. */
+    TURNS_MAX = 8,
 };
 
 struct mass_judge {
@@ -37,13 +39,14 @@ struct mass_judge {
     const struct manifest *old;
     struct signed_manifest new;
     struct masschange_row row;
-    struct mass_loss step; /* from `old` */
+    struct mass_loss step; /* the loss from `old` to `new` */
     uint32_t same;         /* files of `new` that `old` has */
     enum mass_source source;
-    bool is_harmful; /* also to a copy with --keep */
+    bool is_harmful; /* the change would damage even a copy with --keep */
     bool was_open;
-    bool loses_old;            /* most of what the step loses has an old date */
-    struct manifest *way_back; /* of a change that has just been opened */
+    bool loses_old; /* most files that the step loses are old */
+    /* Its manifest, which is needed when a mass change has just been opened. */
+    struct manifest *way_back;
 };
 
 /* The comparison of an earlier version with the new one. */
@@ -73,7 +76,8 @@ static bool is_old(const struct manifest_file *f, const struct listing *now)
     return f->has_mtime && f->mtime < (int64_t)now->serial - MASSCHANGE_OLD_S;
 }
 
-/* The old files of `m` that are of this kind in its comparison `d`. */
+/* Count the old files of `m` that have this kind in `d`, the diff from `m` to
+ * the new version. */
 static uint32_t count_old(const struct mass_judge *j, const struct manifest *m,
                           const struct diff *d, enum diff_kind kind)
 {
@@ -95,8 +99,8 @@ static size_t stem_length(const char *path)
     return (size_t)(strchrnul(name + 1, '.') - path);
 }
 
-/* The new files that may be removed ones, encrypted and renamed: they have the
- * stem of one, or about its size. */
+/* Count the new files that may be removed ones, encrypted and renamed: they
+ * have the stem of a removed file, or about its size. */
 static uint32_t count_disguised(const struct manifest *old,
                                 const struct manifest *m, const struct diff *d)
 {
@@ -141,8 +145,9 @@ static bool harms_archive(const struct manifest *old, const struct manifest *m,
                .lost = changed + count_disguised(old, m, d), .all = all});
 }
 
-/* The step is a repair if it takes most of its files from `m`, or only removes
- * the recent files that `m` lacks. */
+/* Compare the earlier version `m` with the new one. A step that loses most
+ * files counts as a repair if it takes most of their replacements from `m`, or
+ * only removes recent files that `m` lacks. */
 static struct mass_look compare(struct mass_judge *j, const struct manifest *m)
 {
     struct diff *d = diff_new(m, j->new.manifest);
@@ -169,7 +174,7 @@ struct mass_window {
     uint8_t (*hashes)[MANIFEST_HASH];
     size_t count;
     uint64_t sum;    /* of their lost files */
-    uint32_t fewest; /* files that one of them had */
+    uint32_t fewest; /* the smallest file count among them */
 };
 
 static struct mass_window find_window(const struct mass_judge *j)
@@ -181,7 +186,8 @@ static struct mass_window find_window(const struct mass_judge *j)
     uint64_t serial = UINT64_MAX, most = j->step.all;
     struct version v;
 
-    /* A hash that was published again has a later entry. */
+    /* Follow the history back. Stop where the serials no longer fall: a hash
+     * that was published again has the entry of that later time. */
     while (w.sum <= TURNS_MAX * most &&
            versions_get(j->db, j->new.listing, w.hashes[w.count - 1], &v) ==
                0 &&
@@ -226,7 +232,7 @@ static struct mass_look find_way_back(struct mass_judge *j,
 }
 
 /* An earlier note stays unless more is lost now, since the later way back may
- * be damaged already. */
+ * itself be damaged already. */
 static void note_if_worse(struct masschange_row *row, struct mass_loss loss)
 {
     if (row->noted_until <= clock_wall() || loss.lost > row->noted.lost) {
@@ -236,6 +242,8 @@ static void note_if_worse(struct masschange_row *row, struct mass_loss loss)
     }
 }
 
+/* Judge the new version against the versions of the last day. `told` is the way
+ * back of the previous verdict. */
 static void judge_day(struct mass_judge *j, const struct mass_loss *told)
 {
     struct masschange_row *row = &j->row;
@@ -261,7 +269,9 @@ static void judge_day(struct mass_judge *j, const struct mass_loss *told)
                        (j->source != MASS_ARCHIVED || j->is_harmful);
         row->may_be_work =
             best.loss.lost < MASSCHANGE_MANY && best.removed == 0;
-        if (row->noted_until == 0) { /* it may have been work so far */
+        /* So far the change may have been taken for ordinary work, and so have
+         * no note. */
+        if (row->noted_until == 0) {
             note_if_worse(row, best.loss);
         }
     }
@@ -273,7 +283,8 @@ static void judge_day(struct mass_judge *j, const struct mass_loss *told)
     }
 }
 
-/* False when its way back has expired, which closes it. */
+/* Judge the new version while a mass change is open. Returns false if its way
+ * back has expired, which closes the change. */
 static bool judge_open(struct mass_judge *j)
 {
     struct masschange_row *row = &j->row;
@@ -301,7 +312,8 @@ static bool judge_open(struct mass_judge *j)
         row->verdict.is_mass =
             masschange_is_most(j->step) && !row->verdict.is_repair;
         row->verdict.way_back = row->held;
-        /* A change that is still going on is counted at each step. */
+        /* For its first day the change may still be going on, so compare again
+         * at each step. */
         row->slack =
             clock_wall() - row->since < DAY_S ? 0 : lost - row->held.lost / 2;
     }
@@ -309,7 +321,7 @@ static bool judge_open(struct mass_judge *j)
 }
 
 /* Whether the noted version has most of its lost files back, after a step that
- * has brought `come` files. */
+ * has added or changed `come` files. */
 static bool is_note_repaired(struct mass_judge *j, uint32_t come)
 {
     struct masschange_row *row = &j->row;
@@ -361,8 +373,9 @@ static void add_to_tally(struct masschange_row *row, const struct manifest *old,
     row->tally.lost += lost;
 }
 
-/* The step has lost so many old files. One may count in several steps, so the
- * sum only says when to compare. */
+/* Add the `lost` old files of this step to the day's tally, and make a note if
+ * they are many. A file may count in several steps, so the sum only says when
+ * to compare the manifests. */
 static void judge_tally(struct mass_judge *j, uint32_t lost)
 {
     struct masschange_row *row = &j->row;
@@ -394,7 +407,8 @@ static void judge_tally(struct mass_judge *j, uint32_t lost)
     }
 }
 
-/* False when the row need not be stored. */
+/* Judge the step, and update j->row in memory. Returns false if the row need
+ * not be stored. */
 static bool judge(struct mass_judge *j)
 {
     struct masschange_row *row = &j->row;
@@ -463,7 +477,8 @@ void masschange_judge(struct profiledb *db, const struct manifest *old,
 {
     bool is_done = false;
 
-    while (!is_done) { /* the user may answer meanwhile */
+    /* Start again if the user has answered meanwhile, which fails the save. */
+    while (!is_done) {
         struct mass_judge j = {
             .db = db, .old = old, .new = new, .source = source};
 
@@ -505,7 +520,8 @@ void masschange_count_file(struct profiledb *db, const struct manifest *old,
 
 /* ---- Telling work from damage -------------------------------------------- */
 
-/* The old content is gone, so only the name can tell that it was no text. */
+/* Whether the suffix is that of a binary format. The old content is gone, so
+ * only the name can show that a file was not text. */
 static bool has_binary_name(const char *path)
 {
     static const char *const suffixes[] = {
@@ -542,7 +558,8 @@ static bool keeps_most_pieces(const struct manifest *old,
     return kept > was->size / 2;
 }
 
-/* Is it still text, or has it only grown? */
+/* Whether the file looks edited rather than encrypted: it was empty, is still
+ * text, or was only appended to. */
 static bool reads_as_edited(int top, const char *path,
                             const struct manifest_file *was)
 {
@@ -562,8 +579,9 @@ static bool reads_as_edited(int top, const char *path,
     return is_edited;
 }
 
-/* A copy of some of the files is judged by those, if any of them has changed.
- */
+/* Whether the change from `old` to `m` looks like ordinary work: no file is
+ * removed, and the few changed ones look edited. A partial copy is judged by
+ * its selected files, but at least one file must show an edit. */
 static bool is_work(const struct manifest *old, const struct manifest *m,
                     const char *top, const struct item_layout *layout,
                     const struct bitfield *chosen)
@@ -614,7 +632,7 @@ void masschange_review(struct profiledb *db, struct signed_manifest new,
         versions_load(db, new.listing, way_back, new.manifest, &old, NULL) ==
             0 &&
         is_work(old, new.manifest, top, layout, chosen)) {
-        row.is_open = false; /* `until` still holds the way back */
+        row.is_open = false; /* `until` still holds the files in the trash */
         row.noted_until = 0;
     }
     (void)masschange_store_save(db, &row, was_open);

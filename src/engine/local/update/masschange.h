@@ -1,12 +1,16 @@
 /* SPDX-License-Identifier: MIT */
-/* masschange: has a folder lost most of its files within a day? Ransomware
- * works file by file, so no single version need show that.
+/* masschange: detects that most files of a folder were changed or removed
+ * ("lost") within a day, as by ransomware. That works file by file, so no
+ * single version need show it.
  *
- * The way back is the version of that day, or the one before them, that has
- * lost most files since. If most of those were old, the change stays open until
- * they are back or the user answers, and that version stays in the trash.
- * Otherwise it is noted until they are back or the trash expires.
- * Many old files are noted also if they are not most. For workers.
+ * The "way back" is the last good version: among the versions of that day and
+ * the one before them, the one that has lost the most files since.
+ *
+ * If most of the lost files were old, the mass change is "open" until they are
+ * back or the user answers, and the files of the way back are held in the
+ * trash. Otherwise it is only "noted", until they are back or the trash
+ * expires. The loss of many old files is also noted if they are not the
+ * majority. For workers.
  */
 #ifndef P2P_ENGINE_MASSCHANGE_H
 #define P2P_ENGINE_MASSCHANGE_H
@@ -14,41 +18,50 @@
 #include "engine/local/index/masschange_store.h"
 #include "engine/local/update/versions.h"
 
-/* As long as a trash keeps files by default. */
+/* How long a note lasts, in seconds: the default period of the trash. */
 enum { MASSCHANGE_NOTE_S = 30 * 86400 };
 
-/* So many lost files are worth a note, and are never taken for work. */
+/* Losing this many old files is worth a note, and a change of this many files
+ * is never taken for ordinary work. */
 enum { MASSCHANGE_MANY = 20 };
 
-/* In seconds; a file with an earlier date is old. */
+/* A file is old if its date is more than this many seconds before that of the
+ * new version. */
 enum { MASSCHANGE_OLD_S = 7 * 86400 };
 
 struct bitfield;
 struct item_layout;
 
-/* Of one step from a version to another; its hash is left out. No I/O. */
+/* The loss in one step from a version to another. The hash in the result is not
+ * set. No I/O. */
 struct mass_loss masschange_loss(const struct diff_counts *changes);
+/* Whether more than half of the files are lost, and more than a few. No I/O. */
 bool masschange_is_most(struct mass_loss loss);
 
-/* How this computer has got the new version. For a copy with --keep, files that
- * are only removed are no reason to open a change. */
+/* How this computer got the new version. MASS_ARCHIVED: it was received into a
+ * copy with --keep, where files that are only removed are no reason to open a
+ * mass change. */
 enum mass_source { MASS_PUBLISHED, MASS_RECEIVED, MASS_ARCHIVED };
 
-/* Before versions_add() of the same pair. The second stores its verdict. */
+/* Judge the step from `old` to `new`; call these before versions_add() of the
+ * same pair. masschange_preview() only returns the verdict, and
+ * masschange_judge() stores it. */
 struct mass_verdict masschange_preview(struct profiledb *db,
                                        const struct manifest *old,
                                        struct signed_manifest new);
 void masschange_judge(struct profiledb *db, const struct manifest *old,
                       struct signed_manifest new, enum mass_source source);
 
-/* When the files of `new` lie at `top`: a change of a few files is closed if
- * they were only edited. `layout` may be NULL, and so may `chosen` for a copy
- * of all files. */
+/* Call it once the files of `new` are on disk at `top`. A mass change of a few
+ * files is closed if their contents show that they were only edited. `layout`
+ * may be NULL, and so may `chosen` for a copy of all files. */
 void masschange_review(struct profiledb *db, struct signed_manifest new,
                        const char *top, const struct item_layout *layout,
                        const struct bitfield *chosen);
 
-/* Count an item that is one file, in its author's row without a name. */
+/* Count the replacement of an old file that is an item by itself, and note it
+ * when there are many within a day. All such items of an author share one row,
+ * which has an empty name. */
 void masschange_count_file(struct profiledb *db, const struct manifest *old,
                            struct signed_manifest new);
 

@@ -26,7 +26,8 @@ void merged_additions_note(struct profiledb *db, const char *path,
     free(key);
 }
 
-/* `out` (or NULL) gets their record. */
+/* Whether `copy` has shared additions. `out` (may be NULL) gets their
+ * record. */
 static bool load(struct profiledb *db, const struct item_record *copy,
                  struct item_record **out)
 {
@@ -52,7 +53,9 @@ bool merged_additions_is_possible(struct profiledb *db,
     return load(db, copy, NULL);
 }
 
-/* Root -> struct manifest_file, of the wanted files that lie nowhere yet. */
+/* Returns a map from Merkle root to struct manifest_file, of the selected files
+ * at new paths, except for those that the additions `own` have at the same
+ * path. */
 static struct map *find_arrivals(const struct merged_additions_update *t,
                                  const struct manifest *own)
 {

@@ -42,16 +42,23 @@
 
 enum { KEY = ITEM_COPY_KEY + 1, EXTENSION_MAX = 32, KEPT_TRIES = 10000 };
 
+/* The state of one run of a plan. */
 struct execution {
+    /* Descriptors of the directory that contains the item, of the plan's trash
+     * directory, and of "/". */
     int home, trash, root;
-    /* The item's folder, so that a rename cannot split it; unless the plan
-     * replaces it. */
+    /* The item's folder, held open so that renaming it cannot split the update
+     * between two directories. -1 if the plan replaces the folder itself. */
     int top;
-    char *name;          /* of that, with a slash; NULL: it is not open */
-    struct map *changed; /* a set: databases that get no step; or NULL */
+    char *name; /* "NAME/" as in the steps; NULL if `top` is not open */
+    /* The set of databases whose steps are skipped, because they were used
+     * since the plan was made; or NULL. */
+    struct map *changed;
     bool has_ctimes, has_item, has_server;
     const char *date;
-    struct buf done, steps; /* `steps` count only when all are done */
+    /* `done` has the steps that count as carried out. Those of this run collect
+     * in `steps`, and are added only when all have run and are synced. */
+    struct buf done, steps;
 };
 
 /* ---- Renames: all give -1 with errno ------------------------------------ */
@@ -125,7 +132,8 @@ char *plan_label_path(const char *path, bool is_directory, const char *label,
     }
     room = NAME_MAX - strlen(mark) - strlen(dot) - strlen("-journal");
     stem = (size_t)(dot - name) < room ? (size_t)(dot - name) : room;
-    while (stem > 1 && (name[stem] & 0xc0) == 0x80) { /* inside a character */
+    /* Do not cut inside a UTF-8 sequence. */
+    while (stem > 1 && (name[stem] & 0xc0) == 0x80) {
         stem--;
     }
     return mem_printf("%.*s%s%s", (int)(name + stem - path), path, mark, dot);
@@ -168,7 +176,8 @@ char *plan_kept_path(const char *path, bool is_directory, const char *date,
     return kept;
 }
 
-/* The program of a database finds its journals by their names. */
+/* Rename `path` to `kept`, and record that. An open database fails with EBUSY,
+ * since its program finds the journals by their names. */
 static int keep_as(struct execution *r, const char *path, const char *kept)
 {
     const struct move_path from = at_home(r, path), to = at_home(r, kept);
@@ -187,7 +196,8 @@ static int keep_as(struct execution *r, const char *path, const char *kept)
     return beneath_sync_parents(to.dir, to.path, from.path);
 }
 
-/* Give what the user has at `path` another name. */
+/* Move the user's file or directory at `path` aside, to an unused "my changes"
+ * name. */
 static int keep(struct execution *r, const char *path, bool is_directory)
 {
     int rv = -1, number = EEXIST;
@@ -205,8 +215,8 @@ static int keep(struct execution *r, const char *path, bool is_directory)
     return rv;
 }
 
-/* Whatever still stands at `path`, or in place of one of its directories, is
- * the user's. */
+/* Free `path` for a new entry. Whatever is still there, or in place of one of
+ * its directories, is the user's, and is moved aside. */
 static int clear_way(struct execution *r, const char *path)
 {
     char *part = mem_strdup(path), *slash;
@@ -227,8 +237,9 @@ static int clear_way(struct execution *r, const char *path)
 
 /* ---- Steps: 1 when done, 0 when its file is gone, or -1 with errno ------- */
 
-/* Once the database has gone aside, what has the old names is the new
- * version's. */
+/* Run a PLAN_KEEP step. The step counts as done if the database is at its new
+ * name already, since any file at the old names then belongs to the new
+ * version. */
 static int keep_member(struct execution *r, const struct plan_step *s)
 {
     const struct move_path from = at_home(r, s->old.path),
@@ -243,7 +254,8 @@ static int keep_member(struct execution *r, const struct plan_step *s)
                : -1;
 }
 
-/* A file that a program writes to counts as changed. */
+/* Run a PLAN_REMOVE step. A file that a program is writing to counts as
+ * changed, and stays. */
 static int remove_old(const struct execution *r, const struct plan_step *s)
 {
     const struct move_path old = at_home(r, s->old.path),
@@ -271,7 +283,8 @@ static int remove_old(const struct execution *r, const struct plan_step *s)
     return 1;
 }
 
-/* Where a file cannot be changed it stays as it is, as at a download. */
+/* Set the mode and date of the step's new file. As in a download, it is no
+ * error if the disk refuses. */
 static void set_attributes(const struct execution *r, const struct plan_step *s,
                            struct storage_stamp *stamp)
 {
@@ -314,8 +327,10 @@ static int adjust(const struct execution *r, struct plan_step *s,
     return 1;
 }
 
-/* Without an exchange the name is free between two renames. What the trash
- * cannot take goes back, since the staging may be deleted. */
+/* Put `from` in place of the old file, which goes to the trash. The two are
+ * exchanged atomically if the disk can; otherwise the name is briefly unused.
+ * If the trash then cannot take the old file, the exchange is undone, since the
+ * staging, where that file now lies, may be deleted. */
 static int replace(const struct execution *r, struct move_path from,
                    const struct plan_step *s)
 {
@@ -349,7 +364,8 @@ static bool is_replaceable(const struct execution *r, const struct plan_step *s)
            !is_in_use(old);
 }
 
-/* Once the trash has the old file, another at its path is the user's. */
+/* Run a PLAN_PLACE or PLAN_MOVE step. If the trash has the old file already,
+ * then any other file at its path is the user's. */
 static int place(struct execution *r, struct plan_step *s)
 {
     const struct move_path to = at_home(r, s->new.path),
@@ -375,14 +391,15 @@ static int place(struct execution *r, struct plan_step *s)
             move_finish(to, bin);
         }
     }
-    /* A crash came right after the exchange. */
+    /* A crash came right after the exchange, so `from` is the old file. */
     if (source == PLANFILE_OTHER && has_old && !is_direct) {
         move_finish(from, bin);
         if (replaces && move_file(from, bin) < 0) {
             return -1;
         }
     }
-    /* It is there after a crash, or when the user has the same. */
+    /* The new file may be in place already: after a crash, or if the user has
+     * the same content there. */
     rv = source < 0 ? -1 : adjust(r, s, STAMP_CHANGED);
     if (rv != 0 || source != PLANFILE_FITS) {
         return rv;
@@ -454,8 +471,8 @@ static bool is_as_planned(const struct execution *r, const struct map *known,
     return is;
 }
 
-/* A program may have used a database since the plan was made. Its steps are
- * then left to the next plan. */
+/* A program may have used a database since the plan was made. Collect such
+ * databases in r->changed, which leaves their steps to the next plan. */
 static void find_changed_databases(struct execution *r, struct unpack steps)
 {
     struct map *known = map_new();
@@ -473,7 +490,7 @@ static void find_changed_databases(struct execution *r, struct unpack steps)
         }
     }
     while (planfile_unpack(&steps, &s)) {
-        if (s.action == PLAN_KEEP) { /* it goes aside as it is */
+        if (s.action == PLAN_KEEP) { /* moved aside in any state */
             (void)map_remove_text(r->changed, s.old.path);
         }
         note_fitting(r, known, &s.old);
@@ -514,7 +531,9 @@ static int run_step(struct execution *r, struct plan_step *s)
                                          : place(r, s);
 }
 
-/* Before the first step, while all is where the user has set its attributes. */
+/* Pass the attributes of old files and directories on to their successors. This
+ * comes before the first step, while everything is still at the path where the
+ * user has set them. */
 static int pass_attributes(const struct execution *r, const char *home,
                            struct unpack steps, struct err *e)
 {
@@ -536,7 +555,8 @@ static int pass_attributes(const struct execution *r, const char *home,
             const struct move_path from = at_home(r, s.from),
                                    to = at_home(r, s.new.path);
 
-            if (move_break_link(from) < 0) { /* as one from the trash may be */
+            /* A file from the trash may have other hard links. */
+            if (move_break_link(from) < 0) {
                 return err_set_errno(e, errno, _("cannot update %s/%s"), home,
                                      s.new.path);
             }
@@ -557,7 +577,7 @@ static int run_steps(struct execution *r, const char *home, struct unpack u,
     while (planfile_unpack(&u, &s)) {
         int rv = run_step(r, &s);
 
-        /* The user has taken the name between the look and the rename. */
+        /* The user has taken the name between our check and the rename. */
         if (rv < 0 && (errno == EEXIST || errno == ENOTDIR)) {
             rv = run_step(r, &s);
         }
@@ -572,8 +592,8 @@ static int run_steps(struct execution *r, const char *home, struct unpack u,
     return 0;
 }
 
-/* A step counts as done only if its file is there after all steps. The update
- * takes any other file for missing, and gets it again. */
+/* A step counts as done only if its file exists after all steps have run. The
+ * update treats any other file as missing, and gets it again. */
 static void confirm_steps(struct execution *r)
 {
     struct unpack u = {buf_head(&r->steps), buf_length(&r->steps), false};
@@ -586,7 +606,8 @@ static void confirm_steps(struct execution *r)
     }
 }
 
-/* Neighbours share their directories; those that are gone need no sync. */
+/* Sync the directories of all steps. Consecutive steps mostly share their
+ * directories, which are then synced once; those that are gone need no sync. */
 static int sync_steps(const struct execution *r,
                       struct move_path (*locate)(const struct execution *r,
                                                  const char *path),
@@ -624,7 +645,8 @@ static int load(struct profiledb *db, const uint8_t *copy, char row,
     rv = profiledb_get(db, PROFILEDB_PLANS, key, KEY, &value, &size);
     rv = rv == 0 ? buf_append(out, value, size) : rv;
     free(value);
-    /* Without the row, the files are known again by their content. */
+    /* A missing or damaged row is no error: the files are then recognised by
+     * their content. */
     return rv == 0 || rv == P2P_ENOENT || rv == P2P_EVERIFY
                ? 0
                : err_set(e, rv, _("cannot read %s"), "profile.db");
@@ -680,8 +702,9 @@ static void close_place(const struct execution *r)
     fd_close(r->home);
 }
 
-/* `present` is the name of the folder now; NULL: that in the steps. P2P_ENOENT
- * when it is missing. close_place() follows in any case. */
+/* Open the item's directory and folder for the steps in `u`. `present` is the
+ * folder's present name, or NULL for the name in the steps. Returns P2P_ENOENT
+ * if the folder is missing. Call close_place() whatever the result. */
 static int open_place(struct execution *r, const char *home,
                       const char *present, struct unpack u, struct err *e)
 {
@@ -729,8 +752,8 @@ static int carry_out(struct profiledb *db, const uint8_t *copy,
 
     r->date = unpack_text(&u);
     r->trash = trash_open(trash, home);
-    /* With the item there, its disk is not away: the user has deleted the
-     * trash. */
+    /* If the item is there, its disk is mounted. So the user has deleted the
+     * trash directory, and it can be created again. */
     if (r->trash < 0 && r->has_item && fd_make_dirs(trash) == 0) {
         r->trash = trash_open(trash, home);
     }
@@ -751,10 +774,13 @@ static int carry_out(struct profiledb *db, const uint8_t *copy,
         save(db, copy, ITEM_PLAN_DONE, &r->done);
     }
     if (rv == 0) {
-        /* What --keep archives is decided now, beside the files' successors. */
+        /* Decide now which files --keep archives, while they can still be
+         * compared with the files that replaced them. */
         trash_count_place(db, trash);
         save(db, copy, ITEM_PLAN, NULL);
-        rv = profiledb_flush(db, e); /* before an empty trash goes */
+        /* Commit before trash_settle() deletes an empty trash directory, which
+         * the stored plan would still name. */
+        rv = profiledb_flush(db, e);
     }
     if (rv == 0) {
         trash_settle(db, trash);
@@ -776,8 +802,8 @@ int plan_run(struct profiledb *db, const struct item_record *old,
     int rv;
 
     item_copy_key(old, copy);
-    /* A copy whose record could not be read may open late, under a command's
-     * lock. */
+    /* This is no assertion, because a copy whose record could not be read at
+     * first may be opened later, while a command holds its lock. */
     if (!copyowner_may_write(copy)) {
         return err_set(e, P2P_EBUSY,
                        _("%s is being reverted or updated already"), old->name);
@@ -806,8 +832,8 @@ int plan_run(struct profiledb *db, const struct item_record *old,
     return rv;
 }
 
-/* Without its folder the plan stays, until that is back or another replaces it.
- */
+/* Run a stored plan again. If its folder is missing, the plan stays stored
+ * until the folder is back or another plan replaces it. */
 static int continue_plan(struct profiledb *db, const uint8_t *copy,
                          const struct buf *plan, struct err *e)
 {
@@ -820,7 +846,8 @@ static int continue_plan(struct profiledb *db, const uint8_t *copy,
 
     (void)unpack_text(&u);
     (void)unpack_text(&u);
-    (void)item_base_load(db, copy, &base); /* it follows a rename */
+    /* If the folder was renamed, the base has its new name. */
+    (void)item_base_load(db, copy, &base);
     rv = open_place(&r, home, base != NULL ? base->file_name : NULL, u, &why);
     item_record_free(base);
     if (rv == 0 && r.name != NULL) {
@@ -840,7 +867,9 @@ static int continue_plan(struct profiledb *db, const uint8_t *copy,
     return rv;
 }
 
-/* The plan names its lock, and may be finished or replaced during the wait. */
+/* Which lock to take depends on the plan's trash directory. So the plan is read
+ * before locking, and again afterwards, since it may have been finished or
+ * replaced during the wait. */
 static int resume(struct profiledb *db, const uint8_t *copy, struct err *e)
 {
     struct keylock lock;

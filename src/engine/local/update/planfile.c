@@ -126,7 +126,8 @@ void planfile_pack(struct buf *out, const struct plan_step *s)
     pack_file(out, &s->old);
     pack_file(out, &s->new);
     pack_text(out, s->from);
-    /* The stored format has one slot for both, as a removal has no file. */
+    /* These two share one slot of the stored format, since a removal has no
+     * file index. */
     pack_number(out, s->action == PLAN_REMOVE ? s->is_reported : s->file);
     pack_number(out, s->stays);
     pack_number(out, s->sets_date);
@@ -151,7 +152,8 @@ bool planfile_unpack(struct unpack *u, struct plan_step *s)
 
 /* ---- On disk ------------------------------------------------------------ */
 
-/* A file that cannot be read, or changes meanwhile, is not ours. */
+/* Whether the file at `path` hashes to the root of `f`. False also if it cannot
+ * be read, or changes while it is read. */
 static bool has_content(int dir, const char *path, const struct planfile *f,
                         const struct storage_stamp *before)
 {
@@ -203,7 +205,8 @@ int planfile_examine(const struct plan_top *top, const char *path,
     return has_content(top->fd, path, f, now) ? PLANFILE_FITS : PLANFILE_OTHER;
 }
 
-/* The layout of an old download does not say that its disk refused links. */
+/* The layout of an old download does not record that its disk refused symbolic
+ * links, so the disk is asked too. */
 static bool should_have_links(const struct item_record *r)
 {
     struct fs_names *p = fs_names_new(r->directory);
@@ -215,7 +218,8 @@ static bool should_have_links(const struct item_record *r)
     return should;
 }
 
-/* The user's own link may spell its target in another way than we do. */
+/* In an original any link counts as present, since the user's own link may
+ * spell its target differently from ours. */
 static bool is_present(int dir, const struct planfile *f, bool is_original)
 {
     struct stat status;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* planfile: the steps of an update as bytes, and what they know of a file. */
+/* planfile: the steps of an update plan, their serialized form, and the
+ * description of a file by which a step checks what is on disk. */
 #ifndef P2P_ENGINE_PLANFILE_H
 #define P2P_ENGINE_PLANFILE_H
 
@@ -14,75 +15,93 @@ struct buf;
 struct item_record;
 struct unpack;
 
+/* A file, symbolic link or empty directory, as a step expects to find it. */
 struct planfile {
     const char *path;          /* "NAME/...", with local names; NULL: no file */
     const char *link;          /* the text of a symbolic link */
-    char *own_path, *own_link; /* the same, unless they are borrowed */
+    char *own_path, *own_link; /* the same strings if owned; else NULL */
     bool is_directory, is_executable, has_mtime;
     int64_t mtime;
     uint64_t size;
     uint8_t root[32];
-    struct storage_stamp stamp; /* inode 0: only the hash tells */
+    struct storage_stamp stamp; /* inode 0: unknown, so the file is hashed */
 };
 
-/* File `i` of `r`, or behind the files its links and empty directories, below
- * `top`. */
+/* Describe entry `i` of `r`, where the links and empty directories are numbered
+ * after the files. `top` is the first part of the path: the item's name or its
+ * staging. Free the result with planfile_close(). */
 struct planfile planfile_describe(const struct item_record *r, const char *top,
                                   size_t i);
-/* The same at the path where its content is read: layout_source(). */
+/* Like planfile_describe(), but with the path at which the content is read.
+ * That differs if the file was moved to an unpublished name
+ * (layout_source()). */
 struct planfile planfile_locate(const struct item_record *r, size_t i);
 void planfile_close(const struct planfile *f);
 
 enum plan_action {
-    PLAN_REMOVE, /* `old` goes to the trash, if it is still that */
-    PLAN_PLACE,  /* `new` comes from the staging, in place of `old` if any */
-    PLAN_MOVE,   /* the same from its old name, or from that in the trash */
-    PLAN_ADJUST, /* `new` only gets its date or mode */
-    PLAN_MAKE,   /* a link or an empty directory */
-    PLAN_KEPT,   /* no order but a result: the user's file is now `from` */
-    PLAN_LEAVE,  /* no order either: a PLAN_MOVE exchanges `old` */
-    PLAN_KEEP,   /* the user's file at old.path becomes `from` */
+    PLAN_REMOVE, /* move `old` to the trash, if it is unchanged */
+    PLAN_PLACE,  /* move `new` in from the staging, replacing any `old` */
+    /* The same, but from the file's old path, or from the trash if an earlier
+     * step has parked it there. */
+    PLAN_MOVE,
+    PLAN_ADJUST, /* only set the date or mode of `new` */
+    PLAN_MAKE,   /* create a link or an empty directory */
+    PLAN_KEPT,   /* only a record: a file was moved aside to `from` */
+    PLAN_LEAVE,  /* only a record: a PLAN_MOVE swaps `old` away */
+    PLAN_KEEP,   /* move the file at old.path aside, to `from` */
 };
 
 struct plan_step {
     enum plan_action action;
     struct planfile old, new;
-    const char *from; /* absolute if PLAN_PLACE takes it from an older trash */
-    uint32_t file;    /* of the new manifest */
-    uint32_t stays;   /* bytes of old.path: directories that are still needed */
+    /* The source of PLAN_PLACE and PLAN_MOVE, or the new path of PLAN_KEEP and
+     * PLAN_KEPT. Absolute if PLAN_PLACE takes the file from an older trash
+     * directory. */
+    const char *from;
+    uint32_t file; /* index in the new manifest */
+    /* PLAN_REMOVE also deletes the empty directories above old.path, except for
+     * those within its first `stays` bytes. */
+    uint32_t stays;
     bool sets_date, sets_mode;
-    bool replaces_any; /* also a file that is not `old` any more */
+    bool replaces_any; /* replace the file even if it no longer matches `old` */
     bool is_reported;  /* PLAN_REMOVE: the user is told of this removal */
 };
 
 void planfile_pack(struct buf *out, const struct plan_step *s);
 
-/* False at the end. The texts are borrowed. */
+/* Read the next step. Returns false at the end. The strings in `s` point into
+ * the buffer of `u`. */
 bool planfile_unpack(struct unpack *u, struct plan_step *s);
 
-/* The directory of an item, or of its trash. */
+/* The open directory that paths are relative to: the one that contains the
+ * item, or its trash directory. */
 struct plan_top {
     int fd;
-    bool has_ctimes;             /* guard_works() */
+    bool has_ctimes;             /* ctimes are reliable: guard_works() */
     struct beneath_cache *cache; /* while nothing is renamed; or NULL */
 };
 
 enum planfile_state { PLANFILE_ABSENT, PLANFILE_FITS, PLANFILE_OTHER };
 
-/* Is `f` at `path`? The content is hashed unless the stamp is at least
- * `enough`; STAMP_CHANGED stands for storage_stamp_equal(), which suffices
- * after a rename of ours. `now` is its stamp if it fits. No link is followed.
- * -1 with errno. Worker. */
+/* Check whether `f` is at `path`, without following links. Returns an enum
+ * planfile_state, or -1 with errno. If a file fits, `now` is its stamp. Worker.
+ *
+ * The content is hashed unless the stamp matches at least as well as `enough`.
+ * STAMP_CHANGED stands for storage_stamp_equal(), which ignores the ctime and
+ * so suffices after a rename of ours.
+ */
 int planfile_examine(const struct plan_top *top, const char *path,
                      const struct planfile *f, enum storage_likeness enough,
                      struct storage_stamp *now);
 
-/* Does the file `f` fit by its stamp alone? Nothing is hashed. Worker. */
+/* Whether the stamp alone proves that the file `f` is unchanged. Nothing is
+ * hashed. Worker. */
 bool planfile_has_stamp(const struct plan_top *top, const struct planfile *f,
                         struct storage_stamp *now);
 
-/* Count the empty files and symbolic links that the folder `r` lacks, which no
- * piece shows. `*first` gets the path of one; free(). Worker. */
+/* Count the empty files and symbolic links that are missing from the folder
+ * `r`. They have no pieces, so hashing cannot find that out. If there are any,
+ * `*first` gets the path of the first, for free(). Worker. */
 unsigned planfile_count_absent(const struct item_record *r, char **first);
 
 #endif /* P2P_ENGINE_PLANFILE_H */

@@ -66,7 +66,8 @@ static struct storage *open_storage(const struct apply_task *t,
     return s;
 }
 
-/* A swarm that is stopping may still have a reference. */
+/* Unlock the staging explicitly, since a swarm that is stopping may still have
+ * a reference to the storage. */
 static void release(struct storage *s)
 {
     staging_unlock(s->staging_lock);
@@ -74,7 +75,9 @@ static void release(struct storage *s)
     storage_unref(s);
 }
 
-/* A part of a file counts only if both versions cut it into the same pieces. */
+/* Set in `out` the pieces of `to` that correspond to the pieces of `from` in
+ * `have`. An incomplete file counts only if both versions have the same piece
+ * length (`is_cut_alike`). */
 static void copy_pieces(const struct manifest_file *from,
                         const struct bitfield *have,
                         const struct manifest_file *to, struct bitfield *out,
@@ -91,7 +94,7 @@ static void copy_pieces(const struct manifest_file *from,
 static void end_loan(struct revert_loan *l)
 {
     if (l->storage != NULL) {
-        filecache_forget(l->storage); /* open for writing */
+        filecache_forget(l->storage); /* close its writable descriptors */
     }
     storage_unref(l->storage);
     manifest_free(l->source);
@@ -100,7 +103,9 @@ static void end_loan(struct revert_loan *l)
     *l = (struct revert_loan){0};
 }
 
-/* A content is fetched once, and copied to the other files that have it. */
+/* End the loan, and mark the fetched pieces as staged. Each content is fetched
+ * only once, so a complete file also becomes a source for others with the same
+ * content. */
 static void take_arrivals(struct revert *r, struct versionfiles *files)
 {
     const struct revert_loan *l = &r->loan;
@@ -143,11 +148,12 @@ static void find_staged(struct revert *r, const struct checkout *k)
             }
         }
     }
-    s->is_cancelled = NULL; /* a swarm may outlive it */
+    s->is_cancelled = NULL; /* a swarm's reference may outlive the flag */
     free(leaves);
 }
 
-/* Files of an earlier opening stay verified, unless the staging has gone. */
+/* Make `s` the revert's storage. Pieces from an earlier revert_open() stay
+ * verified, unless the staging has vanished since. */
 static int stage(struct revert *r, struct checkout *k, struct storage *s,
                  struct err *e)
 {
@@ -155,7 +161,7 @@ static int stage(struct revert *r, struct checkout *k, struct storage *s,
     const int rv = storage_begin(s, NULL, e);
 
     if (!is_first) {
-        filecache_forget(r->storage); /* open for writing */
+        filecache_forget(r->storage); /* close its writable descriptors */
         release(r->storage);
     }
     r->storage = s;
@@ -181,7 +187,8 @@ char *revert_choose_staging(const struct item_record *r)
                           r->listing.group, r->listing.by, r->name);
 }
 
-/* The steps of a killed run may be about a record that was replaced since. */
+/* Finish any interrupted plan, and forget the steps of earlier runs: those of a
+ * killed run may refer to a record that has been replaced since. */
 static int prepare(const struct apply_task *t, const char *path, struct err *e)
 {
     int rv = place_check_mounted(t->db, path, e);
@@ -194,7 +201,8 @@ static int prepare(const struct apply_task *t, const char *path, struct err *e)
     return rv;
 }
 
-/* The whole folder is published afterwards, with any damage to its rest. */
+/* The whole folder is published after a revert, which would include any damage
+ * to the files that were not reverted. */
 int revert_check_unchosen(const struct item_record *old,
                           const struct map *spared, struct err *e)
 {
@@ -314,8 +322,8 @@ void revert_lend(struct revert *r, const struct manifest *source,
     }
 }
 
-/* If copies of `files` would fill the disk, those in its trash are not staged:
- * the plan moves them back. */
+/* If copies of `files` would fill the disk, those that the trash on this disk
+ * has are not staged: the plan moves them back instead. */
 static void spare_room(const struct checkout *k, struct storage *s,
                        const struct bitfield *files)
 {
@@ -340,7 +348,8 @@ static void spare_room(const struct checkout *k, struct storage *s,
     }
 }
 
-/* Nothing is copied while a file has no source at all. */
+/* Copy the missing files into the staging. Nothing is copied as long as one of
+ * them has no source at all. */
 static int copy_missing(struct checkout *k, struct storage *s, struct err *e)
 {
     struct bitfield *files = choice_copy(k->missing);
@@ -396,7 +405,9 @@ int revert_finish(struct revert *r, struct checkout *k, char **notice,
                  : apply_staged(s, e);
     }
     filecache_forget(s);
-    if (plan_resume(k->db, k->record, NULL) == 0) { /* else it is needed */
+    /* Clean up, unless a plan that cannot be finished still needs the staging
+     * and the stored steps. */
+    if (plan_resume(k->db, k->record, NULL) == 0) {
         const int dir = storage_open_directory(s, NULL);
 
         if (bitfield_count(r->staged) == 0) {

@@ -22,16 +22,19 @@
 #include "util/text.h"
 #include "wire/manifest.h"
 
-/* A smaller item of which no copy is known is not worth a look at the trash. */
+/* The trash is not searched for an item smaller than this, unless a copy of it
+ * is known. */
 enum { TRASH_LEAST = 1 << 20 };
 
 struct source_search {
     struct storage *s;
-    struct map *roots; /* of the files that need a source -> first in `twins` */
-    void **twins;      /* for each file: the next with its root */
-    char *directory;   /* the last one that was looked into */
+    /* For the files that need a source: root -> the first slot in `twins`. */
+    struct map *roots;
+    void **twins;    /* for each file, the slot of the next with its root */
+    char *directory; /* the path that `dir` is open on */
     int dir;
-    bool has_first[UINT8_MAX + 1]; /* bytes of `roots`; spares most searches */
+    /* Which first bytes occur in `roots`. This saves most lookups. */
+    bool has_first[UINT8_MAX + 1];
 };
 
 static bool needs_source(const struct storage *s, size_t file)
@@ -40,7 +43,8 @@ static bool needs_source(const struct storage *s, size_t file)
            !storage_has_source(s, file);
 }
 
-/* Is there a file of at least `size` bytes? */
+/* Make `path` the source of `file` if it is a regular file of at least `size`
+ * bytes. Returns whether it is. */
 static bool offer(struct source_search *k, size_t file, const char *directory,
                   const char *path, uint64_t size)
 {

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: MIT */
-/* sources: for each file of a download, one on this computer that may have its
- * blocks. They are verified as a peer's are. In this order:
+/* sources: finds for each missing file of a download a file on this computer
+ * that may have its blocks. These are verified just as a peer's blocks are. In
+ * order of preference:
  *
- *   a file with the same root in one of the given copies
- *   one in the item's trash
- *   one in another item of the group (dedup_sources.h)
- *   the file at its path in a plain NAME.part, as another program leaves it
- *   the file that it replaces
+ *    a file with the same Merkle root in one of the given copies
+ *    such a file in the item's trash
+ *    such a file in another item of the group (dedup_sources.h)
+ *    the file at the same path in another program's plain NAME.part
+ *    the file that it replaces
  */
 #ifndef P2P_ENGINE_SOURCES_H
 #define P2P_ENGINE_SOURCES_H
@@ -18,7 +19,8 @@ struct item_record;
 struct profiledb;
 struct storage;
 
-/* Earlier `copies` are preferred. `dir` is the storage's directory. Worker. */
+/* Set the sources of `s`, the storage of the download `r`. `copies` are in
+ * order of preference. `dir` is the storage's open directory. Worker. */
 void sources_find(struct storage *s, int dir, struct profiledb *db,
                   const struct item_record *r, const struct filejob_wish *w,
                   const struct item_record *const *copies, size_t count);

@@ -40,32 +40,37 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-/* One opening. */
+/* The state of one call of storage_update_open(). */
 struct opener {
     struct profiledb *db;
     struct item_record *r;
     struct filejob_wish *w;
     struct err *e;
     int dir;
-    struct stat there;          /* what has its name */
-    bool is_new;                /* no row was about this version */
+    struct stat there;          /* of what lies at the download's path */
+    bool is_new;                /* the copy's row did not have this version */
     struct item_record **known; /* the item's other copies */
     size_t known_count;
-    struct item_record *newer; /* of those that it may not replace; or NULL */
+    /* Another copy, of a version that `r` may not replace; or NULL. */
+    struct item_record *newer;
     struct item_record *base;
-    /* The one of `known` that a follow rule has found here, or NULL. A rule
-     * names no files, so the new copy gets the selection of that one. */
+    /* The copy in `known` that seems to have been moved here, if a follow rule
+     * has found it; or NULL. A rule names no files, so the new copy gets that
+     * copy's selection. */
     const struct item_record *moved;
     struct file_selection *filter_changes;
-    bool had_base;          /* one that is passed over */
-    bool is_found, is_sure; /* of the base */
+    bool had_base; /* a stored base of another version was passed over */
+    /* is_found: base_find() has identified the base on disk. is_sure: as in
+     * struct apply_task. */
+    bool is_found, is_sure;
     struct apply_result survey;
 };
 
 /* ---- The choice --------------------------------------------------------- */
 
-/* Was all wanted in the nearest directory above `path` that `old` has, and not
- * just because it all `matched` a pattern? Excluded files do not count. */
+/* Whether a file at `path` is selected because of its directory, the nearest
+ * one above it that `old` has. That is so if all files in it were wanted, and
+ * not just because each `matched` a pattern. Excluded files do not count. */
 static bool is_in_choice(const struct manifest *old,
                          const struct bitfield *wanted,
                          const struct bitfield *matched,
@@ -100,7 +105,8 @@ static struct bitfield *match_patterns(const struct item_record *r,
                                : bitfield_new((uint32_t)m->file_count);
 }
 
-/* Choices add up, as they do for one version. */
+/* Add the selection of `old` to that of `r`. Selections add up across versions,
+ * as they do within one version. */
 static void inherit_choice(struct item_record *r, const struct item_record *old)
 {
     const struct bitfield *wanted = old->chosen;
@@ -197,8 +203,8 @@ void storage_update_inherit_choice(struct item_record *r,
     apply_filter(r, old, NULL);
 }
 
-/* Files that the user has deleted, and does not ask for now, leave the choice.
- */
+/* Unselect the missing files that are not `asked` for now, so that files which
+ * the user has deleted do not come back. */
 static void drop_deleted(struct item_record *r, struct bitfield *missing,
                          const struct bitfield *asked)
 {
@@ -215,7 +221,8 @@ static void drop_deleted(struct item_record *r, struct bitfield *missing,
 
 /* ---- The base ----------------------------------------------------------- */
 
-/* Only its author's later version changes a copy. */
+/* Whether the download may replace the copy `old`: it must be the same version,
+ * or a later one that is signed by its author. */
 static bool may_replace(const struct opener *o, const struct item_record *old)
 {
     return item_is_one_version(old, o->r) ||
@@ -236,7 +243,8 @@ static void add_known(void *opener, struct item_record *r)
     o->known[o->known_count++] = r;
 }
 
-/* Leaves those in w->others whose place is missing. */
+/* Load the item's other copies and bases. Afterwards w->others has only the
+ * rows whose path is missing. */
 static void load_known(struct opener *o)
 {
     size_t missing = 0;
@@ -257,7 +265,8 @@ static void load_known(struct opener *o)
     item_base_each(o->db, o->r, add_known, o);
     if (o->r->role == INDEX_FURTHER && o->w->previous != NULL &&
         o->w->previous->complete) {
-        struct item_record *other; /* the disk that was here before */
+        /* The base of the disk that was here before. */
+        struct item_record *other;
 
         if (item_base_load(o->db, o->r->copy, &other) == 0) {
             add_known(o, other);
@@ -292,13 +301,15 @@ static int survey(struct opener *o)
     return o->base != NULL ? apply_survey(&task, &o->survey, o->e) : 0;
 }
 
-/* That of a further copy is only a hint, since its disk may be another. */
+/* Whether a row vouches for what is at the path. The row of a secondary copy is
+ * only a hint, since another disk may be mounted there. */
 static bool has_row(const struct opener *o)
 {
     return o->w->previous != NULL && o->r->role == INDEX_MAIN;
 }
 
-/* Its staging shows that this is still the disk for which --adopt was given. */
+/* Whether an --adopt was begun here. Its staging shows that this is still the
+ * disk for which that option was given. */
 static bool is_adoption_begun(const struct opener *o,
                               const struct item_record *base)
 {
@@ -308,8 +319,10 @@ static bool is_adoption_begun(const struct opener *o,
            place_exists(o->r->directory, o->r->staging);
 }
 
-/* A row vouches for its place, but `follow` enters no directory that has taken
- * the place of a folder. An editor drops the mark of a single file. */
+/* Whether whatever is at the path may be taken for the copy unchecked. A row
+ * vouches for its path, but a follow rule must not write into another directory
+ * that has replaced the folder. A single file cannot be checked by its mark,
+ * since editors drop that. */
 static bool is_sure_of(const struct opener *o, const struct item_record *base)
 {
     const bool is_folder = base->manifest->is_directory;
@@ -328,7 +341,8 @@ static bool is_sure_of(const struct opener *o, const struct item_record *base)
            (base->complete ? o->r->mode != ITEM_FOLLOW : base->is_adopted);
 }
 
-/* As when two disks take turns, or an older backup was put back. */
+/* Whether the mark on disk names another version than the base does, as when
+ * two disks are used in turn, or an older backup was restored. */
 static bool is_other_version(const struct opener *o)
 {
     static const uint8_t unfinished[XATTR_TAG_VERSION];
@@ -356,7 +370,9 @@ static void identify_base(struct opener *o)
     }
 }
 
-/* 0 also when it has none, or something else lies there now. */
+/* Start from the stored base, if it still describes what is at the path.
+ * Returns 0 with o->base NULL if there is none, or something else is there
+ * now. */
 static int try_stored_base(struct opener *o, bool is_absent)
 {
     struct item_record *previous = o->w->previous;
@@ -461,7 +477,8 @@ static void find_kept(const struct opener *o, const struct item_record *other,
     map_free(list, free);
 }
 
-/* A new copy that holds kept files of another is that archive on a new disk. */
+/* Returns the list of other copies' kept files that a new copy has too. If
+ * there are any, it is the same archive on a new disk. */
 static struct map *find_archive(const struct opener *o)
 {
     const bool is_new = o->w->previous == NULL && !o->had_base &&
@@ -499,7 +516,8 @@ static int search_base(struct opener *o)
     }
     o->is_found = o->is_sure = true;
     o->r->is_original |= o->r->entry == ITEM_ENTER_WHOLE && !is_ours;
-    if (is_ours && !o->is_new) { /* a kill came right after the rename */
+    /* The last run was killed right after the download's final rename. */
+    if (is_ours && !o->is_new) {
         o->base->is_adopted = o->r->is_adopted;
     }
     return survey(o);
@@ -522,7 +540,7 @@ static int find_base(struct opener *o)
     if (o->w->previous != NULL) {
         o->r->is_shared |= o->w->previous->is_shared;
     }
-    o->r->entry = ITEM_ENTER_COPY; /* of the next opening */
+    o->r->entry = ITEM_ENTER_COPY; /* for the next opening */
     o->w->has_moved = o->is_found;
     return rv;
 }
@@ -536,7 +554,8 @@ static int check_name(const char *name, struct err *e)
                : err_set(e, P2P_EINVAL, _("this cannot be the name of a file"));
 }
 
-/* Its name is final now. A new copy takes no row from another version. */
+/* Derive the copy's key from its name, which is final now. Fails if a row has
+ * that key, since a new copy must not take over another version's row. */
 static int claim_key(struct opener *o, const char *asked)
 {
     struct item_record *r = o->r;
@@ -556,8 +575,9 @@ static int claim_key(struct opener *o, const char *asked)
                : 0;
 }
 
-/* One inside the folder has moved with it. One beside it that could never be
- * made is given up. */
+/* Choose the staging. An earlier one beside the item is used again, unless it
+ * was never created and the staging now belongs inside the folder. One inside
+ * the folder has moved with it, so its path is derived anew. */
 static char *choose_staging(const struct item_record *r,
                             const struct item_record *previous)
 {
@@ -578,7 +598,7 @@ static int open_directory(struct opener *o)
     struct item_record *r = o->r;
     const struct item_record *previous = o->w->previous;
     char *asked = mem_strdup(r->file_name);
-    /* The item's own name may get a stand-in. */
+    /* The item's own name needs no check here, since it can be escaped. */
     int rv = strcmp(asked, naming_usual(r->manifest)) == 0
                  ? 0
                  : check_name(asked, o->e);
@@ -622,7 +642,7 @@ static bool has_staging(const struct storage *s, int dir)
                 : S_ISREG(status.st_mode) && status.st_nlink == 1);
 }
 
-/* `revert --local` has put the files of another version at its place. */
+/* Whether `revert --local` has put the files of another version at the path. */
 static bool is_reverted(const struct opener *o)
 {
     return o->r->mode == ITEM_FOLLOW && o->base->complete &&
@@ -638,7 +658,8 @@ static struct storage *make_storage(struct opener *o)
         .wanted = item_record_copy(r),
         .base = o->base,
         .is_sure = o->is_sure,
-        /* Its row replaces one after the staging. */
+        /* A row that replaces an earlier one is stored only after the staging
+         * is set up, so always flush. */
         .changes = o->w->previous != NULL ? UINT64_MAX : 0};
 
     s->ops = &storage_update_ops;
@@ -646,7 +667,8 @@ static struct storage *make_storage(struct opener *o)
     s->has_base = o->base != NULL;
     s->is_update =
         s->has_base && (!item_is_one_version(o->base, r) || is_reverted(o));
-    s->may_clone = r->mode < ITEM_REPAIR; /* or it shares the bad extents */
+    /* A repair must not clone, or the new file would share the bad extents. */
+    s->may_clone = r->mode < ITEM_REPAIR;
     item_mark(r, &s->mark);
     s->was_begun = has_staging(s, o->dir);
     s->chosen = bitfield_new((uint32_t)r->manifest->file_count);
@@ -657,7 +679,9 @@ static struct storage *make_storage(struct opener *o)
     if (s->has_base) {
         storage_update_take(s, &o->survey);
     }
-    if (o->is_found) { /* whoever made them may not have synced */
+    /* The program that wrote the files that we found may not have synced
+     * them. */
+    if (o->is_found) {
         bitfield_copy(s->dirty, s->placed);
     }
     for (uint32_t i = 0; i < r->manifest->file_count; i++) {
@@ -672,7 +696,9 @@ static struct storage *make_storage(struct opener *o)
     return s;
 }
 
-/* What the user has stopped gives nothing that he has not asked for. */
+/* List the copies that may be sources, in order of preference. A copy of
+ * another version that the user has stopped is left out, so that it supplies
+ * nothing that was not asked for. */
 static void find_sources(const struct opener *o, struct storage *s)
 {
     const struct item_record **copies =
@@ -694,7 +720,8 @@ static void find_sources(const struct opener *o, struct storage *s)
             copies[count++] = r;
         }
     }
-    if (o->newer != NULL && o->r->mode == ITEM_REPAIR) { /* of an old backup */
+    /* The repair of an old backup may also use a newer copy. */
+    if (o->newer != NULL && o->r->mode == ITEM_REPAIR) {
         copies[count++] = o->newer;
     }
     sources_find(s, o->dir, o->db, o->r, o->w, copies, count);
@@ -727,7 +754,8 @@ static struct mass_loss measure_loss(const struct manifest *good,
     return masschange_loss(&counts);
 }
 
-/* Does the update of the original `old` undo a mass change from here? */
+/* If this computer has published a mass change, record whether this update of
+ * the original `old` undoes it. */
 static void note_undoing(const struct opener *o, const struct item_record *old)
 {
     const struct listing *item = &old->listing;
@@ -749,7 +777,8 @@ static void note_undoing(const struct opener *o, const struct item_record *old)
     manifest_free(good);
 }
 
-/* Before their rows and bases go. */
+/* Add the earlier versions to the history, before their rows and bases are
+ * dropped. */
 static void keep_versions(const struct opener *o)
 {
     const struct item_record *old =

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* storage_update: the storage of a download, which brings its place from what
- * lies there, the base, to the wanted version. Its placed files are those that
- * are there already, and storage_finish() ends in apply_update(). With nothing
- * at the place, that is one rename. For workers.
- */
+/* storage_update: the storage of a download, which updates its path from what
+ * lies there (the base) to the wanted version. Files that are there already
+ * count as placed, and storage_finish() ends in apply_update(). With nothing at
+ * the path, it ends in a single rename. For workers. */
 #ifndef P2P_ENGINE_STORAGE_UPDATE_H
 #define P2P_ENGINE_STORAGE_UPDATE_H
 
@@ -17,7 +16,10 @@ struct item_record;
 struct profiledb;
 struct storage;
 
-/* A filejob_opener. A new record gets its names, and the choice of its base. */
+/* The filejob_opener for downloads: finds the base, the missing files and their
+ * local sources, and creates the storage. A new record `r` gets its local
+ * names, and inherits the selection of its base. Returns 0 or a negative error
+ * code. */
 int storage_update_open(struct profiledb *db, struct item_record *r,
                         struct filejob_wish *w, struct storage **out,
                         struct err *e);
@@ -26,26 +28,30 @@ int storage_update_open(struct profiledb *db, struct item_record *r,
 void storage_update_inherit_choice(struct item_record *r,
                                    const struct item_record *old);
 
-/* After storage_finish(): false when the disk has changed meanwhile, so that
- * more must be downloaded. Any thread. */
+/* After storage_finish(): false if files on disk have changed meanwhile, so
+ * that more must be downloaded. Any thread. */
 bool storage_update_is_done(const struct storage *s);
 
-/* Is one stored for it? Any thread, after storage_finish(). */
+/* Whether a base is stored for this download. Any thread, after
+ * storage_finish(). */
 bool storage_update_has_base(const struct storage *s);
 
-/* False unless it has replaced another version. Any thread, after
+/* If the download has replaced another version, returns true, with the
+ * differences in `out` and that version's hash in `base`. Any thread, after
  * storage_finish(). */
 bool storage_update_changes(const struct storage *s, struct diff_counts *out,
                             uint8_t base[32]);
 
-/* The files that their author deleted, and that went to the trash. Likewise. */
+/* How many files went to the trash because their author deleted them. Any
+ * thread, after storage_finish(). */
 unsigned storage_update_removed(const struct storage *s);
 
 /* The size of the files that an update is to replace or remove. Worker. */
 uint64_t storage_update_dropped_bytes(const struct storage *s);
 
-/* What the user is to be told about his own files, once; free(). Or NULL. Any
- * thread. With a notice, `is_conflict` (may be NULL) says if he has edited. */
+/* Take the pending message about the user's own files, for free(); NULL if
+ * there is none. With a message, `is_conflict` (may be NULL) says whether it is
+ * about edits by the user. Any thread. */
 char *storage_update_take_notice(struct storage *s, bool *is_conflict);
 
 #endif /* P2P_ENGINE_STORAGE_UPDATE_H */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* storage_update_internal: what the files of storage_update.h share. */
+/* storage_update_internal: the state behind storage_update.h, shared by
+ * storage_update.c, storage_update_ops.c and revert.c. */
 #ifndef P2P_ENGINE_STORAGE_UPDATE_INTERNAL_H
 #define P2P_ENGINE_STORAGE_UPDATE_INTERNAL_H
 
@@ -12,24 +13,26 @@ struct apply_result;
 
 struct storage_update {
     struct profiledb *db;
-    struct item_record *wanted, *base; /* the latter: NULL for nothing */
-    char *notice; /* these three under the storage's lock */
+    struct item_record *wanted, *base; /* NULL `base`: nothing was there */
+    char *notice; /* this and the next two: guarded by the storage's lock */
     bool is_conflict;
     unsigned trashed;
-    unsigned rescues;               /* under its claim_lock */
-    uint64_t changes;               /* of the profile, with its row */
+    unsigned rescues; /* guarded by the storage's claim_lock */
+    /* A value of profiledb_changes() that includes the copy's row. The database
+     * must be durable up to it before the final rename. */
+    uint64_t changes;
     bool is_sure;                   /* as in struct apply_task */
-    const struct bitfield *omitted; /* likewise; borrowed */
-    const struct map *spared;       /* the same */
-    char **trashed_at;              /* the same, but owned */
+    const struct bitfield *omitted; /* as there; borrowed */
+    const struct map *spared;       /* as there; borrowed */
+    char **trashed_at;              /* as there; owned */
     bool is_done;
-    struct diff_counts changed; /* since the base, once it is done */
+    struct diff_counts changed; /* the diff from the base, once `is_done` */
     unsigned removed;           /* as in struct apply_result */
 };
 
 extern const struct storage_ops storage_update_ops;
 
-/* Note which files are in place, and what is to be told. */
+/* Copy from `result` which files are in place, and the notice for the user. */
 void storage_update_take(struct storage *s, const struct apply_result *result);
 
 #endif /* P2P_ENGINE_STORAGE_UPDATE_INTERNAL_H */

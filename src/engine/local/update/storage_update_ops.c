@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* storage_update_ops: what the storage of a download does with its staging and
- * its base once it is open; declared in storage_update.h. */
+/* storage_update_ops: the storage_ops of an open download, which manage its
+ * staging and apply it to the base, and the queries of storage_update.h about
+ * the result. */
 #include "config.h"
 
 #include "engine/local/update/storage_update.h"
@@ -34,7 +35,9 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-enum { RESCUES_MAX = 5 /* then somebody writes to it all the time */ };
+/* After this many rescues beyond one for each file, fail: some program keeps
+ * writing to the staging. */
+enum { RESCUES_MAX = 5 };
 
 void storage_update_take(struct storage *s, const struct apply_result *result)
 {
@@ -89,7 +92,7 @@ static int stage(struct storage *s, int dir,
     rv = storage_stage(s, dir, e);
     if (rv == 0 && s->has_base &&
         (s->m->is_directory || access(s->path, F_OK) == 0)) {
-        attributes_make_private(dir, s->part); /* the copy may be */
+        attributes_make_private(dir, s->part); /* as the copy may be private */
     }
     return rv == 0 ? storage_check_size(s, dir, e) : rv;
 }
@@ -111,17 +114,18 @@ static int apply_to_base(struct storage *s, struct err *e)
         }
     }
     pthread_mutex_unlock(&s->lock);
-    filecache_forget(s); /* open for writing */
+    filecache_forget(s); /* close its writable descriptors */
     rv = apply_update(&task, built, &result, e);
     if (rv == 0) {
         u->is_done = bitfield_count(result.missing) == 0;
         u->removed = result.removed;
         storage_update_take(s, &result);
-        versions_add(/* its age is that of its trash */
-                     u->db,
-                     (struct signed_manifest){&u->base->listing,
-                                              u->base->manifest},
-                     (struct signed_manifest){&u->wanted->listing, s->m});
+        /* Renew the age of the old version, so that it counts from the time at
+         * which its files went to the trash. */
+        versions_add(
+            u->db,
+            (struct signed_manifest){&u->base->listing, u->base->manifest},
+            (struct signed_manifest){&u->wanted->listing, s->m});
     }
     if (u->is_done && s->m->is_directory) {
         masschange_review(u->db,
@@ -147,8 +151,9 @@ static int apply(struct storage *s, struct err *e)
 
     if (u->base == NULL && bitfield_is_full(s->chosen) &&
         item_is_whole(u->wanted)) {
-        if (profiledb_durable(u->db) <
-            u->changes) { /* or a kill would leave it as somebody's own */
+        /* Commit the row before the rename, or after a kill the download would
+         * be taken for the user's own files. */
+        if (profiledb_durable(u->db) < u->changes) {
             (void)profiledb_flush(u->db, NULL);
         }
         return 1;
@@ -156,14 +161,15 @@ static int apply(struct storage *s, struct err *e)
     if (u->base == NULL && lstat(s->path, &status) == 0) {
         return err_set(e, P2P_EEXIST, _("%s exists already"), s->path);
     }
-    if (u->base == NULL) { /* the plan commits it */
+    if (u->base == NULL) { /* the plan commits this base */
         u->base = base_empty(u->wanted);
         item_base_save(u->db, u->base);
     }
     return apply_to_base(s, e);
 }
 
-/* A block of zeros is one that was never written. */
+/* Whether a piece has a block of zeros, which is taken for one that was never
+ * written. */
 static bool has_gap(uint8_t (*leaves)[32], uint32_t length)
 {
     static const uint8_t zeros[MERKLE_BLOCK];
@@ -183,8 +189,9 @@ static bool has_gap(uint8_t (*leaves)[32], uint32_t length)
     return false;
 }
 
-/* A kill within a write of ours leaves no sign either, but then each piece is
- * verified or unfinished. */
+/* Whether another program has written to the staged file `f`. A kill during one
+ * of our own writes also leaves a file without the sign of guard.h, but then
+ * each piece either has the right hash or is unfinished. */
 static bool has_foreign_piece(struct storage *s, const struct manifest_file *f)
 {
     uint8_t(*leaves)[32] =

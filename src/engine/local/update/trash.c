@@ -42,10 +42,12 @@
 #include "util/text.h"
 
 enum {
-    RACE_TRIES = 16, /* against the jobs of other copies */
+    RACE_TRIES = 16, /* retries in races with the jobs of other copies */
     DAY_S = 86400,
-    AWAY_S = 30 * DAY_S, /* then a disk does not come back */
-    LOSS_S = 30 * DAY_S, /* for which deleted archived files are reported */
+    /* A bin whose disk is missing is forgotten this long after it has
+     * expired. */
+    AWAY_S = 30 * DAY_S,
+    LOSS_S = 30 * DAY_S, /* how long deleted archived files are reported */
 };
 
 static const char loss_key[] = "archive loss"; /* in the table meta */
@@ -218,7 +220,8 @@ static bool concerns(struct profiledb *db, const struct bin *b,
     return is;
 }
 
-/* The bins of the copies at `path`; for "", those of all disks that answer. */
+/* Load the bins that may have files at or below `path`. For "", load those of
+ * all disks that respond. */
 static struct bins load_near(struct profiledb *db, const char *path)
 {
     struct bins list = trash_load(db, "");
@@ -261,8 +264,8 @@ void trash_lock_place(struct keylock *l, struct profiledb *db,
     trash_free_bins(list);
 }
 
-/* Lock a listed bin, and read its row again. False, with no lock, if it is
- * gone. */
+/* Lock a bin that was loaded earlier, and read its row again. Returns false,
+ * without the lock, if the bin is gone. */
 static bool lock_bin(struct keylock *l, struct profiledb *db, struct bin *b)
 {
     struct bins now;
@@ -289,7 +292,9 @@ static bool lock_bin(struct keylock *l, struct profiledb *db, struct bin *b)
 
 /* ---- Directories -------------------------------------------------------- */
 
-/* A rename between two mounts fails before it looks for its file. */
+/* Whether files can be renamed from directory `a` to `b`. The probe renames a
+ * file that does not exist: between two mounts, that fails with EXDEV before
+ * the file is looked up. */
 static bool is_one_disk(const char *a, const char *b)
 {
     char *from = mem_printf("%s/" EXCLUSION_TRASH "-probe", a);
@@ -362,7 +367,8 @@ int trash_make(struct profiledb *db, const struct item_record *r, char **place,
     trash_today(date);
     random_fill(&random, sizeof random);
     *place = mem_printf("%s/%s-%08x", top, date, (unsigned)random);
-    /* Another copy's last bin may take `top` along meanwhile. */
+    /* Retry, since deleting another copy's last bin may remove `top`
+     * meanwhile. */
     for (int i = 0; i < RACE_TRIES && rv == P2P_ENOENT; i++) {
         rv = make_place(top, *place);
     }
@@ -380,8 +386,9 @@ int trash_make(struct profiledb *db, const struct item_record *r, char **place,
     return rv;
 }
 
-/* The bytes below `path`, which is "" or "/...". Its files go to `out`; without
- * that, empty directories are deleted. */
+/* Returns the bytes below `path` in the bin, which is "" or "/...". Adds a row
+ * for each file to `out`. If `out` is NULL, it deletes empty directories
+ * instead. */
 static uint64_t walk(const struct bin *b, int parent, const char *name,
                      const char *path, struct rows *out)
 {
@@ -437,7 +444,7 @@ static void forget(struct profiledb *db, struct bin *b)
     free(top);
 }
 
-/* The user may have deleted some of it. */
+/* Measure a bin again, since the user may have deleted some of it. */
 static void trash_count(struct profiledb *db, struct bin *b)
 {
     const uint64_t bytes = walk(b, AT_FDCWD, b->place, "", NULL);
@@ -506,7 +513,7 @@ static void note_plan(void *arg, const struct profiledb_row *row)
     }
 }
 
-/* An interrupted plan still needs its directory. */
+/* Whether an interrupted plan still needs this bin. */
 static bool is_in_use(struct profiledb *db, const struct bin *b)
 {
     const char *place = b->place;
@@ -734,7 +741,8 @@ static int by_path(const void *a, const void *b)
     return strcmp(x->path, y->path);
 }
 
-/* False if a bin was deleted meanwhile, or has followed its disk elsewhere. */
+/* Returns false if a bin was deleted meanwhile, or has moved with its disk, so
+ * that the list may be incomplete. */
 static bool list_bins(struct profiledb *db, const char *path, struct rows *out)
 {
     struct map *held = map_new();
@@ -785,7 +793,7 @@ void trash_list(struct profiledb *db, struct rows *out)
     trash_list_near(db, "", out);
 }
 
-/* False when nothing of it is at or below `e->path`. */
+/* Returns false if the bin has no file at or below `e->path`. */
 static bool empty_bin(struct profiledb *db, struct bin *b,
                       struct trash_emptying *e)
 {
@@ -813,7 +821,8 @@ static bool empty_bin(struct profiledb *db, struct bin *b,
         } else if (!e->takes_own &&
                    !trash_roots_is_published(roots, row->place +
                                                         strlen(b->place) + 1)) {
-            /* Scripts expect a date in this answer, also for own work. */
+            /* Scripts expect a date in this answer, even for the user's own
+             * files, which never expire. */
             row->until = until(b);
             *(struct row_trash *)rows_add(e->spared) = *row;
             *row = (struct row_trash){0};

@@ -1,13 +1,18 @@
 /* SPDX-License-Identifier: MIT */
-/* trash: what updates have replaced or removed. Each update has a directory,
- * with a row in the table `trash`; the files have their old paths below it.
+/* trash: keeps the files that updates have replaced or removed, until they
+ * expire. Each update has its own directory, a "bin", with a row in the table
+ * `trash`. The files have their old paths below it:
  *
- *   STATE/trash/DATE-RANDOM/NAME/...           or, on another file system,
- *   DIRECTORY/.p2ptui-trash/DATE-RANDOM/NAME/...
+ *    STATE/trash/DATE-RANDOM/NAME/...           or, on another file system,
+ *    DIRECTORY/.p2ptui-trash/DATE-RANDOM/NAME/...
  *
  * A folder that is a file system of its own has .p2ptui-trash inside.
  *
- * A row in the table `copies` has the roots of those files.
+ * For each bin, a row in the table `copies` has the Merkle roots of its files.
+ *
+ * "Thinning" deletes the short-lived revisions of a large file early. In a copy
+ * with --keep, only revisions of edited files expire; its other files in the
+ * trash are "archived".
  *
  * The functions are for workers, unless they say otherwise.
  */
@@ -25,23 +30,24 @@ struct keylock;
 struct profiledb;
 struct rows;
 
-/* The settings, for the whole process; any thread. Days that the user has
- * chosen hold for every file: nothing is thinned. */
+/* The settings, for the whole process; any thread. If the user has set the days
+ * (`is_explicit`), they hold for every file, and nothing is thinned. */
 void trash_set_days(unsigned days, bool is_explicit);
-bool trash_keeps_nothing(void);  /* 0 days */
-int64_t trash_next_expiry(void); /* of a file that enters it now */
+bool trash_keeps_nothing(void);  /* the period is 0 days */
+int64_t trash_next_expiry(void); /* for a file that is trashed now */
+/* Whether trash_make_room() may delete files before they expire. */
 void trash_set_yielding(bool lets_oldest_go);
 
-/* The setting by which archived files can be deleted after all, or NULL. In a
- * copy with --keep, only revisions of edited files expire; the other files in
- * its trash are archived. */
+/* The name of the setting that lets archived files be deleted after all, or
+ * NULL if none does. */
 const char *trash_archive_override(void);
 
 /* How many archived files those settings have deleted. The count returns to 0
  * after 30 days without a deletion. Any thread. */
 uint32_t trash_count_lost(struct profiledb *db);
 
-/* Each bin with archived files. `home` is the copy's directory, and `disk_size`
+/* trash_each_archive() calls `found` for each bin with archived files, unless
+ * the user has set the days. `home` is the copy's directory, and `disk_size`
  * the size of the bin's disk. Any thread. */
 struct trash_archive {
     const char *home, *group, *name;
@@ -51,62 +57,79 @@ typedef void (*trash_archive_cb)(void *arg, const struct trash_archive *a);
 void trash_each_archive(struct profiledb *db, trash_archive_cb found,
                         void *arg);
 
-/* Bytes from items at or below `directory`; any thread. */
+/* The bytes in the trash that came from items at or below `directory`. Any
+ * thread. */
 uint64_t trash_size(struct profiledb *db, const char *directory);
 
-/* If the setting allows, delete the oldest of those until `bytes` are free,
- * archived files last and only if that is enough. NULL: of all items on the
- * disk of `disk`. Returns the bytes that remain, or 0 if any are archived. */
+/* If the setting allows it, delete the oldest files of the items at or below
+ * `directory` until `bytes` are freed. If `directory` is NULL, take those of
+ * all items on the same disk as the path `disk`. Archived files go last, and
+ * only if that frees enough. Returns the bytes that these items still have in
+ * the trash, or 0 if any of them are archived. */
 uint64_t trash_make_room(struct profiledb *db, const char *directory,
                          const char *disk, uint64_t bytes);
 
-/* Once at each start, before any other call; any thread. `has_history`: more
- * than the trash depends on its clock. */
+/* Start the trash's clock: once at each start, before any other call; any
+ * thread. `has_history`: a history (versions.h) exists, which expires by the
+ * same clock. */
 void trash_start(struct profiledb *db, bool has_history);
+/* Whether the trash's period has passed since `since_ms`. */
 bool trash_is_expired(int64_t since_ms);
+/* Delete the files that have expired. */
 void trash_expire(struct profiledb *db);
 
-/* After files were moved out to the copy at `path`. */
+/* Update the stored sizes, after files were moved back from the trash to the
+ * copy at `path`. */
 void trash_recount(struct profiledb *db, const char *path);
 
-/* ROWS_TRASH, newest first. */
+/* Initialise `out` with ROWS_TRASH rows for all files, newest first. Expired
+ * files are deleted before that. */
 void trash_list(struct profiledb *db, struct rows *out);
 
 /* The files that a `restore` brings back. */
 struct trash_choice {
     struct trash_return {
-        char *place;       /* in the trash */
-        char *path;        /* where it goes */
-        size_t top_length; /* links are followed only in so much of `path` */
-        char *bin;         /* the directory of its update */
+        char *place; /* its path in the trash */
+        char *path;  /* where it goes */
+        /* Symbolic links are followed only in this many bytes of `path`. */
+        size_t top_length;
+        char *bin; /* the directory of its update */
     } * files;
     size_t count;
-    char *where;    /* the path of them all */
-    unsigned older; /* contents of those files that stay */
+    char *where;    /* the common destination of all files */
+    unsigned older; /* older revisions of them, which stay in the trash */
 };
 
-/* Choose the newest file that was at `path` or lies there in the trash, or all
- * below it. `to` may be NULL. trash_choice_close() follows in any case. */
+/* Choose the files to restore. `path` is the former path of a file or
+ * directory, or the path of a file in the trash. Of each file the newest
+ * revision is chosen. `to` is another destination, or NULL. Returns 0, or
+ * P2P_ENOENT if nothing matches. Call trash_choice_close() in either case. */
 int trash_choose(struct profiledb *db, const char *path, const char *to,
                  struct trash_choice *out, struct err *e);
 void trash_choice_close(struct trash_choice *c); /* any thread */
 
-/* Nothing is overwritten. Returns the first error; the other files move all the
- * same. Needs the lock of the copy that they go into. */
+/* Move the files out of the trash, overwriting nothing. Returns 0 or the first
+ * error; the other files are still moved. The caller holds the lock of the copy
+ * that they go into. */
 int trash_restore(struct profiledb *db, const struct trash_return *files,
                   size_t count, struct err *e);
 
+/* The arguments and results of trash_empty(), which deletes files at once. */
 struct trash_emptying {
     const char *path; /* as for trash_choose(); "": all */
-    bool takes_own;   /* also what is of no version */
+    /* Also delete files that belong to no version, and may be the user's
+     * own. */
+    bool takes_own;
     uint64_t freed;
     unsigned archived;   /* archived files among the deleted ones */
-    struct rows *spared; /* ROWS_TRASH */
-    struct err *err;     /* the last failure; the other files go all the same */
+    struct rows *spared; /* gets the files that only `takes_own` deletes */
+    struct err *err; /* the last failure; the other files are still deleted */
 };
 void trash_empty(struct profiledb *db, struct trash_emptying *e);
 
-/* The files that versions of this item have left there. Some may be gone. */
+/* Call `found` for each non-empty file that an update of this item has put into
+ * the trash, with its bin (`place`) and its path there. Some of the files may
+ * be gone. */
 typedef void (*trash_root_cb)(void *arg, const uint8_t *root, const char *place,
                               const char *path);
 void trash_each_root(struct profiledb *db, const struct item_record *r,
@@ -114,11 +137,12 @@ void trash_each_root(struct profiledb *db, const struct item_record *r,
 
 /* ---- Filling it, under its lock ------------------------------------------ */
 
-/* Lock what the item `name` in the directory `home` has in the trash, until
- * keylock_release(). The expiry has no lock of the copy, and needs this one. */
+/* Lock the bins of the item `name` in the directory `home`, until
+ * keylock_release(). Expiry does not take the copy's lock, so this one is
+ * needed to keep it out. */
 void trash_lock(struct keylock *l, const char *home, const char *name);
 
-/* The same for the copy that has made the directory `place`. */
+/* The same for the copy that the bin `place` belongs to. */
 void trash_lock_place(struct keylock *l, struct profiledb *db,
                       const char *place);
 
@@ -126,22 +150,25 @@ enum { TRASH_DATE_MAX = 16 };
 
 void trash_today(char date[TRASH_DATE_MAX]); /* needs no lock */
 
-/* A new directory; free() `*place`, also after an error. */
+/* Create a bin for `r`, and return its path in `*place`. Returns 0 or a
+ * negative error code. The caller frees `*place`, also after an error. */
 int trash_make(struct profiledb *db, const struct item_record *r, char **place,
                struct err *e);
 
-/* Keep the roots of the files that these steps (planfile.h) may move there. */
+/* Store the Merkle roots of the files that these steps (planfile.h) may move to
+ * the bin `place`. */
 void trash_note_roots(struct profiledb *db, const struct item_record *r,
                       const char *place, const struct buf *steps);
 
-/* -1 with errno, also while the disk of `home` is away. */
+/* Open the bin `place` of a copy in `home`. Returns an O_PATH descriptor, or -1
+ * with errno, also while the disk of `home` is not mounted. */
 int trash_open(const char *place, const char *home);
 
-/* Thin the earlier ones, count what it holds, and delete it if that is nothing.
- */
+/* Finish a bin that was just filled: thin the earlier bins, store its size, and
+ * delete it if it is empty. */
 void trash_settle(struct profiledb *db, const char *place);
 
-/* Store its size, and which of its files --keep archives. */
+/* Store the size of the bin `place`, and which of its files --keep archives. */
 void trash_count_place(struct profiledb *db, const char *place);
 
 #endif /* P2P_ENGINE_TRASH_H */

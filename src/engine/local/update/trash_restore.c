@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* trash_restore: files go from the trash back to a place; declared in trash.h.
- */
+/* trash_restore: moves files back out of the trash; declared in trash.h. */
 #include "config.h"
 
 #include <errno.h>
@@ -26,7 +25,8 @@
 #include "util/spelling.h"
 #include "util/text.h"
 
-/* Those above `place` have the attributes that they had in the copy. */
+/* Create the directories above `path`. They get the attributes of those above
+ * `place` in the trash, which are the ones that they had in the copy. */
 static void restore_parents(const char *place, int dir, const char *path)
 {
     size_t cut = strlen(place);
@@ -109,7 +109,8 @@ int trash_restore(struct profiledb *db, const struct trash_return *files,
     return rv;
 }
 
-/* Rows come newest first, so the search goes on where the last one ended. */
+/* Find the bin of a row. Rows come newest first, so the search continues where
+ * the last one ended. */
 static const struct bin *find_bin(struct bins *list,
                                   const struct row_trash *row)
 {
@@ -135,7 +136,8 @@ static void add_file(struct trash_choice *c, const struct bin *b,
         .bin = mem_strdup(b->place)};
 }
 
-/* As with mv, a directory that exists takes it under its old name. */
+/* As with mv, if `to` is a directory, the file goes into it under its old
+ * name. */
 static char *destination(const char *path, const char *to)
 {
     struct stat status;
@@ -147,7 +149,8 @@ static char *destination(const char *path, const char *to)
                : mem_strdup(to);
 }
 
-/* Could `typed` be `path` as a terminal shows it, or as a keyboard gives it? */
+/* Whether `typed` could be `path` as a terminal shows it, or in an equivalent
+ * spelling, as a keyboard may produce it. */
 static bool is_spelled(const char *path, const char *typed)
 {
     char *shown = text_safe_string(path);
@@ -158,7 +161,9 @@ static bool is_spelled(const char *path, const char *typed)
     return result;
 }
 
-/* The only file that is meant, else `typed`, which is taken over. */
+/* If `typed` matches nothing exactly, but is another spelling of just one path
+ * in the trash, returns that path; otherwise `typed`. Takes over `typed`, and
+ * the caller frees the result. */
 static char *respell(const struct rows *rows, char *typed)
 {
     const char *found = NULL;
@@ -182,7 +187,8 @@ static char *respell(const struct rows *rows, char *typed)
     return typed;
 }
 
-/* A relative path starts at the current directory, not at the item. */
+/* Suggest a file of the same name, since the user may not expect that a
+ * relative path starts at the current directory and not at the item. */
 static int refuse_unknown(const struct rows *rows, const char *path,
                           struct err *e)
 {
@@ -248,7 +254,8 @@ int trash_choose(struct profiledb *db, const char *path, const char *to,
 
     trash_list_near(db, path, &rows);
     choose_among(db, &rows, path, to, out);
-    if (out->count == 0) { /* the copy's own path may be spelled otherwise */
+    /* Try all bins, since the copy's own path may be spelled differently. */
+    if (out->count == 0) {
         trash_choice_close(out);
         rows_close(&rows);
         trash_list(db, &rows);

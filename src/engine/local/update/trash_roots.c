@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: MIT */
-/* trash_roots: which published contents a bin has, and which of them are only
- * interim states of a large file that keeps changing, or are archived by
- * --keep.
+/* trash_roots: records the Merkle root of each file in a bin. It also decides
+ * which files are only interim revisions of a large file that keeps changing,
+ * and which are archived by --keep.
  *
- * A row: group id, `by`, place, home, time; then for each file its `kept_ms`
- * and a step, whose `stays` holds its `enum retention`.
+ * A row has the group id, `by`, the bin's path, the copy's directory and the
+ * time. Then, for each file, come its `kept_ms` and a packed plan step, whose
+ * `stays` holds its `enum retention`.
  */
 #include "config.h"
 
@@ -44,23 +45,24 @@
 #include "util/text.h"
 
 enum {
-    ROOTS_PREFIX = 17, /* bytes of the key that are the item's */
+    ROOTS_PREFIX = 17, /* bytes of the key that identify the item */
     ROOTS_KEY = ROOTS_PREFIX + SHA256_SIZE,
-    THIN_BYTES = 1 << 20, /* only larger files are thinned, */
-    BRIEF_MS =
-        10 * 60 * 1000,      /* and only contents that were current for less */
-    SAMPLE_MS = 3600 * 1000, /* between those of a burst that stay */
+    THIN_BYTES = 1 << 20, /* only files larger than this are thinned */
+    /* Only revisions that were current for less than this are thinned. */
+    BRIEF_MS = 10 * 60 * 1000,
+    /* Of a burst of such revisions, one in each such interval stays. */
+    SAMPLE_MS = 3600 * 1000,
 };
 
 static const uint8_t stray_root[SHA256_SIZE] = "never published";
 
-/* The values are stored. Release 0.7 has left its files undecided. */
+/* The values are stored. Files from release 0.7 are undecided. */
 enum retention { RETENTION_UNDECIDED, RETENTION_EXPIRES, RETENTION_ARCHIVED };
 
 struct trash_note {
     struct planfile file;
-    /* 0: it was not brief. Else the time of its burst's last content that
-     * stays, which may be this one. */
+    /* 0 unless this revision was short-lived. Otherwise the time of the latest
+     * revision of its burst that is not thinned, which may be this one. */
     int64_t kept_ms;
     enum retention retention;
 };
@@ -80,7 +82,7 @@ static void roots_key(const char *group, const char *name, const char *place,
 {
     char *item = mem_join(group, name);
 
-    out[0] = 't'; /* no enum item_part */
+    out[0] = 't'; /* unlike any enum item_part */
     sha256_digest(item, strlen(item), out + 1);
     sha256_digest(place, strlen(place), out + ROOTS_PREFIX);
     free(item);
@@ -109,7 +111,7 @@ static bool read_note(struct unpack *u, struct trash_note *out)
     return s.old.path != NULL;
 }
 
-/* Takes `value`. */
+/* Takes ownership of `value`. */
 static struct trash_roots *parse(uint8_t *value, size_t size)
 {
     struct trash_roots *roots = mem_calloc(1, sizeof *roots);
@@ -199,8 +201,9 @@ static void save(struct profiledb *db, const char *group, const char *name,
     buf_close(value);
 }
 
-/* No version has had it: `revert --exact` has put it there, or the repair of an
- * original, which notes no root. The published hash may be the wrong one. */
+/* Whether no version has had this file. Either `revert --exact` has put it into
+ * the trash, or the repair of an original, which records no root. After a
+ * repair, it may be the published hash that is wrong, and not the file. */
 static bool is_stray(const struct trash_roots *roots, const char *path)
 {
     static const uint8_t no_root[SHA256_SIZE];
@@ -335,8 +338,8 @@ static bool is_interim(const struct trash_roots *roots, const char *path)
            note->kept_ms != roots->time_ms;
 }
 
-/* The bins that a copy has filled briefly before `own`; read at the first use.
- */
+/* The bins that the same copy has filled within BRIEF_MS before `own`. They are
+ * read at the first use. */
 struct recent_bins {
     struct profiledb *db;
     const char *group, *name;
@@ -361,7 +364,8 @@ static void add_recent(void *recent, const struct profiledb_row *row)
     }
 }
 
-/* The bin with the content before `f`, if `f` is large and was brief. */
+/* Returns the bin with the revision before `f`, if `f` is large and was current
+ * only briefly; otherwise NULL. */
 static const struct trash_roots *find_before(struct recent_bins *r,
                                              const struct planfile *f)
 {
@@ -386,7 +390,8 @@ static const struct trash_roots *find_before(struct recent_bins *r,
     return best;
 }
 
-/* The last content of a removed file stays. */
+/* Returns the `kept_ms` for the old file of step `s`. The last revision of a
+ * removed file is never thinned. */
 static int64_t choose_kept(struct recent_bins *r, const struct plan_step *s)
 {
     const struct trash_roots *before =
@@ -428,7 +433,8 @@ void trash_note_roots(struct profiledb *db, const struct item_record *r,
         if (s.replaces_any && s.action == PLAN_REMOVE) {
             memcpy(s.old.root, stray_root, sizeof stray_root);
         }
-        /* A repair replaces a file because it does not have its root. */
+        /* Record nothing for a file that a repair replaces, since it does not
+         * have the root that it should. */
         if (s.old.path != NULL &&
             !(s.replaces_any && s.action == PLAN_PLACE &&
               memcmp(s.old.root, s.new.root, sizeof s.old.root) == 0)) {
@@ -459,7 +465,7 @@ void trash_roots_thin(struct profiledb *db, const struct bin *b,
             trash_roots_is_published(before, path)) {
             char *file = mem_join(before->place, path);
 
-            (void)unlink(file); /* or it expires with its bin */
+            (void)unlink(file); /* on failure it expires with its bin */
             (void)map_put_text(thinned, before->place, own);
             free(file);
         }
@@ -493,8 +499,8 @@ void trash_roots_set_until(struct profiledb *db, const struct bin *b,
 
 /* ---- A copy that has moved ---------------------------------------------- */
 
-/* The key of its item, and the name that the copy had; free(). NULL: not known.
- */
+/* Returns the name that the bin's copy had, for free(), and puts the item's key
+ * into `item`. NULL if the name is not known. */
 static char *find_old_name(const struct trash_roots *roots, const struct bin *b,
                            uint8_t item[XATTR_TAG_ITEM])
 {
@@ -508,7 +514,7 @@ static char *find_old_name(const struct trash_roots *roots, const struct bin *b,
     return mem_strndup(any->file.path, strcspn(any->file.path, "/"));
 }
 
-/* The same with the key of the copy. */
+/* Like find_old_name(), but gives the key of the copy. */
 static char *find_copy_key(const struct trash_roots *roots, const struct bin *b,
                            uint8_t copy[INDEX_HASH])
 {
@@ -567,12 +573,14 @@ static void save_as(struct profiledb *db, const struct trash_roots *roots,
 struct copy_search {
     const struct bin *bin;
     const char *old_name;
-    bool is_here;              /* the bin */
-    bool has_stayed;           /* a row has the old place */
+    bool is_here;              /* the bin exists at its stored path */
+    bool has_stayed;           /* a row still has the copy's old path */
     char *place, *home, *name; /* NULL: not found */
 };
 
-/* A bin that is missing too may have moved with the disk of any copy. */
+/* Returns where the bin is if it belongs to the copy `row`, for free(), or
+ * NULL. A bin that still exists can only follow the main copy. A missing one
+ * may have moved with the disk of any copy. */
 static char *find_bin(const struct copy_search *s, const struct index_row *row)
 {
     char *parent, *top, *place;

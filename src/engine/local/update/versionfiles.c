@@ -24,7 +24,9 @@
 struct root_place {
     struct root_place *next; /* with the same short root */
     struct versionfile where;
-    struct planfile file; /* in the trash: only path and root */
+    /* At first only path and root are known, unless it is from a manifest or
+     * plan. */
+    struct planfile file;
     bool is_examined, fits, is_judged_by_size;
     bool may_move;
 };
@@ -32,12 +34,13 @@ struct root_place {
 struct versionfiles {
     struct profiledb *db;
     struct map *places;      /* short root -> struct root_place */
-    struct map *directories; /* each text once */
+    struct map *directories; /* interned directory names */
     const char *opened;
     int dir;
 };
 
-/* Takes `file`. The last one is tried first. */
+/* Add a location, which takes ownership of the strings of `file`. The one added
+ * last is tried first. */
 static struct root_place *add(struct versionfiles *v, const char *directory,
                               const struct planfile *file)
 {
@@ -90,7 +93,8 @@ static void add_base(void *files, struct item_record *base)
     item_record_free(base);
 }
 
-/* What plans have put at the place since `base` was complete there. */
+/* Add the files that plans have put at the copy's path since `base` was
+ * complete there. */
 static void add_placed(struct versionfiles *v, struct profiledb *db,
                        const struct item_record *base)
 {

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* versionfiles: where the files of any version of an item lie on this computer,
- * by root: in its copies, or in its trash. A snapshot, for one worker at a
- * time.
- */
+/* versionfiles: finds by Merkle root where the files of any version of an item
+ * are on this computer: in its copies or in its trash. The table is a snapshot,
+ * and is for one worker at a time. */
 #ifndef P2P_ENGINE_VERSIONFILES_H
 #define P2P_ENGINE_VERSIONFILES_H
 
@@ -17,42 +16,51 @@ struct versionfiles;
 
 enum { VERSIONFILES_SHORT_ROOT = 8 /* bytes */ };
 
-/* `copy` is the record of its row; bases and trash are found from that.
- * Without a row, it has only group, name and listing. */
+/* Build the table. `copy` is the record of the item's row, from which its
+ * bases, secondary copies and trash are found. For an item without a row, it
+ * needs only the group, the name and the listing. */
 struct versionfiles *versionfiles_open(struct profiledb *db,
                                        const struct item_record *copy);
 void versionfiles_free(struct versionfiles *v); /* NULL is allowed. */
 
-/* Borrowed from `v`; for beneath_open(). */
+/* The location of a file, for beneath_open(). The strings of a result belong to
+ * the table. */
 struct versionfile {
     const char *directory, *path;
 };
 
-/* One more, which is tried first; `where` is copied. */
+/* Add a location for `root`, which is tried before the others. `where` is
+ * copied. */
 void versionfiles_add(struct versionfiles *v, const uint8_t root[32],
                       struct versionfile where);
 
-/* Also the trash of the items that `copy` continues: never for a member. */
+/* Also add the trash of the earlier authors' items that `copy` continues. Never
+ * use this when serving another member. */
 void versionfiles_add_inherited(struct versionfiles *v, struct profiledb *db,
                                 const struct item_record *copy);
 
-/* `f` is not empty. The trash is judged by size and a copy by its stamps, so
- * the reader verifies. NULL when there is none. */
+/* Returns a file that should have the content of `f`, which must not be empty;
+ * or NULL. Files in the trash are checked only by size, and those of a copy by
+ * their stamps, so the caller must verify what it reads. */
 const struct versionfile *versionfiles_find(struct versionfiles *v,
                                             const struct manifest_file *f);
 
-/* Whether there is one, after hashing those that were judged by size. */
+/* Whether there is a file with the content of `f`. Unlike versionfiles_find(),
+ * it hashes the candidates that were checked only by size. */
 bool versionfiles_verify(struct versionfiles *v, const struct manifest_file *f);
 
-/* The real path of a verified one in the trash on that disk; each is given
- * once. NULL when there is none; free(). */
+/* Returns the real path of a verified file in the trash on `disk` with the
+ * content of `f`, for free(); or NULL. Each file is returned only once, so that
+ * the caller may move it. */
 char *versionfiles_take_trashed(struct versionfiles *v,
                                 const struct manifest_file *f, dev_t disk);
 
-/* What was found for `f` has other bytes: the next call finds another. */
+/* Report that the file found for `f` has other content, so that the next
+ * versionfiles_find() looks for another. */
 void versionfiles_reject(struct versionfiles *v, const struct manifest_file *f);
 
-/* For counting only. */
+/* Whether there is a file with this size and abbreviated root. That is good
+ * enough only for counting. */
 bool versionfiles_has(struct versionfiles *v,
                       const uint8_t root[VERSIONFILES_SHORT_ROOT],
                       uint64_t size);

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* In the table copies, after xattr_tag_item() and the hash:
+/* The history is in the table `copies`. A key consists of a letter,
+ * xattr_tag_item() and the version's hash:
  *
- *   'v'  the entry (versionrow.h)
- *   'w'  the whole manifest; or the patch, and behind it the contents that only
- *        this version or only its successor has
+ *    'v'  the entry (versionrow.h)
+ *    'w'  the whole manifest; or the patch, followed by the size and short root
+ *         of each content that only this version or only its successor has
  */
 #include "config.h"
 
@@ -40,8 +41,12 @@ enum {
     BODY = 'w',
     PREFIX = 1 + XATTR_TAG_ITEM,
     KEY = PREFIX + MANIFEST_HASH,
-    GRACE_MS = 86400 * 1000,  /* to name the files that have expired */
-    ARCHIVE_VERSIONS = 50000, /* so that a database cannot fill the disk */
+    /* The history outlasts the trash by this long, so that it can name the
+     * files that have expired. */
+    GRACE_MS = 86400 * 1000,
+    /* An archive keeps at most this many versions, so that a database that
+     * keeps changing cannot fill the disk. */
+    ARCHIVE_VERSIONS = 50000,
 };
 
 static const char any_key[] = "has versions"; /* in the table meta */
@@ -66,7 +71,8 @@ static bool is_hash(const uint8_t *a, const uint8_t *b)
     return memcmp(a, b, MANIFEST_HASH) == 0;
 }
 
-/* Returns what to free(). A row that cannot be read is empty. */
+/* Point `out` at the row's value, and return the buffer to free(). A row that
+ * cannot be read is empty. */
 static uint8_t *read_row(struct profiledb *db, struct version_key key,
                          struct unpack *out)
 {
@@ -126,14 +132,15 @@ static struct manifest *load_held(struct profiledb *db,
     return m;
 }
 
-/* From a version to the first whose manifest needs no patch. */
+/* The hashes from a version through its successors, up to the first whose
+ * manifest needs no patch. */
 struct version_chain {
     uint8_t (*hashes)[MANIFEST_HASH];
-    size_t count; /* 0: it is broken */
+    size_t count; /* 0: the chain is broken */
 };
 
-/* `near` (or NULL) ends it too. A hash can be published twice, so there may be
- * a cycle. */
+/* The chain also ends at `near` (may be NULL). A hash can be published twice,
+ * so there may be a cycle. */
 static struct version_chain find_chain(struct profiledb *db,
                                        const struct listing *item,
                                        const uint8_t *hash, const uint8_t *near)
@@ -159,7 +166,8 @@ static struct version_chain find_chain(struct profiledb *db,
     return c;
 }
 
-/* The whole manifest if `bytes` is empty, else a patch on them. */
+/* Read a version's body into `bytes`: as a whole manifest if `bytes` is empty,
+ * and otherwise as a patch on them. */
 static int apply_body(struct profiledb *db, struct version_key key,
                       struct patch_bytes *bytes)
 {
@@ -216,7 +224,8 @@ int versions_load(struct profiledb *db, const struct listing *item,
                   const uint8_t hash[32], const struct manifest *near,
                   struct manifest **out, struct err *e)
 {
-    /* An update may take the end of the chain meanwhile. */
+    /* Try twice, since an update may replace the held version at the end of the
+     * chain meanwhile. */
     for (int tries = 0; tries < 2; tries++) {
         const struct version_chain c =
             find_chain(db, item, hash, near != NULL ? near->hash : NULL);
@@ -313,7 +322,8 @@ static void put_body(struct profiledb_batch *batch, struct version *v,
     free(patch.data);
 }
 
-/* Not after an update that was given up. */
+/* Whether the manifest of `v` can still be loaded once its row is gone. It
+ * cannot if its patch is based on an update that was given up. */
 static bool outlives_its_row(struct profiledb *db, const struct version *v,
                              const uint8_t *coming)
 {
@@ -597,9 +607,9 @@ static void drop(struct profiledb_batch *batch, struct version_key key)
     profiledb_batch_delete(batch, PROFILEDB_COPIES, key.bytes, KEY);
 }
 
-/* From the oldest on, since a patch needs its successor. A held one keeps its
- * entry, for the numbers. An archive keeps all, until its last copy is removed.
- */
+/* Expire from the oldest version on, since a patch needs its successor. A held
+ * version keeps its entry, for the counts in it. An archive keeps its versions,
+ * up to ARCHIVE_VERSIONS, until its last copy is removed. */
 static void expire_item(struct profiledb *db, const uint8_t prefix[PREFIX])
 {
     struct profiledb_batch *batch = profiledb_batch_new();
