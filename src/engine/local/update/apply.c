@@ -339,9 +339,14 @@ static bool is_wanted(struct planner *p, size_t i)
     return true;
 }
 
-/* Compare wanted entry `i` with what is at its path. It is settled if it is not
- * wanted, is the same in both versions, or was deleted by the user, unless the
- * mode restores such files. */
+/* Decide whether entry `i` of the new version is settled, so that nothing is
+ * put at its path. An omitted or unwanted entry is settled. So is one that is
+ * the same in both versions, or that the user has deleted.
+ *
+ * The exceptions are an entry that `displaces`, a missing file that is to be
+ * restored, an edited file in a repair, and a change by the author's other
+ * computer.
+ */
 static int settle_path(struct planner *p, size_t i)
 {
     struct node *w = &p->wanted[i];

@@ -45,7 +45,8 @@ struct mass_judge {
     bool is_harmful; /* the change would damage even a copy with --keep */
     bool was_open;
     bool loses_old; /* most files that the step loses are old */
-    /* Its manifest, which is needed when a mass change has just been opened. */
+    /* The manifest of the version that find_way_back() chose, or NULL. Its
+     * roots are saved when a mass change has just been opened. */
     struct manifest *way_back;
 };
 

@@ -39,8 +39,10 @@ struct planfile planfile_locate(const struct item_record *r, size_t i);
 void planfile_close(const struct planfile *f);
 
 enum plan_action {
-    PLAN_REMOVE, /* move `old` to the trash, if it is unchanged */
-    PLAN_PLACE,  /* move `new` in from the staging, replacing any `old` */
+    /* If `old` is unchanged and has no writer, move it to the trash. An empty
+     * directory is deleted instead. */
+    PLAN_REMOVE,
+    PLAN_PLACE, /* move `new` in from the staging, replacing any `old` */
     /* The same, but from the file's old path, or from the trash if an earlier
      * step has parked it there. */
     PLAN_MOVE,

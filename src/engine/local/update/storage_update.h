@@ -50,8 +50,8 @@ unsigned storage_update_removed(const struct storage *s);
 uint64_t storage_update_dropped_bytes(const struct storage *s);
 
 /* Take the pending message about the user's own files, for free(); NULL if
- * there is none. With a message, `is_conflict` (may be NULL) says whether it is
- * about edits by the user. Any thread. */
+ * there is none. With a message, `is_conflict` (may be NULL) is true unless it
+ * is only about files that --keep has kept. Any thread. */
 char *storage_update_take_notice(struct storage *s, bool *is_conflict);
 
 #endif /* P2P_ENGINE_STORAGE_UPDATE_H */

@@ -49,8 +49,8 @@ bool trackerless_dht_is_calling(const struct trackerless_dht *d,
 bool trackerless_dht_expects_members(const struct trackerless_dht *d,
                                      const struct group *g);
 
-/* Whether members of `g` are being dialled in the first seconds after startup
- * or waking, before its tracker has been reached. */
+/* Whether members of `g` are being dialled in the first seconds after startup,
+ * waking or a change of our addresses, before its tracker has been reached. */
 bool trackerless_dht_is_starting(const struct trackerless_dht *d,
                                  const struct group *g);
 

@@ -33,8 +33,9 @@ enum { PLAN_SLICE = 4096 /* rows or files in one turn of the loop */ };
 struct served_count {
     size_t all;
     size_t fetched; /* written by p2ptui, so no evidence of which disk it is */
-    size_t awaited; /* missing, and about to be fetched by `revert` */
-    size_t present; /* other files that the scan has found */
+    /* missing, and either a download or due to be restored by `revert` */
+    size_t awaited;
+    size_t present;   /* other files that the scan has found */
     size_t unchanged; /* present files whose size and mtime match */
 };
 

@@ -30,7 +30,8 @@ int pending_older_check(struct pending_item *o, const struct transfer *older,
                         const struct group *g);
 
 /* Whether `row` is the user's own original, is present and is older, and `o`
- * may update it. The original is then updated in preference to any download. */
+ * may update originals. Among the copies that pending_older() considers, it is
+ * then preferred to downloads. */
 bool pending_is_turn(const struct pending_item *o, const struct index_row *row);
 
 #endif /* P2P_ENGINE_PENDING_OLDER_H */

@@ -508,8 +508,9 @@ static void copy(struct pending_item *o, const struct pending_facts *f,
     fetch(o, NULL, ready);
 }
 
-/* The disk of the secondary copy `further` seems unmounted. Checks again, and
- * gives up after ABSENCES_MAX checks. */
+/* The disk of the secondary copy `further` seems unmounted. Checks up to
+ * ABSENCES_MAX times. Then the download fails, unless it has no local source
+ * and is_target_ready() defers it, for example until the disk is back. */
 static void miss_disk(struct pending_item *o, const struct index_row *further)
 {
     char *why;

@@ -73,8 +73,9 @@ static const struct manifest *manifest_of(void *relist)
 
 static void next(void *relist, int code, const char *text);
 
-/* Start restoring the listing of `row`; returns false if the row is skipped.
- * The row itself is not changed, so an earlier version is not offered again. */
+/* Start restoring the listing of `row`; returns false if the row is skipped or
+ * publishing cannot start. The row itself is not changed: if it holds a
+ * replaced version, that is listed again, but seeding does not resume. */
 static bool restore(struct relist *r, const struct index_row *row)
 {
     static const struct publication_ops ops = {.manifest = manifest_of,

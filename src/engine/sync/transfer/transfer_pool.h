@@ -49,9 +49,9 @@ struct transfer *transfer_of(struct core *c, struct index_row *row);
 void transfer_when_open(struct core *c, struct index_row *row,
                         void (*cb)(void *arg), void *arg);
 
-/* The polling form of transfer_when_open(). If `row` (may be NULL) is large and
- * idle, have a worker read its manifest, and return true while that is under
- * way. */
+/* For callers that poll. If `row` (may be NULL) is large, idle and not damaged,
+ * have a worker read its manifest, and return true while that is under way.
+ * False does not mean that the row is open, or that the read succeeded. */
 bool transfer_must_wait(struct core *c, struct index_row *row);
 
 /* Read the record of an idle item without creating a transfer. Call

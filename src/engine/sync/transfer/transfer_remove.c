@@ -115,8 +115,8 @@ static void tell_removed(struct transfer *t, const char *changed)
     free(text);
 }
 
-/* Report a failed removal. `clear` removes many items without a request for
- * each, so those get a warning instead. */
+/* Report a failed removal. One that has no request, such as those of `clear` or
+ * of the engine itself, gets a warning instead of a reply. */
 static void refuse_removal(struct transfer *t, int code, const char *why)
 {
     if (t->remove_request == 0) {
