@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* form_offer: questions that keep a folder from being shared twice.
- */
+/* form_offer: dialogs that ask before a share. Most offer an alternative to
+ * publishing a folder a second time. */
 #ifndef P2P_TUI_FORM_OFFER_H
 #define P2P_TUI_FORM_OFFER_H
 
@@ -11,15 +11,19 @@ struct event;
 struct row_transfer;
 struct ui;
 
-/* False unless the refusal `e` names an item that the folder belongs to. */
+/* If the engine refused a share because the folder has moved, is a copy of an
+ * existing item, or contains secrets, open the matching dialog and return true.
+ * `e` is the reply to `refused`. */
 bool form_offer(struct ui *ui, const struct command *refused,
                 const struct event *e);
 
-/* In place of the upload `c`, which need not have a path yet. */
+/* Offer to share only the files that the user has added to `item`, instead of
+ * running the upload `c`. `c` is copied, and need not have a path yet. */
 void form_offer_additions(struct ui *ui, const struct command *c,
                           const char *item);
 
-/* Before a former member's item goes on as the user's own. */
+/* Ask whether to share `t`, whose author has left the group, under the user's
+ * own name. */
 void form_offer_orphan(struct ui *ui, const struct row_transfer *t);
 
 #endif /* P2P_TUI_FORM_OFFER_H */
