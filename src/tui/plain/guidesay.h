@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* guidesay: the results of the guide, as sentences on standard output. */
+/* guidesay: the messages in which the guided set-up (guide.h) reports its
+ * results: what is shared, the invitation, and the recovery note. */
 #ifndef P2P_TUI_GUIDESAY_H
 #define P2P_TUI_GUIDESAY_H
 
@@ -10,24 +11,30 @@ struct rows;
 
 /* What a first share has published. */
 struct guidesay_items {
-    char *first;  /* its name; NULL: nothing */
-    char *hash;   /* of the first */
-    char *hidden; /* the first hidden names in them; or NULL */
+    char *first;  /* name of the first item; NULL: none */
+    char *hash;   /* of the first item */
+    char *hidden; /* a few hidden file names in the items; or NULL */
+    /* The numbers of items, of watched items, and of files in all items. */
     unsigned count, watched, files;
     uint64_t size;
 };
 
+/* Print a summary of `items` on standard output. */
 void guidesay_shared(const struct guidesay_items *items);
 
-/* The answer to COMMAND_INVITE, as a command line that joins and then runs
- * `next`. `host_explains`: the command "host" has the invitation's advice.
- * `announces_dht`: the user has just started the tracker, and no question has
- * named the DHT.
+/* Print the reply to COMMAND_INVITE as a command line that joins the group and
+ * then runs `next`, followed by any limit on who can reach the tracker.
+ *
+ * With `host_explains`, refer to `p2ptui host`, which gives the same advice,
+ * instead of printing the advice. With `announces_dht`, say that the tracker
+ * uses the DHT: the user has just started it, and no question has mentioned the
+ * DHT.
  */
 void guidesay_invitation(const struct rows *invitation, const char *next,
                          bool host_explains, bool announces_dht);
 
-/* The answer to COMMAND_NOTE, as from prose_format(); mem_free_secret(). */
+/* The recovery note from the reply to COMMAND_NOTE, as styled text like that of
+ * prose_format(). Release it with mem_free_secret(). */
 char *guidesay_note(const struct rows *note);
 
 #endif /* P2P_TUI_GUIDESAY_H */

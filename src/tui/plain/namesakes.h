@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* namesakes: how a terminal names the user's groups and items when several have
- * one name. It asks the engine, since an answer has only labels and bare names.
- * friendline.h does the same for commands that somebody else will run. */
+/* namesakes: unambiguous names in terminal output, for when several of the
+ * user's groups or items have the same name. These functions query the engine,
+ * since a reply has only group labels and bare item names. friendline.h does
+ * the same for commands that somebody else will run. */
 #ifndef P2P_TUI_NAMESAKES_H
 #define P2P_TUI_NAMESAKES_H
 
@@ -9,14 +10,17 @@ struct friendline;
 struct row_transfer;
 struct rows;
 
-/* The command that follows this download, quoted for a shell; free(). */
+/* The `follow` command for the download `t`: the words after "p2ptui", quoted
+ * for a shell. The caller frees the result. */
 char *namesakes_follow(const struct friendline *engine,
                        const struct row_transfer *t);
 
-/* In the column of groups, show those of one name as NAME@OWNER. */
+/* In the "group" column of `table`, rewrite groups that share a name as
+ * NAME@OWNER. */
 void namesakes_show_titles(const struct friendline *engine, struct rows *table);
 
-/* The same for the labels in `*text`, which may be NULL. */
+/* Rewrite such groups in the string `*text`, which may be reallocated. `*text`
+ * may be NULL. */
 void namesakes_show_titles_in(const struct friendline *engine, char **text);
 
 #endif /* P2P_TUI_NAMESAKES_H */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* plainanswer: answers in sentences, for a subcommand on a terminal. A table
- * names the function that words each command's answer; the other commands
+/* plainanswer: turns the engine's replies into sentences, for a subcommand on a
+ * terminal. A table names the function for each command; commands without one
  * print their rows (plainout.h). */
 #ifndef P2P_TUI_PLAINANSWER_H
 #define P2P_TUI_PLAINANSWER_H
@@ -9,22 +9,26 @@
 
 #include "tui/plain/plainanswer_lists.h"
 
-/* Before `c` is sent: find out what its answer can no longer ask for. */
+/* Call it before `c` is sent. It fetches what the sentences need and cannot be
+ * asked for afterwards (who has an item that is being unpublished), and may
+ * mark `c` as typed by a person. */
 void plainanswer_prepare(struct plainanswer *a, struct command *c);
 
-/* Append the sentences (prose.h) for the reply `e` to `c`, with its text.
- * False if that command has none. */
+/* Append the sentences (prose.h) for the successful reply `e` to `c`, followed
+ * by the engine's own text and notes. Returns false, having appended nothing,
+ * if there are no sentences for this reply. */
 bool plainanswer_success(struct plainanswer *a, const struct command *c,
                          struct event *e, struct buf *out);
 
-/* What is said once, after the last path of `share`; free(). It
- * releases `a`. */
+/* The closing text that is printed once, after the last path of `share`; "" if
+ * nothing was shared. The caller frees it. This also releases `a->shared`. */
 char *plainanswer_end(struct plainanswer *a);
 
-char *plainanswer_quit(const struct plainanswer *a); /* free() */
+/* The text that confirms `quit`. The caller frees it. */
+char *plainanswer_quit(const struct plainanswer *a);
 
-/* Reword the failure `e` of the command `name` (or NULL), where a person needs
- * other advice than a script. `c` may be NULL. */
+/* Rewrite the text of the error reply `e` where a person needs other advice
+ * than a script. `name` is the command's name. `name` and `c` may be NULL. */
 void plainanswer_failure(struct plainanswer *a, const char *name,
                          const struct command *c, struct event *e);
 

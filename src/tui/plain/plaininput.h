@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* plaininput: standard input, cut into lines. */
+/* plaininput: buffers standard input and splits it into lines, for --plain and
+ * for the guide's questions. */
 #ifndef P2P_TUI_PLAININPUT_H
 #define P2P_TUI_PLAININPUT_H
 
@@ -14,24 +15,29 @@ struct plaininput {
     struct buf in; /* not yet cut into lines */
     struct textfile_decoder decoder;
     bool has_ended;
-    bool skips_line; /* the rest of a line that was too long */
-    bool holds_zero; /* the line goes on behind a zero byte */
+    bool skips_line; /* discarding a line that was too long */
+    bool holds_zero; /* the last line taken contained a zero byte */
 };
 
-/* Read once. Call it when the buffer holds no whole line. */
+/* Do one read() of standard input, which may block. Call it when the buffer
+ * holds no whole line. */
 void plaininput_read(struct plaininput *p);
 
-/* The next whole line of the input, or the rest of it at its end; free(). */
+/* Remove and return the next line, without its newline; at the end of input,
+ * also an unterminated one. Returns NULL if there is none. The caller frees the
+ * line, which may hold a password. */
 char *plaininput_take_line(struct plaininput *p);
 
-/* P2P_EUSAGE if the line that was taken last must not be run. */
+/* Returns P2P_EUSAGE if the line that was taken last must not be run, because
+ * it was too long or contained a zero byte; else 0. */
 int plaininput_check_line(struct plaininput *p, struct err *e);
 
-/* Of a line that was not understood: its first word, or NULL if that is a
- * secret; free(). */
+/* The first word of a line that could not be parsed, made safe to print; NULL
+ * if the word is an invitation, which is secret. The caller frees it. */
 char *plaininput_command_name(const char *line);
 
-/* Before anything is set up, or with the group in use (or NULL); free(). */
+/* The prompt: how to begin if `is_new` (nothing is set up yet), else one that
+ * shows `group`, the group in use or NULL. The caller frees it. */
 char *plaininput_prompt(bool is_new, const char *group);
 
 #endif /* P2P_TUI_PLAININPUT_H */

@@ -15,11 +15,15 @@ struct event;
 struct event_progress;
 struct rows;
 
-enum { PLAINLIVE_TAKERS = 10 /* that get a line */ };
+enum { PLAINLIVE_TAKERS = 10 /* most downloaders that get a bar */ };
 
+/* The progress of one member who downloads the item (a taker). */
 struct plainlive_taker {
     char user[TEXT_NAME_MAX + 1];
-    uint32_t first, pieces, piece_count; /* it had at first_ms, has, of */
+    /* Pieces that the member had at `first_ms` and has now, and the item's
+     * total. */
+    uint32_t first, pieces, piece_count;
+    /* When the member was first and last reported. */
     int64_t first_ms, last_ms;
 };
 
@@ -29,22 +33,25 @@ struct plainlive {
     size_t count;
 };
 
+/* Reset `l` for the command `c`, from which it takes the item's name. */
 void plainlive_begin(struct plainlive *l, const struct command *c);
 
 /* Append the lines for an EVENT_PROGRESS. None is wider than `columns`. */
 void plainlive_update(struct plainlive *l, const struct event *e,
                       int64_t now_ms, int columns, struct buf *out);
 
-/* The same for one transfer. `givers` is as in rows.h, or NULL. */
+/* Append the progress bar of one transfer. `givers` lists the members who sent
+ * data, as in struct row_transfer, or is NULL. */
 void plainlive_transfer(const char *name, const struct event_progress *p,
                         const char *givers, int columns, struct buf *out);
 
-/* For `status`: those of `transfers` that are active in `group`; NULL: in any.
- */
+/* For `status`: append the progress of the first few active downloads and
+ * uploads among `transfers`, of `group` or, if that is NULL, of all groups. */
 void plainlive_list(const struct rows *transfers, const char *group,
                     struct buf *out);
 
-/* "from ann and bob" for those givers; free(). */
+/* Turn `givers`, such as "ann 64%, bob 36%", into "from ann and bob". The
+ * caller frees the result. */
 char *plainlive_senders(const char *givers);
 
 #endif /* P2P_TUI_PLAINLIVE_H */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* plainstatus: the answer to `status` without a screen, and without an engine.
- */
+/* plainstatus: prints the answer to `status` on the command line, and builds
+ * that answer from stored data when no engine runs. */
 #ifndef P2P_TUI_PLAINSTATUS_H
 #define P2P_TUI_PLAINSTATUS_H
 
@@ -13,23 +13,30 @@ struct options;
 struct rows;
 struct subcommand;
 
-enum { PLAINSTATUS_PROBLEM = 8 /* the exit status */ };
+enum { PLAINSTATUS_PROBLEM = 8 /* exit status if there is a problem */ };
 
-/* Is `status` all that is asked? Then no engine is started, which could keep a
- * starting one out. `s` may be NULL. */
+/* Whether this run has no command other than `status`. Such a run starts no
+ * engine, since that could lock out another engine that is just starting. `s`
+ * may be NULL. */
 bool plainstatus_is_alone(const struct options *o, const struct subcommand *s);
 
-/* The answer from the list that the last engine has stored. */
+/* Build the reply to the `status` command `c` from the list that the last
+ * engine stored, headed by an entry that p2ptui is not running. Release it with
+ * event_free(). */
 struct event *plainstatus_recall(const struct options *o,
                                  const struct command *c);
 
-/* Leave only the entries that --alive asks about. */
+/* Keep only the entries that --alive asks about: p2ptui is not running, or the
+ * tracker that it hosts has a fault. */
 void plainstatus_keep_alive(struct event *e);
 
-/* The first line on a terminal, for a running engine. free() */
+/* The first line of `status` on a terminal while an engine runs, such as "All
+ * is well." The caller frees it. */
 char *plainstatus_headline(const struct rows *list);
 
+/* Append the reply's text and its entries, each with its suggested command. */
 void plainstatus_print(struct buf *out, const struct event *e);
+/* Append the numbers of problems and notes by kind, as Prometheus gauges. */
 void plainstatus_print_metrics(struct buf *out, const struct event *e);
 
 #endif /* P2P_TUI_PLAINSTATUS_H */

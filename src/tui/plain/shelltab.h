@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* shelltab: "p2ptui --complete LINE", which the shells call on Tab.
+/* shelltab: tab completion. The shells call "p2ptui --complete LINE".
  *
- * It prints the last word of LINE without its quotes, and then each word that
- * it may become, one a line, in the order in which they are to be shown. The
- * line "/" stands for the names of files.
+ * It prints the last word of LINE without its quotes, and then the possible
+ * completions, one per line, in the order in which they are to be shown. The
+ * line "/" tells the shell to complete file names.
  */
 #ifndef P2P_TUI_SHELLTAB_H
 #define P2P_TUI_SHELLTAB_H
@@ -11,14 +11,15 @@
 struct link;
 struct rows;
 
-/* A link to the engine that runs with this profile, or NULL. */
+/* Returns a link to the engine that runs with this profile, or NULL. */
 typedef struct link *shelltab_connect(const char *state_dir);
 
-/* Without one: the stored items of `group`, or with NULL the groups. */
+/* The fallback when no engine runs: reads the stored items of `group` into
+ * `out`, or the stored groups if `group` is NULL. */
 typedef void shelltab_read(const char *state_dir, const char *group,
                            struct rows *out);
 
-/* Ends the process, at the latest after a few seconds. */
+/* Print the completions for `line` and exit. Gives up after a few seconds. */
 _Noreturn void shelltab_run(const char *line, shelltab_connect *connect,
                             shelltab_read *read_stored);
 

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: MIT */
 /* subcommand_retry: retries a refused subcommand with reinterpreted arguments.
  *
- *   ls WORD            WORD is no group, so it may be a folder
- *   copies WORD        WORD is no group, so it may be an item
- *   get A B... DIR/    A is no group, so it is the first item
- *   get ITEM           it has hidden names, and a person is there to ask
- *   get AUTHOR/ITEM    its name is taken, so on a terminal it gets another
+ *    ls WORD            WORD is no group: try it as a folder
+ *    copies WORD        WORD is no group: try it as an item
+ *    get A B... DIR/    A is no group: it is the first item
+ *    get ITEM           ITEM has hidden files: ask a user at a terminal
+ *    get AUTHOR/ITEM    the path exists: on a terminal, choose a free name
  *
- * So a command that works as it stands keeps its meaning and its speed.
+ * Since this happens only after a refusal, a command that works as typed keeps
+ * its meaning and its speed.
  */
 #ifndef P2P_TUI_SUBCOMMAND_RETRY_H
 #define P2P_TUI_SUBCOMMAND_RETRY_H
@@ -19,8 +20,9 @@ struct plainwrite;
 struct subcommand;
 
 /* Returns true if the command in `s` has changed, and is to be sent again.
- * Otherwise `reply` stands, perhaps in other words. `directory` is where
- * downloads go. Input on `signals` ends a question, and is left there. */
+ * Otherwise the error `reply` is final, though it may have been rewritten.
+ * `directory` is where downloads go. A question is abandoned when the
+ * descriptor `signals` becomes readable; the signal is left unread. */
 bool subcommand_retry_refused(struct subcommand *s, struct event *reply,
                               struct plainwrite *out, const char *directory,
                               int signals);

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* timelimit: --timeout for one command. No I/O.
+/* timelimit: the state machine behind --timeout, for one command. No I/O. At
+ * the limit the caller cancels the command, and then gives the engine a grace
+ * period to answer.
  *
- *   RUNNING --the limit--> CANCELING --the grace period--> UNANSWERED
+ *    RUNNING --the limit--> CANCELING --the grace period--> UNANSWERED
  */
 #ifndef P2P_TUI_TIMELIMIT_H
 #define P2P_TUI_TIMELIMIT_H
@@ -29,15 +31,16 @@ struct timelimit {
 
 struct timelimit timelimit_start(long seconds, int64_t now_ms);
 
-/* For poll(). */
+/* Milliseconds until the phase ends, as a timeout for poll(); -1 if it never
+ * does. */
 int timelimit_left(const struct timelimit *t, int64_t now_ms);
 
-/* True when the next phase has begun. */
+/* Enter the next phase if the current one has ended. Returns whether it did. */
 bool timelimit_advance(struct timelimit *t, int64_t now_ms);
 
-/* Add to the answer to a cancellation what work goes on. If `t` (or NULL) has
- * run out, it becomes a time-out. `runs_on`: the engine outlasts this process.
- */
+/* Rewrite the `reply` to a canceled command so that it says what work
+ * continues. If `t` (may be NULL) has run out, the reply's code becomes
+ * P2P_ETIMEDOUT. `runs_on`: the engine keeps running after this process. */
 void timelimit_explain(const struct timelimit *t, enum command_kind kind,
                        bool runs_on, struct event *reply);
 
