@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* menu_table: the order of the entries of each menu, and its submenus. An
- * action of a menu that the table does not name is listed in the row that
- * takes the rest, which most menus call "More".
- */
+ * action that belongs to a menu but is not named in the table goes into that
+ * menu's catch-all row, which is usually the submenu "More". */
 #ifndef P2P_TUI_MENU_TABLE_H
 #define P2P_TUI_MENU_TABLE_H
 
@@ -13,7 +12,7 @@
 struct menu_row; /* Opaque; defined in menu_table.c. */
 struct ui;
 
-enum { MENU_ENTRIES = 12 /* of a menu or submenu at most */ };
+enum { MENU_ENTRIES = 12 /* most entries of a menu or submenu */ };
 
 /* An action or a submenu. */
 struct menu_item {
@@ -26,12 +25,13 @@ struct menu_item {
 struct menu_list {
     struct menu_item items[MENU_ENTRIES];
     int count;
-    int entry, top; /* the chosen item, and the first row shown */
+    int entry, top; /* the selected item, and the first row shown */
 };
 
-/* The entries of a menu, or of its `submenu`, that can be used now. A menu in
- * which nothing can be used lists everything, to show the reasons. Without `ui`
- * all entries are listed. Returns their number, which may exceed `out`. */
+/* Fill `out` with the entries of `menu`, or of `submenu` if that is not NULL,
+ * that can be used now. If none can, all are listed, so that the user can see
+ * why. If `ui` is NULL, all are listed too. Returns the number of entries;
+ * `out` holds only the first MENU_ENTRIES. */
 int menu_table_list(enum action_menu menu, const struct menu_row *submenu,
                     const struct ui *ui, struct menu_list *out);
 
