@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* portprofile: a second member on one computer. A terminal that names another
- * port than the running engine has may get the profile "port-N".
- */
+/* portprofile: lets a second member run on the same computer. If p2ptui is
+ * started with another listening port than the running engine has, it offers a
+ * separate profile named "port-N". */
 #ifndef P2P_TUI_PORTPROFILE_H
 #define P2P_TUI_PORTPROFILE_H
 
@@ -9,11 +9,14 @@
 
 struct options;
 
-/* Does a person at a terminal name a port, and no profile? */
+/* Whether this is an interactive start with a listening port on the command
+ * line, and without a named profile. */
 bool portprofile_applies(const struct options *o);
 
-/* Switch `o` to the profile of its port if that exists, or if the user accepts
- * it. `running` is the engine's net.listen; NULL if no engine runs. */
+/* Switch `o` to the profile of its port if that profile exists, or if an engine
+ * runs and the user agrees; the question blocks. Does nothing if the running
+ * engine has that port. `running` is that engine's net.listen; NULL if no
+ * engine runs. */
 void portprofile_choose(struct options *o, const char *running);
 
 #endif /* P2P_TUI_PORTPROFILE_H */

@@ -9,10 +9,12 @@
 
 struct settings;
 
+/* Set the defaults in `s` to those that the profile in `state_dir` records. */
 void profile_defaults_load(struct settings *s, const char *state_dir);
 
-/* Call when the user is logged in. If s->new_profile is set, stores the default
- * and returns true; the caller then tells the engine. `s` may be NULL. */
+/* Call it when the user is logged in. If s->new_profile is set, stores the
+ * default in the profile, applies it and returns true; the caller then tells
+ * the engine. `s` may be NULL. */
 bool profile_defaults_adopt(struct settings *s);
 
 #endif /* P2P_TUI_PROFILE_DEFAULTS_H */

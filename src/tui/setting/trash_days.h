@@ -20,6 +20,8 @@ char *trash_days_question(const struct rows *trash, const char *value);
 char *trash_days_warning(const struct rows *trash, enum setting_id id,
                          const char *value);
 
+/* The number of archived files: those that the trash retains because of
+ * --keep. */
 size_t trash_days_count_archived(const struct rows *trash);
 
 #endif /* P2P_TUI_TRASH_DAYS_H */
