@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: MIT */
-/* pixel: how each kind of terminal shows the cells of a picture.
+/* pixel: chooses the character and colours that show one cell of a picture,
+ * which is two pixels, on each kind of terminal.
  *
- * With colours and UTF-8, a cell is a half block, or a shade that mixes two
- * colours; the Linux console has only shades. Without UTF-8 it is a blank on
- * one of 256 colours. Otherwise it is a character that is as dense as its
- * pixels are bright.
+ * With colours and UTF-8, a cell is a half block, or a shade character that
+ * mixes two colours; the Linux console has only shades. Without UTF-8 but with
+ * 256 colours, it is a coloured space. Otherwise it is an ASCII character whose
+ * density stands for the brightness.
  *
- * Direct colours are painted over the 256, which need few enough pairs for
- * curses.
+ * Curses has too few colour pairs for direct (24-bit) colours. So it draws the
+ * picture from the palette, and pixel_paint_row() paints over that.
  */
 #ifndef P2P_TUI_PIXEL_H
 #define P2P_TUI_PIXEL_H
@@ -21,8 +22,10 @@ struct cell;
 struct cells;
 
 enum {
-    PIXEL_FIRST = 16,            /* colours below it differ between terminals */
-    PIXEL_PAIRS = 240 * 241 / 2, /* of the others, since color <= back */
+    PIXEL_FIRST = 16, /* colours below it differ between terminals */
+    /* Colour pairs needed for the other 240 colours. The foreground's number
+     * never exceeds the background's, which halves the count. */
+    PIXEL_PAIRS = 240 * 241 / 2,
 };
 
 struct pixel_look {
@@ -30,14 +33,15 @@ struct pixel_look {
     struct theme_look colors;
 };
 
+/* How to draw the picture cell `cell` on a terminal with this style. */
 struct pixel_look pixel_look(const struct theme_style *style,
                              const struct cell *cell);
 
-/* 0xRRGGBB of a colour from PIXEL_FIRST on. */
+/* The 0xRRGGBB value of an xterm palette colour from PIXEL_FIRST on. */
 int pixel_rgb_of(int color);
 
-/* Append what paints the picture's cells of a row in direct colours, and then
- * restores cursor and colours. */
+/* Append the escape sequences that paint the picture cells of row `y` in direct
+ * colours, and then restore cursor and colours. */
 void pixel_paint_row(struct buf *out, const struct cells *c, int y);
 
 #endif /* P2P_TUI_PIXEL_H */
