@@ -1,19 +1,21 @@
 /* SPDX-License-Identifier: MIT */
-/* batch: one action on many files. Its commands go to the engine a few at a
- * time, and one notice sums up their answers.
- */
+/* batch: applies one action to many files. Only a limited number of its
+ * commands are outstanding at the engine, and one notice sums up their
+ * replies. */
 #ifndef P2P_TUI_BATCH_H
 #define P2P_TUI_BATCH_H
 
 #include "tui/ui/ui.h"
 
 enum {
-    BATCH_FROM = 10,    /* files; fewer are answered one by one */
-    BATCH_WINDOW = 256, /* commands under way */
-    BATCH_NAMES = 2000, /* in one command */
+    BATCH_FROM = 10,    /* fewer files are sent without a batch */
+    BATCH_WINDOW = 256, /* most commands that await a reply */
+    BATCH_NAMES = 2000, /* most names in one download command */
 };
 
-/* Takes the commands, which are of one kind, not the array. */
+/* Send `count` commands of one kind. Takes ownership of the commands, but not
+ * of the array. `on_single` gets each reply if `count` is below BATCH_FROM, and
+ * is not used otherwise. */
 void batch_send(struct ui *ui, struct command *const *c, size_t count,
                 ui_reply_cb *on_single);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* rowlist: the order, filter, marks and totals of a long list, kept up to date
- * by reading only the rows that have changed. Pure.
- */
+/* rowlist: a sorted and filtered view of a long table, with the user's marks
+ * and the totals. An update re-evaluates only the rows that have changed,
+ * unless the order or the filter is new. No I/O. */
 #ifndef P2P_TUI_ROWLIST_H
 #define P2P_TUI_ROWLIST_H
 
@@ -9,62 +9,75 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* An array of rows that keep their slots. */
+/* The table: an array in which each row keeps its index (its slot). */
 struct rowlist_source {
     const void *rows;
+    /* The number of slots, and the size of one row in bytes. */
     size_t count, size;
-    const uint64_t *stamps; /* for each: the clock at its last change */
-    uint64_t clock;         /* above 0 after the first change */
+    const uint64_t *stamps; /* per slot: `clock` at its last change */
+    uint64_t clock;         /* change counter; 0 before the first */
 };
 
 struct rowlist_sum {
     uint64_t files, bytes;
-    uint32_t folders; /* rows that are one */
+    uint32_t folders; /* rows that are folders */
 };
 
+/* What the list remembers about the row in one slot. */
 struct rowlist_slot {
     struct rowlist_sum weight;
-    bool is_shown; /* apart from the filter */
+    bool is_shown; /* the row is in the list, unless the filter hides it */
+    /* Whether the row passes the filter, and whether the user has marked it. */
     bool matches, is_marked;
-    bool is_fresh; /* it changed before the last update */
+    bool is_fresh; /* the last update found the row changed */
 };
 
 struct rowlist_rules {
-    /* Fill in all but `is_fresh`; the slot is zeroed. */
+    /* Evaluate a changed row: fill in all of the zeroed `slot` but
+     * `is_fresh`. */
     void (*judge)(const void *arg, const void *row, struct rowlist_slot *slot);
     bool (*matches)(const void *arg, const void *row);
-    int (*compare)(const void *arg, const void *a, const void *b); /* total */
+    /* Must be a total order. */
+    int (*compare)(const void *arg, const void *a, const void *b);
     const void *arg;
+    /* Set these if the order or the filter has changed since the last
+     * update. */
     bool has_new_order, has_new_filter;
 };
 
-/* Zeroed at first. */
+/* All zero at first. */
 struct rowlist {
-    struct rowlist_source source; /* at the last update */
+    struct rowlist_source source; /* as of the last update */
+    /* The capacity of each array below. */
     size_t room;
     struct rowlist_slot *slots;
-    uint32_t *order; /* the slots that are shown */
+    uint32_t *order; /* the slots with `is_shown`, sorted */
     size_t order_count;
-    const void **rows; /* those of them that match, */
+    const void **rows; /* the shown rows that pass the filter */
     size_t count;
-    const void **marked; /* and those of these that are marked */
+    const void **marked; /* those of `rows` that are marked */
     size_t marked_count;
+    /* The totals of `order`, `rows` and `marked`. */
     struct rowlist_sum shown_sum, sum, marked_sum;
 };
 
 void rowlist_close(struct rowlist *l);
 
-/* The next slot from `slot` on that has changed since that clock; the count of
- * slots after the last. */
+/* The first slot from `slot` on that has changed after the clock value `since`,
+ * or s->count if there is none. */
 size_t rowlist_changed(const struct rowlist_source *s, uint64_t since,
                        size_t slot);
 
-/* `*row`, an index into `rows`, follows its slot while that is listed. */
+/* Bring `l` up to date with `source`. `*row` is the cursor, an index into
+ * `l->rows`. It is moved to stay on the same row, unless that row has changed
+ * or is no longer listed. */
 void rowlist_update(struct rowlist *l, const struct rowlist_source *source,
                     const struct rowlist_rules *rules, int *row);
 
-/* Of one of `rows`. After a change of marks, call rowlist_collect(). */
+/* The slot of `row`, an element of `l->rows`. After changing `is_marked` there,
+ * call rowlist_collect(). */
 struct rowlist_slot *rowlist_slot(const struct rowlist *l, const void *row);
+/* Rebuild `rows`, `marked` and the totals from the slots. */
 void rowlist_collect(struct rowlist *l);
 void rowlist_unmark(struct rowlist *l);
 
