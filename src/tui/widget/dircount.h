@@ -15,7 +15,7 @@ struct browser_source;
 struct dircount {
     uint64_t files, bytes; /* so far */
     const struct browser_source *source;
-    void *listing; /* of `path`, or NULL */
+    void *listing; /* the open directory `path`, or NULL */
     char *path;
     char **queue; /* directories that are not read yet */
     size_t queued;
@@ -27,7 +27,8 @@ void dircount_free(struct dircount *d); /* NULL allowed */
 
 bool dircount_is_running(const struct dircount *d); /* NULL: false */
 
-/* Read one slice. False if the count was already complete. */
+/* Open the next directory, or read one slice of its entries. Returns false if
+ * the count was already complete. */
 bool dircount_step(struct dircount *d);
 
 #endif /* P2P_TUI_DIRCOUNT_H */

@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: MIT */
-/* dropped: the paths in what a terminal pastes when files are dropped on it:
- * plain, quoted or escaped as for a shell, or as file:// addresses. */
+/* dropped: extracts the paths from the text that a terminal pastes when files
+ * are dropped on it. They may be plain, quoted or escaped as for a shell, or
+ * file:// URLs. */
 #ifndef P2P_TUI_DROPPED_H
 #define P2P_TUI_DROPPED_H
 
 #include <stdbool.h>
 
-/* The next path, or NULL at the end; free(). `text` moves on to the one after
- * it. A line that `exists` as it stands is not taken apart. */
+/* Return the next path and advance `*text` past it, or return NULL at the end.
+ * The caller frees the path. If the whole rest of a line is a path for which
+ * `exists` is true, it is not split or unescaped. */
 char *dropped_next(const char **text, bool (*exists)(const char *path));
 
 #endif /* P2P_TUI_DROPPED_H */

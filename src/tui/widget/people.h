@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* people: the colour and the initial of each person in a transfer. Pure.
+/* people: assigns a colour and an initial to each person in a transfer. No I/O.
  *
- * A name prefers one colour. A group's first twelve members take theirs in the
- * order in which they joined, or else a free one, so that they keep it in every
- * view and on every computer. Others yield in a clash within the transfer.
+ * Each name hashes to a preferred colour. A group's first twelve members get
+ * theirs, or else a free one, in the order in which they joined, so that each
+ * keeps the same colour in every view and on every computer. Anybody else gets
+ * a colour that is still free within the transfer, if there is one.
  */
 #ifndef P2P_TUI_PEOPLE_H
 #define P2P_TUI_PEOPLE_H
@@ -25,8 +26,8 @@ enum {
 struct participant {
     char name[PEOPLE_NAME];
     int hue;       /* for theme_tone() */
-    char initial;  /* stands for the colour where there is none: a-z or '+' */
-    uint64_t sent; /* bytes of the item */
+    char initial;  /* shown instead of the colour if need be: a-z or '+' */
+    uint64_t sent; /* bytes of the item that this person has sent */
     bool is_connected;
 };
 
@@ -35,21 +36,28 @@ struct people {
     int count;
     bool has_senders;
     struct participant all[PEOPLE_MAX];
-    uint8_t of_source[UINT8_MAX + 1];             /* index + 1, or 0 */
-    char members[THEME_PERSON_HUES][PEOPLE_NAME]; /* by hue; "": it is free */
+    /* Maps a value of event_pieces.source to an index in `all` plus 1; 0 if
+     * nobody has that value. */
+    uint8_t of_source[UINT8_MAX + 1];
+    /* The member who owns each hue; "" if the hue is free. */
+    char members[THEME_PERSON_HUES][PEOPLE_NAME];
 };
 
-/* Deal the colours to the first of these ROWS_MEMBERS. */
+/* Reserve a colour for each of the earliest members in `members`
+ * (ROWS_MEMBERS). */
 void people_set_members(struct people *p, const struct rows *members);
 
-/* The senders in `pieces` (NULL allowed) and the `peers`, sorted by name. */
+/* Rebuild the participants from the senders in `pieces` (may be NULL) and the
+ * connected `peers`, sorted by name. */
 void people_gather(struct people *p, const struct event_pieces *pieces,
                    const struct rows *peers);
 
-/* Add somebody without changing the others' colours. NULL when it is full. */
+/* Find or add a participant, without changing the others' colours. Returns NULL
+ * if the table is full. */
 const struct participant *people_add(struct people *p, const char *name);
 
-/* NULL for an unknown one. `source` is of event_pieces, or a peer's letter. */
+/* Both return NULL if there is no such participant. `source` is an element of
+ * `source` in struct event_pieces, or a peer's letter. */
 const struct participant *people_find(const struct people *p, const char *name);
 const struct participant *people_of_source(const struct people *p,
                                            uint8_t source);
@@ -58,7 +66,7 @@ const struct participant *people_of_source(const struct people *p,
 int people_hue(const struct people *p, const char *name);
 enum theme_role people_role(const struct people *p, const char *name);
 
-/* Whether this terminal needs initials to tell them apart. */
+/* Whether this terminal needs initials to tell the participants apart. */
 bool people_need_initials(const struct people *p, const struct canvas *c);
 
 #endif /* P2P_TUI_PEOPLE_H */

@@ -12,10 +12,13 @@ struct photo {
     uint32_t width, height;
 };
 
-/* No photo unless `base64` (NULL allowed) has exactly so many pixels. */
+/* Decode RGB pixels from `base64` (may be NULL). The result's `rgb` is NULL
+ * unless the data is valid and has exactly `width` by `height` pixels; the
+ * caller frees it. */
 struct photo photo_read(const char *base64, uint32_t width, uint32_t height);
 
-/* In the middle. A cell is taken to be twice as high as wide. */
+/* Draw the photo centred on `c`, keeping its aspect ratio. A cell is taken to
+ * be twice as high as wide. `p->rgb` must not be NULL. */
 void photo_draw(const struct photo *p, struct canvas *c);
 
 #endif /* P2P_TUI_PHOTO_H */
