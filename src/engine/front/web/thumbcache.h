@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* thumbcache: scaled photos in the profile; the least recently used go first.
- * All functions block. Any number of threads may call them. */
+/* thumbcache: the disk cache of scaled photos, below the state directory. The
+ * least recently used entries are evicted first. All functions block, and any
+ * number of threads may call them. */
 #ifndef P2P_ENGINE_THUMBCACHE_H
 #define P2P_ENGINE_THUMBCACHE_H
 
@@ -13,12 +14,13 @@ struct buf;
 
 enum { THUMBCACHE_MAX = 256 * 1024 * 1024 /* bytes on the disk */ };
 
-/* Append the entry, which may be empty. False: there is none, or it is damaged.
- */
+/* Append the entry for `key`, which may be empty, to `out`. Returns false if
+ * there is no such entry, or it is damaged. */
 bool thumbcache_get(const char *state_dir, const uint8_t key[SHA256_SIZE],
                     struct buf *out);
 
-/* It is not kept if the disk fails, or would have less than `reserve` free. */
+/* Store `entry` under `key`. It is silently dropped if the write fails, or
+ * would leave less than `reserve` bytes free on the disk. */
 void thumbcache_put(const char *state_dir, const uint8_t key[SHA256_SIZE],
                     const struct buf *entry, uint64_t reserve);
 

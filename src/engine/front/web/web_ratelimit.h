@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* web_ratelimit: rate limits for browser links. All guests of an item share one
- * limiter, so many connections get no more than one swarm. On p2p-web. */
+/* web_ratelimit: applies the user's rate limits (budget.h) to the guests of
+ * browser links. All guests of an item share one limiter (valve), so that many
+ * connections get no more bandwidth than one swarm. Runs on the thread
+ * p2p-web. */
 #ifndef P2P_ENGINE_WEB_RATELIMIT_H
 #define P2P_ENGINE_WEB_RATELIMIT_H
 
@@ -17,13 +19,18 @@ struct listing;
 struct loop;
 struct web_ratelimits;
 
-enum { WEB_RATELIMIT_PORTION = 64 * 1024 /* bytes that are allowed at once */ };
+enum { WEB_RATELIMIT_PORTION = 64 * 1024 /* most bytes granted at once */ };
 
+/* One response or upload that is limited. Its owner sets the first four fields,
+ * and zeroes the rest. */
 struct web_ratelimit_user {
+    /* Called when web_ratelimit_allow() is worth calling again. */
     void (*on_turn)(void *arg);
     void *arg;
-    bool is_near;                 /* in our own network */
-    struct httpd_exchange *paced; /* passes the yield gate too; or NULL */
+    bool is_near; /* in the LAN; see web_ratelimits_is_near() */
+    /* If not NULL, this exchange is also subject to delay-based upload
+     * throttling (upload_control_conn.h). */
+    struct httpd_exchange *paced;
 
     /* Set by the functions below. */
     struct web_ratelimit *valve;
@@ -34,31 +41,38 @@ struct web_ratelimit_user {
 
 struct web_ratelimits *web_ratelimits_new(struct loop *loop,
                                           enum speed_direction d);
-void web_ratelimits_free(
-    struct web_ratelimits *all); /* after all users have left */
+/* Call this only after all users have left. */
+void web_ratelimits_free(struct web_ratelimits *all);
 
-/* Takes `budget`; NULL: no limits. */
+/* Replace the limits; NULL removes them. Takes over the caller's reference to
+ * `budget`. */
 void web_ratelimits_set_budget(struct web_ratelimits *all,
                                struct budget *budget);
 
-/* Is this guest in our own network, and do the limits spare such? */
+/* Whether a guest at `host` is exempt from the limits: the address is in the
+ * local network, and the limits do not apply there. */
 bool web_ratelimits_is_near(const struct web_ratelimits *all, const char *host);
 
 /* Whether `pause --all` or a paused limit stops the guests of this item. */
 bool web_ratelimits_is_paused(const struct web_ratelimits *all,
                               const char *group, const char *name);
 
-/* The address of `item` identifies the valve; it is borrowed until leaving. */
+/* Attach `u` to the limiter of `item`, which is created if needed. The pointer
+ * `item` is the limiter's key, and must stay valid until `u` leaves. */
 void web_ratelimit_join(struct web_ratelimits *all,
                         struct web_ratelimit_user *u, const char *group,
                         const struct listing *item);
-void web_ratelimit_leave(
-    struct web_ratelimit_user *u); /* also if it never joined */
-void web_ratelimit_end(
-    struct web_ratelimit_user *u); /* at last, if it is `paced` */
+/* Detach `u` from its limiter. It need not have joined one, and may join
+ * another afterwards. */
+void web_ratelimit_leave(struct web_ratelimit_user *u);
+/* Free the throttling state of a user that has `paced` set. Call it once, when
+ * the response is over. */
+void web_ratelimit_end(struct web_ratelimit_user *u);
 
-/* Bytes that may go now. With 0 the user waits, and on_turn follows. */
+/* Returns how many bytes may be transferred now. After 0, wait for on_turn
+ * before calling again. */
 size_t web_ratelimit_allow(struct web_ratelimit_user *u);
+/* Charge the bytes that were actually transferred. */
 void web_ratelimit_spend(const struct web_ratelimit_user *u, size_t bytes);
 
 #endif /* P2P_ENGINE_WEB_RATELIMIT_H */

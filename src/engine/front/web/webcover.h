@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: MIT */
-/* webcover: decides which versions a link gives (docs/security.md).
+/* webcover: decides which versions of an item a browser link gives access to
+ * (docs/security.md).
  *
- * Names are reused, so a link pins each of its items to the last version that
- * it covered. The pin moves only to a descendant that has the link's path;
- * otherwise the item leaves the link for good. A link with nothing left gets
- * `until` 0, and weblink.c stores or deletes it in the loop's next turn.
+ * A name can be reused for unrelated content, so a link does not rely on names
+ * alone. For each of its items it keeps a pin: the last version that it
+ * covered. The pin moves only to a descendant of that version which still has
+ * the link's path; otherwise the item leaves the link for good. A link with no
+ * item left gets `until` 0, and weblink.c deletes it in the loop's next turn
+ * (or stores it so, if the links are unloaded first).
  */
 #ifndef P2P_ENGINE_WEBCOVER_H
 #define P2P_ENGINE_WEBCOVER_H
@@ -19,39 +22,54 @@ struct manifest;
 struct rows;
 struct weblink;
 
-/* The warning, and the cause of the note, that a link has nothing left. */
+/* Identifies the warning, and the status note, that a link has ended because no
+ * item is left in it. */
 #define WEBCOVER_ENDED "link_ended"
 
-/* Pin the item of `v` to its newest known version. */
+/* Add the item of `v` to the link, pinned to its newest known version. */
 void webcover_add(struct core *c, struct weblink *l, const struct listing *v);
-/* Remember the fingerprint of the link's path, and contents unique to it. */
+/* Record what `m` has at the link's path: a fingerprint of it all, and a sample
+ * of the file contents that occur only there. Later versions are compared with
+ * these to detect that the path was reused. */
 void webcover_sample(struct weblink *l, const struct manifest *m);
-bool webcover_is_empty(const struct weblink *l); /* its path has no file */
-/* Pin the items of a link that release 0.7 stored. */
+/* Whether the version that was sampled last has no file at the link's path. */
+bool webcover_is_empty(const struct weblink *l);
+/* Add pins to a link that was stored by release 0.7, which had none. */
 void webcover_upgrade(struct core *c, struct weblink *l);
 
-/* Whether some version of the item is pinned. That alone permits no file. */
+/* Whether the link includes the item `name` by the author `by`. That is not
+ * enough to serve a file: webcover_admit() must accept the version too. */
 bool webcover_has(const struct weblink *l, const char *by, const char *name);
-/* Whether guests may read version `v`, whose manifest is `m`. */
+/* Whether guests may read version `v`, whose manifest is `m`. For a new version
+ * this also moves the pin, or removes the item from the link. */
 bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
                     const struct manifest *m);
-/* Whether guests may write to this original. */
+/* Whether guests may upload into `row`, the copy from which the user shares the
+ * item. It must hold the pinned version, or be in the middle of being replaced
+ * by that version. */
 bool webcover_admits_original(const struct core *c, const struct weblink *l,
                               const struct index_row *row);
 
-/* Adds a note for each link whose folder may have been replaced. */
+/* Add a status entry to `list` for each link whose file or folder may have been
+ * replaced by an unrelated one. */
 void webcover_add_status(struct core *c, struct rows *list);
 
-/* This computer has published `v`. Unless `request` is 0, its answer names the
- * links that now give `v`. */
+/* Update all links for a new version `v`, such as one that this computer has
+ * published. Unless `request` is 0, that command gets a warning for each link
+ * that serves `v`, except those made for a media player. */
 void webcover_published(struct core *c, const struct listing *v,
                         const struct manifest *m, uint64_t request);
-/* The user's `unpublish` has withdrawn `v`. */
+/* Remove the item from its links after the user's `unpublish` has withdrawn
+ * `v`. Links that are pinned to a newer version keep it. */
 void webcover_unpublished(struct core *c, const struct listing *v);
-/* The tracker says that the user `by` has withdrawn this version. */
+/* The same when the tracker reports that the user named `by` has withdrawn the
+ * version `hash`. Ignored for trackers of release 0.1, which withdraw each
+ * version before they accept the next. */
 void webcover_withdrawn(struct core *c, const char *group, const char *hash,
                         const char *by);
-/* Compare all pins with the groups' lists, now or soon. */
+/* Compare all pins with the groups' file lists, to catch up on new versions and
+ * withdrawals. The second function schedules this, with a delay that grows with
+ * the number of pins. */
 void webcover_review(struct core *c);
 void webcover_review_soon(struct core *c);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* webform: the section "Add files" of a folder's page, with its script: a tus
- * client that needs no secure context. No I/O.
- */
+/* webform: the upload form ("Add files") on a folder's page. Its script is a
+ * client of tus, the protocol for resumable uploads, and also works over plain
+ * HTTP, where browsers offer no secure context. No I/O. */
 #ifndef P2P_ENGINE_WEBFORM_H
 #define P2P_ENGINE_WEBFORM_H
 
@@ -10,14 +10,16 @@
 
 struct webform {
     const char *language; /* one of webpage_languages */
-    const char *guest;    /* the name until another is typed; or NULL */
+    const char *guest;    /* default for the guest's name, or NULL */
     uint64_t quota;  /* bytes; a larger file is refused without being read */
-    bool is_watched; /* new files are shared without the owner's help */
+    bool is_watched; /* the folder is watched, so uploads are shared at once */
 };
 
-char *webform_html(const struct webform *form); /* free() */
+/* Returns the form's HTML, with its style and script. The caller frees it. */
+char *webform_html(const struct webform *form);
 
-/* For the page's Content-Security-Policy. */
+/* The form's script. The page's Content-Security-Policy must allow it; see
+ * webhtml_script_policy(). */
 extern const char webform_script[];
 
 #endif /* P2P_ENGINE_WEBFORM_H */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* webhome: the private IPv4 network that this computer is in. Many have the
- * same numbers, so the router's hardware address is part of its identity.
- */
+/* webhome: identifies the private IPv4 network (home network) that this
+ * computer is in, so that a `--home` link works only there. Many networks use
+ * the same addresses, so the router's MAC address is part of the identity. */
 #ifndef P2P_ENGINE_WEBHOME_H
 #define P2P_ENGINE_WEBHOME_H
 
@@ -10,16 +10,20 @@
 #include <stdint.h>
 
 struct webhome {
-    char identity[64]; /* "192.168.1.5/24 MAC"; "" in no such network */
-    char host[INET_ADDRSTRLEN]; /* this computer */
+    char identity[64]; /* "192.168.1.5/24 MAC"; "" if not in such a network */
+    char host[INET_ADDRSTRLEN]; /* this computer's address, as text */
     uint32_t address, mask;     /* in network byte order */
-    bool awaits_router;         /* there is one, which has not answered ARP */
+    /* The network has a router, but ARP has not given its MAC address yet. */
+    bool awaits_router;
 };
 
-/* That of the address `preferred`, or else of the router, or else the first.
- * An unknown router gets an empty datagram, so that the kernel asks for it. */
+/* Find the current home network; all zero if there is none. Of several, this
+ * picks the one in which this computer has the address `preferred`, else the
+ * router's, else the first. If the router's MAC address is unknown, it sends
+ * the router an empty datagram to make the kernel issue an ARP request. */
 struct webhome webhome_find(const char *preferred);
 
+/* Whether `host` is an IPv4 address in the subnet of `h`. */
 bool webhome_contains(const struct webhome *h, const char *host);
 
 #endif /* P2P_ENGINE_WEBHOME_H */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* webhtml: the style and the parts that all pages of a link share. Foreign text
- * reaches a page through webhtml_text(), _name() and _url() alone. No I/O. */
+/* webhtml: the style sheet and HTML building blocks that all pages of a link
+ * share. Untrusted text must be written only with webhtml_text(),
+ * webhtml_name() or webhtml_url(), which escape it. No I/O. */
 #ifndef P2P_ENGINE_WEBHTML_H
 #define P2P_ENGINE_WEBHTML_H
 
@@ -10,7 +11,7 @@
 struct buf;
 struct webpage_words;
 
-/* Paths of SVG, 24 units square. */
+/* Icons for webhtml_icon(): SVG path data in a box of 24 by 24 units. */
 #define WEBHTML_SHEET \
     "M14 3H7a2 2 0 0 0-2 2v14a2 2 0 0 0 2 2h10a2 2 0 0 0 2-2V8zv5h5"
 #define WEBHTML_FRAME \
@@ -29,38 +30,48 @@ struct webpage_words;
 #define WEBHTML_RIGHT "M9 6l6 6-6 6"
 #define WEBHTML_NOTICE "M12 3a9 9 0 1 0 .01 0M12 8v5m0 3v.1"
 
+/* The page that the functions below append to, and its language. */
 struct webhtml {
     struct buf *out;
     const struct webpage_words *words;
 };
 
+/* Append trusted HTML as it is, or any text with escaping. */
 void webhtml_put(const struct webhtml *w, const char *html);
 void webhtml_text(const struct webhtml *w, const char *text, size_t length);
 
-/* Isolated, so that a name in Arabic does not reorder what is around it. */
+/* Like webhtml_text(), but inside <bdi>, so that a right-to-left name does not
+ * reorder the text around it. */
 void webhtml_name(const struct webhtml *w, const char *name, size_t length);
 
-/* An attribute: `before`="./NAME`after`". */
+/* Append a URL attribute: `before`, then ="./ with the percent-encoded `name`,
+ * then `after` and the closing quote. `before` and `after` are not escaped. */
 void webhtml_url(const struct webhtml *w, const char *before, const char *name,
                  const char *after);
 void webhtml_icon(const struct webhtml *w, const char *path);
 
-/* Write `phrase` up to its '%', and return what follows that. */
+/* Append `phrase` up to its placeholder '%'. Returns the rest of the phrase,
+ * which the caller appends after the value. */
 const char *webhtml_before(const struct webhtml *w, const char *phrase);
+/* Append a count such as "1,234 files", followed by a separator dot. */
 void webhtml_files(const struct webhtml *w, uint64_t count);
 
-/* In units of 1000, as phones show them. */
+/* Append a size in decimal units (1 kB is 1000 bytes), as phones show sizes. */
 void webhtml_size(const struct webhtml *w, uint64_t bytes);
+/* Append the local date of a Unix time; nothing if it is 0 or out of range. */
 void webhtml_date(const struct webhtml *w, int64_t seconds);
+/* Begin a page: the doctype, meta tags, title and style sheet. */
 void webhtml_head(const struct webhtml *w, const char *title);
+/* Append an <a> with an icon and a label. No argument is escaped. */
 void webhtml_button(const struct webhtml *w, const char *attributes,
                     const char *icon, const char *label);
 
-/* What a page's Content-Security-Policy must go on with, so that this script
- * runs and no other; "" for NULL. free() */
+/* Returns the directives to append to a page's Content-Security-Policy so that
+ * `script` may run, and no other script; "" for NULL. The caller frees it. */
 char *webhtml_script_policy(const char *script);
 
-/* Ends <main> and the page. */
+/* Close <main>, and end the page with its footer. That shows the link's expiry
+ * date `until`, unless it is 0. */
 void webhtml_footer(const struct webhtml *w, int64_t until);
 
 #endif /* P2P_ENGINE_WEBHTML_H */

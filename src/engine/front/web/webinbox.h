@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: MIT */
-/* webinbox: the uploads of one link, its guests' directories and its quota.
+/* webinbox: the state of one link's uploads: the files, finished or not, the
+ * guests' directories and the quota. An upload takes these steps:
  *
- *   created -> written, synced ... -> path stored -> renamed -> finished
+ *    created -> written, synced ... -> path stored -> renamed -> finished
  *
- * profile.db has each upload with the offset up to which it is synced, so any
- * step can be repeated after a crash. Only workers change an inbox, in jobs
- * whose lane it is.
+ * profile.db records each upload with the offset up to which it is synced, so
+ * any step can be repeated after a crash. Only disk workers change an inbox.
+ * Their jobs use the inbox as their lane (disk.h), and so run one at a time.
  */
 #ifndef P2P_ENGINE_WEBINBOX_H
 #define P2P_ENGINE_WEBINBOX_H
@@ -23,58 +24,82 @@ struct webinbox;
 #define WEBINBOX_USUAL_QUOTA (INT64_C(10) << 30)
 
 enum {
+    /* Most uploads of one link, finished or not. */
     WEBINBOX_FILES = 10000,
-    WEBINBOX_IDLE_S = 3600, /* then a part gives way if the quota is short */
+    /* An unfinished upload that has been idle this long is discarded when a new
+     * one needs its share of the quota. */
+    WEBINBOX_IDLE_S = 3600,
 };
 
 struct webinbox_setup {
     struct profiledb *db;
     const char *user_id, *link_id;
-    const char *inside; /* the folder's path in its item on the disk, or NULL */
-    const char *owner; /* the user, if the link is for his own phone; or NULL */
-    uint64_t quota, reserve; /* bytes */
+    /* The link's folder relative to the item, as spelled on the disk; or
+     * NULL. */
+    const char *inside;
+    /* The user's name if the link is for the user's own phone, else NULL. */
+    const char *owner;
+    uint64_t quota, reserve; /* bytes: upload limit, disk space to keep free */
 };
 
-/* Reads its rows. The texts are copied. */
+/* Create an inbox with one reference, and load its uploads from profile.db. The
+ * strings of `setup` are copied. */
 struct webinbox *webinbox_open(const struct webinbox_setup *setup);
-struct webinbox *webinbox_ref(struct webinbox *b); /* NULL is allowed, */
-void webinbox_unref(struct webinbox *b);           /* here too. */
+struct webinbox *webinbox_ref(struct webinbox *b); /* NULL is allowed */
+void webinbox_unref(struct webinbox *b);           /* NULL is allowed */
 
-/* On any thread. Files and bytes are those that were added. */
+/* `files` and `bytes` count the uploads that were added to the folder.
+ * webinbox_totals() may be called on any thread. */
 struct webinbox_totals {
     uint64_t quota, files, bytes;
-    uint64_t reserved; /* by unfinished uploads */
+    uint64_t reserved; /* bytes of the quota that unfinished uploads hold */
 };
 struct webinbox_totals webinbox_totals(const struct webinbox *b);
 
-const char *webinbox_owner(const struct webinbox *b); /* any thread */
+/* Returns `owner` of the setup. Any thread. */
+const char *webinbox_owner(const struct webinbox *b);
 
-/* Its link has ended: a worker removes the parts and rows. `top` is where the
- * item lies now, or NULL. */
+/* Call this when the link has ended: a worker deletes the unfinished uploads
+ * and the inbox's rows in profile.db. `top` is the item's current directory, or
+ * NULL if that is unknown. */
 void webinbox_end(struct webinbox *b, const char *top, struct disk_port *port);
 
-/* The same for ended links of this user whose disk was away, or which a crash
- * has left. */
+/* The same for those of this user's ended links whose cleanup is incomplete,
+ * because the disk was unavailable or the program crashed. */
 void webinbox_sweep(struct profiledb *db, const char *user_id,
                     struct disk_port *port);
 
-/* One request: BEGIN, a WRITE for each part of its body, END. */
+/* Arguments and results of webinbox_run(). A request begins with the step
+ * BEGIN. If it has a body, a WRITE for each chunk and an END follow, unless a
+ * step fails. */
 struct webinbox_call {
     enum webinbox_step { WEBINBOX_BEGIN, WEBINBOX_WRITE, WEBINBOX_END } step;
-    char *top;               /* of the item */
-    char *folder;            /* for a new upload, below the link's; or NULL */
-    struct uploadreq upload; /* is brought up to date */
+    char *top; /* the item's directory */
+    /* Subfolder of the link's folder that a new upload goes to, or NULL. */
+    char *folder;
+    struct uploadreq upload; /* each step updates id, length or offset */
+    /* The chunk of a WRITE. */
     uint8_t *data;
     size_t size;
 
-    /* P2P_ENOENT: no such upload. P2P_EEXIST: at another offset. P2P_ERANGE:
-     * more than its length. P2P_EFULL: the quota. P2P_EINVAL: a name.
-     * P2P_EBUSY: the folder is away. Others are the disk's. */
+    /* The step's result: 0, an error of the disk, or one of these.
+     *    P2P_ENOENT  no such upload, or the link has ended
+     *    P2P_EEXIST  the upload is at another offset
+     *    P2P_ERANGE  more data than the upload's length
+     *    P2P_EFULL   the upload does not fit into the quota
+     *    P2P_EINVAL  the file's or guest's name is not allowed
+     *    P2P_EBUSY   the link's folder cannot be opened */
     int code;
-    char *metadata;  /* of its creation, or NULL; free() */
-    char *added;     /* its path, if this request has finished it; free() */
-    bool is_skipped; /* an equal file is there */
+    /* The tus Upload-Metadata, or NULL: stored at creation, and returned for
+     * HEAD. The caller frees it. */
+    char *metadata;
+    /* The file's path in the link's folder, if this request finished the
+     * upload; else NULL. The caller frees it. */
+    char *added;
+    bool is_skipped; /* not added, as this link already added an equal file */
 };
+/* Run one step of a request. Blocks; call it from a disk job whose lane is
+ * `b`. */
 void webinbox_run(struct webinbox *b, struct webinbox_call *call);
 
 #endif /* P2P_ENGINE_WEBINBOX_H */

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* weblink: the links for browsers of who is logged in, and what each lets a
- * guest have. Only the SHA-256 of a link's token is kept. Lives on p2p-dl.
- */
+/* weblink: stores the browser links of the logged-in user, and decides what
+ * each one gives access to. A link is a URL with a secret token, by which a
+ * guest without an account reads shared files. Only the SHA-256 of the token is
+ * kept. Runs on the thread p2p-dl. */
 #ifndef P2P_ENGINE_WEBLINK_H
 #define P2P_ENGINE_WEBLINK_H
 
@@ -13,61 +14,80 @@ struct core;
 struct group;
 
 enum {
-    WEBLINK_RANDOM = 16, /* bytes of a token */
+    WEBLINK_RANDOM = 16, /* random bytes in a token */
     WEBLINK_TOKEN_SIZE = 2 * WEBLINK_RANDOM + 1,
     WEBLINK_ID_SIZE = 9, /* 8 hex digits and a NUL */
     WEBLINK_MAX = 1000,
-    WEBLINK_GUESTS = 32, /* addresses that a link remembers */
+    WEBLINK_GUESTS = 32, /* most recent guest addresses kept for a link */
 };
 
-/* Make c->web; `on_listener` is that of weblisten_new(). */
+/* Create c->web. `on_listener` is passed to weblisten_new() as its `cb`. */
 void weblinks_open(struct core *c, const struct weblisten_settings *settings,
                    void (*on_listener)(struct core *c));
 void weblinks_close(struct core *c);
 
-/* At the start, and when somebody else or nobody is logged in. */
+/* Replace the links in memory with the stored ones of the current user. Call it
+ * at startup, and after each login or logout. */
 void weblinks_load(struct core *c);
 
-/* The engine stops: store the counts, and close the listeners. */
+/* At shutdown: close the listeners, store the changes and unload the links. */
 void weblinks_stop(struct core *c);
 
-/* End the links whose time is over, cut what ended ones were sending, and keep
- * the listeners that the others need. */
+/* End expired links, abort the responses of ended ones, store changes, and open
+ * or close listeners as the remaining links need. A timer repeats this while
+ * links exist. */
 void weblinks_settle(struct core *c);
 
-/* A group's tracker is connected: ask what the links have missed. */
+/* Soon fetch the file lists of the links' groups, unless they are current.
+ * Called when a group's tracker has connected, to catch up on missed
+ * changes. */
 void weblinks_refresh(struct core *c);
 
 /* Apply new speed limits to the guests' transfers at once. */
 void weblinks_recheck(struct core *c);
 
-/* I am out of some group: its links stay ended even if I come back. */
+/* End the links to groups that the user is no longer in, so that they do not
+ * work again if the user rejoins. */
 void weblinks_group_lost(struct core *c);
 
-/* Takes `l`, which lacks only id and hash, and stores it. */
+/* Give `l` an id and a new random token, add it to the list and store it. Takes
+ * ownership of `l`. The token is written to `token`, and cannot be recovered
+ * later. */
 void weblinks_add(struct weblinks *w, struct weblink *l,
                   char token[WEBLINK_TOKEN_SIZE]);
-void weblinks_end(struct weblinks *w, struct weblink *l); /* then settle */
+/* Delete `l` from the profile and free it. Call weblinks_settle() afterwards,
+ * to abort its responses. */
+void weblinks_end(struct weblinks *w, struct weblink *l);
 
+/* Returns the link that has this token, or NULL. The comparison takes constant
+ * time. */
 const struct weblink *weblinks_match(const struct weblinks *w,
-                                     const char *token); /* or NULL */
+                                     const char *token);
 
 struct weblink *weblink_new(void);
-void weblink_free(struct weblink *l); /* one that was not added; or NULL */
+/* Free a link that is not in the list. NULL is allowed. */
+void weblink_free(struct weblink *l);
+/* Write the link's id to `out` in hex, and return `out`. */
 const char *weblink_id(const struct weblink *l, char out[WEBLINK_ID_SIZE]);
 
-/* Why I may not have such a link in `g` (NULL: I am not in it), as a sentence;
- * NULL when I may. */
+/* Returns a message that says why the user may not have a link of this kind in
+ * the group `g`, or NULL if it is allowed. `g` is NULL for a group that the
+ * user is not in. */
 const char *weblink_refusal(const struct group *g, enum webserver_kind kind);
 
-/* Is it a link for home, and this computer elsewhere? */
+/* Whether `l` is a `--home` link, and this computer is not at the address and
+ * in the network where it was made. */
 bool weblink_is_away(const struct weblinks *w, const struct weblink *l);
 
-/* Its item, if that is a folder which this computer publishes now; or NULL. */
+/* Returns the copy that the link's uploads would go into: the folder from which
+ * the user currently shares the link's item on this computer. NULL if there is
+ * none, or it is unavailable, stopped or not the version that the link
+ * covers. */
 const struct index_row *weblink_original(struct core *c,
                                          const struct weblink *l);
 
-/* Why this item may not leave by the link now, or NULL. I am in its group. */
+/* Returns a message that says why the link may not serve `f` now, or NULL if it
+ * may. The user must be in the link's group. */
 const char *weblink_withholds(struct core *c, const struct weblink *l,
                               const struct catalog_file *f);
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* weblinkcmd: the commands link, links and unlink. */
+/* weblinkcmd: the commands `link`, `links` and `unlink`, which create, list and
+ * revoke browser links. */
 #ifndef P2P_ENGINE_WEBLINKCMD_H
 #define P2P_ENGINE_WEBLINKCMD_H
 
@@ -10,11 +11,12 @@ void weblinkcmd_make(struct core *c, const struct command *command);
 void weblinkcmd_list(struct core *c, const struct command *command);
 void weblinkcmd_end(struct core *c, const struct command *command);
 
-/* Take a COMMAND_SETTING if it is one of link.*; it is not answered here. */
+/* Apply a COMMAND_SETTING if it names a link.* setting, and ignore any other.
+ * Sends no reply. */
 void weblinkcmd_setting(struct core *c, const struct command *command);
 
-/* Go on with those that waited for the router; when the engine stops they end.
- */
+/* Continue the `link` commands whose listener no longer waits for the router
+ * (weblisten_is_asking()). If the engine is stopping, they end instead. */
 void weblinkcmd_resume(struct core *c);
 
 #endif /* P2P_ENGINE_WEBLINKCMD_H */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* weblinktypes: a link and the list of links, for weblink.c and webcover.c. */
+/* weblinktypes: the structs of a browser link and of the list of links, shared
+ * by weblink.c, weblinkcmd.c and webcover.c. */
 #ifndef P2P_ENGINE_WEBLINKTYPES_H
 #define P2P_ENGINE_WEBLINKTYPES_H
 
@@ -11,41 +12,49 @@
 
 struct weblink {
     TAILQ_ENTRY(weblink) entry;
-    uint32_t id; /* no secret */
+    uint32_t id; /* shown to the user; not a secret */
+    /* The hash of the secret token. */
     uint8_t hash[SHA256_SIZE];
     char *group_id;
-    char *name;       /* of its item; NULL: it is the group's link */
-    char *path;       /* inside that item, or NULL */
-    json_t *items;    /* that it covers: pins (webcover.h) by "BY/NAME" */
-    json_t *sample;   /* of the files at `path` in the pinned version */
-    uint32_t changes; /* versions in which `path` seemed to be another folder */
-    json_t *guests;   /* [address, bytes, time] each, the latest first */
+    char *name;       /* of the linked item; NULL for a link to a whole group */
+    char *path;       /* linked file or folder inside that item, or NULL */
+    json_t *items;    /* the covered items: "BY/NAME" -> pin (webcover.h) */
+    json_t *sample;   /* contents of `path`; see webcover_sample() */
+    uint32_t changes; /* versions in which `path` seemed to be replaced */
+    json_t *guests;   /* [address, bytes, time] for each, most recent first */
+    /* Creation and expiry in seconds since 1970, and the bytes sent to
+     * guests. */
     int64_t made, until, sent;
-    int64_t number; /* rises in the order of their making */
+    int64_t number; /* sort key: later links have higher numbers */
     enum webserver_kind kind;
-    char *network; /* of one at home: webhome.h's identity */
-    int64_t quota; /* bytes that guests may add; 0: none */
-    char *inside;  /* if so: `path` as the disk spells it */
+    char *network; /* of a home link: its network's identity (webhome.h) */
+    int64_t quota; /* bytes that guests may upload; 0: no uploads */
+    char *inside;  /* with a quota: `path` as spelled on the disk */
     struct webinbox *inbox;
-    int told; /* the last failure of an upload that the user has heard of */
-    bool is_for_player; /* neither stored nor listed */
+    int told;           /* code of the last upload error reported to the user */
+    bool is_for_player; /* for a media player; neither stored nor listed */
+    /* Uploads go into a directory with the user's name by default. */
     bool is_for_own_phone;
-    bool has_new_upload; /* since the last version that had files at `path` */
-    bool is_changed, has_new_pins; /* since it was stored */
+    /* A guest has uploaded a file since the last version that had files at
+     * `path`. */
+    bool has_new_upload;
+    /* Unsaved changes: to `sent` and `guests`, and to the pins. */
+    bool is_changed, has_new_pins;
 };
 
 struct weblinks {
     struct core *core;
     TAILQ_HEAD(, weblink) list;
     unsigned count;
-    char *user_id; /* whose they are, or NULL */
+    char *user_id; /* the owner of the links; NULL if nobody is logged in */
     struct weblisten *listen;
-    LIST_HEAD(, weblinkcmd) commands; /* that wait for a listener */
+    LIST_HEAD(, weblinkcmd) commands; /* waiting for the router */
     struct timer *tick, *refresh, *review;
-    size_t pins;      /* at the last review */
-    json_t *fetching; /* hashes of the versions that webcover.c waits for */
+    size_t pins;      /* number of pins at the last webcover_review() */
+    json_t *fetching; /* hashes of the manifests that webcover.c is fetching */
     int64_t refreshed_ms;
-    bool has_stale_cache; /* the last link has just ended */
+    /* The last link has ended, so the thumbnail cache is to be cleared. */
+    bool has_stale_cache;
 };
 
 #endif /* P2P_ENGINE_WEBLINKTYPES_H */

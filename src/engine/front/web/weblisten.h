@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* weblisten: the listeners for links, their ports, certificate and address.
- * Lives on p2p-dl.
- */
+/* weblisten: opens and closes the web servers (listeners) for browser links, at
+ * most one of each enum webserver_kind. It chooses their ports, certificate and
+ * port mapping, and the URLs at which guests reach them. Runs on the thread
+ * p2p-dl. */
 #ifndef P2P_ENGINE_WEBLISTEN_H
 #define P2P_ENGINE_WEBLISTEN_H
 
@@ -15,57 +16,68 @@ struct webhome;
 struct weblisten;
 struct webserver;
 
-/* The settings link.*; NULL or "" when not set. */
+/* The values of the link.* settings; NULL or "" when not set. */
 struct weblisten_settings {
     char *listen, *address, *url, *certificate, *key;
 };
 void weblisten_settings_close(struct weblisten_settings *s);
 
-/* Where guests find a listener. */
+/* The URLs at which guests reach a listener. */
 struct weblisten_place {
-    char *base;              /* "https://HOST:PORT" */
-    char *base_at_home;      /* the same behind our router, or NULL */
-    char *base_ipv6;         /* a public one beside a private `base`, or NULL */
-    char *pin;               /* of a self-signed certificate, or NULL */
-    const char *reach;       /* "everywhere", "home" or "computer" */
+    char *base; /* "https://HOST:PORT", "http://..." or the proxy's URL */
+    /* The LAN URL if `base` goes through a port mapping, else NULL. */
+    char *base_at_home;
+    /* A public IPv6 URL to offer beside a private IPv4 `base`, or NULL. */
+    char *base_ipv6;
+    char *pin;         /* key hash of a self-signed certificate, or NULL */
+    const char *reach; /* "everywhere", "home" or "computer" */
     const char *certificate; /* "self-signed", "own", "proxy" or "none" */
-    unsigned port;           /* on this computer */
+    unsigned port;           /* the local port that is listened on */
 };
 
-/* The settings are copied. `cb` runs when weblisten_is_asking() may have
- * ceased to be true. */
+/* Opens no listener yet. The settings are copied, and `ops` and `arg` are
+ * passed to each web server. `cb` is called whenever weblisten_is_asking() may
+ * have become false. */
 struct weblisten *weblisten_new(struct core *c,
                                 const struct weblisten_settings *settings,
                                 const struct webserver_ops *ops, void *arg,
                                 void (*cb)(struct core *c));
 void weblisten_free(struct weblisten *l);
 
-/* A setting has changed; weblisten_keep() applies it. False: none of ours. */
+/* Change a link.* setting; returns false for any other key. This may close the
+ * public listener, which the next weblisten_keep() opens again. */
 bool weblisten_set(struct weblisten *l, const char *key, const char *value);
 
-/* Listen, or not any more. While links exist this is called every few seconds:
- * it tries a port again that was taken, and loads a renewed certificate. */
+/* Open or close a listener as `is_wanted` says. While links exist this is
+ * called every few seconds, so it also retries a port that was in use, loads a
+ * renewed certificate and calls webserver_recheck(). */
 void weblisten_keep(struct weblisten *l, enum webserver_kind kind,
                     bool is_wanted);
 
-/* Listen for a new link. The port of earlier ones is given up only when it is
- * taken and `may_move`. */
+/* Open the listener of this kind, unless it is open. Earlier links contain its
+ * last port, so another is chosen only if that port is in use and `may_move` is
+ * set. Returns 0, or a negative error code with a message in `e`. */
 int weblisten_open(struct weblisten *l, enum webserver_kind kind, bool may_move,
                    struct err *e);
 
-/* Why a listener that is wanted does not listen, or NULL. */
+/* Returns the reason why weblisten_keep() could not open this listener, or
+ * NULL. */
 const char *weblisten_trouble(const struct weblisten *l,
                               enum webserver_kind kind);
 
-/* The router has yet to answer for this listener. */
+/* Whether this listener still waits for the router: the public one for its port
+ * mapping, the home one for the router's MAC address. Both waits time out. */
 bool weblisten_is_asking(const struct weblisten *l, enum webserver_kind kind);
 
-/* The network that this computer is in now. */
+/* Returns the home network that this computer is in now. The result is cached
+ * briefly, and later calls overwrite it. */
 const struct webhome *weblisten_home(struct weblisten *l);
 
-/* Of one that is open. */
+/* Returns the server of an open listener. */
 struct webserver *weblisten_server(const struct weblisten *l,
                                    enum webserver_kind kind);
+/* Fill in `out` for an open listener. Free its strings with
+ * weblisten_place_close(). */
 void weblisten_place(const struct weblisten *l, enum webserver_kind kind,
                      struct weblisten_place *out);
 void weblisten_place_close(struct weblisten_place *p);

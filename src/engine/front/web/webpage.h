@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: MIT */
-/* webpage: the HTML that a browser gets for a folder, a group or a film. No
- * I/O.
+/* webpage: writes the HTML that a browser gets for a folder, a group, a media
+ * player or an error. No I/O.
  *
- * A page has no script of its own, and loads only photos below its folder, or
- * the film that it plays. Its addresses are relative, so the URL of a folder
- * must end in '/':
+ * A page has no script, unless its `section` brings one. It loads only photos
+ * below its folder, or the file that it plays. It uses these relative URLs, so
+ * the URL of a folder must end in '/':
  *
- *   ./NAME  ./NAME?download  ./NAME/  ../  ./?zip  ./?page=N  ./?photos=N
- *   ./?zip=available  ?play  ?download  ./NAME?view  ./NAME?thumb
- *   ./NAME?screen  ./NAME/?thumb
+ *    ./NAME  ./NAME?download  ./NAME/  ../  ./?zip  ./?page=N  ./?photos=N
+ *    ./?zip=available  ?play  ?download  ./NAME?view  ./NAME?thumb
+ *    ./NAME?screen  ./NAME/?thumb
  */
 #ifndef P2P_ENGINE_WEB_WEBPAGE_H
 #define P2P_ENGINE_WEB_WEBPAGE_H
@@ -22,44 +22,51 @@
 struct buf;
 
 enum {
-    WEBPAGE_ROWS = 500,                  /* entries on one page */
-    WEBPAGE_SMALL_PICTURE = 1024 * 1024, /* bytes; it is its own thumbnail */
-    WEBPAGE_NAME_MAX = 1024,             /* bytes */
+    WEBPAGE_ROWS = 500, /* entries on one page */
+    /* A picture of up to this many bytes can serve as its own thumbnail. */
+    WEBPAGE_SMALL_PICTURE = 1024 * 1024,
+    WEBPAGE_NAME_MAX = 1024,        /* bytes */
     WEBPAGE_MAX = 12 * 1024 * 1024, /* bytes that `out` must be able to take */
 };
 
-/* The Content-Security-Policy of these pages. It has no "sandbox", under which
- * browsers load all photos at once. blob: is for the icons of a player. */
+/* The Content-Security-Policy of these pages. It omits "sandbox", under which
+ * browsers load all photos at once instead of lazily. blob: is needed for the
+ * icons of the browser's media player. */
 #define WEBPAGE_POLICY                                                   \
     "default-src 'none'; img-src 'self' data: blob:; media-src 'self'; " \
     "style-src 'unsafe-inline'; "                                        \
     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
 struct webpage_entry {
-    const char *name;    /* any bytes; percent-encoded in URLs */
-    const char *type;    /* media type if it opens in the browser, else NULL */
-    uint64_t size;       /* bytes; of a folder: all below it */
-    uint64_t file_count; /* of a folder: all below it */
+    const char *name; /* any bytes; percent-encoded in URLs */
+    const char *type; /* media type if it opens in the browser, else NULL */
+    uint64_t size;    /* bytes; for a folder, the total of all files below it */
+    uint64_t file_count; /* for a folder: number of files below it */
     int64_t mtime;       /* seconds since 1970; 0 when unknown */
     bool is_folder;
 };
 
 struct webpage {
     const char *language; /* one of webpage_languages, or NULL */
-    const char *title;    /* the name of what the link's top stands for */
-    const char *path;     /* from there to this folder, '/'-joined; or "" */
-    int64_t until;        /* seconds since 1970; 0 when it has no end */
+    const char *title;    /* name of the link's top folder, or of the group */
+    const char *path;     /* from that top to this folder; "" at the top */
+    int64_t until;        /* the link's expiry in Unix time; 0 shows none */
     const char *query;    /* of the request, after '?'; or NULL */
-    struct webpage_entry *entries; /* all of the folder; this sorts them */
+    /* All entries of the folder. Writing the page sorts them in place. */
+    struct webpage_entry *entries;
     size_t count;
-    size_t left_out;      /* files and items that are changed or away */
-    const char *sharer;   /* a user's name, or NULL */
-    bool can_scale;       /* JPEGs have ?thumb and ?screen */
-    bool is_for_browser;  /* a folder of photos may open as a grid */
-    bool holds_downloads; /* as Chrome does over plain HTTP */
-    const char *section;  /* HTML below the heading; or NULL */
+    size_t left_out;     /* number of files and items that are not offered */
+    const char *sharer;  /* user name shown as "Shared by", or NULL */
+    bool can_scale;      /* JPEGs have ?thumb and ?screen */
+    bool is_for_browser; /* a folder of photos may be shown as a grid */
+    /* Show a hint that Chrome blocks downloads over plain HTTP until they are
+     * confirmed. */
+    bool holds_downloads;
+    const char *section; /* trusted HTML to put below the heading, or NULL */
 };
 
+/* Append one page of the folder to `out`: at most WEBPAGE_ROWS entries, as a
+ * list or a grid of photos. The query may choose the page and the layout. */
 void webpage_write(const struct webpage *page, struct buf *out);
 
 enum webpage_kind {
@@ -68,46 +75,56 @@ enum webpage_kind {
     WEBPAGE_SOUND,
     WEBPAGE_FILM,
     WEBPAGE_HEIC,
-    WEBPAGE_PICTURE, /* another that browsers show */
+    WEBPAGE_PICTURE, /* any other image that browsers can show */
     WEBPAGE_JPEG,
 };
 enum webpage_kind webpage_kind(const struct webpage_entry *e);
-bool webpage_has_tile(const struct webpage_entry *e); /* a picture or a film */
+/* Whether the entry gets a tile in the grid: it is a picture or a video. */
+bool webpage_has_tile(const struct webpage_entry *e);
+/* Whether the entry is a picture that is small enough to be its own thumbnail,
+ * or a JPEG that can be scaled. */
 bool webpage_has_thumbnail(const struct webpage_entry *e, bool can_scale);
 
+/* Sort the entries: folders first, then by name, with "2" before "10". */
 void webpage_sort(const struct webpage *page);
 
-/* Does the query choose one page of the list or of the photos? */
+/* Whether the query selects a page, by "page=N" or "photos=N". */
 bool webpage_is_chosen(const char *query);
 
-/* The whole list on one page, in parts of at most WEBPAGE_MAX bytes. */
+/* Writes a folder's whole list as one HTML page, in chunks of at most
+ * WEBPAGE_MAX bytes. This is for download tools, which do not look for a next
+ * page. */
 struct webpage_stream;
 
-/* Borrows the entries until webpage_stream_free(), and the rest for the call.
- */
+/* The entries are sorted, and must stay valid until webpage_stream_free(). The
+ * rest of `page` is used only during this call. */
 struct webpage_stream *webpage_stream_new(const struct webpage *page);
 void webpage_stream_free(struct webpage_stream *s); /* NULL is allowed. */
 
-/* Of all parts; it takes as long as writing them. Before the first one. */
+/* Returns the total size of all chunks, which costs as much as writing them.
+ * Call it before the first webpage_stream_next(). */
 uint64_t webpage_stream_size(const struct webpage_stream *s);
-bool webpage_stream_next(struct webpage_stream *s, struct buf *out); /* more? */
+/* Append the next chunk to `out`. Returns whether more chunks follow. */
+bool webpage_stream_next(struct webpage_stream *s, struct buf *out);
 
-/* Is it the media type of a film or recording? NULL is not. */
+/* Whether `type` is a video or audio media type. False for NULL. */
 bool webpage_can_play(const char *type);
 
-/* A player for such a file, to be sent from the file's own URL. */
+/* Append a page that plays such a file. It must be served from the file's own
+ * URL, as it refers to the file by "?play". */
 void webpage_write_player(const struct webpage_entry *file,
                           const char *language, int64_t until, struct buf *out);
 
 enum webpage_problem {
-    WEBPAGE_NO_LINK,     /* wrong or ended */
-    WEBPAGE_NO_FILE,     /* the link is good, the path is not */
-    WEBPAGE_UNAVAILABLE, /* not now: nobody who has it is online, or busy */
+    WEBPAGE_NO_LINK,     /* the link is wrong or has ended */
+    WEBPAGE_NO_FILE,     /* the link is valid, but the path is not */
+    WEBPAGE_UNAVAILABLE, /* for now, e.g. no seeder is online */
     WEBPAGE_PAUSED,      /* the sender or the seeders have paused transfers */
-    WEBPAGE_TOO_MANY,    /* items for one ZIP */
+    WEBPAGE_TOO_MANY,    /* too many items for one ZIP */
 };
 
-/* The bytes depend on the arguments alone. */
+/* Append an error page. Its bytes depend only on the arguments, so a wrong link
+ * cannot be told from one that has ended. */
 void webpage_write_problem(enum webpage_problem problem, const char *language,
                            struct buf *out);
 

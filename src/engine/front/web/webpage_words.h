@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* webpage_words: the text of the pages, in each language.
+/* webpage_words: the translated text of the pages that guests see.
  *
- * gettext cannot choose a language for one request, least of all one whose
- * locale this computer lacks. The text is HTML; '%' stands for a value.
+ * gettext is not used, because it cannot choose a language for each request,
+ * least of all one whose locale is not installed. The strings are HTML, in
+ * which '%' is the placeholder for a value.
  */
 #ifndef P2P_ENGINE_WEB_WEBPAGE_WORDS_H
 #define P2P_ENGINE_WEB_WEBPAGE_WORDS_H
@@ -11,28 +12,30 @@
 
 enum { WEBPAGE_LANGUAGES = 5 };
 
-/* Primary tags for Accept-Language; the first is the default. */
+/* The supported languages, as primary tags of Accept-Language. The first is the
+ * default. */
 extern const char *const webpage_languages[WEBPAGE_LANGUAGES];
 
 struct webpage_words {
     const char *tag; /* for <html lang> */
-    char point;      /* of decimals */
+    char point;      /* decimal separator */
     const char *thousands;
-    const char *date; /* with %d, %m, %Y */
+    const char *date; /* format with %d (day), %m (from `months`) and %Y */
     const char *months[12];
-    const char *files[3]; /* one, few, many */
+    const char *files[3]; /* plural forms of "% files": one, few, many */
     const char *download, *zip, *see_photos, *see_list;
     const char *previous, *next, *empty, *until, *origin;
     struct {
         const char *title, *text;
-    } problems[5]; /* by enum webpage_problem */
+    } problems[5]; /* indexed by enum webpage_problem */
     const char *left_out, *cannot_play;
     const char *shared_by, *original, *all_photos, *no_preview, *keep;
 };
 
-/* English for NULL and for other languages than ours. */
+/* Returns the text for `language`; English if that is NULL or not supported. */
 const struct webpage_words *webpage_words_of(const char *language);
 
+/* Returns the plural form of "% files" that fits `count`. */
 const char *webpage_words_files(const struct webpage_words *w, uint64_t count);
 
 #endif /* P2P_ENGINE_WEB_WEBPAGE_WORDS_H */

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* webroute: p2p-dl's part of a request: which link is it, and which items may
- * leave by it?
+/* webroute: the access check for a guest's request, on the thread p2p-dl. A
+ * route is the message that p2p-web sends for a request. p2p-dl finds the link,
+ * fills in the items that the request may read, and sends the route back. It
+ * repeats the check each second until the route is ended.
  *
- *   resolve -> the catalog -> the manifests -> answered -> checked each second
+ *    find the link -> get the catalog -> get the manifests -> answer -> recheck
  */
 #ifndef P2P_ENGINE_WEBROUTE_H
 #define P2P_ENGINE_WEBROUTE_H
@@ -22,9 +24,10 @@ struct manifest;
 struct webpage_entry;
 struct webroutes;
 
-enum { WEBROUTE_ITEMS_MAX = 10000 /* in the ZIP of a group */ };
+enum { WEBROUTE_ITEMS_MAX = 10000 /* most items in a group's ZIP */ };
 
-/* Shared by requests, and constant once they are answered. */
+/* One version of an item. Routes share it, and it does not change once a route
+ * that uses it is answered. */
 struct webroute_item {
     struct listing listing;
     char *publisher;
@@ -37,53 +40,67 @@ enum webroute_outcome {
     WEBROUTE_NO_FILE,
     WEBROUTE_UNAVAILABLE,
     WEBROUTE_TOO_MANY,
-    WEBROUTE_GROUP, /* its `entries`; for a ZIP also its `items` */
-    WEBROUTE_ITEM,  /* `rest` below `top` of the one of `items` */
+    WEBROUTE_GROUP, /* the group's top: `entries`, and for a ZIP also `items` */
+    WEBROUTE_ITEM,  /* the path `rest` below `top` in `items[0]` */
 };
 
-/* p2p-web makes it, and reads it between the answer and webroute_end(). */
+/* p2p-web allocates a route and fills in the first group of fields. It may read
+ * the answer from when that arrives until it sends the route back to be
+ * ended. */
 struct webroute {
     char token[WEBSERVER_TOKEN_MAX + 1];
-    char *path;        /* of the URL, after the token */
-    char *address;     /* NULL: no guest's request, so it is not counted */
-    bool is_upload;    /* it needs no catalog, and gets no items, */
-    bool wants_folder; /* unless `path` names the folder for the file */
+    char *path;    /* of the URL, after the token */
+    char *address; /* the guest's; NULL for an internal request */
+    /* An upload needs no catalog and gets no `items`, unless it has
+     * `wants_folder`. */
+    bool is_upload;
+    bool wants_folder; /* `path` names the subfolder to upload into */
     bool wants_zip;
-    bool wants_view;    /* a single file of a group then gets `entries` too */
-    bool wants_changed; /* to leave them out */
+    /* For the viewer page. An item of a group's link that is a single file then
+     * also gets the group's `entries`. */
+    bool wants_view;
+    bool wants_changed; /* find the changed files, to leave them out */
     bool is_renewal;    /* see webrenewal.h */
-    void *response;     /* p2p-web's own */
+    void *response;     /* p2p-web's object for this request */
 
+    /* The answer, from p2p-dl. */
     enum webroute_outcome outcome;
+    /* The group's name, and the link's path inside its item or "". */
     char *group, *top;
-    char *maker; /* of the link */
+    char *maker; /* name of the user who made the link */
     bool is_of_group, is_at_home;
-    const char *rest; /* in `path` */
+    const char *rest; /* points into `path` */
     int64_t until;
     struct webpage_entry *entries;
     struct webroute_item **items;
-    /* For each item, or NULL: the changed and excluded files, which are left
-     * out, and the excluded empty directories. */
+    /* For each item, what to leave out, or NULL: `changed` has the files that
+     * were changed on the disk or are excluded by the download's selection, and
+     * `excluded_extras` the excluded empty directories. */
     struct bitfield **changed, **excluded_extras;
     size_t entry_count, item_count;
-    size_t left_out; /* of `entries`: spoiled items, and changed files */
+    /* Number of changed files and of damaged or unavailable items that
+     * `entries` omits. */
+    size_t left_out;
 
     struct {
-        struct webinbox *inbox; /* of the link, or NULL */
-        char *top;              /* of the item; NULL: it takes nothing now */
+        struct webinbox *inbox; /* the link's; NULL if it allows no uploads */
+        char *top; /* the item's directory; NULL: it takes no uploads now */
         bool is_watched;
         struct listing item;
-        char *added; /* p2p-web's result, for on_upload() */
+        char *added; /* with `code`: p2p-web's result, for on_upload() */
         int code;
     } upload;
 
+    /* Both threads use these fields. The first two are bytes that p2p-web has
+     * transferred and p2p-dl has not counted yet. */
     _Atomic uint64_t received;
-    _Atomic uint64_t sent;   /* bytes that p2p-dl has not counted yet */
-    atomic_bool is_cut;      /* it may not go on, or the guest has gone */
-    atomic_bool is_withheld; /* an item may not leave, in any listed version */
-    atomic_bool is_outdated; /* an item is listed in another version */
+    _Atomic uint64_t sent;
+    atomic_bool is_cut; /* abort: access has ended, or the guest has gone */
+    /* For one of the items, the link may not serve any listed version. */
+    atomic_bool is_withheld;
+    atomic_bool is_outdated; /* an item was replaced by another version */
 
-    /* p2p-dl's own. */
+    /* Private to p2p-dl. */
     struct webroutes *all; /* NULL before webroute_start() */
     TAILQ_ENTRY(webroute) link;
     uint64_t id;
@@ -95,18 +112,24 @@ struct webroute {
 
 struct webroute_ops {
     void (*on_answer)(void *arg, struct webroute *r);
-    void (*on_checked)(void *arg); /* the flags of routes may have been set */
+    void (*on_checked)(void *arg); /* called after webroutes_check() */
 };
 
 struct webroutes *webroutes_new(const struct webserver_setup *setup,
                                 const struct webroute_ops *ops, void *arg);
-void webroutes_free(struct webroutes *all); /* ends those that are left */
+void webroutes_free(struct webroutes *all); /* also ends remaining routes */
+/* Check the routes against the links and catalogs again, and set their
+ * `is_cut`, `is_withheld` and `is_outdated`. */
 void webroutes_check(struct webroutes *all);
 
-/* It is known to be changed or away. NULL is not. */
+/* Whether the copy is known to be changed on the disk, or unavailable. False
+ * for NULL. */
 bool webroute_is_spoiled(const struct index_row *row);
 
+/* Begin to answer `r`. on_answer follows, possibly before this returns. */
 void webroute_start(struct webroutes *all, struct webroute *r);
-void webroute_end(struct webroute *r); /* frees it, also if it never started */
+/* Report the route's traffic and upload result, and free it. It need not have
+ * been started. */
+void webroute_end(struct webroute *r);
 
 #endif /* P2P_ENGINE_WEBROUTE_H */

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* webscope: what a listener is told of links, and asks their owner. */
+/* webscope: the interface between a web server (webserver.h) and the owner of
+ * the links (weblink.c): the server's setup, and the callbacks by which it asks
+ * what a token gives access to. */
 #ifndef P2P_ENGINE_WEBSCOPE_H
 #define P2P_ENGINE_WEBSCOPE_H
 
@@ -16,7 +18,7 @@ struct webinbox;
 
 enum { WEBSERVER_TOKEN_MAX = 32 /* characters */ };
 
-/* A link works on one listener. */
+/* The kinds of listener. Each link works on only one of them. */
 enum webserver_kind {
     WEBSERVER_PUBLIC, /* HTTPS, or plain HTTP for a reverse proxy */
     WEBSERVER_LOCAL,  /* plain HTTP on 127.0.0.1, without speed limits */
@@ -24,34 +26,39 @@ enum webserver_kind {
     WEBSERVER_KINDS
 };
 
-/* What a link covers. The texts are borrowed until the loop's next turn. */
+/* What a link gives access to. The pointers are valid until the loop's next
+ * turn. */
 struct webserver_scope {
     uint64_t id; /* of the link; not 0 */
     const char *group;
-    const char *name;       /* of its item; NULL: it is the group's link */
-    const char *path;       /* of a file or folder inside that item; or NULL */
-    int64_t until;          /* seconds since 1970; 0: it does not end */
-    struct webinbox *inbox; /* NULL: guests add nothing */
-    const struct index_row *original; /* to which they may add now, or NULL */
+    const char *name; /* of the linked item; NULL for a link to a whole group */
+    const char *path; /* of a file or folder inside that item; or NULL */
+    int64_t until;    /* expiry in seconds since 1970; 0: none */
+    struct webinbox *inbox; /* NULL if the link allows no uploads */
+    /* The copy into which guests may upload now, or NULL. */
+    const struct index_row *original;
 };
 
 struct webserver_ops {
-    /* False: there is no such link on this listener and for this caller, or it
-     * has ended. `address` is NULL for a caller who was let in before. */
+    /* Look up a token, and fill in `out`. Returns false if no such link exists
+     * for this listener and guest address, or it has ended. `address` is NULL
+     * for an internal request (a renewal, or cache warming), which skips the
+     * address check. */
     bool (*resolve)(void *arg, const char *token, enum webserver_kind kind,
                     const char *address, struct webserver_scope *out);
-    /* May this item, which counts in the group's catalog, leave by that link
-     * now? */
+    /* Whether the link `id` may serve this entry of the group's catalog now. */
     bool (*covers)(void *arg, uint64_t id, const struct catalog_file *f);
-    /* Is this version of such an item what the link was made for? */
+    /* Whether this version of a covered item is the content that the link was
+     * made for, or descends from it (webcover.h). */
     bool (*admits)(void *arg, uint64_t id, const struct listing *version,
                    const struct manifest *m);
-    /* A guest got so many more bytes. At most once a second for a response,
-     * and at its end; the link may have ended. */
+    /* Reports that a guest was sent `bytes` more bytes. Called at most once a
+     * second for a response, and at its end. The link may have ended by
+     * then. */
     void (*on_sent)(void *arg, uint64_t id, const char *address,
                     uint64_t bytes);
-    /* A request has added [FOLDER/]GUEST/NAME (or NULL), and ended with this
-     * code of webinbox.h. */
+    /* Reports the end of an upload request. `added` is the new file,
+     * [FOLDER/]GUEST/NAME, or NULL. `code` is as in struct webinbox_call. */
     void (*on_upload)(void *arg, uint64_t id, const char *added, int code);
 };
 
@@ -59,7 +66,7 @@ struct webserver_setup {
     struct core *core;
     const char *host;   /* "" = all addresses */
     uint16_t port;      /* 0 = a free one */
-    struct tlsctx *tls; /* referenced; NULL: plain HTTP */
+    struct tlsctx *tls; /* the server takes a reference; NULL: plain HTTP */
     const char *url;    /* of the reverse proxy, or NULL */
     enum webserver_kind kind;
     const struct webserver_ops *ops;

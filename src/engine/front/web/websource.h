@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* websource: the verified bytes of an item, for a reader on the thread p2p-web.
- * What is not here yet is downloaded, the range that is being read first.
- */
+/* websource: reads the verified bytes of an item for a response on the thread
+ * p2p-web. Missing data is downloaded from the swarm, with priority for the
+ * range that is being read. */
 #ifndef P2P_ENGINE_WEBSOURCE_H
 #define P2P_ENGINE_WEBSOURCE_H
 
@@ -19,39 +19,49 @@ struct websource;
 struct websources;
 
 enum {
-    WEBSOURCE_READ_MAX = 256 * 1024, /* bytes of one read */
-    WEBSOURCE_STALL_MS = 60000,      /* without a byte: P2P_ETIMEDOUT */
-    WEBSOURCE_FUTILE_MS = 4000,      /* the same, when none can come */
-    WEBSOURCE_EPAUSED = -200,        /* an error code beside those of err.h */
+    WEBSOURCE_READ_MAX = 256 * 1024, /* most bytes that one read returns */
+    /* A read that gets no byte for this long fails with P2P_ETIMEDOUT. */
+    WEBSOURCE_STALL_MS = 60000,
+    /* The shorter timeout for the first byte when waiting is futile, as when
+     * nobody online has the item. */
+    WEBSOURCE_FUTILE_MS = 4000,
+    WEBSOURCE_EPAUSED = -200, /* an error code in addition to those of err.h */
 };
 
-/* On p2p-dl, while `web` does not run: before its thread starts, and after it
- * has ended with all sources closed, but before loop_free() and before the
- * transfers' pool is closed. */
+/* Call both on p2p-dl, while the loop `web` is not running. Create the sources
+ * before its thread starts. Free them after that thread has ended with every
+ * source closed, but before loop_free() and before the transfer pool is
+ * closed. */
 struct websources *websources_new(struct core *c, struct loop *web);
 void websources_free(struct websources *all); /* NULL is allowed. */
 
-/* The files of a folder that are known to be edited or gone, while others of
- * them are sound. All zero for any other item. */
+/* The files of a folder item that are known to be edited or missing, while
+ * others are still intact. websource_changes() returns all zero for any other
+ * item, and for NULL. Call it on p2p-dl. */
 struct websource_changes {
-    struct bitfield *files; /* bitfield_free() */
+    struct bitfield *files; /* by file index; the caller frees it */
+    /* The total bytes of those files. */
     uint64_t size;
 };
 struct websource_changes websource_changes(const struct index_row *row);
 
-/* The rest is for p2p-web. All is copied or referenced. */
+/* The rest of this header is for p2p-web. websource_open() copies or references
+ * the data that the setup points to. */
 struct websource_setup {
     const char *group;
-    const struct listing *listing; /* it counts in the group */
+    const struct listing *listing; /* must be valid in the group's catalog */
     const char *publisher;
-    const struct manifest *manifest; /* what the listing names */
-    /* The file or sub-folder that may be downloaded, as the manifest spells it,
-     * without a last slash. NULL or "": the whole item. */
+    const struct manifest *manifest; /* of `listing` */
+    /* The file or subfolder that may be downloaded, as the manifest spells it,
+     * without a trailing slash. NULL or "": the whole item. */
     const char *path;
-    bool is_patient;    /* a response has begun: no WEBSOURCE_FUTILE_MS */
-    bool is_background; /* its download goes ahead of no other */
-    bool is_local_only; /* P2P_ENOENT instead of a download */
-    /* After P2P_EAGAIN: read again. Never inside another call of these. */
+    /* The response has already begun, so wait for the first byte too: neither
+     * WEBSOURCE_FUTILE_MS nor WEBSOURCE_EPAUSED applies. */
+    bool is_patient;
+    bool is_background; /* do not give the range download priority */
+    bool is_local_only; /* fail with P2P_ENOENT instead of downloading */
+    /* Called after P2P_EAGAIN, when the read should be repeated. It is never
+     * called from inside a websource function. */
     void (*on_ready)(void *arg);
     void *arg;
 };
@@ -59,21 +69,25 @@ struct websource *websource_open(struct websources *all,
                                  const struct websource_setup *setup);
 void websource_close(struct websource *s); /* at any time; NULL is allowed */
 
-/* Read `length` bytes from `offset` of file number `file`, which is at or below
- * `path`. Again after the last of them, as for the next file of a ZIP. */
+/* Select the range to read: `length` bytes from `offset` of file number `file`,
+ * which must be at or below `path`. Call it again only when no read is pending,
+ * such as for the next file of a ZIP. */
 void websource_seek(struct websource *s, size_t file, uint64_t offset,
                     uint64_t length);
 
-/* The next bytes of that range, at most `size`: how many, or 0 at its end.
- * P2P_EAGAIN: on_ready follows; `data` is not kept. Other codes are final:
- * P2P_EVERIFY when the file has changed, P2P_EBUSY when the user has paused or
- * stopped it, P2P_ETIMEDOUT when nobody sends it, WEBSOURCE_EPAUSED when a
- * pause here or at the seeders holds up the first byte. */
+/* Read up to `size` bytes of that range. Returns their number, or 0 at the end
+ * of the range. After P2P_EAGAIN, on_ready is called; `data` need not stay
+ * valid. Other errors are final, among them:
+ *    P2P_EVERIFY        the file has changed on the disk
+ *    P2P_EBUSY          the user has paused or stopped the item
+ *    P2P_ETIMEDOUT      nobody sends the data
+ *    WEBSOURCE_EPAUSED  a pause here or at the seeders blocks the first byte */
 int websource_read(struct websource *s, void *data, size_t size);
 
-/* Instead of seeking and reading: can all below `path` be read, as far as its
- * first byte and the stamps tell? 0, or a code as above. The files in
- * `left_out` (or NULL) do not count. */
+/* Check that the files below `path` are likely to be readable, judging by the
+ * first byte and by whether their stamps (size and times) have changed. Use it
+ * instead of seeking and reading. The set of files `left_out` (may be NULL) is
+ * ignored. Returns 0, or an error as websource_read() does. */
 int websource_look(struct websource *s, const struct bitfield *left_out);
 
 #endif /* P2P_ENGINE_WEBSOURCE_H */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* webviewer: the page that shows one picture or film of a folder at the size of
- * the screen, with the way to its neighbours. No I/O. */
+/* webviewer: writes the page that shows one picture or video of a folder at
+ * full screen size, with links to the previous and next one. No I/O. */
 #ifndef P2P_ENGINE_WEBVIEWER_H
 #define P2P_ENGINE_WEBVIEWER_H
 
@@ -11,21 +11,26 @@ struct buf;
 struct webpage;
 
 struct webviewer {
-    const char *name; /* of an entry of the folder */
+    const char *name; /* of the folder's entry to show */
+    /* What to show of a picture: the file itself, a scaled copy, or a note that
+     * there is no preview. */
     enum webviewer_source {
         WEBVIEWER_ORIGINAL,
         WEBVIEWER_SCALED,
         WEBVIEWER_NONE
     } source;
     int64_t mtime;
-    uint32_t
-        taken; /* the number YYYYMMDD; if it is no day, the mtime is shown */
+    /* The photo's date as the number YYYYMMDD. If that is not a valid date,
+     * `mtime` is shown instead. */
+    uint32_t taken;
 };
 
-/* For the page's Content-Security-Policy. The page works without it. */
+/* The page's script, for swipes and arrow keys; the page also works without it.
+ * The Content-Security-Policy must allow it; see webhtml_script_policy(). */
 extern const char webviewer_script[];
 
-/* Sorts the entries. False, with nothing written, if none has that name. */
+/* Sort the folder's entries, and append the page to `out`. Returns false, with
+ * nothing written, if no picture or video has the name `v->name`. */
 bool webviewer_write(const struct webpage *folder, const struct webviewer *v,
                      struct buf *out);
 
