@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* exif: the orientation and the date of a photo. No I/O. */
+/* exif: reads the orientation and the date of a photo from its Exif metadata.
+ * No I/O. */
 #ifndef P2P_THUMBNAIL_EXIF_H
 #define P2P_THUMBNAIL_EXIF_H
 
@@ -12,7 +13,9 @@ struct exif {
     uint32_t taken;       /* the number YYYYMMDD; 0: unknown */
 };
 
-/* Set what an APP1 segment tells. False: it is of another kind. */
+/* Parse the payload of a JPEG APP1 segment into `out`; missing tags give
+ * orientation 1 and date 0. Returns false, with `out` unchanged, if the segment
+ * is not Exif. */
 bool exif_read(const uint8_t *data, size_t size, struct exif *out);
 
 #endif /* P2P_THUMBNAIL_EXIF_H */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* sandbox: leaves a process nothing but to read its input, write its output,
- * get memory and end. */
+/* sandbox: confines the process that decodes untrusted photos, with seccomp and
+ * resource limits. It can then only read stdin, write stdout, allocate and free
+ * memory, and exit. */
 #ifndef P2P_THUMBNAIL_SANDBOX_H
 #define P2P_THUMBNAIL_SANDBOX_H
 
@@ -8,10 +9,11 @@
 
 enum {
     SANDBOX_MEMORY = 512 * 1024 * 1024, /* bytes of address space */
-    SANDBOX_CPU_S = 20,                 /* then SIGXCPU ends it */
+    SANDBOX_CPU_S = 20, /* CPU seconds until SIGXCPU ends the process */
 };
 
-/* For a process with one thread. False: it is not confined. */
+/* Confine the calling process, which must have only one thread. Returns false
+ * if that failed; the process must then not decode anything. */
 bool sandbox_enter(void);
 
 #endif /* P2P_THUMBNAIL_SANDBOX_H */

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: MIT */
-/* thumbnail: the process p2p-thumbnail, which scales one photo in a sandbox. */
+/* thumbnail: the entry point of p2p-thumbnail, a child process that runs this
+ * same executable to scale one photo in a sandbox. */
 #ifndef P2P_THUMBNAIL_THUMBNAIL_H
 #define P2P_THUMBNAIL_THUMBNAIL_H
 
-/* First thing in main(). It returns unless the program was started as that. */
+/* Call this first in main(). If the program was started as p2p-thumbnail, this
+ * does the child's work and exits; otherwise it returns. */
 void thumbnail_take_over(int argc, char **argv);
 
 #endif /* P2P_THUMBNAIL_THUMBNAIL_H */
