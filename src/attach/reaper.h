@@ -1,14 +1,19 @@
 /* SPDX-License-Identifier: MIT */
-/* reaper: the duties of process 1 in a container. Orphans become its children,
- * and all other processes are killed when it ends.
- */
+/* reaper: acts as init when the program is process 1 of a container. Process 1
+ * inherits orphaned processes and must reap them, and the kernel kills all
+ * other processes when it exits. */
 #ifndef P2P_ATTACH_REAPER_H
 #define P2P_ATTACH_REAPER_H
 
-/* Call it before the first thread, with all signals blocked. Process 1 forks,
- * so that reaping takes no child that the program itself waits for, and only
- * the new process returns. Process 1 passes signals on to it, and after its end
- * stops the others, such as a hosted tracker. 0 or a code. */
+/* Does nothing unless this is process 1. Process 1 forks, and only the child
+ * returns, so that reaping never takes a child that the program itself waits
+ * for. Process 1 forwards SIGHUP, SIGINT and SIGTERM to the child. When the
+ * child exits, process 1 stops the remaining processes, such as a hosted
+ * tracker, and exits with the child's status.
+ *
+ * Call it before starting any thread, with all signals blocked. Returns 0, or a
+ * negative error code if fork() fails.
+ */
 int reaper_enter(void);
 
 #endif /* P2P_ATTACH_REAPER_H */
