@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* bpf: the instructions of which seccomp filters are made. */
+/* bpf: macros for the classic BPF instructions of our seccomp filters. */
 #ifndef P2P_CONFINE_BPF_H
 #define P2P_CONFINE_BPF_H
 
@@ -8,7 +8,9 @@
 #include <linux/seccomp.h>
 #include <stddef.h>
 
-/* All are little-endian: the filter reads the low half of an argument. */
+/* The AUDIT_ARCH value of this build, or 0 if it is unsupported. Only
+ * little-endian ones are listed, because LOAD() reads the first 32 bits of a
+ * 64-bit system call argument, which must be its low half. */
 #if defined __x86_64__ && defined __LP64__
 #define OWN_ARCH AUDIT_ARCH_X86_64
 #elif defined __i386__

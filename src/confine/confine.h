@@ -1,22 +1,26 @@
 /* SPDX-License-Identifier: MIT */
-/* confine: a process that talks to strangers gives up the user's files and
- * local sockets, by Landlock and seccomp. This holds for its children too, and
- * cannot be undone. On a system that lacks the means, the process goes on.
- */
+/* confine: a sandbox for processes that handle untrusted network input.
+ * Landlock and seccomp deny the process access to the user's files and to Unix
+ * sockets. The sandbox is inherited by children and cannot be undone. If the
+ * system does not support it, the process runs without it. */
 #ifndef P2P_CONFINE_CONFINE_H
 #define P2P_CONFINE_CONFINE_H
 
-/* Step 1, before any thread starts. The arguments are those of landlock.h. */
+/* Step 1: restrict file access. Call it before starting any thread. The
+ * arguments are those of landlock_enter(). */
 void confine_files(const char *const *writable_dirs,
                    const char *const *readable_files);
 
-/* Step 2, once its Unix sockets listen: no thread can make another that could
- * connect. It does nothing unless step 1 has succeeded. */
+/* Step 2: forbid all threads to create Unix sockets that could reach another
+ * process; connected socket pairs stay allowed. Call it once the process's own
+ * Unix sockets are listening. Does nothing unless step 1 has succeeded. */
 void confine_sockets(void);
 
-/* "yes" after both steps, "unsupported" if one failed, "no" without them.
- * "ecryptfs" if they were left out because a directory is on that file system.
- */
+/* The state of the sandbox, as a static string:
+ *   "yes"          both steps have succeeded
+ *   "no"           confine_files() was not called
+ *   "ecryptfs"     skipped, because a writable directory is on eCryptfs
+ *   "unsupported"  a step has failed, or step 2 has not run */
 const char *confine_result(void);
 
 #endif /* P2P_CONFINE_CONFINE_H */
