@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* ed25519: the signatures of RFC 8032, which the DHT's items carry. */
+/* ed25519: Ed25519 signatures (RFC 8032), which mutable DHT items carry. */
 #ifndef P2P_CRYPTO_ED25519_H
 #define P2P_CRYPTO_ED25519_H
 
@@ -13,13 +13,13 @@ enum {
     ED25519_SIGNATURE_SIZE = 64,
 };
 
-/* Wipe it after use. */
+/* A key pair. The seed is the private key, so wipe the struct after use. */
 struct ed25519_key {
     uint8_t seed[ED25519_SEED_SIZE];
     uint8_t public_key[ED25519_PUBLIC_SIZE];
 };
 
-/* Any bytes are a seed. Both end the process when OpenSSL cannot do it. */
+/* Any 32 bytes are a valid seed. Both functions abort if OpenSSL fails. */
 void ed25519_from_seed(const uint8_t seed[ED25519_SEED_SIZE],
                        struct ed25519_key *out);
 void ed25519_sign(const struct ed25519_key *key, const void *data, size_t size,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* sha1: only to name items in the DHT, as BEP 44 demands. */
+/* sha1: SHA-1, used only for the targets of DHT items, as BEP 44 requires. */
 #ifndef P2P_CRYPTO_SHA1_H
 #define P2P_CRYPTO_SHA1_H
 

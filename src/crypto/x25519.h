@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* x25519: a shared value of two short-lived keys (RFC 7748). */
+/* x25519: Diffie-Hellman key agreement (RFC 7748), for ephemeral keys. */
 #ifndef P2P_CRYPTO_X25519_H
 #define P2P_CRYPTO_X25519_H
 
@@ -8,11 +8,14 @@
 
 enum { X25519_SIZE = 32 };
 
-/* Any random bytes are a private key. */
+/* Compute the public key. Any 32 random bytes are a valid private key. Aborts
+ * if OpenSSL fails. */
 void x25519_public(const uint8_t private_key[X25519_SIZE],
                    uint8_t out[X25519_SIZE]);
 
-/* False when `other` is a point of low order, which fixes the result. */
+/* Compute the secret shared with the owner of the public key `other`. Returns
+ * false if OpenSSL fails, or if `other` is a low-order point, which would make
+ * the result independent of our key. */
 bool x25519_shared(const uint8_t private_key[X25519_SIZE],
                    const uint8_t other[X25519_SIZE], uint8_t out[X25519_SIZE]);
 
