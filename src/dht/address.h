@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* address: where a node of the DHT is, and whether it may be asked. */
+/* address: the IPv4 address and UDP port of a DHT node. */
 #ifndef P2P_DHT_ADDRESS_H
 #define P2P_DHT_ADDRESS_H
 
@@ -19,10 +19,11 @@ struct dht_address {
 bool dht_address_is_equal(const struct dht_address *a,
                           const struct dht_address *b);
 
-/* Not private or reserved, and with a port from 1024. */
+/* Whether the IP address is neither private nor reserved, and the port is at
+ * least 1024. */
 bool dht_address_is_public(const struct dht_address *a);
 
-/* Are both in one /24? */
+/* Whether both addresses are in the same /24 network. */
 bool dht_same_network(const struct dht_address *a, const struct dht_address *b);
 
 #endif /* P2P_DHT_ADDRESS_H */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* krpc: the packets of BEP 5 and BEP 44 that a read-only client sends and
- * reads, and the signatures of their items. */
+/* krpc: writes the queries and parses the replies of the DHT's protocol (BEP 5
+ * and BEP 44), and signs and verifies the mutable items in them. */
 #ifndef P2P_DHT_KRPC_H
 #define P2P_DHT_KRPC_H
 
@@ -13,7 +13,8 @@ struct buf;
 enum {
     KRPC_TRANSACTION_SIZE = 4, /* some nodes drop other lengths */
     KRPC_TOKEN_MAX = 64,
-    KRPC_NODES_MAX = 16, /* of one reply; most have 8 */
+    KRPC_NODES_MAX = 16, /* nodes read from one reply; most have 8 */
+    /* Error codes of BEP 44. */
     KRPC_CAS_MISMATCH = 301,
     KRPC_OLD_SEQ = 302,
 };
@@ -25,6 +26,7 @@ struct krpc_node {
     struct dht_address address;
 };
 
+/* A write token: a node returns it for a get, and requires it in a put. */
 struct krpc_token {
     size_t size; /* 0: none */
     uint8_t bytes[KRPC_TOKEN_MAX];
@@ -39,38 +41,43 @@ struct krpc_signed {
 struct krpc_query {
     enum krpc_method method;
     struct nodeid target;
-    int64_t seq; /* what the node is thought to hold (a put's cas), or
-                    DHT_NO_SEQ */
-    const struct krpc_token *token; /* of a put */
+    /* The seq that the node is thought to store, or DHT_NO_SEQ. A put sends it
+     * as "cas" (compare-and-swap). */
+    int64_t seq;
+    const struct krpc_token *token; /* this and `record`: only for a put */
     const struct krpc_signed *record;
 };
 
 struct krpc_reply {
     uint8_t transaction[KRPC_TRANSACTION_SIZE];
-    struct dht_address seen; /* our address (BEP 42); port 0: not told */
+    struct dht_address seen; /* our address (BEP 42); port 0 if absent */
     bool is_error;
     int64_t error;
-    struct nodeid id; /* this and the rest: not in an error */
+    struct nodeid id; /* this and the following fields are unset in an error */
     struct krpc_token token;
     size_t node_count;
     struct krpc_node nodes[KRPC_NODES_MAX];
-    int64_t seq;     /* it may come without a record; or DHT_NO_SEQ */
-    bool has_record; /* not verified yet */
+    int64_t seq;     /* DHT_NO_SEQ if absent; may come without a record */
+    bool has_record; /* the record's signature is not verified yet */
     struct krpc_signed record;
 };
 
-/* `out` must have room for DHT_PACKET_MAX bytes. */
+/* Append the encoded query to `out`, which must have room for DHT_PACKET_MAX
+ * bytes. `own` is our node id. */
 void krpc_write(struct buf *out, const struct krpc_query *query,
                 const struct nodeid *own,
                 const uint8_t transaction[KRPC_TRANSACTION_SIZE]);
 
-/* False for a query, and for what is malformed or past a limit. */
+/* Parse a response or an error message. Returns false for a query, and for a
+ * packet that is malformed or exceeds a limit. */
 bool krpc_read(const uint8_t *packet, size_t size, struct krpc_reply *out);
 
+/* The target under which the item with this public key is stored. */
 struct nodeid krpc_target(const uint8_t key[ED25519_PUBLIC_SIZE]);
 
 /* Fill in the key and the signature for record->item. */
 void krpc_sign(struct krpc_signed *record, const struct ed25519_key *key);
+/* Whether the record has the public key `key` and a valid signature. */
 bool krpc_verify(const struct krpc_signed *record,
                  const uint8_t key[ED25519_PUBLIC_SIZE]);
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* types: what the DHT client's packets, jobs and owner have in common. */
+/* types: the limits and structs that the DHT client, its packet code and its
+ * users share. */
 #ifndef P2P_DHT_TYPES_H
 #define P2P_DHT_TYPES_H
 
@@ -10,22 +11,25 @@
 
 enum {
     DHT_PACKET_MAX = 2048, /* longer packets are ignored */
-    DHT_VALUE_MAX = 996,   /* bencoded, BEP 44's 1000 bytes */
-    DHT_REPLICAS = 16,     /* nodes that should hold an item */
-    DHT_NEAREST_MAX = 24,  /* those, and spares */
+    DHT_VALUE_MAX = 996,   /* with its bencoded length, BEP 44's 1000 bytes */
+    DHT_REPLICAS = 16,     /* nodes that should store an item */
+    DHT_NEAREST_MAX = 24,  /* the replicas, plus spare nodes */
     DHT_NO_SEQ = -1,
 };
 
-/* A mutable item without salt, whose value is a string of bytes. */
+/* A mutable item (BEP 44) without a salt, whose value is a byte string. */
 struct dht_item {
-    int64_t seq; /* 0 or more */
+    int64_t seq; /* sequence number, 0 or more */
     size_t size;
     uint8_t value[DHT_VALUE_MAX];
 };
 
+/* The result of a lookup. */
 struct dht_result {
-    size_t answered; /* nodes; 0: the DHT does not answer here */
-    /* The nearest nodes that know BEP 44, nearest first, one for each /24. */
+    size_t answered; /* nodes that answered; 0 if the DHT is unreachable */
+    /* The nearest nodes that support BEP 44, at most one for each /24. They are
+     * nearest first, except that nodes with invalid BEP 42 ids beyond their
+     * share come last. */
     size_t count;
     struct dht_address nearest[DHT_NEAREST_MAX];
 };
