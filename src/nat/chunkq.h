@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* chunkq: a queue of bytes that never move, as ngtcp2 needs for data that it
- * may have to send again. An empty one holds no memory. Begin with zeros.
- */
+/* chunkq: a byte queue whose contents never move in memory, as ngtcp2 requires
+ * of data that it may retransmit. An empty queue holds no memory. Initialize it
+ * with zeros. */
 #ifndef P2P_NAT_CHUNKQ_H
 #define P2P_NAT_CHUNKQ_H
 
@@ -13,17 +13,20 @@ struct iovec;
 
 struct chunkq {
     struct chunkq_chunk *first, *last;
-    size_t start; /* in the first chunk */
+    size_t start; /* offset of the first byte in the first chunk */
     size_t size;
 };
 
-/* Room behind the last byte, never none; chunkq_commit() must follow. */
+/* Append in place. chunkq_reserve() returns the free space at the end and sets
+ * `room` to its size, at least 1. chunkq_commit() must follow with the number
+ * of bytes written, which may be 0. */
 uint8_t *chunkq_reserve(struct chunkq *q, size_t *room);
 void chunkq_commit(struct chunkq *q, size_t size);
 
 void chunkq_append(struct chunkq *q, const uint8_t *data, size_t size);
 
-/* Describe the bytes from `offset` on in at most `max` parts; their number. */
+/* Point at most `max` iovecs at the bytes from `offset` on. Returns the number
+ * of iovecs used. */
 size_t chunkq_peek(const struct chunkq *q, size_t offset, struct iovec *parts,
                    size_t max);
 

@@ -5,9 +5,12 @@
 
 #include "nat/helper.h"
 
-/* Ignores the messages that are not about such a name. */
+/* Handle the parent's TUNNEL_MSG_CALL and _CANCEL. Other messages are
+ * ignored. */
 void outgoing_take(struct helper *h, const struct tunnel_message *message);
 
+/* Advance all connection attempts. outgoing_due() returns the time of the next
+ * run, or INT64_MAX if there is no attempt. */
 void outgoing_run(struct helper *h);
 int64_t outgoing_due(const struct helper *h);
 

@@ -1,25 +1,25 @@
 /* SPDX-License-Identifier: MIT */
 /* path: a hole-punched UDP connection that carries QUIC streams.
  *
- * An endpoint owns the process's UDP sockets. The DHT's packets pass through
- * it, because the socket whose outer address the DHT tells must be the one that
- * punches. Any number of paths share those sockets.
+ * An endpoint owns the process's UDP sockets, which any number of paths share.
+ * DHT packets pass through it too, because hole punching must use the socket
+ * whose public address the DHT reports.
  *
- * Both sides call path_new() with the same secret and nonce and with each
- * other's addresses; how they learnt them does not matter here. The caller
- * begins, before the callee can know of the call, and only opens its own
- * router. The callee sends probes at once.
+ * Both sides call path_new() with the same secret and nonce, and with each
+ * other's addresses, however they learnt them. The caller starts first, before
+ * the callee knows of the attempt, and at first only opens its own NAT
+ * (holepunch.h). The callee sends probes at once.
  *
  *   path_new() --> punching --> on_open --> streams --> on_end
  *                     |                                   ^
  *                     +-----------------------------------+
  *
- * Each stream is one end of a socket pair. shutdown() and close() reach the
- * other side, and a reader who stops slows the writer down. When a path ends,
- * its streams do.
+ * Each stream is one end of a socket pair. shutdown() and close() propagate to
+ * the peer, and so does backpressure from a slow reader. When a path ends, its
+ * streams end too.
  *
  * Everything runs on the loop's thread. Handlers are never called from inside a
- * function of this header, and may call any of them but endpoint_free().
+ * function of this header, and may call any of them except endpoint_free().
  */
 #ifndef P2P_NAT_PATH_H
 #define P2P_NAT_PATH_H
@@ -37,82 +37,87 @@ struct sockaddr;
 struct sockaddr_storage;
 
 enum endpoint_socket {
-    ENDPOINT_QUERIES, /* the one that punches */
+    ENDPOINT_QUERIES, /* for DHT queries, and for hole punching */
     ENDPOINT_PUTS,
 };
 
-/* A datagram over IPv4 that is no probe and belongs to no path. */
+/* Called for an IPv4 datagram that is not a probe and belongs to no path, such
+ * as a DHT reply. */
 typedef void endpoint_receiver(void *arg, enum endpoint_socket socket,
                                const struct sockaddr *from, const uint8_t *data,
                                size_t size);
 
-/* Bind the sockets, to ports of the system's choice. 0 or a code. */
+/* Create an endpoint, with sockets on ephemeral ports. Returns 0 or a negative
+ * error code. */
 int endpoint_new(struct loop *l, endpoint_receiver *receive, void *arg,
                  struct udp_endpoint **out);
-void endpoint_free(
-    struct udp_endpoint *e); /* after its paths; NULL is allowed */
+/* Free the endpoint's paths first. NULL is allowed. */
+void endpoint_free(struct udp_endpoint *e);
 
-/* Send to an IPv4 address. 0, or errno if the packet did not leave. */
+/* Send a datagram to an IPv4 address. Returns 0, or a positive errno value. */
 int endpoint_send(struct udp_endpoint *e, enum endpoint_socket socket,
                   const struct sockaddr *to, const void *data, size_t size);
 
-/* Take new IPv4 sockets, so that routers make new entries. The old one stays
- * for as long as a path uses it. Do so after a failed attempt too: its probes
- * may have spoilt this port at a router that remembers strangers. 0 or a code;
- * then nothing has changed. */
+/* Replace the IPv4 sockets, so that NATs create new mappings. An old socket
+ * stays open while a path uses it. Also call this after a failed attempt, whose
+ * probes may have blocked the port at a NAT that keeps entries for unsolicited
+ * packets. Returns 0, or a negative error code with nothing changed. */
 int endpoint_renew(struct udp_endpoint *e);
 
-/* Set ip6 and port6 to this computer's public IPv6 address of the moment and
- * the endpoint's port, or to zeros. It sends nothing. */
+/* Set own->ip6 and own->port6 to this computer's current public IPv6 address
+ * and the endpoint's IPv6 port, or to zeros if it has none. Sends nothing. */
 void endpoint_own_ip6(const struct udp_endpoint *e, struct path_addresses *own);
 
-/* For tests on the loopback: private addresses may be probed. */
+/* Allow probes to private addresses, for tests on the loopback interface. */
 void endpoint_allow_private(struct udp_endpoint *e);
 
 struct path_handlers {
     void (*on_open)(void *arg, struct path *p);
-    /* The other side has opened a stream. Takes `fd`. */
+    /* The peer has opened a stream. The handler takes ownership of `fd`. */
     void (*on_stream)(void *arg, struct path *p, int fd);
-    /* Data has been unacknowledged for PATH_STALL_MS; a keep-alive counts. The
-     * path goes on and may recover. Once for each stall; may be NULL. */
+    /* Sent data, or a keep-alive, has been unacknowledged for PATH_STALL_MS.
+     * The path stays open and may recover. Called once for each stall; may be
+     * NULL. */
     void (*on_stall)(void *arg, struct path *p);
-    /* The last call. The owner still has to call path_free(). */
+    /* The path has ended; no handler follows. The owner must still call
+     * path_free(). */
     void (*on_end)(void *arg, struct path *p, enum path_end why);
-    /* Packets have come, so the round trip may have changed. At most every
-     * 10 ms; may be NULL. */
+    /* Packets have arrived, so the round-trip time may have changed. Called at
+     * most every 10 ms; may be NULL. */
     void (*on_traffic)(void *arg, struct path *p);
 };
 
-/* Begin to punch. `plan` is copied; `handlers` must stay. Never NULL. */
+/* Start hole punching. `plan` is copied; `handlers` must outlive the path.
+ * Never returns NULL: failures are reported to on_end. */
 struct path *path_new(struct udp_endpoint *e, const struct path_plan *plan,
                       const struct path_handlers *handlers, void *arg);
 
-/* In any state; it tells the other side. Data that is still on its way is lost,
- * so wait until path_facts counts no stream. NULL is allowed. */
+/* Free a path in any state, and notify the peer if connected. Data in transit
+ * is lost, so wait until path_facts.streams is 0. NULL is allowed. */
 void path_free(struct path *p);
 
-/* A new stream of an open path: a descriptor (non-blocking, close-on-exec) that
- * is the caller's, or a code. The other side learns of it at once. */
+/* Open a stream on an open path; the peer is told at once. Returns a new
+ * non-blocking, close-on-exec descriptor, or a negative error code. */
 int path_open_stream(struct path *p);
 
 struct path_facts {
     bool is_open;
     bool is_stalled;   /* see on_stall */
-    bool is_answered;  /* a probe of the other side has come */
-    bool needs_search; /* so the attempt may take PATH_SEARCH_MS */
+    bool is_answered;  /* a probe from the peer has arrived */
+    bool needs_search; /* a port search is needed: up to PATH_SEARCH_MS */
     unsigned streams;
     int64_t round_trip_us; /* smoothed; 0 unless open */
-    int64_t silence_ms;    /* since the other's last packet; 0 unless open */
-    int64_t unacked_ms;    /* how long sent data has waited for an answer */
+    int64_t silence_ms;    /* since the peer's last packet; 0 unless open */
+    int64_t unacked_ms;    /* how long sent data has waited for an ACK */
 };
 
 void path_get_facts(const struct path *p, struct path_facts *out);
 
-/* Get a stream that has had bytes acknowledged since it was last returned.
- * False if there is none. */
+/* Report one stream of which more bytes have reached the peer since it was last
+ * reported. Returns false if there is none. */
 bool path_next_progress(struct path *p, struct stream_progress *out);
 
-/* The other side's address and UDP port, from on_open on. */
+/* Get the peer's IP address and UDP port. Valid from on_open on. */
 void path_get_address(const struct path *p, struct sockaddr_storage *out);
 
 #endif /* P2P_NAT_PATH_H */

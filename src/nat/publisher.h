@@ -1,15 +1,19 @@
 /* SPDX-License-Identifier: MIT */
-/* publisher: keeps a name's address record in the DHT, and watches for calls.
+/* publisher: keeps the address record of a DHT name in the DHT, and polls its
+ * mailbox nodes for connection requests ("calls"). See record.h.
  *
  * It does no I/O and reads no clock. Its owner calls publisher_run() and then
- * dht_run() after any other call, after each packet, and at publisher_due().
+ * dht_run() after any other function, after each packet, and at
+ * publisher_due().
  *
- * Routine work is spread out, so that waiting costs at most three packets a
- * second. Work is urgent, and done at once, while callers could not reach us:
- * at the start, after a failure, after sleep and with a new address.
+ * Routine work is spread out, so that waiting for calls costs at most three
+ * packets a second. Work is "urgent", and done at once, while callers could not
+ * reach us: at the start, after a failure, after a suspend and after an address
+ * change.
  *
- * A call counts only if it repeats one of this publisher's last two epochs,
- * which are random, and only once. So a node cannot replay it.
+ * The address record contains a random number, the "epoch". A call is accepted
+ * only once, and only if it repeats one of the last two epochs, so a DHT node
+ * cannot replay it.
  */
 #ifndef P2P_NAT_PUBLISHER_H
 #define P2P_NAT_PUBLISHER_H
@@ -17,21 +21,24 @@
 #include "nat/record.h"
 
 enum {
-    PUBLISHER_EXPECT_MS = 1800000, /* of quick polls, after an invitation */
-    PUBLISHER_CALLS_MAX = 512,     /* of one epoch; then it takes a new one */
+    /* How long we poll every second after an invitation is created. */
+    PUBLISHER_EXPECT_MS = 1800000,
+    PUBLISHER_CALLS_MAX = 512, /* calls per epoch; then a new epoch begins */
 };
 
 struct publisher;
 
-/* They must not call the publisher. */
+/* The hooks must not call any publisher_*() function. */
 struct publisher_hooks {
     void (*on_state)(void *arg, const struct tunnel_state *state);
-    void (*on_call)(void *arg, const struct path_plan *plan); /* answer it */
-    /* Take new sockets, and call dht_forget_outside(). */
+    /* Answer a call, by starting a path with this plan. */
+    void (*on_call)(void *arg, const struct path_plan *plan);
+    /* Replace the UDP sockets, and call dht_forget_outside(). */
     void (*renew)(void *arg);
 };
 
-/* `is_slow` is as in struct tunnel_listener. `hooks` must stay. */
+/* `is_slow` is as in struct tunnel_listener. `hooks` must outlive the
+ * publisher. */
 struct publisher *publisher_new(struct dht *d,
                                 const uint8_t secret[TUNNEL_SECRET_SIZE],
                                 bool is_slow,
@@ -39,15 +46,17 @@ struct publisher *publisher_new(struct dht *d,
 void publisher_free(struct publisher *p); /* NULL is allowed */
 
 void publisher_run(struct publisher *p, const struct meet_now *now);
-int64_t publisher_due(const struct publisher *p); /* it may be in the past */
+/* The time of the next publisher_run(), which may be in the past. */
+int64_t publisher_due(const struct publisher *p);
 
-/* Poll each second until `until_ms`, at least. */
+/* Poll for calls every second, at least until `until_ms`. */
 void publisher_expect_calls(struct publisher *p, int64_t until_ms);
 
-/* Our probes have not reached a caller, although no search was needed. */
+/* Report that hole punching to a caller has failed although it needed no port
+ * search. Our port may be blocked, so the publisher may ask for new sockets. */
 void publisher_note_failed_answer(struct publisher *p);
 
-/* After a failure, try again at once. */
+/* If publishing has failed, retry at once and reset the backoff. */
 void publisher_retry(struct publisher *p);
 
 #endif /* P2P_NAT_PUBLISHER_H */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* udp: a counted UDP socket on the loop. It sends and receives many packets in
- * one system call where the kernel can (GSO, GRO, recvmmsg).
- */
+/* udp: a reference-counted UDP socket on the event loop. It sends and receives
+ * many packets in one system call where the kernel supports that (GSO, GRO,
+ * recvmmsg). */
 #ifndef P2P_NAT_UDP_H
 #define P2P_NAT_UDP_H
 
@@ -19,31 +19,35 @@ enum {
     UDP_SLOT_SIZE = 65536,
 };
 
-/* What the sockets of one owner share. It must outlive them. */
+/* The callbacks and receive buffers that one owner's sockets share. It must
+ * outlive those sockets. */
 struct udp_reader {
     struct loop *loop;
-    /* Both may release any socket. */
+    /* on_packet is called for each datagram, and on_batch_end after each read
+     * from a socket. Both may release any socket. */
     void (*on_packet)(void *arg, struct udp *u, const struct sockaddr *from,
                       const uint8_t *data, size_t size);
     void (*on_batch_end)(void *arg);
     void *arg;
-    /* Only the pages that packets reach take memory. */
+    /* Only the pages that packets are written to take up memory. */
     uint8_t slots[UDP_READ_SLOTS][UDP_SLOT_SIZE];
 };
 
-/* Bound to any address, with one reference. 0 or a code. */
+/* Open a socket on the wildcard address and an ephemeral port, with one
+ * reference. Returns 0 or a negative error code. */
 int udp_open(struct udp_reader *r, int family, struct udp **out);
 struct udp *udp_hold(struct udp *u); /* NULL is allowed */
 void udp_release(struct udp *u);     /* NULL is allowed */
 
 uint16_t udp_port(const struct udp *u);
 
-/* 0, or errno if the packet did not leave. A `ttl` of 0 is the usual one;
- * others are for IPv4 only. */
+/* Send one datagram. Returns 0, or a positive errno value. A `ttl` of 0 means
+ * the default; other values work only for IPv4. */
 int udp_send(struct udp *u, const struct sockaddr *to, int ttl,
              const uint8_t *data, size_t size);
 
-/* Send `data` cut into packets of `segment` bytes; the last may be shorter. */
+/* Send `data` as packets of `segment` bytes; the last may be shorter. Errors
+ * are not reported. */
 void udp_send_batch(struct udp *u, const struct sockaddr *to,
                     const uint8_t *data, size_t size, size_t segment);
 
