@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* gate: lets a higher layer pace what a connection sends, by its round trips.
- */
+/* gate: the interface of an upload pacer. A higher layer implements it
+ * (upload_control_conn.c) to limit how fast a connection sends, based on the
+ * connection's round-trip time. */
 #ifndef P2P_NET_GATE_H
 #define P2P_NET_GATE_H
 
@@ -10,12 +11,14 @@
 struct gate_sender;
 struct loop;
 
+/* What the pacer is told about a connection. */
 struct gate_facts {
-    uint32_t rtt_us, least_rtt_us; /* 0: unknown */
-    size_t unacked;                /* bytes, in our queues and the kernel's */
+    uint32_t rtt_us, least_rtt_us; /* current and minimum; 0: unknown */
+    size_t unacked;                /* bytes in our queues and the kernel's */
 };
 
-/* Brings `f` up to date, and keeps its shortest round trip. */
+/* Store a measurement in `f`, update the minimum round-trip time, and return a
+ * copy of `f`. */
 static inline struct gate_facts gate_note(struct gate_facts *f, uint32_t rtt_us,
                                           size_t unacked)
 {
@@ -27,17 +30,22 @@ static inline struct gate_facts gate_note(struct gate_facts *f, uint32_t rtt_us,
     return *f;
 }
 
+/* Describes one connection to the pacer. */
 struct gate_setup {
     struct loop *loop;
-    const char *address; /* "ip:port" of the other side */
+    const char *address; /* the peer's "ip:port" */
     struct gate_facts (*measure)(void *arg);
-    void (*on_turn)(void *arg); /* after allow() gave 0; may close it */
+    /* Called when it is time to try again after allow() has returned 0. It may
+     * close the sender. */
+    void (*on_turn)(void *arg);
     void *arg;
 };
 
 struct gate {
-    struct gate_sender *(*open)(const struct gate_setup *setup); /* or NULL */
-    size_t (*allow)(struct gate_sender *s); /* bytes that may go now */
+    /* Start pacing a connection. Returns NULL if it needs no pacing. */
+    struct gate_sender *(*open)(const struct gate_setup *setup);
+    size_t (*allow)(struct gate_sender *s); /* bytes that may be sent now */
+    /* Report how many bytes were sent. */
     void (*spend)(struct gate_sender *s, size_t bytes);
     void (*close)(struct gate_sender *s);
 };

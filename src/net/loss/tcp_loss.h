@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* tcp_loss: moves a TCP connection to BBR while it suffers from random loss. */
+/* tcp_loss: switches a TCP connection to BBR congestion control while it
+ * suffers random packet loss (see detector.h). */
 #ifndef P2P_NET_TCP_LOSS_H
 #define P2P_NET_TCP_LOSS_H
 
@@ -7,14 +8,17 @@
 
 struct tcp_loss;
 
-/* For the whole process. It is off at first, and in a tracker. */
+/* Enable the switching for the whole process. It is off by default, and a
+ * tracker leaves it off. */
 void tcp_loss_enable(void);
 
-/* Call it when much is being sent. `*t` begins as NULL; free() it. */
+/* Sample the socket `fd`, and change its congestion control if needed. Call it
+ * before each large write. `*t` starts as NULL and is allocated here; the
+ * caller releases it with free(). */
 void tcp_loss_check(struct tcp_loss **t, int fd);
 
-/* Whether loss limits it, because the kernel has refused BBR. NULL is allowed.
- */
+/* Whether random loss limits the connection, because the kernel has refused to
+ * switch it to BBR. False for NULL. */
 bool tcp_loss_is_limit(const struct tcp_loss *t);
 
 #endif /* P2P_NET_TCP_LOSS_H */
