@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* message: what a tunnel and its helper process tell each other.
+/* message: the protocol between a tunnel (tunnel.h) and its helper process.
  *
- * Both are the same program, so a message is a struct in one packet of their
- * socket. The tunnel numbers its publications and calls; the helper repeats the
- * number in `id`. Packets that do not begin with a zero byte are lines of the
- * helper's log. The helper ends when its input does.
+ * Both run the same executable, so a message is a plain struct in one packet on
+ * their socket. The tunnel gives each publication and call an `id`, which the
+ * helper repeats in its replies. A packet that does not begin with a zero byte
+ * is a line of the helper's log. The helper exits when the socket is closed.
  */
 #ifndef P2P_TUNNEL_MESSAGE_H
 #define P2P_TUNNEL_MESSAGE_H
@@ -13,11 +13,12 @@
 #include "tunnel/name.h"
 #include "tunnel/status.h"
 
-/* The helper's argv[0]. Its one argument is the setting. */
+/* The helper's argv[0]. Its only argument is the DHT setting (name.h). */
 #define TUNNEL_PROGRAM "p2p-meet"
 
-enum { TUNNEL_NODES_MAX = 32 /* that are kept for the next run */ };
+enum { TUNNEL_NODES_MAX = 32 /* DHT nodes cached for the next run */ };
 
+/* The comment beside each type lists the fields that it uses. */
 enum tunnel_message_type {
     /* To the helper. */
     TUNNEL_MSG_PUBLISH,  /* id, secret */
@@ -34,14 +35,14 @@ enum tunnel_message_type {
     TUNNEL_MSG_OPENED,   /* id, address, a descriptor */
     TUNNEL_MSG_FAILED,   /* id, failure, cause, last_seen */
     TUNNEL_MSG_FACTS,    /* address, rtt_us, unacked_ms, inode, acked */
-    TUNNEL_MSG_IDLE,     /* it has nothing to do, and may be ended */
-    /* Of tunnel_meet(), which is a call in all else. The first comes from the
-     * helper. */
+    TUNNEL_MSG_IDLE,     /* the helper has no work, and may be stopped */
+    /* For tunnel_meet(), which otherwise uses the messages of a call. The
+     * helper sends TUNNEL_MSG_PLACE, and the tunnel the other three. */
     TUNNEL_MSG_PLACE,  /* id, place */
     TUNNEL_MSG_OFFER,  /* id, secret */
     TUNNEL_MSG_ANSWER, /* id, secret, place */
     TUNNEL_MSG_PUNCH,  /* id, place */
-    /* As TUNNEL_MSG_PUBLISH, for a listener with `is_slow`. */
+    /* Like TUNNEL_MSG_PUBLISH, for a listener with `is_slow`. */
     TUNNEL_MSG_PUBLISH_SLOW,
 };
 
@@ -68,16 +69,19 @@ struct tunnel_message {
     uint64_t inode, acked; /* see carried_report_acked(); 0: no stream */
 };
 
-/* Does not wait. `fd` (-1: none) stays the caller's. 0 or a code. */
+/* Send a message without blocking, with the descriptor `fd` unless that is -1.
+ * The caller keeps `fd`. Returns 0 or a negative error code. */
 int tunnel_message_send(int socket, const struct tunnel_message *m, int fd);
 
-/* Does not wait. 0 with a message that is yet to be checked, and in `fd` the
- * stream that came with it, or -1. P2P_EAGAIN when none is there, P2P_ECLOSED
- * at the end, P2P_EPROTO for a packet or a descriptor of another kind. */
+/* Receive a message without blocking or validating it. Returns 0, and sets `fd`
+ * to the attached stream, which the caller must close, or to -1. Errors:
+ *   P2P_EAGAIN   no packet, or a log line, which is traced
+ *   P2P_ECLOSED  the socket is closed or has failed
+ *   P2P_EPROTO   wrong size, or a descriptor of the wrong kind */
 int tunnel_message_receive(int socket, struct tunnel_message *m, int *fd);
 
-/* May a helper say this? Then all values are in range, and all addresses are
- * public. */
+/* Validate a message from the helper: a helper may send its type, its values
+ * are in range, and its addresses are public. `place` is not checked. */
 bool tunnel_message_is_sound(const struct tunnel_message *m);
 
 bool tunnel_node_is_public(const struct tunnel_node *node);

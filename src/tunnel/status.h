@@ -1,76 +1,87 @@
 /* SPDX-License-Identifier: MIT */
-/* status: how a publication or a call of tunnel.h is doing. */
+/* status: the states, progress steps and failures of the publications and calls
+ * in tunnel.h. */
 #ifndef P2P_TUNNEL_STATUS_H
 #define P2P_TUNNEL_STATUS_H
 
+/* The kind of NAT that this computer is behind. */
 enum tunnel_router {
     TUNNEL_ROUTER_UNKNOWN,
     TUNNEL_ROUTER_STEADY, /* all destinations see the same port */
-    TUNNEL_ROUTER_STRICT, /* each sees another; two of these do not meet */
+    /* Symmetric NAT: each destination sees a different port. Hole punching
+     * between two such NATs fails. */
+    TUNNEL_ROUTER_STRICT,
 };
 
 enum tunnel_failure {
     TUNNEL_OK,
     TUNNEL_UNSUPPORTED, /* built without ngtcp2 */
-    TUNNEL_NO_HELPER,   /* the process does not start, or it died */
-    TUNNEL_DHT_SILENT,  /* no node answers here; known within 8 s */
+    TUNNEL_NO_HELPER,   /* the helper process did not start, or died */
+    TUNNEL_DHT_SILENT,  /* no DHT node answers; detected within 8 s */
     TUNNEL_NOT_STORED,  /* nodes answer, but none stores our record */
-    /* Of calls only: */
+    /* Only for calls: */
     TUNNEL_NO_RECORD,   /* nodes answer, but none knows the name */
     TUNNEL_LAST_SEEN,   /* no answer, and the record is over 25 minutes old */
-    TUNNEL_BOTH_STRICT, /* see TUNNEL_ROUTER_STRICT */
-    TUNNEL_NO_ANSWER,   /* the record is fresh, but no packet came through */
+    TUNNEL_BOTH_STRICT, /* both sides are behind symmetric NAT */
+    TUNNEL_NO_ANSWER,   /* the record is fresh, but hole punching failed */
     TUNNEL_FAILURES
 };
 
-/* The detail behind a failure, whose own words are a released interface. */
+/* More detail about a failure. It is a separate enum because the words of
+ * tunnel_failure_word() are a released interface. */
 enum tunnel_cause {
     TUNNEL_CAUSE_NONE,
-    /* Of TUNNEL_DHT_SILENT: */
-    TUNNEL_CAUSE_NO_REPLY,  /* packets left, and none returned */
+    /* For TUNNEL_DHT_SILENT: */
+    TUNNEL_CAUSE_NO_REPLY,  /* packets were sent, but no reply arrived */
     TUNNEL_CAUSE_BOOTSTRAP, /* the same, with the user's own bootstrap nodes */
     TUNNEL_CAUSE_DNS,       /* no bootstrap node's name resolves */
-    TUNNEL_CAUSE_NOT_SENT,  /* the kernel refuses our packets */
+    TUNNEL_CAUSE_NOT_SENT,  /* the kernel refuses to send our packets */
     TUNNEL_CAUSE_FEW_NODES, /* too few replies agree on our address */
-    /* Of a call without an answer: both have the same public address. */
+    /* For an unanswered call: both sides have the same public IPv4 address. */
     TUNNEL_CAUSE_SAME_NAT,
-    /* Of a working publication: another computer writes its record too. */
+    /* For a working publication: another computer publishes the same name. */
     TUNNEL_CAUSE_DUPLICATE,
     TUNNEL_CAUSES
 };
 
-/* "steady", "dht_silent", ...: for logs and JSON. */
+/* A fixed word for logs and JSON, such as "steady" or "dht_silent". */
 const char *tunnel_router_word(enum tunnel_router router);
 const char *tunnel_failure_word(enum tunnel_failure failure);
 
-/* An untranslated sentence without its period; "" for TUNNEL_CAUSE_NONE. */
+/* A sentence for the user, untranslated and without its final period. It is ""
+ * for TUNNEL_CAUSE_NONE. */
 const char *tunnel_cause_text(enum tunnel_cause cause);
 
+/* The state of a publication. */
 struct tunnel_state {
-    /* While it is TUNNEL_OK and `stored` is 0, the first try is under way.
-     * After a failure the helper goes on trying. */
+    /* TUNNEL_OK with `stored` at 0 means that the first attempt is still
+     * running. After a failure the helper keeps retrying. */
     enum tunnel_failure failure;
     enum tunnel_router router;
-    unsigned answered; /* nodes, in the last look-up */
-    unsigned stored;   /* nodes that hold the record; from 1 on calls work */
+    unsigned answered; /* nodes that answered the last lookup */
+    unsigned stored;   /* nodes that store the record; calls need at least 1 */
     enum tunnel_cause cause;
 };
 
 enum {
-    TUNNEL_CALL_MS = 30000,        /* an attempt ends by itself after this */
-    TUNNEL_CALL_SEARCH_MS = 60000, /* or this: port search, slow DHT */
-    TUNNEL_CALL_MAX_MS = TUNNEL_CALL_SEARCH_MS + 5000, /* whatever happens */
-    TUNNEL_FRESH_S = 1500, /* an older address record means "last seen" */
+    TUNNEL_CALL_MS = 30000,        /* usual time limit of an attempt */
+    TUNNEL_CALL_SEARCH_MS = 60000, /* limit with a port search or a slow DHT */
+    /* The tunnel's own limit, in case the helper never reports a result. */
+    TUNNEL_CALL_MAX_MS = TUNNEL_CALL_SEARCH_MS + 5000,
+    TUNNEL_FRESH_S = 1500, /* a record counts as fresh up to this age */
 };
 
-/* Bytes that say where a helper can be reached. Only helpers read them. */
+/* The size of a "place": a helper's encoded public addresses. Only helpers
+ * decode it. */
 enum { TUNNEL_PLACE_SIZE = 24 };
 
 enum tunnel_step {
-    TUNNEL_STEP_DHT,    /* asking the DHT's first nodes */
-    TUNNEL_STEP_LOOKUP, /* looking for the name's record */
-    TUNNEL_STEP_PUNCH,  /* leaving a call, and waiting for the answer */
-    TUNNEL_STEP_SEARCH, /* the same where one router is strict; slower */
+    TUNNEL_STEP_DHT,    /* asking the DHT for our public address */
+    TUNNEL_STEP_LOOKUP, /* looking up the name's address record */
+    TUNNEL_STEP_PUNCH,  /* posting our request, and hole punching */
+    /* Like TUNNEL_STEP_PUNCH, but slower: one side is behind symmetric NAT, so
+     * its port must be searched for. */
+    TUNNEL_STEP_SEARCH,
     TUNNEL_STEPS
 };
 
