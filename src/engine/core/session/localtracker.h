@@ -8,12 +8,13 @@
 
 #define LOCALTRACKER_HOST "127.0.0.1"
 
-/* Whether a tracker's TLS handshake succeeds at this address of the computer.
- * Stores nothing. A silent listener blocks the caller for 3 s. */
+/* Whether a TLS handshake with a tracker succeeds at this local address. Stores
+ * nothing. Blocks, for 3 s if the listener stays silent. */
 bool localtracker_is_at(const char *host, uint16_t port);
 
-/* The same at the usual port, if that belongs to this user or a system account.
- * Any other user could pose as a tracker, so such a socket is not called. */
+/* localtracker_is_at() for the default tracker port on 127.0.0.1. Returns false
+ * without connecting unless the listening socket belongs to this user or a
+ * system account, since any other user could pose as a tracker. */
 bool localtracker_answers(void);
 
 #endif /* P2P_ENGINE_LOCALTRACKER_H */

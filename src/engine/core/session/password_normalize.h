@@ -6,24 +6,28 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* The form for new passwords, RFC 8265's: NFC with plain blanks; also UTF-8,
- * without a byte-order mark or a line end. NULL gives NULL; mem_free_secret().
- */
+/* Returns the normal form, in which new passwords are set. As in RFC 8265, that
+ * is NFC with ASCII spaces; it is also UTF-8, without a byte-order mark or a
+ * line ending. NULL gives NULL. Free the result with mem_free_secret(). */
 char *password_normalize(const char *given);
 
-/* All its lines in that form, with blanks for punctuation and line breaks;
- * mem_free_secret(). */
+/* Returns all lines of `given` in the normal form, with punctuation and line
+ * breaks replaced by spaces. Free the result with mem_free_secret(). */
 char *password_unpunctuated(const char *given);
 
-/* Whether it would reveal five generated words, also if one of them is mistyped
- * or other text stands around them. */
+/* Whether `given` contains five generated words (trust/words.h), even if one of
+ * them is mistyped or other text surrounds them. */
 bool password_has_words(const char *given);
 
-/* The different forms to try, in order: the given bytes, which release 0.1
- * took; the usual form; NFD; the five words without their punctuation. Words on
- * several lines come before the first line alone. Each costs a key derivation
- * and a guess at the tracker, which delays guesses: so the stored bytes must
- * need only one. Other ASCII has one form, NULL has none. */
+/* The distinct forms of a typed password that a login tries, in order: the
+ * bytes as given, which release 0.1 used; the normal form; NFD; and five
+ * generated words without their punctuation. If the words are spread over
+ * several lines, they come first.
+ *
+ * Each form costs a key derivation and a guess at the tracker, which throttles
+ * guesses, so the exact bytes of a password must work with a single guess. Any
+ * other plain ASCII password has one form, and NULL has none.
+ */
 struct password_forms {
     char *forms[4];
     size_t count;

@@ -1,15 +1,18 @@
 /* SPDX-License-Identifier: MIT */
-/* session_dht: trackers of a session that have a name in the DHT.
+/* session_dht: how a session reaches trackers that have a name in the DHT.
  *
  * A session dials the name while no address of that tracker answers. The uplink
- * keeps its address, and uplink_far_end() is then that of a UDP path: the
- * tracker takes no TCP call there, and sees no TCP port of ours.
+ * (tracker connection) keeps its address, but uplink_far_end() is then the end
+ * of a UDP path: the tracker accepts no TCP connection there, and sees no TCP
+ * port of ours.
  *
- * While a first attempt is awaited the tracker has no problem yet, so commands
- * wait: for the whole attempt where there is no account or session_dht_expect()
- * was called, else for 10 s after the start and 2.5 s after a loss.
+ * During a first attempt the tracker does not yet count as unreachable, so
+ * commands wait. They wait for the whole attempt if we have no account at that
+ * tracker or session_dht_expect() was called; otherwise for 10 s after the
+ * start, and for 2.5 s after a lost connection.
  *
- * A `pin` is hex, and only its first half counts.
+ * A `pin` is a tracker's fingerprint in hex. Only its first half counts, except
+ * in session_dht_line().
  */
 #ifndef P2P_ENGINE_SESSION_DHT_H
 #define P2P_ENGINE_SESSION_DHT_H
@@ -19,56 +22,63 @@
 struct session;
 struct tunnel;
 
-/* Before session_start(); as dht_dialer_set(). Without it no name is called. */
+/* Call before session_start(), or no name is dialled. The arguments are those
+ * of dht_dialer_set(). */
 void session_dht_set(struct session *s, const char *setting,
                      void (*on_first_use)(void *arg), void *arg);
 
-/* A tracker's line, since its name is of no use without the pin; free() it.
- * It has the first word of `addresses`, and `name`. For NULL the session's own
- * are taken. NULL if there is no name. */
+/* Returns the tracker address to give to users, which includes the pin because
+ * a DHT name is useless without it. It holds `name` and the first word of
+ * `addresses`, unless that is a loopback address or a DHT name. For either,
+ * NULL stands for the session's own value. Returns NULL if there is no name or
+ * no complete pin. The caller frees the result. */
 char *session_dht_line(const struct session *s, const char *pin,
                        const char *addresses, const char *name);
 
 /* As dht_dialer_retire(). */
 void session_dht_retire(struct session *s, const char *pin);
 
-/* Does that tracker run on this computer? */
+/* Whether the tracker runs on this computer. */
 bool session_dht_is_own(const struct session *s, const char *pin);
 
 /* As dht_dialer_take_first_use(), if that tracker is on another computer. */
 bool session_dht_take_first_use(struct session *s, const char *pin);
 
-/* A line has this name. */
+/* Add a name that came with a tracker address, and try it next. */
 void session_dht_add(struct session *s, const char *pin, const char *name);
 
-/* The same, and its reader waits. False if no address of the list
- * is of that tracker. */
+/* As session_dht_add(), when a command is waiting for that tracker: hurry the
+ * attempt, and let commands wait for all of it. Returns false if the session's
+ * list has no address of that tracker. */
 bool session_dht_expect(struct session *s, const char *pin, const char *name);
 
-/* Have the name at the next start, also without a login. */
+/* Store the name for the next start, even without a login at that tracker. */
 void session_dht_keep(struct session *s, const char *pin);
 
-/* Somebody wants the trackers now; as dht_dialer_hurry(). */
+/* Call dht_dialer_hurry() for each tracker whose DHT attempt has failed,
+ * because somebody needs the trackers now. */
 void session_dht_hurry(struct session *s, bool is_forced);
 
 /* As dht_dialer_restart(). */
 void session_dht_restart(struct session *s, const char *pin);
 
-/* That tracker's name; NULL if it has none, or a retired one. */
+/* The tracker's DHT name; NULL if it has none, or the name is retired. */
 const char *session_dht_name(const struct session *s, const char *pin);
 
-/* As in dht_dialer.h; each may be NULL. */
+/* As dht_dialer_step() and dht_dialer_failure(); each may return NULL. */
 const char *session_dht_step(const struct session *s, const char *pin);
 const char *session_dht_failure(const struct session *s, const char *pin);
 
-/* The name to dial for this uplink_far_end(); NULL if TCP leads there. */
+/* The DHT name of the open uplink whose uplink_far_end() is `far_end`. NULL if
+ * there is no such uplink, or it uses TCP. */
 const char *session_dht_name_at(const struct session *s, const char *far_end);
 
-/* May the groups of this tracker use the DHT? It needs a name, and net.dht. */
+/* Whether the groups of this tracker may use the DHT: the tracker must have a
+ * name, and net.dht must be on. */
 bool session_dht_is_allowed(const struct session *s, const char *pin);
 
-/* As dht_dialer_use_tunnel(); NULL if that is not allowed. Cancel its calls
- * before session_free(). */
+/* As dht_dialer_use_tunnel(), or NULL unless session_dht_is_allowed(). Cancel
+ * all calls on the tunnel before session_free(). */
 struct tunnel *session_dht_use_tunnel(struct session *s, const char *pin);
 
 #endif /* P2P_ENGINE_SESSION_DHT_H */

@@ -2,8 +2,8 @@
 /* tracker_offline_text: the message for an unreachable tracker: who hosts it,
  * how long it has been offline, or that the local network is at fault.
  *
- * Owner and time are kept in profile.db, which is written only when they
- * change.
+ * The tracker's owner and the start of the outage are kept in profile.db, and
+ * written only when they change.
  */
 #ifndef P2P_ENGINE_TRACKER_OFFLINE_TEXT_H
 #define P2P_ENGINE_TRACKER_OFFLINE_TEXT_H
@@ -14,25 +14,31 @@
 struct uplink;
 struct uplinks;
 
-/* After every change of state; uplink_absence() has the result. */
+/* Recompute the messages; call this after every change of an uplink's state.
+ * uplink_absence() returns the result. */
 void tracker_offline_update(const struct uplinks *l);
 
-/* See session_set_stopped(). `pin` may be NULL. */
+/* Whether the user has stopped this tracker; see session_set_stopped(). `pin`
+ * may be NULL. */
 bool tracker_offline_is_stopped(const struct uplinks *l, const char *pin);
 
-/* What to do if a tracker at somebody's home stays away, to be freed. NULL
- * otherwise, and for all of its addresses but the first. */
+/* Advice for when a tracker at somebody's home has been offline for minutes, so
+ * that its address may have changed. Returns NULL in other cases, if the
+ * tracker is dialled through the DHT, and for every uplink of the tracker but
+ * the first. The caller frees the text. */
 char *tracker_offline_advice(const struct uplink *u);
 
-/* For how long its tracker has been called in vain; 0 unless it still is. */
+/* For how many seconds the tracker of `u` has been unreachable; 0 if it is
+ * not. */
 int64_t tracker_offline_seconds(const struct uplink *u);
 
-/* The same for the tracker with this pin ("": the primary one), but -1 unless
- * it is known to be silent. */
+/* As tracker_offline_seconds(), for the tracker with this pin ("": the
+ * primary). Returns -1 unless that tracker is known not to answer. */
 int64_t tracker_offline_seconds_at(const struct uplinks *l, const char *pin);
 
-/* One calm line if the user has stopped that tracker, or if a friend hosts it
- * and nothing points to a fault on this side; else NULL. free() it. */
+/* A one-line message for an outage that is no cause for alarm: the user has
+ * stopped the tracker, or another person hosts it and nothing points to a local
+ * fault. Otherwise NULL. The caller frees the text. */
 char *tracker_offline_summary(const struct uplinks *l, const char *pin);
 
 #endif /* P2P_ENGINE_TRACKER_OFFLINE_TEXT_H */
