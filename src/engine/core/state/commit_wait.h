@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: MIT */
 /* commit_wait: delays replies until profile.db commits, and reports its errors.
  *
- * The answer to a command is held until the changes that were made meanwhile
- * are committed. If they could not be, the warning "not_stored" precedes it.
- * Damage is told by the warning "damaged_profile".
+ * The reply to a command is held until the changes made while the command ran
+ * are committed. If the commit fails, the warning "not_stored" precedes the
+ * reply. A damaged database is reported with the warning "damaged_profile".
  */
 #ifndef P2P_ENGINE_COMMIT_WAIT_H
 #define P2P_ENGINE_COMMIT_WAIT_H
@@ -13,13 +13,15 @@
 
 struct core;
 
-/* Make and release c->commit_wait; release it after c->port. */
+/* Create and free c->commit_wait. Free it after c->port. */
 void commit_wait_open(struct core *c);
 void commit_wait_close(struct core *c);
 
-/* The same for histories, which are files. `write` stores the present state of
- * `name`, then calls commit_wait_done() with `save`; P2P_ECANCELED: it is gone.
- * After a failure it is called again, and has to write all anew. */
+/* Replies also wait for the groups' membership logs, which are separate files.
+ * commit_wait_request() calls `write`, which stores the current state of `name`
+ * and then passes `save` to commit_wait_done(), with P2P_ECANCELED if `name` no
+ * longer exists. After a failure `write` is called again;
+ * commit_wait_is_retry() is then true, and the whole file must be rewritten. */
 typedef void (*commit_wait_writer)(struct core *c, const char *name,
                                    void *save);
 void commit_wait_request(struct core *c, commit_wait_writer write,
@@ -27,16 +29,18 @@ void commit_wait_request(struct core *c, commit_wait_writer write,
 void commit_wait_done(void *save, int code, const char *why);
 bool commit_wait_is_retry(const void *save);
 
-/* A command has arrived. */
+/* Register a command that has just arrived, so that its reply can be held. */
 void commit_wait_watch(struct core *c, uint64_t request);
 
-/* After commit_wait_watch(): a failed commit is this command's error. */
+/* Make a failed commit of profile.db this command's error, not just a warning.
+ * Call after commit_wait_watch(). */
 void commit_wait_require(struct core *c, uint64_t request);
 
-/* The answer to `request` tells of all that is not stored. */
+/* Begin the shutdown: retry the failed writes, and make the reply to `request`
+ * warn of any change that is still not stored, whichever command made it. */
 void commit_wait_stop(struct core *c, uint64_t request);
 
-/* The engine ends: no answer is held any more. */
+/* Release all held replies and hold no more, because the engine is ending. */
 void commit_wait_abandon(struct core *c);
 
 #endif /* P2P_ENGINE_COMMIT_WAIT_H */

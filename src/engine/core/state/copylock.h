@@ -55,7 +55,8 @@ enum copylock_scope {
 /* All zero at first. */
 struct copylock {
     bool needs_transfer; /* the owner sets it to have an idle copy opened */
-    /* A share may set this to end early for a command; false if it cannot. */
+    /* A share may set this callback, which asks it to end early because a
+     * command is waiting. It returns false if the share cannot. */
     bool (*give_way)(void *arg);
 
     /* These may be read. */
@@ -66,12 +67,12 @@ struct copylock {
     void *arg;
 
     /* Private. */
-    struct copylocks *all; /* NULL: neither held nor asked for */
+    struct copylocks *all; /* NULL: neither held nor requested */
     TAILQ_ENTRY(copylock) link;
     void (*on_held)(void *arg);
     struct task *task;
-    unsigned holds_up; /* of a share: the scopes that wait for it */
-    bool is_awaited;   /* of a share */
+    unsigned holds_up; /* shares only: the scopes that must wait */
+    bool is_awaited;   /* shares only: somebody has waited for it */
 };
 
 /* A copy, which need not have a row. */
@@ -90,7 +91,8 @@ void copylock_take(struct copylocks *all, struct copylock *l,
                    struct copylock_target target, void (*on_held)(void *arg),
                    void *arg);
 
-/* The same as the last call of a task's step. A stop ends the task at once. */
+/* copylock_take() for a task, as the last call of its step. `next` runs with
+ * the lock. If the task is stopped while it waits, it ends at once. */
 void copylock_await(struct copylocks *all, struct copylock *l,
                     struct copylock_target target, struct task *t,
                     void (*next)(void *task));
@@ -99,13 +101,13 @@ void copylock_await(struct copylocks *all, struct copylock *l,
 bool copylock_try(struct copylocks *all, struct copylock *l,
                   struct copylock_target target);
 
-/* Hold COPYLOCK_SHARING at once, or change it. The scope says who waits: with
- * COPYLOCK_FILES any writer at the place, else only such writers of the copy.
- */
+/* Take COPYLOCK_SHARING without waiting, or change its target. `target.scope`
+ * says who must wait: with COPYLOCK_FILES every writer at the same path,
+ * otherwise the writers of this copy that ask for one of those scopes. */
 void copylock_share(struct copylocks *all, struct copylock *l,
                     struct copylock_target target);
 
-/* Unlock, or leave the queue. Does nothing for a lock that is in neither. */
+/* Unlock, or leave the queue. Does nothing if `l` is not held or requested. */
 void copylock_release(struct copylock *l);
 
 /* The lock that is held on any part of `scope`, or NULL. */
@@ -136,10 +138,11 @@ struct copylocks *copylocks_new(struct core *c,
                                 const struct copylocks_ops *ops);
 void copylocks_free(struct copylocks *all); /* its locks may outlive it */
 
-/* A transfer may have finished its work. */
+/* Try again to grant waiting requests, since a transfer may have become
+ * idle. */
 void copylocks_wake(struct copylocks *all);
 
-/* Make `timer` fire after each release. NULL: no longer. */
+/* Make `timer` fire after each release. NULL turns that off. */
 void copylocks_observe(struct copylocks *all, struct timer *timer);
 
 #endif /* P2P_ENGINE_COPYLOCK_H */

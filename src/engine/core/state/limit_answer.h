@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* limit_answer: the answer of the command `limit`. It is made from the rules
- * before and after the command, so it says what will apply.
- */
+/* limit_answer: the reply text of the command `limit`. It is built from the
+ * rules before and after the command, so it says what will actually apply. */
 #ifndef P2P_ENGINE_LIMIT_ANSWER_H
 #define P2P_ENGINE_LIMIT_ANSWER_H
 
@@ -9,7 +8,7 @@
 
 struct limit_change {
     const struct budget_rule *asked;
-    const struct speed *before; /* the limits that its scope had */
+    const struct speed *before; /* earlier limits of the same scope */
     size_t before_count;
     const struct budget_rule *after; /* all rules, of every scope */
     size_t after_count;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* pause_text: what people are told about `pause --all` and paused limits. */
+/* pause_text: the messages that explain a pause of transfers, whether it comes
+ * from `pause --all` or from a limit whose rate is "paused". */
 #ifndef P2P_ENGINE_PAUSE_TEXT_H
 #define P2P_ENGINE_PAUSE_TEXT_H
 
@@ -8,11 +9,12 @@
 struct budget_rule;
 struct limits;
 
-/* For a paused limit; NULL stands for `pause --all`. free(). */
+/* Returns the message for the paused limit `r`, or for `pause --all` if `r` is
+ * NULL. The caller frees it. */
 char *pause_text_of_rule(const struct budget_rule *r);
 
-/* Why this does not move now, with the arguments of budget_find_pause(); NULL
- * if it is not paused. free(). */
+/* Returns the message for the pause that applies to these arguments (see
+ * budget_find_pause()), or NULL if none does. The caller frees it. */
 char *pause_text_find(const struct limits *l, enum speed_direction d,
                       const char *group, const char *name, const char *user);
 

@@ -39,13 +39,13 @@
 enum task_need {
     TASK_ENGINE = 1, /* every command needs it; lost at `quit` */
     TASK_LOGIN = 2,  /* the user stays logged in */
-    TASK_FRONT = 4,  /* the shell that asked is there; a screen may leave */
-    /* The others count from the moment that the task sets its `item`. Until
-     * then the search for the item reports their loss, in its own words. */
+    TASK_FRONT = 4,  /* the requesting shell is attached (not for a TUI) */
+    /* The remaining needs apply once the task has set its `item`. Until then,
+     * the lookup of the item reports their loss with its own messages. */
     TASK_GROUP = 8,    /* the user stays in the item's group */
     TASK_ITEM = 16,    /* the item is not withdrawn */
-    TASK_FILES = 32,   /* its copy here is not removed or forgotten */
-    TASK_VERSION = 64, /* nobody shares it again */
+    TASK_FILES = 32,   /* its local copy is not removed or forgotten */
+    TASK_VERSION = 64, /* no new version of the item is shared */
 };
 
 typedef void task_fn(void *task);
@@ -53,12 +53,12 @@ typedef void task_fn(void *task);
 struct task_type {
     size_t size;    /* of the struct that begins with the task */
     task_fn *clear; /* frees that struct's other members; may be NULL */
-    /* For a task that words the answer to a stop itself; may be NULL. It either
+    /* Lets a task customize the answer to a stop; may be NULL. It either
      * answers and returns true, or adjusts `verdict` or `note`. */
     bool (*on_stop)(void *task);
 };
 
-/* For a command that has no state but its own words. */
+/* For a command that needs no state beyond its arguments. */
 extern const struct task_type task_stateless;
 
 struct task {
@@ -66,13 +66,16 @@ struct task {
     struct command *command; /* a copy, which the handler may change */
 
     /* The handler sets these. */
-    struct listing item;          /* that it works on; zeros: none yet */
+    struct listing item;          /* the item it works on; zeros: none yet */
     const struct listing *source; /* a second item under TASK_ITEM, or NULL */
-    struct glimpse *glimpse;      /* its running fetch, or NULL */
-    const char *note;             /* a constant: what goes on after a stop */
-    unsigned needs;               /* of its row; a later step may drop some */
+    struct glimpse *glimpse;      /* its running preview fetch, or NULL */
+    /* A string constant for the answer to a stop, saying what continues
+     * anyway. */
+    const char *note;
+    /* From the command's row in handlers.c. A later step may clear bits. */
+    unsigned needs;
 
-    /* The handler may read these, and a worker `is_stopped`. */
+    /* The handler may read these. A worker may read only `is_stopped`. */
     atomic_bool is_stopped;
     enum task_need lost; /* a cancel counts as TASK_FRONT */
     struct err verdict;  /* the answer to the stop */
@@ -92,8 +95,8 @@ struct task {
 void *task_new(struct core *c, const struct command *command,
                const struct task_type *type);
 
-/* Answer, and free the task. The content of `rows` is taken. Both `text` and
- * `rows` may be parts of the task. */
+/* Answer the command, and free the task. The content of `rows` is moved into
+ * the answer. Both `text` and `rows` may point into the task. */
 void task_end(struct task *t, int code, const char *text);
 void task_end_rows(struct task *t, struct rows *rows);
 void task_end_with(struct task *t, int code, const char *text,
@@ -102,8 +105,8 @@ void task_end_with(struct task *t, int code, const char *text,
 /* Free the task, because somebody else answers its command. */
 void task_free(struct task *t);
 
-/* Go on after a callback. If the task was stopped, or `code` is an error, this
- * ends the task and returns false. */
+/* Continue after a callback. If the task was stopped, or `code` is an error,
+ * this ends the task and returns false. */
 bool task_resume(struct task *t, int code, const char *text);
 
 /* The next four calls may free the task, so each is the last of its step. */
@@ -118,8 +121,9 @@ void task_write(struct task *t, enum disk_class class, task_fn *work,
 /* Run `next` after `ms` milliseconds. A second call replaces the first. */
 void task_sleep(struct task *t, int64_t ms, task_fn *next);
 
-/* The task waits for a callback that its `clear` takes back, so a stop need not
- * wait for it. Without this call a stopped task would go on fetching. */
+/* Declare that the task waits for a callback which its `clear` cancels, so that
+ * a stop can end the task at once. Without this call, a stopped task would go
+ * on fetching until the callback comes. */
 void task_await(struct task *t);
 
 /* Run `alarm` after `ms` milliseconds, while the task waits for a callback. */
@@ -130,15 +134,17 @@ void task_set_alarm(struct task *t, int64_t ms, task_fn *alarm);
  * worker of task_write() calls this when it has made its change. */
 void task_commit(struct task *t, const char *note);
 
-/* The task of this type (NULL: any) after `t`, or with NULL the first. */
+/* Returns the next task of this type (NULL: any type) after `t`, or the first
+ * if `t` is NULL. Returns NULL after the last. */
 void *tasks_next(const struct core *c, const struct task_type *type,
                  const struct task *t);
 
 /* ---- For those who take a command over ------------------------------------
  * These ignore a request that has been answered. */
 
-/* From now on a cancel calls `cancel`, which sees to a prompt answer. An owner
- * that passes the command on calls task_disown(). */
+/* Take over the command: from now on a cancel calls `cancel`, which must make
+ * sure that it is answered promptly. An owner that passes the command on calls
+ * task_disown(). */
 void task_own(struct core *c, uint64_t request, void (*cancel)(void *owner),
               void *owner);
 void task_disown(struct core *c, uint64_t request, const void *owner);
@@ -148,10 +154,12 @@ void task_disown(struct core *c, uint64_t request, const void *owner);
  */
 void task_set_sequel(struct core *c, uint64_t request, const char *work);
 
-/* Tell a command, once, what it waits for. `text` is taken. */
+/* Send a notice that says what the command is waiting for, at most once per
+ * command. Frees `text`. */
 void task_tell_wait(struct core *c, uint64_t request, char *text);
 
-/* Words for the answer, if that is a success and has none. */
+/* Set the text for the answer, used if that is a success without its own
+ * text. */
 void task_set_text(struct core *c, uint64_t request, const char *text);
 const char *task_text(const struct core *c, uint64_t request);
 
@@ -160,25 +168,26 @@ const char *task_text(const struct core *c, uint64_t request);
 void tasks_open(struct core *c);
 void tasks_close(struct core *c); /* after everything that calls back */
 
-/* A command has arrived. `needs` has bits of enum task_need. */
+/* Register a command that has arrived. `needs` has bits of enum task_need. */
 void tasks_admit(struct core *c, uint64_t request, unsigned needs);
 
-/* Returns false if the command has been answered already. */
+/* Cancel a command. Returns false if it has been answered already. */
 bool tasks_cancel(struct core *c, uint64_t request);
 
-/* Something that is gone. */
+/* Identifies something that tasks may need and that has been lost. */
 struct task_scope {
     enum task_need need;
-    uint64_t request;           /* TASK_FRONT: any of that front end */
-    const char *group;          /* TASK_GROUP */
-    const struct listing *item; /* the later needs: any version of the item */
+    uint64_t request;  /* TASK_FRONT: any request of that front end */
+    const char *group; /* TASK_GROUP */
+    /* For TASK_ITEM and the later needs: any version of the item. */
+    const struct listing *item;
 };
 
-/* Stop every task that needs it. Returns false if there was none. */
+/* Stop every task that needs `gone`. Returns false if there was none. */
 bool tasks_end(struct core *c, struct task_scope gone);
 
-/* A front end leaves with the command `request`. Stop what needs it, and answer
- * `request` after those commands, so that the front end learns their fate. */
+/* A front end detaches with the command `request`. Stop the tasks that need it,
+ * and answer `request` after them, so that the front end gets their answers. */
 void tasks_leave(struct core *c, uint64_t request);
 
 #endif /* P2P_ENGINE_TASK_H */
