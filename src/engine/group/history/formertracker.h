@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* formertracker: tells the tracker that a group has left. It may have been off
- * then, and members still go there. It gets the history up to the entry that
- * led away, and nothing that came after.
+/* formertracker: tells a group's former tracker that the group has moved.
+ *
+ * That tracker may have been offline during the move, and members may still
+ * connect to it. It gets the membership log up to the entry that moved the
+ * group, and no later entries.
  */
 #ifndef P2P_ENGINE_FORMERTRACKER_H
 #define P2P_ENGINE_FORMERTRACKER_H
@@ -9,19 +11,21 @@
 struct core;
 struct group;
 
-/* Does nothing unless that is still to do, and we are logged in there. */
+/* Send those entries to the former tracker. Does nothing unless it still has to
+ * be told and we are logged in there. */
 void formertracker_tell(struct group *g);
 
-/* That tracker's name in the DHT is not called any more, unless a group there
- * still has it. `pin` may be NULL. */
+/* Stop dialling this tracker's DHT name, unless a group on that tracker may
+ * still need it. `pin` may be NULL. */
 void formertracker_retire_name(struct core *c, const char *pin);
 
-/* If a group has left the primary, the pin of a tracker that no group has left;
- * else NULL. The former one may be a thief's, so new groups go there instead.
- */
+/* If a group has moved away from the primary tracker, returns the pin of a
+ * tracker that no group has left; otherwise, or if there is none, NULL. New
+ * groups are created there, since the former tracker may have been stolen. */
 const char *formertracker_find_substitute(const struct core *c);
 
-/* The user has chosen this tracker, so it no longer counts as left. */
+/* Stop treating this tracker as a former one, because the user has chosen
+ * it. */
 void formertracker_accept(struct core *c, const char *pin);
 
 #endif /* P2P_ENGINE_FORMERTRACKER_H */

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* groupdamage: groups whose stored history is damaged.
+/* groupdamage: the groups whose stored history (membership log) is damaged.
  *
- * The lost entries may have removed somebody. So nothing of such a group is
- * served, relayed or signed, and its file is not written, until a history has
- * arrived that holds what the file had.
+ * The lost entries may have removed a member. So nothing is served, relayed or
+ * signed for such a group, and its history file is not written, until we
+ * receive a history that contains what the file had.
  */
 #ifndef P2P_ENGINE_GROUPDAMAGE_H
 #define P2P_ENGINE_GROUPDAMAGE_H
@@ -16,21 +16,23 @@ struct core;
 
 struct groupdamage {
     struct groupfile_check file;
-    char text[ERR_TEXT_MAX]; /* for people */
-    char label[];            /* of the group; "" if it was left */
+    char text[ERR_TEXT_MAX]; /* message for the user */
+    char label[];            /* of the group; "" if the user has left it */
 };
 
-/* Also for a group of which no entry is left. `label` NULL: it was left, and
- * nobody is told. */
+/* Record the damage and warn the user. This also works for a group with no
+ * readable entry. `label` is NULL if the user has left the group; then there is
+ * no warning. */
 void groupdamage_add(struct core *c, const char *id, const char *label,
                      const struct groupfile_check *file);
 void groupdamage_remove(struct core *c, const char *id);
 
-/* NULL after the last; `cursor` begins at 0. */
+/* Iterate over the damaged groups, except those that the user has left.
+ * `*cursor` starts at 0. Returns NULL after the last. */
 const struct groupdamage *groupdamage_next(const struct core *c,
                                            size_t *cursor);
 
-/* The sentence about the group with this label; NULL when it is not damaged. */
+/* The message about the group with this label; NULL if it is not damaged. */
 const char *groupdamage_text(const struct core *c, const char *label);
 
 #endif /* P2P_ENGINE_GROUPDAMAGE_H */

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* groupescrow: the escrows (trust/escrow.h) that this computer keeps in the
- * notes of a group, and who keeps ours.
+/* groupescrow: exchanges a group's escrows through its tracker.
+ *
+ * An escrow (trust/escrow.h) lets an owner or admin recover the account with
+ * the five recovery words when its tracker is gone. This computer stores the
+ * escrows in the group's notes, along with which members store ours.
  */
 #ifndef P2P_ENGINE_GROUPESCROW_H
 #define P2P_ENGINE_GROUPESCROW_H
@@ -13,20 +16,24 @@ struct core;
 struct escrow;
 struct group;
 
-/* The tracker has our history: exchange them. */
+/* Exchange escrows with the group's tracker. Call this once the tracker has our
+ * membership log. */
 void groupescrow_sync(struct group *g);
 
-/* The push group.escrows. */
+/* Handle the push group.escrows from the tracker with this pin. */
 void groupescrow_push(struct core *c, const char *pin, json_t *params);
 
-/* The text of that of this card, which `out` gets, too; or NULL. */
+/* Returns the text of the stored escrow that belongs to the card `of`, and
+ * parses it into `out`. Returns NULL if there is none. */
 const char *groupescrow_get(const struct group *g, const struct card *of,
                             struct escrow *out);
 
-/* Has this computer a box under five words, to make ours from? */
+/* Whether we can make our own escrow: this computer must have the account's
+ * seed encrypted with five generated words. */
 bool groupescrow_is_possible(const struct group *g);
 
-/* Has the tracker said that this member keeps that of our present password? */
+/* Whether the tracker has reported that this member stores the escrow for our
+ * current password. */
 bool groupescrow_is_held_by(const struct group *g, const char *user_id);
 
 #endif /* P2P_ENGINE_GROUPESCROW_H */

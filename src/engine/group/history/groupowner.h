@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* groupowner: NAME@OWNER, by which people tell groups of one name apart. Unlike
- * a label (route.h) it is the same on every member's computer. */
+/* groupowner: the notation NAME@OWNER, which tells groups of the same name
+ * apart. Unlike a label (route.h), it is the same on every member's
+ * computer. */
 #ifndef P2P_ENGINE_GROUPOWNER_H
 #define P2P_ENGINE_GROUPOWNER_H
 
@@ -9,13 +10,16 @@
 struct core;
 struct group;
 
-/* My group that `typed` names as NAME@OWNER, unless it is a label, a name at
- * the primary tracker or NAME@HOST. If no owner fits, the founder does, so that
- * a printed line outlasts a handover. NULL if there is none, or several. */
+/* Returns the user's group that `typed` names as NAME@OWNER. If no current
+ * owner matches, the founder may, so that a printed command still works after a
+ * change of ownership. Returns NULL if no group matches, if several do (which
+ * sets `*is_ambiguous`), or if `typed` is already a label, a name at the
+ * primary tracker or NAME@HOST. */
 struct group *groupowner_find(struct core *c, const char *typed,
                               bool *is_ambiguous);
 
-/* NAME@OWNER if that names only `g`, else its label; free(). */
+/* Returns NAME@OWNER if that identifies `g`, otherwise the group's label. The
+ * caller frees it. */
 char *groupowner_title(struct core *c, const struct group *g);
 
 #endif /* P2P_ENGINE_GROUPOWNER_H */

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* headcheck: after a start or waking, the host of a group's tracker asks
- * members for the heads of their histories before it signs anything unasked.
- * The group may have moved meanwhile, which its own tracker cannot know.
- * trackerless_poll.c makes the calls.
- */
+/* headcheck: after a start or a resume from sleep, the host of a group's
+ * tracker asks members for the heads of their membership logs before it signs
+ * any entry automatically. The group may have moved to another tracker
+ * meanwhile, which the host's own tracker cannot know. trackerless_poll.c
+ * contacts the members. */
 #ifndef P2P_ENGINE_HEADCHECK_H
 #define P2P_ENGINE_HEADCHECK_H
 
@@ -11,12 +11,15 @@
 
 struct group;
 
+/* Whether this computer has yet to do that check for `g`. */
 bool headcheck_is_due(const struct group *g);
 
-/* The members have answered, or had their time; what waited goes on. */
+/* End the check, because the members have answered or timed out. Starts a sync
+ * of the group, so that postponed work continues. */
 void headcheck_end(struct group *g);
 
-/* This computer is in another network, where more of them may answer. */
+/* Require a new check, because this computer has changed networks and may reach
+ * more members. */
 void headcheck_reset(struct group *g);
 
 #endif /* P2P_ENGINE_HEADCHECK_H */

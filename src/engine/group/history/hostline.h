@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* hostline: the line of a member's own tracker, offered to a group. It is
- * signed, so the tracker that passes it on cannot redirect the group.
- */
+/* hostline: a member's offer to host a group, which is the address ("line") of
+ * that member's own tracker. The offer is signed, so that the tracker that
+ * forwards it cannot redirect the group. */
 #ifndef P2P_ENGINE_HOSTLINE_H
 #define P2P_ENGINE_HOSTLINE_H
 
@@ -13,11 +13,14 @@ struct core;
 struct group;
 struct roster_member;
 
-/* "LINE SIGNATURE": our tracker, as group.hosts passes it on; free() it. */
+/* Returns our offer of the tracker `own` as "LINE SIGNATURE", the form that
+ * group.hosts forwards. The caller frees it. */
 char *hostline_sign(const struct core *c, const struct invitation *own);
 
-/* In an answer of group.hosts, the first member (of this name, unless NULL) who
- * has signed a line that reaches as far as the group's address; or NULL. */
+/* Search an answer of group.hosts for a correctly signed offer of a tracker
+ * that is at least as widely reachable as the group's current one. `name`,
+ * unless NULL, selects the member. Returns the first such member and copies the
+ * address to `line`, or returns NULL. */
 const struct roster_member *hostline_find(const struct group *g, json_t *answer,
                                           const char *name,
                                           char line[INVITATION_MAX]);
