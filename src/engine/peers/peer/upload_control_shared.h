@@ -1,28 +1,31 @@
 /* SPDX-License-Identifier: MIT */
-/* upload_control_shared: the one pacer (policy/upload_control.h) of a process,
- * for all that it sends beyond the LAN: to members, to browsers and as a relay.
+/* upload_control_shared: the process's one upload pacer
+ * (policy/upload_control.h). It covers everything sent beyond the LAN: to
+ * members, to browsers and as a relay.
  *
- * The pacer is behind a mutex. Each sender keeps its flow on its own thread.
+ * A mutex protects the pacer. Each sender has a flow, which only that sender's
+ * thread uses.
  */
 #ifndef P2P_ENGINE_UPLOAD_CONTROL_SHARED_H
 #define P2P_ENGINE_UPLOAD_CONTROL_SHARED_H
 
 #include "engine/peers/policy/upload_control.h"
 
-/* All zeros: it has sent nothing. */
+/* One sender's state. All zeros: it has sent nothing. */
 struct upload_control_shared_flow {
     struct upload_control_turn turn;
     uint64_t sent, acked; /* bytes */
-    int64_t acked_ms;     /* its round trip was last known to be fresh */
+    int64_t acked_ms;     /* when its round-trip time was last fresh */
     int64_t observed_ms;
-    int64_t held_ms;  /* it was last refused */
-    double return_ms; /* set by its owner; see struct upload_control_path */
+    int64_t held_ms;  /* when it was last told to wait */
+    double return_ms; /* set by the sender; see struct upload_control_path */
 };
 
-void upload_control_shared_enable(bool is_on); /* it begins off */
+void upload_control_shared_enable(bool is_on); /* initially off */
 bool upload_control_shared_is_enabled(void);
 
-/* Whether traffic to "ip:port" takes the uplink. Asks the kernel. */
+/* Whether traffic to "ip:port" leaves the LAN, and so is to be paced. Queries
+ * the kernel. */
 bool upload_control_shared_applies(const char *address);
 
 /* As upload_control_allow(), upload_control_spend() and
@@ -33,12 +36,13 @@ void upload_control_shared_spend(struct upload_control_shared_flow *f,
                                  size_t bytes);
 bool upload_control_shared_is_holding(int64_t now_ms);
 
-/* To be called while `f` has bytes under way, at each multiple of
- * UPLOAD_CONTROL_SAMPLE_MS; further calls are ignored. A round trip of 0 is
- * unknown. */
+/* Report the flow's round-trip time (0: unknown), its minimum, and the
+ * unacknowledged bytes. Call this at each multiple of UPLOAD_CONTROL_SAMPLE_MS
+ * while `f` has bytes in flight; further calls in a period are ignored. */
 void upload_control_shared_observe(struct upload_control_shared_flow *f,
                                    uint32_t rtt_us, uint32_t least_us,
                                    uint64_t unacked, int64_t now_ms);
+/* End the flow: give up its turn, and reset `f` to zeros. */
 void upload_control_shared_leave(struct upload_control_shared_flow *f);
 
 #endif /* P2P_ENGINE_UPLOAD_CONTROL_SHARED_H */
