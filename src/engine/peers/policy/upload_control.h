@@ -28,19 +28,21 @@
 
 enum {
     UPLOAD_CONTROL_SAMPLE_MS = 100,
-    UPLOAD_CONTROL_SAMPLES = 32, /* that are kept */
-    UPLOAD_CONTROL_FRESH_MS =
-        500, /* a round trip counts so long after an ACK */
+    UPLOAD_CONTROL_SAMPLES = 32, /* length of the history */
+    /* A round-trip time stays valid for this long after the last ACK
+     * arrived. */
+    UPLOAD_CONTROL_FRESH_MS = 500,
     UPLOAD_CONTROL_BLOCK = 16384,
 };
 
 /* The totals of all busy connections in one period. */
 struct upload_control_sample {
     int64_t ms;
-    uint64_t acked; /* bytes since the beginning */
-    /* These count the last block as if it left at the pacing rate: */
+    uint64_t acked; /* running total of bytes */
+    /* Bytes, counting the last block as if it left at the pacing rate. */
     double sent, in_flight;
     double delay_ms, least_ms, return_ms; /* the lowest of each */
+    /* The number of connections that have reported. */
     unsigned paths;
 };
 
@@ -52,60 +54,68 @@ struct upload_control {
     bool is_collecting; /* the newest sample still lacks a connection */
 
     double rate;       /* allowed now; 0: unlimited */
-    double bandwidth;  /* the estimate of the link's rate */
+    double bandwidth;  /* estimated rate of the link */
     double peak;       /* the best delivery rate of the last seconds */
-    double alone;      /* the same, before another upload began */
-    bool is_competing; /* with such an upload */
-    int unused_ms;     /* how long we have not got our share beside it */
+    double alone;      /* `peak` before another program's upload began */
+    bool is_competing; /* such an upload is running */
+    int unused_ms;     /* how long we have missed our share beside it */
     double base_ms;    /* the part of the delay that is not our queue */
     double reserve_ms; /* added to the target while the link varies */
-    /* How long the queue has been empty, has existed, has been too long: */
+    /* How long the queue has been empty, nonempty, and too long. */
     int empty_ms, busy_ms, high_ms;
 
     bool is_draining;
-    double lowest; /* bytes in flight, in this drain */
+    double lowest; /* fewest bytes in flight during this drain */
     int64_t lowest_ms;
-    bool has_fallen;    /* the bytes in flight, during this drain */
+    bool has_fallen;    /* the bytes in flight fell during this drain */
     int64_t drained_ms; /* when the last drain ended */
 
-    double booked, granted; /* bytes: given out as turns; due by now */
-    double spent;           /* where in `booked` the last turn ended */
+    /* Running totals of bytes: reserved by turns, and allowed by the rate so
+     * far. */
+    double booked, granted;
+    double spent; /* where in `booked` the last turn ended */
     uint64_t sent;
     int64_t granted_ms;
     bool was_held; /* a sender has waited since the last sample */
-    double held;   /* the fraction of recent samples in which that was so */
+    double held;   /* fraction of recent samples with `was_held` */
 };
 
-/* A sender's place in the order of turns. All zeros: it has none. */
+/* A sender's reservation in the order of sending. All zeros: it has none. */
 struct upload_control_turn {
+    /* The turn begins when `granted` reaches this value. */
     double at;
     size_t bytes;
-    size_t rest; /* of its last turn, which it may go on with at `rest_ms` */
+    /* Unused bytes of its last turn, which it may still use until `rest_ms`. */
+    size_t rest;
     int64_t rest_ms;
 };
 
-/* A busy connection. */
+/* The measurements of one busy connection. */
 struct upload_control_path {
-    double rtt_ms, least_ms; /* its smoothed round trip, and the shortest */
+    double rtt_ms, least_ms; /* smoothed and minimum round-trip time */
     uint64_t acked;          /* bytes, since it was last observed */
     uint64_t unacked;
-    double return_ms; /* its ACKs may wait so long behind the peer's uploads */
-    bool is_stale;    /* no recent ACK, so only its bytes count */
+    /* How long its ACKs may wait behind the peer's own uploads. */
+    double return_ms;
+    bool is_stale; /* no recent ACK, so only its bytes count */
 };
+/* Add a connection's measurements to the current sample. The rate is adjusted
+ * when the sample is complete. */
 void upload_control_observe(struct upload_control *c,
                             const struct upload_control_path *p,
                             int64_t now_ms);
 
-/* Bytes that may go now: at least UPLOAD_CONTROL_BLOCK, or 0, and then
- * `*due_ms` says when to ask again. Senders take turns in the order in which
- * they asked. */
+/* Returns how many bytes may be sent now, at least UPLOAD_CONTROL_BLOCK. Or
+ * returns 0, and sets `*due_ms` to the time to ask again. Senders take turns in
+ * the order in which they asked. */
 size_t upload_control_allow(struct upload_control *c,
                             struct upload_control_turn *t, int64_t now_ms,
                             int64_t *due_ms);
 
-/* Ends the turn; what it did not use goes to the others. After a short message
- * the sender may go on at once: the next one sleeps until its own turn, and
- * would then send together with the one after it. */
+/* End the turn after sending `bytes`; the unused part goes to the other
+ * senders. After a short message the sender may continue at once. Otherwise the
+ * next sender, which sleeps until its own turn, would send in one burst with
+ * the one after it. */
 void upload_control_spend(struct upload_control *c,
                           struct upload_control_turn *t, size_t bytes);
 
