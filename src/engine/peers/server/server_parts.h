@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* server_parts: what a server is made of; for server*.c alone. */
+/* server_parts: struct server, private to server*.c. */
 #ifndef P2P_ENGINE_SERVER_PARTS_H
 #define P2P_ENGINE_SERVER_PARTS_H
 
@@ -10,18 +10,24 @@
 #include <stdint.h>
 
 struct server {
-    /* p2p-dl's */
+    /* Owned by the thread p2p-dl. p2p-serve also reads `ops`, `host` and
+     * `port`. */
     struct loop *loop;
     const struct server_ops *ops;
     void *arg;
     pthread_t thread;
-    char *host; /* it listens at; "" = all; calls leave from there */
+    /* Address to listen on, and source of outgoing connections; "" means
+     * all. */
+    char *host;
     uint16_t port;
     struct ferry *dl_ferry;
-    /* Each has one sender and one receiver. */
+    /* Messages between the two threads. Each has one sender and one
+     * receiver. */
     struct mailbox *to_serve, *to_dl;
-    atomic_uint openings; /* in to_dl; strangers can send them */
-    /* p2p-serve's */
+    /* Openings queued in `to_dl`. They are limited, since strangers can send
+     * them. */
+    atomic_uint openings;
+    /* Owned by the thread p2p-serve. */
     struct loop *serve_loop;
     struct disk_port *disk;
     struct throttle *throttle;
@@ -29,9 +35,11 @@ struct server {
     struct map *served; /* by the first 20 bytes of the hash */
     struct map *groups; /* name -> struct membership */
     struct index *index;
+    /* Connections that wait for their item to be opened. */
     size_t waiting;
     struct lobby *lobby;
     struct ferry *ferry;
+    /* Swarms ("shops") that are open on this thread. */
     size_t shops;
     uint8_t peer_id[20];
     bool stopping;
