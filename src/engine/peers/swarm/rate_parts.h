@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* rate_parts: what throttle.c, loadmeter.c and busy.c keep in a swarm and its
- * members. */
+/* rate_parts: the state that throttle.c, loadmeter.c and busy.c keep in a swarm
+ * and in its peer connections (struct member). */
 #ifndef P2P_ENGINE_RATE_PARTS_H
 #define P2P_ENGINE_RATE_PARTS_H
 
@@ -17,19 +17,23 @@ struct throttle_swarm {
     LIST_ENTRY(throttle_swarm) link;
     struct throttle *owner; /* NULL: nothing is limited */
     struct swarm *swarm;
+    /* The item's accounts against the user's rate limits. */
     struct valve valves[SPEED_DIRECTIONS];
     struct timer *timer;
     int64_t paced_ms; /* uploads wait until then; 0: they do not */
     unsigned priority;
-    struct stopwatch yielding; /* to a download of higher priority */
+    struct stopwatch yielding; /* time spent yielding to a higher priority */
 };
 
 struct throttle_member {
-    uint64_t spent[SPEED_DIRECTIONS]; /* lately; who had least comes first */
-    struct stopwatch held;            /* its requests wait for our limit */
+    /* Bytes transferred recently. The peer with the fewest is served first. */
+    uint64_t spent[SPEED_DIRECTIONS];
+    struct stopwatch held; /* time that our upload limit blocks it */
+    /* Exempt: a LAN peer to which limits do not apply. Following: paced by a
+     * download of higher priority from the same user (the "lead"). */
     bool is_exempt, is_following;
-    bool is_paused[SPEED_DIRECTIONS]; /* by us, with this person */
-    uint64_t followed;                /* the lead's progress that is used up */
+    bool is_paused[SPEED_DIRECTIONS]; /* by our limits, for this user */
+    uint64_t followed; /* how much of the lead's progress is used up */
 };
 
 /* The part of a load report that holds for all items. Both threads write it; a
@@ -38,33 +42,41 @@ struct loadmeter_report {
     _Atomic uint64_t queue, own, rate, line;
     _Atomic int use; /* percent; -1: not known */
     _Atomic bool is_yielding;
-    _Atomic int64_t ms; /* 0: there was none */
+    _Atomic int64_t ms; /* time of the report; 0: there was none */
 };
 
+/* Another computer, shared by all connections to it. */
 struct loadmeter_peer {
     unsigned connections;
-    char host[64];             /* where it was last; under the meter's lock */
-    bool is_remote;            /* that is outside our local network */
-    _Atomic uint64_t queue;    /* its part of ours */
-    _Atomic int64_t requested; /* bytes that we await, of all items */
+    char host[64];             /* its last IP address; under the meter's lock */
+    bool is_remote;            /* `host` is outside our LAN */
+    _Atomic uint64_t queue;    /* its part of our upload queue */
+    _Atomic int64_t requested; /* bytes we await from it, of all items */
     _Atomic uint32_t least_rtt_us; /* 0: unknown */
     _Atomic int64_t first_sent_ms; /* 0: we have sent it nothing */
+    /* The last load report that we sent to it, and the last one that it
+     * sent. */
     struct loadmeter_report told, heard;
-    struct origin_member giving; /* only for the thread that downloads */
-    int64_t passed_ms; /* the same; the latest of its items' passed_ms */
-    _Atomic int64_t spreading_ms; /* we last took part in its spreading */
+    struct origin_member giving; /* for the downloading thread only */
+    /* The latest swarm.passed_ms of its items. For the downloading thread
+     * only. */
+    int64_t passed_ms;
+    /* When we last took part in its super-seeding. */
+    _Atomic int64_t spreading_ms;
 };
 
+/* One connection's contribution to the load meter. */
 struct loadmeter_share {
-    struct loadmeter_peer *computer; /* NULL before it has joined */
-    struct bandwidth_counts counts;  /* as they were added */
+    struct loadmeter_peer *computer; /* NULL before loadmeter_join() */
+    struct bandwidth_counts counts;  /* as last added to the totals */
     uint64_t begun;                  /* upload_begun() at the last count */
-    bool is_remote;                  /* then it passes the yield gate, as: */
+    bool is_remote; /* outside the LAN, so `flow` paces its uploads */
     struct upload_control_shared_flow flow;
 };
 
+/* The load reports exchanged on one connection. */
 struct busy_reports {
-    struct peermsg_load told; /* our last one */
+    struct peermsg_load told; /* the last one that we sent */
     int64_t told_ms;
     struct ratelimit limit;
     bool has_heard;
