@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* leftout: the entries of a directory that are not shared, and why: a bounded
- * list and the totals. No I/O.
+/* leftout: the entries of a directory that are not shared, each with its cause.
+ * A struct leftout holds a bounded list of them and the complete counts. No
+ * I/O.
  *
- * In rows and in the profile the list is text, "CAUSE\tPATH\n" for each entry.
- * Control characters and bytes that are not UTF-8 stand there as %XX.
+ * In rows and in the profile the list is text, with "CAUSE\tPATH\n" for each
+ * entry. Control characters and bytes that are not UTF-8 are written as %XX.
  */
 #ifndef P2P_MSGQ_LEFTOUT_H
 #define P2P_MSGQ_LEFTOUT_H
@@ -12,9 +13,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define LEFTOUT_KEY "left_out" /* of a field of rows with that text */
+#define LEFTOUT_KEY "left_out" /* name of the row field with that text */
 
-/* In the order of the list. Up to LEFTOUT_KEYS they are failures. */
+/* The list is sorted in this order. The causes up to and including LEFTOUT_KEYS
+ * are failures. */
 enum leftout_cause {
     LEFTOUT_NONE,
     LEFTOUT_PERMISSION,
@@ -29,7 +31,7 @@ enum leftout_cause {
     LEFTOUT_TOO_MANY,
     LEFTOUT_REFUSED,
     LEFTOUT_KEYS,
-    LEFTOUT_STOPPED, /* these four are not published yet */
+    LEFTOUT_STOPPED, /* this and the next three: not published yet */
     LEFTOUT_UNWATCHED,
     LEFTOUT_BUSY,
     LEFTOUT_MOVED,
@@ -37,7 +39,7 @@ enum leftout_cause {
     LEFTOUT_LINK,
     LEFTOUT_SPECIAL,
     LEFTOUT_DOWNLOAD,
-    LEFTOUT_IGNORED, /* from here on they are left out on purpose */
+    LEFTOUT_IGNORED, /* this and all below: left out on purpose */
     LEFTOUT_TAKEN,
     LEFTOUT_KEPT,
     LEFTOUT_TEMPORARY,
@@ -45,7 +47,9 @@ enum leftout_cause {
     LEFTOUT_CAUSES
 };
 
-/* For each cause, so that much litter hides no unreadable folder. */
+/* Limits on the listed entries and on the bytes of their paths. They apply to
+ * each cause separately, so that many junk files cannot push an unreadable
+ * folder off the list. */
 enum { LEFTOUT_NAMED_MAX = 1000, LEFTOUT_BYTES_MAX = 48 * 1024 };
 
 struct leftout_entry {
@@ -53,28 +57,34 @@ struct leftout_entry {
     char *path;
 };
 
-/* Zeroed, it is empty. */
+/* A zeroed struct is an empty list. */
 struct leftout {
     struct leftout_entry *entries;
     size_t count, room;
-    uint32_t total, totals[LEFTOUT_CAUSES]; /* with those past the limits */
+    /* The counts include the entries that the limits keep off the list. */
+    uint32_t total, totals[LEFTOUT_CAUSES];
     size_t bytes[LEFTOUT_CAUSES];
-    char *warning;   /* that a nested .p2pignore is not obeyed; or NULL */
+    /* A warning that a nested .p2pignore is not obeyed, or that files which
+     * match one stay published; or NULL. */
+    char *warning;
     char *vanished;  /* a directory that has lost its .p2pignore; or NULL */
     char *withdrawn; /* a published path that a pattern excludes; or NULL */
 };
 
+/* Count an entry, and list it unless its cause has reached a limit. */
 void leftout_add(struct leftout *l, const char *path, enum leftout_cause cause);
-void leftout_close(struct leftout *l); /* It is empty afterwards. */
+void leftout_close(struct leftout *l); /* leaves an empty list */
 
-/* The list as text, sorted by cause and path; free(). */
+/* Sort the entries by cause and path, and return the list as text; free()
+ * it. */
 char *leftout_text(struct leftout *l);
 
-/* Read the entry at *text and move on; false at the end. free() its path. */
+/* Parse the entry at *text and advance *text past it. Returns false at the end
+ * of the text. The caller frees out->path. */
 bool leftout_next(const char **text, struct leftout_entry *out);
 
-/* The cause for an errno of looking at, opening or reading an entry.
- * LEFTOUT_NONE when the entry is not to blame: no memory, no descriptor. */
+/* The cause for an errno from examining, opening or reading an entry. Returns
+ * LEFTOUT_NONE if the entry is not at fault: memory or descriptors ran out. */
 enum leftout_cause leftout_from_errno(int number);
 
 const char *leftout_word(enum leftout_cause cause);   /* stable, for scripts */
@@ -83,8 +93,8 @@ const char *leftout_reason(enum leftout_cause cause); /* translated */
 /* "PATH (reason)", with a long path shortened in the middle; free(). */
 char *leftout_describe(const struct leftout_entry *entry);
 
-/* A sentence with the first entry of `text` and the total; NULL when there is
- * none; free(). */
+/* A sentence that names the first entry of the list `text` and gives the total;
+ * free() it. Returns NULL if the list is empty. */
 char *leftout_summary(const char *text, uint32_t total);
 
 #endif /* P2P_MSGQ_LEFTOUT_H */

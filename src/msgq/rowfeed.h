@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* rowfeed: the sender's side of a table that travels in parts to one screen:
- * which rows it has, and which may have changed since. Pure.
+/* rowfeed: sends a table to one front end incrementally. A feed tracks which
+ * rows the front end has and which may have changed since, and builds the
+ * EVENT_ROWS parts that bring it up to date. No I/O.
  *
- * Few parts are unacknowledged at a time. For a screen that reads nothing,
- * changes gather here, one entry for each row.
+ * At most ROWFEED_WINDOW parts are unacknowledged at a time. If the front end
+ * stops reading, changes accumulate here, but only as one entry for each row.
  */
 #ifndef P2P_MSGQ_ROWFEED_H
 #define P2P_MSGQ_ROWFEED_H
@@ -16,12 +17,13 @@ struct event;
 struct rowfeed;
 
 enum {
-    ROWFEED_PART = 2000, /* rows that are looked at for one part */
-    ROWFEED_WINDOW = 2,  /* parts without a COMMAND_ACK */
+    ROWFEED_PART = 2000, /* most rows examined for one part */
+    ROWFEED_WINDOW = 2,  /* most parts that await a COMMAND_ACK */
 };
 
+/* Callbacks through which a feed reads the current table. */
 struct rowfeed_source {
-    /* Call rowfeed_touch() with every key. */
+    /* Call rowfeed_touch() with the key of every row. */
     void (*list)(void *arg, struct rowfeed *feed);
     /* Append the row with this rows_key(), if there is one. */
     void (*add)(void *arg, const char *key, struct rows *rows);
@@ -31,15 +33,17 @@ struct rowfeed_source {
 struct rowfeed *rowfeed_new(enum rows_kind kind);
 void rowfeed_free(struct rowfeed *f); /* NULL is allowed. */
 
-/* The row may be new, changed or gone. NULL: every row may; nothing is sent
- * before the first such call. */
+/* Note that the row `key` may have been added, changed or removed. A NULL key
+ * means all rows; nothing is sent before the first call with NULL. */
 void rowfeed_touch(struct rowfeed *f, const char *key);
 
-/* The next EVENT_ROWS, or NULL: nothing has changed, or the window is full. */
+/* Build the next EVENT_ROWS, which the caller owns. Returns NULL if nothing has
+ * changed or the window is full. */
 struct event *rowfeed_next(struct rowfeed *f,
                            const struct rowfeed_source *source);
 
-/* The screen has taken a part. True: changes were waiting for that. */
+/* The front end has acknowledged a part. Returns true if changes were waiting
+ * for room in the window, so that rowfeed_next() should be called again. */
 bool rowfeed_ack(struct rowfeed *f);
 
 #endif /* P2P_MSGQ_ROWFEED_H */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* rows_look: the row of a preview; a part of rows.h. */
+/* rows_look: the row that carries a preview of a file; a part of rows.h. */
 #ifndef P2P_MSGQ_ROWS_LOOK_H
 #define P2P_MSGQ_ROWS_LOOK_H
 
@@ -7,18 +7,21 @@
 
 enum look_kind { LOOK_TEXT, LOOK_ARCHIVE, LOOK_HEX };
 
-/* The beginning of a file, verified. */
+/* A preview, made from the verified beginning of a file. */
 struct row_look {
     char *name;
-    uint64_t size;  /* of the file */
-    uint32_t bytes; /* that were looked at */
+    uint64_t size;  /* of the whole file */
+    uint32_t bytes; /* how much of it the preview examined */
     enum look_kind kind;
-    char *text; /* lines */
-    char *type; /* of LOOK_HEX, translated: "PNG picture"; NULL: unknown */
+    char *text; /* the lines to show */
+    /* For LOOK_HEX, the translated file type, such as "PNG picture"; NULL if it
+     * is unknown. */
+    char *type;
 
-    /* Of a JPEG, with COMMAND_OPTION_PICTURE: one of these two. */
+    /* For a JPEG requested with COMMAND_OPTION_PICTURE, either `pixels` or
+     * `reason` is set. */
     char *pixels; /* base64 of red, green and blue bytes, row by row */
-    char *reason; /* why there are none: a sentence */
+    char *reason; /* a sentence that says why there are no pixels */
     uint32_t width, height;
 };
 

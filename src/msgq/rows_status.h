@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: MIT */
-/* rows_status: an entry of the list of what needs a person; a part of rows.h.
- */
+/* rows_status: an entry of the status list, the problems and notes that need
+ * the user's attention; a part of rows.h. */
 #ifndef P2P_MSGQ_ROWS_STATUS_H
 #define P2P_MSGQ_ROWS_STATUS_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-/* In the order of the list. Stored: add at the end only. */
+/* Problems, and then notes, are listed in this order, except that
+ * STATUS_FILES_LOST comes first. Kinds are stored, so add new ones at the
+ * end. */
 enum status_kind {
     STATUS_NOT_RUNNING,
     STATUS_MASS_CHANGE,
@@ -45,19 +47,21 @@ enum status_kind {
 struct row_status {
     char *id;
     enum status_kind kind;
-    bool is_problem;    /* or a note */
+    bool is_problem;    /* false: only a note */
     char *group, *name; /* or NULL */
     int64_t since;
     char *message;
-    char *cause;   /* a stable word, or NULL */
-    char *command; /* that mends it, or NULL */
+    char *cause;   /* a stable keyword, or NULL */
+    char *command; /* a command that fixes it, or NULL */
 
-    /* The engine's own. */
-    bool is_temporary; /* its cause ends by itself, as an unplugged disk does */
-    int64_t lasted_ms; /* of running time, if so */
-    uint32_t count;    /* of its files or items; while dismissed, the most */
+    /* The remaining fields are the engine's bookkeeping. */
+    bool is_temporary; /* the cause may end by itself: an unplugged disk */
+    int64_t lasted_ms; /* running time for which such a cause has lasted */
+    /* The number of files or items concerned. While the entry is dismissed, the
+     * highest number seen. */
+    uint32_t count;
     bool is_alerted, is_dismissed;
-    bool has_ended; /* and its last alert is still due */
+    bool has_ended; /* kept only until the alert about its end is sent */
 };
 
 #endif /* P2P_MSGQ_ROWS_STATUS_H */

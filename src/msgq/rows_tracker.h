@@ -1,31 +1,32 @@
 /* SPDX-License-Identifier: MIT */
-/* rows_tracker: the row of a tracker; a part of rows.h. */
+/* rows_tracker: the row that describes one tracker; a part of rows.h. */
 #ifndef P2P_MSGQ_ROWS_TRACKER_H
 #define P2P_MSGQ_ROWS_TRACKER_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-/* What a tracker tells of itself, while a screen watches; -1 is unknown, and
- * what a tracker that stands alone does not have. */
+/* The statistics that a tracker reports while a front end watches it. A value
+ * is -1 if it is unknown, or applies only to clusters and the tracker is in
+ * none. */
 #define TRACKER_FIGURES_X(X)                                              \
     X(USERS, "users")                                                     \
     X(USERS_ONLINE, "users_online")                                       \
     X(GROUPS, "groups")                                                   \
     X(ITEMS, "items")                                                     \
     X(ITEM_BYTES, "item_bytes")                                           \
-    X(JOIN_REQUESTS, "join_requests") /* waiting */                       \
+    X(JOIN_REQUESTS, "join_requests") /* pending */                       \
     X(SWARMS, "swarms")                                                   \
     X(PEERS, "peers")                                                     \
     X(SESSIONS, "sessions")                                               \
     X(DATABASE_BYTES, "database_bytes")                                   \
     X(UPTIME, "uptime")   /* seconds */                                   \
-    X(REFUSED, "refused") /* in ten minutes, for coming too fast */       \
+    X(REFUSED, "refused") /* rate-limited in the last ten minutes */      \
     X(MEDIAN_US, "latency_median_us") /* of the answers in ten minutes */ \
     X(SLOW_US, "latency_slow_us")     /* the slowest 1 % took longer */   \
     X(TERM, "term")                                                       \
     X(LOG_INDEX, "log_index")                                             \
-    X(BEHIND, "behind") /* entries that it has yet to apply */
+    X(BEHIND, "behind") /* Raft log entries not applied yet */
 
 enum tracker_figure {
 #define TRACKER_FIGURE(name, word) TRACKER_##name,
@@ -35,24 +36,27 @@ enum tracker_figure {
 };
 
 enum {
-    ROWS_SLOTS = 60,  /* of the history of requests, newest last */
-    ROWS_SLOT_S = 10, /* seconds each */
+    ROWS_SLOTS = 60,  /* time slots in the request history, newest last */
+    ROWS_SLOT_S = 10, /* seconds in each slot */
 };
 
 struct row_tracker {
     char *address;
     char *pin; /* hex of the certificate's SHA-256, or NULL */
     char *version;
-    char *problem;        /* sentence, or NULL when it is fine */
-    int32_t problem_code; /* P2P_E... of it, 0 */
+    char *problem;        /* a sentence, or NULL if there is no problem */
+    int32_t problem_code; /* its P2P_E... code, or 0 */
     char *role;           /* "alone", ...; NULL unknown */
     bool connected;
-    bool is_primary;    /* our calls go there */
-    bool logged_in;     /* we are, there */
-    int32_t delay_ms;   /* -1 unknown */
-    int64_t cert_until; /* seconds since 1970; 0 before it was ever met */
+    bool is_primary;  /* our requests go to this tracker */
+    bool logged_in;   /* we are logged in at this tracker */
+    int32_t delay_ms; /* -1 unknown */
+    /* When its certificate expires, in seconds since 1970; 0 until we have
+     * connected to it. */
+    int64_t cert_until;
     int64_t figures[TRACKER_FIGURES];
-    int32_t requests[ROWS_SLOTS]; /* answered in that slot; -1 unknown */
+    /* Requests answered in each time slot; -1 if unknown. */
+    int32_t requests[ROWS_SLOTS];
 };
 
 #endif /* P2P_MSGQ_ROWS_TRACKER_H */
