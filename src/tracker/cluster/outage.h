@@ -7,21 +7,23 @@
 
 #include "tracker/cluster/replica.h"
 
-/* What the log has been told; begins as zero. */
+/* What outage_log() last reported. Zero it before the first call. */
 struct outage {
     char down[REPLICA_MEMBERS * (RAFTLOG_ADDRESS + 2)];
     bool has_advised;
 };
 
-/* The addresses of the members that are down, with commas; NULL if all are up.
- * free() it. */
+/* The addresses of the members that are down, separated by commas; free() the
+ * result. Returns NULL if all are up. */
 char *outage_members(const struct replica_status *s);
 
-/* The `promote` command for `data_dir` and its condition; NULL unless too few
- * members are up for a majority. free() it. */
+/* Advice for the operator when too few members are up for a majority: start the
+ * others, or run `promote` on `data_dir` if they are lost for good. free() it.
+ * Returns NULL in any other state. */
 char *outage_advice(const struct replica_status *s, const char *data_dir);
 
-/* Log both whenever they have changed. */
+/* Log the members that are down whenever that set changes, and the advice once
+ * for each loss of the majority. */
 void outage_log(struct outage *o, const struct replica_status *s,
                 const char *data_dir);
 
