@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* copydb: which computers held which items whole when they were last heard.
- * swarmdb.c feeds it, and copystore.c stores it. No I/O.
+/* copydb: which computers had a complete copy of which items when they were
+ * last online. swarmdb.c updates it, and copystore.c saves it. No I/O.
  *
- * An id means something only within its account, which has a fixed number of
- * slots. Hashes are 32 bytes, times are seconds since 1970.
+ * Each account has a fixed number of slots for computers, and a computer's id
+ * is unique only within its account. Hashes are 32 bytes; times are seconds
+ * since 1970.
  */
 #ifndef P2P_TRACKER_COPYDB_H
 #define P2P_TRACKER_COPYDB_H
@@ -19,13 +20,18 @@ struct map;
 
 enum {
     COPYDB_HASH = 32,
-    COPYDB_COMPUTERS = 8,         /* of an account */
-    COPYDB_ITEMS = 200000,        /* of a computer */
-    COPYDB_ENTRIES = 4000000,     /* of all computers */
-    COPYDB_RECENT_S = 7 * 86400,  /* after that, volunteers replace a copy */
-    COPYDB_FORGET_S = 90 * 86400, /* after that, it is forgotten */
-    COPYDB_AGE_S = 600,           /* by which `heard` may lag, */
-    COPYDB_STORE_S = 86400,       /* and after a crash */
+    COPYDB_COMPUTERS = 8,     /* most computers of one account */
+    COPYDB_ITEMS = 200000,    /* most items of one computer */
+    COPYDB_ENTRIES = 4000000, /* most copies on all computers */
+    /* The copies of an offline computer count as recent for this long. After
+     * that, members who volunteer to keep copies replace them. */
+    COPYDB_RECENT_S = 7 * 86400,
+    /* After this long offline, its copies are forgotten. */
+    COPYDB_FORGET_S = 90 * 86400,
+    /* An online computer's `heard` (time last seen) is refreshed this often. */
+    COPYDB_AGE_S = 600,
+    /* That time is saved this often, so it may lag so much after a crash. */
+    COPYDB_STORE_S = 86400,
 };
 
 struct copydb_item {
@@ -38,44 +44,48 @@ struct copydb_computer {
     char user_id[33];
     uint8_t slot;
     bool is_recent;
-    bool has_new_items; /* since it was stored */
+    bool has_new_items; /* `items` has changed since it was last saved */
     unsigned sessions;
     uint64_t id; /* 0: all clients of 0.1 of this account */
     int64_t heard;
-    int64_t stored; /* when; copystore.c */
-    uint64_t mark;  /* swarmdb.c */
+    int64_t stored; /* when copystore.c last saved it, on a monotonic clock */
+    uint64_t mark;  /* for swarmdb_copies(); see copydb_new_mark() */
     struct joined items;
 };
 
-/* `on_change` hears of each item whose holders have changed. */
+/* `on_change` is called for each item whose holders have changed. */
 typedef void copydb_change_cb(void *arg, const uint8_t *hash);
 struct copydb *copydb_new(size_t entries_max, copydb_change_cb *on_change,
                           void *arg);
 void copydb_free(struct copydb *db);
 
-/* Tell the time, first of all and then about once a second. */
+/* Set the current time. Call it once at the start, and then about once a
+ * second. */
 void copydb_tick(struct copydb *db, int64_t now);
 
-/* A session begins or ends. A new id takes an empty slot, or that of the
- * computer that has been off longest; NULL when all are online. */
+/* A computer's session begins (enter) or ends (exit). A new id takes an empty
+ * slot, or that of the computer that has been offline longest. copydb_enter()
+ * returns NULL if all slots are online; copydb_exit() accepts NULL. */
 struct copydb_computer *copydb_enter(struct copydb *db, const char *user_id,
                                      uint64_t id);
 void copydb_exit(struct copydb *db, struct copydb_computer *c);
 
-/* Slots 0 to COPYDB_COMPUTERS - 1 of an account; NULL if it has none and not
- * `adds`. */
+/* The account's array of COPYDB_COMPUTERS slots. If it has none, `adds` creates
+ * them; otherwise the result is NULL. */
 struct copydb_computer *copydb_slots(struct copydb *db, const char *user_id,
                                      bool adds);
 
-/* `c` may be NULL. In a full table the item replaces one of the account that
- * has the most; one of that account itself, or past COPYDB_ITEMS, is not
- * remembered. */
+/* Record whether `c` has a complete copy of an item; does nothing if `c` is
+ * NULL. If the table is full, a new entry evicts one of the account that has
+ * the most. It is dropped instead if its own account would then have as many,
+ * or if `c` already has COPYDB_ITEMS. */
 void copydb_set(struct copydb *db, struct copydb_computer *c,
                 const uint8_t *hash, bool holds);
+/* Forget all copies of an item. */
 void copydb_drop_item(struct copydb *db, const uint8_t *hash);
 
-/* Forget the items that `keeps` refuses (NULL: all): of `c`, or with NULL of
- * every computer. */
+/* Forget the copies on `c` (NULL: on every computer) for which `keeps` returns
+ * false. A NULL `keeps` forgets all of them. */
 typedef bool copydb_filter(void *arg, const struct copydb_computer *c,
                            const uint8_t *hash);
 void copydb_prune(struct copydb *db, struct copydb_computer *c,
@@ -83,10 +93,14 @@ void copydb_prune(struct copydb *db, struct copydb_computer *c,
 
 const struct copydb_item *copydb_get(const struct copydb *db,
                                      const uint8_t *hash); /* or NULL */
+/* A fresh value for copydb_computer.mark, with which a traversal tags the
+ * computers that it has visited. */
 uint64_t copydb_new_mark(struct copydb *db);
 
-/* The computers that have to be stored, as values; the caller removes them. */
+/* A map whose values are the computers with unsaved changes. The caller removes
+ * those that it saves. */
 struct map *copydb_changed(struct copydb *db);
-void copydb_touch(struct copydb *db, struct copydb_computer *c); /* Add one. */
+/* Add `c` to that map. */
+void copydb_touch(struct copydb *db, struct copydb_computer *c);
 
 #endif /* P2P_TRACKER_COPYDB_H */

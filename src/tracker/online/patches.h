@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* patches: those that the latest versions were published with (wire/patch.h),
- * for members who hold an earlier one. Only in memory: without them the whole
- * manifest travels.
- */
+/* patches: a cache of the manifest patches (wire/patch.h) with which recent
+ * versions were published, for members who have an earlier version. It is only
+ * in memory: if a patch is missing, the whole manifest is sent. */
 #ifndef P2P_TRACKER_PATCHES_H
 #define P2P_TRACKER_PATCHES_H
 
@@ -12,18 +11,19 @@
 struct mutation;
 struct patches;
 
-enum { PATCHES_MEMORY = 16 * 1024 * 1024 /* bytes; then the oldest go */ };
+enum { PATCHES_MEMORY = 16 * 1024 * 1024 /* bytes; the oldest are evicted */ };
 
 struct patches *patches_new(void);
 void patches_free(struct patches *all);
 
-/* Keep that of a publication, if it has one. */
+/* Cache the patch of the publication `c`, if it has one. */
 void patches_add(struct patches *all, const struct mutation *c);
 
-/* A new array of those that lead from `base` to `hash`, in base64 and in that
- * order. NULL when one is missing, or they are too many or too long, or one was
- * published before `since`: it has names of a version that a member who came
- * then never saw. */
+/* A new JSON array of the patches that lead from version `base` to `hash`, in
+ * order and in base64. Returns NULL if one is missing, or the chain exceeds
+ * PATCH_CHAIN_MAX or PATCH_MAX. Also NULL if one was published before `since`,
+ * when the member joined: it could reveal file names of a version that this
+ * member never saw. */
 json_t *patches_between(const struct patches *all, const char *base,
                         const char *hash, int64_t since);
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* swarmdb_internal: what swarmdb.c and swarmdb_copies.c share. */
+/* swarmdb_internal: the data structures that swarmdb.c and swarmdb_copies.c
+ * share. */
 #ifndef P2P_TRACKER_SWARMDB_INTERNAL_H
 #define P2P_TRACKER_SWARMDB_INTERNAL_H
 
@@ -10,44 +11,48 @@
 #include "tracker/online/swarmdb.h"
 #include "util/map.h"
 
-/* A session. */
+/* A client session, as the owner of swarm entries. */
 struct owner {
     uint64_t session;
     struct peercard card;
-    struct joined joined; /* its swarms */
-    size_t bitmap_bytes;  /* in all of them */
+    struct joined joined; /* the swarms that it is in */
+    size_t bitmap_bytes;  /* total size of its bitmaps */
+    /* The entry count of the session's user (holders.h). */
     struct holder *holder;
-    struct copydb_computer *computer; /* NULL: it holds no copies */
+    /* NULL if its items do not count as copies. */
+    struct copydb_computer *computer;
     LIST_ENTRY(owner) of_holder;
     LIST_ENTRY(owner) twin;
 };
 
-/* The sessions that run as one id. */
+/* The sessions of one run of a client, which share an id; linked by `twin`. */
 LIST_HEAD(run, owner);
 
 /* One session in one swarm. */
 struct swarmdb_member {
     struct owner *owner;
-    uint8_t *bitmap; /* NULL: none or all, or not told */
+    uint8_t *bitmap; /* NULL: it has no pieces or all, or they are unknown */
     uint32_t have;
 };
 
-/* Somebody came or went; which of the two, the swarm itself knows. */
+/* A peer joined or left a swarm. Which of the two is looked up in the swarm
+ * when the notice is built. */
 struct change {
     uint64_t session;
     struct swarmdb_left who;
 };
 
-/* When a swarm is told of its changes: at once, then not for a second.
+/* Rate limit on the notices about a swarm: the first change is sent at once,
+ * and later ones at most once a second.
  *
- *     CALM --change--> DUE --told--> RESTING --a second, changes--> DUE
+ *     CALM --change--> DUE --sent--> RESTING --a second, changes--> DUE
  *       ^               |               |
- *       +----to nobody--+--second, none-+
+ *       +--no receiver--+--second, none-+
  */
 enum stage { SWARM_CALM, SWARM_DUE, SWARM_RESTING };
 
-/* Invariant: joined_get() of members[i].owner says i, and seeds counts those
- * who have all pieces. */
+/* Invariants: joined_get() on the owner of members[i] gives i, and `seeds`
+ * counts the members that have all pieces. */
 struct swarmdb_swarm {
     uint8_t hash[SWARMDB_HASH];
     uint32_t pieces;
@@ -55,7 +60,7 @@ struct swarmdb_swarm {
     uint32_t capacity;
     uint32_t seeds;
     struct swarmdb_member *members;
-    struct change *changes; /* not told yet */
+    struct change *changes; /* not sent in a notice yet */
     size_t change_count;
     bool is_recounted; /* in db->recounted */
     enum stage stage;
@@ -68,18 +73,19 @@ TAILQ_HEAD(swarms, swarmdb_swarm);
 struct swarmdb {
     struct map *swarms;    /* hash -> struct swarmdb_swarm */
     struct map *owners;    /* session, 8 bytes -> struct owner */
-    struct map *runs;      /* id, 8 bytes -> struct run */
-    struct map *recounted; /* hashes of swarms with other counts -> db */
-    struct map *downloads; /* hash -> uint64_t; it outlasts the swarm */
+    struct map *runs;      /* id of a client's run, 8 bytes -> struct run */
+    struct map *recounted; /* set of hashes whose peer counts have changed */
+    struct map *downloads; /* hash -> uint64_t count; outlives the swarm */
     struct holders *holders;
     struct copydb *copies;
-    uint64_t memory; /* bytes for all entries */
+    uint64_t memory; /* limit in bytes for all entries */
     size_t peers;
     size_t bitmap_bytes; /* of all owners */
     struct swarms due;
-    struct swarms resting;        /* who rests longest comes first */
-    size_t waiting;               /* those RESTING with changes */
-    struct swarmdb_notice notice; /* the one that is made; too big a stack */
+    struct swarms resting; /* in the order in which their rest ends */
+    size_t waiting;        /* RESTING swarms that have changes */
+    /* Scratch space for building a notice, which is too big for the stack. */
+    struct swarmdb_notice notice;
 };
 
 static inline struct owner *owner_of(const struct swarmdb *db, uint64_t session)
