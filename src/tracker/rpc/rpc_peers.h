@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* rpc_peers: group.peers: where members can be called while the tracker is
- * away.
- */
+/* rpc_peers: the method group.peers, which lists the addresses of online
+ * members, so that they can connect to each other if the tracker goes
+ * offline. */
 #ifndef P2P_TRACKER_RPC_PEERS_H
 #define P2P_TRACKER_RPC_PEERS_H
 
@@ -12,14 +12,19 @@ struct client_session;
 struct rpc;
 
 enum {
-    RPC_PEERS_MAX = 32,  /* of a group are named: the callable, by id */
-    RPC_PEERS_COST = 10, /* telling a new place counts as so many meetings */
+    /* Most peers listed for a group. Those that accept connections come first;
+     * ties are ordered by user id. */
+    RPC_PEERS_MAX = 32,
+    /* What notifying others of a new address costs from a session's rate limit
+     * for rendezvous requests (`meets`). */
+    RPC_PEERS_COST = 10,
 };
 
+/* An iterator over the sessions of a group's members. */
 struct peers_walk {
     const struct rpc *rpc;
     const char *group_id;
-    size_t cursor; /* this and the rest begin as 0 */
+    size_t cursor; /* this and the fields below start as zero */
     const struct record_member *member;
     struct client_session *session;
 };
@@ -27,10 +32,12 @@ struct peers_walk {
 /* The next session of a member of the group, or NULL. */
 struct client_session *rpc_peers_next(struct peers_walk *w);
 
-/* 0 with the answer as text, or a code with c->error set. */
+/* List the group's peers in c->text, and subscribe the caller to changes.
+ * Returns 0. */
 int rpc_peers_list(struct call *c, json_t **result);
 
-/* The caller has another place: tell those who have asked. */
+/* The caller is new or its address has changed: notify the sessions in its
+ * groups that have called group.peers. */
 void rpc_peers_tell(const struct call *c);
 
 #endif /* P2P_TRACKER_RPC_PEERS_H */
