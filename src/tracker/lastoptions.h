@@ -1,34 +1,35 @@
 /* SPDX-License-Identifier: MIT */
 /* lastoptions: the options that the tracker of a data directory was last
- * started with, so that `restart` can keep them.
+ * started with, so that `restart` can reuse them.
  *
- * The file DIR/options has a command line as /proc/PID/cmdline does: words that
- * each end with a NUL.
+ * The file DIR/options holds the command line in the format of
+ * /proc/PID/cmdline: each word ends with a NUL.
  */
 #ifndef P2P_TRACKER_LASTOPTIONS_H
 #define P2P_TRACKER_LASTOPTIONS_H
 
 #include <sys/types.h>
 
-/* `argv` ends with NULL. A failure is logged. */
+/* Save `argv`, which ends with NULL. A failure is only logged. */
 void lastoptions_save(const char *data_dir, const char *const *argv);
 void lastoptions_forget(const char *data_dir);
 
 enum { LASTOPTIONS_WORDS = 64 };
 
 struct lastoptions {
-    int argc; /* 0: none are known */
+    int argc; /* 0 if no options are known */
     char *argv[LASTOPTIONS_WORDS + 1];
-    char *text; /* that `argv` points into; free() it */
-    pid_t pid;  /* whose command line it is; 0 for the file */
+    char *text; /* the memory that `argv` points into; free() it */
+    pid_t pid;  /* the process they were read from; 0 for the file */
 };
 
-/* Releases before 0.5 wrote no file: without one, read the command line of the
- * tracker that runs. */
+/* Load the saved options. Releases before 0.5 wrote no file, so if there is
+ * none, read the command line of the running tracker. */
 void lastoptions_load(const char *data_dir, struct lastoptions *out);
 
-/* The file that `path`, one of these options, meant to its process. It stays
- * relative if that process does not show its directory. free() it. */
+/* Resolve `path`, the value of one of these options, against the directory that
+ * their process was started in; free() the result. It stays relative if that
+ * directory is unknown or the file is not found there. */
 char *lastoptions_path(const struct lastoptions *last, const char *path);
 
 #endif /* P2P_TRACKER_LASTOPTIONS_H */

@@ -28,25 +28,32 @@ int thirdmember_create(const char *cluster_dir, const struct charter *c,
 
 bool thirdmember_exists(const char *cluster_dir);
 
-/* Take this tracker's role, as a supervisor or as the third member, and add the
- * third address to its charter. *out is NULL if its cluster has no such member;
- * the next three functions allow that. Borrows `o`. */
+/* Join the third-member arrangement of this tracker's cluster, as a supervisor
+ * or as the third member itself. A supervisor's charter gets the third address.
+ * *out is NULL if the cluster has no third member; tick, reload and close
+ * accept NULL. Borrows `o`. Returns 0 or a negative error code. */
 int thirdmember_open(struct tracker_options *o, struct thirdmember **out,
                      struct err *e);
 
-/* Call once a second while the tracker runs. */
+/* Call once a second while the tracker runs. A supervisor starts the third
+ * member if it is missing; the third member exits if no supervisor is left or
+ * it was retired. */
 void thirdmember_tick(struct thirdmember *t, const struct replica_status *s);
 
 /* Make the third member read the configuration file again. */
 void thirdmember_reload(const struct thirdmember *t);
 
-/* The last supervisor stops the third member, and waits for it. */
+/* Free `t`. The last supervisor to close also stops the third member, and waits
+ * for it to exit. */
 void thirdmember_close(struct thirdmember *t);
 
-/* The same for `stop`, once the tracker of `data_dir` has stopped. */
+/* For the `stop` command, after the tracker of `data_dir` has stopped: stop the
+ * third member if no supervisor is left. */
 void thirdmember_stop_if_unused(const char *data_dir);
 
-/* Promote the tracker of `data_dir`, and retire any third member. */
+/* The `promote` command: make the tracker of `data_dir` continue alone, and
+ * retire the third member if there is one. Returns 0 or a negative error
+ * code. */
 int thirdmember_promote(const char *data_dir, struct err *e);
 
 #endif /* P2P_TRACKER_THIRDMEMBER_H */
