@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* escrow: what members keep for an owner or admin, so that the five words open
- * the account when its tracker is gone.
- */
+/* escrow: a signed copy of an owner's or admin's account seed, encrypted with
+ * the five-word generated password. The group's members keep it, so that the
+ * user can still open the account if its tracker is gone. */
 #ifndef P2P_TRUST_ESCROW_H
 #define P2P_TRUST_ESCROW_H
 
@@ -12,37 +12,44 @@
 
 enum {
     ESCROW_TEXT_MAX = 1024, /* bytes, with the NUL */
-    ESCROW_GROUP_MAX = 32,  /* of one group */
-    ESCROW_NAMESAKES = 4,   /* that a login tries */
+    ESCROW_GROUP_MAX = 32,  /* most escrows that one group keeps */
+    /* The most escrows with the same user name that a login tries. */
+    ESCROW_NAMESAKES = 4,
 };
 
 struct roster;
 struct roster_member;
 
 struct escrow {
-    char pin[CARD_HASH_SIZE]; /* that salts the words */
+    char pin[CARD_HASH_SIZE]; /* tracker fingerprint that salts the password */
     struct card card;
     char card_signature[PUBKEY_SIGNATURE_MAX];
-    uint8_t
-        box[ACCOUNT_BOX]; /* under generated words, never another password */
+    /* The seed, encrypted with the five words, never with another password. */
+    uint8_t box[ACCOUNT_BOX];
 };
 
-/* As text, signed with the card's member key; free() it. */
+/* Serialize the escrow and sign it with `member`, the member key of its card
+ * (identity record). free() the text. */
 char *escrow_write(const struct escrow *e, const struct key *member);
 
-/* Without a look at the signatures. `text` may be NULL. */
+/* Parse an escrow without verifying its signatures. Returns false if `text` is
+ * malformed or NULL. */
 bool escrow_parse(const char *text, struct escrow *out);
 
-/* The same, if master key and member key have signed. */
+/* Like escrow_parse(), but also verify the master key's signature on the card
+ * and the member key's on the escrow. */
 bool escrow_read(const char *text, struct escrow *out);
 
-/* Is it of this person's present password? */
+/* Whether the escrow has the user id and member key of `card`, and so belongs
+ * to that user's current password. */
 bool escrow_is_of(const struct escrow *e, const struct card *card);
 
-/* Is this account_login_hash() that of its words? Any text is allowed. */
+/* Whether `login_hash` is the account_login_hash() of the escrow's five words.
+ * It may be any text. */
 bool escrow_fits(const struct escrow *e, const char *login_hash);
 
-/* Those whose escrows a group keeps: owners, then admins. Returns how many. */
+/* List the members whose escrows a group keeps: owners, then admins. Returns
+ * how many there are. */
 size_t escrow_people(const struct roster *r,
                      const struct roster_member *out[ESCROW_GROUP_MAX]);
 
