@@ -7,7 +7,7 @@
 
 #include "util/mem.h"
 
-/* Append a copy of `item`. An empty list is NULL; free() it. */
+/* Append a copy of `item` to *list, which starts as NULL. free() the list. */
 static inline void commalist_add(char **list, const char *item)
 {
     char *old = *list;

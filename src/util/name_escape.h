@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: MIT */
-/* name_escape: escapes file names that a manifest may not hold.
+/* name_escape: escapes the file names that a manifest may not contain.
  *
- * A stand-in is a pure function of the true name, in one of two forms:
+ * The escaped name (stand-in) is a pure function of the original (true) name,
+ * and has one of two forms:
  *
- *   escaped   refused bytes, and then '%' too, as %XX     Gr%FC%DFe.txt
+ *   escaped   forbidden bytes, and then '%' too, as %XX   Gr%FC%DFe.txt
  *   hashed    the same, cut to fit, with a hash of the    README~5d1c0a93be.txt
  *             true name before its extension
  *
- * The hashed form is for long names and for case twins. Both are wire formats.
+ * The hashed form is for names that are too long, or differ from a sibling only
+ * in case. Both forms are part of the wire format.
  */
 #ifndef P2P_UTIL_NAME_ESCAPE_H
 #define P2P_UTIL_NAME_ESCAPE_H
@@ -21,40 +23,44 @@ struct map;
  * backslash, and without a blank or dot at its end. */
 bool name_escape_is_portable(const char *name, size_t length);
 
-/* True for any name of a file: not empty, "." or "..", no '/' or NUL. */
+/* True for any valid file name: not empty, "." or "..", and without '/' or
+ * NUL. */
 bool name_escape_is_file_name(const char *name, size_t length);
 
-/* The name of a file itself when it is portable, else its stand-in; free(). */
+/* A copy of `name` if it is portable, else its stand-in; free() it. */
 char *name_escape_name(const char *name);
 
-/* The hashed form, also of a portable name; free(). */
+/* The hashed form of `name`, even if the name is portable; free() it. */
 char *name_escape_hashed(const char *name);
 
 /* Is `standin` one of the two forms of `name`? */
 bool name_escape_matches(const char *standin, const char *name);
 
-/* The name that an escaped form stands for, and a copy of any other name;
- * free(). For lists, which have no manifest. It need not be UTF-8. */
+/* Decode an escaped form; any other name is copied unchanged. For file lists,
+ * which have no manifest to give the true name. The result may not be UTF-8;
+ * free() it. */
 char *name_escape_decode(const char *standin);
 
-/* May a receiver give a file this true name? Not one with control characters
- * or direction overrides, which can disguise it. */
+/* Whether a downloader may give a file this true name. False if it has control
+ * characters or direction overrides, which can disguise a name. */
 bool name_escape_is_harmless(const char *name);
 
-/* For reports: control characters and bytes that are not UTF-8 as %XX; free().
- */
+/* A copy of `path` for messages, with control characters and bytes that are not
+ * UTF-8 as %XX; free() it. */
 char *name_escape_printable(const char *path, size_t length);
 
-/* The stand-in paths of a tree, in which no two names of a directory differ
- * only in case. `paths` are relative and '/'-joined, in any order: first
- * `entries` that exist, then link targets, which need not. out[i] is NULL where
- * the path stays as it is; free() the others. */
+/* Compute the stand-in paths of a tree, so that no two names in a directory
+ * differ only in case. The `count` paths are relative and '/'-separated. The
+ * first `entries` of them exist, in any order; the rest are link targets, which
+ * need not exist. out[i] is NULL if paths[i] needs no change; free() the
+ * others. */
 void name_escape_paths(const char *const *paths, size_t entries, size_t count,
                        char **out);
 
-/* Enter each true name that differs from its component of `path` in `names`,
- * under the path up to there; map_free(names, free). `true_path` may be NULL.
- */
+/* For each component of the stand-in `path` that differs in `true_path`, add
+ * the true name to `names`, keyed by `path` up to and including that component.
+ * Does nothing if `true_path` is NULL. Free the map with map_free(names,
+ * free). */
 void name_escape_collect(struct map *names, const char *path,
                          const char *true_path);
 

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: MIT */
-/* package: facts about this release: its version, its abilities, where to
- * report bugs and where to get it. The packager sets the last two with
- * configure; the source names no address.
- */
+/* package: facts about this release: its version, its capability flags
+ * (abilities), and the addresses for bug reports and downloads. The packager
+ * sets the addresses with configure; the source contains none. */
 #ifndef P2P_UTIL_PACKAGE_H
 #define P2P_UTIL_PACKAGE_H
 
 #include <stdint.h>
 
-/* Additions since 0.1, which reports none. The members of a cluster exchange
- * the numbers as bits, so new ones go last and none is ever reused. */
+/* Capabilities added since release 0.1, which reports none. The members of a
+ * cluster exchange them as a bit mask, so add new ones at the end and never
+ * reuse a number. */
 enum ability {
     ABILITY_ROW_CHECKSUMS,
     ABILITY_SCRAPE_DOWNLOADED,
@@ -40,19 +40,22 @@ enum { PACKAGE_VERSION_SIZE = 24 };
 uint64_t package_abilities(enum package_program program); /* ABILITY_BIT()s */
 const char *package_ability_word(enum ability ability);
 
-/* The last line of --version, on standard output. */
+/* Print the last line of --version, the abilities, to standard output. */
 void package_print_abilities(enum package_program program);
 
-/* "MAJOR.MINOR.PATCH", with any suffix, as a number that grows with the
- * version. 0 for NULL and for other text. */
+/* Convert "MAJOR.MINOR.PATCH", with any suffix, to a number that sorts like the
+ * version. Missing parts count as 0. Returns 0 for NULL, for text that does not
+ * begin with a digit, and if a part exceeds 65535. */
 uint64_t package_parse_version(const char *text);
 const char *package_format_version(uint64_t version,
                                    char out[PACKAGE_VERSION_SIZE]);
 
-/* Below 0: `text` is older than this release; above 0: newer. */
+/* Negative if the version `text` is older than this release, positive if it is
+ * newer, else 0. */
 int package_compare_version(const char *text);
 
-/* The address of --with-bug-report, or a phrase that fits in its place. */
+/* The address given to --with-bug-report, or a translated phrase to use in its
+ * place. */
 const char *package_bug_report(void);
 
 /* The address of --with-download-page, or "". */
@@ -61,10 +64,11 @@ const char *package_download_page(void);
 /* Set the locale from the environment, and find the translations. */
 void package_use_locale(void);
 
-/* After the program has set LANGUAGE: make it count in the locale C.UTF-8. */
+/* Call after setting $LANGUAGE, so that it also takes effect in the locale
+ * C.UTF-8, where newer glibc ignores it. */
 void package_apply_language(void);
 
-/* The last lines of --help, on standard output. */
+/* Print the last lines of --help, the addresses, to standard output. */
 void package_print_links(void);
 
 #endif /* P2P_UTIL_PACKAGE_H */
