@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* filetype: what a file is, by its first bytes. No I/O. */
+/* filetype: recognizes a file's format from its first bytes. No I/O. */
 #ifndef P2P_WIRE_FILETYPE_H
 #define P2P_WIRE_FILETYPE_H
 
@@ -8,24 +8,28 @@
 #include <stdint.h>
 
 enum {
-    FILETYPE_BYTES = 16,    /* of a head; zeros follow a shorter file */
-    FILETYPE_SAMPLE = 4096, /* bytes that the last three look at */
+    FILETYPE_BYTES = 16,    /* size of `head`; pad a shorter file with zeros */
+    FILETYPE_SAMPLE = 4096, /* bytes to read for `data` or `tail` below */
 };
 
-/* Translated: "PNG picture". For free(); NULL: it is not known. */
+/* A translated description such as "PNG picture"; free() it. Returns NULL if
+ * the format is unknown. */
 char *filetype_describe(const uint8_t head[FILETYPE_BYTES]);
 
 bool filetype_is_jpeg(const uint8_t head[FILETYPE_BYTES]);
 
-/* Does it begin like a common binary format, other than an encrypted one? */
+/* Whether the data begins like a common binary format. An encrypted ZIP archive
+ * does not count. */
 bool filetype_is_known(const uint8_t *data, size_t size);
 
-/* `tail` is the end of a file, where a 7z archive names its methods. */
+/* Whether the file is a 7z archive that uses AES. `tail` is the last `size`
+ * bytes of the file, where the archive lists its methods. */
 bool filetype_is_encrypted_7z(const uint8_t head[FILETYPE_BYTES],
                               const uint8_t *tail, size_t size);
 
-/* Is it text, in UTF-16 or an encoding that extends ASCII? An empty file is
- * none, and neither is mere base64 or hex, as encryption leaves it. */
+/* Whether the data is text, in UTF-16 or an encoding that extends ASCII. An
+ * empty file does not count, nor does pure base64 or hex, which is typical of
+ * encrypted data. */
 bool filetype_is_text(const uint8_t *data, size_t size);
 
 #endif /* P2P_WIRE_FILETYPE_H */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* httpfield: what the fields of a request ask for, and the fields of a file's
- * answer (RFC 9110). No I/O.
- */
+/* httpfield: interprets the header fields of an HTTP request, and writes those
+ * of a response that carries a file (RFC 9110). No I/O. */
 #ifndef P2P_WIRE_HTTPFIELD_H
 #define P2P_WIRE_HTTPFIELD_H
 
@@ -14,25 +13,29 @@ struct httpreq;
 
 struct httpfield_range {
     int status;      /* 200, 206, 304, 412 or 416 */
-    uint64_t first;  /* the bytes to send; */
+    uint64_t first;  /* offset of the first byte to send */
     uint64_t length; /* 0 unless 200 or 206 */
 };
 
-/* Judge the If- fields and Range for a file of `size` bytes.
- * `etag` is strong and has its quotes. Several ranges get the whole file. */
+/* Evaluate the conditional (If-*) and Range fields for a file of `size` bytes,
+ * and choose the response. `etag` is a strong one, with its quotes. A request
+ * for several ranges gets the whole file. */
 struct httpfield_range httpfield_select(const struct httpreq *r,
                                         const char *etag, uint64_t size,
                                         int64_t modified);
 
-/* The index of the language that Accept-Language likes best, or 0. Only what
- * comes before "-" or "_" is compared: "zh_CN" serves "zh-TW". */
+/* The index in `tags` of the language that Accept-Language prefers, or 0 if
+ * none matches. Only the part before "-" or "_" is compared, so "zh_CN" matches
+ * "zh-TW". */
 size_t httpfield_language(const struct httpreq *r, const char *const *tags,
                           size_t count);
 
-/* Is it a browser that opens a page? Others do not accept XHTML by name. */
+/* Whether the request comes from a browser that opens a page. Other clients do
+ * not list XHTML in Accept. */
 bool httpfield_is_browser(const struct httpreq *r);
 
-/* These append whole lines, or fail with P2P_ETOOBIG. */
+/* The next two functions append complete header lines. They return 0 or
+ * P2P_ETOOBIG. */
 
 /* ETag, Accept-Ranges, Last-Modified (never in the future), and Content-Range
  * where the status needs it. */
@@ -43,7 +46,7 @@ int httpfield_add_file(struct buf *out, const struct httpfield_range *range,
 int httpfield_add_disposition(struct buf *out, const struct httpreq *r,
                               bool is_inline, const char *name);
 
-/* Percent-encoded, for a segment of a URL's path; free(). */
+/* Percent-encode `name` as one segment of a URL's path; free() the result. */
 char *httpfield_encode(const char *name);
 
 #endif /* P2P_WIRE_HTTPFIELD_H */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* ignore: patterns in the syntax of gitignore(5), and the names of litter. No
- * I/O.
- */
+/* ignore: matches paths against ignore patterns in the syntax of gitignore(5),
+ * and recognizes the names of junk files (litter). No I/O. */
 #ifndef P2P_WIRE_IGNORE_H
 #define P2P_WIRE_IGNORE_H
 
@@ -22,30 +21,35 @@ enum ignore_verdict {
     IGNORE_TRAVERSED,
 };
 
-/* One pattern a line. As in git, a malformed one matches nothing. One that
- * excludes also matches what it would name on Windows, in NFC, or
- * with "/" for a leading "./". */
+/* Parse one pattern a line. As in git, a malformed one matches nothing. A
+ * pattern that excludes also matches in its likely intended forms: with Windows
+ * separators and encoding, in NFC, and with "/" for a leading "./". */
 struct ignore *ignore_parse(const char *text);
 void ignore_free(struct ignore *g); /* NULL is allowed. */
 
-/* False if the result of textfile_read() looks like ciphertext. */
+/* False if `text`, a result of textfile_read(), looks like ciphertext. */
 bool ignore_is_text(const char *text);
 
-/* What the last matching pattern says of a relative path itself. The caller
- * does not enter a directory that is excluded. `g` may be NULL. */
+/* The verdict of the last pattern that matches a relative path. The directories
+ * above it are not checked: the caller must not enter an excluded one. `g` may
+ * be NULL. */
 enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
                                  bool is_directory);
 
-/* Do file managers, editors or file systems leave files of this name? */
+/* Whether `name` is that of a junk file, as file managers, editors or file
+ * systems leave behind. */
 bool ignore_is_litter(const char *name);
 
-/* Whether a relative path ends in such a name, or in the trash or marker of
- * another sync program. Those still need consent as hidden names. */
+/* Whether a relative path ends in a junk name, or in the trash or marker
+ * directory of another sync program. ignore_is_litter() omits the latter, so
+ * that they still need the user's consent as hidden names. */
 bool ignore_is_litter_path(const char *path);
-bool ignore_lies_in_litter(const char *path); /* it, or a directory above it */
+/* The same test for the path and for each directory above it. */
+bool ignore_lies_in_litter(const char *path);
 
-/* The part of it that earlier releases served: the thumbnails and recycle bins
- * of Synology, QNAP and Windows, and what sync programs leave. */
+/* Whether the path is one of the kinds of junk that earlier releases served:
+ * the thumbnails and recycle bins of Synology, QNAP and Windows, and the
+ * directories of sync programs. */
 bool ignore_was_served_litter(const char *path);
 
 #endif /* P2P_WIRE_IGNORE_H */

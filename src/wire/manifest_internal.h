@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* manifest_internal: the "p2p names" of a manifest, from stand-in paths to true
- * names; for manifest*.c and filetree.c alone. */
+/* manifest_internal: reads and writes p2ptui's own keys in a manifest, chiefly
+ * "p2p names", the table from escaped paths (stand-ins; util/name_escape.h) to
+ * true names. Only for manifest*.c and filetree.c. */
 #ifndef P2P_WIRE_MANIFEST_INTERNAL_H
 #define P2P_WIRE_MANIFEST_INTERNAL_H
 
@@ -14,35 +15,43 @@ struct manifest;
 struct manifest_source;
 struct map;
 
-/* The table of `info` as a map from path to true name, NULL when it has none;
- * map_free(*out, free). `name` is the item's. P2P_EINVAL when a true name does
- * not lead to its stand-in: "holiday.jpg" must not land as "run.desktop". */
+/* Read the "p2p names" of `info` as a map from path to true name. *out is NULL
+ * if there is no table; else map_free(*out, free). `name` is the item's name.
+ * Returns 0, or P2P_EINVAL if the table is malformed or a true name does not
+ * escape to its stand-in: a file listed as "holiday.jpg" must not be saved as
+ * "run.desktop". */
 int manifest_names_read(const struct bencode *info, const char *name,
                         struct map **out, struct err *e);
 
-/* The true form of a link's target: `target` itself when that is the same, else
- * new memory. NULL when it is longer than MANIFEST_PATH_MAX. */
+/* A link's target with true names in place of stand-ins. Returns `target`
+ * itself if nothing changes, else new memory; NULL if the result would exceed
+ * MANIFEST_PATH_MAX. */
 char *manifest_names_target(const struct map *names, char *target);
 
-/* Read "p2p base" and "p2p path" of a manifest that has its names. */
+/* Read "p2p base", "p2p path", "p2p ancestors", "p2p computer" and "p2p
+ * continues" into `m`, whose true name must already be set. Returns 0, or
+ * P2P_EINVAL for an invalid base or path. */
 int manifest_names_read_origin(struct manifest *m, const struct bencode *info,
                                struct err *e);
 
-/* Write those of our own keys that the source has. */
+/* Append the "p2p ..." keys for which `s` has values. */
 void manifest_names_write(struct buf *b, const struct manifest_source *s);
 
-/* Finds names of a directory that differ only in case. It begins as zeros. */
+/* Detects names in one directory that differ only in case (twins). Zero it to
+ * start. */
 struct manifest_twins {
-    /* While the names are ASCII and ascend without case too, there are none. */
+    /* Fast path: as long as the names are ASCII and ascend even when case is
+     * ignored, there can be no twins, and they are only collected here. */
     struct manifest_name {
         const char *text; /* borrowed */
         size_t length;
     } * sorted;
     size_t count;
-    struct map *folded; /* after that */
+    struct map *folded; /* case-folded names, once the fast path has failed */
 };
 
-/* False when it has a twin. */
+/* Add a name, which is borrowed. Returns false if it is the twin of an earlier
+ * one. */
 bool manifest_twins_add(struct manifest_twins *t, const char *name,
                         size_t length);
 void manifest_twins_close(struct manifest_twins *t);

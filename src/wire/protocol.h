@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* protocol: the protocol numbers in server.hello. In the parameters and in the
- * result "protocol" is the newest that a side speaks, and "min_protocol" the
- * oldest, if that is another one. */
+/* protocol: version negotiation in server.hello. In both its parameters and its
+ * result, "protocol" is the newest protocol number that the sender speaks, and
+ * "min_protocol" the oldest, if that differs. */
 #ifndef P2P_WIRE_PROTOCOL_H
 #define P2P_WIRE_PROTOCOL_H
 
@@ -11,14 +11,16 @@
 
 enum { PROTOCOL_NUMBER = 1 };
 
-/* The other side needs a later protocol than ours. */
+/* Whether the sender of `hello` needs a later protocol than ours. */
 bool protocol_is_too_new(const json_t *hello);
 
-/* The ABILITY_BIT()s of those that it reports and that we know. */
+/* The capability flags in `hello`, as ABILITY_BIT()s; unknown ones are
+ * ignored. */
 uint64_t protocol_abilities(const json_t *hello);
 
-/* Does this error message say that a method is unknown or a parameter missing?
- * Between our own programs that means different versions. NULL is allowed. */
+/* Whether an error message says that a method is unknown or a parameter is
+ * missing. Between our own programs, that means that their versions differ.
+ * NULL is allowed. */
 bool protocol_is_mismatch(const char *message);
 
 #endif /* P2P_WIRE_PROTOCOL_H */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* ssdp: reads the answer of a UPnP device to a search. No I/O. */
+/* ssdp: parses a UPnP device's response to an SSDP search. No I/O. */
 #ifndef P2P_WIRE_SSDP_H
 #define P2P_WIRE_SSDP_H
 
@@ -7,7 +7,8 @@
 
 enum { SSDP_DATAGRAM = 1536 };
 
-/* The URL of the device's description, to be freed; NULL if there is none. */
+/* The Location header, which is the URL of the device's description; free() it.
+ * Returns NULL if there is none. */
 char *ssdp_location(const char *answer, size_t size);
 
 #endif /* P2P_WIRE_SSDP_H */

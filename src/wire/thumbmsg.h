@@ -1,22 +1,26 @@
 /* SPDX-License-Identifier: MIT */
-/* thumbmsg: what the engine and its child p2p-thumbnail say to each other.
+/* thumbmsg: the protocol between the engine and its child process
+ * p2p-thumbnail, which scales pictures in a sandbox.
  *
- * The one argument is a word below. The child reads a JPEG from its input, and
- * writes a struct thumbmsg_head and a smaller JPEG. For THUMBMSG_PIXELS it
- * writes a struct thumbmsg_size and red, green and blue bytes, row by row. */
+ * The child's only argument is one of the modes below. It reads a JPEG from
+ * standard input, and writes a struct thumbmsg_head and then a smaller JPEG. In
+ * the mode THUMBMSG_PIXELS it writes a struct thumbmsg_size instead, and then
+ * red, green and blue bytes, row by row.
+ */
 #ifndef P2P_WIRE_THUMBMSG_H
 #define P2P_WIRE_THUMBMSG_H
 
 #include <stdint.h>
 
 #define THUMBMSG_PROGRAM "p2p-thumbnail"
-#define THUMBMSG_TILE "tile" /* the square in the middle */
+#define THUMBMSG_TILE "tile" /* cropped to the central square */
 #define THUMBMSG_SCREEN "screen"
 #define THUMBMSG_PIXELS "pixels" /* for a terminal */
 #define THUMBMSG_PROBE "probe"   /* only enter the sandbox */
 
-enum { THUMBMSG_MAX = 4 * 1024 * 1024 /* bytes of output */ };
+enum { THUMBMSG_MAX = 4 * 1024 * 1024 /* most bytes of output */ };
 
+/* The child's exit status. */
 enum thumbmsg_status {
     THUMBMSG_DONE = 0,
     THUMBMSG_BAD_PICTURE = 65,
@@ -24,7 +28,7 @@ enum thumbmsg_status {
 };
 
 struct thumbmsg_head {
-    uint32_t taken; /* the day as the number YYYYMMDD; 0: unknown */
+    uint32_t taken; /* date of the photo as YYYYMMDD; 0: unknown */
 };
 
 struct thumbmsg_size {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* uploadreq: what a request wants to upload, by PUT or by tus 1.0 (core and
+/* uploadreq: parses the HTTP requests with which a link's visitor (guest)
+ * uploads a file, by PUT or by the resumable protocol tus 1.0 (core and
  * creation). No I/O.
  *
  *   PUT [GUEST/]NAME    POST    HEAD ?upload=ID    PATCH ?upload=ID    OPTIONS
@@ -18,33 +19,34 @@ struct httpreq;
 enum {
     UPLOADREQ_ID_BYTES = 16,
     UPLOADREQ_ID_SIZE = 2 * UPLOADREQ_ID_BYTES + 1,
-    UPLOADREQ_NAME_MAX = 230, /* bytes; a number must still fit */
+    UPLOADREQ_NAME_MAX = 230, /* bytes; leaves room to number a duplicate */
     UPLOADREQ_GUEST_MAX = 64,
 };
 
 struct uploadreq {
     enum uploadreq_kind {
         UPLOADREQ_OPTIONS,
-        UPLOADREQ_PUT,    /* names, length */
-        UPLOADREQ_CREATE, /* the same */
-        UPLOADREQ_HEAD,   /* id */
-        UPLOADREQ_PATCH,  /* id, offset; the length is the body's, if known */
+        UPLOADREQ_PUT,    /* sets name, guest and length */
+        UPLOADREQ_CREATE, /* tus POST; sets the same */
+        UPLOADREQ_HEAD,   /* sets id */
+        UPLOADREQ_PATCH,  /* sets id, offset, and the body's length if known */
     } kind;
     char id[UPLOADREQ_ID_SIZE];
-    /* Portable names of files (name_escape.h) without a leading dot. */
+    /* Both are portable file names (name_escape.h) without a leading dot. */
     char name[UPLOADREQ_NAME_MAX + 1], guest[UPLOADREQ_GUEST_MAX + 1];
     uint64_t length, offset;
 };
 
 struct uploadreq_refusal {
-    int status; /* 0: none */
+    int status; /* HTTP status; 0: the request is accepted */
     const char *text;
 };
 
-/* False for a request that only reads what is shared. */
+/* Whether `r` belongs to an upload; false if it only reads what is shared. */
 bool uploadreq_is_one(const struct httpreq *r);
 
-/* `rest` is the path after the link's token. */
+/* Parse an upload request into `out`; `rest` is the path after the link's
+ * token. Returns the HTTP error to send, with status 0 if there is none. */
 struct uploadreq_refusal uploadreq_parse(const struct httpreq *r,
                                          const char *rest,
                                          struct uploadreq *out);

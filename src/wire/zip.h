@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: MIT */
-/* zip: a ZIP archive as a stream whose length is known in advance. No I/O.
+/* zip: writes a ZIP archive as a stream whose length is known in advance. No
+ * I/O.
  *
  * Names are UTF-8, and ZIP64 is used where a number needs it (PKWARE's APPNOTE
- * 6.3). Each CRC follows its file in a data descriptor, so a file is read once.
- * Readers of a stream cannot find the end of a stored entry then, so files are
- * uncompressed deflate blocks. The writer keeps four bytes for each entry.
+ * 6.3). Each CRC follows its file in a data descriptor, so a file is read only
+ * once. With data descriptors, a streaming reader cannot find the end of a
+ * "stored" entry, so files are written as uncompressed deflate blocks. The
+ * writer keeps four bytes of memory for each entry.
  */
 #ifndef P2P_WIRE_ZIP_H
 #define P2P_WIRE_ZIP_H
@@ -18,11 +20,12 @@ struct zip;
 
 enum {
     ZIP_NAME_MAX = 16384,      /* bytes of folder, '/' and path */
-    ZIP_STEP_MAX = 128 * 1024, /* bytes that one zip_next() appends */
+    ZIP_STEP_MAX = 128 * 1024, /* most bytes that one zip_next() appends */
 };
 
-/* Its name is "folder/path". Both are portable paths as a manifest holds them
- * (`path`, not `true_path`), so no file system takes two of them for one. */
+/* An entry is named "folder/path". Both are portable paths as a manifest holds
+ * them (`path`, not `true_path`), so no two entries collide on any file
+ * system. */
 struct zip_entry {
     const char *folder; /* or NULL */
     const char *path;
@@ -31,8 +34,9 @@ struct zip_entry {
     bool is_directory, is_executable;
 };
 
-/* Fill in the zeroed `out`, the same each time. Entries are asked for in order,
- * in three rounds. The strings must last until the next call. */
+/* Callback that describes entry `index` in the zeroed `out`. The writer goes
+ * through the entries in order three times, and must get the same answer each
+ * time. The strings must stay valid until the next call. */
 typedef void zip_describe(void *arg, size_t index, struct zip_entry *out);
 
 struct zip *zip_new(size_t count, zip_describe *describe, void *arg);
@@ -50,8 +54,8 @@ enum zip_step {
 /* Append what comes next to `out`, which must have room for ZIP_STEP_MAX. */
 enum zip_step zip_next(struct zip *z, struct buf *out, size_t *index);
 
-/* The next *size bytes of the entry, as they are sent; free(). Updates *size.
- */
+/* Wrap the next *size bytes of the current entry in deflate blocks. Returns the
+ * bytes to send and sets *size to their length; free() them. */
 void *zip_content(struct zip *z, const void *data, size_t *size);
 
 #endif /* P2P_WIRE_ZIP_H */
