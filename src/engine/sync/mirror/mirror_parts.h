@@ -3,8 +3,8 @@
  * each file is an item of its own). Private to this folder.
  *
  * mirror.c turns a mirror on and off, serve_diff.c compares each scan with the
- * index, and mirror_work.c carries out the resulting steps. Each of these files
- * calls only those that are named after it.
+ * index, and mirror_work.c carries out the resulting steps. Calls among these
+ * files go only in that order.
  */
 #ifndef P2P_ENGINE_MIRROR_PARTS_H
 #define P2P_ENGINE_MIRROR_PARTS_H

@@ -325,8 +325,9 @@ static unsigned count_surplus_files(const struct mirror *s)
     return s->answer.left_out.totals[LEFTOUT_TOO_MANY];
 }
 
-/* Record an error that is not the fault of one file, and schedule a retry. A
- * lost connection needs no timer, since the next session wakes the mirror. */
+/* Record an error that is not the fault of one file. A retry is scheduled only
+ * for the errors below. A lost connection needs no timer, since the next
+ * session wakes the mirror. */
 static void note_problem(struct mirror *s, int code, const char *text)
 {
     if (s->problem.code == 0) {
@@ -366,7 +367,7 @@ static void note_shared(struct mirror *s, struct mirror_step *w, int code,
             mirrornews_add(&s->shared, w->file.path);
         }
     } else if (code == P2P_EVERIFY || code == P2P_ENOENT) {
-        s->is_count_stale = true; /* it changed while it was hashed */
+        s->is_count_stale = true; /* it changed, vanished or is in use */
         mirror_work_hold(s, w->file.path, &w->file, old_row(w));
     } else if (code == P2P_EFULL) {
         (void)err_set(&s->full, code, "%s", text);

@@ -18,9 +18,10 @@ struct index_row;
 struct mirror;
 
 /* Queue a step for the relative `path` in place of any queued one, or hold the
- * change if the file is in use. `file` is the result of the scan and `row` the
- * current item. If `file` is NULL the item is withdrawn; if `row` is NULL the
- * file is new. */
+ * change if the file is in use. If a step for `path` is running, nothing is
+ * queued, and the path is rescanned when that step ends. `file` is the result
+ * of the scan and `row` the current item. If `file` is NULL the item is
+ * withdrawn; if `row` is NULL the file is new. */
 void mirror_work_add(struct mirror *s, const char *path,
                      const struct dirscan_file *file,
                      const struct index_row *row);
@@ -35,7 +36,9 @@ void mirror_work_release(struct mirror *s, const char *path);
  * use, and warn of those that have been held for BACKLOG_NOTICE_MS. */
 void mirror_work_on_release(void *mirror);
 
-/* Whether every change made before `since_ms` is published, refused or held. */
+/* Whether every change made before `since_ms` is published, refused or held, or
+ * was dropped after an error. The caller checks `away` and `problem` for
+ * that. */
 bool mirror_work_is_flushed(const struct mirror *s, int64_t since_ms);
 
 /* Drop the queued step for `path`, or all queued steps. If the step for `path`

@@ -33,7 +33,7 @@ struct mirroranswer {
     STAILQ_HEAD(, mirroranswer_wait) waits;
     unsigned files;    /* found by the last full scan */
     unsigned refusals; /* how many of those are not shared */
-    unsigned failures; /* entries left out by the scan because of an error */
+    unsigned failures; /* left out by the scan because of an error or a limit */
     uint64_t bytes;
     struct leftout left_out;
 };

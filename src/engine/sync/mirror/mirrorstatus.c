@@ -41,8 +41,8 @@ struct left_out_count {
     const struct map *recent; /* the watch's `recent`, or NULL */
 };
 
-/* Count one left-out path, unless it is left out on purpose or no longer
- * exists. */
+/* Count one left-out path, unless its cause needs no attention. Hidden and
+ * temporary names do count. */
 static void count_left_out(struct left_out_count *n, const void *path,
                            size_t length, enum leftout_cause cause)
 {
@@ -222,8 +222,9 @@ static void advise_on_vanished(const struct item_watch *w,
     }
 }
 
-/* Whether a small folder fails only because it is empty, which no item can be.
- * That is the normal state of an outbox, so it is not shown as a problem. */
+/* Whether the share of a folder fails with P2P_EINVAL, as it does if the folder
+ * has no file to share, and its last version had few files. That is the normal
+ * state of an outbox, so it is not shown as a problem. */
 static bool is_emptied(const struct item_watch *w, const struct index_row *row)
 {
     return w->failure == P2P_EINVAL && w->is_directory && !w->is_away &&

@@ -21,7 +21,7 @@ bool mirrorstatus_serves(const struct mirrors *v, const char *group,
                          const char *directory);
 
 /* Whether the watch of `row` has left out files with hidden or temporary names.
- * False if `row` has no watch. */
+ * False if `row` has no watch, or if its watch has stopped publishing. */
 bool mirrorstatus_has_hidden(const struct mirrors *v,
                              const struct index_row *row);
 

@@ -71,7 +71,8 @@ struct index_row *relocate_find_row(const struct relocate_setup *from)
                                              from->name, from->path);
 }
 
-/* Wait for a running share of the old path, which would store its row there. */
+/* Refuse while a share of the old path is running, since that share would store
+ * its row there. */
 int relocate_move(const struct relocate_setup *from, const char *to)
 {
     struct core *c = from->core;

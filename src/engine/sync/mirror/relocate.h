@@ -19,8 +19,9 @@ struct relocate_setup {
     const char *path;         /* the old path, which is missing */
     uint64_t id;              /* mounts_directory_id() */
     /* Called once, in a later turn of the loop. `code` is 0 if the item was
-     * moved to `path`, P2P_ENOENT if the folder was not found or the item
-     * cannot be moved, and P2P_EBUSY if it is worth trying again. */
+     * moved, and the argument `path` is then its new path. It is P2P_ENOENT if
+     * the folder was not found or the item cannot be moved, and P2P_EBUSY if it
+     * is worth trying again. */
     void (*on_done)(void *arg, int code, const char *path);
     void *arg;
 };

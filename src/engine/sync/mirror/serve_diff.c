@@ -39,8 +39,9 @@ struct served_count {
     size_t unchanged; /* present files whose size and mtime match */
 };
 
-/* Whether `row` is a running download of one of the user's own files into this
- * directory. If so, `path` (PATH_MAX bytes) gets its relative path. */
+/* Whether `row` is a started but unfinished download of one of the user's own
+ * files into this directory. If so, `path` (PATH_MAX bytes) gets its relative
+ * path. */
 static bool is_being_fetched(const struct mirror *s,
                              const struct index_row *row, char *path)
 {

@@ -29,8 +29,8 @@
 #include "util/text.h"
 
 enum {
-    /* So many writes in a row, each within SHARE_QUIET_MS of the last, mark a
-     * file as in use. */
+    /* So many finished writes (see note_activity()) in a row, each within
+     * SHARE_QUIET_MS of the last, mark a file as in use. */
     RESTLESS_WRITES = 4,
     QUEUE_MAX = 16384,  /* queued events; the kernel's default limit */
     POLL_MS = 600000,   /* interval of scans for changes without an event */
@@ -250,8 +250,8 @@ static void on_sweep(void *arg)
     }
 }
 
-/* Count a write to `path`. A single write to a sidecar is enough to mark its
- * database as in use. */
+/* Count a finished write: `path` was closed after writing, renamed or deleted.
+ * A single one to a sidecar is enough to mark its database as in use. */
 static void note_activity(struct treewatch *w, const char *path)
 {
     size_t stem = sidecar_stem(path);

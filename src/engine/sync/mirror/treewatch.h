@@ -51,9 +51,10 @@ struct treewatch_setup {
     void (*on_scan)(void *arg, struct dirscan *found);
     /* The top, or its .p2pignore, cannot be read. */
     void (*on_failure)(void *arg, const struct err *e);
-    /* If set, it is called at once for each path that changes, including hidden
-     * ones. Scans then find only directories, or with `is_flat` only the
-     * top. */
+    /* If set, it is called for each path that changes, including hidden ones:
+     * at once, or when a running scan ends. Creating, closing or removing a
+     * .p2pignore causes a full scan instead. If it is set, scans find only
+     * directories, or with `is_flat` only the top. */
     void (*on_change)(void *arg, const char *path);
     bool is_flat;
     /* If set, each scan stores the patterns of the nested .p2pignore files
@@ -112,9 +113,9 @@ bool treewatch_is_busy(const struct treewatch *w);
 /* The start time of the last full scan that has ended, or 0 if none has. */
 int64_t treewatch_scanned_ms(const struct treewatch *w);
 
-/* Whether the file at `path`, or one of its sidecars (sidecar.h), is open for
- * writing or keeps changing. A file that was created, but not yet written or
- * closed, counts only if `size` is 0. */
+/* Whether events show that the file at `path`, or one of its sidecars
+ * (sidecar.h), was written and not yet closed, or keeps changing. A file that
+ * was created, but not yet written or closed, counts only if `size` is 0. */
 bool treewatch_is_in_use(const struct treewatch *w, const char *path,
                          uint64_t size);
 

@@ -791,8 +791,9 @@ void watches_load(struct watches *all)
                          NULL, 0, on_stored, all);
 }
 
-/* After a share by command, start or restart the item's watch. A restart clears
- * any block, since the user has accepted what is on disk. */
+/* After a share by command, start a watch of the item if --watch was given. An
+ * existing watch is ended, and restarted if --watch was given or it `goes_on`.
+ * A restart clears any block, since the user has accepted what is on disk. */
 static void on_shared(const struct sharecmd *s)
 {
     struct watches *all = s->core->mirrors->watches;

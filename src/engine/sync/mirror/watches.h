@@ -68,8 +68,8 @@ bool watches_flush(struct watches *all, const struct index_row *row,
 void watches_wake(struct watches *all);
 
 /* Like watches_share(), but share only the set of paths `only`, which this call
- * frees; NULL means all. With a set, the item's watch is blocked until the next
- * "upload_file". */
+ * takes over; NULL means all. With a set, the item's watch is blocked until the
+ * next "upload_file". */
 void watches_share_only(struct core *c, const struct command *command,
                         struct map *only);
 

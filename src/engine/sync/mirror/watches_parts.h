@@ -55,7 +55,7 @@ struct item_watch {
     uint8_t version[INDEX_HASH];
     bool is_due, is_away, is_ended;
     bool waits_for_tracker; /* `failure` is a transient tracker error */
-    int failure;            /* result code of the last order */
+    int failure;            /* last result that set or cleared `problem` */
     bool is_behind;         /* waits for its original to be updated */
     int64_t resume_ms, retry_ms;
     unsigned streak;

@@ -19,9 +19,9 @@ void watches_record_save(const struct item_watch *w);
 bool watches_record_read(const struct profiledb_row *row,
                          struct item_watch *out);
 
+struct core;
 /* Report a row that cannot be parsed, and leave a note for the user that its
  * watch has ended. */
-struct core;
 void watches_record_report_damage(struct core *c,
                                   const struct profiledb_row *row);
 
