@@ -62,7 +62,9 @@ struct versionpast_search {
 struct versionpast {
     /* The author's current key. */
     char key[PUBKEY_SIZE];
-    struct map *earlier_keys; /* set of all keys in the author's past */
+    /* The set of all keys that the author has had, including `key`. Empty if
+     * the author's card is still the first one. */
+    struct map *earlier_keys;
     struct endpoint holders[OLDVERSION_POLL_PEERS];
     /* Each holder's list of versions, as it was received. */
     struct patch_bytes lists[OLDVERSION_POLL_PEERS];

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* upload_control_shared: the process's one upload pacer
- * (policy/upload_control.h). It covers everything sent beyond the LAN: to
- * members, to browsers and as a relay.
+ * (policy/upload_control.h). It covers the bulk data sent beyond the LAN:
+ * blocks for members, downloads by browsers, and relayed streams. Control
+ * traffic is not paced, nor is a tracker's relay that serves all groups.
  *
  * A mutex protects the pacer. Each sender has a flow, which only that sender's
  * thread uses.
