@@ -33,7 +33,7 @@ EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SEC
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
 	tests/run-python tests/run-test tests/run-each tests/lint tests/lint-c \
 	tests/build-release tests/buildlib.sh tests/costliest-steps \
-	tests/select-tests tests/standard-suite tests/run-parts
+	tests/select-checks tests/select-tests tests/standard-suite tests/run-parts
 noinst_LIBRARIES =
 bin_PROGRAMS =
 check_PROGRAMS =
@@ -240,9 +240,8 @@ check-quickstart-test:
 # The tests that "make check" runs in a short form.
 full_parts = check-full-files check-full-crashes check-full-upgrades \
 	check-full-network check-full-links
-full_tests = revert revert_sources healing real_input bad_days
 check-full-files: $(long_needs)
-	$(run_each) full $(full_tests)
+	$(run_each) full revert revert_sources healing real_input bad_days
 	@$(new_seed); export P2P_TEST_SEED=$$seed; $(run_each) '' real_input
 check-full-crashes: $(long_needs)
 	$(run_each) full crash_kills crash_keep crash_cuts
@@ -333,8 +332,16 @@ check-long: $(long_needs)
 		'$(compiling_parts)' '$(waiting_parts)' $(PARTS)
 check-tsan-1 check-tsan-2 check-tsan-3 check-tsan-4: check-tsan
 check-chaos-1 check-chaos-2: check-chaos
+# The parts for the files that differ from the commit SINCE, committed or not.
+SINCE = $$(git rev-parse --verify -q '@{upstream}' 2>/dev/null || echo HEAD)
+check-changed:
+	@files=$$(cd $(srcdir) && git diff --name-only --no-renames --merge-base $(SINCE) -- && \
+		git ls-files --others --exclude-standard) && \
+	parts=$$(echo "$$files" | $(SHELL) $(srcdir)/tests/select-checks | xargs) && \
+	echo "long checks for these changes: $${parts:-none}" && \
+	{ test -z "$$parts" || $(MAKE) $(AM_MAKEFLAGS) check-long PARTS="$$parts"; }
 check-full:
 	@$(MAKE) $(AM_MAKEFLAGS) check-long PARTS='$(full_parts)'
 
-.PHONY: $(long_parts) check-long check-full check-quickstart-test \
+.PHONY: $(long_parts) check-changed check-long check-full check-quickstart-test \
 	check-interruptions build-tests list-tests format bench lint fuzz
