@@ -224,12 +224,46 @@ static void upload_serves_many_short_adjacent_blocks(void **state)
     lab_free(l);
 }
 
+static bool is_queued(struct taker *t, uint32_t piece, uint32_t begin,
+                      uint32_t length)
+{
+    const size_t before = upload_waiting(t->upload);
+
+    assert_int_equal(
+        upload_request(t->upload, piece, begin, length, clock_now_ms()), 0);
+    return upload_waiting(t->upload) > before;
+}
+
+static void upload_request_must_lie_within_a_piece(void **state)
+{
+    enum { LAST_BLOCK = PIECE - PEERMSG_BLOCK, PIECES = ASKED / 4 };
+    struct lab *l = lab_new();
+    struct taker t = {0};
+
+    (void)state;
+    start(l, &t);
+    upload_pump(t.upload);
+    assert_true(lab_run(l, has_sent_all, &t, 600000));
+    assert_true(is_queued(&t, 0, LAST_BLOCK, PEERMSG_BLOCK));
+    assert_false(is_queued(&t, 0, LAST_BLOCK + 1, PEERMSG_BLOCK));
+    assert_true(is_queued(&t, 0, PIECE - 1, 1));
+    assert_false(is_queued(&t, 0, PIECE - 1, 2));
+    assert_false(is_queued(&t, 0, PIECE, 1));
+    assert_false(is_queued(&t, 0, UINT32_MAX, 2));
+    assert_false(is_queued(&t, 0, 0, 0));
+    assert_false(is_queued(&t, 0, 0, PEERMSG_BLOCK + 1));
+    assert_false(is_queued(&t, PIECES, 0, 1));
+    stop_taker(&t);
+    lab_free(l);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(upload_keeps_little_on_the_way),
         cmocka_unit_test(upload_fills_a_fast_line_at_once),
         cmocka_unit_test(upload_serves_many_short_adjacent_blocks),
+        cmocka_unit_test(upload_request_must_lie_within_a_piece),
     };
 
     return cmocka_run_group_tests_name("engine/upload", tests, NULL, NULL);
