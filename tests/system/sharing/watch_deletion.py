@@ -66,10 +66,23 @@ def moves(lab: Lab, anna: Client, bob: Client) -> None:
     os.makedirs(top + '/5/.hidden/deep')
     publish(bob, top)
     os.rename(top + '/4/IMG_000400.JPG', top + '/5/.hidden/deep/photo')
-    for scan in 'that of the move', 'one that skips the hidden directory', 'the next':
+    for scan in 'that of the move', 'the next', 'the third':
         check('4/IMG_000400.JPG' in publish(bob, top), 'a hidden file stays in ' + scan)
     os.remove(top + '/5/.hidden/deep/photo')
     wait_gone(bob, '4/IMG_000400.JPG')
+
+
+def hard_links(lab: Lab, anna: Client, bob: Client) -> None:
+    top = watch(lab, anna, bob)
+    for name in '1/beside', '2/elsewhere':
+        os.link(top + '/1/IMG_000100.JPG', top + '/' + name)
+    for _ in range(2):
+        publish(bob, top)
+    with open(top + '/1/IMG_000100.JPG', 'ab') as f:
+        f.write(b'edit')
+    wait_for(lambda: contents(bob, 'top')['1/IMG_000100.JPG'] == 104, 'the edit')
+    files = contents(bob, 'top')
+    check(files['1/beside'] == files['2/elsewhere'] == 104, 'all names of a file show its edit')
 
 
 def watched_inodes(client: Client) -> set[int]:
@@ -102,4 +115,4 @@ def too_few_watches(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 allow_inspection()
-run(lambda: run_parts(deletions, moves, too_few_watches))
+run(lambda: run_parts(deletions, moves, hard_links, too_few_watches))

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/local/disk/beneath.h"
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/tree.h"
@@ -81,7 +82,9 @@ void rescan_add_left_out(struct rescan *r, const struct leftout *l)
     for (size_t i = 0; i < l->count; i++) {
         const struct leftout_entry *x = &l->entries[i];
 
-        if (x->cause < LEFTOUT_IGNORED) {
+        if (x->cause == LEFTOUT_MOVED) { /* its new place must be read too */
+            rescan_add_all(r);
+        } else if (x->cause < LEFTOUT_IGNORED) {
             rescan_add(r, x->path, strlen(x->path));
         } else {
             leftout_add(&r->left_out, x->path, x->cause);
@@ -241,9 +244,33 @@ static bool fill(const struct rescan *r, struct tree *t)
     return m->has_standins;
 }
 
-/* If a file is missing and no event named it, it may have moved into a skipped
- * directory, so a full scan is needed. If an event did name it, another event
- * has named its destination. */
+/* Whether the events account for all changes. They do not if a changed file has
+ * another hard link. And a missing file may have moved into a skipped
+ * directory, unless an event named the path that has vanished: then another
+ * event has named the destination. */
+static bool is_explained(const struct rescan *r, const struct tree *t)
+{
+    struct map *vanished = map_new();
+    size_t cursor = 0, size;
+    bool ok = true;
+    const void *key;
+
+    while (ok && map_next(r->changed, &cursor, &key, &size) != NULL) {
+        char *path = mem_strndup(key, size);
+        struct stat status;
+
+        if (beneath_stat(t->dir, path, &status) < 0) {
+            (void)map_put_text(vanished, path, vanished);
+        } else {
+            ok = !S_ISREG(status.st_mode) || status.st_nlink == 1;
+        }
+        free(path);
+    }
+    ok = ok && !hash_reuse_misses_files(r->base, t, vanished);
+    map_free(vanished, NULL);
+    return ok;
+}
+
 bool rescan_run(struct rescan *r, const struct hash_reuse *base, struct tree *t,
                 const struct tree_setup *setup)
 {
@@ -258,7 +285,7 @@ bool rescan_run(struct rescan *r, const struct hash_reuse *base, struct tree *t,
         tree_scan(t, &partial, &(struct err){0}) < 0) {
         return false;
     }
-    if (hash_reuse_misses_files(base, t, r->changed)) {
+    if (!is_explained(r, t)) {
         tree_close(t);
         return false;
     }

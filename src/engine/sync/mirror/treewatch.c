@@ -595,7 +595,8 @@ static void plan_polling(struct treewatch *w, const struct treewatch_job *n)
     const struct dirscan *d = &n->found;
 
     /* Only a full scan can show that every directory is watched again. */
-    w->has_unwatched = d->is_unwatched || d->misses_events ||
+    w->has_unwatched = n->request.notify < 0 || d->is_unwatched ||
+                       d->misses_events ||
                        (w->has_unwatched && d->paths != NULL);
     if (n->request.notify < 0 || d->is_unwatched) {
         timer_start(w->look, TREEWATCH_LOOK_MS);
