@@ -123,10 +123,30 @@ def access(lab: Lab) -> None:
           'a patch spans at most %d versions' % CHAIN_MAX)
 
 
+def skipped_version(lab: Lab) -> None:
+    alice, bob = member(lab, 'alice'), member(lab, 'bob')
+    top = write_photos(lab.path('album'), 100)
+    first = publish(alice, top)
+    bob.do('download_file lab album')
+    bob.stop()
+    publish(alice, top)
+    nina = member(lab, 'nina')
+    last = publish(alice, top)
+    bob.start()
+    bob.do('download_file lab album')
+    wait_updated(bob, last)
+    for one in alice, nina, lab.tracker:
+        one.stop()
+    for asker, expected in (alice, 'patches'), (nina, 'info'):
+        with contextlib.closing(dial(asker, bob)) as talk:
+            check(list(talk.ask('item.get', hash=last, base=first, inline=True)) == [expected],
+                  '%s gets "%s" from a member who skipped a version' % (asker.name, expected))
+
+
 def main() -> None:
     if not enter_own_network():
         sys.exit(77)
-    for part in traffic, access:
+    for part in traffic, access, skipped_version:
         with Lab() as lab:
             part(lab)
             lab.tracker.start()

@@ -3,6 +3,7 @@
 
 #include "engine/sync/lan/neighbour.h"
 
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -49,7 +50,8 @@ struct neighbour_group {
 
 /* An item.get with a base, on its way through a worker. */
 struct neighbour_patch_job {
-    struct neighbour *asker; /* the loop's; NULL: the talk has ended */
+    struct neighbour *asker;  /* the loop's; NULL: the talk has ended */
+    atomic_bool is_abandoned; /* the asker has left; read by the worker */
     struct profiledb *db;
     struct listing listing;
     struct manifest *manifest;
@@ -449,21 +451,26 @@ static json_t *pack_part(const struct manifest *m, size_t offset,
 }
 
 /* As at the tracker, each version after the base must have been signed since
- * the asker joined. The limit on their number bounds the work. */
+ * the asker joined. Our history shows that only if we skipped none of them, or
+ * the base itself is that new. PATCH_CHAIN_MAX bounds the work. */
 static void patch_work(void *arg)
 {
     struct neighbour_patch_job *j = arg;
     const struct manifest *m = j->manifest;
     struct manifest *old = NULL;
     struct version v;
-    bool ok = versions_get(j->db, &j->listing, j->base, &v) == 0;
+    bool ok = !atomic_load(&j->is_abandoned) &&
+              versions_get(j->db, &j->listing, j->base, &v) == 0;
+    const bool is_base_new = ok && v.listing.entries > j->joined;
+    size_t steps = 0;
 
-    for (int i = 0; ok && memcmp(v.hash, m->hash, MANIFEST_HASH) != 0; i++) {
+    for (; ok && memcmp(v.hash, m->hash, MANIFEST_HASH) != 0; steps++) {
         const struct version last = v;
 
         ok = versions_get(j->db, &j->listing, last.successor, &v) == 0 &&
-             v.listing.entries > j->joined && i < PATCH_CHAIN_MAX;
+             v.listing.entries > j->joined && steps < PATCH_CHAIN_MAX;
     }
+    ok = ok && (is_base_new || manifest_distance(m, j->base) == steps);
     if (ok && versions_load(j->db, &j->listing, j->base, m, &old, NULL) == 0) {
         j->patch = patch_between(old, m);
     }
@@ -932,6 +939,7 @@ void neighbour_free(struct neighbour *n)
     }
     if (n->job != NULL) {
         n->job->asker = NULL;
+        atomic_store(&n->job->is_abandoned, true);
     }
     show_groups(n);
     *n->is.total -= map_count(n->forwarded);
