@@ -102,7 +102,8 @@ static void estimate(struct upload_bandwidth *c,
     double rate = (double)acked * 1000 / span_ms;
     bool has_begun = acked + now->in_flight > then->in_flight;
     /* One prompt answer shows that a queue is at a peer, not on our line. So
-     * does one short round trip, since all connections share our queue. */
+     * does a short round trip on another connection, which passes our queue
+     * too. */
     bool is_full = is_standing(then->in_flight, now->in_flight, acked) &&
                    now->prompt == then->prompt && (has_begun || c->full <= 0);
 

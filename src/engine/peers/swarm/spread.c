@@ -467,8 +467,8 @@ void spread_poll(struct swarm *s, int64_t now_ms)
     /* For a while, an item that is out gives way to new pieces of others. */
     s->is_spreading =
         is_first || (now_ms - c.spread_ms < 2 * SWARM_POLL_MS &&
-                     (has_new || now_ms - s->seen_ms < SPREAD_YIELD_MS) &&
-                     !is_main_relay_waiting(s));
+                     (has_new || (now_ms - s->seen_ms < SPREAD_YIELD_MS &&
+                                  !is_main_relay_waiting(s))));
     spread_suggest(s);
     if (has_new && s->member_count > 1) {
         suggest_again(s, bandwidth_queue_ms(line.queue, line.rate), now_ms);
