@@ -6,34 +6,27 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/commit_wait.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
-#include "engine/local/disk/copywatch.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/place.h"
 #include "engine/local/store/selection.h"
 #include "engine/sync/follow/follow_admit.h"
 #include "engine/sync/follow/follow_answer.h"
-#include "engine/sync/follow/follow_continue.h"
-#include "engine/sync/follow/follow_copies.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_run.h"
-#include "engine/sync/pending/pending_control.h"
+#include "engine/sync/follow/follows_internal.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/location/location_monitor.h"
-#include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
-#include "engine/sync/transfer/transfer_row.h"
 #include "net/loop.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -51,11 +44,6 @@ enum {
     /* How long --once waits while none of its downloads makes progress. */
     PATIENCE_MS = 10000,
 };
-
-static struct follows *follows_of(const struct core *c)
-{
-    return c->pending != NULL ? pending_follower_arg(c) : NULL;
-}
 
 /* ---- Replies and notices ------------------------------------------------ */
 
@@ -138,22 +126,6 @@ static void add_row(struct rows *rows, struct follow_rule *r, uint64_t request)
         .is_adoptable = is_adoptable(r)};
 }
 
-/* A disk job that checks the directories of rules, and adds any problem to the
- * `reason` of their rows. */
-struct rule_look {
-    struct core *core;
-    struct profiledb *db;
-    uint64_t request; /* gets `rows` as its reply; or 0 */
-    struct rows rows;
-    /* The rule was just created. With a `request`, a new disk is accepted. */
-    bool begins;
-    /* Fail if the disk is missing, since the files then only seem to be
-     * removed. */
-    bool needs_disk;
-    bool has_new_disk;
-    struct err err;
-};
-
 static void look_work(void *arg)
 {
     struct rule_look *l = arg;
@@ -227,9 +199,7 @@ static void submit_look(void *arg)
                                                   .class = DISK_NORMAL});
 }
 
-/* Check the directory of the rule `only`, or with NULL those of all the user's
- * stored rules. */
-static void look(struct core *c, struct follow_rule *only, struct rule_look l)
+void follows_look(struct core *c, struct follow_rule *only, struct rule_look l)
 {
     struct follow_rule *r;
 
@@ -316,7 +286,7 @@ bool follows_has_item(const struct core *c, const struct listing *l)
 
 /* ---- The end of a rule -------------------------------------------------- */
 
-static void show(const struct follow_rule *r)
+void follows_show(const struct follow_rule *r)
 {
     if (!r->all->core->is_stopping) {
         core_touch_file(r->all->core, r->group, NULL);
@@ -324,7 +294,7 @@ static void show(const struct follow_rule *r)
     }
 }
 
-static void end_rule(struct follow_rule *r, int code, const char *text)
+void follows_end_rule(struct follow_rule *r, int code, const char *text)
 {
     struct follows *all = r->all;
     struct catalog *k = filelist_loaded(all->core->files, r->group);
@@ -332,7 +302,7 @@ static void end_rule(struct follow_rule *r, int code, const char *text)
 
     follow_answer_flush(r);
     core_reply(all->core, r->once, code, text);
-    show(r);
+    follows_show(r);
     filelist_forget(all->core->files, r);
     TAILQ_FOREACH(other, &all->rules, link)
     {
@@ -348,8 +318,7 @@ static void end_rule(struct follow_rule *r, int code, const char *text)
     timer_start(all->soon, 0);
 }
 
-/* Cancel a --once rule. Downloads that have begun continue without it. */
-static void cancel(void *rule)
+void follows_cancel(void *rule)
 {
     struct follow_rule *r = rule;
     const struct follow_item *i;
@@ -363,7 +332,7 @@ static void cancel(void *rule)
             task_set_sequel(r->all->core, r->once, "download");
         }
     }
-    end_rule(r, P2P_ECANCELED, _("canceled"));
+    follows_end_rule(r, P2P_ECANCELED, _("canceled"));
 }
 
 /* Whether --once should wait for announces to finish. A `wait` command on
@@ -400,16 +369,16 @@ static void end_once(struct follow_rule *r)
 
     follow_answer_warn_of_words(r, r->once);
     if (r->has_lost_item) {
-        end_rule(r, P2P_ENOENT, _("it was withdrawn from its group"));
+        follows_end_rule(r, P2P_ENOENT, _("it was withdrawn from its group"));
         return;
     }
     if (count == 0) {
         task_disown(r->all->core, r->once, r);
-        look(r->all->core, r,
-             (struct rule_look){.request = r->once,
-                                .needs_disk = map_count(r->items) > 0});
+        follows_look(r->all->core, r,
+                     (struct rule_look){.request = r->once,
+                                        .needs_disk = map_count(r->items) > 0});
         r->once = 0;
-        end_rule(r, 0, NULL);
+        follows_end_rule(r, 0, NULL);
         return;
     }
     reason = follow_reason_of_rule(r, false);
@@ -425,7 +394,7 @@ static void end_once(struct follow_rule *r)
                          count, reason != NULL ? reason : "");
     core_post(r->all->core, e);
     r->once = 0;
-    end_rule(r, 0, NULL);
+    follows_end_rule(r, 0, NULL);
     free(reason);
 }
 
@@ -493,7 +462,7 @@ static void run_rules(struct follows *all, bool is_tick)
 
         next = TAILQ_NEXT(r, link);
         if (g == NULL && r->once != 0) {
-            end_rule(r, P2P_EACCES, why_no_group(all->core));
+            follows_end_rule(r, P2P_EACCES, why_no_group(all->core));
         }
         if (g == NULL || filelist_must_wait(all->core->files, r->group)) {
             is_waiting |= g != NULL;
@@ -537,364 +506,6 @@ void follows_wake(struct core *c)
     }
 }
 
-/* ---- Commands ----------------------------------------------------------- */
-
-static struct follow_rule *find(const struct core *c, const struct group *g,
-                                const char *by, const char *name)
-{
-    struct follow_rule *r;
-
-    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
-    {
-        if (g != NULL && r->once == 0 && strcmp(r->key, group_key(g)) == 0 &&
-            text_equal(r->by, by) && text_equal(r->name, name)) {
-            return r;
-        }
-    }
-    return NULL;
-}
-
-bool follows_has_group(const struct core *c, const struct group *g)
-{
-    return follows_of(c) != NULL && find(c, g, NULL, NULL) != NULL;
-}
-
-static char *choose_directory(const struct pending_follow *p,
-                              const struct follow_rule *before)
-{
-    char *component, *path;
-    size_t length;
-
-    if (p->task.command->path == NULL && before != NULL) {
-        return mem_strdup(before->directory);
-    }
-    component = follow_place_component(p->task.command->group);
-    path = p->task.command->path != NULL ? mem_strdup(p->task.command->path)
-           : core_is_of_screen(p->task.core, p->task.command->request)
-               ? mem_strdup(p->usual)
-               : mem_printf("%s/%s", p->usual, component);
-    (void)place_resolve_parents(&path);
-    for (length = strlen(path); length > 1 && path[length - 1] == '/';) {
-        path[--length] = '\0';
-    }
-    free(component);
-    return path;
-}
-
-/* Whether `path` is the copy's own path or its parent directory. */
-static bool is_place_of(const char *path, const struct index_row *row)
-{
-    char *place = mem_join(row->directory, row->file_name);
-    const bool is =
-        strcmp(path, row->directory) == 0 || strcmp(path, place) == 0;
-
-    free(place);
-    return is;
-}
-
-/* Apply --keep or --no-keep to the rule and its copies. Without either, the
- * rule inherits the setting of `model`. */
-static void choose_keeping(struct follow_rule *r, enum keep_choice choice,
-                           const struct follow_rule *model)
-{
-    struct core *c = r->all->core;
-    const struct index_row *row;
-    size_t cursor = 0;
-
-    if (choice == KEEP_UNSET) {
-        r->keeps_deleted = model != NULL && model->keeps_deleted;
-        return;
-    }
-    r->keeps_deleted = choice == KEEP_ON;
-    while ((row = index_next(c->index, r->group, &cursor)) != NULL) {
-        if ((!row->is_original || choice == KEEP_OFF) &&
-            follow_rule_covers(r, row->group_id, row->by, row->name)) {
-            kept_set_choice(profile_db(c->profile), row->copy, choice);
-        }
-    }
-}
-
-static void begin_rule(const struct pending_follow *p, const struct group *g,
-                       const struct catalog *k, const struct catalog_file *f)
-{
-    const struct command *command = p->task.command;
-    struct core *c = p->task.core;
-    const char *by = f != NULL ? f->by : NULL,
-               *name = f != NULL ? f->name : NULL;
-    struct follow_rule *before = find(c, g, by, name);
-    const struct index_row *own =
-        f != NULL ? original_of(c, (struct listing[]){catalog_listing(f)})
-                  : NULL;
-    const struct follow_rule *model =
-        before != NULL ? before : find(c, g, NULL, NULL);
-    char *directory = choose_directory(p, model), *exclude;
-    struct follow_rule *r =
-        follow_rule_new(follows_of(c), group_key(g), group_name(g), by, name);
-
-    r->directory = directory;
-    r->updates_original =
-        f != NULL && text_equal(by, profile_user_id(c->profile));
-    if (own != NULL && (command->path == NULL || is_place_of(directory, own))) {
-        mem_set_string(&r->directory, own->directory);
-    } else if (own != NULL) {
-        r->updates_original = false;
-        core_warn(c, command->request, "own_original", group_name(g),
-                  _("%s/%s is your original: a rule for another directory "
-                    "neither updates nor copies it"),
-                  own->directory, own->file_name);
-    }
-    choose_keeping(r, pending_keep_choice(command), model);
-    follow_rule_select(r, model, command->only, command->exclude);
-    r->typed_exclude = mem_strdup(command->exclude);
-    /* A stored rule also gets warnings about the exclusions that it
-     * inherits. */
-    exclude = selection_words(r->words, SELECT_EXCLUDE);
-    r->check = word_check_new(
-        command->only,
-        command_has(command, COMMAND_OPTION_ONCE) ? command->exclude : exclude);
-    free(exclude);
-    r->max = (uint64_t)command->bytes;
-    r->goal =
-        command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
-    r->takes_hidden = (command->options & COMMAND_OPTION_HIDDEN) != 0;
-    r->moved_ms = loop_now_ms(c->loop);
-    follow_rule_note_group(c, group_roster(g)->group);
-    follow_copies_check(r, command);
-    if ((command->options & COMMAND_OPTION_ADOPT) != 0) {
-        follow_run_adopt(r, k);
-    }
-    if ((command->options & COMMAND_OPTION_ONCE) != 0) {
-        copywatch_distrust();
-        r->once = command->request;
-        task_own(c, r->once, cancel, r);
-        look(c, r, (struct rule_look){.begins = true});
-        return;
-    }
-    if (before != NULL) {
-        end_rule(before, 0, NULL);
-    }
-    if (f != NULL) {
-        follow_rule_decline(c, group_roster(g)->group, by, name, false);
-    }
-    follow_rule_store(r);
-    commit_wait_require(c, command->request);
-    follow_answer_expect(r, command->request);
-    r->names_directory = command->path != NULL;
-    show(r);
-    if (r->all->has_seen_places) {
-        follow_run_changes(r);
-    }
-    look(c, r, (struct rule_look){.request = command->request, .begins = true});
-}
-
-static bool needs_fresh_list(const struct command *command)
-{
-    return (command->options & (COMMAND_OPTION_ONCE | COMMAND_OPTION_ADOPT)) !=
-           0;
-}
-
-static void pending_clear(void *pending)
-{
-    struct pending_follow *p = pending;
-
-    follow_continue_clear(p);
-    free(p->usual);
-}
-
-static const struct task_type follow_task = {
-    .size = sizeof(struct pending_follow), .clear = pending_clear};
-
-static void ask_first_list(void *arg);
-
-static void inherit_lines(char **typed, const struct follow_rule *old,
-                          enum selection_kind kind)
-{
-    char *lines = selection_words(old->words, kind), *later = *typed;
-
-    if (lines != NULL) {
-        *typed = later != NULL ? mem_printf("%s\n%s", lines, later)
-                               : mem_strdup(lines);
-        free(later);
-    }
-    free(lines);
-}
-
-/* The new rule inherits the directory, the limits and the selection of the rule
- * that covered the orphan. */
-static void on_continued(struct pending_follow *p, const struct listing *orphan)
-{
-    struct command *command = p->task.command;
-    const struct group *g = group_find(p->task.core, command->group);
-    struct follow_rule *own, *old;
-
-    own = find(p->task.core, g, orphan->by, orphan->name);
-    old = own != NULL ? own : find(p->task.core, g, NULL, NULL);
-    if (old != NULL) {
-        if (command->path == NULL) {
-            command->path = mem_strdup(old->directory);
-        }
-        command->bytes =
-            command->bytes != 0 ? command->bytes : (int64_t)old->max;
-        command->options |= old->takes_hidden ? COMMAND_OPTION_HIDDEN : 0;
-        inherit_lines(&command->only, old, SELECT_ONLY);
-        inherit_lines(&command->exclude, old, SELECT_EXCLUDE);
-        if (old->keeps_deleted && pending_keep_choice(command) == KEEP_UNSET) {
-            command->options |= COMMAND_OPTION_KEEP;
-        }
-    }
-    if (own != NULL && (command->options & COMMAND_OPTION_ONCE) == 0) {
-        follow_rule_delete(own);
-        end_rule(own, 0, NULL);
-    }
-    command->options &= ~COMMAND_OPTION_CONTINUE;
-    ask_first_list(p);
-}
-
-/* A whole group can be followed while its tracker is offline, except with
- * --once or --adopt. */
-static void on_first_list(void *arg, int code, const char *text,
-                          const struct catalog *k)
-{
-    struct pending_follow *p = arg;
-    const struct command *command = p->task.command;
-    struct core *c = p->task.core;
-    const struct group *g = group_find(c, command->group);
-    const struct catalog_file *f = NULL;
-    struct err e = {0};
-
-    if (!task_resume(&p->task, 0, NULL)) {
-        return;
-    }
-    if (code != 0 && (code != P2P_ENOTRACKER || g == NULL ||
-                      command->name != NULL || needs_fresh_list(command))) {
-        core_reply(c, command->request, code, text);
-    } else if (command->name != NULL &&
-               (f = catalog_choose(k, command->name, &e)) == NULL) {
-        core_reply(c, command->request, e.code, e.text);
-    } else if (f != NULL && command_has(command, COMMAND_OPTION_KEEP) &&
-               original_of(c, (struct listing[]){catalog_listing(f)}) != NULL) {
-        core_reply(c, command->request, P2P_EINVAL,
-                   _("--keep is for downloads, and this is an original"));
-    } else if (f != NULL && (command->options & COMMAND_OPTION_CONTINUE) != 0) {
-        follow_continue(p, follows_of(c),
-                        (struct listing[]){catalog_listing(f)}, on_continued);
-        return;
-    } else {
-        filelist_warn_if_old(c->files, command->group, command->request);
-        begin_rule(p, g, k, f);
-    }
-    task_free(&p->task);
-}
-
-static void ask_first_list(void *arg)
-{
-    struct pending_follow *p = arg;
-    const struct command *command = p->task.command;
-
-    if (task_resume(&p->task, 0, NULL)) {
-        (needs_fresh_list(command) ? filelist_ask : filelist_ask_known)(
-            p->task.core->files, command->group, command->name, on_first_list,
-            p);
-    }
-}
-
-void follows_follow(struct core *c, const struct command *command)
-{
-    struct pending_follow *p;
-
-    if (command->group == NULL || command->bytes < 0 || command->number < 0 ||
-        (command->path != NULL && command->path[0] != '/')) {
-        core_reply(c, command->request, P2P_EUSAGE, NULL);
-    } else if ((command->options & COMMAND_OPTION_CONTINUE) != 0 &&
-               command->name == NULL) {
-        core_reply(c, command->request, P2P_EUSAGE,
-                   _("name a group and a file"));
-    } else if (!core_refuse_without_tracker(c, command->request) &&
-               !pending_refuse_options(c, command)) {
-        p = task_new(c, command, &follow_task);
-        p->usual = mem_strdup(core_download_dir(c, command->request));
-        follow_refill(follows_of(c), p->task.command->group,
-                      p->task.command->name, p->task.command->path,
-                      ask_first_list, p);
-    }
-}
-
-/* Whether `unfollow` refers to this rule. The item may no longer be listed, or
- * the command may name it by its label (catalog_label()). */
-static bool is_meant(struct follow_rule *r, const struct command *command)
-{
-    const bool has_group = follow_rule_group(r) != NULL;
-    const struct catalog_file *f;
-
-    if (r->once != 0 || !follow_rule_is_mine(r) ||
-        !text_equal(r->group, command->group)) {
-        return false;
-    }
-    if (r->name == NULL || command->name == NULL) {
-        return command->name == NULL;
-    }
-    f = has_group
-            ? catalog_find(filelist_catalog(r->all->core->files, r->group),
-                           command->name, &(struct err){0})
-            : NULL;
-    return f != NULL
-               ? strcmp(f->by, r->by) == 0 && strcmp(f->name, r->name) == 0
-               : strcmp(r->name, command->name) == 0;
-}
-
-void follows_unfollow(struct core *c, const struct command *command)
-{
-    struct follow_rule *r, *next = TAILQ_FIRST(&follows_of(c)->rules);
-    unsigned count = 0;
-
-    while ((r = next) != NULL) {
-        next = TAILQ_NEXT(r, link);
-        if (is_meant(r, command)) {
-            follow_rule_delete(r);
-            end_rule(r, 0, NULL);
-            count++;
-        }
-    }
-    commit_wait_require(c, command->request);
-    core_reply(c, command->request, count > 0 ? 0 : P2P_ENOENT,
-               count > 0 ? NULL
-               : follows_has_group(c, group_find(c, command->group))
-                   ? _("auto-download is on for its whole group; 'remove' "
-                       "leaves out one file")
-                   : _("you do not follow that; 'follows' lists what you do"));
-}
-
-static void list_rules(void *arg, int code, const char *text,
-                       const struct catalog *k)
-{
-    struct task *r = arg;
-
-    (void)code;
-    (void)text;
-    (void)k;
-    if (task_resume(r, 0, NULL)) {
-        look(r->core, NULL, (struct rule_look){.request = r->command->request});
-        task_free(r);
-    }
-}
-
-/* Wait for a tracker that is not connected yet. Otherwise, right after startup,
- * it would be listed as holding up its rules. */
-void follows_list(struct core *c, const struct command *command)
-{
-    struct follow_rule *r;
-
-    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
-    {
-        if (follow_rule_group(r) != NULL && !route_is_open(c, r->group)) {
-            filelist_ask_known(c->files, r->group, r->name, list_rules,
-                               task_new(c, command, &task_stateless));
-            return;
-        }
-    }
-    look(c, NULL, (struct rule_look){.request = command->request});
-}
-
 bool follows_has_any(const struct core *c)
 {
     struct follow_rule *r;
@@ -906,41 +517,6 @@ bool follows_has_any(const struct core *c)
         }
     }
     return false;
-}
-
-static void decline(struct core *c, const struct index_row *row)
-{
-    if (row != NULL) {
-        follow_rule_decline(c, row->group_id, row->by, row->name, true);
-    }
-}
-
-/* An item counts as declined only while it has no row, so marking it does no
- * harm if the command is then refused. */
-void follows_note_command(struct core *c, const struct command *command)
-{
-    struct index_row *row = NULL;
-    struct follow_rule *r;
-    size_t cursor = 0;
-
-    if (command->kind == COMMAND_LEAVE_GROUP ||
-        command->kind == COMMAND_DELETE_GROUP) {
-        TAILQ_FOREACH(r, &follows_of(c)->rules, link)
-        {
-            r->is_leaving |= follow_rule_group(r) != NULL &&
-                             text_equal(r->group, command->group);
-        }
-    }
-    if ((command->kind == COMMAND_REMOVE || command->kind == COMMAND_FORGET) &&
-        command->name != NULL) {
-        (void)transfer_row_of_command(c, command, &row, &(struct err){0});
-        decline(c, row != NULL && row->role == INDEX_MAIN ? row : NULL);
-        decline(c, pending_control_named(c, command));
-    }
-    while (command->kind == COMMAND_CLEAR &&
-           (row = index_next(c->index, NULL, &cursor)) != NULL) {
-        decline(c, row->is_away || indexrow_is_stopped(row) ? row : NULL);
-    }
 }
 
 void follows_group_lost(struct core *c, const char *group)
@@ -958,10 +534,10 @@ void follows_group_lost(struct core *c, const char *group)
         }
         if (r->is_leaving) {
             follow_rule_delete(r);
-            end_rule(r, 0, NULL);
+            follows_end_rule(r, 0, NULL);
         } else {
             follow_rule_drop_items(r);
-            show(r);
+            follows_show(r);
         }
     }
 }
@@ -975,7 +551,7 @@ static void on_places_seen(void *core)
     if (!c->is_stopping) {
         follows_of(c)->has_seen_places = true;
         /* This refreshes the stored identities of the disks. */
-        look(c, NULL, (struct rule_look){0});
+        follows_look(c, NULL, (struct rule_look){0});
         follows_wake(c);
     }
 }
@@ -1003,8 +579,8 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c),
 void follows_stop(struct core *c)
 {
     while (!TAILQ_EMPTY(&follows_of(c)->rules)) {
-        end_rule(TAILQ_FIRST(&follows_of(c)->rules), P2P_ECANCELED,
-                 _("p2ptui is stopping"));
+        follows_end_rule(TAILQ_FIRST(&follows_of(c)->rules), P2P_ECANCELED,
+                         _("p2ptui is stopping"));
     }
     if (follows_of(c)->store_ms != INT64_MAX) {
         follow_rule_store_clocks(follows_of(c));

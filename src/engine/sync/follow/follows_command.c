@@ -1,0 +1,430 @@
+/* SPDX-License-Identifier: MIT */
+/* The commands `follow`, `unfollow` and `follows`, and what other commands mean
+ * for the rules. follows.c runs the rules that are made here. */
+#include "config.h"
+
+#include "engine/sync/follow/follows.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/commit_wait.h"
+#include "engine/core/state/task.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/local/disk/copywatch.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/place.h"
+#include "engine/local/store/selection.h"
+#include "engine/sync/follow/follow_answer.h"
+#include "engine/sync/follow/follow_continue.h"
+#include "engine/sync/follow/follow_copies.h"
+#include "engine/sync/follow/follow_place.h"
+#include "engine/sync/follow/follow_refill.h"
+#include "engine/sync/follow/follow_run.h"
+#include "engine/sync/follow/follows_internal.h"
+#include "engine/sync/pending/pending_control.h"
+#include "engine/sync/pending/pending.h"
+#include "engine/sync/pending/original.h"
+#include "engine/sync/pending/word_check.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "net/loop.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+static struct follow_rule *find(const struct core *c, const struct group *g,
+                                const char *by, const char *name)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    {
+        if (g != NULL && r->once == 0 && strcmp(r->key, group_key(g)) == 0 &&
+            text_equal(r->by, by) && text_equal(r->name, name)) {
+            return r;
+        }
+    }
+    return NULL;
+}
+
+bool follows_has_group(const struct core *c, const struct group *g)
+{
+    return follows_of(c) != NULL && find(c, g, NULL, NULL) != NULL;
+}
+
+static char *choose_directory(const struct pending_follow *p,
+                              const struct follow_rule *before)
+{
+    char *component, *path;
+    size_t length;
+
+    if (p->task.command->path == NULL && before != NULL) {
+        return mem_strdup(before->directory);
+    }
+    component = follow_place_component(p->task.command->group);
+    path = p->task.command->path != NULL ? mem_strdup(p->task.command->path)
+           : core_is_of_screen(p->task.core, p->task.command->request)
+               ? mem_strdup(p->usual)
+               : mem_printf("%s/%s", p->usual, component);
+    (void)place_resolve_parents(&path);
+    for (length = strlen(path); length > 1 && path[length - 1] == '/';) {
+        path[--length] = '\0';
+    }
+    free(component);
+    return path;
+}
+
+/* Whether `path` is the copy's own path or its parent directory. */
+static bool is_place_of(const char *path, const struct index_row *row)
+{
+    char *place = mem_join(row->directory, row->file_name);
+    const bool is =
+        strcmp(path, row->directory) == 0 || strcmp(path, place) == 0;
+
+    free(place);
+    return is;
+}
+
+/* Apply --keep or --no-keep to the rule and its copies. Without either, the
+ * rule inherits the setting of `model`. */
+static void choose_keeping(struct follow_rule *r, enum keep_choice choice,
+                           const struct follow_rule *model)
+{
+    struct core *c = r->all->core;
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    if (choice == KEEP_UNSET) {
+        r->keeps_deleted = model != NULL && model->keeps_deleted;
+        return;
+    }
+    r->keeps_deleted = choice == KEEP_ON;
+    while ((row = index_next(c->index, r->group, &cursor)) != NULL) {
+        if ((!row->is_original || choice == KEEP_OFF) &&
+            follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            kept_set_choice(profile_db(c->profile), row->copy, choice);
+        }
+    }
+}
+
+static void begin_rule(const struct pending_follow *p, const struct group *g,
+                       const struct catalog *k, const struct catalog_file *f)
+{
+    const struct command *command = p->task.command;
+    struct core *c = p->task.core;
+    const char *by = f != NULL ? f->by : NULL,
+               *name = f != NULL ? f->name : NULL;
+    struct follow_rule *before = find(c, g, by, name);
+    const struct index_row *own =
+        f != NULL ? original_of(c, (struct listing[]){catalog_listing(f)})
+                  : NULL;
+    const struct follow_rule *model =
+        before != NULL ? before : find(c, g, NULL, NULL);
+    char *directory = choose_directory(p, model), *exclude;
+    struct follow_rule *r =
+        follow_rule_new(follows_of(c), group_key(g), group_name(g), by, name);
+
+    r->directory = directory;
+    r->updates_original =
+        f != NULL && text_equal(by, profile_user_id(c->profile));
+    if (own != NULL && (command->path == NULL || is_place_of(directory, own))) {
+        mem_set_string(&r->directory, own->directory);
+    } else if (own != NULL) {
+        r->updates_original = false;
+        core_warn(c, command->request, "own_original", group_name(g),
+                  _("%s/%s is your original: a rule for another directory "
+                    "neither updates nor copies it"),
+                  own->directory, own->file_name);
+    }
+    choose_keeping(r, pending_keep_choice(command), model);
+    follow_rule_select(r, model, command->only, command->exclude);
+    r->typed_exclude = mem_strdup(command->exclude);
+    /* A stored rule also gets warnings about the exclusions that it
+     * inherits. */
+    exclude = selection_words(r->words, SELECT_EXCLUDE);
+    r->check = word_check_new(
+        command->only,
+        command_has(command, COMMAND_OPTION_ONCE) ? command->exclude : exclude);
+    free(exclude);
+    r->max = (uint64_t)command->bytes;
+    r->goal =
+        command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
+    r->takes_hidden = (command->options & COMMAND_OPTION_HIDDEN) != 0;
+    r->moved_ms = loop_now_ms(c->loop);
+    follow_rule_note_group(c, group_roster(g)->group);
+    follow_copies_check(r, command);
+    if ((command->options & COMMAND_OPTION_ADOPT) != 0) {
+        follow_run_adopt(r, k);
+    }
+    if ((command->options & COMMAND_OPTION_ONCE) != 0) {
+        copywatch_distrust();
+        r->once = command->request;
+        task_own(c, r->once, follows_cancel, r);
+        follows_look(c, r, (struct rule_look){.begins = true});
+        return;
+    }
+    if (before != NULL) {
+        follows_end_rule(before, 0, NULL);
+    }
+    if (f != NULL) {
+        follow_rule_decline(c, group_roster(g)->group, by, name, false);
+    }
+    follow_rule_store(r);
+    commit_wait_require(c, command->request);
+    follow_answer_expect(r, command->request);
+    r->names_directory = command->path != NULL;
+    follows_show(r);
+    if (r->all->has_seen_places) {
+        follow_run_changes(r);
+    }
+    follows_look(
+        c, r, (struct rule_look){.request = command->request, .begins = true});
+}
+
+static bool needs_fresh_list(const struct command *command)
+{
+    return (command->options & (COMMAND_OPTION_ONCE | COMMAND_OPTION_ADOPT)) !=
+           0;
+}
+
+static void pending_clear(void *pending)
+{
+    struct pending_follow *p = pending;
+
+    follow_continue_clear(p);
+    free(p->usual);
+}
+
+static const struct task_type follow_task = {
+    .size = sizeof(struct pending_follow), .clear = pending_clear};
+
+static void ask_first_list(void *arg);
+
+static void inherit_lines(char **typed, const struct follow_rule *old,
+                          enum selection_kind kind)
+{
+    char *lines = selection_words(old->words, kind), *later = *typed;
+
+    if (lines != NULL) {
+        *typed = later != NULL ? mem_printf("%s\n%s", lines, later)
+                               : mem_strdup(lines);
+        free(later);
+    }
+    free(lines);
+}
+
+/* The new rule inherits the directory, the limits and the selection of the rule
+ * that covered the orphan. */
+static void on_continued(struct pending_follow *p, const struct listing *orphan)
+{
+    struct command *command = p->task.command;
+    const struct group *g = group_find(p->task.core, command->group);
+    struct follow_rule *own, *old;
+
+    own = find(p->task.core, g, orphan->by, orphan->name);
+    old = own != NULL ? own : find(p->task.core, g, NULL, NULL);
+    if (old != NULL) {
+        if (command->path == NULL) {
+            command->path = mem_strdup(old->directory);
+        }
+        command->bytes =
+            command->bytes != 0 ? command->bytes : (int64_t)old->max;
+        command->options |= old->takes_hidden ? COMMAND_OPTION_HIDDEN : 0;
+        inherit_lines(&command->only, old, SELECT_ONLY);
+        inherit_lines(&command->exclude, old, SELECT_EXCLUDE);
+        if (old->keeps_deleted && pending_keep_choice(command) == KEEP_UNSET) {
+            command->options |= COMMAND_OPTION_KEEP;
+        }
+    }
+    if (own != NULL && (command->options & COMMAND_OPTION_ONCE) == 0) {
+        follow_rule_delete(own);
+        follows_end_rule(own, 0, NULL);
+    }
+    command->options &= ~COMMAND_OPTION_CONTINUE;
+    ask_first_list(p);
+}
+
+/* A whole group can be followed while its tracker is offline, except with
+ * --once or --adopt. */
+static void on_first_list(void *arg, int code, const char *text,
+                          const struct catalog *k)
+{
+    struct pending_follow *p = arg;
+    const struct command *command = p->task.command;
+    struct core *c = p->task.core;
+    const struct group *g = group_find(c, command->group);
+    const struct catalog_file *f = NULL;
+    struct err e = {0};
+
+    if (!task_resume(&p->task, 0, NULL)) {
+        return;
+    }
+    if (code != 0 && (code != P2P_ENOTRACKER || g == NULL ||
+                      command->name != NULL || needs_fresh_list(command))) {
+        core_reply(c, command->request, code, text);
+    } else if (command->name != NULL &&
+               (f = catalog_choose(k, command->name, &e)) == NULL) {
+        core_reply(c, command->request, e.code, e.text);
+    } else if (f != NULL && command_has(command, COMMAND_OPTION_KEEP) &&
+               original_of(c, (struct listing[]){catalog_listing(f)}) != NULL) {
+        core_reply(c, command->request, P2P_EINVAL,
+                   _("--keep is for downloads, and this is an original"));
+    } else if (f != NULL && (command->options & COMMAND_OPTION_CONTINUE) != 0) {
+        follow_continue(p, follows_of(c),
+                        (struct listing[]){catalog_listing(f)}, on_continued);
+        return;
+    } else {
+        filelist_warn_if_old(c->files, command->group, command->request);
+        begin_rule(p, g, k, f);
+    }
+    task_free(&p->task);
+}
+
+static void ask_first_list(void *arg)
+{
+    struct pending_follow *p = arg;
+    const struct command *command = p->task.command;
+
+    if (task_resume(&p->task, 0, NULL)) {
+        (needs_fresh_list(command) ? filelist_ask : filelist_ask_known)(
+            p->task.core->files, command->group, command->name, on_first_list,
+            p);
+    }
+}
+
+void follows_follow(struct core *c, const struct command *command)
+{
+    struct pending_follow *p;
+
+    if (command->group == NULL || command->bytes < 0 || command->number < 0 ||
+        (command->path != NULL && command->path[0] != '/')) {
+        core_reply(c, command->request, P2P_EUSAGE, NULL);
+    } else if ((command->options & COMMAND_OPTION_CONTINUE) != 0 &&
+               command->name == NULL) {
+        core_reply(c, command->request, P2P_EUSAGE,
+                   _("name a group and a file"));
+    } else if (!core_refuse_without_tracker(c, command->request) &&
+               !pending_refuse_options(c, command)) {
+        p = task_new(c, command, &follow_task);
+        p->usual = mem_strdup(core_download_dir(c, command->request));
+        follow_refill(follows_of(c), p->task.command->group,
+                      p->task.command->name, p->task.command->path,
+                      ask_first_list, p);
+    }
+}
+
+/* Whether `unfollow` refers to this rule. The item may no longer be listed, or
+ * the command may name it by its label (catalog_label()). */
+static bool is_meant(struct follow_rule *r, const struct command *command)
+{
+    const bool has_group = follow_rule_group(r) != NULL;
+    const struct catalog_file *f;
+
+    if (r->once != 0 || !follow_rule_is_mine(r) ||
+        !text_equal(r->group, command->group)) {
+        return false;
+    }
+    if (r->name == NULL || command->name == NULL) {
+        return command->name == NULL;
+    }
+    f = has_group
+            ? catalog_find(filelist_catalog(r->all->core->files, r->group),
+                           command->name, &(struct err){0})
+            : NULL;
+    return f != NULL
+               ? strcmp(f->by, r->by) == 0 && strcmp(f->name, r->name) == 0
+               : strcmp(r->name, command->name) == 0;
+}
+
+void follows_unfollow(struct core *c, const struct command *command)
+{
+    struct follow_rule *r, *next = TAILQ_FIRST(&follows_of(c)->rules);
+    unsigned count = 0;
+
+    while ((r = next) != NULL) {
+        next = TAILQ_NEXT(r, link);
+        if (is_meant(r, command)) {
+            follow_rule_delete(r);
+            follows_end_rule(r, 0, NULL);
+            count++;
+        }
+    }
+    commit_wait_require(c, command->request);
+    core_reply(c, command->request, count > 0 ? 0 : P2P_ENOENT,
+               count > 0 ? NULL
+               : follows_has_group(c, group_find(c, command->group))
+                   ? _("auto-download is on for its whole group; 'remove' "
+                       "leaves out one file")
+                   : _("you do not follow that; 'follows' lists what you do"));
+}
+
+static void list_rules(void *arg, int code, const char *text,
+                       const struct catalog *k)
+{
+    struct task *r = arg;
+
+    (void)code;
+    (void)text;
+    (void)k;
+    if (task_resume(r, 0, NULL)) {
+        follows_look(r->core, NULL,
+                     (struct rule_look){.request = r->command->request});
+        task_free(r);
+    }
+}
+
+/* Wait for a tracker that is not connected yet. Otherwise, right after startup,
+ * it would be listed as holding up its rules. */
+void follows_list(struct core *c, const struct command *command)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    {
+        if (follow_rule_group(r) != NULL && !route_is_open(c, r->group)) {
+            filelist_ask_known(c->files, r->group, r->name, list_rules,
+                               task_new(c, command, &task_stateless));
+            return;
+        }
+    }
+    follows_look(c, NULL, (struct rule_look){.request = command->request});
+}
+
+static void decline(struct core *c, const struct index_row *row)
+{
+    if (row != NULL) {
+        follow_rule_decline(c, row->group_id, row->by, row->name, true);
+    }
+}
+
+/* An item counts as declined only while it has no row, so marking it does no
+ * harm if the command is then refused. */
+void follows_note_command(struct core *c, const struct command *command)
+{
+    struct index_row *row = NULL;
+    struct follow_rule *r;
+    size_t cursor = 0;
+
+    if (command->kind == COMMAND_LEAVE_GROUP ||
+        command->kind == COMMAND_DELETE_GROUP) {
+        TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+        {
+            r->is_leaving |= follow_rule_group(r) != NULL &&
+                             text_equal(r->group, command->group);
+        }
+    }
+    if ((command->kind == COMMAND_REMOVE || command->kind == COMMAND_FORGET) &&
+        command->name != NULL) {
+        (void)transfer_row_of_command(c, command, &row, &(struct err){0});
+        decline(c, row != NULL && row->role == INDEX_MAIN ? row : NULL);
+        decline(c, pending_control_named(c, command));
+    }
+    while (command->kind == COMMAND_CLEAR &&
+           (row = index_next(c->index, NULL, &cursor)) != NULL) {
+        decline(c, row->is_away || indexrow_is_stopped(row) ? row : NULL);
+    }
+}
