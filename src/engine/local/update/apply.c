@@ -13,24 +13,19 @@
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/guard.h"
-#include "engine/local/disk/layout.h"
 #include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/disk/open_writers.h"
-#include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/scan/unchanged.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
-#include "engine/local/update/ancestor.h"
 #include "engine/local/update/apply_internal.h"
 #include "engine/local/update/leftovers.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
 #include "engine/local/store/provenance.h"
-#include "engine/local/update/merged_additions.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -41,114 +36,11 @@
 #include "util/spelling.h"
 #include "wire/manifest.h"
 
-/* ---- Entries ------------------------------------------------------------ */
-
-/* Whether entry `i` of `r` is selected. `unchosen` is the result of
- * item_unchosen_extras(). */
-static bool is_chosen(const struct item_record *r,
-                      const struct bitfield *unchosen, const struct planfile *f,
-                      size_t i)
-{
-    return i < r->manifest->file_count
-               ? choice_has(r->chosen, i)
-               : !bitfield_test(unchosen,
-                                (uint32_t)(i - r->manifest->file_count)) &&
-                     (f->is_directory || !layout_omits_links(r->layout));
-}
+/* ---- What is here ------------------------------------------------------- */
 
 static bool is_file(const struct planfile *f)
 {
     return f->link == NULL && !f->is_directory;
-}
-
-static bool is_spared(const struct planner *p, const struct planfile *f)
-{
-    return p->t->spared != NULL && map_get_text(p->t->spared, f->path) != NULL;
-}
-
-static void hold(struct planner *p, const struct planfile *f)
-{
-    struct node *h = &p->held[p->held_count++];
-
-    apply_let_go(p, f->path);
-    h->f = *f;
-    map_put_text(p->paths, f->path, h);
-}
-
-static void put_in_place(struct planner *p, size_t i,
-                         const struct storage_stamp *stamp)
-{
-    if (i < p->t->new->manifest->file_count) {
-        bitfield_clear(p->out->missing, (uint32_t)i);
-        (void)bitfield_set(p->out->in_place, (uint32_t)i);
-        p->out->stamps[i] = *stamp;
-    }
-}
-
-/* Whether the stored stamp of file `i` vouches for its content. Stamps are
- * taken again after a file has changed, so its pieces must also be `good`. */
-static bool has_proof(const struct item_record *r, size_t i)
-{
-    return r->stamps != NULL && r->stamps[i].ctime_ns != 0 &&
-           r->stamps[i].inode != 0 && choice_has(r->chosen, i) &&
-           r->stamps[i].size == r->manifest->files[i].size &&
-           (r->good == NULL ||
-            choice_is_whole(&r->manifest->files[i], r->good));
-}
-
-static bool has_stamp(const struct planner *p, const struct item_record *r,
-                      size_t i, struct storage_stamp *now)
-{
-    const bool is_vouched = bitfield_test(p->vouched, (uint32_t)i);
-    struct planfile f = planfile_describe(r, r->file_name, i);
-    bool has;
-
-    *now = f.stamp = r->stamps[i];
-    has = map_get_text(p->paths, f.path) == NULL &&
-          (is_vouched || planfile_has_stamp(&p->home, &f, now));
-    planfile_close(&f);
-    return has;
-}
-
-static bool is_same_entry(const struct manifest_file *a,
-                          const struct manifest_file *b)
-{
-    return a->size == b->size && a->mtime == b->mtime &&
-           a->is_executable == b->is_executable &&
-           memcmp(a->root, b->root, sizeof a->root) == 0;
-}
-
-/* The fast path for a file that is the same in both versions and unchanged on
- * disk, as most are. It counts as in place at once, and gets no nodes. Returns
- * false if file `i` of `old` is no such file. */
-static bool take_unchanged(struct planner *p, const struct item_record *old,
-                           size_t i)
-{
-    const struct item_record *r = p->t->new;
-    const struct manifest *m = r->manifest;
-    const struct manifest_file *f = &old->manifest->files[i];
-    const char *local = layout_file(old->layout, old->manifest, i);
-    struct storage_stamp now;
-
-    while (p->next < m->file_count &&
-           strcmp(m->files[p->next].path, f->path) != 0 &&
-           manifest_compare_paths(m->files[p->next].path, f->path) < 0) {
-        p->next++;
-    }
-    if (p->next == m->file_count || buf_length(&p->done) > 0 ||
-        !m->is_directory || !old->manifest->is_directory ||
-        !is_same_entry(f, &m->files[p->next]) || !has_proof(old, i) ||
-        !choice_has(r->chosen, p->next) ||
-        map_get(p->databases, local, sidecar_stem(local)) != NULL ||
-        strcmp(local, layout_file(r->layout, m, p->next)) != 0) {
-        return false;
-    }
-    if (!has_stamp(p, old, i, &now)) {
-        return false;
-    }
-    (void)bitfield_set(p->unchanged, (uint32_t)p->next);
-    put_in_place(p, p->next++, &now);
-    return true;
 }
 
 static bool needs_step(const struct node *w)
@@ -160,124 +52,6 @@ static bool is_repair(const struct planner *p)
 {
     return p->t->new->mode == ITEM_REPAIR;
 }
-
-/* The path of a stored step under the folder's present name, since the folder
- * may have been renamed after that step. The caller frees it. */
-static char *present_path(const struct planner *p, const char *path)
-{
-    return mem_printf("%s%s", p->t->old->file_name, strchrnul(path, '/'));
-}
-
-/* Whether inotify's events may stand in for a stat() of each file. That is done
- * only when a follow rule updates a large download, and only for the files that
- * the update leaves alone. */
-static bool may_trust_events(const struct planner *p)
-{
-    const struct apply_task *t = p->t;
-    const bool is_large =
-        t->old->complete && t->old->manifest->file_count >= UNCHANGED_FILES_MIN;
-
-    return t->new->mode == ITEM_FOLLOW &&
-           !t->new->is_original &&is_large &&buf_length(&p->done) == 0 &&
-           p->home.has_ctimes;
-}
-
-/* Build the held nodes: the user's merged additions, the entries of the old
- * version, and then the changes that earlier plans have made. */
-static void load_held(struct planner *p)
-{
-    struct item_record *ancestor =
-        apply_is_turn(p)
-            ? ancestor_find(p->t->db, p->t->old, p->t->new->manifest)
-            : NULL;
-    const struct item_record *r = ancestor != NULL ? ancestor : p->t->old;
-    const struct manifest *m = r->manifest;
-    struct unpack u = {buf_head(&p->done), buf_length(&p->done), false};
-    struct planfile *own;
-    const size_t own_count = merged_additions_find(
-        &(struct merged_additions_update){p->t->db, r, p->t->new}, &p->home,
-        &own);
-    size_t count = m->file_count + m->extra_count + own_count;
-    struct bitfield *unchosen = item_unchosen_extras(r);
-    struct plan_step s;
-
-    for (struct unpack all = u; planfile_unpack(&all, &s);) {
-        count++;
-    }
-    apply_find_databases(p, r);
-    apply_find_databases(p, p->t->new);
-    p->held = mem_calloc(count + 1, sizeof *p->held);
-    for (size_t i = 0; i < own_count; i++) {
-        hold(p, &own[i]);
-    }
-    free(own);
-    p->own_count = own_count;
-    p->vouched = bitfield_new((uint32_t)m->file_count);
-    if (may_trust_events(p)) {
-        (void)unchanged_find(r, p->vouched);
-    }
-    for (size_t i = 0; i < m->file_count + m->extra_count; i++) {
-        struct planfile f;
-
-        if (i < m->file_count && take_unchanged(p, r, i)) {
-            continue;
-        }
-        f = planfile_describe(r, r->file_name, i);
-        if (i < m->file_count && r->stamps != NULL &&
-            (r->good == NULL || r->stamps[i].inode == 0 ||
-             choice_is_whole(&m->files[i], r->good))) {
-            f.stamp = r->stamps[i];
-        } else if (i < m->file_count && r->stamps != NULL &&
-                   r->stamps[i].inode != 0 && p->t->new->mode == ITEM_MEND) {
-            f.stamp = r->stamps[i];
-            /* A corrupt file is to be replaced. With a stamp and no root, it
-             * counts as an older content of ours. */
-            memset(f.root, 0, sizeof f.root);
-        }
-        if (is_chosen(r, unchosen, &f, i) && !is_spared(p, &f)) {
-            hold(p, &f);
-        } else {
-            planfile_close(&f);
-        }
-    }
-    while (planfile_unpack(&u, &s)) {
-        if (s.action == PLAN_REMOVE || s.action == PLAN_LEAVE ||
-            s.action == PLAN_KEEP) {
-            char *path = present_path(p, s.old.path);
-
-            apply_let_go(p, path);
-            free(path);
-        } else if (s.action != PLAN_KEPT) {
-            s.new.path = s.new.own_path = present_path(p, s.new.path);
-            s.new.link = s.new.own_link = mem_strdup(s.new.link);
-            hold(p, &s.new);
-        }
-    }
-    bitfield_free(unchosen);
-    item_record_free(ancestor);
-}
-
-/* Load the list of kept files. After a crash a path may be both held and kept;
- * it counts as kept if both have the same root. */
-static int load_kept(struct planner *p)
-{
-    item_copy_key(p->t->old, p->copy);
-    p->keeps = !apply_is_revert(p) && kept_choice(p->t->db, p->copy) == KEEP_ON;
-    if (kept_load(p->t->db, p->copy, p->kept) < 0) {
-        return err_set(p->e, P2P_EIO, _("cannot read %s"), "profile.db");
-    }
-    for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
-        if (h->fate == FATE_OPEN && apply_is_kept(p, h->f.path, h->f.root)) {
-            apply_let_go(p, h->f.path);
-        } else if (h->fate == FATE_OPEN) {
-            apply_unkeep(p, h->f.path);
-        }
-    }
-    apply_let_go_excluded(p, p->t->old);
-    return 0;
-}
-
-/* ---- What is here ------------------------------------------------------- */
 
 static void add_step(struct planner *p, struct plan_step s,
                      const struct node *w, const struct node *source)
@@ -328,7 +102,7 @@ static bool is_wanted(struct planner *p, size_t i)
     const struct node *w = &p->wanted[i];
     struct stat status;
 
-    if (is_chosen(p->t->new, p->unchosen_extras, &w->f, i)) {
+    if (apply_is_chosen(p->t->new, p->unchosen_extras, &w->f, i)) {
         return true;
     }
     if (w->old == NULL || !is_file(&w->f) ||
@@ -375,7 +149,7 @@ static int settle_path(struct planner *p, size_t i)
         w->old->fate = FATE_STAYS;
     }
     if (w->is_settled && state == PLANFILE_FITS) {
-        put_in_place(p, i, &w->f.stamp);
+        apply_put_in_place(p, i, &w->f.stamp);
         add_step(p, (struct plan_step){.action = PLAN_ADJUST}, w, w->old);
     }
     return state < 0 ? state : 0;
@@ -451,7 +225,7 @@ static void adopt_kept(struct planner *p, size_t i)
                                 &now) == PLANFILE_FITS) {
         w->is_settled = true;
         w->f.stamp = now;
-        put_in_place(p, i, &now);
+        apply_put_in_place(p, i, &now);
         planfile_pack(&p->steps,
                       &(struct plan_step){.action = PLAN_ADJUST,
                                           .new = w->f,
@@ -487,7 +261,7 @@ static int find_content(struct planner *p, size_t i)
     }
     rv = apply_examine(p, &w->f, STAMP_PROVEN, &now);
     if (rv == PLANFILE_FITS) {
-        put_in_place(p, i, &now);
+        apply_put_in_place(p, i, &now);
         apply_let_go(p, w->f.path);
     }
     return rv < 0 ? rv : 0;
@@ -503,7 +277,7 @@ static int survey(struct planner *p)
     p->wanted = mem_calloc(p->wanted_count + 1, sizeof *p->wanted);
     for (size_t i = 0; (i = apply_next_node(p, i)) < p->wanted_count; i++) {
         p->wanted[i].f = planfile_describe(r, r->file_name, i);
-        p->wanted[i].is_settled = is_spared(p, &p->wanted[i].f);
+        p->wanted[i].is_settled = apply_is_spared(p, &p->wanted[i].f);
         p->wanted[i].old = map_get_text(p->paths, p->wanted[i].f.path);
     }
     apply_settle_databases(p);
@@ -807,7 +581,7 @@ static int take_results(struct planner *p)
             continue;
         }
         if (s.new.path != NULL && buf_length(&p->done) - u.left > earlier) {
-            put_in_place(p, s.file, &s.new.stamp);
+            apply_put_in_place(p, s.file, &s.new.stamp);
         }
         p->out->removed += s.is_reported;
         planfile_pack(&p->steps, &s);
@@ -918,8 +692,8 @@ static int begin(struct planner *p)
     rv = rv == 0 ? plan_load_done(t->db, t->old, &p->done, p->e) : rv;
     rv = rv == 0 ? open_home(p) : rv;
     p->home.cache = &cache;
-    load_held(p);
-    rv = rv == 0 ? load_kept(p) : rv;
+    apply_load_held(p);
+    rv = rv == 0 ? apply_load_kept(p) : rv;
     rv = rv == 0 ? apply_check_top(p) : rv;
     rv = rv == 0 ? survey(p) : rv;
     rv = rv == 0 ? check_still_here(p) : rv;

@@ -156,4 +156,28 @@ void apply_keep_deleted(struct planner *p, struct buf *steps, bool is_whole);
  * again or are gone from the disk. */
 void apply_update_kept(struct planner *p);
 
+/* ---- apply_held.c: what we have put on disk ---- */
+
+/* Build the held nodes: the user's merged additions, the entries of the old
+ * version, and then the changes that earlier plans have made. */
+void apply_load_held(struct planner *p);
+
+/* Load the list of kept files. After a crash a path may be both held and kept;
+ * it counts as kept if both have the same root. Returns 0 or P2P_EIO. */
+int apply_load_kept(struct planner *p);
+
+/* Whether entry `i` of `r` is selected. `unchosen` is the result of
+ * item_unchosen_extras(). */
+bool apply_is_chosen(const struct item_record *r,
+                     const struct bitfield *unchosen, const struct planfile *f,
+                     size_t i);
+
+/* Whether the task names `f` as a path to leave alone. */
+bool apply_is_spared(const struct planner *p, const struct planfile *f);
+
+/* Record in the result that wanted entry `i`, if it is a file, is on disk with
+ * this stamp. */
+void apply_put_in_place(struct planner *p, size_t i,
+                        const struct storage_stamp *stamp);
+
 #endif /* P2P_ENGINE_APPLY_INTERNAL_H */
