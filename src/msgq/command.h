@@ -229,6 +229,8 @@ enum {
 #define COMMAND_OPTION_DHT_ALWAYS  (1LL << 37) /* HOST_START: consent to net.dht = always */
 #define COMMAND_OPTION_PREVIEW     (1LL << 38) /* UPLOAD_FILE: only name its secrets */
 #define COMMAND_OPTION_SECRETS     (1LL << 39) /* UPLOAD_FILE: the TUI need not ask about them */
+/* The bit of EXACT, which an engine of another release expects for this too. */
+#define COMMAND_OPTION_AS_SETTING  (1LL << 8)  /* LIMIT_*: edit the first limit for all */
 /* clang-format on */
 
 /* In `secret`: the first of several lines, this mark, and all of them. The
@@ -275,7 +277,6 @@ static inline bool command_has(const struct command *c, int64_t option)
 enum { COMMAND_FRONT_SHIFT = 32, COMMAND_FRONTS_MAX = 64 };
 
 /* Fields of struct command, without kind and request (rowfield.h). */
-struct rowfield;
 const struct rowfield *command_fields(void);
 
 /* Does it only wait for something that a new engine goes on with? */

@@ -88,7 +88,7 @@ static struct command *command_for(const struct ui *ui, enum speed_direction d)
         command_new(d == SPEED_UP ? COMMAND_LIMIT_UP : COMMAND_LIMIT_DOWN, 0);
     char hours[SPEED_TEXT];
 
-    c->options = COMMAND_OPTION_EXACT; /* this limit, and no other */
+    c->options = COMMAND_OPTION_AS_SETTING;
     c->number = (int64_t)ui->limits.now[d].rate;
     c->text = mem_strdup(speed_hours(&ui->limits.now[d], hours));
     return c;

@@ -70,7 +70,7 @@ static void finish(struct limitcmd *k, int code, const char *why)
         }
     }
     if (limits_put(l, &k->rule,
-                   command_has(k->task.command, COMMAND_OPTION_EXACT),
+                   command_has(k->task.command, COMMAND_OPTION_AS_SETTING),
                    &e) < 0) {
         task_end(&k->task, e.code, e.text);
         return;
