@@ -982,6 +982,15 @@ const struct manifest_file *manifest_piece(const struct manifest *m,
     return f;
 }
 
+uint32_t manifest_piece_size(const struct manifest *m, uint32_t piece)
+{
+    uint64_t offset;
+    uint32_t length;
+
+    (void)manifest_piece(m, piece, &offset, &length);
+    return length;
+}
+
 const uint8_t *manifest_piece_hash(const struct manifest *m, uint32_t piece)
 {
     const struct manifest_file *f;

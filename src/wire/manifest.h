@@ -289,6 +289,9 @@ const struct manifest_file *manifest_piece(const struct manifest *m,
                                            uint32_t piece, uint64_t *offset,
                                            uint32_t *length);
 
+/* Returns only the length that manifest_piece() gives. */
+uint32_t manifest_piece_size(const struct manifest *m, uint32_t piece);
+
 /* Expected hash of a piece (from layer or root). Never NULL. */
 const uint8_t *manifest_piece_hash(const struct manifest *m, uint32_t piece);
 

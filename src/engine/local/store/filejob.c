@@ -737,15 +737,6 @@ static void check_done(void *arg)
     verify_advance(v);
 }
 
-static uint32_t piece_size(const struct manifest *m, uint32_t piece)
-{
-    uint64_t offset;
-    uint32_t length;
-
-    (void)manifest_piece(m, piece, &offset, &length);
-    return length;
-}
-
 static void submit_check(struct filejob_verify *v)
 {
     struct piece_check *k = mem_calloc(1, sizeof *k);
@@ -762,7 +753,7 @@ static void submit_check(struct filejob_verify *v)
     k->content = content_ref(v->content);
     k->piece = v->next;
     v->next = bitfield_next_clear(v->good, v->next + 1);
-    k->length = piece_size(content_manifest(v->content), k->piece);
+    k->length = manifest_piece_size(content_manifest(v->content), k->piece);
     v->pending++;
     disk_submit(v->port, &job);
 }
@@ -807,7 +798,7 @@ filejob_verify_start(struct disk_port *port, struct content *content,
     bitfield_copy(v->good, known);
     for (uint32_t i = bitfield_next_set(known, 0); i != BITFIELD_NONE;
          i = bitfield_next_set(known, i + 1)) {
-        v->done += piece_size(m, i);
+        v->done += manifest_piece_size(m, i);
     }
     v->ops = ops;
     v->arg = arg;

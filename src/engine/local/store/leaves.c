@@ -33,11 +33,7 @@ uint64_t leaves_place(uint32_t piece_length, uint32_t piece)
 
 static uint32_t count_of(const struct manifest *m, uint32_t piece)
 {
-    uint64_t offset;
-    uint32_t length;
-
-    (void)manifest_piece(m, piece, &offset, &length);
-    return (length - 1) / MERKLE_BLOCK + 1;
+    return (manifest_piece_size(m, piece) - 1) / MERKLE_BLOCK + 1;
 }
 
 bool leaves_are_kept(uint64_t file_size)

@@ -88,8 +88,7 @@ int fill_some(struct content *c, uint32_t *next, struct bitfield *filled,
     struct bitfield *missing = bitfield_new(s->m->piece_count);
     uint8_t(*leaves)[32] =
         mem_calloc(s->m->piece_length / MANIFEST_BLOCK, sizeof *leaves);
-    uint64_t bytes = 0, offset;
-    uint32_t length;
+    uint64_t bytes = 0;
     int rv = 0;
 
     bitfield_set_all(missing);
@@ -101,9 +100,8 @@ int fill_some(struct content *c, uint32_t *next, struct bitfield *filled,
          *next = bitfield_next_set(missing, *next + 1)) {
         rv = copy_piece(s, *next, leaves, e);
         if (rv > 0) {
-            (void)manifest_piece(s->m, *next, &offset, &length);
             (void)bitfield_set(filled, *next);
-            bytes += length + PIECE_COST;
+            bytes += manifest_piece_size(s->m, *next) + PIECE_COST;
         }
     }
     if (rv >= 0 && bitfield_count(filled) == bitfield_count(missing)) {

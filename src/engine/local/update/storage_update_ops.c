@@ -199,10 +199,8 @@ static bool has_foreign_piece(struct storage *s, const struct manifest_file *f)
     bool fits = true;
 
     for (uint32_t i = 0; i < f->piece_count && fits; i++) {
-        uint64_t offset;
-        uint32_t length;
+        const uint32_t length = manifest_piece_size(s->m, f->first_piece + i);
 
-        (void)manifest_piece(s->m, f->first_piece + i, &offset, &length);
         fits =
             storage_hash_piece(s, f->first_piece + i, leaves, &fits, NULL) ==
                 0 &&

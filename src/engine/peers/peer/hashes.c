@@ -81,11 +81,7 @@ static struct hash_tree tree_of(const struct manifest *m,
 
 uint32_t hashes_block_count(const struct manifest *m, uint32_t piece)
 {
-    uint64_t offset;
-    uint32_t length;
-
-    (void)manifest_piece(m, piece, &offset, &length);
-    return (uint32_t)blocks_of(length);
+    return (uint32_t)blocks_of(manifest_piece_size(m, piece));
 }
 
 uint32_t hashes_request_count(const struct manifest *m, uint32_t piece)
@@ -363,11 +359,9 @@ int hashes_answer_now(struct hashes *h, const struct peermsg_hash_request *r,
 static bool fits_leaf(const struct cache *c, uint32_t block,
                       const struct iovec *data)
 {
-    uint64_t offset;
-    uint32_t length;
+    uint32_t length = manifest_piece_size(c->h->m, c->piece);
     merkle_hash leaf;
 
-    (void)manifest_piece(c->h->m, c->piece, &offset, &length);
     length =
         block + 1 < c->count ? MANIFEST_BLOCK : length - block * MANIFEST_BLOCK;
     if (block >= c->count || data->iov_len < length) {

@@ -763,18 +763,14 @@ bool upload_is_idle(const struct upload *u)
 
 bool upload_is_between(const struct upload *u)
 {
-    uint64_t offset;
-    uint32_t length;
-
     if (u->last.length == 0) {
         return true;
     }
     if (u->count > 0) {
         return u->queue[u->head].piece != u->last.piece;
     }
-    (void)manifest_piece(content_manifest(u->content), u->last.piece, &offset,
-                         &length);
-    return u->last.begin + u->last.length >= length;
+    return u->last.begin + u->last.length >=
+           manifest_piece_size(content_manifest(u->content), u->last.piece);
 }
 
 uint32_t upload_piece(const struct upload *u)

@@ -35,11 +35,7 @@ static const struct intake_ops intake_calls;
 
 static uint32_t piece_size(const void *arg, uint32_t piece)
 {
-    uint64_t offset;
-    uint32_t length;
-
-    (void)manifest_piece(arg, piece, &offset, &length);
-    return length;
+    return manifest_piece_size(arg, piece);
 }
 
 static bool has_block(const void *swarm, uint32_t piece, uint32_t block)
@@ -655,7 +651,7 @@ static void on_bad_piece(void *arg, uint32_t piece, uint32_t giver)
 {
     struct swarm *s = arg;
 
-    s->wasted += piece_size(s->m, piece);
+    s->wasted += manifest_piece_size(s->m, piece);
     count_bad(s, piece, giver);
     picker_failed_piece(s->picker, piece);
     s->above->blame(s, giver, piece);

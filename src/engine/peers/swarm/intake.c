@@ -227,18 +227,16 @@ bool intake_has(const struct intake *in, uint32_t piece)
 bool intake_start(struct intake *in, uint32_t piece)
 {
     struct intake_piece *ld = find(in, piece);
-    uint64_t offset;
-    uint32_t size, blocks, runs;
+    uint32_t blocks, runs;
 
     if (ld != NULL) {
         return false;
     }
-    (void)manifest_piece(in->m, piece, &offset, &size);
     blocks = hashes_block_count(in->m, piece);
     runs = (blocks + RUN_BLOCKS - 1) / RUN_BLOCKS;
     ld = mem_calloc(1, sizeof *ld + runs * sizeof ld->runs[0]);
     ld->piece = piece;
-    ld->size = size;
+    ld->size = manifest_piece_size(in->m, piece);
     ld->blocks = blocks;
     ld->run_count = runs;
     for (uint32_t i = 0; i < runs; i++) {

@@ -44,9 +44,8 @@ static void make_due(struct reuse *r, uint32_t piece)
 
 static void set_waiting(struct swarm *s, uint32_t piece, bool waits)
 {
-    uint32_t length = 0;
+    const uint32_t length = manifest_piece_size(s->m, piece);
 
-    (void)manifest_piece(s->m, piece, &(uint64_t){0}, &length);
     if (waits) {
         (void)bitfield_set(s->reuse->waiting, piece);
         s->reuse->waiting_bytes += length;

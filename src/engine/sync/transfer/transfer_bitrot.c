@@ -45,8 +45,7 @@ static void find_root(const struct bitrot_job *j, const struct manifest_file *f,
     int rv = 0;
 
     for (uint32_t i = 0; i < f->piece_count && rv == 0; i++) {
-        uint32_t piece = f->first_piece + i, length;
-        uint64_t offset;
+        uint32_t piece = f->first_piece + i;
         bool matches = bitfield_test(j->good, piece);
 
         if (!matches) {
@@ -56,7 +55,8 @@ static void find_root(const struct bitrot_job *j, const struct manifest_file *f,
         if (matches) {
             memcpy(pieces[i], manifest_piece_hash(m, piece), sizeof pieces[i]);
         } else {
-            (void)manifest_piece(m, piece, &offset, &length);
+            const uint32_t length = manifest_piece_size(m, piece);
+
             merkle_piece_root(leaves, (length - 1) / MERKLE_BLOCK + 1, f->size,
                               m->piece_length, pieces[i]);
         }

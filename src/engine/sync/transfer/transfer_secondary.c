@@ -386,10 +386,8 @@ static void take_pieces(struct transfer *t, const struct bitfield *filled)
 {
     for (uint32_t i = bitfield_next_set(filled, 0); i != BITFIELD_NONE;
          i = bitfield_next_set(filled, i + 1)) {
-        uint64_t offset;
-        uint32_t length;
+        const uint32_t length = manifest_piece_size(t->record->manifest, i);
 
-        (void)manifest_piece(t->record->manifest, i, &offset, &length);
         (void)bitfield_set(content_verified(t->content), i);
         transfer_receipt_given(t, i, NULL, length);
     }
