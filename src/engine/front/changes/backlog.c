@@ -33,6 +33,7 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/buf.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -237,13 +238,10 @@ static void name_all(struct flush *f, const char *top, struct leftout *l,
 
 static void check_inherited(struct flush *f, const struct item_record *r)
 {
-    char *own = mem_join(f->place, EXCLUSION_FILE);
-
-    if (access(own, F_OK) < 0) {
+    if (!fd_exists_in(f->place, EXCLUSION_FILE)) {
         f->refusal = sharing_ignore_describe_inherited(
             f->db, r->group, r->manifest->true_name, f->place);
     }
-    free(own);
 }
 
 static void compare_work(void *flush)

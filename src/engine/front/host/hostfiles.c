@@ -32,6 +32,10 @@
 #include "util/units.h"
 #include "util/userunit.h"
 
+/* Paths below the state directory. */
+static const char mark_file[] = "hosting";
+static const char name_file[] = "tracker/dht-name";
+
 #define HOSTFILES_PROGRAM "p2p-tracker"
 #define HOSTFILES_RELAY "1M" /* a second: a part of a home's uplink */
 
@@ -62,16 +66,6 @@ static char *config_path(const struct core *c)
     return mem_printf("%s/tracker/p2p-tracker.conf", c->state_dir);
 }
 
-static char *mark_path(const struct core *c)
-{
-    return mem_printf("%s/hosting", c->state_dir);
-}
-
-static char *name_path(const struct core *c)
-{
-    return mem_printf("%s/tracker/dht-name", c->state_dir);
-}
-
 static int complain(int rv, const char *path, struct err *e)
 {
     return rv < 0 ? err_set(e, rv, "%s: %s", path, _(err_file_text(rv))) : rv;
@@ -79,11 +73,7 @@ static int complain(int rv, const char *path, struct err *e)
 
 bool hostfiles_is_wanted(const struct core *c)
 {
-    char *path = mark_path(c);
-    bool is_there = access(path, F_OK) == 0;
-
-    free(path);
-    return is_there;
+    return fd_exists_in(c->state_dir, mark_file);
 }
 
 void hostfiles_read_pin(const struct core *c, char *pin)
@@ -105,7 +95,7 @@ void hostfiles_read_pin(const struct core *c, char *pin)
 
 int hostfiles_want(const struct core *c, bool is_wanted, struct err *e)
 {
-    char *path = mark_path(c);
+    char *path = mem_join(c->state_dir, mark_file);
     int rv = 0;
 
     if (is_wanted) {
@@ -342,16 +332,12 @@ int hostfiles_set_relay(const struct core *c, const char *speed, uint64_t *rate,
 
 bool hostfiles_has_name(const struct core *c)
 {
-    char *path = name_path(c);
-    const bool has = access(path, F_OK) == 0;
-
-    free(path);
-    return has;
+    return fd_exists_in(c->state_dir, name_file);
 }
 
 int hostfiles_drop_name(const struct core *c, struct err *e)
 {
-    char *path = name_path(c), *dir = hostfiles_dir(c);
+    char *path = mem_join(c->state_dir, name_file), *dir = hostfiles_dir(c);
     int rv = complain(unlink(path) == 0 ? 0 : err_from_errno(errno), path, e);
 
     if (rv == 0) {

@@ -4,7 +4,6 @@
 #include "engine/group/history/groupnote.h"
 
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "engine/core/state/core.h"
 #include "engine/core/state/commit_wait.h"
@@ -14,19 +13,11 @@
 #include "engine/local/profile/groupfile.h"
 #include "engine/local/profile/profile.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
-
-static bool has_lost_rows(const struct profile *p)
-{
-    char *path = mem_printf("%s/profile.db.damaged", profile_dir(p));
-    bool is_there = access(path, F_OK) == 0;
-
-    free(path);
-    return is_there;
-}
 
 json_t *group_load_notes(const struct profile *p, const char *key,
                          struct err *e)
@@ -35,7 +26,7 @@ json_t *group_load_notes(const struct profile *p, const char *key,
     json_t *notes = jsonrow_get(profile_db(p), PROFILEDB_NOTES, key, &rv);
 
     if (rv == P2P_ENOENT
-            ? has_lost_rows(p)
+            ? fd_exists_in(profile_dir(p), "profile.db.damaged")
             : rv < 0 || json_object_get(notes, GROUPNOTE_DAMAGED) != NULL) {
         err_set(e, P2P_EIO, _("%s/profile.db: the notes of %s are lost"),
                 profile_dir(p), key);

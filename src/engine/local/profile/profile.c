@@ -72,15 +72,6 @@ static int check_private(const char *dir, struct err *e)
     return 0;
 }
 
-static bool has_file(const struct profile *p, const char *name)
-{
-    char *path = path_of(p, name);
-    bool is_there = access(path, F_OK) == 0;
-
-    free(path);
-    return is_there;
-}
-
 static bool is_saved(const struct profile *p, const char *name,
                      const void *data, size_t size)
 {
@@ -213,7 +204,7 @@ static int check_format(const struct profile *p, struct err *e)
     }
     /* Beside a database, a 1 is a flipped bit. */
     if (profiledb_read_format(p->dir) == UNRELEASED_FORMAT &&
-        !has_file(p, "profile.db")) {
+        !fd_exists_in(p->dir, "profile.db")) {
         return err_set(e, P2P_ENOTSUP,
                        _("the profile in %s was written by a version that was "
                          "never released: open it once with p2ptui 0.2, or "
@@ -281,7 +272,7 @@ static void load_pins(struct profile *p)
 /* One that has vanished is reported like one that was emptied. */
 static int open_db(struct profile *p, struct err *e)
 {
-    bool is_missing = !has_file(p, "profile.db");
+    bool is_missing = !fd_exists_in(p->dir, "profile.db");
     char *path = path_of(p, "profile.db");
 
     p->is_db_new =
