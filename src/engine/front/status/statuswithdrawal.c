@@ -19,8 +19,6 @@
 #include "util/spelling.h"
 #include "util/text.h"
 
-enum { DAY_S = 86400 };
-
 struct withdrawn_file {
     const struct index_row *row;
     int64_t time;
@@ -69,7 +67,7 @@ static size_t find_old(struct core *c, const struct map *times,
             row->is_withdrawn ? map_get(times, row->copy, INDEX_HASH) : NULL;
 
         if (time != NULL && *time > expired &&
-            row->stamp.mtime_ns / 1000000000 < *time - MASSCHANGE_OLD_S &&
+            masschange_is_old(row->stamp.mtime_ns / 1000000000, *time) &&
             follow_status_covers(c, row) &&
             !statuswithdrawal_is_back(c, group, row->name)) {
             out[count++] = (struct withdrawn_file){row, *time};
@@ -88,18 +86,18 @@ static size_t drop_renamed(struct core *c, const char *group,
     size_t cursor = 0, left = 0;
 
     while ((row = index_next(c->index, group, &cursor)) != NULL) {
-        const int64_t key[] = {(int64_t)row->size, row->stamp.mtime_ns};
-        const struct index_row *twin = map_get(listed, key, sizeof key);
+        const struct mass_identity key = {row->size, row->stamp.mtime_ns};
+        const struct index_row *twin = map_get(listed, &key, sizeof key);
 
         if (!row->is_withdrawn &&
             (twin == NULL || twin->serial < row->serial)) {
-            (void)map_put(listed, key, sizeof key, row);
+            (void)map_put(listed, &key, sizeof key, row);
         }
     }
     for (size_t i = 0; i < count; i++) {
         const struct index_row *old = files[i].row;
-        const int64_t key[] = {(int64_t)old->size, old->stamp.mtime_ns};
-        const struct index_row *twin = map_get(listed, key, sizeof key);
+        const struct mass_identity key = {old->size, old->stamp.mtime_ns};
+        const struct index_row *twin = map_get(listed, &key, sizeof key);
 
         if (twin == NULL || (int64_t)twin->serial <= old->finished) {
             files[left++] = files[i];
@@ -156,8 +154,8 @@ void statuswithdrawal_add(struct core *c, const struct map *times,
     for (end = count; end >= MASSCHANGE_MANY; end--) {
         size_t begin = end;
 
-        while (begin > 0 &&
-               files[end - 1].time - files[begin - 1].time <= DAY_S) {
+        while (begin > 0 && files[end - 1].time - files[begin - 1].time <=
+                                MASSCHANGE_DAY_S) {
             begin--;
         }
         if (end - begin >= MASSCHANGE_MANY) {

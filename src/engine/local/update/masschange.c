@@ -27,8 +27,8 @@
 enum {
     LOST_MIN = 5,    /* files; fewer are ordinary work in any folder */
     OVERHEAD = 1024, /* bytes that encryption may add to a file */
-    DAY_S = 86400,
-    HELD_S = 90 * DAY_S,
+    OLD_S = 7 * 86400,
+    HELD_S = 90 * 86400,
     /* Stop looking further back once the losses add up to this many times the
      * number of files. No older version would be a better way back then. */
     TURNS_MAX = 8,
@@ -72,9 +72,14 @@ bool masschange_is_most(struct mass_loss loss)
     return loss.lost >= LOST_MIN && loss.lost > loss.all / 2;
 }
 
+bool masschange_is_old(int64_t mtime, int64_t when)
+{
+    return mtime < when - OLD_S;
+}
+
 static bool is_old(const struct manifest_file *f, const struct listing *now)
 {
-    return f->has_mtime && f->mtime < (int64_t)now->serial - MASSCHANGE_OLD_S;
+    return f->has_mtime && masschange_is_old(f->mtime, (int64_t)now->serial);
 }
 
 /* Count the old files of `m` that have this kind in `d`, the diff from `m` to
@@ -180,8 +185,9 @@ struct mass_window {
 
 static struct mass_window find_window(const struct mass_judge *j)
 {
-    const uint64_t begin =
-        j->new.listing->serial > DAY_S ? j->new.listing->serial - DAY_S : 0;
+    const uint64_t begin = j->new.listing->serial > MASSCHANGE_DAY_S
+                               ? j->new.listing->serial - MASSCHANGE_DAY_S
+                               : 0;
     struct mass_window w = {mem_dup(j->old->hash, MANIFEST_HASH), 1,
                             j->step.lost, j->step.all};
     uint64_t serial = UINT64_MAX, most = j->step.all;
@@ -315,8 +321,9 @@ static bool judge_open(struct mass_judge *j)
         row->verdict.way_back = row->held;
         /* For its first day the change may still be going on, so compare again
          * at each step. */
-        row->slack =
-            clock_wall() - row->since < DAY_S ? 0 : lost - row->held.lost / 2;
+        row->slack = clock_wall() - row->since < MASSCHANGE_DAY_S
+                         ? 0
+                         : lost - row->held.lost / 2;
     }
     return true;
 }
@@ -366,7 +373,7 @@ static void judge_note(struct mass_judge *j, uint32_t come)
 static void add_to_tally(struct masschange_row *row, const struct manifest *old,
                          uint64_t serial, uint32_t lost)
 {
-    if (row->tally.lost == 0 || serial > row->tally_since + DAY_S) {
+    if (row->tally.lost == 0 || serial > row->tally_since + MASSCHANGE_DAY_S) {
         row->tally = (struct mass_loss){0};
         memcpy(row->tally.hash, old->hash, MANIFEST_HASH);
         row->tally_since = serial;

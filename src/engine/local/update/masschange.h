@@ -18,6 +18,9 @@
 #include "engine/local/index/masschange_store.h"
 #include "engine/local/update/versions.h"
 
+/* Losses count together if they happen within this many seconds. */
+enum { MASSCHANGE_DAY_S = 86400 };
+
 /* How long a note lasts, in seconds: the default period of the trash. */
 enum { MASSCHANGE_NOTE_S = 30 * 86400 };
 
@@ -25,12 +28,19 @@ enum { MASSCHANGE_NOTE_S = 30 * 86400 };
  * is never taken for ordinary work. */
 enum { MASSCHANGE_MANY = 20 };
 
-/* A file is old if its date is more than this many seconds before that of the
- * new version. */
-enum { MASSCHANGE_OLD_S = 7 * 86400 };
+/* Identifies a file that is an item by itself. If a new item has the same
+ * identity, the file was moved and not lost. Usable as the key of a map. */
+struct mass_identity {
+    uint64_t size;
+    int64_t mtime_ns;
+};
 
 struct bitfield;
 struct item_layout;
+
+/* Whether a file with this date was old at the time `when`: unchanged for over
+ * a week. Both are in seconds since 1970. No I/O. */
+bool masschange_is_old(int64_t mtime, int64_t when);
 
 /* The loss in one step from a version to another. The hash in the result is not
  * set. No I/O. */

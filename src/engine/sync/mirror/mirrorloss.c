@@ -16,17 +16,9 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-enum { DAY_S = 86400 };
-
-/* Identifies a file after a move. */
-struct size_and_date {
-    uint64_t size;
-    int64_t mtime_ns;
-};
-
 struct lost_file {
     uint8_t hash[INDEX_HASH];
-    struct size_and_date stamp;
+    struct mass_identity stamp;
 };
 
 static uint32_t count_served(const struct mirrorloss *l)
@@ -46,7 +38,8 @@ void mirrorloss_note(struct mirrorloss *l, const char *path,
                      const struct dirscan_file *file,
                      const struct index_row *row)
 {
-    if (clock_wall() > l->since + (l->most > 0 ? MASSCHANGE_NOTE_S : DAY_S)) {
+    if (clock_wall() >
+        l->since + (l->most > 0 ? MASSCHANGE_NOTE_S : MASSCHANGE_DAY_S)) {
         mirrorloss_close(l);
     }
     if (row != NULL && l->lost == NULL) {
@@ -62,7 +55,7 @@ void mirrorloss_note(struct mirrorloss *l, const char *path,
         memcpy(f.hash, row->hash, sizeof f.hash);
         (void)map_put_text(l->lost, path, mem_dup(&f, sizeof f));
     } else if (row == NULL && file != NULL && l->lost != NULL) {
-        const struct size_and_date stamp = {file->stamp.size,
+        const struct mass_identity stamp = {file->stamp.size,
                                             file->stamp.mtime_ns};
 
         (void)map_put(l->arrived, &stamp, sizeof stamp, l);
@@ -71,7 +64,7 @@ void mirrorloss_note(struct mirrorloss *l, const char *path,
 
 /* Drop the entries of files that were only moved or have their old content
  * again, and return how many remain. Those that were already old
- * (MASSCHANGE_OLD_S) at the first loss are also added to *old. */
+ * at the first loss are also added to *old. */
 static uint32_t count_lost(struct mirrorloss *l, uint32_t *old)
 {
     const struct lost_file *f;
@@ -84,8 +77,8 @@ static uint32_t count_lost(struct mirrorloss *l, uint32_t *old)
         if ((row != NULL && !transfer_is_going(row->transfer)) ||
             map_get(l->arrived, &f->stamp, sizeof f->stamp) != NULL) {
             free(map_remove(l->lost, path, size));
-        } else if (f->stamp.mtime_ns / 1000000000 <
-                   l->since - MASSCHANGE_OLD_S) {
+        } else if (masschange_is_old(f->stamp.mtime_ns / 1000000000,
+                                     l->since)) {
             ++*old;
         }
     }
