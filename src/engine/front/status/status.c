@@ -12,11 +12,12 @@
 #include "engine/core/hook/download_hook.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
+#include "engine/core/state/limits.h"
 #include "engine/core/state/login.h"
+#include "engine/core/state/pause_text.h"
 #include "engine/core/state/task.h"
 #include "engine/front/status/statusalert.h"
 #include "engine/front/status/statusarchive.h"
-#include "engine/front/status/statuspause.h"
 #include "engine/front/status/statuscause.h"
 #include "engine/front/status/statuscensus.h"
 #include "engine/front/status/statuslist.h"
@@ -403,6 +404,45 @@ static void note_new_trackers(struct status *s)
     s->trackers = count;
 }
 
+static void add_paused_limit(struct rows *list, const struct budget_rule *r)
+{
+    char *text = pause_text_of_rule(r);
+
+    status_add(list, (struct status_entry){
+                         .kind = STATUS_PAUSED,
+                         .key = text,
+                         .cause = "limit",
+                         .group = r->group,
+                         .name = r->name,
+                         .message = mem_printf(_("Transfers wait: %s."), text),
+                         .command = mem_strdup("limits")});
+    free(text);
+}
+
+/* Add the notes for `pause --all` and for rate limits that are set to paused.
+ * They explain why the affected transfers wait. */
+static void add_pauses(const struct core *c, struct rows *list)
+{
+    const struct budget *b = limits_budget(c->limits);
+
+    if (limits_is_paused(c->limits)) {
+        status_add(list,
+                   (struct status_entry){
+                       .kind = STATUS_PAUSED,
+                       .key = "all",
+                       .cause = "all",
+                       .message = mem_strdup(_("All downloads and uploads are "
+                                               "paused until 'resume --all'.")),
+                       .command = mem_strdup("resume --all")});
+        return;
+    }
+    for (size_t i = 0; b != NULL && i < b->count; i++) {
+        if (b->buckets[i].rule.speed.rate == SPEED_PAUSED) {
+            add_paused_limit(list, &b->buckets[i].rule);
+        }
+    }
+}
+
 /* True when a cause may come or change without an event. */
 static bool find_causes(struct status *s, struct rows *found)
 {
@@ -417,7 +457,7 @@ static bool find_causes(struct status *s, struct rows *found)
     }
     statuscause_add(c, found);
     statusarchive_add(c, found);
-    statuspause_add(c, found);
+    add_pauses(c, found);
     statusalert_add(s->alert, found);
     download_hook_add_status(c, found);
     s->has_mirrors_or_rules =
