@@ -7,7 +7,7 @@
  *   trackerless_dht.c   the same behind closed routers (membernames.c)
  *   trackerless_poll.c  asking all members before a decision
  *   trackerless_conn.c  one talk with each computer
- *   trackerless_hub.c   what is passed on between two talks (trackerless_udp.c)
+ *   trackerless_hub.c   what is passed on between two talks
  *   trackerless_copy.c  who has a whole copy
  *   neighbour.c         what is said in one (lanmsg.c)
  *   talk.c              the connection
