@@ -75,6 +75,14 @@ static void do_cancel(struct core *c, const struct command *command)
     core_reply(c, command->request, is_known ? 0 : P2P_ENOENT, NULL);
 }
 
+static void do_link(struct core *c, const struct command *command)
+{
+    if (!command_has(command, COMMAND_OPTION_LOCAL)) {
+        (void)limitcmd_warn_of_pause(c, command, SPEED_UP);
+    }
+    weblinkcmd_make(c, command);
+}
+
 static void do_my_groups(struct core *c, const struct command *command)
 {
     if (command->name_as_path != NULL) {
@@ -172,21 +180,23 @@ static const struct command_row {
     [COMMAND_UPLOAD_FILE] = {sharecheck_run, NEEDS_LOGIN | TASK_GROUP,
                              TRAIT_OWN_PATH},
     [COMMAND_SHARE_ADDED] = {additionscmd_share, NEEDS_LOGIN, TRAIT_MAIN_ONLY},
-    [COMMAND_TAKE_ADDED] = {additionscmd_take, NEEDS_ITEM, TRAIT_MAIN_ONLY},
+    [COMMAND_TAKE_ADDED] = {additionscmd_take, NEEDS_ITEM,
+                            TRAIT_MAIN_ONLY | TRAIT_DOWNLOADS},
     [COMMAND_UNWATCH] = {watches_unwatch, NEEDS_ENGINE},
     [COMMAND_CHANGES] = {changes_command, TASK_FRONT,
                          TRAIT_MAIN_ONLY | TRAIT_VERSIONS},
     [COMMAND_VERSIONS] = {versioncmd_run, NEEDS_ITEM},
     [COMMAND_REVERT] = {versioncmd_run, NEEDS_ITEM | TASK_VERSION,
-                        TRAIT_MAIN_ONLY},
+                        TRAIT_MAIN_ONLY | TRAIT_DOWNLOADS},
     [COMMAND_LOST_FOLDERS] = {versionlost_run, NEEDS_ASKER},
     [COMMAND_DOWNLOAD_FILE] = {downloadcmd_run, NEEDS_LOGIN,
-                               TRAIT_VERSIONS | TRAIT_AWAITS_DISK},
+                               TRAIT_VERSIONS | TRAIT_AWAITS_DISK |
+                                   TRAIT_DOWNLOADS},
     [COMMAND_CONTENTS] = {lookcmd_run, NEEDS_ITEM,
                           TRAIT_FINDS_GROUP | TRAIT_LOOKS | TRAIT_VERSIONS},
     [COMMAND_LOOK] = {lookcmd_run, NEEDS_ITEM, TRAIT_LOOKS},
     [COMMAND_OPEN] = {lookcmd_run, NEEDS_ITEM,
-                      TRAIT_MAIN_ONLY | TRAIT_NEEDS_FILES},
+                      TRAIT_MAIN_ONLY | TRAIT_NEEDS_FILES | TRAIT_DOWNLOADS},
     [COMMAND_SEQUENTIAL] = {itemcmd_sequential, NEEDS_ENGINE, TRAIT_MAIN_ONLY},
     [COMMAND_SHOW_DOWNLOADS] = {itemcmd_show_downloads, TASK_FRONT},
     [COMMAND_LIST] = {itemcmd_list, TASK_FRONT},
@@ -194,18 +204,21 @@ static const struct command_row {
     [COMMAND_PEERS] = {itemcmd_peers, TASK_FRONT},
     [COMMAND_LOCATE] = {itemcmd_locate, NEEDS_ASKER},
     [COMMAND_COPIES] = {copylist_run, NEEDS_ASKER, TRAIT_FINDS_GROUP},
-    [COMMAND_WAIT] = {do_wait, NEEDS_ASKER},
-    [COMMAND_PAUSE] = {itemcmd_pause, NEEDS_ENGINE, TRAIT_MAIN_ONLY},
+    [COMMAND_WAIT] = {do_wait, NEEDS_ASKER, TRAIT_UPLOADS},
+    [COMMAND_PAUSE] = {itemcmd_pause, NEEDS_ENGINE,
+                       TRAIT_MAIN_ONLY | TRAIT_SWITCH},
     [COMMAND_RESUME] = {itemcmd_resume, NEEDS_ENGINE,
-                        TRAIT_MAIN_ONLY | TRAIT_NEEDS_FILES},
+                        TRAIT_MAIN_ONLY | TRAIT_NEEDS_FILES | TRAIT_DOWNLOADS |
+                            TRAIT_SWITCH},
     [COMMAND_VERIFY] = {itemcmd_verify, NEEDS_ITEM, TRAIT_NEEDS_FILES},
     [COMMAND_SERVE] = {mirrors_command, NEEDS_LOGIN,
                        TRAIT_OWN_PATH | TRAIT_AWAITS_DISK},
     [COMMAND_UNSERVE] = {mirrors_end_command, NEEDS_ENGINE, TRAIT_MUST_SAVE},
-    [COMMAND_FOLLOW] = {follows_follow, NEEDS_LOGIN, TRAIT_MAIN_ONLY},
+    [COMMAND_FOLLOW] = {follows_follow, NEEDS_LOGIN,
+                        TRAIT_MAIN_ONLY | TRAIT_DOWNLOADS},
     [COMMAND_UNFOLLOW] = {follows_unfollow, NEEDS_ENGINE},
     [COMMAND_FOLLOWS] = {follows_list, NEEDS_ENGINE},
-    [COMMAND_LINK] = {weblinkcmd_make, NEEDS_ASKER},
+    [COMMAND_LINK] = {do_link, NEEDS_ASKER},
     [COMMAND_LINKS] = {weblinkcmd_list, NEEDS_ENGINE},
     [COMMAND_UNLINK] = {weblinkcmd_end, NEEDS_ENGINE},
     [COMMAND_STOP_SHARE] = {itemcmd_stop_share, NEEDS_ENGINE, TRAIT_MAIN_ONLY},
@@ -220,7 +233,8 @@ static const struct command_row {
     [COMMAND_CLEAR] = {itemcmd_clear, NEEDS_ENGINE},
     [COMMAND_ANNOUNCE] = {itemcmd_announce, NEEDS_ENGINE},
     [COMMAND_DROP_PEER] = {itemcmd_drop_peer, NEEDS_ENGINE},
-    [COMMAND_LIMITS] = {limitcmd_list, NEEDS_ENGINE},
+    /* `ls` on a terminal sends this too, to find a pause. */
+    [COMMAND_LIMITS] = {limitcmd_list, NEEDS_ENGINE, TRAIT_UPLOADS},
     [COMMAND_LIMIT_DOWN] = {limitcmd_set, NEEDS_ENGINE},
     [COMMAND_LIMIT_UP] = {limitcmd_set, NEEDS_ENGINE},
     [COMMAND_PRIORITY] = {limitcmd_set, NEEDS_ENGINE},
@@ -279,7 +293,7 @@ static const struct command_row *row_of(const struct command *command)
 
 static void run_respelled(struct core *c, const struct command *command)
 {
-    if ((command->kind == COMMAND_PAUSE || command->kind == COMMAND_RESUME) &&
+    if (has_trait(command, TRAIT_SWITCH) &&
         command_has(command, COMMAND_OPTION_ALL)) {
         char *relay = hostcmd_describe_relay(c->host);
 
@@ -287,7 +301,11 @@ static void run_respelled(struct core *c, const struct command *command)
         free(relay);
         return;
     }
-    limitcmd_warn_of_pause(c, command);
+    if (has_trait(command, TRAIT_DOWNLOADS)) {
+        (void)limitcmd_warn_of_pause(c, command, SPEED_DOWN);
+    } else if (has_trait(command, TRAIT_UPLOADS)) {
+        (void)limitcmd_warn_of_pause(c, command, SPEED_UP);
+    }
     follows_note_command(c, command);
     if (command->kind == COMMAND_STOP_SHARE) {
         itemcmd_note_stop(c, command);

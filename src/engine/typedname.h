@@ -31,6 +31,10 @@ enum command_trait {
     TRAIT_MUST_SAVE = 1 << 12,
     /* It waits until the disks of its paths respond. */
     TRAIT_AWAITS_DISK = 1 << 13,
+    /* Its answer warns if downloads, or uploads, are paused. */
+    TRAIT_DOWNLOADS = 1 << 14,
+    TRAIT_UPLOADS = 1 << 15,
+    TRAIT_SWITCH = 1 << 16, /* with --all, limitcmd_switch() runs it */
 };
 
 /* Returns the name of the user's group that `typed` means; free() it. The two

@@ -192,6 +192,9 @@ void limitcmd_set(struct core *c, const struct command *command)
     k->rule.name = mem_strdup(command->name);
     if (command->kind != COMMAND_PRIORITY) {
         k->rule.user = mem_strdup(command->user);
+        if (limits_is_paused(c->limits)) { /* the answer names paused limits */
+            (void)limitcmd_warn_of_pause(c, command, SPEED_UP);
+        }
     }
     /* One that exists can be taken away when what it names is gone. */
     if (read_numbers(command, &k->rule, &e) < 0 ||
@@ -218,52 +221,25 @@ void limitcmd_switch(struct core *c, const struct command *command,
     if (pauses && relay != NULL) {
         core_warn(c, command->request, "still_relays", NULL, "%s", relay);
     }
-    limitcmd_warn_of_pause(c, command);
+    if (!pauses && !limitcmd_warn_of_pause(c, command, SPEED_DOWN)) {
+        (void)limitcmd_warn_of_pause(c, command, SPEED_UP);
+    }
     core_reply(c, command->request, 0, NULL);
 }
 
-/* The direction in which a command needs file data to move; or
- * SPEED_DIRECTIONS. */
-static enum speed_direction direction_needed(const struct limits *l,
-                                             const struct command *command)
-{
-    switch (command->kind) {
-    case COMMAND_DOWNLOAD_FILE:
-    case COMMAND_FOLLOW:
-    case COMMAND_RESUME:
-    case COMMAND_REVERT:
-    case COMMAND_OPEN:
-    case COMMAND_TAKE_ADDED:
-        return SPEED_DOWN;
-    case COMMAND_LINK:
-        return command_has(command, COMMAND_OPTION_LOCAL) ? SPEED_DIRECTIONS
-                                                          : SPEED_UP;
-    case COMMAND_WAIT:
-    case COMMAND_LIMITS: /* also sent by `ls` on a terminal, to find a pause */
-        return SPEED_UP;
-    case COMMAND_LIMIT_DOWN: /* its answer names paused limits itself */
-    case COMMAND_LIMIT_UP:
-        return limits_is_paused(l) ? SPEED_UP : SPEED_DIRECTIONS;
-    default:
-        return SPEED_DIRECTIONS;
-    }
-}
-
-void limitcmd_warn_of_pause(struct core *c, const struct command *command)
+bool limitcmd_warn_of_pause(struct core *c, const struct command *command,
+                            enum speed_direction d)
 {
     char *text =
-        pause_text_find(c->limits, direction_needed(c->limits, command),
-                        command->group, command->name, NULL);
+        pause_text_find(c->limits, d, command->group, command->name, NULL);
+    const bool is_paused = text != NULL;
 
-    if (text == NULL && command->kind == COMMAND_RESUME &&
-        command_has(command, COMMAND_OPTION_ALL)) {
-        text = pause_text_find(c->limits, SPEED_UP, NULL, NULL, NULL);
-    }
-    if (text != NULL && command->request != 0) {
+    if (is_paused && command->request != 0) {
         core_warn(c, command->request, "paused", NULL, _("Transfers wait: %s."),
                   text);
     }
     free(text);
+    return is_paused;
 }
 
 /* ---- One transfer ------------------------------------------------------ */

@@ -3,6 +3,8 @@
 #ifndef P2P_ENGINE_LIMITCMD_H
 #define P2P_ENGINE_LIMITCMD_H
 
+#include "util/speed.h"
+
 struct command;
 struct core;
 
@@ -16,7 +18,9 @@ void limitcmd_why(struct core *c, const struct command *command);
 void limitcmd_switch(struct core *c, const struct command *command,
                      const char *relay);
 
-/* Before a command runs that may wait for a pause. */
-void limitcmd_warn_of_pause(struct core *c, const struct command *command);
+/* Add a warning to the answer if transfers of the command's group or item are
+ * paused in direction `d`. Returns whether they are. */
+bool limitcmd_warn_of_pause(struct core *c, const struct command *command,
+                            enum speed_direction d);
 
 #endif /* P2P_ENGINE_LIMITCMD_H */
