@@ -13,6 +13,7 @@
 #include "engine/front/changes/takejob.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/metarow.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/content.h"
@@ -87,14 +88,11 @@ static const struct index_row *find_folder(struct core *c, const char *group,
 static bool is_taken(const struct core *c, const char *group,
                      const struct catalog_file *f)
 {
-    char *key = mem_printf(TAKEN_KEY, group, f->name);
-    uint8_t *hash = NULL;
-    const bool is = profiledb_get(profile_db(c->profile), PROFILEDB_META, key,
-                                  strlen(key), &hash, NULL) == 0 &&
-                    strcmp((const char *)hash, f->hash) == 0;
+    char *hash = metarow_get(profile_db(c->profile),
+                             mem_printf(TAKEN_KEY, group, f->name));
+    const bool is = text_equal(hash, f->hash);
 
     free(hash);
-    free(key);
     return is;
 }
 

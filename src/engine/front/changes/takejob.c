@@ -12,7 +12,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/index/profiledb.h"
+#include "engine/local/index/metarow.h"
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/downloads.h"
 #include "engine/local/scan/lastignore.h"
@@ -69,24 +69,16 @@ static char *taken_key(const struct takejob *j, const struct manifest_file *f)
 
 static bool was_taken(const struct takejob *j, const struct manifest_file *f)
 {
-    char *key = taken_key(j, f);
-    uint8_t *from = NULL;
-    const bool was = profiledb_get(j->db, PROFILEDB_META, key, strlen(key),
-                                   &from, NULL) == 0 &&
-                     strcmp((const char *)from, j->record->listing.hash) != 0;
+    char *from = metarow_get(j->db, taken_key(j, f));
+    const bool was = from != NULL && strcmp(from, j->record->listing.hash) != 0;
 
     free(from);
-    free(key);
     return was;
 }
 
 static void note_taken(const struct takejob *j, const struct manifest_file *f)
 {
-    char *key = taken_key(j, f);
-
-    profiledb_put(j->db, PROFILEDB_META, key, strlen(key),
-                  j->record->listing.hash, strlen(j->record->listing.hash));
-    free(key);
+    metarow_set(j->db, taken_key(j, f), j->record->listing.hash);
 }
 
 static void choose_files(struct takejob *j, const struct manifest *folder,

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/local/index/metarow.h"
 #include "engine/local/index/profiledb.h"
 #include "util/hex.h"
 #include "util/mem.h"
@@ -50,58 +51,39 @@ static char *bad_key(const uint8_t bad[ROOT])
     return mem_printf("decay bad %s", hex);
 }
 
-/* put() and has() free `key`. */
-static void put(struct profiledb *db, char *key, bool is_true)
-{
-    if (is_true) {
-        profiledb_put(db, PROFILEDB_META, key, strlen(key), "", 0);
-    } else {
-        profiledb_delete(db, PROFILEDB_META, key, strlen(key));
-    }
-    free(key);
-}
-
-static bool has(struct profiledb *db, char *key)
-{
-    int rv = profiledb_get(db, PROFILEDB_META, key, strlen(key), NULL, NULL);
-
-    free(key);
-    return rv == 0;
-}
-
 void bitrot_note_root(struct profiledb *db, const uint8_t good[32],
                       const uint8_t bad[32])
 {
-    put(db, root_key(good, bad), true);
-    put(db, bad_key(bad), true);
+    metarow_set(db, root_key(good, bad), "");
+    metarow_set(db, bad_key(bad), "");
 }
 
 bool bitrot_is_bad(struct profiledb *db, const uint8_t root[32])
 {
-    return has(db, bad_key(root));
+    return metarow_has(db, bad_key(root));
 }
 
 void bitrot_accept(struct profiledb *db, const uint8_t root[32])
 {
-    put(db, bad_key(root), false);
+    metarow_set(db, bad_key(root), NULL);
 }
 
 bool bitrot_has_root(struct profiledb *db, const uint8_t good[32],
                      const uint8_t bad[32])
 {
-    return has(db, root_key(good, bad));
+    return metarow_has(db, root_key(good, bad));
 }
 
 void bitrot_note_file(struct profiledb *db, const uint8_t good[32],
                       const struct index_stamp *file, bool is_decayed)
 {
-    put(db, file_key(good, file), is_decayed);
+    metarow_set(db, file_key(good, file), is_decayed ? "" : NULL);
 }
 
 bool bitrot_has_file(struct profiledb *db, const uint8_t good[32],
                      const struct index_stamp *file)
 {
-    return has(db, file_key(good, file));
+    return metarow_has(db, file_key(good, file));
 }
 
 static void on_finding(void *has_any, const struct profiledb_row *row)

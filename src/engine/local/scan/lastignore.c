@@ -16,6 +16,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/treewalk.h"
+#include "engine/local/index/metarow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/choice.h"
@@ -85,29 +86,19 @@ static struct stored_patterns load(struct profiledb *db, const char *top,
 static char *load_place(struct profiledb *db, const char *group,
                         const char *name)
 {
-    char *key = mem_printf(PLACE_KEY, group, name);
-    uint8_t *place = NULL;
-
-    (void)profiledb_get(db, PROFILEDB_META, key, strlen(key), &place, NULL);
-    free(key);
-    return (char *)place;
+    return metarow_get(db, mem_printf(PLACE_KEY, group, name));
 }
 
 /* A `place` of NULL deletes the row. */
 static void store_place(struct profiledb *db, const char *group,
                         const char *name, const char *place)
 {
-    char *key = mem_printf(PLACE_KEY, group, name);
     char *old = load_place(db, group, name);
 
-    if (place != NULL && !text_equal(old, place)) {
-        profiledb_put(db, PROFILEDB_META, key, strlen(key), place,
-                      strlen(place));
-    } else if (place == NULL && old != NULL) {
-        profiledb_delete(db, PROFILEDB_META, key, strlen(key));
+    if (place != NULL ? !text_equal(old, place) : old != NULL) {
+        metarow_set(db, mem_printf(PLACE_KEY, group, name), place);
     }
     free(old);
-    free(key);
 }
 
 static void store(struct profiledb *db, const char *top,

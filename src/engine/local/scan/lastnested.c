@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "engine/local/disk/mounts.h"
+#include "engine/local/index/metarow.h"
 #include "engine/local/index/profiledb.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -86,10 +87,7 @@ const char *lastnested_recall(void *arg, const char *top, const char *directory,
 static void put(struct profiledb *db, const char *prefix, const char *id,
                 const char *value)
 {
-    char *key = mem_printf("%s%s", prefix, id);
-
-    profiledb_put(db, PROFILEDB_META, key, strlen(key), value, strlen(value));
-    free(key);
+    metarow_set(db, mem_printf("%s%s", prefix, id), value);
 }
 
 /* If the directory is gone, remove the path from its row, so that a new

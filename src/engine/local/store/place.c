@@ -19,6 +19,7 @@
 #include "engine/local/disk/diskping.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/staging.h"
+#include "engine/local/index/metarow.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/storage.h"
 #include "util/clock.h"
@@ -311,17 +312,11 @@ struct map *place_served_load(struct profiledb *db, const char *prefix,
 void place_served_store(struct profiledb *db, const char *prefix,
                         const char *path, uint64_t identity)
 {
-    char *key = mem_printf("%s%s", prefix, path);
     char value[sizeof "ffffffffffffffff"];
-    int size = snprintf(value, sizeof value, "%" PRIx64, identity);
 
-    if (identity == 0) {
-        profiledb_delete(db, PROFILEDB_META, key, strlen(key));
-    } else {
-        profiledb_put(db, PROFILEDB_META, key, strlen(key), value,
-                      (size_t)size);
-    }
-    free(key);
+    snprintf(value, sizeof value, "%" PRIx64, identity);
+    metarow_set(db, mem_printf("%s%s", prefix, path),
+                identity != 0 ? value : NULL);
 }
 
 bool place_is_spelled_alike(const char *a, const char *b)

@@ -11,6 +11,7 @@
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/index/kept.h"
+#include "engine/local/index/metarow.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/leaves.h"
@@ -71,31 +72,13 @@ static char *own_key(const struct storage_stamp *s)
     return mem_printf("displaced %" PRIu64 " %" PRId64, s->size, s->mtime_ns);
 }
 
-/* put() and has() free `key`. */
-static void put(struct profiledb *db, char *key)
-{
-    profiledb_put(db, PROFILEDB_META, key, strlen(key), "1", 1);
-    free(key);
-}
-
-static bool has(struct profiledb *db, char *key)
-{
-    uint8_t *value = NULL;
-    const int rv =
-        profiledb_get(db, PROFILEDB_META, key, strlen(key), &value, NULL);
-
-    free(value);
-    free(key);
-    return rv == 0;
-}
-
 void provenance_note_edit(struct profiledb *db, const struct item_record *copy,
                           const char *path)
 {
     const char *slash = strchr(path, '/');
 
     if (slash != NULL && !copy->is_original) {
-        put(db, edit_key(copy, slash + 1));
+        metarow_set(db, edit_key(copy, slash + 1), "1");
     }
 }
 
@@ -106,7 +89,7 @@ void provenance_note_own(struct profiledb *db, int dir, const char *path)
 
     if (beneath_stat(dir, path, &status) == 0 && S_ISREG(status.st_mode)) {
         storage_make_stamp(&status, &stamp);
-        put(db, own_key(&stamp));
+        metarow_set(db, own_key(&stamp), "1");
     }
 }
 
@@ -127,7 +110,7 @@ void provenance_note_arrival(struct profiledb *db,
 bool provenance_is_edit(struct profiledb *db, const struct item_record *copy,
                         const char *inside)
 {
-    return has(db, edit_key(copy, inside));
+    return metarow_has(db, edit_key(copy, inside));
 }
 
 /* The directory is resolved, because the same path may also be reached through
@@ -147,30 +130,23 @@ static char *original_key(const char *path)
 
 void provenance_note_original(struct profiledb *db, const struct index_row *row)
 {
-    char *path = mem_join(row->directory, row->file_name),
-         *key = original_key(path);
+    char *path = mem_join(row->directory, row->file_name);
 
-    profiledb_put(db, PROFILEDB_META, key, strlen(key), row->by,
-                  strlen(row->by));
-    free(key);
+    metarow_set(db, original_key(path), row->by);
     free(path);
 }
 
 bool provenance_is_original(struct profiledb *db, const char *path,
                             const char *by)
 {
-    char *key = original_key(path);
-    uint8_t *author = NULL;
-    bool is = profiledb_get(db, PROFILEDB_META, key, strlen(key), &author,
-                            NULL) == 0 &&
-              strcmp((char *)author, by) != 0;
+    char *author = metarow_get(db, original_key(path));
+    bool is = author != NULL && strcmp(author, by) != 0;
 
     if (is && access(path, F_OK) < 0) {
-        profiledb_delete(db, PROFILEDB_META, key, strlen(key));
+        metarow_set(db, original_key(path), NULL);
         is = false;
     }
     free(author);
-    free(key);
     return is;
 }
 
@@ -210,7 +186,7 @@ void provenance_forget_reverts(struct profiledb *db, const char *directory)
 
 bool provenance_is_own(struct profiledb *db, const struct storage_stamp *file)
 {
-    return has(db, own_key(file));
+    return metarow_has(db, own_key(file));
 }
 
 void provenance_set_damage(struct profiledb *db, const struct listing *item,
@@ -225,7 +201,7 @@ void provenance_set_damage(struct profiledb *db, const struct listing *item,
         profiledb_put(db, PROFILEDB_META, key, strlen(key), way_back,
                       MANIFEST_HASH);
     } else {
-        put(db, mem_strdup(key));
+        metarow_set(db, mem_strdup(key), "1");
     }
     free(key);
 }

@@ -9,6 +9,7 @@
 
 #include "engine/core/diary/updatenews.h"
 #include "engine/core/state/core.h"
+#include "engine/local/index/metarow.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/provenance.h"
@@ -79,12 +80,8 @@ void watches_record_report_damage(struct core *c,
 
 bool watches_record_may_expose(const struct item_watch *w)
 {
-    char *key = mem_printf(WATCHES_PRIVATE_KEY, w->path);
-    const bool may = profiledb_get(profile_db(w->core->profile), PROFILEDB_META,
-                                   key, strlen(key), NULL, NULL) == 0;
-
-    free(key);
-    return may;
+    return metarow_has(profile_db(w->core->profile),
+                       mem_printf(WATCHES_PRIVATE_KEY, w->path));
 }
 
 static struct listing item_of(const struct item_watch *w)
@@ -124,9 +121,6 @@ void watches_record_forget_undone(const struct item_watch *w)
 void watches_record_trust(struct profiledb *db, const struct listing *item,
                           const char *path)
 {
-    char *key = mem_printf(WATCHES_PRIVATE_KEY, path);
-
-    profiledb_delete(db, PROFILEDB_META, key, strlen(key));
+    metarow_set(db, mem_printf(WATCHES_PRIVATE_KEY, path), NULL);
     forget_undone(db, item);
-    free(key);
 }

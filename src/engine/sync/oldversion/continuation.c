@@ -10,7 +10,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
-#include "engine/local/index/profiledb.h"
+#include "engine/local/index/metarow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item_base.h"
 #include "engine/sync/pending/inquiry.h"
@@ -44,13 +44,8 @@ bool continuation_is_gone(struct core *c, const char *group, const char *by)
 /* The stored claim for the item of `l`, or NULL; free(). */
 static char *load_claim(struct core *c, const struct listing *l)
 {
-    char *key = mem_printf(CLAIM_KEY, l->group, l->by, l->name);
-    uint8_t *value = NULL;
-
-    (void)profiledb_get(profile_db(c->profile), PROFILEDB_META, key,
-                        strlen(key), &value, NULL);
-    free(key);
-    return (char *)value;
+    return metarow_get(profile_db(c->profile),
+                       mem_printf(CLAIM_KEY, l->group, l->by, l->name));
 }
 
 static const char *authors_in(const char *claim)
@@ -61,12 +56,11 @@ static const char *authors_in(const char *claim)
 void continuation_save_claim(struct core *c, const char *group,
                              const struct listing *l, const char *authors)
 {
-    char *key = mem_printf(CLAIM_KEY, l->group, l->by, l->name);
     char *value = mem_printf("%s%s", l->hash, authors);
     char *before = load_claim(c, l);
 
-    profiledb_put(profile_db(c->profile), PROFILEDB_META, key, strlen(key),
-                  value, strlen(value));
+    metarow_set(profile_db(c->profile),
+                mem_printf(CLAIM_KEY, l->group, l->by, l->name), value);
     if (strcmp(authors_in(before), authors) != 0) {
         const struct index_row *row = NULL;
 
@@ -80,7 +74,6 @@ void continuation_save_claim(struct core *c, const char *group,
     }
     free(before);
     free(value);
-    free(key);
 }
 
 static void on_manifest(void *fetch, int code, const char *text,

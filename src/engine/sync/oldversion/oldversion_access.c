@@ -11,7 +11,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
-#include "engine/local/index/profiledb.h"
+#include "engine/local/index/metarow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/serials.h"
 #include "engine/sync/transfer/filelist.h"
@@ -22,28 +22,24 @@
 
 bool oldversion_access_is_withheld(struct core *c, const struct listing *l)
 {
-    char *key = mem_printf(WITHHELD_KEY, l->group, l->by, l->name);
-    uint8_t *serial = NULL;
-    const bool is = profiledb_get(profile_db(c->profile), PROFILEDB_META, key,
-                                  strlen(key), &serial, NULL) == 0 &&
-                    strtoull((char *)serial, NULL, 10) >= l->serial;
+    char *serial =
+        metarow_get(profile_db(c->profile),
+                    mem_printf(WITHHELD_KEY, l->group, l->by, l->name));
+    const bool is = serial != NULL && strtoull(serial, NULL, 10) >= l->serial;
 
     free(serial);
-    free(key);
     return is;
 }
 
 void oldversion_access_withhold(struct core *c, const struct listing *l)
 {
-    char *key = mem_printf(WITHHELD_KEY, l->group, l->by, l->name);
     char *serial = mem_printf("%" PRIu64, l->serial);
 
     if (!oldversion_access_is_withheld(c, l)) {
-        profiledb_put(profile_db(c->profile), PROFILEDB_META, key, strlen(key),
-                      serial, strlen(serial));
+        metarow_set(profile_db(c->profile),
+                    mem_printf(WITHHELD_KEY, l->group, l->by, l->name), serial);
     }
     free(serial);
-    free(key);
 }
 
 void oldversion_access_note_withdrawal(struct core *c, const char *group,

@@ -10,7 +10,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
-#include "engine/local/index/profiledb.h"
+#include "engine/local/index/metarow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/update/trash.h"
 #include "engine/local/update/versions.h"
@@ -40,12 +40,8 @@ struct index_row *original_of(const struct core *c, const struct listing *l)
 
 static bool was_sent(const struct core *c, const struct listing *l)
 {
-    char *key = mem_printf(SENT_KEY, l->group, l->name, l->hash);
-    const int rv = profiledb_get(profile_db(c->profile), PROFILEDB_META, key,
-                                 strlen(key), NULL, NULL);
-
-    free(key);
-    return rv == 0;
+    return metarow_has(profile_db(c->profile),
+                       mem_printf(SENT_KEY, l->group, l->name, l->hash));
 }
 
 struct index_row *original_behind(struct core *c, const struct listing *l)

@@ -14,6 +14,7 @@
 #include "engine/group/history/route.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/metarow.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
@@ -203,11 +204,8 @@ static void flush_done(void *arg)
 
 void sharing_put_note(const struct sharecmd *s)
 {
-    char *key = note_key(s, s->listing.hash);
-
-    profiledb_put(profile_db(s->core->profile), PROFILEDB_META, key,
-                  strlen(key), s->path, strlen(s->path));
-    free(key);
+    metarow_set(profile_db(s->core->profile), note_key(s, s->listing.hash),
+                s->path);
 }
 
 void sharing_note(struct sharecmd *s, void (*then)(struct sharecmd *s))
@@ -223,14 +221,10 @@ void sharing_note(struct sharecmd *s, void (*then)(struct sharecmd *s))
 
 bool sharing_is_noted(const struct sharecmd *s, const char *hash)
 {
-    char *key = note_key(s, hash);
-    uint8_t *path = NULL;
-    bool is_noted = profiledb_get(profile_db(s->core->profile), PROFILEDB_META,
-                                  key, strlen(key), &path, NULL) == 0 &&
-                    strcmp((const char *)path, s->path) == 0;
+    char *path = metarow_get(profile_db(s->core->profile), note_key(s, hash));
+    const bool is_noted = text_equal(path, s->path);
 
     free(path);
-    free(key);
     return is_noted;
 }
 
@@ -253,10 +247,8 @@ bool sharing_has_notes(struct core *c, const struct index_row *row)
 
 static void forget_note(struct core *c, const struct listing *l)
 {
-    char *key = mem_printf(SENT_KEY, l->group, l->name, l->hash);
-
-    profiledb_delete(profile_db(c->profile), PROFILEDB_META, key, strlen(key));
-    free(key);
+    metarow_set(profile_db(c->profile),
+                mem_printf(SENT_KEY, l->group, l->name, l->hash), NULL);
 }
 
 void sharing_forget_note(const struct sharecmd *s)
@@ -305,30 +297,25 @@ void sharing_each_note(struct core *c, sharing_note_cb cb, void *arg)
 
 char *sharing_find_alias(const struct sharecmd *s, const char *path)
 {
-    char *key = mem_printf(ALIAS_KEY, s->group, path);
-    uint8_t *name = NULL;
+    char *name = metarow_get(profile_db(s->core->profile),
+                             mem_printf(ALIAS_KEY, s->group, path));
 
-    if (profiledb_get(profile_db(s->core->profile), PROFILEDB_META, key,
-                      strlen(key), &name, NULL) == 0 &&
-        ((sharing_find_own(s->core, s->group, (char *)name, path) == NULL &&
-          sharing_find_behind(s->core, s->group, (char *)name, path) == NULL) ||
+    if (name != NULL &&
+        ((sharing_find_own(s->core, s->group, name, path) == NULL &&
+          sharing_find_behind(s->core, s->group, name, path) == NULL) ||
          sharing_find_own(s->core, s->group, strrchr(path, '/') + 1, path) !=
              NULL)) {
         free(name);
         name = NULL;
     }
-    free(key);
-    return (char *)name;
+    return name;
 }
 
 void sharing_put_alias(struct core *c, const char *group, const char *path,
                        const char *name)
 {
-    char *key = mem_printf(ALIAS_KEY, group, path);
-
-    profiledb_put(profile_db(c->profile), PROFILEDB_META, key, strlen(key),
-                  name, strlen(name));
-    free(key);
+    metarow_set(profile_db(c->profile), mem_printf(ALIAS_KEY, group, path),
+                name);
 }
 
 /* The key of the row that the share has, or is about to get. */
