@@ -76,9 +76,8 @@ const char *main_pieces_status(const struct ui *ui);
 /* The map alone, from edge to edge. */
 void main_pieces_strip(struct ui *ui, struct canvas *c);
 
-/* Each of the two in a line, at rest; `in_full`: there is room for names. */
+/* The pieces in a line, at rest; `in_full`: there is room for names. */
 void main_pieces_summary(const struct ui *ui, bool in_full, struct phrase *out);
-void main_peers_summary(const struct ui *ui, bool in_full, struct phrase *out);
 
 /* "alice  bob busy", as many as have room. */
 void main_peers_brief(const struct ui *ui, int room, struct phrase *out);

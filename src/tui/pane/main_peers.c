@@ -117,7 +117,9 @@ static unsigned say_holders(const struct main_item *item, bool by_name,
     return count;
 }
 
-void main_peers_summary(const struct ui *ui, bool in_full, struct phrase *out)
+/* The peers in a line, at rest; `in_full`: there is room for names. */
+static void main_peers_summary(const struct ui *ui, bool in_full,
+                               struct phrase *out)
 {
     const struct main_item *item = ui->main->band.item;
     unsigned count;

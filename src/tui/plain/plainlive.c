@@ -107,8 +107,10 @@ char *plainlive_senders(const char *givers)
     return text;
 }
 
-void plainlive_transfer(const char *name, const struct event_progress *p,
-                        const char *givers, int columns, struct buf *out)
+/* Append the progress bar of one transfer. `givers` lists the members who sent
+ * data, as in struct row_transfer, or is NULL. */
+static void plainlive_transfer(const char *name, const struct event_progress *p,
+                               const char *givers, int columns, struct buf *out)
 {
     const int width =
         text_width(name) < columns / 3 ? text_width(name) : columns / 3;

@@ -40,11 +40,6 @@ void plainlive_begin(struct plainlive *l, const struct command *c);
 void plainlive_update(struct plainlive *l, const struct event *e,
                       int64_t now_ms, int columns, struct buf *out);
 
-/* Append the progress bar of one transfer. `givers` lists the members who sent
- * data, as in struct row_transfer, or is NULL. */
-void plainlive_transfer(const char *name, const struct event_progress *p,
-                        const char *givers, int columns, struct buf *out);
-
 /* For `status`: append the progress of the first few active downloads and
  * uploads among `transfers`, of `group` or, if that is NULL, of all groups. */
 void plainlive_list(const struct rows *transfers, const char *group,

@@ -735,7 +735,8 @@ int plainout_status(int code)
     }
 }
 
-const char *plainout_hint(int code)
+/* What helps against an error, when its text does not say so; or NULL. */
+static const char *plainout_hint(int code)
 {
     switch (code) {
     case P2P_ENOTRACKER:
@@ -928,7 +929,8 @@ char *plainout_unserved(void)
                       "");
 }
 
-const char *plainout_advice(const char *warning)
+/* What to type after the warning with this word; "" if its text says all. */
+static const char *plainout_advice(const char *warning)
 {
     static const char *const advice[][2] = {
         {"two_histories",

@@ -43,9 +43,6 @@ void plainout_json(struct buf *out, const char *command,
 /* The exit status for a result code, as p2ptui(1) lists them. */
 int plainout_status(int code);
 
-/* What helps against an error, when its text does not say so; or NULL. */
-const char *plainout_hint(int code);
-
 /* "62 %, 416 of 670 MiB, 8.4 MiB/s, 30 s left, 6 peers" for an
  * EVENT_PROGRESS. */
 void plainout_progress(struct buf *out, const struct event *e);
@@ -56,9 +53,6 @@ char *plainout_code(const char *line, bool is_terminal);
 /* Errors say what to do; most do already, behind a semicolon or in whole
  * sentences. */
 void plainout_add_hint(struct event *e);
-
-/* What to type after the warning with this word; "" if its text says all. */
-const char *plainout_advice(const char *warning);
 
 /* As fields of the answer; all of them for SETTING_COUNT. */
 void plainout_add_settings(struct event *e, const struct settings *s,

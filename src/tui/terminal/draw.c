@@ -199,7 +199,8 @@ int draw_percent(uint64_t part, uint64_t whole)
     return percent == 0 && part > 0 ? 1 : percent;
 }
 
-int draw_bar_cells(int width, int percent)
+/* Returns the number of cells that a bar fills. */
+static int draw_bar_cells(int width, int percent)
 {
     int filled = (width * percent + 50) / 100;
 

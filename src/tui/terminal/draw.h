@@ -56,7 +56,6 @@ int draw_percent(uint64_t part, uint64_t whole);
 /* A bar of `width` columns: empty only for nothing, full only for all. */
 void draw_bar_in(struct canvas *c, int x, int y, int width, int percent,
                  enum theme_role role);
-int draw_bar_cells(int width, int percent); /* that such a bar fills */
 void draw_bar(struct canvas *c, int x, int y, int width, uint64_t part,
               uint64_t whole);
 

@@ -38,7 +38,9 @@ void notice_draw_sign(struct canvas *c, int x, int y, enum notice_level level)
     }
 }
 
-void notice_draw_line(struct canvas *c, int y, const struct model_notice *n)
+/* Time, sign and text in row `y`, from edge to edge. */
+static void notice_draw_line(struct canvas *c, int y,
+                             const struct model_notice *n)
 {
     bool tight = c->width < NOTICE_TIGHT;
     int clock = wording_clock_width(!tight) + 1;

@@ -17,9 +17,6 @@ enum theme_role notice_role(enum notice_level level);
 /* The sign of a level, one column. */
 void notice_draw_sign(struct canvas *c, int x, int y, enum notice_level level);
 
-/* Time, sign and text in row `y`, from edge to edge. */
-void notice_draw_line(struct canvas *c, int y, const struct model_notice *n);
-
 /* Is it about a tracker? */
 bool notice_is_of_tracker(const struct model_notice *n);
 

@@ -66,6 +66,15 @@ const char *uplink_version(const struct uplink *u)
     return u->version;
 }
 
+/* Whether the DHT name is needed and has not failed yet. */
+static bool uplink_dht_may_answer(const struct uplink *u)
+{
+    const struct uplink *caller = uplink_dht_caller(u);
+
+    return caller != NULL && !caller->dht.has_failed &&
+           dht_dialer_is_on(u->dht.calls);
+}
+
 /* A private address that is the tracker's at home may be anybody's here. */
 static bool is_stranger(const struct uplink *u)
 {
@@ -227,14 +236,6 @@ const struct uplink *uplink_dht_caller(const struct uplink *u)
         caller = caller != NULL ? caller : other;
     }
     return caller;
-}
-
-bool uplink_dht_may_answer(const struct uplink *u)
-{
-    const struct uplink *caller = uplink_dht_caller(u);
-
-    return caller != NULL && !caller->dht.has_failed &&
-           dht_dialer_is_on(u->dht.calls);
 }
 
 bool uplink_dht_is_awaited(const struct uplink *u)

@@ -156,8 +156,7 @@ const struct uplink *uplink_dht_caller(const struct uplink *u);
 const char *uplink_dht_name(const struct uplink *u);    /* or NULL */
 const char *uplink_dht_failure(const struct uplink *u); /* or NULL */
 
-/* The name is needed and has not failed yet; and commands wait for it. */
-bool uplink_dht_may_answer(const struct uplink *u);
+/* The name is needed and has not failed yet, and commands wait for it. */
 bool uplink_dht_is_awaited(const struct uplink *u);
 
 /* The profile's account at its tracker; NULL with a key of its own. */

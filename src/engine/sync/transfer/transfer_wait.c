@@ -183,8 +183,11 @@ uint64_t transfer_waiter_take(struct waiting *w)
     return request;
 }
 
-/* The download of a further copy ends with the failure of its last command. */
-uint64_t transfer_waiter_end(struct waiting *w, int code, const char *why)
+/* Take the waiter, and tell its pending download the result. Returns the
+ * request that is to be answered now, or 0. The download of a further copy ends
+ * with the failure of its last command. */
+static uint64_t transfer_waiter_end(struct waiting *w, int code,
+                                    const char *why)
 {
     struct transfer *t = w->transfer;
     struct core *c = t->core;

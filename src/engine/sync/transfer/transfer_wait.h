@@ -23,9 +23,7 @@ struct waiting *transfer_waiter_add(struct transfer *t, enum transfer_goal goal,
 void transfer_waiter_move(struct waiting *w, enum transfer_goal goal);
 uint64_t transfer_waiter_take(struct waiting *w);
 
-/* Take it, and tell its pending download the result. Returns the request that
- * is to be answered now, or 0. */
-uint64_t transfer_waiter_end(struct waiting *w, int code, const char *why);
+/* Take it, and report the failure to its pending download and its request. */
 void transfer_waiter_refuse(struct waiting *w, int code, const char *why);
 
 /* Which of the user's files `s` has renamed, or put into the trash. */
