@@ -78,7 +78,7 @@ struct replica_status {
     bool lacks_majority; /* the problem: it is read-only */
     bool is_leader;
     bool is_idle; /* none of its commands is under way */
-    uint64_t term, commit, applied, lag;
+    uint64_t term, applied, lag;
     uint64_t elections; /* leaders that it has seen */
     uint64_t abilities; /* those that every member has reported */
     size_t count;

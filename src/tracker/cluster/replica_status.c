@@ -144,7 +144,6 @@ void replica_status(struct replica *r, struct replica_status *out)
         .is_idle = TAILQ_EMPTY(&r->commands) && TAILQ_EMPTY(&r->shipping) &&
                    r->taken == r->applied,
         .term = r->log.head.term,
-        .commit = commit,
         .applied = r->applied,
         .lag = commit - r->applied,
         .elections = r->elections,

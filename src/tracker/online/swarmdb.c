@@ -228,7 +228,6 @@ static void note_change(struct swarmdb *db, struct swarmdb_swarm *s,
                                 sizeof(*s->changes));
     }
     c = &s->changes[s->change_count++];
-    c->session = o->session;
     c->who.id = o->card.id;
     memcpy(c->who.user_id, o->card.user_id, sizeof(c->who.user_id));
 }

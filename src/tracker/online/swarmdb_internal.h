@@ -38,7 +38,6 @@ struct swarmdb_member {
 /* A peer joined or left a swarm. Which of the two is looked up in the swarm
  * when the notice is built. */
 struct change {
-    uint64_t session;
     struct swarmdb_left who;
 };
 

@@ -147,7 +147,6 @@ void sharing_sum(const struct ui *ui, struct sharing_total *out)
         out->size += size_of(ui, item);
         out->rate += rate;
         out->running += item->state == SHARING_HASHING;
-        out->waiting += item->state == SHARING_WAITS;
         out->shared += item->state == SHARING_DONE;
     }
     out->eta =

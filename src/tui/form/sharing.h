@@ -59,7 +59,7 @@ struct sharing_total {
     uint64_t done, size; /* bytes */
     uint64_t rate;       /* bytes per second */
     int64_t eta;         /* seconds, -1 unknown */
-    size_t running, waiting, shared, failed;
+    size_t running, shared, failed;
 };
 
 void sharing_free(struct sharing *s); /* NULL allowed */

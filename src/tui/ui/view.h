@@ -55,7 +55,6 @@ struct selection {
     const char *inside;  /* a path in that item, whose files are listed */
     const char *user;    /* a member, who asks to join, or who is connected */
     const char *tracker; /* its address */
-    char peer;           /* letter of a connection */
     enum transfer_state state; /* of an item that is marked */
 };
 

@@ -282,7 +282,6 @@ static void chosen(const struct ui *ui, struct selection *out)
     out->name = main_state_file_name(ui);
     if (p != NULL && tables_has_focus(ui, DETAIL_PEERS)) {
         out->user = p->user;
-        out->peer = p->letter;
     }
 }
 

@@ -589,7 +589,6 @@ static void chosen(const struct ui *ui, struct selection *out)
     out->inside = of_band ? NULL : ui->main->folder.chosen;
     if (tables_has_focus(ui, MAIN_PEERS) && p != NULL) {
         out->user = p->user;
-        out->peer = p->letter;
     }
 }
 

@@ -61,7 +61,6 @@ static void show_next(struct toast *t, int64_t now_ms)
     free(t->text);
     t->text = t->next;
     t->level = t->next_level;
-    t->time = t->next_time;
     t->missed = t->waiting > 0 ? t->waiting - 1 : 0;
     t->shown_ms = now_ms;
     t->next = NULL;

@@ -17,13 +17,12 @@ enum {
 struct toast {
     char *text; /* owned; NULL: nothing is shown */
     enum notice_level level;
-    int64_t time;     /* seconds since 1970 */
     int64_t shown_ms; /* since when it is shown */
     char *next;       /* owned; waits for its turn */
     enum notice_level next_level;
-    int64_t next_time;
-    int64_t info_ms; /* information stays; 0: TOAST_INFO_MS */
-    unsigned missed; /* came between this one and the one before */
+    int64_t next_time; /* seconds since 1970 */
+    int64_t info_ms;   /* information stays; 0: TOAST_INFO_MS */
+    unsigned missed;   /* came between this one and the one before */
     unsigned waiting;
 };
 

@@ -186,7 +186,6 @@ static bool must_end(struct task *t)
 
 static void answer_stop(struct task *t)
 {
-    t->is_answered = true;
     abandon(t->core, find(t->core, t->command->request), t->verdict.code,
             t->verdict.text, t->note);
 }

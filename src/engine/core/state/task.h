@@ -80,7 +80,7 @@ struct task {
     enum task_need lost; /* a cancel counts as TASK_FRONT */
     struct err verdict;  /* the answer to the stop */
     struct timer *timer; /* NULL until it is first set */
-    bool is_committed, is_answered;
+    bool is_committed;
 
     /* Private. */
     const struct task_type *type;

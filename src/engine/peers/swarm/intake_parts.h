@@ -62,7 +62,7 @@ struct intake {
     struct timer *timer;         /* submits `gathered` */
     struct room_wait *room_wait; /* set while the disk queue is full */
     size_t backlog, jobs, buffers;
-    bool flushing, finishing;
+    bool flushing;
 };
 
 /* Argument of an empty disk job that completes when the disk queue has room. */
