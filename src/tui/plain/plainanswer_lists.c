@@ -357,7 +357,7 @@ void answer_word_trash(struct answer *a)
     put_list(a, &list);
 }
 
-/* "this computer, bob and eve (off since Tue)"; free(). */
+/* "this computer, bob and eve (last online Tue)"; free(). */
 char *answer_name_holders(const struct row_copy *copies, size_t count,
                           bool skips_own)
 {
