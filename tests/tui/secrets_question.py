@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """The TUI asks before it publishes a secret, and its sign-up turns on share.nested-ignore."""
+import shutil
 from pathlib import Path
 
 from screenlib import Stage, clientlib, require_tmux
@@ -46,6 +47,18 @@ def main() -> None:
         ann.keys('Enter')
         print(ann.wait('Share secrets too', r'\.env may hold keys'))
         check(counts() == [4], 'a lone secret waits for the answer too')
+        ann.keys('Enter')
+        ann.wait('Share secrets too', gone=True)
+        shutil.copytree(top, ann.home + '/new/code')
+        fill(ann.home + '/new/code', {'.env': 4})
+        ann.type(':share ~/new/code club --replace')
+        ann.keys('Enter')
+        ann.wait('y  Replace')
+        steps.press_until_gone(ann, 'y', 'y  Replace')
+        ann.wait('Share secrets too')
+        shutil.rmtree(top)
+        ann.keys('Tab', 'Enter')
+        wait_for(lambda: counts() == [5], 'the answer to hold for a folder that has moved')
 
 
 clientlib.run(main)

@@ -215,7 +215,7 @@ static void on_checked(void *check)
         free(text);
     } else if (continues(k)) {
         if (is_placed(k)) {
-            k->task.command->options &= ~(unsigned)COMMAND_OPTION_REPLACE;
+            k->task.command->options &= ~COMMAND_OPTION_REPLACE;
         }
         watches_share(c, command);
     } else if (k->moved == NULL || is_placed(k) ||
