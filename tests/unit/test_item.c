@@ -304,6 +304,30 @@ static void item_load_heals(void **state)
     }
 }
 
+static void assert_retired(void *arg, const struct index_row *row)
+{
+    (void)arg;
+    assert_int_equal(row->wish, INDEX_NOT_WANTED);
+    assert_true(row->is_retired);
+}
+
+/* The repair of a paused download rewrites its row. */
+static void item_load_heals_and_keeps_wish(void **state)
+{
+    struct fixture *f = *state;
+    const struct index_row row = {.key = item_key(f->r),
+                                  .is_paused = true,
+                                  .is_retired = true,
+                                  .wish = INDEX_NOT_WANTED};
+
+    save(f);
+    assert_true(item_save_wish(f->db, &row));
+    spoil(f, PROFILEDB_DETAILS, 0, "rubbish");
+    load_all(f, 1);
+    assert_reported(f, true);
+    assert_int_equal(item_each_row(f->db, assert_retired, NULL, &f->e), 0);
+}
+
 /* Whichever row the disk fails at, the item is whole afterwards. */
 static void item_load_outlasts_failed_reads(void **state)
 {
@@ -366,6 +390,7 @@ int main(void)
         TEST(item_update_changes),
         TEST(item_update_leaves_large_rows),
         TEST(item_load_heals),
+        TEST(item_load_heals_and_keeps_wish),
         TEST(item_load_outlasts_failed_reads),
         TEST(item_load_names_a_lost_manifest),
         TEST(item_forget_removes_all),

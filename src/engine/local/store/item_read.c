@@ -319,9 +319,13 @@ static void report_restored(struct profiledb *db, const char *name,
 static void heal(const struct stored *from, const struct item_record *r)
 {
     struct stored s = item_writing(from->db, from->key);
-    struct index_row row;
+    struct index_row row, old;
+    uint8_t *value = item_get_row(from, &old);
 
     itemrow_of(r, &row);
+    row.wish = value != NULL ? old.wish : INDEX_THIS_VERSION;
+    row.is_retired = r->is_retired;
+    free(value);
     item_drop(&s, STAMPS);
     item_drop(&s, BLOCKED);
     item_put_record(&s, r, &row, true);
