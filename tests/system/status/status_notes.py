@@ -383,6 +383,10 @@ def hidden_files_go_too(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('upload_file %s club' % write(album, range(8), 2))
     write(album + '/.dtrash', range(1), 3)
     wait_for(lambda: 'the hidden ones' in note(anna, 'files_lost')['message'], 'the advice to tell')
+    for n in range(8):
+        os.unlink('%s/%d.jpg' % (album, n))
+    wait_for(lambda: entries(anna, 'stalled'), 'the watch to stop')
+    check('the hidden ones' in note(anna, 'files_lost')['message'], 'the advice still tells')
     anna.do(note(anna, 'files_lost')['command'])
     check(not os.path.exists(album + '/.dtrash/0.jpg'), 'it is true')
 

@@ -477,10 +477,12 @@ bool mirrorstatus_serves(const struct mirrors *v, const char *group,
 bool mirrorstatus_has_hidden(const struct mirrors *v,
                              const struct index_row *row)
 {
-    struct backlog_state state = {0};
-    const bool has = watches_get_backlog(v->watches, row, &state) &&
-                     state.left_out.totals[LEFTOUT_TEMPORARY] > 0;
+    const struct item_watch *w;
+    size_t cursor = 0;
 
-    leftout_close(&state.left_out);
-    return has;
+    do {
+        w = map_next(v->watches->by_key, &cursor, NULL, NULL);
+    } while (w != NULL &&
+             row != sharing_find_own(w->core, w->group, name_of(w), w->path));
+    return w != NULL && w->left_out.totals[LEFTOUT_TEMPORARY] > 0;
 }

@@ -21,7 +21,8 @@ bool mirrorstatus_serves(const struct mirrors *v, const char *group,
                          const char *directory);
 
 /* Whether the watch of `row` has left out files with hidden or temporary names.
- * False if `row` has no watch, or if its watch has stopped publishing. */
+ * A watch that has stopped answers from its last successful scan, if it had one
+ * in this run. False if `row` has no watch. */
 bool mirrorstatus_has_hidden(const struct mirrors *v,
                              const struct index_row *row);
 
