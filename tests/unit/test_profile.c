@@ -223,6 +223,23 @@ static void profile_open_damaged(void **state)
     assert_refused_with(f, "account", "{\"trackers\":{\"a\":{}}}", "damaged");
 }
 
+/* The file may hold a newer number, so it must not count as missing. */
+static void profile_open_unreadable_format(void **state)
+{
+    struct fixture *f = *state;
+    char *path = mem_printf("%s/format", f->dir);
+    struct err e = {0};
+
+    /* It cannot be read, even by root, but it could be replaced. */
+    assert_int_equal(symlink(".", path), 0);
+    assert_true(profile_mark_format(f->p, &e) < 0);
+    profile_close(f->p);
+    f->p = NULL;
+    assert_true(profile_open(f->dir, &f->p, &e) < 0);
+    assert_non_null(strstr(e.text, "cannot read"));
+    free(path);
+}
+
 /* When the disk takes nothing the login of before stays whole. */
 static void profile_set_identity_no_room(void **state)
 {
@@ -373,7 +390,7 @@ int main(void)
         T(profile_open_damaged),        T(profile_set_identity_no_room),
         T(profile_add_pin_replaces),    T(profile_open_tells_edit_from_damage),
         T(profile_save_trackers_lasts), T(profile_added_trackers_last),
-        T(profile_save_port_lasts),
+        T(profile_save_port_lasts),     T(profile_open_unreadable_format),
     };
 #undef T
 

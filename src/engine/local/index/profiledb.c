@@ -467,9 +467,8 @@ long profiledb_read_format(const char *dir)
 {
     char *path = mem_join(dir, "format"), *end = NULL;
     uint8_t *text = NULL;
-    long format = fd_read_file(path, FORMAT_FILE_MAX, &text, NULL) == 0
-                      ? strtol((char *)text, &end, 10)
-                      : 0;
+    const int rv = fd_read_file(path, FORMAT_FILE_MAX, &text, NULL);
+    long format = rv == 0 ? strtol((char *)text, &end, 10) : 0;
 
     if (end != NULL &&
         (format < 1 || (format <= PROFILE_FORMAT && *end != '\n'))) {
@@ -477,15 +476,17 @@ long profiledb_read_format(const char *dir)
     }
     free(text);
     free(path);
-    return format;
+    return rv == 0 || rv == P2P_ENOENT || rv == P2P_ETOOBIG ? format : rv;
 }
 
 int profiledb_write_format(struct profiledb *db, int least, struct err *e)
 {
     char *path = mem_join(db->dir, "format"), *text = mem_printf("%d\n", least);
     long format = profiledb_read_format(db->dir);
-    int rv =
-        format >= least ? 0 : fd_replace_file(path, text, strlen(text), 0600);
+    int rv = format < -1 ? (int)format
+             : format >= least
+                 ? 0
+                 : fd_replace_file(path, text, strlen(text), 0600);
 
     if (rv < 0) {
         (void)err_set(e, rv, _("cannot write %s: %s"), path, _(err_text(rv)));

@@ -104,8 +104,9 @@ enum {
     PROFILE_FORMAT = PROFILE_FORMAT_CHOICES,
 };
 
-/* Returns the number in DIR/format, 0 if the file cannot be read (release 0.1
- * wrote none), or -1 if its content is damaged. */
+/* Returns the number in DIR/format, 0 if the file is missing (release 0.1 wrote
+ * none) or too large, -1 if its content is damaged, or an error code below -1
+ * if it cannot be read. */
 long profiledb_read_format(const char *dir);
 /* Raise the number in that file to `least`; it is never lowered. Returns 0 or a
  * negative error code. */

@@ -193,9 +193,20 @@ static int check_format(const struct profile *p, struct err *e)
 {
     char *groups = path_of(p, "groups");
     bool is_newer = has_entry(groups, has_newer_history);
+    const long format = profiledb_read_format(p->dir);
 
     free(groups);
-    if (is_newer || profiledb_read_format(p->dir) > PROFILE_FORMAT) {
+    /* It may hold a newer number. check_private() explains a directory that
+     * cannot be searched. */
+    if (format < -1 && fd_exists_in(p->dir, "format")) {
+        char *path = path_of(p, "format");
+
+        (void)err_set(e, (int)format, _("cannot read %s: %s"), path,
+                      _(err_text((int)format)));
+        free(path);
+        return (int)format;
+    }
+    if (is_newer || format > PROFILE_FORMAT) {
         return err_set(e, P2P_ENOTSUP,
                        _("the profile in %s was written by a newer version: "
                          "upgrade p2ptui. Nothing was changed. If none has run "
@@ -203,8 +214,7 @@ static int check_format(const struct profile *p, struct err *e)
                        p->dir, p->dir);
     }
     /* Beside a database, a 1 is a flipped bit. */
-    if (profiledb_read_format(p->dir) == UNRELEASED_FORMAT &&
-        !fd_exists_in(p->dir, "profile.db")) {
+    if (format == UNRELEASED_FORMAT && !fd_exists_in(p->dir, "profile.db")) {
         return err_set(e, P2P_ENOTSUP,
                        _("the profile in %s was written by a version that was "
                          "never released: open it once with p2ptui 0.2, or "
