@@ -239,9 +239,9 @@ struct storage_stamp location_row_stamp(const struct index_row *row)
                                   row->stamp.device};
 }
 
-void location_row_set_origin(struct index_row *row, bool is_origin)
+void location_row_set_served(struct index_row *row, bool is_served)
 {
-    row->is_origin = is_origin;
+    row->is_served = is_served;
 }
 
 bool location_row_set_away(struct core *c, struct index_row *row,

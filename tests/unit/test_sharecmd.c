@@ -431,9 +431,9 @@ struct storage_stamp location_row_stamp(const struct index_row *row)
     return (struct storage_stamp){.size = row->size};
 }
 
-void location_row_set_origin(struct index_row *row, bool is_origin)
+void location_row_set_served(struct index_row *row, bool is_served)
 {
-    row->is_origin = is_origin;
+    row->is_served = is_served;
 }
 
 bool location_row_clear(struct core *c, const struct listing *l,

@@ -49,12 +49,12 @@ static bool get_backlog(const struct core *c, const struct index_row *row,
     const struct mirrors *v = c->mirrors;
 
     *out = (struct backlog_state){0};
-    for (size_t i = 0; row->is_origin && i < v->count; i++) {
+    for (size_t i = 0; row->is_served && i < v->count; i++) {
         if (mirror_get_backlog(v->all[i], row, out)) {
             return true;
         }
     }
-    return !row->is_origin && watches_get_backlog(v->watches, row, out);
+    return !row->is_served && watches_get_backlog(v->watches, row, out);
 }
 
 static bool is_held_back(const struct leftout_entry *x)
@@ -309,7 +309,7 @@ static bool is_meant(const struct flush *f, const struct mirror *s,
 {
     return strcmp(mirror_group(s), f->task.command->group) == 0 &&
            (row == NULL ||
-            (row->is_origin &&
+            (row->is_served &&
              mounts_is_below(row->directory, mirror_directory(s))));
 }
 
@@ -362,7 +362,7 @@ static void name_rest(struct flush *f, const struct index_row *row)
     if (row != NULL && (newer != NULL || is_updating(f->task.core, row))) {
         warn_behind(f, row, newer);
         name_path(f, row->directory, row->file_name, LEFTOUT_STOPPED);
-    } else if (row != NULL && row->is_original && !row->is_origin &&
+    } else if (row != NULL && row->is_original && !row->is_served &&
                row->state >= INDEX_COMPLETE) {
         start_comparing(f, row);
         return;

@@ -406,7 +406,7 @@ static void add_copy(struct count *n, struct core *c,
 static bool can_publish(const struct core *c, const struct index_row *row)
 {
     return (row->is_original || (row->is_directory && !row->is_partial)) &&
-           !row->is_origin && row->state >= INDEX_COMPLETE &&
+           !row->is_served && row->state >= INDEX_COMPLETE &&
            text_equal(row->by, profile_user_id(c->profile));
 }
 

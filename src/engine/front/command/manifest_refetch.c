@@ -103,7 +103,7 @@ static void hash_again(struct lost *l, const struct index_row *row,
     l->hashing = share_start(
         &(struct share_setup){.port = c->port,
                               .path = path,
-                              .name = row->is_origin ? row->name : NULL,
+                              .name = row->is_served ? row->name : NULL,
                               .root_pem = group_root_pem(g),
                               .piece_length = row->piece_length,
                               .keeps_litter = row->litter == 0,

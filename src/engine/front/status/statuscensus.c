@@ -208,7 +208,7 @@ static void count_original(struct census_pass *p, const struct index_row *row)
         memcpy(g->sample[g->originals], row->hash, INDEX_HASH);
     }
     g->originals++;
-    g->watched += row->is_watched || row->is_origin;
+    g->watched += row->is_watched || row->is_served;
     if (p->catalog != NULL) {
         hex_encode(row->hash, INDEX_HASH, hash);
         f = catalog_get(p->catalog, hash);
@@ -223,7 +223,7 @@ static void count_original(struct census_pass *p, const struct index_row *row)
 /* A watch or a served directory tells of its own disk (mirrorstatus.h). */
 static enum lag judge_original(struct core *c, const struct index_row *row)
 {
-    const bool is_watched = row->is_watched || row->is_origin;
+    const bool is_watched = row->is_watched || row->is_served;
     const struct catalog_file *newer =
         row->is_watched || !row->is_offered ? original_newer(c, row) : NULL;
 

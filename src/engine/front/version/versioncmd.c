@@ -368,7 +368,7 @@ static void on_newest(void *query, int code, const char *text,
     }
     if (row != NULL) {
         j->held = row->key;
-        j->is_served = row->is_origin;
+        j->is_served = row->is_served;
     }
     j->task.item = j->item;
     if (publishes(j->command)) {

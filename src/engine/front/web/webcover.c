@@ -88,7 +88,7 @@ static const char *served_at(const struct index_row *row,
                              char out[CARD_HASH_SIZE])
 {
     hex_encode(row != NULL ? row->copy : NULL,
-               row != NULL && row->is_origin ? INDEX_HASH : 0, out);
+               row != NULL && row->is_served ? INDEX_HASH : 0, out);
     return out;
 }
 

@@ -103,7 +103,7 @@ struct index_row {
     bool is_due;      /* announce.c: still to be announced */
     bool is_offered;  /* index_set_offered() */
     bool is_standby;  /* index_set_standby() */
-    bool is_origin;   /* a file of a served directory */
+    bool is_served;   /* a file of a served directory */
     bool is_away : 1; /* its path is missing (location/location_monitor.h) */
     bool is_unmounted : 1; /* because its disk is not mounted */
     bool is_away_told : 1;

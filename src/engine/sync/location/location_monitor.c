@@ -302,7 +302,7 @@ static bool is_filed_away(const struct index_row *row)
  * secondary copy needs one only while it is being downloaded. */
 static bool is_worth_telling(const struct index_row *row)
 {
-    return !row->is_origin && !is_filed_away(row) &&
+    return !row->is_served && !is_filed_away(row) &&
            (row->role == INDEX_MAIN ||
             (row->state == INDEX_INCOMPLETE && !row->is_paused));
 }

@@ -146,7 +146,7 @@ struct index_row *location_probe_row(const struct location_probe *p,
     return c->is_stopping ? NULL : index_find(c->index, &p->row);
 }
 
-/* A changed file of a served directory (`is_origin`) is left to that directory,
+/* A changed file of a served directory (`is_served`) is left to that directory,
  * which hashes it again itself. */
 bool location_probe_apply(const struct location_probe *p, struct core *c)
 {
@@ -164,7 +164,7 @@ bool location_probe_apply(const struct location_probe *p, struct core *c)
     }
     if (!p->has_changed) {
         location_row_set_back(c, row);
-    } else if (row->is_origin && !p->looks_inside) {
+    } else if (row->is_served && !p->looks_inside) {
         return true;
     } else if (row->transfer == NULL) {
         transfer_when_open(c, row, NULL, NULL); /* opening checks the files */

@@ -38,11 +38,11 @@ struct storage_stamp location_row_stamp(const struct index_row *row)
                                   .device = row->stamp.device};
 }
 
-void location_row_set_origin(struct index_row *row, bool is_origin)
+void location_row_set_served(struct index_row *row, bool is_served)
 {
-    row->is_origin = is_origin;
+    row->is_served = is_served;
     if (row->transfer != NULL) {
-        transfer_set_origin(row->transfer, is_origin);
+        transfer_set_origin(row->transfer, is_served);
     }
 }
 

@@ -21,7 +21,7 @@ struct listing;
 struct storage_stamp location_row_stamp(const struct index_row *row);
 
 /* Set whether the row is a file of a served directory. */
-void location_row_set_origin(struct index_row *row, bool is_origin);
+void location_row_set_served(struct index_row *row, bool is_served);
 
 /* Resume or pause the copy. */
 void location_row_set_running(struct core *c, struct index_row *row,

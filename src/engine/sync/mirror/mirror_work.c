@@ -543,7 +543,7 @@ static struct index_row *row_at(const struct core *c, const char *group,
 
     do {
         row = index_at(c->index, directory, slash + 1, row);
-    } while (row != NULL && !(row->is_origin && !row->is_retired &&
+    } while (row != NULL && !(row->is_served && !row->is_retired &&
                               !transfer_is_going(row->transfer) &&
                               strcmp(row->group, group) == 0));
     free(directory);

@@ -29,7 +29,7 @@ static uint32_t count_served(const struct mirrorloss *l)
 
     while ((row = index_next(l->index, l->group, &cursor)) != NULL) {
         count +=
-            row->is_origin && mounts_is_below(row->directory, l->directory);
+            row->is_served && mounts_is_below(row->directory, l->directory);
     }
     return count;
 }

@@ -139,7 +139,7 @@ static struct mirror *find(struct mirrors *v, const char *user_id,
 static void mark_origin(struct core *c, struct index_row *row)
 {
     (void)c;
-    location_row_set_origin(row, true);
+    location_row_set_served(row, true);
 }
 
 static void on_stored(void *arg, const struct mirrorlist_entry *entry)
@@ -204,7 +204,7 @@ static bool holds_secrets(const struct core *c, const char *directory)
 /* Everything of a directory that was stopped goes on, too. */
 static void resume(struct core *c, struct index_row *row)
 {
-    location_row_set_origin(row, true);
+    location_row_set_served(row, true);
     location_row_set_running(c, row, true);
 }
 
@@ -263,7 +263,7 @@ void mirrors_command(struct core *c, const struct command *command)
 
 static void stop_item(struct core *c, struct index_row *row)
 {
-    location_row_set_origin(row, false);
+    location_row_set_served(row, false);
     location_row_set_running(c, row, false);
 }
 

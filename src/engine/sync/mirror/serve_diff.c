@@ -371,7 +371,7 @@ static void compare_row(struct mirror *s, struct index_row *row)
     if (!mirror_work_path(s, row, path)) {
         return;
     }
-    location_row_set_origin(row, true);
+    location_row_set_served(row, true);
     file = found != NULL ? dirscan_find(found, path) : NULL;
     if (found == NULL || is_away(s, path)) {
         /* A file that was fetched to this place is still offered. */

@@ -25,7 +25,7 @@
 
 bool original_is_mine(const struct core *c, const struct index_row *row)
 {
-    return row != NULL && row->is_original && !row->is_origin &&
+    return row != NULL && row->is_original && !row->is_served &&
            !additions_is_row(row) &&
            text_equal(row->by, profile_user_id(c->profile));
 }

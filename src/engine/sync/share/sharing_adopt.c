@@ -463,7 +463,7 @@ static void move_former(void *arg)
     if (!sharing_go_on(s)) {
         return;
     }
-    if (row != NULL && !row->is_origin) {
+    if (row != NULL && !row->is_served) {
         if (read_first(s, row, move_former)) {
             return;
         }
@@ -514,7 +514,7 @@ static void keep_item(struct sharecmd *s, struct index_row *row)
         sharing_retire(s);
     }
     if (s->on_end != NULL) {
-        location_row_set_origin(row, s->is_served);
+        location_row_set_served(row, s->is_served);
         sharing_end(s, 0, NULL);
     } else if (t == NULL) {
         sharing_end(s, P2P_ECANCELED, _("canceled"));

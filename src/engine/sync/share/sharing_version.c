@@ -149,7 +149,7 @@ struct index_row *sharing_find_own(struct core *c, const char *group,
     struct index_row *row = NULL, *best = NULL;
 
     while ((row = index_named(c->index, listed, row)) != NULL) {
-        if (is_own(c, row, group) && !row->is_origin &&
+        if (is_own(c, row, group) && !row->is_served &&
             sharing_is_of_group(c, row) &&
             (path == NULL || (lies_at(row, path) && !row->is_partial)) &&
             (best == NULL || row->serial > best->serial)) {

@@ -632,7 +632,7 @@ static void enter_index(struct transfer *t)
     } else if (!t->record->complete) { /* item_load() may have paused it */
         t->row->is_paused |= t->record->is_paused;
     }
-    t->is_origin = t->row->is_origin;
+    t->is_origin = t->row->is_served;
     t->given_before = t->row->given;
     t->used_ms = loop_now_ms(t->core->loop);
     index_set_transfer(x, t->row, t);

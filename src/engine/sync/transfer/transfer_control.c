@@ -238,7 +238,7 @@ void transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
 
 void transfer_set_origin(struct transfer *t, bool is_origin)
 {
-    t->is_origin = t->row->is_origin = is_origin;
+    t->is_origin = t->row->is_served = is_origin;
     if (t->content != NULL) {
         content_set_origin(t->content, is_origin);
     }
@@ -423,12 +423,12 @@ void transfer_unpublished(struct core *c, const uint8_t hash[32],
         tell_withdrawn(c, row, by);
     }
     if (row->is_original && text_equal(row->by, profile_user_id(c->profile)) &&
-        (!is_replaced || row->is_origin)) {
+        (!is_replaced || row->is_served)) {
         provenance_note_original(profile_db(c->profile), row);
         /* With this flag set, the status list keeps a note after the row is
          * removed. */
         row->is_taken_down =
-            !row->is_origin && !additions_is_row(row) && !is_withdrawing(c);
+            !row->is_served && !additions_is_row(row) && !is_withdrawing(c);
         transfer_pool_forget(c, row, 0);
     } else {
         transfer_update_retire(c, row, is_replaced);

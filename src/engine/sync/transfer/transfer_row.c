@@ -393,7 +393,7 @@ static void fill_idle(struct core *c, const struct index_row *row,
     out->is_partial = row->is_partial;
     out->is_sequential = row->is_sequential;
     out->is_main = row->role == INDEX_MAIN;
-    out->is_origin = row->is_origin;
+    out->is_origin = row->is_served;
     out->is_original = row->is_original;
     out->is_adopted = row->is_adopted && row->state != INDEX_INCOMPLETE;
     out->limit_down = budget_lowest(limits_budget(c->limits), SPEED_DOWN,
