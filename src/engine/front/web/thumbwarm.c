@@ -34,7 +34,7 @@ static struct webroute *new_route(struct thumbwarm *w, const char *token,
 
     snprintf(r->token, sizeof r->token, "%s", token);
     r->path = mem_printf("/%s", name);
-    r->wants_changed = true;
+    r->omits_changed = true;
     r->response = w;
     return r;
 }

@@ -931,7 +931,7 @@ static void read_wishes(const struct httpreq *r, struct webroute *route)
 
     route->wants_zip = wants_whole || strcmp(r->query, "zip=available") == 0;
     route->wants_view = strcmp(r->query, "view") == 0;
-    route->wants_changed =
+    route->omits_changed =
         route->wants_zip
             ? !wants_whole
             : route->wants_view || ((httpfield_is_browser(r) ||

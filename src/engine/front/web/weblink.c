@@ -581,7 +581,7 @@ void weblinks_settle(struct core *c)
     for (enum webserver_kind k = 0; k < WEBSERVER_KINDS; k++) {
         weblisten_keep(w->listen, k,
                        has_links[k] || (!LIST_EMPTY(&w->commands) &&
-                                        weblisten_is_asking(w->listen, k)));
+                                        weblisten_awaits_router(w->listen, k)));
     }
     if (w->has_stale_cache) { /* only now is no tile being made any more */
         w->has_stale_cache = false;

@@ -311,7 +311,7 @@ static void make(struct weblinkcmd *m)
                              "some"),
                            WEBLINK_MAX);
 
-    if (rv == 0 && weblisten_is_asking(w->listen, l->kind)) {
+    if (rv == 0 && weblisten_awaits_router(w->listen, l->kind)) {
         LIST_INSERT_HEAD(&w->commands, m, entry);
         m->is_queued = true;
         task_await(&m->task);
@@ -346,7 +346,7 @@ void weblinkcmd_resume(struct core *c)
     for (struct weblinkcmd *m = LIST_FIRST(&c->web->commands), *next; m != NULL;
          m = next) {
         next = LIST_NEXT(m, entry);
-        if (!weblisten_is_asking(c->web->listen, m->link->kind)) {
+        if (!weblisten_awaits_router(c->web->listen, m->link->kind)) {
             LIST_REMOVE(m, entry);
             m->is_queued = false;
             if (goes_on(m, 0, NULL)) {

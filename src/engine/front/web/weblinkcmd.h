@@ -16,7 +16,7 @@ void weblinkcmd_end(struct core *c, const struct command *command);
 void weblinkcmd_setting(struct core *c, const struct command *command);
 
 /* Continue the `link` commands whose listener no longer waits for the router
- * (weblisten_is_asking()). If the engine is stopping, they end instead. */
+ * (weblisten_awaits_router()). If the engine is stopping, they end instead. */
 void weblinkcmd_resume(struct core *c);
 
 #endif /* P2P_ENGINE_WEBLINKCMD_H */

@@ -360,7 +360,8 @@ const char *weblisten_trouble(const struct weblisten *l,
     return l->troubles[kind].code != 0 ? l->troubles[kind].text : NULL;
 }
 
-bool weblisten_is_asking(const struct weblisten *l, enum webserver_kind kind)
+bool weblisten_awaits_router(const struct weblisten *l,
+                             enum webserver_kind kind)
 {
     return kind != WEBSERVER_LOCAL &&
            timer_is_running(kind == WEBSERVER_HOME ? l->arp : l->patience);

@@ -36,8 +36,8 @@ struct weblisten_place {
 };
 
 /* Opens no listener yet. The settings are copied, and `ops` and `arg` are
- * passed to each web server. `cb` is called whenever weblisten_is_asking() may
- * have become false. */
+ * passed to each web server. `cb` is called whenever weblisten_awaits_router()
+ * may have become false. */
 struct weblisten *weblisten_new(struct core *c,
                                 const struct weblisten_settings *settings,
                                 const struct webserver_ops *ops, void *arg,
@@ -67,7 +67,8 @@ const char *weblisten_trouble(const struct weblisten *l,
 
 /* Whether this listener still waits for the router: the public one for its port
  * mapping, the home one for the router's MAC address. Both waits time out. */
-bool weblisten_is_asking(const struct weblisten *l, enum webserver_kind kind);
+bool weblisten_awaits_router(const struct weblisten *l,
+                             enum webserver_kind kind);
 
 /* Returns the home network that this computer is in now. The result is cached
  * briefly, and later calls overwrite it. */

@@ -239,7 +239,7 @@ static void find_changed(struct webroute *r)
 {
     const char *slash = strrchr(r->path, '/');
     const bool is_list =
-        r->wants_changed || r->wants_zip || (slash != NULL && slash[1] == '\0');
+        r->omits_changed || r->wants_zip || (slash != NULL && slash[1] == '\0');
 
     r->changed = mem_calloc(r->item_count, sizeof(void *));
     r->excluded_extras = mem_calloc(r->item_count, sizeof(void *));
@@ -247,7 +247,7 @@ static void find_changed(struct webroute *r)
         const struct index_row *row =
             index_get_hex(r->all->core->index, r->items[i]->listing.hash);
 
-        r->changed[i] = websource_changes(r->wants_changed ? row : NULL).files;
+        r->changed[i] = websource_changes(r->omits_changed ? row : NULL).files;
         if (row == NULL || row->is_partial || row->state == INDEX_INCOMPLETE) {
             add_excluded(r, i);
         }
@@ -399,10 +399,10 @@ static bool add_entry(struct webroute *r, const struct catalog *k,
 {
     const struct index_row *row = index_get_hex(r->all->core->index, f->hash);
     const struct websource_changes changes =
-        websource_changes(r->wants_changed ? row : NULL);
+        websource_changes(r->omits_changed ? row : NULL);
     size_t changed = changes.files != NULL ? bitfield_count(changes.files) : 0;
 
-    if ((r->wants_changed || r->wants_zip) && webroute_is_spoiled(row) &&
+    if ((r->omits_changed || r->wants_zip) && webroute_is_spoiled(row) &&
         changes.files == NULL) {
         r->left_out++;
         return false;

@@ -59,7 +59,7 @@ struct webroute {
     /* For the viewer page. An item of a group's link that is a single file then
      * also gets the group's `entries`. */
     bool wants_view;
-    bool wants_changed; /* find the changed files, to leave them out */
+    bool omits_changed; /* find the changed files, to leave them out */
     bool is_renewal;    /* see webrenewal.h */
     void *response;     /* p2p-web's object for this request */
 

@@ -21,7 +21,7 @@ struct fs_names {
     char *path; /* of the test directory; NULL before first use */
     int dir;    /* -1 if it could not be created */
     int code;   /* error from creating it; 0 for a mere refusal */
-    bool takes_all;
+    bool accepts_all_names;
     char **reserved;
     size_t count, capacity;
 };
@@ -120,7 +120,7 @@ static int try_name(struct fs_names *p, const char *name)
 
 /* Most file systems accept any bytes in a name. If these few difficult names
  * work, no further name needs a test. */
-static bool takes_all(struct fs_names *p)
+static bool accepts_all_names(struct fs_names *p)
 {
     static const char *const names[] = {
         "\xff:?*\"<>|\\", "CON", "con", "a.", "b ", "\xc3\xa9", "e\xcc\x81"};
@@ -148,7 +148,7 @@ static int begin(struct fs_names *p)
         p->code = err_from_errno(errno);
         (void)rmdir(p->path);
     }
-    p->takes_all = p->dir < 0 || takes_all(p);
+    p->accepts_all_names = p->dir < 0 || accepts_all_names(p);
     return p->code;
 }
 
@@ -156,7 +156,7 @@ int fs_names_reserve(struct fs_names *p, const char *name)
 {
     int rv = begin(p);
 
-    return rv < 0 ? rv : p->takes_all ? 1 : try_name(p, name);
+    return rv < 0 ? rv : p->accepts_all_names ? 1 : try_name(p, name);
 }
 
 int fs_names_links(struct fs_names *p)

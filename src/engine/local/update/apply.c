@@ -134,7 +134,7 @@ static int settle_path(struct planner *p, size_t i)
     }
     w->is_settled = !is_wanted(p, i);
     if (!w->is_settled && !w->displaces && w->old != NULL &&
-        (same || !(p->brings_back || apply_is_turn(p)))) {
+        (same || !(p->brings_back || apply_updates_original(p)))) {
         state = apply_examine(p, &w->old->f, STAMP_ASSUMED, &w->f.stamp);
         w->is_settled = state == PLANFILE_ABSENT ? !p->brings_back
                         : state == PLANFILE_FITS ? same
@@ -697,7 +697,7 @@ static int begin(struct planner *p)
     rv = rv == 0 ? apply_check_top(p) : rv;
     rv = rv == 0 ? survey(p) : rv;
     rv = rv == 0 ? check_still_here(p) : rv;
-    rv = rv == 0 && apply_is_turn(p) ? apply_check_ignored(p) : rv;
+    rv = rv == 0 && apply_updates_original(p) ? apply_check_ignored(p) : rv;
     if (rv == 0) {
         apply_keep_patterns(p);
     }

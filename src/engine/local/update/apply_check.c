@@ -93,7 +93,7 @@ void apply_let_go_excluded(struct planner *p, const struct item_record *old)
     selection_matcher_close(&matcher);
 }
 
-bool apply_is_turn(const struct planner *p)
+bool apply_updates_original(const struct planner *p)
 {
     return p->t->new->is_original && p->t->new->mode == ITEM_FOLLOW;
 }
@@ -168,7 +168,7 @@ int apply_check_top(struct planner *p)
         state = apply_examine(p, &p->held[i].f, STAMP_ASSUMED, &now);
     }
     return state == PLANFILE_FITS ? 0
-           : apply_is_turn(p)
+           : apply_updates_original(p)
                ? check_original(p)
                : err_set(p->e, P2P_EOCCUPIED,
                          _("%s/%s exists already, and has none of the files "

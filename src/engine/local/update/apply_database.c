@@ -107,9 +107,9 @@ static void settle_members(struct planner *p, struct database_file *all)
     /* Only its header shows that a file is a database. A deleted file has none
      * to read, and matters only if the update restores it. */
     all->has_data = beneath_stat(p->home.fd, all->path, &status) == 0;
-    if (all->has_data
-            ? !sidecar_has_database(p->home.fd, all->path)
-            : all->held == NULL || !(p->brings_back || apply_is_turn(p))) {
+    if (all->has_data ? !sidecar_has_database(p->home.fd, all->path)
+                      : all->held == NULL ||
+                            !(p->brings_back || apply_updates_original(p))) {
         return;
     }
     for (struct database_file *m = all + 1; m < all + WITH_DATA; m++) {

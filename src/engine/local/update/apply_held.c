@@ -269,7 +269,7 @@ static bool may_trust_events(const struct planner *p)
 void apply_load_held(struct planner *p)
 {
     struct item_record *ancestor =
-        apply_is_turn(p)
+        apply_updates_original(p)
             ? find_ancestor(p->t->db, p->t->old, p->t->new->manifest)
             : NULL;
     const struct item_record *r = ancestor != NULL ? ancestor : p->t->old;

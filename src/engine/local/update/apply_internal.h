@@ -89,7 +89,7 @@ void apply_let_go_excluded(struct planner *p, const struct item_record *old);
 
 /* Whether this updates an original to a version from its author's other
  * computer. */
-bool apply_is_turn(const struct planner *p);
+bool apply_updates_original(const struct planner *p);
 
 /* Whether two entries have the same type, and the same content or link text. */
 bool apply_is_same(const struct planfile *a, const struct planfile *b);

@@ -113,7 +113,7 @@ struct follow_rule {
     uint32_t entries; /* the roster's `count` at the last list request */
     /* When the last list request ended; the backoff between such requests; when
      * a download was last wanted or making progress. */
-    int64_t listed_ms, ask_pause_ms, moved_ms;
+    int64_t listed_ms, ask_pause_ms, progress_ms;
     struct follow_known *known; /* cached for follow_admit.c; or NULL */
     int64_t known_ms;
     int64_t recount_ms; /* earliest time to measure kept files again */

@@ -299,7 +299,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     i->needs_look = false; /* the download examines each file */
     i->due_ms = 0;
     r->used += i->cost;
-    r->moved_ms = now_of(r);
+    r->progress_ms = now_of(r);
     rival = map_put(r->all->ordered, i->hash, INDEX_HASH, i);
     /* If two rules order the same version, the later selection wins. Otherwise
      * they would undo each other's selection for ever. */
@@ -809,7 +809,7 @@ static void resume_failed(struct follow_item *i)
         r->once != 0 ? INT64_MAX : now_of(r) + (RESUME_MS << doublings);
     if (is_due && transfer_of(c, row) != NULL) {
         i->failures++;
-        r->moved_ms = now_of(r);
+        r->progress_ms = now_of(r);
         transfer_resume(row->transfer, 0);
     }
 }
@@ -878,7 +878,7 @@ void follow_run_due(struct follow_rule *r)
         r->has_wanted |= i->state == FOLLOW_WANTED;
     }
     if (files > 0 || r->has_wanted) {
-        r->moved_ms = now_of(r);
+        r->progress_ms = now_of(r);
     }
     count = r->is_fresh ? count : 0;
     r->is_fresh = false;

@@ -341,7 +341,7 @@ static bool is_announcing(const struct follow_rule *r, int64_t now)
 {
     struct core *c = r->all->core;
 
-    return now - r->moved_ms < PATIENCE_MS && route_is_open(c, r->group) &&
+    return now - r->progress_ms < PATIENCE_MS && route_is_open(c, r->group) &&
            announce_is_busy(c->announce);
 }
 
@@ -353,7 +353,7 @@ static bool is_settled(const struct follow_rule *r, int64_t now)
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
         if (i->is_dirty || i->state == FOLLOW_WANTED ||
             (i->state == FOLLOW_FAILED && i->failures < 2) ||
-            (i->state == FOLLOW_COMING && now - r->moved_ms < PATIENCE_MS)) {
+            (i->state == FOLLOW_COMING && now - r->progress_ms < PATIENCE_MS)) {
             return false;
         }
     }

@@ -154,7 +154,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     r->goal =
         command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
     r->takes_hidden = (command->options & COMMAND_OPTION_HIDDEN) != 0;
-    r->moved_ms = loop_now_ms(c->loop);
+    r->progress_ms = loop_now_ms(c->loop);
     follow_rule_note_group(c, group_roster(g)->group);
     follow_copies_check(r, command);
     if ((command->options & COMMAND_OPTION_ADOPT) != 0) {

@@ -33,7 +33,8 @@ bool pending_is_at_target(const struct pending_item *o,
            (o->file_name == NULL || strcmp(row->file_name, o->file_name) == 0);
 }
 
-bool pending_is_turn(const struct pending_item *o, const struct index_row *row)
+bool pending_updates_original(const struct pending_item *o,
+                              const struct index_row *row)
 {
     return o->updates_original && original_is_mine(o->all->core, row) &&
            !row->is_away && row->serial < o->serial;
@@ -41,7 +42,7 @@ bool pending_is_turn(const struct pending_item *o, const struct index_row *row)
 
 static int preference(const struct pending_item *o, const struct index_row *row)
 {
-    return pending_is_turn(o, row) ? 2 : !row->is_original;
+    return pending_updates_original(o, row) ? 2 : !row->is_original;
 }
 
 struct index_row *pending_older(const struct pending_item *o)

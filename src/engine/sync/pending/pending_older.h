@@ -17,9 +17,9 @@ bool pending_is_at_target(const struct pending_item *o,
 
 /* Returns the main copy of another version that `o` would update: one at the
  * target, or anywhere if `o` names no destination and wants the newest version.
- * It prefers an original for which pending_is_turn() holds, then a download,
- * then the higher serial. Returns NULL if there is none, or if `o` is pinned to
- * a version that is not newer than that copy. */
+ * It prefers an original for which pending_updates_original() holds, then a
+ * download, then the higher serial. Returns NULL if there is none, or if `o` is
+ * pinned to a version that is not newer than that copy. */
 struct index_row *pending_older(const struct pending_item *o);
 
 /* Checks that the attempt's version may replace `older`: its author must have
@@ -32,6 +32,7 @@ int pending_older_check(struct pending_item *o, const struct transfer *older,
 /* Whether `row` is the user's own original, is present and is older, and `o`
  * may update originals. Among the copies that pending_older() considers, it is
  * then preferred to downloads. */
-bool pending_is_turn(const struct pending_item *o, const struct index_row *row);
+bool pending_updates_original(const struct pending_item *o,
+                              const struct index_row *row);
 
 #endif /* P2P_ENGINE_PENDING_OLDER_H */

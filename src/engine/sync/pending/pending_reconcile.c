@@ -229,7 +229,7 @@ static struct index_row *find_main(const struct pending_item *o)
 
     if (older != NULL &&
         (row == NULL ||
-         ((!o->is_usual || pending_is_turn(o, older)) &&
+         ((!o->is_usual || pending_updates_original(o, older)) &&
           row->state == INDEX_COMPLETE && !row->is_original &&
           !index_is_at(older, row->directory, row->file_name)))) {
         return older;
