@@ -196,9 +196,7 @@ static int check_format(const struct profile *p, struct err *e)
     const long format = profiledb_read_format(p->dir);
 
     free(groups);
-    /* It may hold a newer number. check_private() explains a directory that
-     * cannot be searched. */
-    if (format < -1 && fd_exists_in(p->dir, "format")) {
+    if (format < -1) { /* unreadable, and it may hold a newer number */
         char *path = path_of(p, "format");
 
         (void)err_set(e, (int)format, _("cannot read %s: %s"), path,
@@ -323,8 +321,8 @@ int profile_open(const char *state_dir, struct profile **out, struct err *e)
                      _(err_file_text(rv)));
         goto out;
     }
-    rv = check_format(p, e);
-    rv = rv < 0 ? rv : check_private(p->dir, e);
+    rv = check_private(p->dir, e); /* which may make the directory readable */
+    rv = rv < 0 ? rv : check_format(p, e);
     if (rv < 0) {
         goto out;
     }
