@@ -454,10 +454,10 @@ bool location_row_move(struct core *c, struct index_row *row,
     return true;
 }
 
-void transfer_set_origin(struct transfer *t, bool is_origin)
+void transfer_set_served(struct transfer *t, bool is_served)
 {
     (void)t;
-    assert_true(is_origin);
+    assert_true(is_served);
 }
 
 void transfer_adopt(struct core *c, struct item_record *r,

@@ -42,7 +42,7 @@ void location_row_set_served(struct index_row *row, bool is_served)
 {
     row->is_served = is_served;
     if (row->transfer != NULL) {
-        transfer_set_origin(row->transfer, is_served);
+        transfer_set_served(row->transfer, is_served);
     }
 }
 

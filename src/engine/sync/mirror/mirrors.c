@@ -136,7 +136,7 @@ static struct mirror *find(struct mirrors *v, const char *user_id,
 }
 
 /* Others take it from here last. */
-static void mark_origin(struct core *c, struct index_row *row)
+static void mark_served(struct core *c, struct index_row *row)
 {
     (void)c;
     location_row_set_served(row, true);
@@ -151,7 +151,7 @@ static void on_stored(void *arg, const struct mirrorlist_entry *entry)
     }
     s = add(arg, entry->user_id, entry->group, entry->directory);
     mirror_set_keeps_litter(s, entry->keeps_litter);
-    mirror_each_item(s, mark_origin);
+    mirror_each_item(s, mark_served);
     mirror_wake(s);
 }
 

@@ -432,7 +432,7 @@ static void add_item(struct sharecmd *s)
     mem_set_string(&s->leaves_path, NULL); /* the adoption renames it */
     t = transfer_live(s->core, r->manifest->hash);
     if (s->is_served) {
-        transfer_set_origin(t, true);
+        transfer_set_served(t, true);
     } else if (r->manifest->is_directory && s->on_end != NULL) {
         transfer_receipt_set_report(t, &s->report);
     } else if (r->manifest->is_directory) {

@@ -393,7 +393,7 @@ void transfer_changed(struct transfer *t, const char *why)
         transfer_is_awaited(t, GOAL_CHECK)) {
         return;
     }
-    if (!t->is_origin && t->row->role == INDEX_MAIN) {
+    if (!t->is_served && t->row->role == INDEX_MAIN) {
         core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
                     _("%s: %s; checking which pieces still match"),
                     t->record->name, why);
@@ -577,7 +577,7 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
     setup.group = t->record->group;
     setup.verified = result->verified;
     t->content = content_new(&setup);
-    content_set_origin(t->content, t->is_origin);
+    content_set_origin(t->content, t->is_served);
     transfer_choice_opened(t, result);
     forget_earlier(t);
     transfer_secondary_opened(t, result->record != NULL);
@@ -632,7 +632,7 @@ static void enter_index(struct transfer *t)
     } else if (!t->record->complete) { /* item_load() may have paused it */
         t->row->is_paused |= t->record->is_paused;
     }
-    t->is_origin = t->row->is_served;
+    t->is_served = t->row->is_served;
     t->given_before = t->row->given;
     t->used_ms = loop_now_ms(t->core->loop);
     index_set_transfer(x, t->row, t);

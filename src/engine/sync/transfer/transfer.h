@@ -61,7 +61,7 @@ int transfer_find_row(struct core *c, struct index_row *row, const char *name,
 
 /* Mark it as served from a directory: others take it from here last. What
  * changes on the disk is then the directory's business, not the user's. */
-void transfer_set_origin(struct transfer *t, bool is_origin);
+void transfer_set_served(struct transfer *t, bool is_served);
 
 /* Keep a signature that counts, or that the item is out of its group. */
 void transfer_set_listing(struct transfer *t, const struct listing *l,

@@ -39,7 +39,7 @@
 
 static bool is_own_original(const struct transfer *t)
 {
-    return t->record->is_original && !t->is_origin &&
+    return t->record->is_original && !t->is_served &&
            text_equal(t->row->by, profile_user_id(t->core->profile));
 }
 

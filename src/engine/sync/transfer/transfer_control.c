@@ -236,11 +236,11 @@ void transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
 
 /* ---- Its files --------------------------------------------------------- */
 
-void transfer_set_origin(struct transfer *t, bool is_origin)
+void transfer_set_served(struct transfer *t, bool is_served)
 {
-    t->is_origin = t->row->is_served = is_origin;
+    t->is_served = t->row->is_served = is_served;
     if (t->content != NULL) {
-        content_set_origin(t->content, is_origin);
+        content_set_origin(t->content, is_served);
     }
 }
 

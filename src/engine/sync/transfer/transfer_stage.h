@@ -137,7 +137,7 @@ struct transfer {
     uint8_t hash[MANIFEST_HASH];
     struct item_record *record; /* its manifest is the content's */
     enum filejob_origin origin;
-    bool is_origin;          /* of a directory that is served */
+    bool is_served;          /* of a directory that is served */
     struct content *content; /* NULL while opening */
     struct state stage;
     char *reason;         /* of the stage, for people; or NULL */

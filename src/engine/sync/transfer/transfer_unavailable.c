@@ -134,7 +134,7 @@ void transfer_unavailable_look(struct transfer *t)
  * itself. A disk with read errors, or with a secondary copy, is left alone. */
 static bool is_watched(const struct transfer *t)
 {
-    return !t->is_origin && t->row->role == INDEX_MAIN &&
+    return !t->is_served && t->row->role == INDEX_MAIN &&
            t->unreadable == NULL && !t->core->is_stopping &&
            (transfer_is_in(t, STAGE_SHARING)
                 ? t->is_damaged

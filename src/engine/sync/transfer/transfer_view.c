@@ -511,7 +511,7 @@ void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
     receipt_fill_row(t->receipt, row);
     row->bad_blocks = loaded.bad_blocks + t->row->bad_blocks;
     row->is_main = t->row->role == INDEX_MAIN;
-    row->is_origin = t->is_origin;
+    row->is_origin = t->is_served;
     row->is_original = t->record->is_original;
     row->is_adopted = t->record->is_adopted && t->record->complete;
     fill_limits(t, row);
