@@ -244,10 +244,10 @@ static bool fill(const struct rescan *r, struct tree *t)
     return m->has_standins;
 }
 
-/* Whether the events account for all changes. They do not if a changed file has
- * another hard link. And a missing file may have moved into a skipped
- * directory, unless an event named the path that has vanished: then another
- * event has named the destination. */
+/* Whether the events account for all changes. They do not if a file that an
+ * event named has another hard link. And a missing file may have moved into a
+ * skipped directory, unless an event named the path that has vanished: then
+ * another event has named the destination. */
 static bool is_explained(const struct rescan *r, const struct tree *t)
 {
     struct map *vanished = map_new();

@@ -26,7 +26,7 @@ bool rescan_is_all(const struct rescan *r);
 
 /* Add what the previous scan left out. Entries that were not excluded on
  * purpose count as changed, so they are tried again. If the list is truncated,
- * everything counts as changed. */
+ * or a file has moved to a hidden name, everything counts as changed. */
 void rescan_add_left_out(struct rescan *r, const struct leftout *l);
 
 /* Like tree_scan(), but incremental against the previous version `base`. Call

@@ -5,6 +5,9 @@
  * Every member dials the others in the order of their user ids and keeps the
  * first few connections, so all converge on the same hubs without an election.
  * Each address is dialled once per round, and the pause between rounds doubles.
+ *
+ * It also detects isolation: neither the tracker nor any member answers, as
+ * behind a firewall that allows only web traffic.
  */
 #ifndef P2P_ENGINE_TRACKERLESS_DIAL_H
 #define P2P_ENGINE_TRACKERLESS_DIAL_H
