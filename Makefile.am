@@ -337,6 +337,7 @@ SINCE = $$(git rev-parse --verify -q '@{upstream}' 2>/dev/null || echo HEAD)
 check-changed:
 	@files=$$(cd $(srcdir) && git diff --name-only --no-renames --merge-base $(SINCE) -- && \
 		git ls-files --others --exclude-standard) && \
+	{ test -n "$$files" || { echo "no file differs; give SINCE=COMMIT" >&2; false; }; } && \
 	parts=$$(echo "$$files" | $(SHELL) $(srcdir)/tests/select-checks | xargs) && \
 	echo "long checks for these changes: $${parts:-none}" && \
 	{ test -z "$$parts" || $(MAKE) $(AM_MAKEFLAGS) check-long PARTS="$$parts"; }
