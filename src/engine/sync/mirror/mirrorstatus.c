@@ -477,7 +477,12 @@ bool mirrorstatus_serves(const struct mirrors *v, const char *group,
 bool mirrorstatus_has_hidden(const struct mirrors *v,
                              const struct index_row *row)
 {
-    const struct item_watch *w = watches_find_row(v->watches, row);
+    const struct item_watch *w;
+    size_t cursor = 0;
 
+    do {
+        w = map_next(v->watches->by_key, &cursor, NULL, NULL);
+    } while (w != NULL &&
+             row != sharing_find_own(w->core, w->group, name_of(w), w->path));
     return w != NULL && w->left_out.totals[LEFTOUT_TEMPORARY] > 0;
 }

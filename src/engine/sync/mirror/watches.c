@@ -103,8 +103,8 @@ static struct item_watch *find_additions(const struct watches *all,
     return w != NULL && has_additions(w) ? w : NULL;
 }
 
-struct item_watch *watches_find_row(const struct watches *all,
-                                    const struct index_row *row)
+static struct item_watch *watch_of(const struct watches *all,
+                                   const struct index_row *row)
 {
     struct item_watch *w;
     size_t cursor = 0;
@@ -897,7 +897,7 @@ void watches_unwatch(struct core *c, const struct command *command)
         w = find(all, command->group, command->name);
         if (w == NULL && transfer_row_choose(all->core, command->group,
                                              command->name, &row, &e) == 0) {
-            w = watches_find_row(all, row);
+            w = watch_of(all, row);
             w = w != NULL ? w : find_additions(all, row);
             (void)err_set(&e, P2P_ENOENT, _("Auto-share is not on for %s"),
                           command->name);
@@ -923,7 +923,7 @@ bool watches_has_additions(const struct watches *all,
 
 bool watches_stall(struct core *c, const struct index_row *row, bool now)
 {
-    struct item_watch *w = watches_find_row(c->mirrors->watches, row);
+    struct item_watch *w = watch_of(c->mirrors->watches, row);
 
     if (w != NULL && now) {
         sharecmd_abandon(c, w->order);
@@ -936,7 +936,7 @@ bool watches_stall(struct core *c, const struct index_row *row, bool now)
 bool watches_get_backlog(const struct watches *all, const struct index_row *row,
                          struct backlog_state *out)
 {
-    const struct item_watch *w = watches_find_row(all, row);
+    const struct item_watch *w = watch_of(all, row);
 
     if (w == NULL) {
         return false;
@@ -972,7 +972,7 @@ const char *watches_get_stop(const struct watches *all, const char *group,
 bool watches_flush(struct watches *all, const struct index_row *row,
                    int64_t since_ms)
 {
-    struct item_watch *w = watches_find_row(all, row);
+    struct item_watch *w = watch_of(all, row);
     int64_t now = loop_now_ms(all->core->loop);
     int64_t late_ms = since_ms + BACKLOG_FLUSH_MS;
 

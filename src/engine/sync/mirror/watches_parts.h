@@ -78,10 +78,6 @@ struct watches {
     struct map *by_key;
 };
 
-/* Returns the watch that publishes `row`, or NULL. */
-struct item_watch *watches_find_row(const struct watches *all,
-                                    const struct index_row *row);
-
 static inline const char *name_of(const struct item_watch *w)
 {
     return strrchr(w->key, '/') + 1;
