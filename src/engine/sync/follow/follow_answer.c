@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 
+#include "engine/core/state/task.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -13,13 +14,23 @@
 #include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/filelist.h"
 #include "msgq/status.h"
-#include "net/loop.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
 
 enum { ANSWER_MS = 3000 };
+
+/* The delayed reply to the `follow` command that created `rule`. */
+struct follow_answer {
+    struct task task;
+    struct follow_rule *rule;
+    struct rows rows; /* empty until a worker has checked the disk */
+    bool is_due;      /* ANSWER_MS have passed */
+};
+
+static const struct task_type answer_task = {.size =
+                                                 sizeof(struct follow_answer)};
 
 /* Whether the reply still has to wait: for items to be examined, for manifests,
  * or for the first search for a moved copy. */
@@ -74,7 +85,7 @@ static bool has_moved_here(struct follow_rule *r, const struct index_row *row)
 
 /* Warn of copies outside the rule's directory: a copy is updated where it is,
  * whatever --into says. */
-static void warn_of_other_place(struct follow_rule *r)
+static void warn_of_other_place(struct follow_rule *r, uint64_t request)
 {
     struct core *c = r->all->core;
     const struct index_row *row, *first = NULL;
@@ -92,7 +103,7 @@ static void warn_of_other_place(struct follow_rule *r)
         char *path = mem_join(first->directory, first->file_name);
         char *some = status_first_of(path, count);
 
-        core_warn(c, r->request, "other_place", r->group,
+        core_warn(c, request, "other_place", r->group,
                   _("Updates still go to %s. A copy in %s takes over only when "
                     "the old one is moved or deleted."),
                   some, r->directory);
@@ -115,77 +126,87 @@ void follow_answer_warn_of_words(struct follow_rule *r, uint64_t request)
                              .lacks_lists = awaits_lists(r)});
 }
 
-static void send_answer(struct follow_rule *r)
+static void send_answer(struct follow_answer *a)
 {
+    struct follow_rule *r = a->rule;
+    const uint64_t request = a->task.command->request;
     char *hidden = follow_reason_of_hidden(r);
     struct event *e = event_new(EVENT_REPLY);
 
     if (hidden != NULL) {
         e->warning = mem_strdup("no_consent");
-        core_warn(r->all->core, r->request, e->warning, r->group, "%s", hidden);
+        core_warn(r->all->core, request, e->warning, r->group, "%s", hidden);
     }
-    follow_answer_warn_of_words(r, r->request);
-    if (r->names_directory) {
-        warn_of_other_place(r);
+    follow_answer_warn_of_words(r, request);
+    if (a->task.command->path != NULL) {
+        warn_of_other_place(r, request);
     }
-    count_items(r, r->answer.follows);
-    r->answer.follows->excluded_files = r->excluded_files;
-    r->answer.follows->excluded_size = r->excluded_size;
-    e->request = r->request;
-    e->rows = r->answer;
-    rows_init(&r->answer, ROWS_NONE);
-    r->request = 0;
+    count_items(r, a->rows.follows);
+    a->rows.follows->excluded_files = r->excluded_files;
+    a->rows.follows->excluded_size = r->excluded_size;
+    e->request = request;
+    e->rows = a->rows;
+    r->answer = NULL;
+    task_free(&a->task);
     core_post(r->all->core, e);
     free(hidden);
 }
 
-static void answer_when_ready(struct follow_rule *r)
+static void send_if_ready(struct follow_answer *a)
 {
-    const int64_t left_ms = r->answer_ms - loop_now_ms(r->all->core->loop);
-
-    if (left_ms <= 0 || (!awaits_lists(r) && !r->may_unpark)) {
-        send_answer(r);
-    } else if (!timer_is_running(r->all->soon)) {
-        timer_start(r->all->soon, left_ms);
+    if (a != NULL && a->rows.count > 0 &&
+        (a->is_due || (!awaits_lists(a->rule) && !a->rule->may_unpark))) {
+        send_answer(a);
     }
 }
 
-void follow_answer_expect(struct follow_rule *r, uint64_t request)
+static void on_deadline(void *answer)
 {
-    r->request = request;
-    r->answer_ms = loop_now_ms(r->all->core->loop) + ANSWER_MS;
+    struct follow_answer *a = answer;
+
+    a->is_due = true;
+    send_if_ready(a);
+}
+
+void follow_answer_expect(struct follow_rule *r, const struct command *command)
+{
+    r->answer = task_new(r->all->core, command, &answer_task);
+    r->answer->rule = r;
+    task_commit(&r->answer->task, _("the command may still be carried out"));
+    task_set_alarm(&r->answer->task, ANSWER_MS, on_deadline);
 }
 
 void follow_answer_give(struct follows *all, uint64_t request,
                         struct rows *rows)
 {
-    struct follow_rule *r = TAILQ_FIRST(&all->rules);
+    struct follow_answer *a = tasks_next(all->core, &answer_task, NULL);
 
-    while (r != NULL && r->request != request) {
-        r = TAILQ_NEXT(r, link);
+    while (a != NULL && a->task.command->request != request) {
+        a = tasks_next(all->core, &answer_task, &a->task);
     }
-    if (r == NULL) {
+    if (a == NULL) {
         core_reply_rows(all->core, request, rows);
         return;
     }
-    r->answer = *rows;
+    a->rows = *rows;
     rows_init(rows, ROWS_NONE);
-    answer_when_ready(r);
+    send_if_ready(a);
 }
 
 void follow_answer_check(struct follows *all)
 {
     for (struct follow_rule *r = TAILQ_FIRST(&all->rules); r != NULL;
          r = TAILQ_NEXT(r, link)) {
-        if (r->answer.count > 0) {
-            answer_when_ready(r);
-        }
+        send_if_ready(r->answer);
     }
 }
 
 void follow_answer_flush(struct follow_rule *r)
 {
-    if (r->answer.count > 0) {
-        send_answer(r);
+    if (r->answer != NULL && r->answer->rows.count > 0) {
+        send_answer(r->answer);
+    } else if (r->answer != NULL) {
+        task_free(&r->answer->task); /* follow_answer_give() will reply */
+        r->answer = NULL;
     }
 }

@@ -8,12 +8,13 @@
 
 #include <stdint.h>
 
+struct command;
 struct follow_rule;
 struct follows;
 struct rows;
 
-/* Record that `request` created the rule, and start the reply's deadline. */
-void follow_answer_expect(struct follow_rule *r, uint64_t request);
+/* Start the task that replies to `command`, which created the rule. */
+void follow_answer_expect(struct follow_rule *r, const struct command *command);
 
 /* End the check of --only and --exclude (word_check.h), and send its warnings
  * to `request`. */

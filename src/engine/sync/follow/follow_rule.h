@@ -83,14 +83,11 @@ struct follow_rule {
     uint64_t once;
 
     /* The reply to `follow` waits briefly for manifests (follow_answer.h). */
-    uint64_t request;        /* 0 once it is answered */
-    struct rows answer;      /* empty until a worker has checked the disk */
-    int64_t answer_ms;       /* deadline of the reply */
-    uint32_t excluded_files; /* in the manifests received so far */
+    struct follow_answer *answer; /* NULL once it is sent */
+    uint32_t excluded_files;      /* in the manifests received so far */
     uint64_t excluded_size;
     struct word_check *check; /* checks --only and --exclude; or NULL */
     char *typed_exclude;      /* the command's --exclude; or NULL */
-    bool names_directory;     /* the command had --into */
     /* The new selection may resume a download that waits for disk space. */
     bool may_unpark;
 

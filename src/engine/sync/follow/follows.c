@@ -83,17 +83,15 @@ static char *label_of(const struct follow_rule *r)
     return f != NULL ? catalog_label(k, f) : mem_strdup(r->name);
 }
 
-/* For the reply to the rule's own `follow` command, the items' reasons are left
- * out here: follow_answer.c adds them when it sends the reply. */
-static char *reason_or_advice(const struct follow_rule *r, uint64_t request)
+/* For the reply to the rule's own `follow` command (`is_new`), the items'
+ * reasons are left out: follow_answer.c adds them when it sends the reply. */
+static char *reason_or_advice(const struct follow_rule *r, bool is_new)
 {
     char *advice = r->name != NULL ? continuation_advice(r->all->core, r->group,
                                                          r->by, r->name)
                                    : NULL;
 
-    return advice != NULL || (request != 0 && request == r->request)
-               ? advice
-               : follow_reason_of_rule(r, true);
+    return advice != NULL || is_new ? advice : follow_reason_of_rule(r, true);
 }
 
 static const char *why_no_group(const struct core *c)
@@ -102,7 +100,7 @@ static const char *why_no_group(const struct core *c)
                                                : _("you are not in its group");
 }
 
-static void add_row(struct rows *rows, struct follow_rule *r, uint64_t request)
+static void add_row(struct rows *rows, struct follow_rule *r, bool is_new)
 {
     *(struct row_follow *)rows_add(rows) = (struct row_follow){
         .group = mem_strdup(r->group),
@@ -113,7 +111,7 @@ static void add_row(struct rows *rows, struct follow_rule *r, uint64_t request)
                       ? mem_strdup(why_no_group(r->all->core))
                   : route_is_open(r->all->core, r->group) ||
                           filelist_has_neighbours(r->all->core->files, r->group)
-                      ? reason_or_advice(r, request)
+                      ? reason_or_advice(r, is_new)
                       : mem_strdup(route_state_text(r->all->core, r->group)),
         .only = selection_words(r->words, SELECT_ONLY),
         .exclude = selection_words(r->words, SELECT_EXCLUDE),
@@ -209,7 +207,7 @@ void follows_look(struct core *c, struct follow_rule *only, struct rule_look l)
     TAILQ_FOREACH(r, &follows_of(c)->rules, link)
     {
         if (only != NULL ? r == only : r->once == 0 && follow_rule_is_mine(r)) {
-            add_row(&l.rows, r, l.request);
+            add_row(&l.rows, r, l.begins);
         }
     }
     submit_look(mem_dup(&l, sizeof l));

@@ -175,8 +175,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     }
     follow_rule_store(r);
     commit_wait_require(c, command->request);
-    follow_answer_expect(r, command->request);
-    r->names_directory = command->path != NULL;
+    follow_answer_expect(r, command);
     follows_show(r);
     if (r->all->has_seen_places) {
         follow_run_changes(r);
