@@ -71,11 +71,13 @@ struct index_row {
     uint8_t state, wish, role; /* the enums above */
     bool is_paused;            /* neither downloading nor seeding */
     bool is_directory : 1;
-    bool is_partial : 1;   /* not all files are wanted */
-    bool is_original : 1;  /* shared from this path, not downloaded */
-    bool is_adopted : 1;   /* its path had files before the download */
-    bool is_shared : 1;    /* a download that was shared again */
-    bool has_own_name : 1; /* `file_name` is `name`, or its escaped form */
+    bool is_partial : 1;  /* not all files are wanted */
+    bool is_original : 1; /* shared from this path, not downloaded */
+    bool is_adopted : 1;  /* its path had files before the download */
+    bool is_shared : 1;   /* a download that was shared again */
+    /* `file_name` is `name`, its escaped form, or the substitute that its disk
+     * required. */
+    bool has_own_name : 1;
     bool is_sequential : 1;
     bool is_withdrawn : 1; /* this version has left the group's list */
     bool is_retired : 1;   /* paused because of that, not by the user */
@@ -89,7 +91,8 @@ struct index_row {
 
     struct pending_item *order; /* set until the download has begun */
 
-    /* The rest is not stored, and an update by index_put() leaves it alone. */
+    /* The rest is not stored. An update by index_put() leaves it alone, except
+     * that a new name or path clears `is_quiet` and `is_polled`. */
     /* Set by index_set_transfer(). NULL for an idle copy or a pending
      * download. */
     struct transfer *transfer;

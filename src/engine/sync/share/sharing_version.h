@@ -53,8 +53,8 @@ bool sharing_is_at(const struct core *c, const struct index_row *row);
  * continues that item, unless an item with the path's own name lies there too.
  * Returns the alias to use, or NULL for the path's own name; free(). */
 char *sharing_find_alias(const struct sharecmd *s, const char *path);
-/* Store the alias of `s`, if it has one. For additions, records their row
- * instead (merged_additions.h). */
+/* Store the alias of `s`, if it has one. With s->only (additions, or a revert
+ * of some files), records the row instead (merged_additions.h). */
 void sharing_save_alias(const struct sharecmd *s);
 void sharing_put_alias(struct core *c, const char *group, const char *path,
                        const char *name);
