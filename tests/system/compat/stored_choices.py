@@ -5,6 +5,7 @@ working."""
 import json
 import os
 import shutil
+import time
 
 from clientlib import check, make_file, run, sha256, wait_for
 from linklib import get
@@ -54,6 +55,9 @@ def archive(walt, digest):
 
 
 def main():
+    # The sample has limits by the hour, and its answers were recorded in the evening.
+    # In this time zone it is now between 20:00 and 21:00.
+    os.environ['TZ'] = 'XXX%d' % (time.gmtime().tm_hour - 20)
     with DiskLab(DISK_SAMPLES['0.8']) as lab:
         with open(lab.path('facts.json')) as f:
             facts = json.load(f)
