@@ -76,14 +76,6 @@ def usual_disk(lab: Lab, giver: Client, taker: Client, source: str) -> None:
           'a name that leaves no room for ".part"')
 
 
-def followed(lab: Lab, giver: Client) -> None:
-    """No command waits for a rule's download, so a notice has to name the difference."""
-    taker = lab.member('follower', 'club', giver)
-    taker.do('follow club a:b%2E')
-    wait_for(lambda: 'is saved as line%0Abreak' in taker.log(), 'the notice of the changed name')
-    taker.stop()
-
-
 def upgrade(lab: Lab, giver: Client, source: str) -> None:
     old = lab.member('old', 'club', giver, build=release_build())
     path = old.do('download_file club a:b%2E --only=Vol%2E')[0]['path']
@@ -176,7 +168,6 @@ def main() -> None:
         giver.do('upload_file "%s" club' % source)
         giver.do('upload_file %s club' % large)
         usual_disk(lab, giver, taker, source)
-        followed(lab, giver)
         upgrade(lab, giver, source)
         forgotten(lab, giver, source)
         later_choice(lab, giver)

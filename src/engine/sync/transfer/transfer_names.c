@@ -273,7 +273,7 @@ void transfer_names_tell(struct transfer *t)
 
     STAILQ_FOREACH(w, &t->waiters[GOAL_COMPLETE], link)
     {
-        if (t->row->role == INDEX_MAIN && w->request != 0 &&
+        if (t->row->role == INDEX_MAIN &&
             !core_is_of_screen(t->core, w->request)) {
             return;
         }

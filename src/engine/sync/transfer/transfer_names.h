@@ -28,7 +28,9 @@ char *transfer_names_fill_record(const struct item_record *r,
 
 /* Post the differences as a notice at the end of a download, unless a command
  * that waits for the main copy gets them in its reply. Commands from the TUI do
- * not count, since it does not show such replies. */
+ * not count, since it does not show such replies. A followed or queued download
+ * gets no notice, which would repeat for each item and version; `info` lists
+ * its differences. */
 void transfer_names_tell(struct transfer *t);
 
 /* Append the differences to the fields of `info`. */
