@@ -341,8 +341,11 @@ static void send_revert(const struct core *c, struct command command)
 
 static void send_share(const struct core *c, struct command command)
 {
+    const unsigned place = choose_place(c);
+
     world->has_original = true;
-    command.path = place_top(choose_place(c));
+    world->open_shares |= 1U << place;
+    command.path = place_top(place);
     command.options = sim_chance(30) ? COMMAND_OPTION_REPLACE : 0;
     send_clear(c, command);
 }

@@ -74,6 +74,7 @@ static void run_seed(void)
     while ((status = in_child(world->plays_scenes ? sim_live_scene
                                                   : sim_live)) == SIM_KILLED) {
         world->kills++;
+        world->killed_shares |= world->open_shares;
         check_nothing_lost();
         check_files_whole();
         apart_release_all();

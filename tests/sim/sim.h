@@ -125,6 +125,9 @@ struct world {
     bool is_following, has_left_rule, has_edited, has_selected, has_adopted;
     bool has_excluded;
     bool has_reverted_share; /* a local revert ended during a share */
+    /* One bit for each place whose share may be unanswered, or was so at a
+     * kill. The next engine may finish such a share. */
+    unsigned open_shares, killed_shares;
     bool has_moved, has_copied, has_lost_profile;
     bool has_adopted_orphan[SIM_PLACES];
     unsigned open_removals; /* in the end: those that a kill has cut short */

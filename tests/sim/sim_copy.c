@@ -446,10 +446,15 @@ static void touch_copy(void)
  * the usual place is also named by default. */
 static void hold_further_copies(void)
 {
-    for (unsigned place = 1; unanswered == 0 && place < SIM_PLACES; place++) {
+    if (unanswered > 0) {
+        return;
+    }
+    world->open_shares = 0;
+    for (unsigned place = 1; place < SIM_PLACES; place++) {
         const struct index_row *row = apart_row(&core, place);
 
         if (row != NULL && row->role == INDEX_FURTHER &&
+            (world->killed_shares & 1U << place) == 0 &&
             strcmp(row->file_name, SIM_ITEM) == 0 &&
             row->state == INDEX_COMPLETE && row->transfer == NULL) {
             apart_hold(place);
