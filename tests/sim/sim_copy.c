@@ -138,12 +138,12 @@ struct core *sim_core(void)
 }
 
 /* Unless something else has happened to the copy since the command, or it may
- * keep a selection. */
+ * keep a selection. Files that were reverted during a share count as edits. */
 static void check_success(const struct request *r, const struct event *e)
 {
     unsigned version = r->version;
 
-    if (r->disturbances != world->disturbances) {
+    if (r->disturbances != world->disturbances || world->has_reverted_share) {
         return;
     }
     while (!place_has(e->rows.transfers[0].path, version,
@@ -694,7 +694,7 @@ static void check_place(unsigned place)
         !(places_keep_deletions() && code == P2P_EVERIFY)) {
         sim_fail("the last download to %s fails: %s", top, err_text(code));
     }
-    if (code == 0 &&
+    if (code == 0 && !world->has_reverted_share &&
         !place_has(top, world->version_count - 1, places_keep_deletions())) {
         sim_fail("%s is not the newest version", top);
     }
