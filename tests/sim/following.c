@@ -120,7 +120,8 @@ static void check_rule(const struct follow_rule *rule)
     } else if (found != NULL) {
         counters_add(COUNT_BEHIND, 1);
         counters_add(COUNT_NO_CONSENT, text_equal(found->cause, "hidden"));
-    } else if (!world->has_dismissed_lag && !is_left_alone(rule)) {
+    } else if (!world->has_dismissed_lag && !is_left_alone(rule) &&
+               world->now_ms >= world->deletion_seen_ms) {
         sim_trace("rule for %s by %.8s in %s", rule->name, rule->by,
                   rule->directory);
         sim_trace_rows();

@@ -199,6 +199,9 @@ void user_delete(unsigned place)
         sim_trace("the user deletes %d: %s", before, path);
         give_up(before);
         world->has_edited = world->has_left_rule = true;
+        if (!world->is_folder) { /* copies are checked every ten minutes */
+            world->deletion_seen_ms = world->now_ms + 11 * 60000L;
+        }
     }
     free(path);
     free(top);

@@ -133,6 +133,8 @@ struct world {
     unsigned open_removals; /* in the end: those that a kill has cut short */
     unsigned open_undos;    /* the same; half a folder is no version */
     unsigned disturbances;
+    /* When the periodic check has noticed a deleted single file. */
+    int64_t deletion_seen_ms;
 
     /* Of commands.c. */
     bool sends_all;
