@@ -5,10 +5,10 @@
 
 #include <stdlib.h>
 
-#include "engine/core/state/limit_answer.h"
 #include "engine/core/state/limits.h"
 #include "engine/core/state/pause_text.h"
 #include "engine/core/state/task.h"
+#include "engine/front/command/limit_answer.h"
 #include "engine/front/command/fetches.h"
 #include "engine/front/command/itemcmd.h"
 #include "engine/group/catalog/catalog.h"

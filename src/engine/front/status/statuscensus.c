@@ -14,7 +14,7 @@
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/index/masschange_store.h"
+#include "engine/local/update/masschange_store.h"
 #include "engine/sync/follow/follow_status.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/oldversion/continuation.h"

@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "engine/local/index/trash_clock.h"
+#include "engine/local/update/trash_clock.h"
 
 struct map;
 struct profiledb;

@@ -31,7 +31,7 @@
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/leaves.h"
-#include "engine/local/index/masschange_store.h"
+#include "engine/local/update/masschange_store.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/planfile.h"
 #include "engine/local/update/trash.h"

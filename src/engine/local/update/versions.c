@@ -23,7 +23,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
-#include "engine/local/index/masschange_store.h"
+#include "engine/local/update/masschange_store.h"
 #include "engine/local/update/trash.h"
 #include "engine/local/update/trash_internal.h"
 #include "engine/local/update/versionfiles.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/local/index/masschange_store.h"
+#include "engine/local/update/masschange_store.h"
 
 #include <pthread.h>
 #include <stdlib.h>

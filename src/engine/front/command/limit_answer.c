@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/core/state/limit_answer.h"
+#include "engine/front/command/limit_answer.h"
 
 #include <stdlib.h>
 
