@@ -164,7 +164,7 @@ def write(lab, facts):
 
 
 def main():
-    with sample.SampleLab(build=releaselib.release_build()) as lab:
+    with sample.SampleLab(build=releaselib.release_build('ad7620d4')) as lab:
         for name, size in FILES.items():
             os.makedirs(os.path.dirname(lab.path('files', name)), exist_ok=True)
             clientlib.make_file(lab.path('files', name), size, name)

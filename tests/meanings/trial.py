@@ -9,7 +9,7 @@ from typing import Iterable, Iterator
 
 from clock import build_library
 from corrections import CORRECTIONS
-from releaselib import RELEASES, release_build
+from releaselib import release_build
 from scripts import Writer
 from verdict import Correction, Play, Verdict, judge
 from world import ACTS, Site, Step, World, enter_namespaces
@@ -21,7 +21,7 @@ REPLAYS = 40  # the known races of the release take their rarer way in a sixth o
 @contextlib.contextmanager
 def new_site() -> Iterator[Site]:
     """Its dates are ahead of the real ones, so that no file's ctime is ever recent."""
-    release = os.path.abspath(release_build(RELEASES[-1]))
+    release = os.path.abspath(release_build())
     try:
         enter_namespaces()
     except OSError as error:

@@ -14,12 +14,12 @@ RELEASE_0_5 = '0635148b'
 RELEASE_0_6 = '18a5daf1'
 RELEASE_0_7 = '74cfd8b4'
 RELEASE_0_8 = 'a0a0af36'
-RELEASES = (RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6,
-            RELEASE_0_7, RELEASE_0_8)
+RELEASE = '0ab2971c'  # 0.9
+RELEASES = (RELEASE,)
 TESTS = os.path.abspath(os.path.join(os.path.dirname(__file__), '../..'))
 
 
-def release_build(commit: str = RELEASE_0_1) -> str:
+def release_build(commit: str = RELEASE) -> str:
     """The directory with its programs; skips the test without the history."""
     directory = os.path.abspath(os.path.join(BUILD, 'releases', commit))
     status = subprocess.call(['sh', os.path.join(TESTS, 'build-release'), commit, directory])
