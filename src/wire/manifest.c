@@ -57,7 +57,7 @@ struct layer {
 size_t manifest_paths_limit(size_t info_size)
 {
     uint64_t limit =
-        MANIFEST_OLD_PATHS_MAX + (uint64_t)MANIFEST_PATHS_PER_BYTE * info_size;
+        MANIFEST_PATHS_BASE + (uint64_t)MANIFEST_PATHS_PER_BYTE * info_size;
 
     return limit < MANIFEST_PATHS_MAX ? (size_t)limit : MANIFEST_PATHS_MAX;
 }
@@ -329,7 +329,6 @@ static int read_file(struct manifest_walk *w, const struct bencode *properties,
     f->true_path = copy_true_path(w, f->path, path_length);
     f->has_mtime = has_mtime;
     f->mtime = mtime;
-    w->m->has_mtimes |= f->has_mtime;
     f->size = (uint64_t)size;
     f->is_executable = is_executable;
     if (root != NULL) {
@@ -359,7 +358,6 @@ static int enter_directory(struct manifest_walk *w, size_t path_length)
         .path_length = path_length,
         .true_length = path_length > 0 ? w->true_length + 1 : 0,
     };
-    x->depth = w->depth > x->depth ? w->depth : x->depth;
     return 0;
 }
 
@@ -598,7 +596,6 @@ static int read_info(struct manifest *m, struct err *e)
     int rv;
 
     m->extent.info = m->info_size;
-    m->extent.layers = m->layers_size;
     if (m->info[0] != 'd') {
         return refuse_bencode(e);
     }

@@ -41,7 +41,8 @@ enum {
                                      stays below PATH_MAX */
     MANIFEST_PATHS_MAX = 256 * 1024 * 1024, /* bytes of all paths: a deep tree
                                               repeats its directories in each */
-    MANIFEST_PATHS_PER_BYTE = 8,  /* of info, beyond MANIFEST_OLD_PATHS_MAX */
+    MANIFEST_PATHS_BASE = 32 * 1024 * 1024, /* allowed with any size of info */
+    MANIFEST_PATHS_PER_BYTE = 8,  /* of info, beyond MANIFEST_PATHS_BASE */
     MANIFEST_ROOT_PEM_MAX = 8192, /* bytes; one certificate */
     MANIFEST_TORRENT_EXTRA = 64 * 1024, /* bytes of a .torrent beside info and
                                            layers: announce URLs, comments */
@@ -56,29 +57,14 @@ enum {
 enum {
     MANIFEST_OLD_INFO_MAX = 10 * 1024 * 1024,
     MANIFEST_OLD_LAYERS_MAX = 72 * 1024 * 1024,
-    MANIFEST_OLD_DEPTH_MAX = 32,
-    MANIFEST_OLD_FILES_MAX = 200000,
-    MANIFEST_OLD_PATHS_MAX = 32 * 1024 * 1024,
 };
 
 /* What the limits are about. */
 struct manifest_extent {
-    size_t files;               /* with links and empty directories */
-    size_t directories, depth;  /* both count the top */
-    size_t paths, info, layers; /* bytes */
+    size_t files;       /* with links and empty directories */
+    size_t directories; /* with the top */
+    size_t paths, info; /* bytes */
 };
-
-enum manifest_excess {
-    MANIFEST_FITS,
-    MANIFEST_TOO_MANY,
-    MANIFEST_TOO_DEEP,
-    MANIFEST_LONG_PATHS,
-    MANIFEST_MANY_LAYERS,
-    MANIFEST_LONG_INFO, /* and nothing else */
-};
-
-/* The first limit of 0.1 that it is past. */
-enum manifest_excess manifest_old_excess(const struct manifest_extent *x);
 
 /* Bytes that all paths may take: memory stays in proportion to the info. */
 size_t manifest_paths_limit(size_t info_size);
@@ -115,7 +101,6 @@ struct manifest {
     char *name;        /* the item's name, one safe component */
     char *true_name;   /* `name` itself unless that is a stand-in */
     bool has_standins; /* some true name or path differs */
-    bool has_mtimes;   /* some file has one */
     bool is_directory; /* false: one file, in place, named `name` */
     bool is_private;   /* "private" is 1 */
     bool has_hidden;   /* a dot name other than our IGNORE_FILE: ask first */
@@ -230,8 +215,7 @@ struct manifest *manifest_ref(const struct manifest *m);
 
 /* What is needed to make one. `files` are in any order; roots and layers are
  * those of hashed files. Names, paths and links are portable ones, and their
- * true forms NULL unless they differ. Dates are left out when only they would
- * take the manifest past what 0.1 takes: has_mtimes tells. */
+ * true forms NULL unless they differ. */
 struct manifest_source {
     const char *name; /* a directory with one file of its own name cannot be
                          told from the file and is refused (BEP 52) */

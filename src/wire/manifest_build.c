@@ -21,19 +21,6 @@ enum { HASH = 32 /* bytes of SHA-256 */ };
 /* Bytes that hold any of our bencoded numbers or length prefixes. */
 enum { TOKEN_MAX = 32 };
 
-enum manifest_excess manifest_old_excess(const struct manifest_extent *x)
-{
-    if (x->files > MANIFEST_OLD_FILES_MAX ||
-        x->directories > MANIFEST_OLD_FILES_MAX) {
-        return MANIFEST_TOO_MANY;
-    }
-    return x->depth > MANIFEST_OLD_DEPTH_MAX     ? MANIFEST_TOO_DEEP
-           : x->paths > MANIFEST_OLD_PATHS_MAX   ? MANIFEST_LONG_PATHS
-           : x->layers > MANIFEST_OLD_LAYERS_MAX ? MANIFEST_MANY_LAYERS
-           : x->info > MANIFEST_OLD_INFO_MAX     ? MANIFEST_LONG_INFO
-                                                 : MANIFEST_FITS;
-}
-
 /* A byte's place in the order of paths: '/' ends a component, so it comes
  * before every byte of a longer name. */
 static int path_rank(char c)
@@ -162,7 +149,7 @@ static void put_encoded(struct buf *b, const char *text)
 
 /* Write the name and properties of a file or an extra. */
 static void put_file(struct buf *b, const char *name, size_t length,
-                     const struct manifest_source_file *f, bool is_dated)
+                     const struct manifest_source_file *f)
 {
     bencode_put_string(b, name, length);
     if (f->is_directory) {
@@ -180,7 +167,7 @@ static void put_file(struct buf *b, const char *name, size_t length,
     }
     put_encoded(b, "6:length");
     bencode_put_integer(b, (int64_t)f->size);
-    if (is_dated && f->has_mtime) {
+    if (f->has_mtime) {
         put_encoded(b, "5:mtime");
         bencode_put_integer(b, f->mtime);
     }
@@ -217,21 +204,20 @@ static const char *change_directory(struct buf *b, const char *before,
 
 /* Write the file tree of sorted files. */
 static void put_tree(struct buf *b, const struct manifest_source *s,
-                     const struct manifest_source_file *const *files,
-                     bool is_dated)
+                     const struct manifest_source_file *const *files)
 {
     const char *before = "";
     const char *name;
 
     bencode_put_begin_dict(b);
     if (!s->is_directory) {
-        put_file(b, s->name, strlen(s->name), files[0], is_dated);
+        put_file(b, s->name, strlen(s->name), files[0]);
         bencode_put_end(b);
         return;
     }
     for (size_t i = 0; i < s->file_count; i++) {
         name = change_directory(b, before, files[i]->path);
-        put_file(b, name, strlen(name), files[i], is_dated);
+        put_file(b, name, strlen(name), files[i]);
         before = files[i]->path;
     }
     (void)change_directory(b, before, "");
@@ -240,12 +226,11 @@ static void put_tree(struct buf *b, const struct manifest_source *s,
 
 /* Write the info dictionary. */
 static void put_info(struct buf *b, const struct manifest_source *s,
-                     const struct manifest_source_file *const *files,
-                     bool is_dated)
+                     const struct manifest_source_file *const *files)
 {
     bencode_put_begin_dict(b);
     bencode_put_text(b, "file tree");
-    put_tree(b, s, files, is_dated);
+    put_tree(b, s, files);
     bencode_put_number(b, "meta version", 2);
     bencode_put_text(b, "name");
     bencode_put_text(b, s->name);
@@ -295,39 +280,17 @@ static int put_layers(struct buf *b, const struct manifest_source *s,
     return 0;
 }
 
-/* `undated`, which may be empty, if 0.1 takes that; else `info`. */
-static int parse_one(const struct buf *info, const struct buf *undated,
-                     const struct buf *layers,
-                     const struct manifest_hasher *hasher,
-                     struct manifest **out, struct err *e)
-{
-    size_t size = buf_length(undated);
-
-    if (size > 0 && size <= MANIFEST_OLD_INFO_MAX &&
-        manifest_parse(buf_head(undated), size, buf_head(layers),
-                       buf_length(layers), hasher, out, NULL) == 0) {
-        if (manifest_old_excess(&(*out)->extent) == MANIFEST_FITS) {
-            return 0;
-        }
-        manifest_free(*out);
-        *out = NULL;
-    }
-    return manifest_parse(buf_head(info), buf_length(info), buf_head(layers),
-                          buf_length(layers), hasher, out, e);
-}
-
 int manifest_build(const struct manifest_source *source,
                    const struct manifest_hasher *hasher, struct manifest **out,
                    struct err *e)
 {
     const struct manifest_source_file **files = NULL;
     struct manifest *m = NULL;
-    struct buf info, undated;
+    struct buf info;
     struct buf layers;
     int rv;
 
     buf_init(&info, SIZE_MAX / 2); /* check_source bounds it */
-    buf_init(&undated, SIZE_MAX / 2);
     buf_init(&layers, SIZE_MAX / 2);
     rv = check_source(source, e);
     if (rv < 0) {
@@ -344,16 +307,13 @@ int manifest_build(const struct manifest_source *source,
             goto out;
         }
     }
-    put_info(&info, source, files, true);
-    if (buf_length(&info) > MANIFEST_OLD_INFO_MAX &&
-        source->file_count <= MANIFEST_OLD_FILES_MAX) {
-        put_info(&undated, source, files, false);
-    }
+    put_info(&info, source, files);
     rv = put_layers(&layers, source, files, e);
     if (rv < 0) {
         goto out;
     }
-    rv = parse_one(&info, &undated, &layers, hasher, &m, e);
+    rv = manifest_parse(buf_head(&info), buf_length(&info), buf_head(&layers),
+                        buf_length(&layers), hasher, &m, e);
     if (rv == 0 && m->is_directory != source->is_directory) {
         rv = err_set(e, P2P_EINVAL,
                      "a directory that holds only a file of its own name "
@@ -367,7 +327,6 @@ int manifest_build(const struct manifest_source *source,
 out:
     manifest_free(m);
     buf_close(&info);
-    buf_close(&undated);
     buf_close(&layers);
     free(files);
     return rv;

@@ -535,9 +535,6 @@ ALWAYS(const char *route_owner(const struct core *c, const char *pin), NULL)
 ALWAYS(int64_t route_heard_ms(const struct core *c, const char *label),
        listing_is_silent() ? 0 : world->now_ms)
 ALWAYS(bool group_is_parted(const struct group *g), false)
-ALWAYS(bool publication_has_old_tracker(const struct core *c,
-                                        const char *group),
-       false)
 ALWAYS(const char *route_absence(const struct core *c, const char *label),
        "away")
 ALWAYS(struct route route_of(const struct core *c, const char *label),

@@ -298,12 +298,12 @@ static void manifest_build_dates(void **state)
     struct manifest *large = build_dated(40000, 1700000000);
 
     (void)state;
-    assert_true(old->has_mtimes && old->files[1].has_mtime);
+    assert_true(old->files[1].has_mtime);
     assert_true(old->files[1].mtime == -86400);
     assert_memory_not_equal(old->hash, touched->hash, MANIFEST_HASH);
     assert_true(manifest_same_content(old, touched));
     assert_false(manifest_same_content(old, large));
-    assert_false(large->has_mtimes);
+    assert_true(large->files[1].has_mtime);
     manifest_free(old);
     manifest_free(touched);
     manifest_free(large);

@@ -1,11 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Folders past the limits of release 0.1 are shared with a warning, and a tracker
-of 0.1 refuses them with the cause. Long names and links reach the limits with few files."""
+"""Deep folders, and those with a long list of files, arrive with their dates and without a warning.
+Long names and links make the list long with few files."""
 import os
 
 from clientlib import Lab, check, make_file, run
-from releaselib import release_build
 
 
 def many(lab, name, count, below='', ending=''):
@@ -15,13 +14,13 @@ def many(lab, name, count, below='', ending=''):
         os.mknod('%05d%s' % (n, ending), dir_fd=directory)
     os.close(directory)
     make_file(lab.path(name, 'one'), 10)
+    os.utime(lab.path(name, 'one'), (1500000000, 1500000000))
     return lab.path(name)
 
 
-def near_10_mib(lab, name, count):
-    """Links of 3,704 bytes leave 406,000 bytes of such a manifest. Each file takes 275 of those,
-    19 of them for its date."""
-    top = many(lab, name, count, ending='x' * 230)
+def wide(lab, name):
+    """A folder whose list of files takes just over 10 MiB."""
+    top = many(lab, name, 1530, ending='x' * 230)
     below = ('d' * 240 + '/') * 15
     os.makedirs(lab.path(name, below))
     make_file(lab.path(name, below, 'end'), 10)
@@ -42,25 +41,14 @@ def listing(top):
 
 
 def main():
-    with Lab() as lab, Lab(build=release_build()) as old_lab:
-        past = {many(lab, 'deep', 1, 'd/' * 63): '32 levels',
-                near_10_mib(lab, 'wide', 1650): '10 MiB',
-                many(lab, 'long', 8800, ('d' * 238 + '/') * 16): '32 MiB'}
-        fits = near_10_mib(lab, 'fits', 1530)
+    with Lab() as lab:
         ann = lab.member('ann', 'club')
         ben = lab.member('ben', 'club', ann)
-        amy = old_lab.member('amy', 'club')
-        for path, number in past.items():
-            check(warnings(ann, path) == ['needs_upgrade'] and number in ann.log(),
-                  'the warning names ' + number)
-            said = amy.refused('upload_file %s club' % path, 'too_big')
-            check(number in said and 'upgrade' in said, said)
-        for name in ('deep', 'wide'):
+        for path in (many(lab, 'deep', 1, 'd/' * 63), wide(lab, 'wide')):
+            name = os.path.basename(path)
+            check(warnings(ann, path) == [], name + ' is shared without a warning')
             ben.do('download_file club ' + name)
-            check(listing(ben.home + '/' + name) == listing(lab.path(name)),
-                  name + ' arrives with its dates')
-        for client in (ann, amy):
-            check(warnings(client, fits) == ['no_dates'], 'only the dates were too much')
+            check(listing(ben.home + '/' + name) == listing(path), name + ' arrives with its dates')
 
 
 run(main)

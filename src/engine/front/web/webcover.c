@@ -14,7 +14,6 @@
 #include "engine/front/web/weblinktypes.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
-#include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
@@ -515,12 +514,6 @@ void webcover_unpublished(struct core *c, const struct listing *v)
     withdraw(c, v, false, false);
 }
 
-/* A tracker of 0.1 withdraws each version before it takes the next. */
-static bool withdraws_to_update(struct core *c, const struct group *g)
-{
-    return route_lacks(c, group_pin(g), ABILITY_VERSIONS);
-}
-
 void webcover_withdrawn(struct core *c, const char *group, const char *hash,
                         const char *by)
 {
@@ -529,7 +522,7 @@ void webcover_withdrawn(struct core *c, const char *group, const char *hash,
     const struct index_row *row = index_get_hex(c->index, hash);
 
     /* Without its row, a served file has only left its directory. */
-    if (f != NULL && !withdraws_to_update(c, group_find(c, group))) {
+    if (f != NULL) {
         withdraw(c, (struct listing[]){catalog_listing(f)},
                  !text_equal(by, profile_user(c->profile)),
                  row == NULL || transfer_is_going(row->transfer));
@@ -570,8 +563,7 @@ static bool review_item(struct core *c, struct weblink *l,
         /* Absence alone proves nothing: the tracker may have lost the item. */
         if ((row != NULL ? row->is_withdrawn && row->wish != INDEX_NEWEST
                          : pin.hash == NULL) &&
-            filelist_is_current(c->files, group_name(g)) &&
-            !withdraws_to_update(c, g)) {
+            filelist_is_current(c->files, group_name(g))) {
             leave(c, l, item, was_withdrawn, true);
         }
     } else if (is_pinned(l, &pin, &fetch.version)) {

@@ -63,8 +63,7 @@ void webcover_published(struct core *c, const struct listing *v,
  * `v`. Links that are pinned to a newer version keep it. */
 void webcover_unpublished(struct core *c, const struct listing *v);
 /* The same when the tracker reports that the user named `by` has withdrawn the
- * version `hash`. Ignored for trackers of release 0.1, which withdraw each
- * version before they accept the next. */
+ * version `hash`. */
 void webcover_withdrawn(struct core *c, const char *group, const char *hash,
                         const char *by);
 /* Compare all pins with the groups' file lists, to catch up on new versions and

@@ -71,7 +71,7 @@ struct share {
     const struct map *only;
     uint32_t piece_length;
     enum lastignore_mode ignore_mode;
-    bool keeps_litter, accepts_decay, is_for_old_tracker;
+    bool keeps_litter, accepts_decay;
     bool refuses_secrets, has_scanned, is_watch, forgets_nested;
     struct manifest *model, *parsed;
     const struct share_ops *ops;
@@ -198,7 +198,7 @@ static int check_extent(const struct share *s, struct err *e)
     if (x->paths > paths) {
         return tree_refuse_paths(&s->tree, paths, e);
     }
-    return s->is_for_old_tracker ? tree_check_old(x, s->tree.name, e) : 0;
+    return 0;
 }
 
 static int number_pieces(struct share *s, struct err *e)
@@ -688,10 +688,7 @@ static void build_manifest(struct share *s, struct err *e)
     tell_apart(&s->tree, name);
     source.files = mem_calloc(source.file_count, sizeof *source.files);
     fill_source(s, name, source.files, layers);
-    if (manifest_build(&source, &engine_hasher, &s->manifest, e) == 0 &&
-        s->is_for_old_tracker) {
-        (void)tree_check_old(&s->manifest->extent, name, e);
-    }
+    (void)manifest_build(&source, &engine_hasher, &s->manifest, e);
     for (size_t i = 0; i < s->tree.count; i++) {
         free(layers[i]);
     }
@@ -967,7 +964,6 @@ struct share *share_start(const struct share_setup *setup)
     s->keeps_litter = setup->keeps_litter;
     s->refuses_secrets = setup->refuses_secrets;
     s->accepts_decay = setup->accepts_decay;
-    s->is_for_old_tracker = setup->is_for_old_tracker;
     s->model = setup->model != NULL ? manifest_ref(setup->model) : NULL;
     s->parsed = setup->parsed != NULL ? manifest_ref(setup->parsed) : NULL;
     s->ops = setup->ops;

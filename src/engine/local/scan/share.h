@@ -93,7 +93,6 @@ struct share_setup {
     bool forgets_nested;           /* as lastnested_store() does */
     bool refuses_secrets;          /* as hidden_names_check() does */
     bool accepts_decay;            /* as a change (index/bitrot.h) */
-    bool is_for_old_tracker;       /* refuse what tree_check_old() does */
     const struct manifest *model;  /* no rule leaves its paths out; or NULL */
     const struct manifest *parsed; /* likely that of find_base; or NULL */
     const struct manifest *parent; /* the base that the manifest names, if that

@@ -362,11 +362,10 @@ static int on_file(void *arg, const struct treewalk_entry *x)
     return rv;
 }
 
-static int count_directory(struct tree_scan *s, unsigned depth, struct err *e)
+static int count_directory(struct tree_scan *s, struct err *e)
 {
     struct manifest_extent *x = &s->t->extent;
 
-    x->depth = depth > x->depth ? depth : x->depth;
     return ++x->directories <= MANIFEST_FILES_MAX
                ? 0
                : err_set(e, P2P_ETOOBIG,
@@ -419,7 +418,7 @@ static int on_directory(void *arg, struct treewalk_dir *d)
         }
         return rv;
     }
-    return rv == 0 ? count_directory(s, d->depth, s->err) : rv;
+    return rv == 0 ? count_directory(s, s->err) : rv;
 }
 
 static bool is_removal(const struct dirent *entry)
@@ -945,46 +944,4 @@ int tree_finish(struct tree *t, struct err *e)
     }
     beneath_cache_close(&cache);
     return rv == 0 ? drop_failed_files(t, e) : rv;
-}
-
-/* ---- Release 0.1 -------------------------------------------------------- */
-
-char *tree_old_excess(const struct manifest_extent *x)
-{
-    switch (manifest_old_excess(x)) {
-    case MANIFEST_TOO_MANY:
-        return mem_printf(_("it has more than %d files or folders"),
-                          MANIFEST_OLD_FILES_MAX);
-    case MANIFEST_TOO_DEEP:
-        return mem_printf(_("it is more than %d levels deep"),
-                          MANIFEST_OLD_DEPTH_MAX);
-    case MANIFEST_LONG_PATHS:
-        return mem_printf(_("its paths take more than %d MiB"),
-                          MANIFEST_OLD_PATHS_MAX >> 20);
-    case MANIFEST_MANY_LAYERS:
-        return mem_printf(_("its checksums take more than %d MiB"),
-                          MANIFEST_OLD_LAYERS_MAX >> 20);
-    case MANIFEST_LONG_INFO:
-        return mem_printf(_("the list of its %zu files takes more than %d MiB"),
-                          x->files, MANIFEST_OLD_INFO_MAX >> 20);
-    case MANIFEST_FITS:
-    default:
-        return NULL;
-    }
-}
-
-int tree_check_old(const struct manifest_extent *x, const char *name,
-                   struct err *e)
-{
-    char *cause = tree_old_excess(x);
-    int rv = cause == NULL
-                 ? 0
-                 : err_set(e, P2P_ETOOBIG,
-                           _("a tracker of version 0.1 cannot take %s: %s. Ask "
-                             "its operator to upgrade it, or share the "
-                             "subfolders separately"),
-                           name, cause);
-
-    free(cause);
-    return rv;
 }

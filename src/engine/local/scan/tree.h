@@ -56,8 +56,7 @@ struct tree {
     uint64_t size;             /* bytes of all files */
     struct tree_extra *extras; /* what is there beside files; in no order */
     size_t extra_count;
-    struct manifest_extent
-        extent; /* at least; info and layers are the user's */
+    struct manifest_extent extent; /* at least; info is the user's */
     struct leftout left_out;
     struct map *held;      /* a set: left out for what may pass; or NULL */
     struct map *temporary; /* a set: new names that wait; or NULL */
@@ -143,14 +142,6 @@ int tree_open(struct tree *t, size_t file, int *fd, struct err *e);
 /* tree_fail() for each file that is no longer what was seen; then those that
  * are marked are left out. Blocks. */
 int tree_finish(struct tree *t, struct err *e);
-
-/* Why release 0.1 does not take such an item, as a clause; NULL when it does.
- * free(). */
-char *tree_old_excess(const struct manifest_extent *x);
-
-/* The same as the refusal for a tracker of 0.1: 0 or P2P_ETOOBIG. */
-int tree_check_old(const struct manifest_extent *x, const char *name,
-                   struct err *e);
 
 /* Give "." and a link to a directory their real name. Other paths stay as they
  * were typed: a link above them may be the stable name of a disk. */

@@ -14,7 +14,6 @@
 #include "engine/group/history/route.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/scan/tree.h"
 #include "engine/local/store/serials.h"
 #include "engine/sync/transfer/filelist.h"
 #include "trust/listing.h"
@@ -43,16 +42,8 @@ struct publications {
     TAILQ_HEAD(, publication) waiting;
 };
 
-/* The ways of a version, each taken when the tracker refuses the one before. */
-enum version_step {
-    VERSION_NONE,
-    VERSION_PATCH,
-    VERSION_WHOLE,
-    VERSION_STORING,     /* its parts, for a tracker that knows no "replaces" */
-    VERSION_WITHDRAWING, /* the base */
-    VERSION_PUBLISHING,
-    VERSION_REVERTING, /* that failed: `listing` is the base's, signed anew */
-};
+/* How a new version is sent: as a patch, unless the tracker lacks the base. */
+enum version_step { VERSION_NONE, VERSION_PATCH, VERSION_WHOLE };
 
 struct patch_job {
     struct publication *publication; /* the loop's; NULL: canceled */
@@ -74,8 +65,6 @@ struct publication {
     enum version_step step;
     struct patch_job *job;
     struct patch_bytes patch;
-    bool has_withdrawn;
-    struct err failure; /* with VERSION_REVERTING */
     const struct publication_ops *ops;
     void *arg;
 };
@@ -103,11 +92,6 @@ int publication_check(struct core *c, const char *group, struct err *e)
                        group);
     }
     return 0;
-}
-
-bool publication_has_old_tracker(const struct core *c, const char *group)
-{
-    return route_lacks(c, route_of(c, group).pin, ABILITY_LARGE_FOLDERS);
 }
 
 int publication_sign(struct core *c, const char *group,
@@ -153,42 +137,20 @@ static void end(struct publication *p, int code, const char *text)
         filelist_note(p->core->files, p->group, &p->listing,
                       p->kind == PUBLICATION_WITHDRAW);
     }
-    if (p->step == VERSION_REVERTING) {
-        code = p->failure.code;
-        text = p->failure.text;
-    }
     p->ops->on_done(p->arg, code, text);
     publication_free(p);
 }
 
 static int send_next(struct publication *p, struct err *e);
 
-/* The group is not left without any version. The base gets a new serial: those
- * who heard of its withdrawal take the old one no more. */
-static void fail(struct publication *p, int code, const char *text)
-{
-    struct err e = {0};
-
-    if (p->step == VERSION_PUBLISHING && p->has_withdrawn &&
-        publication_sign(p->core, p->group, p->base, &p->listing, &e) == 0) {
-        p->step = VERSION_REVERTING;
-        err_set(&p->failure, code, "%s", text);
-        json_array_clear(p->parts);
-        if (send_next(p, &e) == 0) {
-            return;
-        }
-    }
-    end(p, code, text);
-}
-
 static void go_on(struct publication *p, int code, const char *text)
 {
     struct err e = {0};
 
     if (code != 0) {
-        fail(p, code, text);
+        end(p, code, text);
     } else if (send_next(p, &e) < 0) {
-        fail(p, e.code, e.text);
+        end(p, e.code, e.text);
     }
 }
 
@@ -209,16 +171,6 @@ static void on_written(struct publication *p, int code, const char *text)
                (code == P2P_ENOENT || code == P2P_EVERIFY)) {
         p->step = VERSION_WHOLE; /* it lacks the base */
         go_on(p, 0, NULL);
-    } else if ((p->step == VERSION_PATCH || p->step == VERSION_WHOLE) &&
-               code == P2P_ENOTSUP) {
-        p->step = VERSION_STORING; /* a member of its cluster is older */
-        go_on(p, 0, NULL);
-    } else if (p->step == VERSION_WITHDRAWING) {
-        p->step = VERSION_PUBLISHING;
-        p->has_withdrawn = code == 0;
-        go_on(p, code == P2P_ENOENT ? 0 : code, text);
-    } else if (code != 0) {
-        fail(p, code, text);
     } else {
         end(p, code, text);
     }
@@ -232,12 +184,6 @@ static const char *const methods[] = {
     [PUBLICATION_SIGN] = "item.sign",
     [PUBLICATION_WITHDRAW] = "item.unpublish",
 };
-
-static const char *method_of(const struct publication *p)
-{
-    return methods[p->step == VERSION_WITHDRAWING ? PUBLICATION_WITHDRAW
-                                                  : p->kind];
-}
 
 static void send_waiting(struct publications *all);
 
@@ -318,7 +264,7 @@ static void send_batch(struct publications *all)
         random_hex(OP_BYTES, op);
         json_object_set_new(one, "op", json_string(op));
         json_object_set_new(one, "method",
-                            json_string(method_of(all->sent[i])));
+                            json_string(methods[all->sent[i]->kind]));
         json_array_append_new(writes, one);
     }
     route_call(
@@ -347,8 +293,8 @@ static void send_waiting(struct publications *all)
     if (all->count > 1) {
         send_batch(all);
     } else {
-        route_write(all->core, all->group, method_of(p), dequeue(p), on_answer,
-                    all);
+        route_write(all->core, all->group, methods[p->kind], dequeue(p),
+                    on_answer, all);
     }
 }
 
@@ -439,13 +385,12 @@ static json_t *pack_signed(const struct publication *p)
     return params;
 }
 
-static json_t *add_base(const struct publication *p, json_t *params,
-                        const char *key)
+static json_t *add_base(const struct publication *p, json_t *params)
 {
     char hash[2 * MANIFEST_HASH + 1];
 
     hex_encode(p->base->hash, MANIFEST_HASH, hash);
-    json_object_set_new(params, key, json_string(hash));
+    json_object_set_new(params, "replaces", json_string(hash));
     return params;
 }
 
@@ -484,7 +429,7 @@ static void patch_done(void *arg)
 static void send_patch(struct publication *p, const struct manifest *m)
 {
     if (p->patch.size > 0) {
-        json_t *params = add_base(p, pack_signed(p), "replaces");
+        json_t *params = add_base(p, pack_signed(p));
 
         add_bytes(params, "patch", p->patch.data, p->patch.size);
         enqueue(p, params);
@@ -510,14 +455,9 @@ static void send_manifest(struct publication *p, const struct manifest *m)
         send_part(p, m, offset);
         return;
     }
-    if (p->step == VERSION_STORING || p->step == VERSION_WITHDRAWING) {
-        p->step = VERSION_WITHDRAWING;
-        enqueue(p, add_base(p, pack_item(p), "hash"));
-        return;
-    }
     params = pack_signed(p);
     if (p->step == VERSION_WHOLE) {
-        add_base(p, params, "replaces");
+        add_base(p, params);
     }
     if (p->kind == PUBLICATION_RESTORE) {
         json_object_set_new(params, "restore", json_true());
@@ -545,14 +485,8 @@ static int send_next(struct publication *p, struct err *e)
         enqueue(p, pack_item(p));
     } else if (p->kind == PUBLICATION_SIGN) {
         enqueue(p, pack_signed(p));
-    } else if (p->step == VERSION_REVERTING) {
-        send_manifest(p, p->base);
     } else if ((m = p->ops->manifest(p->arg)) == NULL) {
         return err_set(e, P2P_ENOENT, "%s", _("it was removed"));
-    } else if (manifest_old_excess(&m->extent) != MANIFEST_FITS &&
-               publication_has_old_tracker(p->core, p->group) &&
-               tree_check_old(&m->extent, m->name, e) < 0) {
-        return P2P_ETOOBIG;
     } else if (p->step == VERSION_PATCH) {
         send_patch(p, m);
     } else {
@@ -576,10 +510,8 @@ static struct publication *start(struct core *c, enum publication_kind kind,
     p->parts = json_array();
     if (base != NULL) {
         p->base = manifest_ref(base);
-        p->step = route_lacks(c, route_of(c, group).pin, ABILITY_VERSIONS)
-                      ? VERSION_STORING
-                  : manifest_size(base) >= PATCH_FROM ? VERSION_PATCH
-                                                      : VERSION_WHOLE;
+        p->step =
+            manifest_size(base) >= PATCH_FROM ? VERSION_PATCH : VERSION_WHOLE;
     }
     p->ops = ops;
     p->arg = arg;

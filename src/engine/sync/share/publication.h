@@ -36,9 +36,6 @@ struct publication_ops {
 /* May anything be written about this group now? */
 int publication_check(struct core *c, const char *group, struct err *e);
 
-/* Does the group's tracker take only the manifests that 0.1 does? */
-bool publication_has_old_tracker(const struct core *c, const char *group);
-
 /* Sign a new item as mine, newer than all of its name that I know. */
 int publication_sign(struct core *c, const char *group,
                      const struct manifest *m, struct listing *out,

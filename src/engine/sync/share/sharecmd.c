@@ -68,12 +68,10 @@ static void offer(struct sharecmd *s, struct manifest *equal)
         s->hash_again(s);
         return;
     }
-    s->has_lost_dates = equal == NULL && !s->manifest->has_mtimes;
     if (equal != NULL) {
         manifest_free(s->manifest);
         s->manifest = equal;
     }
-    s->extent = s->manifest->extent;
     sharing_publish(s);
 }
 
@@ -422,7 +420,6 @@ static void hash_files(struct sharecmd *s, const char *root_pem)
         .keeps_litter = s->keeps_litter,
         .refuses_secrets = s->refuses_secrets,
         .accepts_decay = s->takes_over || s->accepts_decay,
-        .is_for_old_tracker = publication_has_old_tracker(s->core, s->group),
         .model = s->model != NULL ? s->model : s->first.namesake,
         .parent = s->first.namesake == NULL ? s->parent : NULL,
         .computer =

@@ -68,8 +68,6 @@ struct sharecmd {
     struct item_layout *layout;
     /* Whether `layout` applies. If not, the files have their true names. */
     bool has_layout;
-    struct manifest_extent extent;
-    bool has_lost_dates; /* the manifest had no room for modification times */
     struct receipt_report report;
     struct namesake *search; /* while the search runs */
     struct sharing_first first;

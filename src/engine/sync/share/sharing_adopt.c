@@ -13,7 +13,6 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/hidden_names.h"
 #include "engine/local/scan/lastignore.h"
-#include "engine/local/scan/tree.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/plan.h"
@@ -66,18 +65,6 @@ static void tell_entries(const struct sharecmd *s, const char *name)
         free(words);
         free(entry.path);
     }
-}
-
-static void warn_if_too_large(const struct sharecmd *s, const char *name)
-{
-    char *cause = tree_old_excess(&s->extent);
-
-    if (cause != NULL) {
-        core_warn(s->core, s->request, "needs_upgrade", s->group,
-                  _("Members with p2ptui 0.1 must upgrade to download %s: %s"),
-                  name, cause);
-    }
-    free(cause);
 }
 
 /* The field "in_answer" says that the answer to `share` has the whole list. */
@@ -174,13 +161,6 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
         lastignore_get_state(profile_db(s->core->profile), s->path) ==
             LASTIGNORE_LOST) {
         warn_of_lost_patterns(s);
-    }
-    warn_if_too_large(s, name);
-    if (s->has_lost_dates) {
-        core_warn(s->core, s->request, "no_dates", s->group,
-                  _("%s is shared without modification times: it has too many "
-                    "files; share it in parts to keep them"),
-                  name);
     }
     if (is_same_place(s, transfer_directory(t), transfer_file_name(t))) {
         transfer_receipt_set_report(t, r);
