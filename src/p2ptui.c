@@ -382,7 +382,7 @@ static bool spawn_engine(void *arg)
     struct parts *p = arg;
     struct child c;
 
-    if (upgrade_items(p->engine_setup.state_dir) < 0) {
+    if (upgrade_if_due(p->engine_setup.state_dir) < 0) {
         return false;
     }
     p->has_spawned =

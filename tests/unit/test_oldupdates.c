@@ -13,6 +13,7 @@
 #include "../lib/faultyread.h"
 #include "../lib/sample.h"
 #include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/upgrade/oldupdates.h"
@@ -77,25 +78,29 @@ static int convert_with_error(const struct item_record *r, int good_reads)
     uint8_t key[ITEM_COPY_KEY];
     struct item_record *base;
     struct profiledb *db;
+    struct profile *p;
+    struct err e = {0};
     int rv;
 
-    assert_int_equal(profiledb_open(state_dir, &db, NULL), 0);
+    assert_int_equal(profile_open(state_dir, &p, &e), 0);
+    db = profile_db(p);
     assert_int_equal(item_save(db, r, NULL), 0);
     if (old_base != NULL) {
         assert_int_equal(item_save(db, old_base, NULL), 0);
     }
-    profiledb_close(db);
-    assert_int_equal(profiledb_open(state_dir, &db, NULL), 0);
+    profile_close(p);
+    assert_int_equal(profile_open(state_dir, &p, &e), 0);
+    db = profile_db(p);
     faultyread_all_after(good_reads);
-    rv = oldupdates_convert(db);
+    rv = oldupdates_convert(p, &e);
     (void)faultyread_stop();
-    assert_int_equal(oldupdates_convert(db), 0);
+    assert_int_equal(oldupdates_convert(p, &e), 0);
     item_copy_key(r, key);
     assert_int_equal(item_base_load(db, key, &base), 0);
     assert_memory_equal(base->manifest->hash, expected->manifest->hash,
                         MANIFEST_HASH);
     item_record_free(base);
-    profiledb_close(db);
+    profile_close(p);
     sample_remove(state_dir);
     return rv;
 }

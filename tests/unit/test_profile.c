@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include "crypto/cert.h"
+#include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "lib/sample.h"
 #include "lib/signin.h"
@@ -232,7 +233,7 @@ static void profile_open_unreadable_format(void **state)
 
     /* It cannot be read, even by root, but it could be replaced. */
     assert_int_equal(symlink(".", path), 0);
-    assert_true(profile_mark_format(f->p, &e) < 0);
+    assert_true(profiledb_write_format(profile_db(f->p), &e) < 0);
     profile_close(f->p);
     f->p = NULL;
     assert_true(profile_open(f->dir, &f->p, &e) < 0);

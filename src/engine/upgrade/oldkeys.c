@@ -13,22 +13,18 @@
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrow.h"
 #include "engine/local/update/merged_additions.h"
+#include "engine/upgrade/upgrade_step.h"
 #include "util/bitfield.h"
 #include "util/err.h"
-#include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
 enum { BATCH_FILES = 20000, ROW_FILES = 20 /* what a row counts as */ };
 
-static const char done[] = "rows keyed by copy"; /* in the table meta */
-
 struct rekeying {
-    struct profile *profile;
     struct profiledb *db;
     struct err *err;
     size_t files; /* since the last commit */
-    bool has_begun;
 };
 
 struct index_key oldkeys_key(const uint8_t hash[INDEX_HASH])
@@ -42,24 +38,19 @@ struct index_key oldkeys_key(const uint8_t hash[INDEX_HASH])
 
 void oldkeys_expect(struct profiledb *db)
 {
-    profiledb_delete(db, PROFILEDB_META, done, sizeof done - 1);
+    profiledb_delete(db, PROFILEDB_META, OLDKEYS_DONE, strlen(OLDKEYS_DONE));
 }
 
 static void check_read(struct rekeying *k, int code)
 {
     if (code == P2P_EIO && k->err->code == 0) {
-        (void)err_set(k->err, code, _("cannot read %s/profile.db"),
-                      profiledb_dir(k->db));
+        (void)upgrade_step_unreadable(k->db, k->err);
     }
 }
 
-/* Before each change. Release 0.3 must refuse the profile from the first on. */
+/* Call before each change. Commits in batches, to bound the queue. */
 static bool may_change(struct rekeying *k, size_t files)
 {
-    if (k->err->code == 0 && !k->has_begun) {
-        k->has_begun = true;
-        (void)profile_mark_format(k->profile, k->err);
-    }
     k->files += ROW_FILES + files;
     if (k->err->code == 0 && k->files > BATCH_FILES) {
         k->files = 0;
@@ -192,18 +183,10 @@ static void convert_removed(struct rekeying *k)
 
 int oldkeys_convert(struct profile *p, struct err *e)
 {
-    struct rekeying k = {.profile = p, .db = profile_db(p), .err = e};
-    const int rv =
-        profiledb_get(k.db, PROFILEDB_META, done, sizeof done - 1, NULL, NULL);
+    struct rekeying k = {.db = profile_db(p), .err = e};
 
-    if (rv == 0) {
-        return 0;
-    }
     check_read(&k, item_each_row(k.db, convert_row, &k, NULL));
     convert_removed(&k);
     item_base_each_of_all(k.db, convert_base, &k);
-    if (e->code == 0) {
-        profiledb_put(k.db, PROFILEDB_META, done, sizeof done - 1, "", 0);
-    }
-    return e->code == 0 && k.has_begun ? profiledb_flush(k.db, e) : e->code;
+    return e->code;
 }

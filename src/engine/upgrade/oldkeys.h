@@ -13,6 +13,9 @@ struct err;
 struct profile;
 struct profiledb;
 
+/* The name of the step, as upgrade.c stores it. */
+#define OLDKEYS_DONE "rows keyed by copy"
+
 /* Returns the key of a row that is not converted yet. */
 struct index_key oldkeys_key(const uint8_t hash[INDEX_HASH]);
 
@@ -20,9 +23,7 @@ struct index_key oldkeys_key(const uint8_t hash[INDEX_HASH]);
  * added. */
 void oldkeys_expect(struct profiledb *db);
 
-/* Convert the rows, before the index is loaded. Blocks, and is safe to repeat
- * after a kill. Returns 0 or an error code; after an error, no row may be
- * loaded until a repeat has succeeded. */
+/* A step of upgrade.c. */
 int oldkeys_convert(struct profile *p, struct err *e);
 
 #endif /* P2P_ENGINE_OLDKEYS_H */

@@ -7,9 +7,11 @@
 #include <string.h>
 
 #include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/place.h"
+#include "engine/upgrade/upgrade_step.h"
 #include "util/err.h"
 #include "util/mem.h"
 
@@ -103,20 +105,16 @@ static void convert_keys(struct path_conversion *v, enum profiledb_table table,
                                     convert_key, v) < 0;
 }
 
-void oldpaths_convert(struct profiledb *db)
+int oldpaths_convert(struct profile *p, struct err *e)
 {
-    static const char done[] = "parents resolved";
-    struct path_conversion v = {.db = db};
+    struct path_conversion v = {.db = profile_db(p)};
+    const int rv = item_each_row(v.db, convert_row, &v, e);
 
-    if (profiledb_get(db, PROFILEDB_META, done, strlen(done), NULL, NULL) ==
-            0 ||
-        item_each_row(db, convert_row, &v, NULL) < 0) {
-        return;
+    if (rv < 0) {
+        return rv;
     }
-    item_base_each_of_all(db, convert_base, &v);
+    item_base_each_of_all(v.db, convert_base, &v);
     convert_keys(&v, PROFILEDB_FOLLOWS, "");
     convert_keys(&v, PROFILEDB_META, "mount ");
-    if (!v.has_failed) {
-        profiledb_put(db, PROFILEDB_META, done, strlen(done), "", 0);
-    }
+    return v.has_failed ? upgrade_step_unreadable(v.db, e) : 0;
 }

@@ -9,10 +9,10 @@
 #ifndef P2P_ENGINE_OLDPATHS_H
 #define P2P_ENGINE_OLDPATHS_H
 
-struct profiledb;
+struct err;
+struct profile;
 
-/* Convert the paths, unless that is done already. After a read error, the next
- * start tries again. */
-void oldpaths_convert(struct profiledb *db);
+/* A step of upgrade.c. */
+int oldpaths_convert(struct profile *p, struct err *e);
 
 #endif /* P2P_ENGINE_OLDPATHS_H */

@@ -8,17 +8,17 @@
 
 #include "engine/local/index/indexrow.h"
 #include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/storage_stamp.h"
 #include "engine/upgrade/oldkeys.h"
+#include "engine/upgrade/upgrade_step.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "wire/manifest.h"
 
 enum { KEY = ITEM_COPY_KEY + 1 };
-
-static const char done[] = "old updates converted"; /* in the table meta */
 
 /* Of all failures only P2P_EIO is transient: loss and damage stay. */
 struct conversion {
@@ -111,6 +111,9 @@ static void convert(void *arg, const struct profiledb_row *stored)
         (row.state != INDEX_INCOMPLETE && !row.needs_details)) {
         return;
     }
+    if (memcmp(row.copy, row.hash, INDEX_HASH) != 0) {
+        return; /* keyed by copy, so of release 0.4 or later */
+    }
     is_update = was_read(c, item_load_old_base(c->db, row.key, base));
     if (c->has_read_error || (!is_update && row.state != INDEX_INCOMPLETE) ||
         !was_read(c, item_load(c->db, row.key, &r, NULL))) {
@@ -124,19 +127,11 @@ static void convert(void *arg, const struct profiledb_row *stored)
     item_record_free(r);
 }
 
-int oldupdates_convert(struct profiledb *db)
+int oldupdates_convert(struct profile *p, struct err *e)
 {
-    struct conversion c = {.db = db};
+    struct conversion c = {.db = profile_db(p)};
 
-    if (was_read(&c, profiledb_get(db, PROFILEDB_META, done, sizeof done - 1,
-                                   NULL, NULL))) {
-        return 0;
-    }
-    if (c.has_read_error ||
-        profiledb_each(db, PROFILEDB_ITEMS, NULL, 0, convert, &c) < 0 ||
-        c.has_read_error) {
-        return P2P_EIO;
-    }
-    profiledb_put(db, PROFILEDB_META, done, sizeof done - 1, "", 0);
-    return 0;
+    (void)was_read(&c,
+                   profiledb_each(c.db, PROFILEDB_ITEMS, NULL, 0, convert, &c));
+    return c.has_read_error ? upgrade_step_unreadable(c.db, e) : 0;
 }

@@ -5,11 +5,10 @@
 #ifndef P2P_ENGINE_OLDUPDATES_H
 #define P2P_ENGINE_OLDUPDATES_H
 
-struct profiledb;
+struct err;
+struct profile;
 
-/* Call this before the index is loaded. Blocks, and is safe to repeat after a
- * kill. Returns 0 or P2P_EIO; after that error, no row may be loaded until a
- * repeat has succeeded. */
-int oldupdates_convert(struct profiledb *db);
+/* A step of upgrade.c. */
+int oldupdates_convert(struct profile *p, struct err *e);
 
 #endif /* P2P_ENGINE_OLDUPDATES_H */

@@ -1,385 +1,134 @@
 /* SPDX-License-Identifier: MIT */
-/* The steps, each durable before the next:
- *
- *   1. the rows are committed, and no old file is touched
- *   2. the format is marked
- *   3. small files go, unreadable ones to KEPT; ITEMS is renamed to IMPORTED
- *   4. journals, leaves and removed data leave it; it is renamed to OBSOLETE
- *   5. that is deleted, mostly while the engine runs: it can take minutes
- *
- * The engine runs only after step 4. So a file in ITEMS is never older than its
- * row, and to import it again loses nothing.
- */
+/* The format number is written before the first step, so that an older release
+ * refuses a half-converted profile. The number therefore cannot tell whether
+ * the chain has ended. Each step leaves a mark in the database instead, which
+ * is durable no earlier than the step's changes. */
 #include "config.h"
 
 #include "engine/upgrade/upgrade.h"
 
-#include <dirent.h>
-#include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "engine/core/state/core.h"
-#include "engine/local/disk/disk.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
-#include "engine/upgrade/pre01_profile.h"
 #include "engine/upgrade/oldbitrot.h"
-#include "engine/upgrade/olditem.h"
+#include "engine/upgrade/oldfiles.h"
 #include "engine/upgrade/oldkeys.h"
 #include "engine/upgrade/oldpaths.h"
-#include "engine/upgrade/oldrecords.h"
 #include "engine/upgrade/oldupdates.h"
-#include "util/clock.h"
+#include "engine/upgrade/pre01_profile.h"
+#include "engine/upgrade/upgrade_step.h"
 #include "util/err.h"
 #include "util/fd.h"
-#include "util/hex.h"
 #include "util/intl.h"
-#include "util/log.h"
-#include "util/map.h"
 #include "util/mem.h"
 
-#define ITEMS "items"
-#define IMPORTED "items.upgraded"
-#define OBSOLETE "items.obsolete"
-#define KEPT OLDITEM_KEPT
+/* This file tells other front ends why the profile is locked. */
 #define BEGUN "upgrading"
-#define REMOVED_PREFIX ".gone-"
 
-enum {
-    QUIET_MS = 1000,
-    PROGRESS_MS = 10000,
-    BATCH_ITEMS = 1000, /* in one commit; the time bounds large ones */
-    BATCH_MS = 500,
-    DELETE_ITEMS = 50, /* in one job */
+struct step {
+    const char *mark; /* its key in the table meta; stored, so never changed */
+    upgrade_step_fn run;
 };
 
-struct upgrade {
-    struct profile *profile;
-    struct profiledb *db;
-    const char *dir;
-    struct map *files; /* path -> why it is kept, or "": it is deleted */
-    size_t items;
-    bool wants_removed, has_more;
-    struct core *core; /* in step 5 */
-    int64_t say_ms, flush_ms;
-    struct err err;
+/* In the order in which they run. Add new steps at the end. */
+static const struct step steps[] = {
+    {"files imported", oldfiles_import},
+    {"old updates converted", oldupdates_convert},
+    {OLDKEYS_DONE, oldkeys_convert},
+    {"parents resolved", oldpaths_convert},
 };
 
-static bool has_old_items(const char *dir)
+static int run_once(struct profile *p, const struct step *step, struct err *e)
 {
-    return place_exists(dir, ITEMS) || place_exists(dir, IMPORTED);
+    struct profiledb *db = profile_db(p);
+    const size_t size = strlen(step->mark);
+    const uint64_t changes = profiledb_changes(db);
+    int rv = profiledb_get(db, PROFILEDB_META, step->mark, size, NULL, NULL);
+    bool has_changed;
+
+    if (rv == P2P_EIO) {
+        return upgrade_step_unreadable(db, e);
+    }
+    if (rv != P2P_ENOENT) { /* a damaged mark was written, too */
+        return 0;
+    }
+    rv = step->run(p, e);
+    if (rv < 0) {
+        return rv;
+    }
+    has_changed = profiledb_changes(db) != changes;
+    profiledb_put(db, PROFILEDB_META, step->mark, size, "", 0);
+    return has_changed ? profiledb_flush(db, e) : 0;
 }
 
-static void fail(struct upgrade *u, int code, const char *path)
+static int run_chain(struct profile *p, struct err *e)
 {
-    if (code < 0 && u->err.code == 0) {
-        err_set(&u->err, code, "%s: %s", path, _(err_file_text(code)));
+    int rv = profiledb_write_format(profile_db(p), e);
+
+    for (size_t i = 0; rv == 0 && i < sizeof steps / sizeof steps[0]; i++) {
+        rv = run_once(p, &steps[i], e);
     }
-}
-
-static char *parent_of(const char *path)
-{
-    return mem_strndup(path, (size_t)(strrchr(path, '/') - path));
-}
-
-/* `result` is that of the call that changed `path`. */
-static void sync_change(struct upgrade *u, int result, const char *path)
-{
-    int code = result < 0 ? err_from_errno(errno) : 0;
-    char *parent = parent_of(path);
-
-    fail(u, code < 0 ? code : fd_sync_dir(parent), path);
-    free(parent);
-}
-
-/* Under its path in the profile, below KEPT. */
-static void keep(struct upgrade *u, const char *path, const char *why)
-{
-    const char *inside = path + strlen(u->dir);
-    char *to = mem_printf("%s/" KEPT "%s", u->dir, inside);
-    char *parent = parent_of(to);
-
-    for (unsigned n = 2; access(to, F_OK) == 0; n++) {
-        free(to);
-        to = mem_printf("%s/" KEPT "%s.%u", u->dir, inside, n);
-    }
-    fail(u, fd_make_dirs(parent), parent);
-    sync_change(u, rename(path, to), path);
-    if (u->err.code == 0) {
-        log_warn("upgrade", _("not upgraded, but kept as %s: %s"), to, why);
-    }
-    free(parent);
-    free(to);
-}
-
-static void note_file(void *arg, const char *path, const char *why)
-{
-    const struct upgrade *u = arg;
-
-    free(map_put_text(u->files, path, mem_strdup(why != NULL ? why : "")));
-}
-
-/* ---- Items -------------------------------------------------------------- */
-
-/* False for a name that is no item's. */
-static bool parse_name(const char *name, uint8_t hash[32], bool *is_removed)
-{
-    *is_removed = strncmp(name, REMOVED_PREFIX, strlen(REMOVED_PREFIX)) == 0;
-    return hex_decode(*is_removed ? name + strlen(REMOVED_PREFIX) : name, hash,
-                      32) == 0;
-}
-
-static void show_progress(struct upgrade *u)
-{
-    if (clock_now_ms() >= u->say_ms) {
-        u->say_ms = clock_now_ms() + PROGRESS_MS;
-        log_warn("upgrade",
-                 _("upgrading the profile in %s; items read so far: %zu"),
-                 u->dir, u->items);
-    }
-}
-
-static void each_item(struct upgrade *u, const char *directory,
-                      void (*visit)(struct upgrade *u, const char *path,
-                                    const char *name))
-{
-    DIR *dir = opendir(directory);
-    const struct dirent *entry;
-
-    if (dir == NULL) {
-        fail(u, errno == ENOENT ? 0 : err_from_errno(errno), directory);
-        return;
-    }
-    for (errno = 0;
-         u->err.code == 0 && !u->has_more && (entry = readdir(dir)) != NULL;
-         errno = 0) {
-        char *path = mem_printf("%s/%s", directory, entry->d_name);
-
-        if (strcmp(entry->d_name, ".") != 0 &&
-            strcmp(entry->d_name, "..") != 0) {
-            visit(u, path, entry->d_name);
-            show_progress(u);
-        }
-        free(path);
-    }
-    fail(u, errno == 0 ? 0 : err_from_errno(errno), directory);
-    closedir(dir);
-}
-
-static void import_item(struct upgrade *u, const char *path, const char *name)
-{
-    struct err why = {0};
-    uint8_t hash[32];
-    bool is_removed;
-
-    if (!parse_name(name, hash, &is_removed) ||
-        is_removed != u->wants_removed) {
-        return;
-    }
-    if (olditem_import(u->db, path, hash, is_removed, &why) < 0) {
-        note_file(u, path, why.text);
-    }
-    if (++u->items % BATCH_ITEMS == 0 || clock_now_ms() >= u->flush_ms) {
-        (void)profiledb_flush(u->db, &u->err);
-        u->flush_ms = clock_now_ms() + BATCH_MS;
-    }
-}
-
-/* A crash of the old version leaves .new-HASH and .old-HASH. */
-static void delete_item(struct upgrade *u, const char *path, const char *name)
-{
-    uint8_t hash[32];
-    bool is_removed;
-
-    if (parse_name(name, hash, &is_removed) || strncmp(name, ".new-", 5) == 0 ||
-        strncmp(name, ".old-", 5) == 0) {
-        olditem_delete(path);
-        u->has_more = access(path, F_OK) != 0 && ++u->items == DELETE_ITEMS;
-    }
-}
-
-/* Nothing depends on it, so a failure is left to the next start. */
-static void delete_some(void *arg)
-{
-    struct upgrade *u = arg;
-    char *path = mem_printf("%s/" OBSOLETE, u->dir);
-
-    u->items = 0;
-    u->has_more = false;
-    u->say_ms = INT64_MAX;
-    each_item(u, path, delete_item);
-    if (u->err.code == 0 && !u->has_more && rmdir(path) < 0 &&
-        errno != ENOENT) {
-        keep(u, path, _("it holds unknown files"));
-    }
-    free(path);
-}
-
-static void delete_more(void *arg)
-{
-    struct upgrade *u = arg;
-
-    if (!u->has_more || u->core->is_stopping) {
-        free(u);
-        return;
-    }
-    disk_submit(u->core->port, &(struct disk_job){.work = delete_some,
-                                                  .done = delete_more,
-                                                  .drop = free,
-                                                  .arg = u,
-                                                  .class = DISK_BULK});
-}
-
-static void move_files(struct upgrade *u, const char *path, const char *name)
-{
-    uint8_t hash[32];
-    bool is_removed;
-
-    if (parse_name(name, hash, &is_removed)) {
-        fail(u, olditem_move_files(u->db, path, hash, is_removed), path);
-    }
-}
-
-static void clear_imported(struct upgrade *u)
-{
-    char *path = mem_printf("%s/" IMPORTED, u->dir);
-    char *obsolete = mem_printf("%s/" OBSOLETE, u->dir);
-    struct upgrade deletion = {.dir = u->dir};
-
-    if (u->err.code == 0 && access(path, F_OK) == 0) {
-        each_item(u, path, move_files);
-        do { /* what an earlier upgrade has left */
-            delete_some(&deletion);
-        } while (deletion.has_more);
-        if (u->err.code == 0) {
-            sync_change(u, rename(path, obsolete), path);
-            delete_some(&deletion);
-        }
-    }
-    free(obsolete);
-    free(path);
-}
-
-/* ---- The steps ---------------------------------------------------------- */
-
-static void clear_files(struct upgrade *u)
-{
-    const char *why;
-    const void *key;
-    size_t cursor = 0, size;
-
-    while (u->err.code == 0 &&
-           (why = map_next(u->files, &cursor, &key, &size)) != NULL) {
-        char *path = mem_strndup(key, size);
-
-        if (why[0] != '\0') {
-            keep(u, path, why);
-        } else {
-            sync_change(u, unlink(path), path);
-        }
-        free(path);
-    }
-}
-
-static void run(struct upgrade *u)
-{
-    char *items = mem_printf("%s/" ITEMS, u->dir);
-    char *imported = mem_printf("%s/" IMPORTED, u->dir);
-    bool has_items = access(items, F_OK) == 0;
-
-    if (has_items) {
-        oldkeys_expect(u->db);
-    }
-    clear_imported(u);
-    u->wants_removed = true;
-    each_item(u, items, import_item);
-    u->wants_removed = false;
-    each_item(u, items, import_item);
-    oldrecords_import(u->db, note_file, u);
-    if (!has_items && map_count(u->files) == 0) {
-        (void)profile_mark_format(u->profile, NULL); /* nothing is at stake */
-    } else if (u->err.code == 0 && profiledb_flush(u->db, &u->err) == 0 &&
-               profile_mark_format(u->profile, &u->err) == 0) {
-        clear_files(u);
-    }
-    if (u->err.code == 0 && has_items) {
-        sync_change(u, rename(items, imported), items);
-        clear_imported(u);
-    }
-    free(imported);
-    free(items);
-}
-
-static void delete_if_empty(struct upgrade *u, const char *path,
-                            const char *name)
-{
-    (void)u;
-    (void)name;
-    (void)rmdir(path);
-}
-
-/* item_put_aside() has made directories. */
-static int give_up(struct upgrade *u, struct err *e)
-{
-    char *removed = mem_printf("%s/removed", u->dir);
-    int rv = err_set(e, u->err.code,
-                     _("cannot upgrade the profile: %s. Nothing is lost; "
-                       "remove the cause and start again"),
-                     u->err.text);
-
-    u->err.code = 0;
-    each_item(u, removed, delete_if_empty);
-    (void)rmdir(removed);
-    free(removed);
-    profile_abandon(u->profile);
     return rv;
+}
+
+/* Whether the upgrade may take long. Only a hint: the marks decide what runs.
+ */
+static bool is_due(const char *state_dir)
+{
+    const long format = profiledb_read_format(state_dir);
+
+    if (format == 0) {
+        return oldfiles_has_items(state_dir);
+    }
+    return (format > 0 && format < PROFILE_FORMAT) ||
+           upgrade_has_begun(state_dir);
 }
 
 int upgrade_open_profile(const char *state_dir, struct profile **out,
                          struct err *e)
 {
-    struct upgrade u = {.dir = state_dir, .say_ms = clock_now_ms() + QUIET_MS};
+    struct profile *p = NULL;
+    struct err why = {0};
     int rv = pre01_profile_set_aside(state_dir, e);
     char *begun;
 
-    rv = rv < 0 ? rv : profile_open(state_dir, &u.profile, e);
+    rv = rv < 0 ? rv : profile_open(state_dir, &p, e);
     if (rv < 0) {
         return rv;
     }
-    u.db = profile_db(u.profile);
-    u.files = map_new();
-    u.flush_ms = clock_now_ms() + BATCH_MS;
-    begun = mem_printf("%s/" BEGUN, state_dir);
-    if (has_old_items(state_dir)) {
+    begun = mem_join(state_dir, BEGUN);
+    if (is_due(state_dir)) {
         (void)fd_create_file(begun, "", 0, 0600);
     }
-    run(&u);
-    if (upgrade_has_begun(state_dir)) {
+    rv = run_chain(p, &why);
+    if (rv == 0) {
+        *out = p;
+    } else {
+        profile_abandon(p);
+        (void)err_set(e, rv,
+                      _("cannot upgrade the profile: %s. Nothing is lost; "
+                        "remove the cause and start again"),
+                      why.text);
+    }
+    /* After a failure the file stays, unless the number says that it is due. */
+    if (upgrade_has_begun(state_dir) &&
+        (rv == 0 || profiledb_read_format(state_dir) != PROFILE_FORMAT)) {
         (void)unlink(begun);
     }
     free(begun);
-    map_free(u.files, free);
-    if (u.err.code == 0 && oldupdates_convert(u.db) < 0) {
-        err_set(&u.err, P2P_EIO, "%s/profile.db: %s", state_dir, strerror(EIO));
-    }
-    if (u.err.code < 0 || oldkeys_convert(u.profile, &u.err) < 0) {
-        return give_up(&u, e);
-    }
-    oldpaths_convert(u.db);
-    *out = u.profile;
-    return 0;
+    return rv;
 }
 
-int upgrade_items(const char *state_dir)
+int upgrade_if_due(const char *state_dir)
 {
     struct profile *p = NULL;
     struct err e = {0};
-    int rv =
-        has_old_items(state_dir) ? upgrade_open_profile(state_dir, &p, &e) : 0;
+    const int rv =
+        is_due(state_dir) ? upgrade_open_profile(state_dir, &p, &e) : 0;
 
     profile_close(p);
     return rv;
@@ -392,18 +141,6 @@ bool upgrade_has_begun(const char *state_dir)
 
 void upgrade_finish(struct core *c)
 {
-    const struct upgrade deletion = {.dir = c->state_dir,
-                                     .core = c,
-                                     .has_more =
-                                         place_exists(c->state_dir, OBSOLETE)};
-
-    delete_more(mem_dup(&deletion, sizeof deletion));
+    oldfiles_finish(c);
     oldbitrot_record(c);
-    if (place_exists(c->state_dir, KEPT)) {
-        core_notice(c, NOTICE_WARNING, NULL, NULL,
-                    _("Some records of an older version could not be upgraded. "
-                      "Share or download again, at its old path, what "
-                      "'downloads' lacks; then delete %s/%s"),
-                    c->state_dir, KEPT);
-    }
 }

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* upgrade: moves the files of release 0.1 into profile.db, and runs the
- * conversions for later releases. Release 0.1 ignores the profile's format
- * number and may write such files again, so each start looks for them and
- * merges them into the database. */
+/* upgrade: raises a profile of any release to today's format, through one chain
+ * of steps. A new step is a file (see upgrade_step.h) and a row in upgrade.c.
+ */
 #ifndef P2P_ENGINE_UPGRADE_H
 #define P2P_ENGINE_UPGRADE_H
 
@@ -18,11 +17,11 @@ struct profile;
 int upgrade_open_profile(const char *state_dir, struct profile **out,
                          struct err *e);
 
-/* If the profile has items of release 0.1, upgrade it and close it again.
- * Blocks. Returns 0 or an error code. */
-int upgrade_items(const char *state_dir);
+/* If the profile is of an older release, upgrade it and close it again. Blocks.
+ * Returns 0 or an error code. */
+int upgrade_if_due(const char *state_dir);
 
-/* Whether a process has begun to upgrade old items, and has not finished. */
+/* Whether a process has begun to upgrade the profile, and has not finished. */
 bool upgrade_has_begun(const char *state_dir);
 
 /* Call this before the loop runs. It starts deleting the remaining old files on

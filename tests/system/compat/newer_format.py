@@ -71,7 +71,7 @@ def profiles(lab, facts):
     bob = lab.person('bob')
     expect(bob, facts['bob'], is_alone=True)
     bob.stop()
-    edit(lab.path('bob/format'), b'4\n', b'7\n')
+    edit(lab.path('bob/format'), b'7\n', b'8\n')
     os.makedirs(lab.path('bob/items/.new-0'))  # a start would clean it away
     profile_is_refused(lab, 'bob', 'a newer profile')
 

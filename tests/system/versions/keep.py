@@ -4,7 +4,6 @@
 import os
 import shutil
 import time
-from pathlib import Path
 
 from backloglib import run_parts
 from clientlib import Client, Lab, check, make_file, run, wait_for
@@ -31,7 +30,6 @@ def removal_is_reported(lab: Lab, anna: Client, bob: Client) -> None:
     album.change(add=['new.jpg'])
     check('removed' not in shell(bob, 'p2ptui get club album').stderr, 'it is said once')
     check(not entries(bob, 'files_removed'), 'and needs no note')
-    check(Path(bob.state, 'format').read_text() == '4\n', 'release 0.6 can still open the profile')
 
 
 def background_removal(lab: Lab, anna: Client, bob: Client) -> None:
@@ -71,8 +69,7 @@ def what_stays(lab: Lab, anna: Client, bob: Client) -> None:
     bob.do('share_additions club album')
     check([row['files'] for row in bob.do('list') if row['name'] == 'album (+bob)'] == [1],
           'and no additions')
-    check(listed(bob)['album']['keep'] and Path(bob.state, 'format').read_text() == '5\n',
-          'the choice is listed, and locks release 0.6 out')
+    check(listed(bob)['album']['keep'], 'the choice is listed')
     album.change(delete=['3.jpg'])
     get(bob, '--no-keep')
     check(set(album.extra(copy)) == stay | {'his.jpg'}, '--no-keep ends it, and deletes nothing')

@@ -204,31 +204,10 @@ static json_t *rule_json(const struct limits *l, size_t i)
         i < SPEED_DIRECTIONS ? speed_text(&l->settings.all[i], setting) : NULL);
 }
 
-static bool is_readable_by_0_7(const struct limits *l)
-{
-    for (size_t i = 0; i < l->count; i++) {
-        const struct budget_rule *r = &l->rules[i];
-
-        for (const struct budget_rule *o = l->rules; o < r; o++) {
-            if (o->speed.rate > 0 && budget_rule_has_same_scope(r, o)) {
-                return false;
-            }
-        }
-        if (r->speed.rate == SPEED_PAUSED) {
-            return false;
-        }
-    }
-    return !l->is_paused;
-}
-
 static void save(const struct limits *l)
 {
     json_t *all = json_array();
 
-    if (!is_readable_by_0_7(l)) {
-        profiledb_require_format(profile_db(l->core->profile),
-                                 PROFILE_FORMAT_CHOICES);
-    }
     for (size_t i = 0; i < l->count; i++) {
         json_array_append_new(all, rule_json(l, i));
     }

@@ -81,9 +81,6 @@ void kept_set_choice(struct profiledb *db, const uint8_t *copy,
     if (choice == KEEP_OFF && kept_choice(db, copy) == KEEP_OFF) {
         return; /* keep the time of the first --no-keep */
     }
-    if (choice == KEEP_ON) {
-        profiledb_require_format(db, PROFILE_FORMAT_KEEP);
-    }
     buf_init(&value, PACK_MAX);
     if (choice != KEEP_UNSET) {
         pack_number(&value, choice);

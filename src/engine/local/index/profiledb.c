@@ -82,7 +82,6 @@ struct profiledb {
     unsigned reports; /* since `damage` was taken */
     void (*on_news)(void *arg);
     void *news_arg;
-    int format; /* what queued rows require, or 0 */
 };
 
 /* ---- The queue ---------------------------------------------------------- */
@@ -479,12 +478,13 @@ long profiledb_read_format(const char *dir)
     return rv == 0 || rv == P2P_ENOENT || rv == P2P_ETOOBIG ? format : rv;
 }
 
-int profiledb_write_format(struct profiledb *db, int least, struct err *e)
+int profiledb_write_format(struct profiledb *db, struct err *e)
 {
-    char *path = mem_join(db->dir, "format"), *text = mem_printf("%d\n", least);
+    char *path = mem_join(db->dir, "format"),
+         *text = mem_printf("%d\n", PROFILE_FORMAT);
     long format = profiledb_read_format(db->dir);
     int rv = format < -1 ? (int)format
-             : format >= least
+             : format >= PROFILE_FORMAT
                  ? 0
                  : fd_replace_file(path, text, strlen(text), 0600);
 
@@ -496,13 +496,6 @@ int profiledb_write_format(struct profiledb *db, int least, struct err *e)
     free(text);
     free(path);
     return rv;
-}
-
-void profiledb_require_format(struct profiledb *db, int format)
-{
-    pthread_mutex_lock(&db->lock);
-    db->format = format > db->format ? format : db->format;
-    pthread_mutex_unlock(&db->lock);
 }
 
 /* ---- The writer --------------------------------------------------------- */
@@ -560,7 +553,6 @@ static int write_changes(struct profiledb *db, const struct db_list *l,
 static void commit(struct profiledb *db)
 {
     uint64_t last = db->changes;
-    const int format = db->format;
     struct db_list taken = {0};
     struct err e = {0};
     struct db_change *c;
@@ -576,14 +568,11 @@ static void commit(struct profiledb *db)
     /* No row occurs twice, so the changes can be reordered. In key order, each
      * database page is read and written only once. */
     qsort(taken.at, taken.count, sizeof(struct db_change *), by_table_and_key);
-    if (format == 0 || profiledb_write_format(db, format, &e) == 0) {
-        e.code = write_changes(db, &taken, &e);
-    }
+    e.code = write_changes(db, &taken, &e);
     list_clear(&taken);
     pthread_mutex_lock(&db->lock);
     if (e.code == 0) {
         db->durable = last;
-        db->format = db->format > format ? db->format : 0;
         while ((c = TAILQ_FIRST(&db->queue)) != NULL && c->number <= last) {
             dequeue(db, c);
         }

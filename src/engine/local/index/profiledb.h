@@ -93,28 +93,18 @@ char *profiledb_take_damage(struct profiledb *db);
  * commits start or stop failing. It must not use `db`. NULL removes it. */
 void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg);
 
-/* Numbers of the profile format. A release refuses a profile with a higher
- * number than it knows, so that it cannot misread newer rows. */
-enum {
-    PROFILE_FORMAT_KEEP = 5, /* 0.6 refuses it: --keep, patterns of --only */
-    /* 0.7 refuses it too: exclusions, pauses, several limits in a scope. */
-    PROFILE_FORMAT_CHOICES = 6,
-    /* Raise this with any change to the profile's files that the previous
-     * release would misread, drop or overwrite. */
-    PROFILE_FORMAT = PROFILE_FORMAT_CHOICES,
-};
+/* The number of the profile's format. A release refuses a profile with a higher
+ * number than it knows, so that it cannot misread newer rows. Raise it once in
+ * each release that adds a step to upgrade/upgrade.c. */
+enum { PROFILE_FORMAT = 7 };
 
 /* Returns the number in DIR/format, 0 if the file is missing (release 0.1 wrote
  * none) or too large, -1 if its content is damaged, or an error code below -1
  * if it cannot be read. */
 long profiledb_read_format(const char *dir);
-/* Raise the number in that file to `least`; it is never lowered. Returns 0 or a
- * negative error code. */
-int profiledb_write_format(struct profiledb *db, int least, struct err *e);
-
-/* Call this before queueing a row that needs `format`. The commit of that row
- * first raises the number in the format file, and fails if it cannot. */
-void profiledb_require_format(struct profiledb *db, int format);
+/* Raise the number in that file to PROFILE_FORMAT. Returns 0 or a negative
+ * error code. */
+int profiledb_write_format(struct profiledb *db, struct err *e);
 
 /* ---- Reading: never waits for a commit ---------------------------------- */
 

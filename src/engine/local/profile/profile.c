@@ -31,7 +31,6 @@
 enum {
     PROFILE_FILE_MAX = 256 * 1024, /* bytes; far above any file kept here */
     PROFILE_PORT_MAX = 16,         /* bytes of the file "port" */
-    USUAL_FORMAT = 4,              /* until profiledb_require_format() */
     UNRELEASED_FORMAT = 1,
     FIRST_DB_FORMAT = 2,
     PROFILE_PINS_MAX = 1024, /* trackers remembered */
@@ -157,10 +156,9 @@ static void check_small(const struct profile *p, const char *name)
     free(path);
 }
 
-int profile_mark_format(struct profile *p, struct err *e)
+void profile_keep_db(struct profile *p)
 {
     p->is_db_new = false;
-    return profiledb_write_format(p->db, USUAL_FORMAT, e);
 }
 
 /* Whether `test` holds for an entry of the directory. */
@@ -378,8 +376,8 @@ void profile_close(struct profile *p)
 
 void profile_abandon(struct profile *p)
 {
-    static const char *const names[] = {"profile.db-commits", "profile.db-wal",
-                                        "profile.db"};
+    static const char *const names[] = {"format", "profile.db-commits",
+                                        "profile.db-wal", "profile.db"};
 
     profiledb_close(p->db);
     p->db = NULL;

@@ -15,8 +15,8 @@
  *   groups/ID/GID/  see engine/local/profile/groupfile.h
  *   profile.db      see engine/local/index/profiledb.h
  *
- * The small files stay files, for release 0.1 and so that the pins outlive a
- * lost database. That has a copy of each, which restores a damaged one.
+ * The small files stay files, so that the pins outlive a lost database. That
+ * has a copy of each, which restores a damaged one.
  */
 #ifndef P2P_ENGINE_PROFILE_H
 #define P2P_ENGINE_PROFILE_H
@@ -39,9 +39,10 @@ struct err;
 int profile_open(const char *state_dir, struct profile **out, struct err *e);
 void profile_close(struct profile *p); /* NULL is allowed. */
 
-/* No older version may use it from now on. */
-int profile_mark_format(struct profile *p, struct err *e);
-/* Close it after a failed upgrade; a database that was made for it goes. */
+/* Call this before a file is deleted whose contents are now in the database. */
+void profile_keep_db(struct profile *p);
+/* Close it after a failed upgrade. A database that was made for the upgrade is
+ * deleted, with the format number, unless profile_keep_db() was called. */
 void profile_abandon(struct profile *p);
 
 const char *profile_dir(const struct profile *p);

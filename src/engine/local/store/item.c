@@ -503,11 +503,9 @@ static void put_details(const struct stored *s, const struct item_record *r,
         pack_number(&out, r->mode);
     }
     if (r->patterns != NULL) {
-        profiledb_require_format(s->db, PROFILE_FORMAT_KEEP);
         selection_pack(&out, r->patterns);
     }
     if (r->filter != NULL) {
-        profiledb_require_format(s->db, PROFILE_FORMAT_CHOICES);
         selection_pack(&out, r->filter);
     }
     put_buf(s, DETAILS, &out);

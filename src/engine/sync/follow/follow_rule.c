@@ -278,11 +278,6 @@ void follow_rule_store(const struct follow_rule *r)
                                  r->directory};
     struct buf value;
 
-    if (r->words != NULL || r->keeps_deleted) {
-        profiledb_require_format(profile_db(r->all->core->profile),
-                                 r->words != NULL ? PROFILE_FORMAT_CHOICES
-                                                  : PROFILE_FORMAT_KEEP);
-    }
     buf_init(&value, PACK_MAX);
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         pack_text(&value, texts[i]);

@@ -301,15 +301,8 @@ static void store(const struct pending_item *o, const struct index_row *row)
                      (o->cause == PENDING_NO_DISK ? STORED_NO_DISK : 0);
     size_t size;
     uint8_t *encoded = indexrow_encode(row, &size);
-    struct file_selection *filter = selection_merge(NULL, o->filter);
     struct buf value;
 
-    if (filter != NULL || o->keep == KEEP_ON) {
-        profiledb_require_format(db_of(o->all), filter != NULL
-                                                    ? PROFILE_FORMAT_CHOICES
-                                                    : PROFILE_FORMAT_KEEP);
-    }
-    selection_clear(&filter);
     buf_init(&value, PACK_MAX);
     pack_number(&value, flags);
     pack_text(&value, o->by == NULL ? o->name : NULL);
