@@ -54,6 +54,14 @@ vera       its owner: has links to a directory and to a file in "albums"; has re
 walt       has "albums" with --exclude, follows "papers" with --only and --exclude, and archives
            "camera", with the replaced photo in the trash; three download limits, one of them paused
 yuri       has run "pause --all"
+
+From 0.9 on also the group "cellar", for stored_reasons.py.
+
+xena       its owner: has published "drawer" with a .env, a file that its .p2pignore matches in
+           another case, and a nested .p2pignore; has replaced the directory of one of her two
+           links; has renamed the directory that zeno follows
+zeno       has a trash with an expiring revision, an edit of his own and an archived photo; has one
+           file of "studio"; follows "late", whose only seeder has stopped sharing it
 """
 import base64
 import importlib
@@ -87,10 +95,8 @@ DESK = {
     'index/one': 100,
     **{'index/%03d%s' % (number, 'x' * 230): 0 for number in range(600)}}
 UPLOAD_SIZE = 200000
-RELEASES = {'0.2': releaselib.RELEASE_0_2, '0.3': releaselib.RELEASE_0_3,
-            '0.4': releaselib.RELEASE_0_4, '0.5': releaselib.RELEASE_0_5,
-            '0.6': releaselib.RELEASE_0_6, '0.7': releaselib.RELEASE_0_7,
-            '0.8': releaselib.RELEASE_0_8}
+RELEASES = {'0.2': 'e2584490', '0.3': 'ac5f2b87', '0.4': '9e8d9d51', '0.5': '0635148b',
+            '0.6': '18a5daf1', '0.7': '74cfd8b4', '0.8': 'a0a0af36', '0.9': '0ab2971c'}
 
 
 def answers(client: 'Client', *lines: str) -> dict:
@@ -442,6 +448,58 @@ def attic_group(lab: 'DiskLab', facts: dict) -> None:
         client.stop()
 
 
+def trash_reasons(lab: 'DiskLab', xena: 'Client', zeno: 'Client') -> None:
+    for name, options in ('minutes', ''), ('prints', '--keep'):
+        top = os.path.join(xena.home, name)
+        write(lab, {str(number): 20000 for number in range(12)}, 1, top)
+        xena.do('upload_file %s cellar' % top)
+        zeno.do('download_file cellar %s %s' % (name, options))
+    write(lab, {'minutes/0': 20000, 'minutes/1': 20000, 'prints/0': 20000}, 2, xena.home)
+    for name in 'minutes', 'prints':
+        version = xena.do('upload_file %s/%s cellar' % (xena.home, name))[0]['hash']
+        clientlib.wait_for(lambda: version in [row['hash'] for row in zeno.do('list_files cellar')],
+                           'the version')
+        zeno.do('download_file cellar ' + name)
+    place, = (row['place'] for row in zeno.do('trash') if row['path'].endswith('/1'))
+    clientlib.make_file(place, 300)
+    os.utime(place, (4e9, 4e9))
+
+
+def cellar_group(lab: 'DiskLab', facts: dict) -> None:
+    xena, zeno = make_group(lab, 'cellar', 'xena', 'zeno')
+    write(lab, {name: 2000 for name in (
+        'drawer/list', 'drawer/.env', 'drawer/CLIP.MOV', 'drawer/inner/private',
+        'studio/delivery/1', 'studio/delivery/2', 'studio/rota', 'book/drafts/1', 'book/cover',
+        'late')}, 1, xena.home)
+    for path, patterns in ('drawer', '*.mov\n'), ('drawer/inner', 'private\n'):
+        with open('%s/%s/.p2pignore' % (xena.home, path), 'w') as f:
+            f.write(patterns)
+    for name in 'drawer', 'studio', 'book', 'late':
+        xena.do('upload_file %s/%s cellar' % (xena.home, name))
+    xena.do('stop_share cellar late')
+    facts['studio links'] = {path: xena.do('link cellar studio/%s --for 3650d' % path)['url']
+                             for path in ('delivery', 'rota')}
+    zeno.do('download_file cellar drawer %s/' % zeno.home)
+    zeno.do('download_file cellar studio --only rota')
+    zeno.do('follow cellar book --only drafts --into ' + zeno.home)
+    zeno.do('follow cellar book --once')
+    os.rename(xena.home + '/book/drafts', xena.home + '/book/chapters')
+    os.rename(xena.home + '/studio/delivery', xena.home + '/studio/done')
+    write(lab, {'studio/delivery/1': 2000}, 2, xena.home)
+    for name in 'book', 'studio':
+        xena.do('upload_file %s/%s cellar' % (xena.home, name))
+    clientlib.wait_for(lambda: os.path.exists(zeno.home + '/book/chapters/1'), 'the rename')
+    clientlib.check(statuslib.entries(xena, 'link_changed'), 'a note about the link')
+    trash_reasons(lab, xena, zeno)
+    facts['retentions'] = {row['path']: row['retention'] for row in zeno.do('trash')}
+    clientlib.check(len(set(facts['retentions'].values())) == 3, 'three reasons in the trash')
+    zeno.do('follow cellar late --into ' + zeno.home)
+    clientlib.wait_for(lambda: statuslib.entries(zeno, 'stalled', 'no_holder'), 'the note')
+    for client in zeno, xena:
+        facts[client.name] = answers(client, *OWN)
+        client.stop()
+
+
 def story(lab: 'DiskLab', release: str, facts: dict) -> None:
     if release not in ('0.2', '0.3', '0.4', '0.5'):
         club_group(lab, facts)
@@ -456,6 +514,8 @@ def story(lab: 'DiskLab', release: str, facts: dict) -> None:
         studio_group(lab, facts)
     if release not in ('0.2', '0.3', '0.4', '0.5', '0.6', '0.7'):
         attic_group(lab, facts)
+    if release not in ('0.2', '0.3', '0.4', '0.5', '0.6', '0.7', '0.8'):
+        cellar_group(lab, facts)
     lab_group(lab, facts)
     facts['state'] = tracker.order('state-hash')
     tracker.kill()

@@ -7,29 +7,18 @@ import subprocess
 
 from clientlib import BUILD, check, run
 from corrections import CORRECTIONS, TESTED_ELSEWHERE
+from newslib import FOR_SCRIPTS, changes_for_scripts, sections, split_news
 from releaselib import TESTS
 from trial import complaint, new_site, play_lines, try_tree
 from verdict import excused_strays
 
-FOR_SCRIPTS = 'What changes for scripts'
 HEADINGS = {'What is new', 'What is fixed', 'What you must do', FOR_SCRIPTS, 'For packagers'}
-
-
-def sections(text):
-    """Each heading, with what stands below it."""
-    return re.findall(r'^  (\w.*)\n((?:\n(?!  \w.*\n\n)|  .+\n)*)', text, re.M)
-
-
-def changes_for_scripts(text):
-    return [' '.join(entry.split()) for heading, below in sections(text) if heading == FOR_SCRIPTS
-            for entry in re.split('^  - ', below, flags=re.M)[1:]]
 
 
 def check_news(site):
     """The sections above that of the last release."""
     version = subprocess.check_output([site.release + '/p2ptui', '--version'], text=True)
-    with open(os.path.join(TESTS, '..', 'NEWS')) as f:
-        newer, older = f.read().split('\n%s\n' % re.search(r'\d+\.\d+\.\d+', version)[0])
+    newer, older = split_news(re.search(r'\d+\.\d+\.\d+', version)[0])
     check(changes_for_scripts(older), 'the lists of earlier releases are found in NEWS')
     check({heading for heading, _ in sections(newer)} <= HEADINGS,
           'NEWS has no second list for scripts')

@@ -167,7 +167,6 @@ def arguments(head: str, usage: List[str]) -> Iterator[str]:
     for word in set(usage) - set(places):
         yield '%s option %s' % (head, word[1:-1])
     for number, word in enumerate(places, 1):
-        word = word.replace('INVITATION', 'LINE')  # the placeholder's name up to 0.6
         yield '%s argument %d %s' % (head, number, re.sub(r'^\[(.*)\]$', r'\1', word))
     for count in range(sum(word[0] != '[' for word in places), len(places) + 1):
         yield '%s takes %d' % (head, count)

@@ -118,9 +118,7 @@ def answers(source: str) -> Iterator[str]:
         yield 'json-warning ' + word
     # Many take a detour to core_warn().
     literals = set(re.findall(WORD, read(source, '**/*.c')))
-    has_own_page = os.path.exists(os.path.join(source, 'man/p2ptui-json.5'))  # from 0.9 on
-    page = 'p2ptui-json.5' if has_own_page else 'p2ptui.1'
-    for word in literals & set(documented(source, page, 'an array of these words:')):
+    for word in literals & set(documented(source, 'p2ptui-json.5', 'an array of these words:')):
         yield 'json-warning ' + word
 
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The exclusions, paused limits, links to paths and archived files in the sample of 0.8 keep
+"""The exclusions, paused limits, links to paths and archived files in the samples from 0.8 on keep
 working."""
 import json
 import os
@@ -54,11 +54,10 @@ def archive(walt, digest):
     check(row['retention'] == 'archived', 'and is known to be archived')
 
 
-def main():
-    # The sample has limits by the hour, and its answers were recorded in the evening.
-    # In this time zone it is now between 20:00 and 21:00.
-    os.environ['TZ'] = 'XXX%d' % (time.gmtime().tm_hour - 20)
-    with DiskLab(DISK_SAMPLES['0.8']) as lab:
+def story(archive_path, hour):
+    """The sample has limits by the hour, so it is opened at the `hour` of its recorded answers."""
+    os.environ['TZ'] = 'XXX%d' % (time.gmtime().tm_hour - hour)
+    with DiskLab(archive_path) as lab:
         with open(lab.path('facts.json')) as f:
             facts = json.load(f)
         lab.server('tracker').start()
@@ -71,6 +70,11 @@ def main():
         archive(walt, facts['archived'])
         for client in people:
             client.stop()
+
+
+def main():
+    story(DISK_SAMPLES['0.8'], 20)
+    story(DISK_SAMPLES['0.9'], 14)
 
 
 enter_namespace()
