@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <getopt.h>
 #include <inttypes.h>
@@ -19,6 +18,7 @@
 #include "engine/peers/peer/upload_control_shared.h"
 #include "engine/peers/peer/upload_control_conn.h"
 #include "nat/main.h"
+#include "net/bulletin.h"
 #include "net/listener.h"
 #include "router/router.h"
 #include "tracker/admin/operate.h"
@@ -460,9 +460,17 @@ static void keep_option(struct tracker_options *o, const char *new_config,
     }
 }
 
+static bool is_running(const char *data_dir)
+{
+    const int fd = bulletin_open(data_dir);
+
+    fd_close(fd);
+    return fd >= 0;
+}
+
 /* Add those options of the last start that are not given anew, by an option or
  * by a --config that the last start did not name. */
-static void keep_options(struct tracker_options *o)
+static int keep_options(struct tracker_options *o, struct err *e)
 {
     const char *values[OPTION_VERSION + 1] = {NULL};
     const char *new_config = NULL;
@@ -471,17 +479,19 @@ static void keep_options(struct tracker_options *o)
     int option;
 
     lastoptions_load(o->data_dir, &last);
+    if (last.argc == 0 && is_running(o->data_dir)) {
+        free(last.text);
+        return err_set(e, P2P_ENOENT,
+                       "the running tracker has not saved its options; run "
+                       "'stop', then 'start' with the options that it needs");
+    }
     optind = opterr = 0;
     while (last.argc > 0 && (option = getopt_long(last.argc, last.argv, "",
                                                   long_options, NULL)) != -1) {
         values[option] = optarg != NULL ? optarg : "";
     }
-    if (values[OPTION_LISTEN] == NULL && optind + 1 == last.argc &&
-        isdigit((unsigned char)*last.argv[optind])) {
-        values[OPTION_LISTEN] = last.argv[optind]; /* PORT */
-    }
     if (values[OPTION_CONFIG] != NULL) {
-        last_config = lastoptions_path(&last, values[OPTION_CONFIG]);
+        last_config = mem_strdup(values[OPTION_CONFIG]);
         make_real(&last_config);
     }
     make_real(&o->config);
@@ -502,6 +512,7 @@ static void keep_options(struct tracker_options *o)
     }
     free(last_config);
     free(last.text);
+    return 0;
 }
 
 /* ---- The process -------------------------------------------------------- */
@@ -724,8 +735,9 @@ static int restart_service(struct tracker_options *o, struct err *e)
     make_real(&o->data_dir);
     /* whatever a kept --config says */
     mem_set_string(&o->command_dir, o->data_dir);
-    if (!o->is_confined) { /* a confined tracker must not choose its options */
-        keep_options(o);
+    /* A confined tracker must not choose its options. */
+    if (!o->is_confined && keep_options(o, e) < 0) {
+        return e->code;
     }
     tracker_setup_init(&o->setup);
     if (trackerconf_resolve(o, e) < 0) {

@@ -8,8 +8,6 @@
 #ifndef P2P_TRACKER_LASTOPTIONS_H
 #define P2P_TRACKER_LASTOPTIONS_H
 
-#include <sys/types.h>
-
 /* Save `argv`, which ends with NULL. A failure is only logged. */
 void lastoptions_save(const char *data_dir, const char *const *argv);
 void lastoptions_forget(const char *data_dir);
@@ -20,16 +18,8 @@ struct lastoptions {
     int argc; /* 0 if no options are known */
     char *argv[LASTOPTIONS_WORDS + 1];
     char *text; /* the memory that `argv` points into; free() it */
-    pid_t pid;  /* the process they were read from; 0 for the file */
 };
 
-/* Load the saved options. Releases before 0.5 wrote no file, so if there is
- * none, read the command line of the running tracker. */
 void lastoptions_load(const char *data_dir, struct lastoptions *out);
-
-/* Resolve `path`, the value of one of these options, against the directory that
- * their process was started in; free() the result. It stays relative if that
- * directory is unknown or the file is not found there. */
-char *lastoptions_path(const struct lastoptions *last, const char *path);
 
 #endif /* P2P_TRACKER_LASTOPTIONS_H */

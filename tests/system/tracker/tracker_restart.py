@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """restart keeps the tracker's options, stop forgets them, and a bare status finds it."""
 from clientlib import check, run
-from releaselib import RELEASE_0_4, release_build
+from releaselib import release_build
 from userlib import new_user
 
 
@@ -47,21 +47,18 @@ def takes_new_config(user):
     user.run('p2p-tracker stop')
 
 
-def finds_relative_config(user, old):
-    """Release 0.4 shows its options only in its command line."""
-    user.run('mkdir here')
-    user.write('here/conf', 'listen = 7020\nhttp = off\n')
-    user.write('conf', 'listen = 7021\nhttp = off\n')
-    for begin in (lambda line: user.start('sh -c "cd here; exec %s"' % line).says('its line is'),
-                  lambda line: user.run('cd here; %s start' % line)):
-        begin(old + '/p2p-tracker --config conf')
-        user.run('p2p-tracker restart')
-        check([p[-4:] for p in ports(user)] == ['7020'], 'a relative path keeps its meaning')
-        user.run('p2p-tracker stop')
+def unknown_options(user):
+    user.run('p2p-tracker start --data-dir own --listen 7020 --http off && rm own/options')
+    check("'stop', then 'start'" in user.run('p2p-tracker restart --data-dir own', 1),
+          'restart does not drop options that were not saved')
+    check([p[-4:] for p in ports(user)] == ['7020'], 'and leaves it running')
+    user.run('p2p-tracker stop --data-dir own && '
+             'p2p-tracker start --data-dir own --listen 7020 --http off && '
+             'p2p-tracker restart --data-dir own && p2p-tracker stop --data-dir own')
 
 
 def main():
-    old = release_build(RELEASE_0_4)
+    old = release_build()
     with new_user() as user:
         user.run('p2ptui -c "host start"')
         check('role: alone' in user.run('p2p-tracker status'), 'status finds a hosted tracker')
@@ -69,7 +66,7 @@ def main():
         restarts(user, 'p2p-tracker')
         restarts(user, old + '/p2p-tracker')
         takes_new_config(user)
-        finds_relative_config(user, old)
+        unknown_options(user)
         crashed = user.start('p2p-tracker --listen 127.0.0.1:7004 --http off')
         crashed.says('its line is')
         crashed.kill()
