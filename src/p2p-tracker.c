@@ -81,7 +81,7 @@ static int show_version(void)
         printf("Note: %s.\n", cluster_why_unsupported());
     }
     fputs(tunnel_version_note(), stdout);
-    package_print_abilities(PACKAGE_TRACKER);
+    package_print_abilities(package_tracker_abilities);
     return close_output();
 }
 

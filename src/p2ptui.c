@@ -939,7 +939,7 @@ int main(int argc, char **argv)
     } else if (options.mode == OPTIONS_VERSION) {
         options_print_version();
         fputs(tunnel_version_note(), stdout);
-        package_print_abilities(PACKAGE_CLIENT);
+        package_print_abilities(package_client_abilities);
     } else if (options.mode == OPTIONS_PRINT_CONFIG) {
         options_print_config(&options);
     } else if (options.demo != NULL && options.mode != OPTIONS_SCREEN) {

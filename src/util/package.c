@@ -17,36 +17,34 @@ enum { VERSION_PARTS = 3, PART_BITS = 16, PART_MAX = (1 << PART_BITS) - 1 };
 
 static const struct {
     const char *word;
-    enum package_program program;
 } abilities[ABILITY_COUNT] = {
-    [ABILITY_ROW_CHECKSUMS] = {"row-checksums", PACKAGE_TRACKER},
-    [ABILITY_SCRAPE_DOWNLOADED] = {"scrape-downloaded", PACKAGE_TRACKER},
-    [ABILITY_STAND_IN_NAMES] = {"stand-in-names", PACKAGE_CLIENT},
-    [ABILITY_FILE_DATES] = {"file-dates", PACKAGE_CLIENT},
-    [ABILITY_IGNORE_FILE] = {"ignore-file", PACKAGE_CLIENT},
-    [ABILITY_HYBRID_IMPORT] = {"hybrid-import", PACKAGE_CLIENT},
-    [ABILITY_ITEM_PAGES] = {"item-pages", PACKAGE_TRACKER},
-    [ABILITY_MANY_MANIFESTS] = {"many-manifests", PACKAGE_TRACKER},
-    [ABILITY_RAISED_LIMITS] = {"raised-limits", PACKAGE_TRACKER},
-    [ABILITY_LARGE_FOLDERS] = {"large-folders", PACKAGE_TRACKER},
-    [ABILITY_VERSIONS] = {"versions", PACKAGE_TRACKER},
-    [ABILITY_COPIES] = {"copies", PACKAGE_TRACKER},
-    [ABILITY_LINKS] = {"links", PACKAGE_CLIENT},
-    [ABILITY_RECOVERY] = {"recovery", PACKAGE_TRACKER},
-    [ABILITY_LINK_UPLOADS] = {"link-uploads", PACKAGE_CLIENT},
-    [ABILITY_PART_PATCHES] = {"part-patches", PACKAGE_TRACKER},
-    [ABILITY_UDP_MEETINGS] = {"udp-meetings", PACKAGE_TRACKER},
+    [ABILITY_ROW_CHECKSUMS] = {"row-checksums"},
+    [ABILITY_SCRAPE_DOWNLOADED] = {"scrape-downloaded"},
+    [ABILITY_STAND_IN_NAMES] = {"stand-in-names"},
+    [ABILITY_FILE_DATES] = {"file-dates"},
+    [ABILITY_IGNORE_FILE] = {"ignore-file"},
+    [ABILITY_HYBRID_IMPORT] = {"hybrid-import"},
+    [ABILITY_ITEM_PAGES] = {"item-pages"},
+    [ABILITY_MANY_MANIFESTS] = {"many-manifests"},
+    [ABILITY_RAISED_LIMITS] = {"raised-limits"},
+    [ABILITY_LARGE_FOLDERS] = {"large-folders"},
+    [ABILITY_VERSIONS] = {"versions"},
+    [ABILITY_COPIES] = {"copies"},
+    [ABILITY_LINKS] = {"links"},
+    [ABILITY_RECOVERY] = {"recovery"},
+    [ABILITY_LINK_UPLOADS] = {"link-uploads"},
+    [ABILITY_PART_PATCHES] = {"part-patches"},
+    [ABILITY_UDP_MEETINGS] = {"udp-meetings"},
 };
 
-uint64_t package_abilities(enum package_program program)
-{
-    uint64_t bits = 0;
+const char *const package_client_abilities[] = {
+    "stand-in-names", "file-dates",   "ignore-file", "hybrid-import",
+    "links",          "link-uploads", NULL};
 
-    for (enum ability a = 0; a < ABILITY_COUNT; a++) {
-        bits |= abilities[a].program == program ? ABILITY_BIT(a) : 0;
-    }
-    return bits;
-}
+const char *const package_tracker_abilities[] = {
+    "row-checksums", "scrape-downloaded", "item-pages",   "many-manifests",
+    "raised-limits", "large-folders",     "versions",     "copies",
+    "recovery",      "part-patches",      "udp-meetings", NULL};
 
 const char *package_ability_word(enum ability ability)
 {
@@ -54,13 +52,11 @@ const char *package_ability_word(enum ability ability)
 }
 
 /* Not translated: scripts read it. */
-void package_print_abilities(enum package_program program)
+void package_print_abilities(const char *const *words)
 {
     printf("Abilities:");
-    for (enum ability a = 0; a < ABILITY_COUNT; a++) {
-        if (abilities[a].program == program) {
-            printf(" %s", abilities[a].word);
-        }
+    for (; *words != NULL; words++) {
+        printf(" %s", *words);
     }
     printf("\n");
 }
@@ -98,6 +94,12 @@ int package_compare_version(const char *text)
     uint64_t ours = package_parse_version(PACKAGE_VERSION);
 
     return (theirs > ours) - (theirs < ours);
+}
+
+bool package_is_too_old(uint64_t version)
+{
+    return version != 0 &&
+           version < package_parse_version(PACKAGE_OLDEST_SUPPORTED);
 }
 
 const char *package_bug_report(void)

@@ -5,6 +5,7 @@
 #ifndef P2P_UTIL_PACKAGE_H
 #define P2P_UTIL_PACKAGE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 /* Capabilities added since release 0.1, which reports none. The members of a
@@ -33,15 +34,24 @@ enum ability {
 
 #define ABILITY_BIT(ability) (UINT64_C(1) << (ability))
 
-enum package_program { PACKAGE_CLIENT, PACKAGE_TRACKER };
+/* A release works with the one before it, and refuses older programs. */
+#define PACKAGE_OLDEST_SUPPORTED "0.9"
 
 enum { PACKAGE_VERSION_SIZE = 24 };
 
-uint64_t package_abilities(enum package_program program); /* ABILITY_BIT()s */
+/* The abilities (capability flags) that each program states; NULL ends a list.
+ * Every supported release has them all, so this one reads none. Release 0.9
+ * does, and silently falls back to older behaviour if one is missing. */
+extern const char *const package_client_abilities[];
+extern const char *const package_tracker_abilities[];
+
+/* The tracker's abilities as the bit mask that cluster members exchange. */
+enum { PACKAGE_TRACKER_ABILITY_BITS = 0x1afc3 };
+
 const char *package_ability_word(enum ability ability);
 
 /* Print the last line of --version, the abilities, to standard output. */
-void package_print_abilities(enum package_program program);
+void package_print_abilities(const char *const *words);
 
 /* Convert "MAJOR.MINOR.PATCH", with any suffix, to a number that sorts like the
  * version. Missing parts count as 0. Returns 0 for NULL, for text that does not
@@ -53,6 +63,10 @@ const char *package_format_version(uint64_t version,
 /* Negative if the version `text` is older than this release, positive if it is
  * newer, else 0. */
 int package_compare_version(const char *text);
+
+/* Whether `version`, from package_parse_version(), is before the oldest
+ * supported release. 0 is an unknown version, and is not. */
+bool package_is_too_old(uint64_t version);
 
 /* The address given to --with-bug-report, or a translated phrase to use in its
  * place. */

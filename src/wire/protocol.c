@@ -19,6 +19,13 @@ bool protocol_is_too_new(const json_t *hello)
     return json_integer_value(oldest) > PROTOCOL_NUMBER;
 }
 
+bool protocol_is_too_old(const json_t *hello)
+{
+    const char *version = json_string_value(json_object_get(hello, "version"));
+
+    return package_is_too_old(package_parse_version(version));
+}
+
 uint64_t protocol_abilities(const json_t *hello)
 {
     const json_t *words = json_object_get(hello, "abilities");

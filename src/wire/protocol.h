@@ -14,6 +14,10 @@ enum { PROTOCOL_NUMBER = 1 };
 /* Whether the sender of `hello` needs a later protocol than ours. */
 bool protocol_is_too_new(const json_t *hello);
 
+/* Whether `hello` states a version before the oldest supported release. One
+ * without a version does not. */
+bool protocol_is_too_old(const json_t *hello);
+
 /* The capability flags in `hello`, as ABILITY_BIT()s; unknown ones are
  * ignored. */
 uint64_t protocol_abilities(const json_t *hello);

@@ -723,14 +723,14 @@ static void load_withdrawn(struct fixture *f, size_t from, size_t count)
 }
 
 /* How many listings one more withdrawal would drop. */
-static size_t forgotten(struct fixture *f, bool all_can)
+static size_t forgotten(struct fixture *f, bool is_raised)
 {
     struct mutation *c = deed(MUTATION_UNPUBLISH, f->people[0], f->h, f->now);
     struct effects out;
     size_t count = 0;
 
     c->name = mem_strdup("film");
-    c->has_raised_limits = plan_raises_limits(f->registry, c, all_can);
+    c->has_raised_limits = is_raised;
     assert_int_equal(plan_mutation(f->registry, c, 99, &out, &f->error), 0);
     for (size_t i = 0; i < out.count; i++) {
         count += out.list[i].kind == RECORD_LISTING && out.list[i].next == NULL;
@@ -740,7 +740,7 @@ static size_t forgotten(struct fixture *f, bool all_can)
     return count;
 }
 
-/* Beside a member of 0.1 exactly what that forgets. */
+/* A log entry without has_raised_limits forgets as much as it always did. */
 static void listing_withdrawals_are_bounded(void **state)
 {
     struct fixture *f = *state;

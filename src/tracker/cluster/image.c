@@ -83,17 +83,6 @@ void image_detach(struct store *s, const char *dir)
     free(path);
 }
 
-static int mark_if_patched(struct store *s, struct err *e)
-{
-    int64_t count = 0;
-    int rv = store_integer(s,
-                           "SELECT count(*) FROM main.items WHERE length(info) "
-                           "> 0 AND length(parts) > 0",
-                           &count, e);
-
-    return rv == 0 && count > 0 ? store_mark_patched(s, e) : rv;
-}
-
 int image_install(struct store *s, uint64_t cluster, uint64_t *applied,
                   struct registry *r, struct err *e)
 {
@@ -118,7 +107,6 @@ int image_install(struct store *s, uint64_t cluster, uint64_t *applied,
         free(sql);
     }
     *applied = (uint64_t)index;
-    rv = rv < 0 ? rv : mark_if_patched(s, e);
     rv = rv < 0 ? rv : store_check_rows(s, e);
     return rv < 0 ? rv : store_load(s, r, e);
 }

@@ -17,9 +17,13 @@ struct outage {
  * result. Returns NULL if all are up. */
 char *outage_members(const struct replica_status *s);
 
-/* Advice for the operator when too few members are up for a majority: start the
- * others, or run `promote` on `data_dir` if they are lost for good. free() it.
- * Returns NULL in any other state. */
+/* The sentence that tells the operator to upgrade a member; free() it. */
+char *outage_too_old(const char *address, uint64_t version);
+
+/* Advice for the operator: upgrade a running member that is too old; or, when
+ * too few are up for a majority, start the others, or run `promote` on
+ * `data_dir` if they are lost for good. free() it. Returns NULL in any other
+ * state. */
 char *outage_advice(const struct replica_status *s, const char *data_dir);
 
 /* Log the members that are down whenever that set changes, and the advice once

@@ -164,7 +164,8 @@ static void on_raft(struct replica *r, const struct packet *p)
 
 void replica_receive(struct replica *r, const struct packet *p)
 {
-    if (strcmp(p->address, r->log.head.address) == 0) {
+    if (strcmp(p->address, r->log.head.address) == 0 ||
+        !replica_may_exchange(r, p->address, p->kind)) {
         return;
     }
     if (p->kind == PACKET_PING) {

@@ -61,9 +61,10 @@ struct replica_member {
     const char *address;
     const char *role; /* leader, follower, joining, ailing, down */
     bool is_self;
-    uint64_t version, abilities; /* its last report; 0 without one */
-    bool needs_upgrade;          /* another member is newer */
-    bool is_up;                  /* else the rest is not known */
+    uint64_t version;   /* its last report; 0 without one */
+    bool is_too_old;    /* that version is not supported */
+    bool needs_upgrade; /* another member is newer */
+    bool is_up;         /* else the rest is not known */
     uint64_t applied, lag, sessions;
     int64_t delay_ms;
 };
@@ -80,7 +81,6 @@ struct replica_status {
     bool is_idle; /* none of its commands is under way */
     uint64_t term, applied, lag;
     uint64_t elections; /* leaders that it has seen */
-    uint64_t abilities; /* those that every member has reported */
     size_t count;
     struct replica_member members[REPLICA_MEMBERS];
 };

@@ -34,6 +34,9 @@ struct replica_peer {
     /* By its last answer: */
     uint64_t id, cluster;
     struct packet_pong pong;
+    /* Its release is not supported: it counts as ailing, and only pings and
+     * pongs pass between us, so that we notice its upgrade. */
+    bool is_too_old;
     int64_t heard_ms, delay_ms;
     double peak_ms; /* the longest delay of late */
     /* What the leader has given it: */
@@ -123,6 +126,8 @@ bool replica_is_yielding(const struct replica *r);
 bool replica_is_cut_off(const struct replica *r);
 bool replica_is_empty(const struct replica *r);
 bool replica_has_own_data(const struct replica *r);
+bool replica_may_exchange(struct replica *r, const char *address,
+                          enum packet_kind kind);
 void replica_release_held(struct replica *r, bool may_send);
 void replica_close_core(struct replica *r);
 

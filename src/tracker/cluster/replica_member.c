@@ -65,7 +65,7 @@ static bool is_founder(struct replica *r)
     }
     REPLICA_EACH (p, r) {
         if (p != me && p->is_seed &&
-            (!replica_is_up(r, p) || p->cluster != 0 ||
+            (!replica_is_up(r, p) || p->is_too_old || p->cluster != 0 ||
              p->pong.voters != me->pong.voters ||
              (p->pong.flags & PACKET_HAS_DATA) ||
              (!r->setup.has_data && strcmp(p->address, me->address) < 0))) {
@@ -217,7 +217,7 @@ static void change(struct replica *r, const struct replica_peer *p, int role)
 
 static bool wants_in(const struct replica *r, const struct replica_peer *p)
 {
-    return replica_is_up(r, p) && p->id != p->member &&
+    return replica_is_up(r, p) && !p->is_too_old && p->id != p->member &&
            p->pong.round > r->led_round && (p->pong.flags & PACKET_IS_NEW) &&
            (p->cluster <= RAFTLOG_LOST || p->cluster == r->log.head.cluster);
 }

@@ -194,6 +194,15 @@ static bool is_vote_safe(const struct replica *r)
     return r->safe_term == r->log.head.term && r->safe_vote == r->log.head.vote;
 }
 
+bool replica_may_exchange(struct replica *r, const char *address,
+                          enum packet_kind kind)
+{
+    const struct replica_peer *p = replica_peer(r, address);
+
+    return kind == PACKET_PING || kind == PACKET_PONG || p == NULL ||
+           !p->is_too_old;
+}
+
 void replica_send(struct replica *r, const char *address, struct packet *p,
                   enum packet_lane lane)
 {
@@ -201,6 +210,9 @@ void replica_send(struct replica *r, const char *address, struct packet *p,
 
     if (r->safe_id == 0) {
         return; /* nobody shall count on a name that a crash could take */
+    }
+    if (!replica_may_exchange(r, address, p->kind)) {
+        return;
     }
     p->cluster = r->log.head.cluster;
     p->from = r->log.head.id;

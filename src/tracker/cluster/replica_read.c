@@ -7,6 +7,8 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "tracker/cluster/outage.h"
+#include "util/log.h"
 #include "util/mem.h"
 #include "util/package.h"
 
@@ -111,7 +113,7 @@ static struct packet_pong describe_self(struct replica *r)
                                .sessions = r->sessions,
                                .version =
                                    package_parse_version(PACKAGE_VERSION),
-                               .abilities = package_abilities(PACKAGE_TRACKER)};
+                               .abilities = PACKAGE_TRACKER_ABILITY_BITS};
 
     pong.commit = replica_is_established(r) ? r->core.raft.commit_index : 0;
     if (replica_has_own_data(r)) {
@@ -138,6 +140,9 @@ void replica_on_ping(struct replica *r, const struct packet *p)
         peer->member != p->from) {
         answer.pong.flags |= PACKET_YOU_ARE_OUT;
     }
+    if (peer->is_too_old) {
+        answer.pong.flags |= PACKET_IS_AILING; /* it cannot count on us */
+    }
     if (leader != NULL) {
         answer.data = (const uint8_t *)leader->address;
         answer.size = strlen(leader->address) + 1;
@@ -149,7 +154,27 @@ void replica_on_ping(struct replica *r, const struct packet *p)
     replica_send(r, p->address, &answer, PACKET_URGENT);
 }
 
-/* False when it is no news. */
+static void judge_version(struct replica_peer *peer)
+{
+    const bool was_too_old = peer->is_too_old;
+
+    if (peer->pong.version == 0) {
+        peer->pong.version = package_parse_version("0.1"); /* it sent none */
+    }
+    peer->is_too_old = package_is_too_old(peer->pong.version);
+    if (!peer->is_too_old) {
+        return;
+    }
+    peer->pong.flags |= PACKET_IS_AILING;
+    if (!was_too_old) {
+        char *text = outage_too_old(peer->address, peer->pong.version);
+
+        log_warn("cluster", "%s", text);
+        free(text);
+    }
+}
+
+/* False when it is no news, or comes from a release that is too old. */
 bool replica_on_pong(struct replica *r, const struct packet *p)
 {
     struct replica_peer *peer = replica_peer(r, p->address);
@@ -161,13 +186,14 @@ bool replica_on_pong(struct replica *r, const struct packet *p)
     peer->id = p->from;
     peer->cluster = p->cluster;
     peer->pong = p->pong;
+    judge_version(peer);
     peer->delay_ms = (int64_t)((uint64_t)r->now - p->pong.sent);
     note_delay(r, peer);
     peer->heard_ms = r->now;
     if (p->size > 0) {
         replica_meet(r, (const char *)p->data);
     }
-    return true;
+    return !peer->is_too_old;
 }
 
 static void begin_round(struct replica *r)

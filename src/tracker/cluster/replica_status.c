@@ -8,7 +8,6 @@
 #include <sys/param.h>
 
 #include "tracker/cluster/outage.h"
-#include "util/package.h"
 
 static const char *say(struct replica *r, const char *address, const char *text)
 {
@@ -51,6 +50,21 @@ static const char *why_not_founded(struct replica *r, struct replica_status *s)
     return r->problem.text;
 }
 
+/* Names a running tracker whose release is too old; NULL if there is none. */
+static const char *blame_old_release(struct replica *r)
+{
+    REPLICA_EACH (p, r) {
+        if (p->is_too_old && replica_is_up(r, p)) {
+            char *text = outage_too_old(p->address, p->pong.version);
+
+            err_set(&r->problem, P2P_ENOTSUP, "%s", text);
+            free(text);
+            return r->problem.text;
+        }
+    }
+    return NULL;
+}
+
 /* `s` lists the members already. */
 static const char *find_problem(struct replica *r, struct replica_status *s)
 {
@@ -64,6 +78,7 @@ static const char *find_problem(struct replica *r, struct replica_status *s)
         return "this tracker cannot write, and takes no part until it can";
     }
     if (replica_is_empty(r) || r->core.needs_image) {
+        why = why != NULL ? why : blame_old_release(r);
         return why != NULL ? why
                            : "waiting for a copy of the state from the leader";
     }
@@ -108,26 +123,22 @@ static int compare_members(const void *a, const void *b)
 static void take_report(const struct replica_peer *p, struct replica_member *m)
 {
     if (p->id != 0 && (p->member == 0 || p->id == p->member)) {
-        m->version = p->pong.version != 0 ? p->pong.version
-                                          : package_parse_version("0.1.0");
-        m->abilities = p->pong.abilities;
+        m->version = p->pong.version;
+        m->is_too_old = p->is_too_old;
     }
 }
 
-static void compare_reports(struct replica_status *s)
+static void compare_versions(struct replica_status *s)
 {
-    uint64_t newest = 0, any = 0;
+    uint64_t newest = 0;
 
-    s->abilities = s->count > 0 ? UINT64_MAX : 0;
     for (size_t i = 0; i < s->count; i++) {
         newest = MAX(newest, s->members[i].version);
-        any |= s->members[i].abilities;
-        s->abilities &= s->members[i].abilities;
     }
     for (size_t i = 0; i < s->count; i++) {
         struct replica_member *m = &s->members[i];
 
-        m->needs_upgrade = m->version < newest || m->abilities != any;
+        m->needs_upgrade = m->version != 0 && m->version < newest;
     }
 }
 
@@ -164,7 +175,7 @@ void replica_status(struct replica *r, struct replica_status *out)
             take_report(p, &out->members[out->count - 1]);
         }
     }
-    compare_reports(out);
+    compare_versions(out);
     qsort(out->members, out->count, sizeof(out->members[0]), compare_members);
     out->problem = find_problem(r, out);
 }

@@ -99,20 +99,6 @@ static void release(struct copydb *db, struct copydb_computer *c,
     }
 }
 
-/* An upgraded client would otherwise count a second time, as one that is off.
- */
-static void release_old_client(struct copydb *db, struct copydb_computer *c,
-                               struct copydb_item *i)
-{
-    struct copydb_computer *slots = c - c->slot;
-
-    for (size_t k = 0; c->id != 0 && k < COPYDB_COMPUTERS; k++) {
-        if (slots[k].id == 0 && slots[k].sessions == 0) {
-            release(db, &slots[k], i);
-        }
-    }
-}
-
 static size_t entries_of(const struct copydb_computer *slots)
 {
     size_t sum = 0;
@@ -200,9 +186,6 @@ static void hold(struct copydb *db, struct copydb_computer *c,
     db->entries++;
     note_size(db, c - c->slot);
     note_entry(db, c, i);
-    if (c->sessions > 0) {
-        release_old_client(db, c, i);
-    }
 }
 
 void copydb_set(struct copydb *db, struct copydb_computer *c,
@@ -322,7 +305,7 @@ struct copydb_computer *copydb_enter(struct copydb *db, const char *user_id,
     if (c == NULL) {
         return NULL;
     }
-    /* A client of 0.1 never says that it has announced everything. */
+    /* Sessions without an id may be another computer each time. */
     if (c->id != id || (id == 0 && c->sessions == 0)) {
         prune_one(db, c, NULL, NULL);
     }

@@ -46,7 +46,7 @@ struct copydb_computer {
     bool is_recent;
     bool has_new_items; /* `items` has changed since it was last saved */
     unsigned sessions;
-    uint64_t id; /* 0: all clients of 0.1 of this account */
+    uint64_t id; /* 0: the account's sessions that gave none */
     int64_t heard;
     int64_t stored; /* when copystore.c last saved it, on a monotonic clock */
     uint64_t mark;  /* for swarmdb_copies(); see copydb_new_mark() */

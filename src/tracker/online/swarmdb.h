@@ -77,7 +77,7 @@ struct swarmdb_who {
     const char *user_id;
     uint64_t id; /* of this run of the client */
     struct place place;
-    uint64_t computer; /* its lasting id; 0: a client of 0.1 */
+    uint64_t computer; /* its lasting id; 0: it gave none */
     bool has_copies;   /* false: what it holds is no copy */
 };
 void swarmdb_put_session(struct swarmdb *db, uint64_t session,

@@ -143,22 +143,10 @@ static void on_done(void *arg, int code, const char *outcome, const char *text)
     }
 }
 
-bool call_all_have(const struct rpc *r, enum ability ability)
-{
-    struct cluster_status s;
-
-    if (r->cluster == NULL) {
-        return package_abilities(PACKAGE_TRACKER) & ABILITY_BIT(ability);
-    }
-    cluster_status(r->cluster, &s);
-    return s.replica.abilities & ABILITY_BIT(ability);
-}
-
 void call_write(struct rpc *r, struct mutation *mutation, ledger_done_cb done,
                 void *arg)
 {
-    mutation->has_raised_limits = plan_raises_limits(
-        r->registry, mutation, call_all_have(r, ABILITY_RAISED_LIMITS));
+    mutation->has_raised_limits = true;
     if (r->cluster != NULL) {
         cluster_submit(r->cluster, mutation, done, arg);
     } else {

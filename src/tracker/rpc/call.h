@@ -20,7 +20,6 @@
 #include "tracker/store/ledger.h"
 #include "tracker/store/worker.h"
 #include "util/err.h"
-#include "util/package.h"
 
 struct attempts;
 struct buf;
@@ -172,12 +171,6 @@ void call_sign(const struct call *c, struct mutation *mutation);
 
 /* Prepare to answer later; the session waits for it. */
 struct call_later *call_defer(struct call *c);
-
-/* Has every member reported this ability? Alone: has this tracker? Ask before
- * a mutation with a new rule, limit, field or record type is submitted, and put
- * the decision into the mutation. Never ask while applying one: the answer
- * differs between members, and they would diverge. */
-bool call_all_have(const struct rpc *r, enum ability ability);
 
 /* As ledger_submit(), through the cluster when there is one. */
 void call_write(struct rpc *r, struct mutation *mutation, ledger_done_cb done,

@@ -284,7 +284,7 @@ static int run(struct call *c, const char *method, json_t **result)
     int rv = 0;
 
     if (m == NULL) {
-        return rpc_version_refuse_method(c, method);
+        return rpc_version_too_old(&c->error);
     }
     c->writes = m->rule.writes;
     if (m->rule.scope == RPC_OPERATOR && !c->session->is_operator) {

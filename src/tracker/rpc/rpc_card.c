@@ -144,8 +144,7 @@ int rpc_card_put(struct call *c, json_t **result)
         return c->error.code;
     }
     mutation->replaces_bare =
-        plan_card_fills(user_of(c->rpc, c->session), mutation) &&
-        call_all_have(c->rpc, ABILITY_RECOVERY);
+        plan_card_fills(user_of(c->rpc, c->session), mutation);
     mutation->text = mem_strdup(text);
     mutation->signature = mem_strdup(signature);
     later = call_defer(c);

@@ -15,27 +15,18 @@
 #include "util/hex.h"
 #include "util/log.h"
 #include "util/mem.h"
+#include "util/package.h"
 #include "wire/jsonrpc.h"
-
-static json_t *common_abilities(const struct rpc *r)
-{
-    uint64_t bits = 0;
-
-    for (enum ability a = 0; a < ABILITY_COUNT; a++) {
-        bits |= call_all_have(r, a) ? ABILITY_BIT(a) : 0;
-    }
-    return rpc_version_abilities(bits);
-}
 
 static void put_version(json_t *o, const struct replica_member *m)
 {
+    json_t *abilities = m->is_too_old ? json_array() : rpc_version_abilities();
     char version[PACKAGE_VERSION_SIZE];
 
     json_object_update_new(
         o, json_pack("{s:s, s:o, s:b}", "version",
                      package_format_version(m->version, version), "abilities",
-                     rpc_version_abilities(m->abilities), "needs_upgrade",
-                     m->needs_upgrade));
+                     abilities, "needs_upgrade", m->needs_upgrade));
 }
 
 static json_t *member_json(const struct replica_member *m)
@@ -78,7 +69,7 @@ void rpc_cluster_describe(const struct rpc *r, json_t *status)
                   (json_int_t)s->applied, "applied", (json_int_t)s->applied,
                   "behind", (json_int_t)s->lag, "elections",
                   (json_int_t)s->elections, "members", members));
-    json_object_set_new(status, "common_abilities", common_abilities(r));
+    json_object_set_new(status, "common_abilities", rpc_version_abilities());
 }
 
 void rpc_cluster_advise(const struct rpc *r, json_t *status)

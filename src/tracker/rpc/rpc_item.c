@@ -27,8 +27,7 @@
 
 enum {
     PARTS_MAX = (MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX) / MANIFEST_PART,
-    OLD_PARTS_MAX =
-        (MANIFEST_OLD_INFO_MAX + MANIFEST_OLD_LAYERS_MAX) / MANIFEST_PART,
+    PARTS_ALWAYS = 82, /* accepted however little memory the machine has */
     CHECK_MEMORY = 8,  /* a manifest may be this part of the machine's memory */
     WRITE_COST = 4096, /* bytes of traffic that one of a batch counts as */
 };
@@ -181,9 +180,6 @@ static int take_replaces(struct call *c, struct mutation *mutation)
     if (mutation->type != MUTATION_PUBLISH || mutation->is_restored) {
         return call_refuse(c, P2P_EINVAL, "the item is not valid");
     }
-    if (!call_all_have(c->rpc, ABILITY_VERSIONS)) {
-        return rpc_version_too_old(&c->error);
-    }
     if (jsonrpc_get_hex(c->params, "replaces", hash, sizeof(hash), &c->error) <
         0) {
         return c->error.code;
@@ -192,7 +188,7 @@ static int take_replaces(struct call *c, struct mutation *mutation)
     return 0;
 }
 
-/* Only after an upgrade: older members of a cluster stop at that field. */
+/* Whether the caller may claim an unsigned item from before release 0.1. */
 static bool may_take_over(const struct call *c, const struct listing *l)
 {
     const struct record_item *same =
@@ -556,26 +552,17 @@ static int read_parts(struct call *c, struct record_blob *out)
                : call_refuse(c, P2P_EINVAL, "the item is not valid");
 }
 
-/* A member of 0.1 would not hand out further parts. */
 static int check_part_count(struct call *c, size_t count)
 {
-    uint64_t room = c->rpc->memory / CHECK_MEMORY / MANIFEST_PART;
+    const uint64_t room = c->rpc->memory / CHECK_MEMORY / MANIFEST_PART;
+    const uint64_t most = room > PARTS_ALWAYS ? room : PARTS_ALWAYS;
 
-    if (count <= OLD_PARTS_MAX) {
+    if (count <= most) {
         return 0;
     }
-    if (!call_all_have(c->rpc, ABILITY_LARGE_FOLDERS)) {
-        return call_refuse(c, P2P_ETOOBIG,
-                           "a manifest has at most %d MiB until all members of "
-                           "the tracker's cluster are newer than version 0.1",
-                           OLD_PARTS_MAX);
-    }
-    return count <= room
-               ? 0
-               : call_refuse(
-                     c, P2P_ETOOBIG,
-                     "this tracker has memory for manifests of at most %d MiB",
-                     room > OLD_PARTS_MAX ? (int)room : OLD_PARTS_MAX);
+    return call_refuse(
+        c, P2P_ETOOBIG,
+        "this tracker has memory for manifests of at most %d MiB", (int)most);
 }
 
 /* A few bytes may claim a large result, so all that limits it comes first. */
@@ -606,8 +593,7 @@ static int read_patch(struct call *c, struct assembly *a)
     }
     a->base = record_copy(RECORD_ITEM, base);
     /* A holder's parts count for the holder's quota. */
-    a->may_keep_parts = call_all_have(c->rpc, ABILITY_PART_PATCHES) &&
-                        strcmp(base->publisher_id, mutation->actor_id) == 0;
+    a->may_keep_parts = strcmp(base->publisher_id, mutation->actor_id) == 0;
     a->reserved = size;
     c->rpc->rebuilding += size;
     return 0;

@@ -29,8 +29,8 @@ enum {
     PARTS_MAX = (MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX) / MANIFEST_PART,
     MORE_BYTES = 64 * 1024,   /* the longest manifest that goes along with */
     MORE_TOTAL = 1024 * 1024, /* another, and all of them together */
-    /* A row without its copies is up to 18 of the values that a client of 0.1
-     * takes in a line. */
+    /* Without `limit` the list is one line, and a row without its copies is
+     * up to 18 of the values that a line may have. */
     UNPAGED_MAX = JSONRPC_VALUES_MAX / 18 / 1000 * 1000,
     ROW_BYTES = 2048, /* more than the longest row */
     CURSOR_MAX = 2 * 16 + 1,

@@ -132,10 +132,10 @@ static json_t *name_item_limit(struct call_later *later,
 {
     struct err e = {0};
 
+    (void)later;
     (void)s;
     (void)outcome;
-    (void)plan_check_item_count(
-        INT64_MAX, call_all_have(later->rpc, ABILITY_RAISED_LIMITS), &e);
+    (void)plan_check_item_count(INT64_MAX, true, &e);
     return json_pack("{s:s+}", "note", "The quota is set, but ", e.text);
 }
 
@@ -161,9 +161,7 @@ int rpc_operator_quota(struct call *c, json_t **result)
         return c->error.code;
     }
     later = call_defer(c);
-    if (c->group != NULL &&
-        plan_check_item_count(
-            items, call_all_have(c->rpc, ABILITY_RAISED_LIMITS), NULL) < 0) {
+    if (c->group != NULL && items > PLAN_ITEMS_MAX) {
         later->finish = name_item_limit;
     }
     mutation = call_mutation(c);

@@ -160,8 +160,7 @@ static void end_with_ipv4(const struct call *c,
                reader->reader.tracker[0] == '[' && at[0] != '[' ? at : "");
 }
 
-/* An offer or an answer, which only the two can check. It goes under a method
- * of its own, which members before 0.6 ignore. */
+/* An offer or an answer, which only the two can check. */
 static int pass_udp(const struct wish *w)
 {
     struct call *c = w->call;

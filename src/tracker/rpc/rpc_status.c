@@ -11,20 +11,12 @@
 #include "tracker/rpc/rpc_version.h"
 #include "tracker/store/store.h"
 #include "util/clock.h"
-#include "util/package.h"
 #include "wire/jsonrpc.h"
 #include "wire/protocol.h"
 
 static void put(json_t *o, const char *key, uint64_t value)
 {
     json_object_set_new(o, key, json_integer((json_int_t)value));
-}
-
-static void put_abilities(json_t *o)
-{
-    json_object_set_new(
-        o, "abilities",
-        rpc_version_abilities(package_abilities(PACKAGE_TRACKER)));
 }
 
 static void put_state(json_t *o, const struct rpc *r)
@@ -85,7 +77,7 @@ json_t *rpc_status(const struct rpc *r)
                         json_boolean(ledger_problem(r->ledger) == NULL));
     json_object_set_new(o, "sign_up",
                         json_string(r->is_sign_up_closed ? "closed" : "open"));
-    put_abilities(o);
+    json_object_set_new(o, "abilities", rpc_version_abilities());
     put_state(o, r);
     put_load(o, r);
     rpc_cluster_describe(r, o);
@@ -110,6 +102,9 @@ int rpc_server_hello(struct call *c, json_t **result)
     if (protocol_is_too_new(c->params)) {
         return rpc_version_too_old(&c->error);
     }
+    if (protocol_is_too_old(c->params)) {
+        return rpc_version_refuse_client(c);
+    }
     if (jsonrpc_get_text(c->params, "host", false, PLACE_TEXT_MAX, &host,
                          &c->error) < 0) {
         return c->error.code;
@@ -121,7 +116,7 @@ int rpc_server_hello(struct call *c, json_t **result)
                         "version", PACKAGE_VERSION, "protocol", PROTOCOL_NUMBER,
                         "time", (json_int_t)clock_wall(), "tracker",
                         c->rpc->pin, "address", c->session->address);
-    put_abilities(*result);
+    json_object_set_new(*result, "abilities", rpc_version_abilities());
     rpc_cluster_introduce(c->rpc, *result);
     if (rpc_card_greet(c->rpc, c->session)) {
         if (registry_user(c->rpc->registry, c->session->user_id)

@@ -6,18 +6,16 @@
 #define P2P_TRACKER_RPC_VERSION_H
 
 #include <jansson.h>
-#include <stdint.h>
 
 struct call;
 struct err;
 
-/* A new JSON array with the names of the ABILITY_BIT()s in `bits`. */
-json_t *rpc_version_abilities(uint64_t bits);
+/* A new JSON array with the tracker's abilities. */
+json_t *rpc_version_abilities(void);
 
-/* Refuse an unknown method, whose name may be NULL. The error blames the client
- * if the method is a retired one, and otherwise the tracker. Returns
+/* Refuse a client that is older than the oldest supported release. Returns
  * P2P_ENOTSUP. */
-int rpc_version_refuse_method(struct call *c, const char *method);
+int rpc_version_refuse_client(struct call *c);
 
 /* Set `e` to say that this tracker is too old for the request. Returns
  * P2P_ENOTSUP. */

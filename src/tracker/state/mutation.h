@@ -80,10 +80,12 @@ struct mutation {
     int64_t group_items;
     int64_t total_bytes; /* with a new item or part: of all manifests */
     int64_t total_items;
-    int64_t is_hidden;         /* a new group that is not listed */
-    int64_t from;              /* number of the first of the entries */
-    int64_t has_raised_limits; /* else the PLAN_OLD_ ones hold, as in 0.1 */
-    int64_t replaces_bare;     /* a card of the same number that has no box */
+    int64_t is_hidden; /* a new group that is not listed */
+    int64_t from;      /* number of the first of the entries */
+    /* Always set. Log entries that earlier releases wrote may lack it; the
+     * PLAN_OLD_ limits apply to those, as they did on every other member. */
+    int64_t has_raised_limits;
+    int64_t replaces_bare; /* a card of the same number that has no box */
     /* Entries that replace a history which ends with `hash`: the roster before
      * them. It follows from what is stored, so it is not encoded. */
     struct roster *common;

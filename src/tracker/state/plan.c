@@ -259,16 +259,12 @@ static void free_parts(struct plan *p, const struct record_item *base)
 
 int plan_check_item_count(int64_t count, bool is_raised, struct err *e)
 {
-    if (!is_raised && count > PLAN_OLD_ITEMS_MAX) {
-        return err_set(e, P2P_EFULL,
-                       "a group holds at most %d items until all members of "
-                       "the tracker's cluster are newer than version 0.1",
-                       PLAN_OLD_ITEMS_MAX);
+    const int most = is_raised ? PLAN_ITEMS_MAX : PLAN_OLD_ITEMS_MAX;
+
+    if (count > most) {
+        return err_set(e, P2P_EFULL, "a group holds at most %d items", most);
     }
-    return count <= PLAN_ITEMS_MAX
-               ? 0
-               : err_set(e, P2P_EFULL, "a group holds at most %d items",
-                         PLAN_ITEMS_MAX);
+    return 0;
 }
 
 static int plan_publish(struct plan *p)
@@ -549,31 +545,6 @@ static int check_rule(struct plan *p, const struct rule *rule)
         return err_set(p->e, P2P_EACCES, "%s", err_text(P2P_EACCES));
     }
     return 0;
-}
-
-static bool is_raised(size_t count, size_t old_limit, bool all_can)
-{
-    return count > (all_can ? old_limit / 2 : old_limit);
-}
-
-bool plan_raises_limits(const struct registry *r, const struct mutation *c,
-                        bool all_can)
-{
-    size_t items = registry_group_count(r, c->group_id, RECORD_ITEM);
-    size_t withdrawn =
-        registry_count(r, RECORD_LISTING) - registry_count(r, RECORD_ITEM);
-
-    if (c->type == MUTATION_UNPUBLISH) {
-        return is_raised(registry_withdrawn_count(r, c->group_id),
-                         PLAN_OLD_WITHDRAWN_PER_GROUP, all_can) ||
-               is_raised(withdrawn, PLAN_OLD_WITHDRAWN, all_can);
-    }
-    if (c->type == MUTATION_WRITE && c->from == 0) {
-        return is_raised(registry_user_count(r, c->actor_id, RECORD_GROUP),
-                         PLAN_OLD_GROUPS, all_can);
-    }
-    return c->type == MUTATION_PUBLISH &&
-           is_raised(items, PLAN_OLD_ITEMS_MAX, all_can);
 }
 
 int plan_mutation(const struct registry *r, const struct mutation *c,

@@ -33,12 +33,6 @@ enum {
 
 enum { PLAN_REPEATED = 1 };
 
-/* Should the mutation get has_raised_limits, at which a member of 0.1 stops?
- * Only near an old limit, so that a small cluster can still be downgraded; and
- * past one without `all_can`, since a member may only be silent. */
-bool plan_raises_limits(const struct registry *r, const struct mutation *c,
-                        bool all_can);
-
 /* May a group hold so many? 0, or P2P_EFULL with a sentence. */
 int plan_check_item_count(int64_t count, bool is_raised, struct err *e);
 

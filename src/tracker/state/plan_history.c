@@ -107,6 +107,8 @@ static int check_new_group(const struct plan_act *a)
 {
     const struct record_group *twin = registry_group_twin(a->r, a->after->name);
     size_t count = registry_user_count(a->r, a->c->actor_id, RECORD_GROUP);
+    const int most =
+        a->c->has_raised_limits ? PLAN_HISTORY_GROUPS : PLAN_OLD_GROUPS;
 
     if (registry_ban(a->r, a->group_id) != NULL) {
         return err_set(a->e, P2P_EACCES,
@@ -116,16 +118,9 @@ static int check_new_group(const struct plan_act *a)
         a->made > twin->created - CLOCKS_DIFFER) {
         return err_set(a->e, P2P_EEXIST, "there is a group of this name");
     }
-    if (!a->c->has_raised_limits && count >= PLAN_OLD_GROUPS) {
-        return err_set(
-            a->e, P2P_EFULL,
-            "an account can create at most %d groups until all members of the "
-            "tracker's cluster are newer than version 0.1",
-            PLAN_OLD_GROUPS);
-    }
-    if (count >= PLAN_HISTORY_GROUPS) {
+    if (count >= (size_t)most) {
         return err_set(a->e, P2P_EFULL, "you have brought %d groups already",
-                       PLAN_HISTORY_GROUPS);
+                       most);
     }
     return 0;
 }

@@ -18,14 +18,14 @@
 
 int dbformat_check(const char *path, int64_t version, struct err *e)
 {
-    if (version <= DBFORMAT_PATCHED) {
+    if (version <= DBFORMAT_VERSION) {
         return 0;
     }
     return err_set(e, P2P_ENOTSUP,
                    "%s was written by a newer version (schema %" PRId64
                    ", this program knows %d): upgrade p2p-tracker. Nothing "
                    "was changed",
-                   path, version, DBFORMAT_PATCHED);
+                   path, version, DBFORMAT_VERSION);
 }
 
 char *dbformat_real_path(const char *path)

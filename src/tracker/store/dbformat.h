@@ -11,10 +11,8 @@ struct err;
 struct sqlite3;
 
 enum {
-    DBFORMAT_VERSION = 10, /* PRAGMA user_version */
-    /* Replaces that version once an item is stored with patches on its parts,
-     * so that releases which cannot apply them refuse the database. */
-    DBFORMAT_PATCHED = 11,
+    DBFORMAT_VERSION = 11, /* PRAGMA user_version */
+    DBFORMAT_OLDEST = 10,  /* has the same tables, and opens as it is */
     DBFORMAT_APPLICATION = 0x50325054 /* "P2PT" */
 };
 

@@ -333,7 +333,7 @@ static int check_schema(struct store *s, struct err *e)
         return err_set(e, P2P_ENOTSUP, "%s is not a tracker's database",
                        s->path);
     }
-    if (version < DBFORMAT_VERSION) {
+    if (version < DBFORMAT_OLDEST) {
         return err_set(e, P2P_ENOTSUP,
                        "%s is from a version that was never released: "
                        "move it away, then make accounts and groups anew",
@@ -721,22 +721,6 @@ static int write_effect(struct store *s, const struct effect *f, struct err *e)
     return store_step(s, q, e);
 }
 
-int store_mark_patched(struct store *s, struct err *e)
-{
-    char *sql = mem_printf("PRAGMA user_version = %d", DBFORMAT_PATCHED);
-    int rv = store_run(s, sql, e);
-
-    free(sql);
-    return rv;
-}
-
-static bool is_patched(const struct effect *f)
-{
-    const struct record_item *item = f->kind == RECORD_ITEM ? f->next : NULL;
-
-    return item != NULL && item->parts.size > 0 && item->info.size > 0;
-}
-
 int store_write(struct store *s, const struct effects *effects, struct err *e)
 {
     size_t i;
@@ -744,9 +728,6 @@ int store_write(struct store *s, const struct effects *effects, struct err *e)
     for (i = 0; i < effects->count; i++) {
         int rv = write_effect(s, &effects->list[i], e);
 
-        if (rv == 0 && is_patched(&effects->list[i])) {
-            rv = store_mark_patched(s, e);
-        }
         if (rv < 0) {
             return rv;
         }

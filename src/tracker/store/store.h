@@ -73,10 +73,6 @@ int store_touch(struct store *s, struct err *e); /* write, change nothing */
 int store_commit(struct store *s, uint64_t applied, struct err *e);
 void store_rollback(struct store *s);
 
-/* In the transaction that stores an item with patches on its parts: release
- * 0.2 would hand out the parts without them, so it must refuse the file. */
-int store_mark_patched(struct store *s, struct err *e);
-
 /* Whether the next commits wait for the disk, as they do at first. A power cut
  * takes back those that did not, but none before one that did. */
 int store_set_synced(struct store *s, bool is_synced, struct err *e);

@@ -1,24 +1,18 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Trackers of each release and of this tree: each goes on with the other's
+"""Trackers of 0.9 and of this tree: each goes on with the other's
 database, a mixed cluster has one state, and a cluster is upgraded member by
 member under writes."""
 import itertools
-import os
 import threading
 
+from clientlib import BUILD
 from clusterlib import Cluster, names, until
-from releaselib import RELEASES, release_build
-from trackerlib import PROGRAM, Refused, check, publish
+from releaselib import release_build
+from trackerlib import Refused, check, publish
 
 alice = root = None  # of the present cluster
 files = set()
-
-
-def use(node, program):
-    node.command = lambda *words: [program, "--data-dir", node.data,
-                                   "--config", node.config, *words]
-    return node
 
 
 def share(node, count):
@@ -29,10 +23,10 @@ def share(node, count):
         files.add(name)
 
 
-def restart(node, program):
+def restart(node, build):
     before = node.order("state-hash")
     node.stop()
-    check(use(node, program).start().order("state-hash") == before, "the same state")
+    check(node.use(build).start().order("state-hash") == before, "the same state")
 
 
 class Writer(threading.Thread):
@@ -67,25 +61,25 @@ def mixed(old):
     with Cluster(config="cluster-log-entries = 16\n") as cluster:
         first, second, third = cluster.nodes
         first.options = ["--listen", first.address]
-        alice = use(first, old).start().member("alice")
+        alice = first.use(old).start().member("alice")
         root = alice.create("lab").root
         share(first, 30)
-        restart(first, PROGRAM)
+        restart(first, BUILD)
 
         print("back and forth")
-        for program in old, PROGRAM:
+        for build in old, BUILD:
             share(first, 2)
-            restart(first, program)
+            restart(first, build)
         first.stop()
 
         print("a mixed cluster hands on copies in both directions")
-        use(second, old)
-        use(third, old)
+        second.use(old)
+        third.use(old)
         cluster.found(first)
-        for away, program in (first, PROGRAM), (third, PROGRAM), (second, old):
+        for away, build in (first, BUILD), (third, NEW), (second, old):
             away.kill()
             share(cluster.leader(), 40)
-            use(away, program).start()
+            away.use(build).start()
             cluster.whole()
             check(names(alice.again(away.port), "lab") == files, "all files")
             check(away.metric("p2p_tracker_cluster_images_total") == 1, "by a copy")
@@ -100,7 +94,7 @@ def rolling(old):
     print("member by member under writes")
     with Cluster() as cluster:
         for node in cluster.nodes:
-            use(node, old)
+            node.use(old)
         alice = cluster.found()[0].member("alice")
         root = alice.create("lab").root
         writers = [Writer(node) for node in cluster.nodes]
@@ -113,7 +107,7 @@ def rolling(old):
             for writer in writers:
                 if writer.node is not node:
                     writer.goes_on()
-            use(node, PROGRAM).start()
+            node.use(BUILD).start()
             until("all are members", cluster.is_whole)
             node.member("user%d" % number)
         for writer in writers:
@@ -129,6 +123,5 @@ def rolling(old):
             check(node.status()["users"] == 4, "all accounts")
 
 
-for release in RELEASES:
-    for part in mixed, rolling:
-        part(os.path.join(release_build(release), "p2p-tracker"))
+for part in mixed, rolling:
+    part(release_build())

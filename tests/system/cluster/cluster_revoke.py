@@ -1,10 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""'sessions revoke' in a cluster, whose members each keep their own list of computers, and with
-programs of release 0.2."""
+"""'sessions revoke' in a cluster, whose members each keep their own list of computers."""
 import glob
 
-import releaselib
 from clientlib import Client, Lab, check, run, wait_for
 from clusterlib import Cluster
 
@@ -58,26 +56,9 @@ def in_cluster(lab: Lab, cluster: Cluster) -> None:
     wait_for(lambda: not glob.glob(files, recursive=True), 'the lists to go with the account')
 
 
-def with_release(lab: Lab, laptop: Client) -> None:
-    desk = lab.member('alice', 'lab')
-    laptop.do(LOGIN)
-    wait_for(lambda: [row['id'] for row in desk.do('sessions --all') if not row['own']] == [None],
-             'the laptop, without an ID')
-    check("older than 0.3: 'passwd'" in desk.refused('sessions revoke laptop', 'not_found'),
-          'the refusal names the cause and the way out')
-    desk.do('passwd "password of alice" "another long password"')
-    wait_for(lambda: not laptop.ask('whoami')['ok'], 'that way to work')
-    laptop.kill()
-
-
 def main() -> None:
     with Cluster() as cluster, Lab() as lab:
         in_cluster(lab, cluster)
-    old = releaselib.release_build(releaselib.RELEASE_0_2)
-    with Lab(build=old) as lab:
-        with_release(lab, lab.client('laptop', NAMED))
-    with Lab() as lab:
-        with_release(lab, lab.client('laptop', build=old))
 
 
 run(main)

@@ -1,17 +1,17 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The main story with clients of a release and of this tree in one group: an old owner at a new
-tracker, and a new owner at an old one. From 0.2 on, each also follows what the other watches and
-serves. From 0.3 on, each reverts with the other's files, takes the other's additions, and takes
-turns with a computer of the other version. From 0.4 on, each undoes a mass change as `status`
-advises, and follows the other's continuation of a folder. At the end the old programs are upgraded.
+"""The main story with clients of 0.9 and of this tree in one group: an old owner at a new tracker,
+and a new owner at an old one. Each follows what the other watches and serves, reverts with the
+other's files, takes the other's additions, and takes turns with a computer of the other version.
+Each undoes a mass change as `status` advises, and follows the other's continuation of a folder. At
+the end the old programs are upgraded.
 """
 import contextlib
 import os
 from pathlib import Path
 
 from clientlib import BUILD, Lab, check, make_file, run, sha256, wait_for
-from releaselib import RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASES, release_build
+from releaselib import release_build
 from statuslib import problems, wait_problem, write
 
 FOLDER = {'a.bin': 200000, 'Grüße.txt': 10, 'sub/b c.bin': 70000, 'sub/empty': 0}
@@ -237,7 +237,7 @@ def continuation(lab, heir, follower):
     check(contents(copy) == contents(top), '%s continues in the same copy' % follower.name)
 
 
-def story(own, other, release):
+def story(own, other):
     with Lab(build=other) as lab:
         owner, guest, asker, late = gather(lab, own, other)
         for giver, taker in (owner, guest), (guest, owner):
@@ -250,12 +250,12 @@ def story(own, other, release):
         removal(lab, guest, owner, late)
         wait_for(lambda: len({str([(r['act'], r['by']) for r in c.do('history lab')])
                               for c in (owner, guest)}) == 1, 'one history')
-        pairs = ((owner, guest), (guest, owner)) if release != RELEASE_0_1 else ()
+        pairs = (owner, guest), (guest, owner)
         followed = [Followed(lab, giver, taker) for giver, taker in pairs]
         for one in followed:
             one.arrives()
         next_versions(followed)
-        for author, member in pairs if release != RELEASE_0_2 else ():
+        for author, member in pairs:
             top = lab.path(author.name + '-trip')
             revert(author, member, top)
             additions(author, member, top)
@@ -274,13 +274,11 @@ def status_story(own, other):
 
 
 def main():
-    for release in RELEASES:
-        old = release_build(release)
-        for builds in (old, BUILD), (BUILD, old):
-            print('the owner runs %s, the tracker %s' % builds)
-            story(*builds, release)
-            if release not in (RELEASE_0_1, RELEASE_0_2, RELEASE_0_3):
-                status_story(*builds)
+    old = release_build()
+    for builds in (old, BUILD), (BUILD, old):
+        print('the owner runs %s, the tracker %s' % builds)
+        story(*builds)
+        status_story(*builds)
 
 
 run(main)

@@ -27,6 +27,7 @@ class Node(Tracker):
     """A member. Its port stays reserved, also while it does not run."""
 
     prefix = []  # the words before its command
+    executable = PROGRAM
 
     def __init__(self, directory, config):
         os.mkdir(directory)
@@ -39,8 +40,13 @@ class Node(Tracker):
         self.port = self.keeper.getsockname()[1]
         self.address = "127.0.0.1:%d" % self.port
 
+    def use(self, build):
+        """From now on run the program in that directory."""
+        self.executable = os.path.join(build, "p2p-tracker")
+        return self
+
     def command(self, *words):
-        return [PROGRAM, "--data-dir", self.data, "--config", self.config, *words]
+        return [self.executable, "--data-dir", self.data, "--config", self.config, *words]
 
     def start(self):
         with open(self.log, "ab") as log:

@@ -1,8 +1,12 @@
 # SPDX-License-Identifier: MIT
 """The programs of earlier releases, built from the git history."""
+import atexit
 import os
+import shutil
 import subprocess
 import sys
+import tempfile
+from pathlib import Path
 
 from clientlib import BUILD
 
@@ -25,4 +29,16 @@ def release_build(commit: str = RELEASE) -> str:
     status = subprocess.call(['sh', os.path.join(TESTS, 'build-release'), commit, directory])
     if status != 0:
         sys.exit(status)
+    return directory
+
+
+def too_old_build() -> str:
+    """A directory with the programs of 0.9, patched to state the version 0.8.0."""
+    release = release_build()
+    directory = tempfile.mkdtemp(prefix='too-old-', dir=os.path.dirname(release))
+    atexit.register(shutil.rmtree, directory)
+    for name in 'p2ptui', 'p2p-tracker':
+        program = Path(directory, name)
+        program.write_bytes(Path(release, name).read_bytes().replace(b'0.9.0', b'0.8.0'))
+        program.chmod(0o755)
     return directory

@@ -1,24 +1,22 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A version of a long manifest is stored as patches on the parts of its base: through kills, power
-cuts and damage, in the database of release 0.2, and in a cluster."""
+cuts and damage, and in a cluster with a node of 0.9."""
 import contextlib
 import os
 import random
 import select
 import sqlite3
-import subprocess
 from typing import Any
 
 import tracelib
 from clientlib import allow_inspection
 from clusterlib import Cluster, until
 from patchlib import make_patch
-from releaselib import RELEASE_0_2, release_build
+from releaselib import release_build
 from trackerlib import LIMIT, PART, PROGRAM, Tracker, check, manifest, publish_long, read_long
 from trustlib import b64, sha256
 
-OLD = os.path.join(release_build(RELEASE_0_2), 'p2p-tracker')
 DICE = random.Random(1)
 
 
@@ -76,10 +74,6 @@ def first_patch(tracker: Tracker, item: Item) -> None:
         found = item.read(tracker.start())
         tracker.kill()
         check(found == item.info or found == base and cut < end, 'cut %d, %s' % (cut, loss))
-        check(sql(tracker, 'PRAGMA user_version') == [10 + (found != base)], 'marked with it')
-    old = subprocess.run([OLD, '--config', tracker.config, '--data-dir', tracker.data,
-                          '--fingerprint'], capture_output=True, text=True, timeout=LIMIT)
-    check(old.returncode == 1 and 'newer version' in old.stderr, '0.2 refuses the database')
 
 
 def folding(tracker: Tracker, item: Item) -> None:
@@ -102,7 +96,6 @@ def damage(tracker: Tracker, item: Item) -> None:
 
 def alone() -> None:
     tracker = Tracker()
-    tracker.program = [OLD]
     try:
         item = Item(tracker.start())
         tracker.stop()
@@ -117,18 +110,9 @@ def alone() -> None:
 def in_cluster() -> None:
     with Cluster() as cluster:
         first, second, _ = cluster.nodes
-        command = second.command
-        second.command = lambda *words: [OLD, *command(*words)[1:]]
+        second.use(release_build())
         cluster.found()
-        until('versions', lambda: 'versions' in first.status()['common_abilities'])
         item = Item(first)
-        item.change(first, 100)
-        check(item.read(second) == item.info and not is_patched(first), 'whole beside 0.2')
-        second.stop()
-        second.command = command
-        second.start()
-        cluster.whole()
-        until('the upgrade', lambda: 'part-patches' in first.status()['common_abilities'])
         item.change(first, 100)
         for node in cluster.nodes:
             until('the patches', lambda: is_patched(node))

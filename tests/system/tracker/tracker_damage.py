@@ -215,6 +215,7 @@ def without_checksums(lab, good):
         for table in TABLES:
             copy.sql(change % table)
         copy.sql("UPDATE meta SET value = value + 1 WHERE name = 'applied'")
+        copy.sql('PRAGMA user_version = 10')
         status, said = copy.start()
         check(status == 0 and 'damaged' not in said + copy.start()[1] and copy.rows() == whole
               and copy.sql('PRAGMA user_version') == [(10,)], 'older rows get their checksums')

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Large groups and many groups: quotas hold as they were given, memory stays in
 proportion, and every refusal names its number. An argument is the number of
-items; the usual one is just more than a client of 0.1 can list."""
+items; the usual one is just more than item.list gives without pages."""
 import os
 import secrets
 import subprocess
@@ -11,7 +11,6 @@ import sys
 import clientlib
 import trackerlib
 from clientlib import Lab, check
-from releaselib import release_build
 from trackerlib import Refused, manifest
 
 ITEMS = int(sys.argv[1]) if len(sys.argv) > 1 else 29001
@@ -67,10 +66,10 @@ def announce(member, items):
 
 
 def large_group(lab, alice):
-    old = lab.member('old', 'lab', build=release_build())
+    owner = lab.member('owner', 'lab')
     alice.join('lab')
-    old.do('accept_request lab alice')
-    old.stop()
+    owner.do('accept_request lab alice')
+    owner.stop()
     alice.history('lab')
     said = operate(lab, 'set-group-quota', 'lab', 'default', '1000001')
     check(said.returncode == 0 and 'at most 1000000 items' in said.stdout,
@@ -87,11 +86,8 @@ def large_group(lab, alice):
     each = (resident(lab) - before - FIXED_MEMORY) // ITEMS
     check(each < MEMORY_PER_ITEM or os.environ.get('ASAN_OPTIONS'),
           '%d bytes of memory for an item' % each)
-    old.start()
-    said = old.ask('list_files lab')['error']['message']
-    check('upgrade p2ptui' in said and str(ITEMS) in said, 'a client of 0.1 shows: ' + said)
-    old.kill()
-    lab.clients.remove(old)
+    check(str(ITEMS) in refusal(lambda: alice.call('item.list', group='lab')),
+          'a list without pages is refused with the number')
 
 
 def slow_reader(alice):

@@ -127,7 +127,7 @@ try:
           "broken")
     item = alice.call("item.list", group="films")["items"][0]
     check(len(item) <= 17 and not any(isinstance(v, (list, dict)) for v in item.values()),
-          "without pages a row has few enough values for the longest list of a client of 0.1")
+          "without pages a row has few enough values for the longest list")
     check((item["name"], item["size"], item["pieces"], item["seeders"]) ==
           ("a film.mkv", 10, 1, 0), "list")
     check([g["bytes"] for g in alice.call("group.list")["groups"]

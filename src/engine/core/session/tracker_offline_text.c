@@ -178,6 +178,8 @@ static void update(struct uplink_away *a, const struct uplinks *l,
                  _("something else answers at %s, perhaps this network's login "
                    "page"),
                  u->address);
+    } else if (uplink_problem_code(u) == P2P_ENOTSUP) {
+        snprintf(a->text, sizeof a->text, "%s", uplink_problem(u));
     }
     if (uplink_is_ready(u) || !uplink_is_silent(u)) {
         return;

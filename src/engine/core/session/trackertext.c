@@ -88,32 +88,18 @@ static const char *const sentences[] = {
     N_("only admins may do that"),
     N_("the key of %s is taken"),
     N_("%s is not in the group"),
-    N_("a group holds at most %d items until all members of the tracker's "
-       "cluster are newer than version 0.1"),
-    N_("an account can create at most %d groups until all members of the "
-       "tracker's cluster are newer than version 0.1"),
-    N_("a manifest has at most %d MiB until all members of the tracker's "
-       "cluster are newer than version 0.1"),
 };
 
 /* Sentences that users read in other words, or with the way out. */
 static const struct rewording {
     const char *said, *means;
 } rewordings[] = {
-    {"the group has %d items already",
-     N_("the group has %d items already, the limit of a tracker of version "
-        "0.1; "
-        "ask its operator to upgrade it, unpublish some, "
-        "or share folders instead of single files")},
     {"this tracker has memory for manifests of at most %d MiB",
      N_("this tracker has memory for manifests of at most %d MiB; share the "
         "subfolders separately")},
     {"a group holds at most %d items",
      N_("a group holds at most %d items; unpublish some, or share folders "
         "instead of single files")},
-    {"too many items are announced",
-     N_("a tracker of version 0.1 takes at most 20000 items from a computer; "
-        "ask its operator to upgrade it, or 'forget' some")},
     {"a computer can offer at most %d items",
      N_("a computer can offer at most %d items at a tracker; share folders "
         "instead of single files, or 'forget' some")},

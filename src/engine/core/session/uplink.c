@@ -338,6 +338,9 @@ static int read_hello(struct uplink *u, json_t *result, struct err *e)
         return err_set(e, P2P_EPROTO, "%s",
                        _("it does not speak the protocol of p2p-tracker"));
     }
+    if (protocol_is_too_old(result)) {
+        return uplink_explain_mismatch(u, false, e);
+    }
     return protocol_is_too_new(result) ? uplink_explain_mismatch(u, true, e)
                                        : 0;
 }

@@ -158,7 +158,7 @@ int uplink_explain_mismatch(const struct uplink *u, bool is_tracker_newer,
                    is_tracker_newer
                        ? _("this client is too old for the tracker %s (version "
                            "%s); upgrade p2ptui")
-                       : _("the tracker %s (version %s) is too old for this; "
+                       : _("the tracker %s (version %s) is too old; "
                            "its operator must upgrade p2p-tracker"),
                    u->address, version);
 }

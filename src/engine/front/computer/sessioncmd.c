@@ -349,9 +349,7 @@ static const json_t *find_target(struct core *c, const json_t *list,
     }
     if (found == NULL) {
         (void)err_set(e, P2P_ENOENT, "%s",
-                      _("no such computer; 'sessions --all' shows the IDs. One "
-                        "without an ID, or its tracker, is older than 0.3: "
-                        "'passwd' logs it out"));
+                      _("no such computer; 'sessions --all' shows the IDs"));
     } else if (text_equal(text_of(found, "computer"),
                           profile_computer(c->profile))) {
         (void)err_set(e, P2P_EINVAL, "%s",

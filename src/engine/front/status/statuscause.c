@@ -121,6 +121,24 @@ static void add_cluster_member(const struct session *s, size_t n,
     }
 }
 
+/* One of the two programs is too old for the other. That is only a note while
+ * other members of its cluster take changes. */
+static void add_version_mismatch(const struct session *s,
+                                 const struct uplink *u, struct rows *list)
+{
+    const char *pin = uplink_known_pin(u);
+    const bool has_others = pin != NULL && session_is_writable_at(s, pin);
+
+    status_add(list,
+               (struct status_entry){.kind = has_others ? STATUS_TRACKER_DOWN
+                                                        : STATUS_NO_TRACKER,
+                                     .key = uplink_address(u),
+                                     .name = uplink_address(u),
+                                     .cause = err_word(P2P_ENOTSUP),
+                                     .is_problem = !has_others,
+                                     .message = mem_strdup(uplink_problem(u))});
+}
+
 static void add_trackers(struct core *c, struct rows *list)
 {
     if (hostcmd_is_down(c->host)) {
@@ -157,11 +175,15 @@ static void add_trackers(struct core *c, struct rows *list)
          n++) {
         const struct uplink *u = session_uplink(c->session, n);
 
-        if (!session_is_guess(c->session, n)) {
-            add_cluster_member(c->session, n, list);
+        if (session_is_guess(c->session, n)) {
+            continue;
         }
-        if (session_is_guess(c->session, n) ||
-            uplink_problem_code(u) != P2P_EPIN || uplink_known_pin(u) == NULL) {
+        if (uplink_problem_code(u) == P2P_ENOTSUP) {
+            add_version_mismatch(c->session, u, list);
+            continue;
+        }
+        add_cluster_member(c->session, n, list);
+        if (uplink_problem_code(u) != P2P_EPIN || uplink_known_pin(u) == NULL) {
             continue;
         }
         status_add(list,
@@ -181,14 +203,18 @@ static void add_trackers(struct core *c, struct rows *list)
     }
 }
 
-/* Right after a start no address has answered or failed yet. */
-static bool is_tried(const struct session *s, const char *pin)
+/* Whether every address of the tracker has failed. Right after a start none
+ * has, and a version mismatch has an entry of its own. */
+static bool is_unreachable(const struct session *s, const char *pin)
 {
     for (size_t n = 0; n < session_count(s); n++) {
         const struct uplink *u = session_uplink(s, n);
 
-        if (text_equal(uplink_known_pin(u), pin) && uplink_problem(u) == NULL &&
-            !session_is_guess(s, n)) {
+        if (!text_equal(uplink_known_pin(u), pin) || session_is_guess(s, n)) {
+            continue;
+        }
+        if (uplink_problem(u) == NULL ||
+            uplink_problem_code(u) == P2P_ENOTSUP) {
             return false;
         }
     }
@@ -298,7 +324,7 @@ static void add_group(struct core *c, const struct group *g, struct rows *list)
                                  trackertext(refusal, text, sizeof text))});
     } else if (c->session != NULL && !route_is_open(c, name) &&
                !hostcmd_is_down(c->host) &&
-               is_tried(c->session, group_pin(g))) {
+               is_unreachable(c->session, group_pin(g))) {
         add_no_tracker(c, g, list);
     } else if (route_is_read_only(c, name)) {
         status_add(list, (struct status_entry){
