@@ -66,8 +66,10 @@ def old_tracker():
         is_refused(alice, sentence)
         restart(alice, BUILD)
         is_refused(alice, sentence)
-        check(sentence in lab.client('carol').refused('create_user carol', 'unsupported'),
-              'a new user is told too')
+        done = program(BUILD, 'p2ptui', '--config', lab.config, '--state-dir', lab.path('carol'),
+                       *lab.tracker_options(), '-l', '127.0.0.1:0',
+                       '-c', 'create_user carol "password of carol"')
+        check(done.returncode == 1 and sentence in done.stderr, 'a new user is told too')
         restart(lab.tracker, BUILD)
         works_again(lab, alice)
         check(not [row for row in alice.do('status') if row['kind'] == 'no_tracker'], 'it ends')
