@@ -1,16 +1,14 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""What a frame costs beside release 0.4: both play the download of the demo at the same time.
+"""What a frame costs beside release 0.9: both play the download of the demo at the same time.
 
-usage: bench_frames.py [DIRECTORY of 0.4's programs, built with the same flags]
+usage: bench_frames.py [DIRECTORY of 0.9's programs, built with the same flags]
 """
 import glob
 import os
-import re
 import select
 import subprocess
 import sys
-import tempfile
 import termios
 import time
 
@@ -56,28 +54,22 @@ def play(players: list[Player], seconds: float) -> list[tuple[int, int, float]]:
 
 
 def main() -> None:
-    old = sys.argv[1] if len(sys.argv) > 1 else releaselib.release_build(releaselib.RELEASE_0_4)
-    with open(os.environ.get('srcdir', '.') + '/data/demo.tape') as tape:
-        text = tape.read()
-    with tempfile.TemporaryDirectory() as scratch:
-        with open(scratch + '/new', 'w') as new, open(scratch + '/old', 'w') as stripped:
-            new.write(text)
-            stripped.write(re.sub(r' (senders|buckets|map)="[^"]*"', '', text))
-        players = [Player(build, tape, size) for size in SIZES
-                   for build, tape in ((old, stripped.name), (clientlib.BUILD, new.name))]
-        try:
-            before, after = play(players, WARM_UP_S), play(players, WINDOW_S)
-        finally:
-            for p in players:
-                p.process.kill()
-                p.process.wait()
+    old = sys.argv[1] if len(sys.argv) > 1 else releaselib.release_build()
+    tape = os.environ.get('srcdir', '.') + '/data/demo.tape'
+    players = [Player(build, tape, size) for size in SIZES for build in (old, clientlib.BUILD)]
+    try:
+        before, after = play(players, WARM_UP_S), play(players, WINDOW_S)
+    finally:
+        for p in players:
+            p.process.kill()
+            p.process.wait()
     used = [[b - a for a, b in zip(*pair)] for pair in zip(before, after)]
     ratios = []
     for size, theirs, ours in zip(SIZES, used[::2], used[1::2]):
-        print('%dx%d: %d frames; 0.4: %d' % (*size, ours[0], theirs[0]))
+        print('%dx%d: %d frames; 0.9: %d' % (*size, ours[0], theirs[0]))
         for n, unit in (1, 'bytes'), (2, 'CPU microseconds'):
             ratios.append(ours[n] / ours[0] / (theirs[n] / theirs[0]))
-            print('    %.0f %s a frame, %.2f times 0.4' % (ours[n] / ours[0], unit, ratios[-1]))
+            print('    %.0f %s a frame, %.2f times 0.9' % (ours[n] / ours[0], unit, ratios[-1]))
     clientlib.check(max(ratios) <= LIMIT, 'a frame costs at most %g times as much' % LIMIT)
 
 

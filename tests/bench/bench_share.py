@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""CPU time of sharing a large folder, with share.nested-ignore off and on, against release 0.6.
+"""CPU time of sharing a large folder, with share.nested-ignore off and on, against release 0.9.
 Both builds need the same compiler options."""
 import argparse
 import tempfile
@@ -10,7 +10,7 @@ from statistics import median
 import goals
 from clientlib import Lab, check, run
 from costlib import write_photos
-from releaselib import RELEASE_0_6, release_build
+from releaselib import release_build
 from rivals import cpu_of_pid
 
 
@@ -28,10 +28,10 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('--files', type=int, default=250000)
     parser.add_argument('--rounds', type=int, default=3)
-    parser.add_argument('--release', help="directory of 0.6's programs")
+    parser.add_argument('--release', help="directory of 0.9's programs")
     args = parser.parse_args()
     sides: dict[str, tuple[str | None, list[str]]] = {
-        '0.6': (args.release or release_build(RELEASE_0_6), []),
+        '0.9': (args.release or release_build(), []),
         'off': (None, ['--set', 'share.nested-ignore=off']),
         'on': (None, ['--set', 'share.nested-ignore=on'])}
     with tempfile.TemporaryDirectory(prefix='p2p-bench.') as top:
@@ -41,8 +41,8 @@ def main() -> None:
         rounds = [{name: measure(top, args.files, *side) for name, side in sides.items()}
                   for _ in range(args.rounds)]
     for name in 'off', 'on':
-        goals.at_most('CPU time against 0.6, nested-ignore ' + name,
-                      median(one[name] / one['0.6'] for one in rounds), 1.1)
+        goals.at_most('CPU time against 0.9, nested-ignore ' + name,
+                      median(one[name] / one['0.9'] for one in rounds), 1.1)
     goals.finish()
 
 

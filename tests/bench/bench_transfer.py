@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """One seeder to one downloader on the loopback: wall time and CPU seconds per
 GiB of both ends, for a large file, a middle one, and a directory of many small
-files. In the same interleaved rounds, where they are installed: 0.1 and 0.2,
+files. In the same interleaved rounds, where they are installed: release 0.9,
 rsync over ssh, Syncthing, libtorrent over TLS (large file), the rsync daemon
 (small files); and the floor (large file), see bench_conn.c.
 
@@ -11,7 +11,7 @@ Environment:
   BENCH_FILES   how many files of 16 KiB (10000; 0: none)
   BENCH_ROUNDS  rounds of each (5)
   BENCH_RIVALS  who is measured besides
-                ("0.1 0.2 ssh syncthing floor libtorrent rsync")
+                ("0.9 ssh syncthing floor libtorrent rsync")
   BENCH_EQUAL   how many files of 256 KiB, each under three names (1000; 0: none)
   BENCH_NO_AES  1: hide the AES instructions of x86 from all programs
   BENCH_OTHER   build directory of another version, measured as well
@@ -41,7 +41,7 @@ from rivals import (SSHD, RsyncOverSsh, Syncthing, build_releases, cpu_of, free_
 SIZES = [int(word) for word in os.environ.get('BENCH_SIZES', '2048 256').split()]
 FILES = int(os.environ.get('BENCH_FILES', 10000))
 ROUNDS = int(os.environ.get('BENCH_ROUNDS', 5))
-RIVALS = os.environ.get('BENCH_RIVALS', '0.1 0.2 ssh syncthing floor libtorrent rsync').split()
+RIVALS = os.environ.get('BENCH_RIVALS', '0.9 ssh syncthing floor libtorrent rsync').split()
 OTHER = os.environ.get('BENCH_OTHER')
 EQUAL = int(os.environ.get('BENCH_EQUAL', 1000))
 NO_AES = os.environ.get('BENCH_NO_AES') == '1'
@@ -256,8 +256,8 @@ def measure(title, path, gib, contenders):
             goals.at_most('wall time of %s against the floor' % title, first[0] / wall, 1.2)
     peaks = {one.name: statistics.median(one.peaks) for one in contenders if isinstance(one, Ours)}
     print('  most memory of both ends, MB: ' + ', '.join('%s %.1f' % x for x in peaks.items()))
-    if '0.2' in peaks:
-        goals.at_most('memory for %s against 0.2' % title, peaks['p2ptui'] / peaks['0.2'], 1.05)
+    if '0.9' in peaks:
+        goals.at_most('memory for %s against 0.9' % title, peaks['p2ptui'] / peaks['0.9'], 1.05)
     return cpu
 
 
@@ -282,7 +282,7 @@ def has(rival, *programs):
 
 
 def judge(title, rows):
-    for name, limit in ('floor', 1.15), ('0.1', 1.05), ('0.2', 1.05):
+    for name, limit in ('floor', 1.15), ('0.9', 1.05):
         if name in rows:
             goals.at_most('CPU of %s against %s' % (title, name),
                           rows['p2ptui'] / rows[name], limit)

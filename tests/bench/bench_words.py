@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The CPU time of `get` with five words of a selection and 200,000 files, beside release 0.8,
-which does not check each word.
+"""The CPU time of `get` with five words of a selection and 200,000 files, beside release 0.9.
 
 Environment:
   BENCH_SCALE   divides the number of files, for a quick look (1)
@@ -38,9 +37,9 @@ def measure(member: Client, number: int) -> float:
 
 
 def main() -> None:
-    old = build_releases(['0.8']).get('0.8')
+    old = build_releases(['0.9']).get('0.9')
     if old is None:
-        print('release 0.8 cannot be built without the git history')
+        print('release 0.9 cannot be built without the git history')
         return
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -49,8 +48,8 @@ def main() -> None:
         anna.do('upload_file %s club' % lab.path('album'), PATIENCE)
         theirs, ours = (statistics.median(measure(member, n) for n in range(ROUNDS))
                         for member in members)
-    print('%d files, get on the CPU: %.2f s; 0.8: %.2f s' % (FILES, ours, theirs))
-    goals.at_most('seconds more than 0.8', ours - theirs, 1)
+    print('%d files, get on the CPU: %.2f s; 0.9: %.2f s' % (FILES, ours, theirs))
+    goals.at_most('CPU time against 0.9', ours / theirs, 1.1)
     goals.finish()
 
 

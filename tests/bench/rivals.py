@@ -15,25 +15,22 @@ import urllib.request
 from typing import Any, Optional
 
 from clientlib import BUILD, Failure, wait_for
-from releaselib import RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_7, RELEASE_0_8, TESTS
+from releaselib import RELEASE, TESTS
 
 Row = tuple[float, float, float, str]
 SSHD = shutil.which('sshd', path='/usr/sbin:/usr/bin')
 
 
 def build_releases(rivals: list[str]) -> dict[str, str]:
-    """The releases among `rivals`, built with the default flags; none without the git history."""
-    builds = {}
-    for name, commit in (('0.1', RELEASE_0_1), ('0.2', RELEASE_0_2), ('0.3', RELEASE_0_3),
-                         ('0.7', RELEASE_0_7), ('0.8', RELEASE_0_8)):
-        if name in rivals:
-            directory = os.path.join(BUILD, 'releases', commit + '-O2')
-            status = subprocess.call(['sh', TESTS + '/build-release', commit, directory, '-g -O2'])
-            if status == 0:
-                builds[name] = directory
-            elif status != 77:
-                raise Failure('release %s cannot be built' % name)
-    return builds
+    """The last release, "0.9", if it is among `rivals` and the git history is there. It is built
+    with the default flags."""
+    if '0.9' not in rivals:
+        return {}
+    directory = os.path.join(BUILD, 'releases', RELEASE + '-O2')
+    status = subprocess.call(['sh', TESTS + '/build-release', RELEASE, directory, '-g -O2'])
+    if status not in (0, 77):
+        raise Failure('release 0.9 cannot be built')
+    return {'0.9': directory} if status == 0 else {}
 
 
 def memory(process: subprocess.Popen, field: str) -> float:
