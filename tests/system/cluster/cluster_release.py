@@ -76,7 +76,7 @@ def mixed(old):
         second.use(old)
         third.use(old)
         cluster.found(first)
-        for away, build in (first, BUILD), (third, NEW), (second, old):
+        for away, build in (first, BUILD), (third, BUILD), (second, old):
             away.kill()
             share(cluster.leader(), 40)
             away.use(build).start()
