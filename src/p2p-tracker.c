@@ -213,20 +213,15 @@ static int use_member_line(struct tracker_options *o, char *line)
 /* The same from the standard input, where nobody else ever sees it. */
 static int read_member_line(struct tracker_options *o)
 {
-    struct textfile_decoder decoder = {0};
     char line[8192];
     size_t length = 0;
+    int byte;
 
-    while (decoder.lines == 0 && length + TEXTFILE_ROOM(1) < sizeof line) {
-        int byte = getchar();
-
-        length += textfile_feed(&decoder, &(uint8_t){(uint8_t)byte},
-                                byte != EOF, line + length);
-        if (byte == EOF) {
-            break;
-        }
+    while (length + 1 < sizeof line && (byte = getchar()) != EOF &&
+           byte != '\n' && byte != '\r') {
+        line[length++] = (char)byte;
     }
-    line[length] = '\0';
+    line[textfile_normalize(line, length, NULL)] = '\0';
     return use_member_line(o, line);
 }
 

@@ -504,6 +504,7 @@ static int run_plain(const struct parts *p)
         .quiet = o->quiet,
         .timeout_s = o->timeout_s,
         .password = o->password,
+        .password_refusal = o->password_refusal,
         .password_file = o->password_file,
         .options = o,
     };

@@ -181,10 +181,61 @@ int conf_parse(const char *path, const char *text, struct conf **out,
     return take_text(path, mem_strdup(text), out, e);
 }
 
+bool conf_is_valid_line(const char *line)
+{
+    struct conf *c;
+    bool is_path;
+
+    if (text_is_utf8(line, strlen(line))) {
+        return true;
+    }
+    if (conf_parse("", line, &c, NULL) < 0) {
+        return false;
+    }
+    is_path = c->count == 1 &&
+              !text_is_utf8(c->lines[0].value, strlen(c->lines[0].value)) &&
+              spelling_is_utf8_or_path(c->lines[0].value);
+    conf_free(c);
+    return is_path;
+}
+
+int conf_check_encoding(const char *path, const char *text, struct err *e)
+{
+    char *copy = mem_strdup(text), *rest = copy;
+    int rv = 0;
+
+    for (int line = 1; rv == 0 && rest != NULL; line++) {
+        if (!conf_is_valid_line(strsep(&rest, "\n"))) {
+            rv = textfile_refuse(path, line, e);
+        }
+    }
+    free(copy);
+    return rv;
+}
+
+int conf_read(const char *path, char **text, struct textfile_form *form,
+              struct err *e)
+{
+    int rv = textfile_read_bytes(path, CONF_FILE_MAX, text, form, e);
+
+    if (rv == 0 && (rv = conf_check_encoding(path, *text, e)) < 0) {
+        mem_set_string(text, NULL);
+    }
+    return rv;
+}
+
 int conf_load(const char *path, struct conf **out, struct err *e)
 {
     char *text;
-    int rv = textfile_read(path, CONF_FILE_MAX, &text, NULL, e);
+    int rv = conf_read(path, &text, NULL, e);
+
+    return rv < 0 ? rv : take_text(path, text, out, e);
+}
+
+int conf_load_stored(const char *path, struct conf **out, struct err *e)
+{
+    char *text;
+    int rv = textfile_read_bytes(path, CONF_FILE_MAX, &text, NULL, e);
 
     return rv < 0 ? rv : take_text(path, text, out, e);
 }
@@ -377,6 +428,9 @@ static void write_line(struct buf *out, const struct edit_line *l)
 {
     const char *from = l->start;
 
+    if (l->drops && !text_is_utf8(l->start, l->length)) {
+        return; /* a comment must be UTF-8 */
+    }
     if (l->drops) {
         buf_append(out, from, (size_t)(l->key - from));
         buf_append_text(out, "#");

@@ -7,20 +7,32 @@
 #ifndef P2P_UTIL_CONF_H
 #define P2P_UTIL_CONF_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 struct conf; /* Opaque; defined in conf.c. */
 struct err;
+struct textfile_form;
 
 enum { CONF_FILE_MAX = 1 << 20 /* bytes; far above any real file */ };
 
 /* Read a file. P2P_ENOENT when it does not exist; P2P_EINVAL with file, line
  * and reason in `e` for a line that is not understood. On 0 free *out. */
 int conf_load(const char *path, struct conf **out, struct err *e);
+/* The same for a file that the program wrote, whose values may be any bytes. */
+int conf_load_stored(const char *path, struct conf **out, struct err *e);
 /* The same for the text of one; `path` only names it in errors. */
 int conf_parse(const char *path, const char *text, struct conf **out,
                struct err *e);
 void conf_free(struct conf *c); /* NULL is allowed. */
+
+/* Whether a line is UTF-8, or sets an existing path by its bytes. */
+bool conf_is_valid_line(const char *line);
+/* Returns 0, or textfile_refuse() for the first line that is neither. */
+int conf_check_encoding(const char *path, const char *text, struct err *e);
+/* Like textfile_read(), with that rule for the encoding. */
+int conf_read(const char *path, char **text, struct textfile_form *form,
+              struct err *e);
 
 /* The value of the last line with `key`, or NULL. */
 const char *conf_get(const struct conf *c, const char *key);

@@ -4,7 +4,6 @@
 #include "util/spelling.h"
 
 #include <dirent.h>
-#include <langinfo.h>
 #include <pwd.h>
 #include <stdint.h>
 #include <stdlib.h>
@@ -20,7 +19,8 @@
 #include "util/name_escape.h"
 #include "util/text.h"
 
-/* One character, and its length; 0 at the end. */
+/* One character, and its length; 0 at the end. File names and arguments need
+ * not be UTF-8, so a stray byte stands for its character in Windows-1252. */
 static size_t decode(const char *text, uint32_t *character)
 {
     static const uint16_t windows[32] = {
@@ -359,30 +359,28 @@ char *spelling_on_disk(const char *typed)
     return path;
 }
 
-/* Latin-1 stays in such a locale, and where a file has it in its name. */
-static char *recode_path(const char *text)
+bool spelling_is_utf8_or_path(const char *text)
 {
     char *path;
     size_t end = 0;
-    bool stays;
+    bool is_path;
 
-    if (text_is_utf8(text, strlen(text)) ||
-        strncmp(nl_langinfo(CODESET), "ISO-8859", strlen("ISO-8859")) == 0) {
-        return mem_strdup(text);
+    if (text_is_utf8(text, strlen(text))) {
+        return true;
     }
     path = spelling_path(text);
-    while (path[end] != '\0' && text_is_utf8(path, end)) {
+    while (!text_is_utf8(path + end, strlen(path + end))) {
         end += 1 + strcspn(path + end + 1, "/");
     }
     path[end] = '\0';
-    stays = !text_is_utf8(path, end) && exists(path);
+    is_path = exists(path);
     free(path);
-    return stays ? mem_strdup(text) : spelling_utf8(text);
+    return is_path;
 }
 
 char *spelling_saved_path(const char *text)
 {
-    char *value = recode_path(text);
+    char *value = mem_strdup(text);
     char *path = spelling_path(value), *found = spelling_on_disk(path);
 
     if (strcmp(path, found) != 0) {

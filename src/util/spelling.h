@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* spelling: tolerant parsing and matching of the words, paths and file names
- * that people type: quotes, Unicode spaces, case, accents and legacy encodings.
+ * that people type: quotes, Unicode spaces, case and accents.
  * Every `char *` result is new memory; free() it.
  *
  * The Unicode tables are utf8proc's, and change with its version. Text that is
@@ -57,9 +57,12 @@ char *spelling_path(const char *text);
  * normalization that they have on disk. */
 char *spelling_on_disk(const char *typed);
 
-/* Prepare a path from a text file for spelling_path(): convert it to UTF-8 if
- * it was saved as Latin-1, and respell it with spelling_on_disk(). A value that
- * is not a path may be passed too. */
+/* Whether `text` is UTF-8, or a path whose other bytes are all in components
+ * that exist. Only such a value is accepted from a text file. */
+bool spelling_is_utf8_or_path(const char *text);
+
+/* Prepare a path from a text file for spelling_path(): respell it with
+ * spelling_on_disk(). A value that is not a path may be passed too. */
 char *spelling_saved_path(const char *text);
 
 /* ---- Names ---- */

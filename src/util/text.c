@@ -3,6 +3,7 @@
 
 #include "util/text.h"
 
+#include <iconv.h>
 #include <stdlib.h>
 #include <string.h>
 #include <wchar.h>
@@ -273,6 +274,29 @@ bool text_is_utf8(const char *text, size_t length)
         at += size;
     }
     return true;
+}
+
+char *text_convert(const char *data, size_t size, const char *encoding)
+{
+    enum { GROWTH = 4 /* a byte becomes at most one character */ };
+    iconv_t converter = iconv_open("UTF-8", encoding);
+    size_t room = GROWTH * size;
+    char *copy, *from, *out, *to;
+
+    if ((intptr_t)converter == -1) {
+        return NULL;
+    }
+    from = copy = mem_dup(data, size); /* iconv() takes no const */
+    to = out = mem_calloc(room + 1, 1);
+    /* The second call flushes a letter that waits for a combining mark. */
+    if (iconv(converter, &from, &size, &to, &room) == (size_t)-1 ||
+        iconv(converter, NULL, NULL, &to, &room) == (size_t)-1 ||
+        out + strlen(out) != to) {
+        mem_set_string(&out, NULL);
+    }
+    iconv_close(converter);
+    free(copy);
+    return out;
 }
 
 bool text_is_hostile(uint32_t character)

@@ -27,6 +27,10 @@ size_t text_encode(uint32_t character, char out[4]);
 
 bool text_is_utf8(const char *text, size_t length);
 
+/* Convert from an encoding of iconv(3) to UTF-8; free(). Returns NULL if the
+ * system lacks the encoding, or the data is not valid in it or has a NUL. */
+char *text_convert(const char *data, size_t size, const char *encoding);
+
 bool text_is_blank(uint32_t character); /* of any width */
 
 /* True for characters that must never be shown raw: C0, C1, DEL, bidi

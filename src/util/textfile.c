@@ -6,187 +6,121 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "util/buf.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/text.h"
-
-enum { TEXTFILE_SAMPLE = 128 /* bytes that decide on UTF-16 without a mark */ };
 
 static const char mark[] = "\xef\xbb\xbf";
 
-/* ---- Decoding ----------------------------------------------------------- */
+/* ---- Reading ------------------------------------------------------------ */
 
-/* Without a mark UTF-16 shows by the zero halves of its ASCII characters. */
-static enum textfile_encoding detect(const uint8_t *data, size_t size)
+static bool begins_with(const char *text, size_t size, const char *start)
 {
-    size_t zeros[2] = {0, 0};
-
-    if (size >= 2 && data[0] + data[1] == 0xff + 0xfe) {
-        return data[0] == 0xff ? TEXTFILE_UTF16LE : TEXTFILE_UTF16BE;
-    }
-    for (size_t i = 0; i < size; i++) {
-        zeros[i % 2] += data[i] == 0;
-    }
-    if (4 * zeros[1] > size && zeros[1] > 4 * zeros[0]) {
-        return TEXTFILE_UTF16LE;
-    }
-    return 4 * zeros[0] > size && zeros[0] > 4 * zeros[1] ? TEXTFILE_UTF16BE
-                                                          : TEXTFILE_BYTES;
+    return size >= strlen(start) && memcmp(text, start, strlen(start)) == 0;
 }
 
-static char *release_mark(struct textfile_decoder *d, char *to)
+static enum textfile_ending first_ending(const char *text, size_t size)
 {
-    memcpy(to, mark, d->mark_length);
-    to += d->mark_length;
-    d->mark_length = 0;
+    for (size_t at = 0; at < size && text[at] != '\n'; at++) {
+        if (text[at] == '\r') {
+            return begins_with(text + at, size - at, "\r\n") ? TEXTFILE_CRLF
+                                                             : TEXTFILE_CR;
+        }
+    }
+    return TEXTFILE_LF;
+}
+
+size_t textfile_normalize(char *text, size_t size, struct textfile_form *form)
+{
+    size_t from = 0, to = 0;
+
+    if (form != NULL) {
+        form->ending = first_ending(text, size);
+        form->has_mark = begins_with(text, size, mark);
+    }
+    while (from < size) {
+        const bool starts_line = to == 0 || text[to - 1] == '\n';
+
+        /* Concatenated files have a mark on a later line too. */
+        if (starts_line && begins_with(text + from, size - from, mark)) {
+            from += strlen(mark);
+        } else if (text[from] == '\r') {
+            from += begins_with(text + from, size - from, "\r\n") ? 2 : 1;
+            text[to++] = '\n';
+        } else {
+            text[to++] = text[from++];
+        }
+    }
     return to;
 }
 
-/* Joined files have a mark at the start of a later line too. */
-static char *put_byte(struct textfile_decoder *d, char byte, char *to)
+/* The command writes into the file itself, which keeps its mode and links, and
+ * does so only if iconv succeeds. */
+int textfile_refuse(const char *path, int line, struct err *e)
 {
-    bool completes_crlf = d->follows_cr && byte == '\n';
+    char *word = spelling_escaped(path);
+    char *command = mem_printf("(f=%s; t=$(iconv -f ENCODING -t UTF-8 <\"$f\") "
+                               "&& printf '%%s\\n' \"$t\" >\"$f\")",
+                               word);
 
-    d->follows_cr = byte == '\r';
-    if (completes_crlf) {
-        d->form.ending = d->lines == 1 ? TEXTFILE_CRLF : d->form.ending;
-        return to;
-    }
-    if (!d->is_in_line && byte == mark[d->mark_length]) {
-        d->mark_length = (d->mark_length + 1) % strlen(mark);
-        d->form.has_mark |= d->mark_length == 0 && d->lines == 0;
-        return to;
-    }
-    to = release_mark(d, to);
-    d->is_in_line = byte != '\r' && byte != '\n';
-    if (!d->is_in_line && d->lines++ == 0 && byte == '\r') {
-        d->form.ending = TEXTFILE_CR;
-    }
-    *to = (char)(d->is_in_line ? byte : '\n');
-    return to + 1;
+    (void)err_set(e, P2P_EINVAL,
+                  _("%s:%d: not UTF-8 text. Save it as UTF-8, or run this with "
+                    "its ENCODING, such as UTF-16, CP1252 or CP1251: %s"),
+                  path, line, command);
+    free(command);
+    free(word);
+    return P2P_EINVAL;
 }
 
-static char *put_unit(struct textfile_decoder *d, uint16_t unit, char *to)
+/* The number of the first line that is refused, or 0. */
+static int find_bad_line(const char *text, size_t size, bool needs_utf8)
 {
-    bool is_low = (unit & 0xfc00) == 0xdc00;
-    uint32_t character = unit;
-    char bytes[4];
+    size_t at = 0;
+
+    for (int line = 1; at < size; line++) {
+        const size_t length = strcspn(text + at, "\n");
+        const bool has_zero = at + length < size && text[at + length] == '\0';
+
+        if (has_zero || (needs_utf8 && !text_is_utf8(text + at, length))) {
+            return line;
+        }
+        at += length + 1;
+    }
+    return 0;
+}
+
+static int decode(const char *name, const uint8_t *data, size_t size,
+                  bool needs_utf8, char **text, struct textfile_form *form,
+                  struct err *e)
+{
+    char *copy = mem_calloc(size + 1, 1);
     size_t length;
+    int line;
 
-    if (is_low && d->surrogate != 0) {
-        character = 0x10000 + ((d->surrogate & 0x3ffu) << 10 | (unit & 0x3ffu));
-    } else if (is_low) {
-        character = 0;
-    } else if (d->surrogate != 0) {
-        to = put_byte(d, '\0', to);
+    memcpy(copy, data, size);
+    length = textfile_normalize(copy, size, form);
+    mem_wipe(copy + length, size - length);
+    line = find_bad_line(copy, length, needs_utf8);
+    if (line > 0) {
+        mem_wipe(copy, length);
+        free(copy);
+        return textfile_refuse(name, line, e);
     }
-    d->surrogate = (unit & 0xfc00) == 0xd800 ? unit : 0;
-    length = d->surrogate != 0 ? 0 : text_encode(character, bytes);
-    for (size_t i = 0; i < length; i++) {
-        to = put_byte(d, bytes[i], to);
-    }
-    return to;
-}
-
-static char *take_byte(struct textfile_decoder *d, uint8_t byte, char *to)
-{
-    if (d->form.encoding == TEXTFILE_BYTES) {
-        return put_byte(d, (char)byte, to);
-    }
-    d->is_holding = !d->is_holding;
-    if (d->is_holding) {
-        d->held = byte;
-        return to;
-    }
-    return put_unit(d,
-                    (uint16_t)(d->form.encoding == TEXTFILE_UTF16LE
-                                   ? byte << 8 | d->held
-                                   : d->held << 8 | byte),
-                    to);
-}
-
-/* Decide on the encoding from the byte that was held and the next part. */
-static char *begin(struct textfile_decoder *d, const uint8_t *data, size_t size,
-                   char *to)
-{
-    uint8_t sample[TEXTFILE_SAMPLE] = {d->held};
-    size_t held = d->is_holding ? 1 : 0, length = held;
-
-    for (size_t i = 0; i < size && length < sizeof sample; i++) {
-        sample[length++] = data[i];
-    }
-    d->form.encoding = detect(sample, length);
-    d->knows_encoding = true;
-    d->is_holding = false;
-    mem_wipe(sample, sizeof sample);
-    return held > 0 ? take_byte(d, d->held, to) : to;
-}
-
-size_t textfile_feed(struct textfile_decoder *d, const uint8_t *data,
-                     size_t size, char *out)
-{
-    char *to = out;
-
-    if (!d->knows_encoding && !d->is_holding && size == 1 && data[0] != '\n') {
-        d->held = data[0]; /* one byte tells nothing */
-        d->is_holding = true;
-        return 0;
-    }
-    if (!d->knows_encoding) {
-        to = begin(d, data, size, to);
-    }
-    for (size_t i = 0; i < size; i++) {
-        to = take_byte(d, data[i], to);
-    }
-    if (size == 0) {
-        to = d->is_holding || d->surrogate != 0 ? put_byte(d, '\0', to)
-                                                : release_mark(d, to);
-    }
-    return (size_t)(to - out);
-}
-
-static int refuse(const char *name, const char *text,
-                  enum textfile_encoding encoding, struct err *e)
-{
-    int line = 1;
-
-    for (; *text != '\0'; text++) {
-        line += *text == '\n';
-    }
-    return err_set(e, P2P_EINVAL,
-                   encoding == TEXTFILE_BYTES
-                       ? _("%s:%d: not a text file; save it as UTF-8")
-                       : _("%s:%d: not valid UTF-16; save it as UTF-8"),
-                   name, line);
+    *text = copy;
+    return 0;
 }
 
 int textfile_decode(const char *name, const uint8_t *data, size_t size,
                     char **text, struct textfile_form *form, struct err *e)
 {
-    struct textfile_decoder d = {0};
-    char *out = mem_alloc(TEXTFILE_ROOM(size) + 1);
-    size_t length = textfile_feed(&d, data, size, out);
-
-    length += textfile_feed(&d, NULL, 0, out + length);
-    out[length] = '\0';
-    if (strlen(out) != length) {
-        refuse(name, out, d.form.encoding, e);
-        mem_wipe(out, length);
-        free(out);
-        return P2P_EINVAL;
-    }
-    *text = out;
-    if (form != NULL) {
-        *form = d.form;
-    }
-    return 0;
+    return decode(name, data, size, true, text, form, e);
 }
 
-int textfile_read(const char *path, size_t max, char **text,
-                  struct textfile_form *form, struct err *e)
+static int read_file(const char *path, size_t max, bool needs_utf8, char **text,
+                     struct textfile_form *form, struct err *e)
 {
     uint8_t *data = NULL;
     size_t size = 0;
@@ -200,80 +134,48 @@ int textfile_read(const char *path, size_t max, char **text,
         return err_set(e, rv, _("cannot read %s: %s"), path,
                        _(err_file_text(rv)));
     }
-    rv = textfile_decode(path, data, size, text, form, e);
+    rv = decode(path, data, size, needs_utf8, text, form, e);
     mem_wipe(data, size); /* it may hold a password or a key */
     free(data);
     return rv;
 }
 
-/* ---- Encoding ----------------------------------------------------------- */
-
-static int append_unit(struct buf *out, uint32_t unit, bool is_little_endian)
+int textfile_read(const char *path, size_t max, char **text,
+                  struct textfile_form *form, struct err *e)
 {
-    uint8_t bytes[2];
-
-    bytes[is_little_endian ? 0 : 1] = (uint8_t)unit;
-    bytes[is_little_endian ? 1 : 0] = (uint8_t)(unit >> 8);
-    return buf_append(out, bytes, sizeof bytes);
+    return read_file(path, max, true, text, form, e);
 }
 
-static int append(struct buf *out, const char *text, size_t length,
-                  enum textfile_encoding encoding)
+int textfile_read_bytes(const char *path, size_t max, char **text,
+                        struct textfile_form *form, struct err *e)
 {
-    bool is_little = encoding == TEXTFILE_UTF16LE;
-    int rv = 0;
-
-    if (encoding == TEXTFILE_BYTES) {
-        return buf_append(out, text, length);
-    }
-    for (size_t at = 0, size; rv == 0 && at < length; at += size) {
-        uint32_t c = 0;
-
-        size = text_decode(text + at, length - at, &c);
-        if (size == 0) {
-            return P2P_EINVAL;
-        }
-        if (c >= 0x10000) {
-            rv = append_unit(out, 0xd800 | (c - 0x10000) >> 10, is_little);
-            c = 0xdc00 | (c & 0x3ff);
-        }
-        rv = rv < 0 ? rv : append_unit(out, c, is_little);
-    }
-    return rv;
+    return read_file(path, max, false, text, form, e);
 }
 
-int textfile_encode(const char *text, const struct textfile_form *form,
-                    struct buf *out)
+/* ---- Writing ------------------------------------------------------------ */
+
+char *textfile_format(const char *text, const struct textfile_form *form)
 {
     static const char *const endings[] = {"\n", "\r\n", "\r"};
-    const char *ending = endings[form->ending];
-    int rv =
-        append(out, mark, form->has_mark ? strlen(mark) : 0, form->encoding);
+    char *out = mem_calloc(2 * strlen(text) + sizeof mark, 1);
+    char *to = stpcpy(out, form->has_mark ? mark : "");
 
-    while (rv == 0 && *text != '\0') {
-        size_t length = strcspn(text, "\n");
-
-        rv = append(out, text, length, form->encoding);
-        text += length;
-        if (rv == 0 && *text == '\n') {
-            rv = append(out, ending, strlen(ending), form->encoding);
-            text++;
+    for (; *text != '\0'; text++) {
+        if (*text == '\n') {
+            to = stpcpy(to, endings[form->ending]);
+        } else {
+            *to++ = *text;
         }
     }
-    return rv;
+    return out;
 }
 
 int textfile_replace(const char *path, const char *text,
                      const struct textfile_form *form, mode_t mode)
 {
-    struct buf out;
-    int rv;
+    char *saved = textfile_format(text, form);
+    const int rv = fd_replace_file(path, saved, strlen(saved), mode);
 
-    buf_init(&out, 4 * strlen(text) + sizeof mark); /* LF as CRLF in UTF-16 */
-    rv = textfile_encode(text, form, &out);
-    if (rv == 0) {
-        rv = fd_replace_file(path, buf_head(&out), buf_length(&out), mode);
-    }
-    buf_close(&out);
+    free(saved);
     return rv;
 }

@@ -183,18 +183,63 @@ static bool is_encoded(const char *text)
            strcspn(text, "\n") >= ENCODED_MIN;
 }
 
+/* The offset of the high byte in each code unit if the data looks like UTF-16,
+ * by its byte-order mark or the zero halves of ASCII characters; else -1. */
+static int utf16_high_byte(const uint8_t *data, size_t size)
+{
+    enum { HEAD = 128 };
+    const size_t count = size < HEAD ? size : HEAD;
+    size_t zeros[2] = {0, 0};
+
+    if (size >= 2 && data[0] + data[1] == 0xff + 0xfe) {
+        return data[0] == 0xff;
+    }
+    for (size_t i = 0; i < count; i++) {
+        zeros[i % 2] += data[i] == 0;
+    }
+    for (int high = 0; high < 2; high++) {
+        if (4 * zeros[high] > count && zeros[high] > 4 * zeros[1 - high]) {
+            return high;
+        }
+    }
+    return -1;
+}
+
+/* Write a byte for each code unit: ASCII as it is, '?' for other characters,
+ * and 0 where a surrogate lacks its partner. Returns the length. */
+static size_t outline_utf16(const uint8_t *data, size_t size, int high,
+                            char *out)
+{
+    bool needs_low = false;
+    size_t length = 0;
+
+    for (size_t at = 0; at + 1 < size; at += 2) {
+        const unsigned unit =
+            256u * data[at + (size_t)high] + data[at + 1 - (size_t)high];
+
+        if (needs_low != ((unit & 0xfc00) == 0xdc00)) {
+            out[length++] = '\0';
+        } else if (unit != 0xfeff) {
+            out[length++] = (char)(unit < 0x80 ? unit : '?');
+        }
+        needs_low = (unit & 0xfc00) == 0xd800;
+    }
+    return length;
+}
+
 bool filetype_is_text(const uint8_t *data, size_t size)
 {
     enum { NOISE_MAX = 64 /* longer noise has a control character */ };
-    char text[TEXTFILE_ROOM(FILETYPE_SAMPLE) + 1];
-    const size_t length =
-        textfile_feed(&(struct textfile_decoder){0}, data,
-                      size < FILETYPE_SAMPLE ? size : FILETYPE_SAMPLE, text);
-    size_t high = 0;
+    const int high_byte = utf16_high_byte(data, size);
+    char text[FILETYPE_SAMPLE + 1];
+    size_t length = size < FILETYPE_SAMPLE ? size : FILETYPE_SAMPLE, high = 0;
 
-    if (size == 1) { /* the decoder waits for a second byte */
-        return data[0] == '\n' || (data[0] >= ' ' && data[0] < 0x7f);
+    if (high_byte >= 0) {
+        length = outline_utf16(data, length, high_byte, text);
+    } else {
+        memcpy(text, data, length);
     }
+    length = textfile_normalize(text, length, NULL);
     text[length] = '\0';
     for (size_t i = 0; i < length; i++) {
         if (text[i] == '\0' || ((uint8_t)text[i] < ' ' &&

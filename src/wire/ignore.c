@@ -28,7 +28,16 @@ struct ignore {
     struct ignore_pattern *patterns;
     size_t count;
     struct ignore *normalized; /* in NFC and without "./"; NULL: the same */
+    bool is_ascii;
 };
+
+static bool is_ascii(const char *text)
+{
+    while (*text != '\0' && (uint8_t)*text < 0x80) {
+        text++;
+    }
+    return *text == '\0';
+}
 
 static struct ignore_parts split(char *text)
 {
@@ -104,10 +113,10 @@ static bool is_escape(const char *line, const char *at)
 }
 
 /* What the line means if it was written on Windows: backslashes separate
- * directories, and the encoding may be Windows-1252. free(). */
+ * directories. free(). */
 static char *from_windows(const char *line)
 {
-    char *text = spelling_utf8(line);
+    char *text = mem_strdup(line);
 
     for (char *at = text; (at = strchr(at, '\\')) != NULL; at++) {
         if (is_escape(text, at)) {
@@ -174,6 +183,7 @@ struct ignore *ignore_parse(const char *text)
     struct ignore *g = parse_lines(text);
     char *normalized = normalize(text);
 
+    g->is_ascii = is_ascii(text);
     if (strcmp(normalized, text) != 0) {
         g->normalized = parse_lines(normalized);
     }
@@ -193,20 +203,14 @@ void ignore_free(struct ignore *g)
     }
 }
 
-/* A short ciphertext often has no NUL, and Latin-1 is no UTF-8 either. */
 bool ignore_is_text(const char *text)
 {
-    const size_t length = strlen(text);
-    size_t high = 0;
-
     for (const char *c = text; *c != '\0'; c++) {
         if ((uint8_t)*c < ' ' && strchr("\t\n\f\x1a", *c) == NULL) {
             return false;
         }
-        high += (uint8_t)*c >= 0x80;
     }
-    return 4 * high <= length || text[length - 1] == '\n' ||
-           text_is_utf8(text, length);
+    return true;
 }
 
 /* Most patterns are a name or "*.ext", and fnmatch() is slow in UTF-8. */
@@ -284,30 +288,63 @@ static enum ignore_verdict match_bytes(const struct ignore *g, const char *path,
                                         : IGNORE_INCLUDED;
 }
 
-/* Normalizing only adds exclusions, so that it never exposes a file. */
+static bool excludes_composed(const struct ignore *g, const char *path,
+                              bool is_directory)
+{
+    char *composed =
+        is_ascii(path) ? mem_strdup(path) : spelling_composed(path);
+    const enum ignore_verdict verdict = match_bytes(
+        g->normalized != NULL ? g->normalized : g, composed, is_directory);
+
+    free(composed);
+    return verdict == IGNORE_EXCLUDED;
+}
+
+/* Patterns are UTF-8, but a file name may be in an older encoding, which
+ * nothing records. Such a file is excluded if it is under any of these, so that
+ * converting a .p2pignore to UTF-8 exposes nothing. */
+static bool excludes_legacy_name(const struct ignore *g, const char *path,
+                                 bool is_directory)
+{
+    static const char *const encodings[] = {
+        "CP1250",     "CP1251",     "CP1253",    "CP1254",     "CP1255",
+        "CP1256",     "CP1257",     "CP1258",    "CP874",      "CP850",
+        "CP866",      "KOI8-U",     "CP932",     "EUC-JP",     "GB18030",
+        "BIG5",       "CP949",      "MACINTOSH", "ISO-8859-2", "ISO-8859-5",
+        "ISO-8859-7", "ISO-8859-15"};
+    const size_t count = sizeof encodings / sizeof *encodings;
+    bool excludes = false;
+
+    if (g->is_ascii || text_is_utf8(path, strlen(path))) {
+        return false;
+    }
+    for (size_t i = 0; !excludes && i < count; i++) {
+        char *name = text_convert(path, strlen(path), encodings[i]);
+
+        excludes = name != NULL && excludes_composed(g, name, is_directory);
+        free(name);
+    }
+    return excludes;
+}
+
+/* Other spellings only add exclusions, so that they never expose a file. */
 enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
                                  bool is_directory)
 {
     enum ignore_verdict verdict;
-    const char *non_ascii = path;
-    char *composed;
 
     if (g == NULL) {
         return IGNORE_NO_MATCH;
     }
     verdict = match_bytes(g, path, is_directory);
-    while (*non_ascii != '\0' && (uint8_t)*non_ascii < 0x80) {
-        non_ascii++;
-    }
-    if (*non_ascii == '\0' && g->normalized == NULL) {
+    if (verdict == IGNORE_EXCLUDED ||
+        (is_ascii(path) && g->normalized == NULL)) {
         return verdict;
     }
-    composed = *non_ascii != '\0' ? spelling_composed(path) : mem_strdup(path);
-    if (match_bytes(g->normalized != NULL ? g->normalized : g, composed,
-                    is_directory) == IGNORE_EXCLUDED) {
-        verdict = IGNORE_EXCLUDED;
+    if (excludes_composed(g, path, is_directory) ||
+        excludes_legacy_name(g, path, is_directory)) {
+        return IGNORE_EXCLUDED;
     }
-    free(composed);
     return verdict;
 }
 

@@ -23,11 +23,12 @@ enum ignore_verdict {
 
 /* Parse one pattern a line. As in git, a malformed one matches nothing. A
  * pattern that excludes also matches in its likely intended forms: with Windows
- * separators and encoding, in NFC, and with "/" for a leading "./". */
+ * separators, in NFC, and with "/" for a leading "./". It also matches a name
+ * that is spelled in an older encoding. */
 struct ignore *ignore_parse(const char *text);
 void ignore_free(struct ignore *g); /* NULL is allowed. */
 
-/* False if `text`, a result of textfile_read(), looks like ciphertext. */
+/* False if `text`, a result of textfile_read(), has control characters. */
 bool ignore_is_text(const char *text);
 
 /* The verdict of the last pattern that matches a relative path. The directories

@@ -168,7 +168,7 @@ static void conf_load_odd_files(void **state)
     assert_int_equal(conf_load(path, &c, &e), P2P_ETOOBIG);
     assert_int_equal(fd_replace_file(path, "a = 1\nb\0c = 2\n", 14, 0600), 0);
     assert_int_equal(conf_load(path, &c, &e), P2P_EINVAL);
-    assert_non_null(strstr(e.text, ":2: not a text file"));
+    assert_non_null(strstr(e.text, ":2: not UTF-8"));
     assert_null(c);
 }
 

@@ -366,7 +366,7 @@ static void contact_load_list_files(void **state)
     assert_int_equal(contact_load_list(path, list, &e), 2);
     assert_int_equal(fd_write_all(fd, "c:3\0\n", 5), 0);
     assert_int_equal(contact_load_list(path, list, &e), P2P_EINVAL);
-    assert_non_null(strstr(e.text, "not a text file"));
+    assert_non_null(strstr(e.text, ":3: not UTF-8"));
     close(fd);
     unlink(path);
     assert_int_equal(contact_load_list(path, list, &e), P2P_ENOENT);

@@ -85,6 +85,12 @@ static void ignore_match_other_spellings(void **state)
         {"**\\cache", "a/b/cache", true},
         {"B\xfcro", "B\xc3\xbcro", true},
         {"B\xfcro", "B\xfcro", true},
+        {"Büro", "B\xfcro", true},
+        {"Büro", "B\xe4ro", false},
+        {"сад/*", "\xf1\xe0\xe4/a", true}, /* Windows-1251 */
+        {"сад", "\xd3\xc1\xc4", true},     /* KOI8 */
+        {"сад", "\xf1\xf3\xe4", false},
+        {"日本", "\x93\xfa\x96\x7b", true}, /* Shift JIS */
         {"a\\.b", "a.b", true},
         {"*.key\n!a\\b.key", "a/b.key", true},
         {"\\*", "a", false},

@@ -62,9 +62,8 @@ static void paths_lose_quotes_and_get_the_home(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         check(spelling_path(cases[i][0]), cases[i][1]);
     }
-    check(spelling_saved_path("/no/B\xfc"
-                              "cher"),
-          "/no/Bücher");
+    assert_true(spelling_is_utf8_or_path("/no/Bücher"));
+    assert_false(spelling_is_utf8_or_path("/no/B\xfcro"));
 }
 
 static void quotes_in_an_existing_name_stay(void **state)

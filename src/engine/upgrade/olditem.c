@@ -194,7 +194,7 @@ static int read_record(const char *directory, struct item_record *r,
 {
     char *path = mem_printf("%s/item", directory);
     struct conf *c = NULL;
-    int rv = conf_load(path, &c, e);
+    int rv = conf_load_stored(path, &c, e);
 
     if (rv < 0) {
         goto out;

@@ -138,7 +138,7 @@ int pre01_profile_set_aside(const char *state_dir, struct err *e)
 static char *read_value(char *path, const char *key)
 {
     struct conf *c = NULL;
-    char *value = conf_load(path, &c, &(struct err){0}) == 0
+    char *value = conf_load_stored(path, &c, &(struct err){0}) == 0
                       ? mem_strdup(conf_get(c, key))
                       : NULL;
 

@@ -133,6 +133,9 @@ int askpass_fill(struct askpass *a, struct command *c, const char *made_up,
     if (makes_account(c) && made_up != NULL) {
         return fill_first(a, c, made_up, e);
     }
+    if (makes_account(c) && c->secret == NULL && a->refusal != NULL) {
+        return err_set(e, P2P_EUSAGE, "%s", a->refusal);
+    }
     if (c->secret == NULL) {
         rv = fill_present(a, c, e);
     }
@@ -148,6 +151,7 @@ void askpass_done(struct askpass *a, const struct command *c,
     if (c->kind == COMMAND_PASSWD && a->given != NULL) {
         mem_free_secret(a->given);
         a->given = mem_strdup(c->secret2);
+        a->refusal = NULL;
     }
     if (c->secret != NULL && !command_has(c, COMMAND_OPTION_KEEP_COPY)) {
         rows_drop_value(answer, "password");

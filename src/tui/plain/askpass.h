@@ -17,6 +17,7 @@ struct rows;
 
 struct askpass {
     char *given;          /* owned; instead of asking, or NULL */
+    const char *refusal;  /* why `given` is unfit for a new account, or NULL */
     const char *new_file; /* is to get the made-up password, or NULL */
     bool explains;        /* the user expects no question for a password */
     /* Takes `c`, and returns the engine's answer. */

@@ -91,6 +91,10 @@ static void run_guide(struct plain *p, const char *line)
     char *whole = NULL;
     struct event *failure;
 
+    if (p->askpass.refusal != NULL) { /* the guide may make an account */
+        plainloop_fail(p, NULL, P2P_EUSAGE, p->askpass.refusal);
+        return;
+    }
     if (p->input_is_tty && argument_begins_invitation(line)) {
         whole =
             askinvitation_read(line, p->setup->parse_invitation, p->signals);
@@ -109,7 +113,7 @@ static void run_input(struct plain *p, char *line)
 {
     struct err e = {0};
 
-    if (plaininput_check_line(&p->input, &e) < 0) {
+    if (plaininput_check_line(&p->input, line, &e) < 0) {
         plainloop_fail(p, NULL, e.code, e.text);
     } else if (p->input_is_tty && !p->setup->json && guide_knows(line)) {
         run_guide(p, line);
@@ -293,6 +297,7 @@ int plain_run(const struct plain_setup *setup)
     struct plain p = {.setup = setup, .link = setup->link};
 
     p.askpass.given = mem_strdup(setup->password);
+    p.askpass.refusal = setup->password_refusal;
     p.askpass.new_file = setup->password_file;
     p.askpass.call = plainloop_call_aside;
     p.askpass.arg = &p;

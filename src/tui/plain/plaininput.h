@@ -7,13 +7,13 @@
 #include <stdbool.h>
 
 #include "util/buf.h"
-#include "util/textfile.h"
 
 struct err;
 
 struct plaininput {
-    struct buf in; /* not yet cut into lines */
-    struct textfile_decoder decoder;
+    struct buf in;   /* not yet cut into lines */
+    int lines;       /* taken so far */
+    bool follows_cr; /* an LF that comes next ends no further line */
     bool has_ended;
     bool skips_line; /* discarding a line that was too long */
     bool holds_zero; /* the last line taken contained a zero byte */
@@ -28,9 +28,10 @@ void plaininput_read(struct plaininput *p);
  * line, which may hold a password. */
 char *plaininput_take_line(struct plaininput *p);
 
-/* Returns P2P_EUSAGE if the line that was taken last must not be run, because
- * it was too long or contained a zero byte; else 0. */
-int plaininput_check_line(struct plaininput *p, struct err *e);
+/* Returns P2P_EUSAGE if `line`, the one taken last, must not be run, because it
+ * was too long or is not text; else 0. */
+int plaininput_check_line(struct plaininput *p, const char *line,
+                          struct err *e);
 
 /* The first word of a line that could not be parsed, made safe to print; NULL
  * if the word is an invitation, which is secret. The caller frees it. */

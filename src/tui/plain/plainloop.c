@@ -130,7 +130,13 @@ static bool print_event(struct plain *p, const char *name, struct event *e)
         opener_run(e);
     }
     name_local_tracker(p, e);
-    plainout_add_hint(e);
+    if (e->code == P2P_EAUTH && p->askpass.refusal != NULL) {
+        free(e->text);
+        e->text =
+            mem_printf("%s; %s", _(err_text(e->code)), p->askpass.refusal);
+    } else {
+        plainout_add_hint(e);
+    }
     if (e->code != 0 && plainwrite_is_prose(&p->out, 2)) {
         plainanswer_failure(
             &p->sentences, name,

@@ -31,9 +31,10 @@ struct plain_setup {
     /* Returns the address of a tracker that runs on this computer, or NULL. */
     const char *(*find_local_tracker)(void);
     bool json;
-    bool quiet;           /* no progress and no notices */
-    long timeout_s;       /* time limit for each command; 0: none */
-    const char *password; /* instead of asking; NULL: ask */
+    bool quiet;                   /* no progress and no notices */
+    long timeout_s;               /* time limit for each command; 0: none */
+    const char *password;         /* instead of asking; NULL: ask */
+    const char *password_refusal; /* as in struct options */
     /* A password file that does not exist yet and is to receive a generated
      * password; or NULL. */
     const char *password_file;

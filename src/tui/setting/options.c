@@ -296,11 +296,13 @@ static int set_password_file(struct reading *r, const char *text, struct err *e)
     char *password = NULL;
     int rv = secret_from_file(path, &password, e);
 
-    if (rv == 0 || (rv == P2P_ENOENT && can_be_made(path))) {
+    if (rv >= 0 || (rv == P2P_ENOENT && can_be_made(path))) {
+        mem_set_string(&r->o->password_refusal,
+                       rv == SECRET_NOT_UTF8 ? e->text : NULL);
         *e = (struct err){0};
         mem_free_secret(r->o->password);
         r->o->password = password;
-        mem_set_string(&r->o->password_file, rv == 0 ? NULL : path);
+        mem_set_string(&r->o->password_file, rv >= 0 ? NULL : path);
         rv = put(r, SETTING_PASSWORD_FILE, text, e);
     }
     free(path);
@@ -607,6 +609,7 @@ static int read_environment(struct reading *r, struct err *e)
     if (value != NULL) {
         mem_free_secret(r->o->password);
         r->o->password = mem_strdup(value);
+        mem_set_string(&r->o->password_refusal, NULL);
         unsetenv("P2PTUI_PASSWORD"); /* nothing we start needs it */
     }
     for (id = 0; rv == 0 && id < SETTING_COUNT; id++) {
@@ -882,7 +885,7 @@ static char *desktop_downloads(void)
     char *file = mem_printf("%s/user-dirs.dirs", config), *text = NULL;
 
     if (path == NULL || path[0] != '/') {
-        (void)textfile_read(file, CONF_FILE_MAX, &text, NULL, NULL);
+        (void)textfile_read_bytes(file, CONF_FILE_MAX, &text, NULL, NULL);
         replace(&path, downloads_in(text));
         if (path == NULL || !is_download_folder(path)) {
             replace(&path, pathname_absolute("~/Downloads"));
@@ -987,6 +990,7 @@ void options_close(struct options *o)
     free(o->demo);
     free(o->record);
     free(o->password_file);
+    free(o->password_refusal);
     settings_close(&o->settings);
     mem_free_secret(o->password);
 }

@@ -51,6 +51,7 @@ struct options {
     struct settings settings; /* with all of the above that may be kept */
     char *password_file;      /* that was named, and is not there yet */
     char *password;           /* from a file or the environment; wiped */
+    char *password_refusal;   /* the error if that file is not UTF-8; or NULL */
     const char *commands[OPTIONS_COMMANDS_MAX]; /* borrowed from argv */
     size_t command_count;
     bool is_setup; /* each of them needs to succeed only once */

@@ -50,33 +50,26 @@ static void add_lines(char **secret, const char *text)
     }
 }
 
-/* Release 0.1 took the bytes before the first zero, CR or LF for the password,
- * and its accounts need those. The engine drops the mark and recodes Latin-1;
- * a line in UTF-16 it gets as those bytes, CR, and the text. */
-static int take_first_line(const char *path, char *data, size_t size,
+/* The password is the bytes before the first zero, CR or LF. Accounts of
+ * release 0.1 need a byte-order mark among them, so only the engine drops it.
+ */
+static int take_first_line(const char *path, const char *data, size_t size,
                            char **out, struct err *e)
 {
-    struct textfile_form form = {0};
+    const size_t length = strcspn(data, "\r\n");
     char *text = NULL;
-    int rv = textfile_decode(path, (uint8_t *)data, size, &text, &form, e);
-    size_t saved = strcspn(data, "\r\n");
-    size_t length = rv == 0 ? strcspn(text, "\n") : 0;
+    int rv = textfile_decode(path, (const uint8_t *)data, size, &text, NULL, e);
 
-    data[saved] = '\0';
-    if (rv == 0 && length == 0) {
+    if (rv < 0 && length >= SECRET_MIN) {
+        *out = mem_strndup(data, length);
+        rv = SECRET_NOT_UTF8;
+    } else if (rv == 0 && strcspn(text, "\n") == 0) {
         rv = err_set(e, P2P_EUSAGE,
                      _("the first line of %s is empty; write "
                        "the password there"),
                      path);
-    } else if (rv == 0 && form.encoding != TEXTFILE_BYTES) {
-        *out = saved >= SECRET_MIN && form.has_mark
-                   ? mem_printf("%s\r%.*s", data, (int)length, text)
-                   : mem_strndup(text, length);
-    } else if (rv == 0 || saved >= SECRET_MIN) {
-        *out = mem_strdup(data);
-        rv = 0;
-    }
-    if (rv == 0 && text != NULL) {
+    } else if (rv == 0) {
+        *out = mem_strndup(data, length);
         add_lines(out, text);
     }
     mem_free_secret(text);

@@ -7,8 +7,14 @@
 
 struct err;
 
+enum { SECRET_NOT_UTF8 = 1 };
+
 /* The first line of a file, and all of them if they may be five words
- * (COMMAND_ALL_LINES). A file that others may read is refused. */
+ * (COMMAND_ALL_LINES). A file that others may read is refused.
+ *
+ * Accounts made by earlier releases may need bytes that are not UTF-8. Such a
+ * line is returned with SECRET_NOT_UTF8. `e` then holds the error for a new
+ * account, or for a login that fails. */
 int secret_from_file(const char *path, char **out, struct err *e);
 
 /* Make such a file, for the user alone. One that is there stays as it is. */

@@ -94,7 +94,7 @@ static char *real_file(const char *path, int *code)
 /* What the file says now, and its permissions; "" when there is none. NULL and
  * a code in `rv` when it cannot be read or written. */
 static char *read_text(const char *path, struct textfile_form *form,
-                       mode_t *mode, int *rv)
+                       mode_t *mode, int *rv, struct err *e)
 {
     struct stat st;
     char *text = NULL;
@@ -109,14 +109,18 @@ static char *read_text(const char *path, struct textfile_form *form,
         *rv = err_from_errno(errno);
         return NULL;
     }
-    *rv = textfile_read(path, CONF_FILE_MAX, &text, form, NULL);
+    if (S_ISDIR(st.st_mode)) {
+        *rv = err_from_errno(EISDIR);
+        return NULL;
+    }
+    *rv = textfile_read_bytes(path, CONF_FILE_MAX, &text, form, e);
     return text;
 }
 
 /* Read, change and replace at once, so that what others wrote meanwhile is
  * kept. */
 static int write_setting(const char *path, enum setting_id id,
-                         const char *value)
+                         const char *value, struct err *e)
 {
     struct textfile_form form = {0};
     char *before, *after = NULL, *real;
@@ -127,10 +131,12 @@ static int write_setting(const char *path, enum setting_id id,
     if (real == NULL) {
         return rv;
     }
-    before = read_text(real, &form, &mode, &rv);
+    before = read_text(real, &form, &mode, &rv, e);
     if (before != NULL) {
         after = edit_text(before, id, value);
-        if (strcmp(before, after) != 0) {
+        /* Checking the result lets `unset` remove a path that has vanished. */
+        rv = conf_check_encoding(path, after, e);
+        if (rv == 0 && strcmp(before, after) != 0) {
             rv = textfile_replace(real, after, &form, mode);
         }
     }
@@ -143,6 +149,7 @@ static int write_setting(const char *path, enum setting_id id,
 static int keep(struct settings *s, enum setting_id id, const char *value,
                 struct err *e)
 {
+    struct err why = {0};
     char *path;
     int rv;
 
@@ -151,7 +158,10 @@ static int keep(struct settings *s, enum setting_id id, const char *value,
                        _("Changed for this run: no configuration file is "
                          "used."));
     }
-    rv = write_setting(s->path, id, value);
+    rv = write_setting(s->path, id, value, &why);
+    if (why.code == P2P_EINVAL) {
+        return err_set(e, rv, _("Changed for this run only: %s"), why.text);
+    }
     if (rv < 0) {
         path = setting_store_path(s);
         err_set(e, rv, _("Changed for this run; cannot write %s: %s"), path,
@@ -186,6 +196,11 @@ static int check_further(enum setting_id id, const char *text, struct err *e)
     char *path, *password = NULL;
     int rv = setting_check(id, text, e);
 
+    if (rv == 0 && !spelling_is_utf8_or_path(text)) {
+        return err_set(e, P2P_EUSAGE,
+                       _("%s: the value is neither UTF-8 nor an existing path"),
+                       setting_at(id)->key);
+    }
     if (rv < 0 || text[0] == '\0' ||
         (id != SETTING_TRACKERS && id != SETTING_PASSWORD_FILE)) {
         return rv;
@@ -197,6 +212,7 @@ static int check_further(enum setting_id id, const char *text, struct err *e)
         rv = contact_load_list(path, list, e);
     } else {
         rv = secret_from_file(path, &password, e);
+        rv = rv == SECRET_NOT_UTF8 ? P2P_EINVAL : rv;
         mem_free_secret(password);
     }
     if (rv < 0 && e != NULL && e->text[0] == '\0') {

@@ -6,9 +6,7 @@ import subprocess
 
 from clientlib import BUILD, DEADLINE, Lab, check, run
 
-FORMS = [('utf-8', '', '\n'), ('utf-8', '\ufeff', '\r\n'), ('utf-8', '', '\r'),
-         ('utf-16-le', '\ufeff', '\r\n'), ('utf-16-be', '\ufeff', '\n'),
-         ('utf-16-le', '', '\n'), ('cp1252', '', '\r\n')]
+FORMS = [('utf-8', '', '\n'), ('utf-8', '\ufeff', '\r\n'), ('utf-8', '', '\r')]
 
 
 def encode(text, form):

@@ -33,7 +33,8 @@ def watched(name: str, lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: 'top' in listed(bob), 'the folder')
     bob.do('download_file club top')
     encrypt(top, name)
-    wait_for(lambda: listed(anna)['top']['hash'] != good or name + ' is not text' in anna.log(),
+    why = 'not UTF-8' if name == '.p2pignore' else name + ' is not text'
+    wait_for(lambda: listed(anna)['top']['hash'] != good or why in anna.log(),
              'the watch to notice')
     check('private' not in contents(anna, 'top'), name + ': the private file is not published')
     anna.do('revert club top %s --exact' % good)

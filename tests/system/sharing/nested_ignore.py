@@ -107,7 +107,7 @@ def untidy(lab: Lab, anna: Client, bob: Client) -> None:
     top = make_folder(lab)
     share = 'upload_file %s club' % top
     (top / 'album/private/.p2pignore').write_bytes(CIPHERTEXT)  # excluded, so never read
-    for encoding in 'utf-8-sig', 'utf-16':
+    for encoding in 'utf-8-sig', 'utf-8':
         (top / NESTED).write_bytes('./private \r\n.p2pignore'.encode(encoding))
         anna.do(share)
         check(set(contents(anna, 'top')) == PUBLIC, encoding)

@@ -19,15 +19,6 @@ static bool begins_with(const char *text, const char *start)
     return strncmp(text, start, strlen(start)) == 0;
 }
 
-/* Of a file in UTF-16 come the saved bytes, CR and the text (setting/secret.c).
- * Returns that CR, or NULL. */
-static const char *end_of_utf16(const char *given)
-{
-    return begins_with(given, "\xff\xfe") || begins_with(given, "\xfe\xff")
-               ? strchr(given, '\r')
-               : NULL;
-}
-
 static void tidy(char *text)
 {
     static const char mark[] = "\xef\xbb\xbf";
@@ -57,15 +48,13 @@ static char *first_line(const char *given)
 
 char *password_normalize(const char *given)
 {
-    const char *end;
     char *line, *usual;
 
     if (given == NULL) {
         return NULL;
     }
     line = first_line(given);
-    end = end_of_utf16(line);
-    usual = spelling_composed(end != NULL ? end + 1 : line);
+    usual = spelling_composed(line);
     tidy(usual);
     if (strlen(usual) > PASSWORD_MAX) { /* Latin-1 grows */
         mem_free_secret(usual);
@@ -149,7 +138,6 @@ static void add_words(struct password_forms *p, const char *given,
 
 void password_forms_list(const char *given, struct password_forms *out)
 {
-    const char *end;
     char *line, *usual;
 
     out->count = 0;
@@ -157,13 +145,11 @@ void password_forms_list(const char *given, struct password_forms *out)
         return;
     }
     line = first_line(given);
-    end = end_of_utf16(line);
     usual = password_normalize(line);
     if (strcmp(line, given) != 0) { /* a tracker could guess a few of them */
         add_words(out, given, usual);
     }
-    add(out,
-        mem_strndup(line, end != NULL ? (size_t)(end - line) : strlen(line)));
+    add(out, mem_strdup(line));
     add(out, mem_strdup(usual));
     add(out, spelling_decomposed(usual));
     add_words(out, given, usual);

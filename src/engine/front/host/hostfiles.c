@@ -221,7 +221,7 @@ static int configure(const struct core *c, const char *dir, const char *path,
     struct textfile_form form = {0};
     struct err why = {0};
     char *old = NULL, *text;
-    int rv = textfile_read(path, CONF_FILE_MAX, &old, &form, &why);
+    int rv = conf_read(path, &old, &form, &why);
 
     if (rv < 0 && rv != P2P_ENOENT) {
         return err_set(e, rv, "%s", why.text);
@@ -274,7 +274,7 @@ static int reconfigure(const struct core *c, const char *key, const char *value,
 {
     struct textfile_form form = {0};
     char *path = config_path(c), *text = NULL;
-    int rv = textfile_read(path, CONF_FILE_MAX, &text, &form, e);
+    int rv = conf_read(path, &text, &form, e);
 
     if (rv >= 0 && !has_only(text, key, value)) {
         set(&text, key, value);
