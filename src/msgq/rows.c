@@ -580,7 +580,6 @@ static const char *const status_words[] = {
     [STATUS_LARGE_ARCHIVE] = "large_archive",
     [STATUS_PAUSED] = "paused",
     [STATUS_ARCHIVE_DELETED] = "archive_deleted",
-    [STATUS_LINK_CHANGED] = "link_changed",
 };
 
 /* status_json() writes these. */

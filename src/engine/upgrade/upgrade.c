@@ -17,6 +17,7 @@
 #include "engine/upgrade/oldbitrot.h"
 #include "engine/upgrade/oldfiles.h"
 #include "engine/upgrade/oldkeys.h"
+#include "engine/upgrade/oldlinks.h"
 #include "engine/upgrade/oldpaths.h"
 #include "engine/upgrade/oldupdates.h"
 #include "engine/upgrade/pre01_profile.h"
@@ -40,6 +41,7 @@ static const struct step steps[] = {
     {"old updates converted", oldupdates_convert},
     {OLDKEYS_DONE, oldkeys_convert},
     {"parents resolved", oldpaths_convert},
+    {"links converted", oldlinks_convert},
 };
 
 static int run_once(struct profile *p, const struct step *step, struct err *e)

@@ -68,10 +68,21 @@ def replaced(top: Path, alice: Client) -> None:
     made = link(alice, 'plan')
     check('link_kept' not in share(alice, write(top / 'one/plan', 'second')).get('warnings', [])
           and gives(made, '', 'second'), 'an update keeps a link')
-    check('link_kept' in share(alice, write(top / 'two/plan', 'third'), '--replace')['warnings']
-          and gives(made, '', 'third'), 'so does --replace, which says so')
+    check('link_kept' in share(alice, write(top / 'one/plan', 'third'), '--replace')['warnings']
+          and gives(made, '', 'third'), 'so does --replace at its path, which says so')
     advice = alice.log().rsplit('To revoke it: ', 1)[1].splitlines()[0]
     check(alice.do(advice) == {'ended': '1'} and ended(alice, made), 'its advice revokes the link')
+    for place in 'one', 'two', 'three':
+        write(top / place / 'deck/text', place)
+        write(top / place / 'deck/logo', 'other logo' if place == 'three' else 'logo')
+    share(alice, top / 'one/deck')
+    made, deck, text, group = (link(alice, name) for name in ('plan', 'deck', 'deck/text', ''))
+    share(alice, write(top / 'two/plan', 'unrelated'), '--replace')
+    check(ended(alice, made) and is_refused(group, 'plan'), 'a file from another path ends it')
+    share(alice, top / 'two/deck', '--replace')
+    check(gives(deck, 'text', 'two'), 'a folder from another path keeps it with a common file')
+    share(alice, top / 'three/deck', '--replace')
+    check(ended(alice, deck) and ended(alice, text), 'and ends it without, whatever the names')
 
 
 def paths(top: Path, alice: Client) -> None:
@@ -80,23 +91,23 @@ def paths(top: Path, alice: Client) -> None:
         write(album / name, name)
     share(alice, album)
     day1, file, inbox = (link(alice, 'album/' + words)
-                         for words in ('day1 --upload', 'day2/b', 'inbox'))
+                         for words in ('day1 --upload', 'day2/b', 'inbox --upload'))
     (album / 'day1').rename(album / 'Lisbon')
     (album / 'inbox/c').unlink()
     check('link_ended' in share(alice, album)['warnings'] and ended(alice, day1)
           and day1['id'] in notes(alice), 'a renamed folder ends its link, with a note')
-    check('no shared files' in alice.do('links')[-1]['reason'], 'an emptied folder only pauses it')
+    check('no shared files' in alice.do('links')[-1]['reason'], 'an upload folder may be emptied')
     stop(alice)
     alice.lab.tracker.stop()
     alice.start()
     (album / 'day2').rename(album / 'day1')
     share(alice, album)
     write(album / 'day2/b', 'another b')
-    write(album / 'inbox/d', 'd')
+    write(album / 'inbox/c', 'd')
     share(alice, album)
     alice.lab.tracker.start()
     alice.do('tracker retry')
-    wait_for(lambda: gives(inbox, 'd', 'd'), 'the refilled folder')
+    wait_for(lambda: gives(inbox, 'c', 'd'), 'the refilled folder')
     check(ended(alice, file) and ended(alice, day1), 'versions count also without the tracker')
     check(day1['id'] in notes(alice), 'the note outlasts a restart')
 
@@ -183,7 +194,7 @@ def missed_versions(top: Path, alice: Client, bob: Client) -> None:
     (work / 'clientB').rename(work / 'clientA')
     (work / 'latest/monday').unlink()
     for name, text in {
-            'old/font': 'font', 'old/form': 'form', 'old/deal': 'secret', 'scans/0001': 'private',
+            'old/font': 'font', 'old/form': 'form', 'old/deal': 'secret', 'scans/0002': 'private',
             'latest/tuesday': 'tuesday', 'draft/text': 'edited', 'best/1': 'one',
             'best/2': 'two'}.items():
         write(work / name, text)
@@ -191,10 +202,10 @@ def missed_versions(top: Path, alice: Client, bob: Client) -> None:
     start(bob)
     for one in doubtful:
         wait_for(lambda: ended(bob, one), 'the end of the link to ' + one['name'], 20)
-        check(one['name'] + ' has ended: this computer missed versions' in notes(bob),
-              'its note admits the doubt')
+    check('clientA has ended: its files have moved' in notes(bob)
+          and 'latest has ended: none of its files' in notes(bob), 'the notes name the causes')
     wait_for(lambda: 'work/gone has ended: its path was renamed or removed' in notes(bob)
-             and ended(bob, gone), 'a note without doubt for a path that is absent')
+             and ended(bob, gone), 'a note for a path that is absent')
     check(gives(draft, 'text', 'edited'), 'an edited file may have had a twin elsewhere')
     check(gives(day, '1', 'one'), 'files may have been copied elsewhere')
 

@@ -7,7 +7,7 @@ make links and restart, and Bob is off for a while. After each step every URL ev
 requested, and compared with a model of the rule in docs/security.md.
 
 Usage: link_model.py [full | release]
-"full" plays more seeds, from P2P_TEST_SEED on. "release" plays against release 0.7, and passes if
+"full" plays more seeds, from P2P_TEST_SEED on. "release" plays against release 0.9, and passes if
 the model finds its leaks."""
 import io
 import itertools
@@ -23,11 +23,12 @@ from typing import Optional
 import clientlib
 from clientlib import Client, Failure, Lab, check, wait_for
 from linklib import get
-from releaselib import RELEASE_0_7, release_build
+from releaselib import release_build
 
 SEEDS, FULL_SEEDS, STEPS = 3, 40, 50
 DAYS = 'day1', 'day2', 'day3'
 NAMES = '1.txt', '2.txt', '3.txt'
+Files = dict[Path, bytes]
 
 
 class Leak(Failure):
@@ -44,10 +45,26 @@ class Link:
     path: str
     uploads: bool
     allowed: set[bytes] = field(default_factory=set)  # every content that it has covered
+    record: Files = field(default_factory=dict)  # its item, when it last had files at the path
 
 
 def contents(top: Path) -> set[bytes]:
     return {p.read_bytes() for p in (top, *top.glob('**/*')) if p.is_file()}
+
+
+def files(top: Path) -> Files:
+    return {p.relative_to(top): p.read_bytes() for p in (top, *top.glob('**/*')) if p.is_file()}
+
+
+def is_reused(path: str, before: Files, now: Files) -> bool:
+    """Whether most contents of `path` have moved to new paths, or none of its files remains."""
+    old, new = ({name: text for name, text in one.items() if name.is_relative_to(path)}
+                for one in (before, now))
+    given, staying = set(old.values()), set(old.values()) & set(new.values())
+    appeared = {text for name, text in now.items()
+                if name not in new and text in given and before.get(name) != text}
+    return (2 * len(appeared - staying) > len(given - (appeared & staying))
+            or not (staying or old.keys() & new.keys()))
 
 
 class Play:
@@ -59,9 +76,7 @@ class Play:
         self.listed: dict[str, Path] = {}
         self.withdrawn: dict[str, Path] = {}
         self.links: list[Link] = []
-        # While Bob is off: for each of his links and items, the unique contents and the
-        # files when he left.
-        self.left: Optional[list[tuple[Link, str, set[bytes], dict[Path, bytes]]]] = None
+        self.is_bob_off = False
         self.steps: list[str] = []
 
     def do(self, client: Client, line: str) -> dict[str, str]:
@@ -96,13 +111,29 @@ class Play:
         return top
 
     def publish(self, top: Path, option: str = '') -> None:
+        is_unrelated = bool(option) and not contents(top) & contents(self.listed[top.name])
         self.do(self.alice, 'upload_file %s lab %s' % (top, option))
         self.listed[top.name] = top
         for link in self.links:
-            if not (top / link.path).exists():
+            if is_unrelated and link.maker is self.alice:
                 link.items.discard(top.name)
-            elif top.name in link.items:
-                link.allowed |= contents(top / link.path)
+            elif link.maker in self.online():
+                self.judge(link, top)
+
+    @staticmethod
+    def judge(link: Link, top: Path) -> None:
+        if top.name not in link.items:
+            return
+        inside = contents(top / link.path)
+        has_nothing_new = link.uploads and inside <= {
+            text for name, text in link.record.items() if name.is_relative_to(link.path)}
+        if not (top / link.path).exists() or (
+                link.name and not has_nothing_new
+                and is_reused(link.path, link.record, files(top))):
+            link.items.discard(top.name)
+        else:
+            link.allowed |= inside
+            link.record = files(top)
 
     # ---- Steps ----
 
@@ -172,7 +203,7 @@ class Play:
         uploads = maker is self.alice and top.is_dir() and self.random.random() < 0.5
         made = self.do(maker, 'link lab %s --local %s' % (Path(name, path), '--upload' * uploads))
         self.links.append(Link(maker, made['id'], made['url'], {name}, name, path, uploads,
-                               contents(top / path)))
+                               contents(top / path), files(top)))
 
     def link_group(self, _: str) -> None:
         if self.listed:
@@ -187,46 +218,25 @@ class Play:
         client.start()
         self.do(client, 'list_files lab')
 
-    def contents_of(self, link: Link, name: str) -> tuple[set[bytes], set[bytes]]:
-        """The contents at the link's path, and those of them that occur nowhere else."""
-        if name not in self.listed:
-            return set(), set()
-        top = self.listed[name]
-        inside = contents(top / link.path)
-        others = [day for day in top.iterdir() if day.name != link.path] if link.path else []
-        return inside, inside.difference(*map(contents, others))
-
-    def files_of(self, link: Link, name: str) -> dict[Path, bytes]:
-        top = self.listed.get(name)
-        return {} if top is None else {p.relative_to(top): p.read_bytes()
-                                       for p in (top / link.path).glob('**/*') if p.is_file()}
-
     def switch_bob(self, _: str) -> None:
-        if self.left is None:
+        self.is_bob_off = not self.is_bob_off
+        if self.is_bob_off:
             self.do(self.bob, 'links')
             self.steps.append('bob stops')
             self.bob.stop()
-            self.left = [(link, name, self.contents_of(link, name)[1], self.files_of(link, name))
-                         for link in self.links for name in link.items if link.maker is self.bob]
             return
         self.bob.start()
         self.do(self.bob, 'list_files lab')
         self.wait_for_list()
-        # Bob cannot read the versions that he missed. His link may last if most of its unique
-        # contents, or exactly its files, are back at its path, and may end if they are not.
-        for link, name, before, files in self.left:
-            inside, unique = self.contents_of(link, name)
-            is_same = len(before & unique) > (len(before - inside) if link.path else 0)
-            is_same |= bool(link.path) and files == self.files_of(link, name)
-            if is_same != (name in link.items) and (is_same or link.path):
-                link.items = {name} if self.fetch(link)[0] != 404 else set()
-                link.allowed |= contents(self.listed[name] / link.path) if link.items else set()
-        self.left = None
+        # Bob cannot read the versions that he missed, so he judges only the newest.
+        for link in self.links:
+            if link.maker is self.bob and link.name in self.listed:
+                self.judge(link, self.listed[link.name])
 
     # ---- The guests ----
 
     def online(self) -> list[Client]:
-        return [self.alice] if self.left is not None else [self.alice, self.bob]
+        return [self.alice] if self.is_bob_off else [self.alice, self.bob]
 
     @staticmethod
     def fetch(link: Link) -> tuple[int, set[bytes]]:
@@ -309,9 +319,9 @@ def main() -> None:
     first = int(os.environ.get('P2P_TEST_SEED', 1))
     seeds = range(first, first + (FULL_SEEDS if sys.argv[1:] == ['full'] else SEEDS))
     if sys.argv[1:] == ['release']:
-        build = release_build(RELEASE_0_7)
+        build = release_build()
         leaks = [str(leak) for seed in seeds if (leak := play(seed, build))]
-        check(bool(leaks), 'release 0.7 leaks in %d of %d seeds: %s' % (len(leaks), SEEDS, leaks))
+        check(bool(leaks), 'release 0.9 leaks in %d of %d seeds: %s' % (len(leaks), SEEDS, leaks))
     else:
         for seed in seeds:
             play(seed)

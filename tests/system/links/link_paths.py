@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""A link to a path inside an item: what it survives, and when the user is warned of a change."""
+"""A link to a path inside an item: which changes it survives, and which end it."""
+import io
 import shutil
+import zipfile
 from pathlib import Path
 
 from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
-from linklib import ended, get, gives, write
-from publishlib import version
-from statuslib import entries, restart, shell
+from linklib import ended, get, gives, is_refused, write
+from statuslib import restart
 
 Link = dict[str, str]
 
@@ -20,98 +21,125 @@ def fill(top: Path, texts: dict[str, str]) -> Path:
 
 
 def share(client: Client, top: Path) -> bool:
-    """Whether the answer warns of a link."""
+    """Whether the answer says that a link has ended."""
     reply = client.ask('upload_file %s club' % top)
     check(reply['ok'], 'shared ' + top.name)
-    return 'link_changed' in reply.get('warnings', [])
+    return 'link_ended' in reply.get('warnings', [])
 
 
 def link(client: Client, words: str) -> Link:
     return client.do('link club %s --local' % words)
 
 
-def noted(client: Client) -> set[str]:
-    return {note['argv'][1] for note in entries(client, 'link_changed') if not note['problem']}
-
-
 def missed_versions(lab: Lab, anna: Client, bob: Client) -> None:
     top = fill(Path(lab.path('album')), {
         'all/1': 'one', 'all/2': 'two', 'best/1': 'one', 'best/empty': '', 'cover': 'one',
         'rota': 'monday', 'blank': 'to be filled', 'twin/a': 'twin', 'twin/b': 'twin',
-        'offer': 'first offer', 'chosen/1': 'one', 'renamed/1': 'one', 'plan': 'plan'})
+        'offer': 'first offer', 'chosen/1': 'one', 'renamed/1': 'own', 'plan': 'plan',
+        'client/1': 'Meier'})
     share(anna, top)
     good = {text: link(bob, 'album/' + path) for text, path in (
         ('one', 'cover'), ('friday', 'rota'), ('', 'blank'), ('new a', 'twin/a'))}
-    best, *bad = (link(bob, 'album/' + path)
-                  for path in ('best', 'offer', 'chosen', 'renamed', 'plan'))
+    best, chosen, renamed, twin, *bad = (link(bob, 'album/' + path) for path in (
+        'best', 'chosen', 'renamed', 'twin', 'offer', 'plan', 'client'))
     bob.stop()
     (top / 'offer').rename(top / 'old offer')
     (top / 'renamed/1').rename(top / 'renamed/2')
+    (top / 'client').rename(top / 'done')
     (top / 'plan').unlink()
     share(anna, fill(top, {'rota': 'tuesday'}))
     share(anna, fill(top, {'rota': 'friday', 'blank': '', 'twin/a': 'new a', 'twin/b': 'new b',
-                           'offer': 'second offer', 'chosen/1': 'two', 'plan/secret': 'secret'}))
+                           'offer': 'second offer', 'chosen/1': 'two', 'plan/secret': 'secret',
+                           'client/1': 'Schulz'}))
     bob.start()
     for one in bad:
         wait_for(lambda: ended(bob, one), 'the end of the link to ' + one['name'])
     for text, one in good.items():
         wait_for(lambda: get(one['url'])[::2] == (200, text.encode()), 'the file ' + one['name'])
     wait_for(lambda: gives(best, '1', 'one'), 'an unchanged folder of copies')
-    check(not noted(bob), 'links that survive need no note')
+    check(gives(chosen, '1', 'two') and gives(twin, 'a', 'new a') and gives(renamed, '2', 'own'),
+          'files may all be edited, or renamed within their folder')
 
 
 def next_version(lab: Lab, anna: Client, bob: Client) -> None:
     top = fill(Path(lab.path('studio')), {
-        'delivery/1': 'Meier', 'work/1': 'one', 'work/2': 'two', 'work/3': 'three',
-        'best/2': 'two', 'rota': 'monday'})
+        'delivery/1': 'Meier', 'delivery/logo': 'logo', 'work/1': 'one', 'work/2': 'two',
+        'work/3': 'three', 'best/2': 'two', 'rota': 'monday', 'scan': 'bill', 'old scan': 'old',
+        'day/monday': 'monday menu', 'day/.p2pignore': '*.raw'})
     share(anna, top)
     own, his = (link(client, 'studio/delivery') for client in (anna, bob))
-    for path in 'work', 'best', 'rota':
-        link(anna, 'studio/' + path)
-    check(not share(anna, fill(top, {'rota': 'friday', 'work/4': 'four', 'delivery/2': 'more'}))
-          and not noted(anna), 'edits and additions are no reason to warn')
+    work, best, rota, scan, day = (link(anna, 'studio/' + path)
+                                   for path in ('work', 'best', 'rota', 'scan', 'day'))
+    check(not share(anna, fill(top, {'rota': 'friday', 'work/4': 'four', 'best/2': 'cropped',
+                                     'delivery/2': 'more', 'copy of scan': 'bill'})),
+          'edits, additions and copies end no link')
     wait_for(lambda: gives(his, '2', 'more'), "that version at Bob's link")
+    restart(anna)
+    (top / 'work/1').rename(top / '1')
+    check(not share(anna, fill(top, {'scan': 'paid bill'})) and gives(scan, '', 'paid bill')
+          and gives(work, '4', 'four') and gives(best, '2', 'cropped')
+          and gives(rota, '', 'friday'), 'nor does the edit of a copied file, or moving a few')
 
     (top / 'delivery').rename(top / 'done')
-    write(top / 'delivery/1', 'Schulz')
-    answer = shell(anna, 'p2ptui share %s club' % top)
-    check(answer.returncode == 0 and 'unlink ' + own['id'] in answer.stderr
-          and gives(own, '1', 'Schulz'), 'the link goes on, and share names it')
-    check(noted(anna) == {own['id']}, 'so does status')
-    wait_for(lambda: noted(bob) == {his['id']}, 'a note for the other member, without a request')
-    check(not share(anna, fill(top, {'rota': 'sunday'})), 'share warns only once')
-    restart(anna)
-    check(noted(anna) == {own['id']}, 'the note outlasts versions and a restart')
-    note, = entries(anna, 'link_changed')
-    check(shell(anna, 'p2ptui ' + note['command']).returncode == 0 and ended(anna, own)
-          and not noted(anna), 'its command ends the link and the note')
+    check(share(anna, fill(top, {'delivery/1': 'Schulz', 'delivery/logo': 'logo'}))
+          and ended(anna, own), "a folder's link ends when another takes its name")
+    wait_for(lambda: ended(bob, his), "the end of the other member's link")
+    (top / 'scan').replace(top / 'old scan')
+    check(share(anna, fill(top, {'scan': 'passport'})) and ended(anna, scan), "so does a file's")
+    (top / 'day/monday').unlink()
+    check(share(anna, fill(top, {'day/tuesday': 'private'})) and ended(anna, day),
+          'a link ends when none of its files remains')
 
-    newest = version(anna, 'studio')
-    wait_for(lambda: version(bob, 'studio') == newest and gives(his, '1', 'Schulz'),
-             "the newest version at Bob's link")
-    bob.do('dismiss ' + entries(bob, 'link_changed')[0]['id'])
-    check(not noted(bob), 'the note can be dismissed')
-    share(anna, fill(top, {'delivery/1': 'Weber'}))
-    wait_for(lambda: noted(bob) == {his['id']}, 'a new note for a new change')
+
+def whole_item(lab: Lab, anna: Client, bob: Client) -> None:
+    top = fill(Path(lab.path('handout')), {str(n): 'page %d' % n for n in range(100)})
+    share(anna, top)
+    made = link(anna, 'handout')
+    for number in set(range(100)) - {57}:
+        (top / str(number)).unlink()
+    check(not share(anna, top) and gives(made, '57', 'page 57'), 'one file of many keeps a link')
+    (top / '57').unlink()
+    check(share(anna, fill(top, {'marks': 'private'})) and ended(anna, made), 'none does not')
 
 
 def upload_folder(lab: Lab, anna: Client, bob: Client) -> None:
-    top = fill(Path(lab.path('party')), {'inbox/1': 'one', 'list': 'list'})
+    def upload(name: str) -> bool:
+        return get(inbox['url'] + 'Guest/' + name, method='PUT', body=name.encode()).status == 201
+    top = fill(Path(lab.path('party')), {'inbox/1': 'one', 'inbox/2': 'two', 'inbox/3': 'three'})
     share(anna, top)
     inbox = link(anna, 'party/inbox --upload')
-    (top / 'inbox/1').rename(top / '1')
-    check(not share(anna, top), 'an upload folder may be emptied')
-    check(get(inbox['url'] + 'Guest/2', method='PUT', body=b'two').status == 201
-          and not share(anna, top) and not noted(anna), 'and filled by guests')
-    shutil.rmtree(top / 'inbox')
-    check(share(anna, fill(top, {'inbox/3': 'private'})) and noted(anna) == {inbox['id']},
-          'but other files in its place are reported')
-    anna.do('dismiss ' + entries(anna, 'link_changed')[0]['id'])
-    (top / 'inbox/3').unlink()
+    for names in '12', '3':
+        for name in names:
+            (top / 'inbox' / name).rename(top / name)
+        check(not share(anna, top), 'an upload folder may be emptied')
+    check(upload('4'), 'and takes files then')
+    restart(anna)
+    check(not share(anna, top), "a guest's file keeps the link, also after a restart")
+    (top / 'inbox/Guest').rename(top / 'sorted')
+    check(upload('5') and not share(anna, top), 'it may be emptied and filled in one version')
+    shutil.rmtree(top / 'inbox/Guest')
     check(not share(anna, fill(top, {'drafts/1': 'draft'})), 'emptied again')
     (top / 'drafts').replace(top / 'inbox')
-    check(share(anna, top) and noted(anna) == {inbox['id']},
-          'a folder that replaces the emptied one is reported too')
+    check(share(anna, top) and ended(anna, inbox), 'a folder that takes its place ends the link')
 
 
-run(lambda: run_parts(missed_versions, next_version, upload_folder))
+def ignore_files(lab: Lab, anna: Client, bob: Client) -> None:
+    top = fill(Path(lab.path('family')), {
+        '.p2pignore': 'divorce/', '1': 'one', 'a/b/.p2pignore': 'affair/', 'a/b/2': 'two',
+        'bare/.p2pignore': 'will'})
+    share(anna, top)
+    item, inner, group = (link(anna, path) for path in ('family', 'family/a', ''))
+    for made, start in (item, 'a/'), (inner, ''), (group, 'family/a/'):
+        url = made['url']
+        with zipfile.ZipFile(io.BytesIO(get(url + '?zip').body)) as archive:
+            names = ' '.join(archive.namelist())
+        page = get(url + start + 'b/').body
+        check('b/2' in names and 'p2pignore' not in names and b'"2"' in page.replace(b'./', b'')
+              and b'p2pignore' not in page and is_refused(made, start + 'b/.p2pignore'),
+              'no .p2pignore in the ZIP, the page or at its URL')
+    check(is_refused(item, '.p2pignore') and b'bare' not in get(item['url']).body, 'nor at the top')
+    anna.refused('link club family/.p2pignore --local', 'invalid')
+    anna.do('links')  # her last command gives the exit status
+
+
+run(lambda: run_parts(missed_versions, next_version, whole_item, upload_folder, ignore_files))

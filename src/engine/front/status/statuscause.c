@@ -13,7 +13,6 @@
 #include "engine/front/command/fetches.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/front/recovery/rescue.h"
-#include "engine/front/web/webcover.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/groupdamage.h"
 #include "engine/group/history/groupnote.h"
@@ -622,7 +621,6 @@ void statuscause_add(struct core *c, struct rows *list)
     add_trackers(c, list);
     add_ended_reverts(c, list);
     fetches_add_status(c, list);
-    webcover_add_status(c, list);
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         add_group(c, g, list);
         add_pending(g, list);

@@ -8,19 +8,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crypto/sha256.h"
 #include "engine/core/diary/diary.h"
 #include "engine/core/state/core.h"
 #include "engine/front/web/weblinktypes.h"
+#include "engine/front/web/webrecord.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/choice.h"
-#include "engine/local/store/serials.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
 #include "net/loop.h"
@@ -32,13 +31,12 @@
 
 enum {
     KEY_SIZE = CARD_ID_SIZE + LISTING_NAME_SIZE,
-    SAMPLE_FILES = 32,
     PINS_PER_MS = 10, /* more pins make reviews rarer */
 };
 
 /* A value of weblink.items. The strings are borrowed from there. */
 struct pin {
-    const char *hash; /* NULL: release 0.7 stored none, and none is known */
+    const char *hash;
     json_int_t serial;
     const char *served; /* the copy key of a file that is served here, or "" */
 };
@@ -77,9 +75,9 @@ static bool get_pin(const struct weblink *l, const struct listing *v,
     json_t *value = json_object_get(l->items, key_of(v->by, v->name, key));
 
     if (json_unpack(value, "[sIs]", &out->hash, &out->serial, &out->served)) {
-        *out = (struct pin){.served = ""};
+        return false;
     }
-    return value != NULL && l->until != 0 &&
+    return l->until != 0 &&
            strncmp(l->group_id, v->group, strlen(l->group_id)) == 0;
 }
 
@@ -174,31 +172,23 @@ void webcover_add(struct core *c, struct weblink *l, const struct listing *v)
     }
 }
 
-/* This runs before the tracker is asked, so the stored list still has the
- * versions that the link gave. */
-void webcover_upgrade(struct core *c, struct weblink *l)
+void webcover_take_record(struct core *c, struct weblink *l)
 {
-    const struct group *g = group_find_id(c, l->group_id);
-    const char *key;
-    json_t *value, *next;
+    const json_t *pin = json_object_iter_value(json_object_iter(l->items));
+    const char *hash = json_string_value(json_array_get(pin, 0));
+    const struct index_row *row;
+    struct manifest *m;
 
-    json_object_foreach_safe(g != NULL ? l->items : NULL, next, key, value)
-    {
-        struct listing item = item_of(g, key);
-        const struct serials *seen = filelist_seen(c->files, group_name(g));
-        struct pin pin;
-
-        if (json_is_array(value) || seen == NULL) {
-            continue;
-        }
-        webcover_add(c, l, &item);
-        item.serial = serials_newest(seen, &item);
-        if (get_pin(l, &item, &pin) && pin.hash == NULL &&
-            (serials_is_gone(seen, &item) ||
-             serials_is_withdrawn(seen, &item))) {
-            leave(c, l, &item, was_withdrawn, true);
-        }
+    if (l->name == NULL || hash == NULL || webrecord_is_of(l->record, hash)) {
+        return;
     }
+    row = index_get_hex(c->index, hash);
+    m = row != NULL ? transfer_read_manifest(c, row) : NULL;
+    if (m != NULL) {
+        webrecord_take(l->record, l->path, m);
+        l->has_new_pins = true;
+    }
+    manifest_free(m);
 }
 
 bool webcover_has(const struct weblink *l, const char *by, const char *name)
@@ -210,193 +200,28 @@ bool webcover_has(const struct weblink *l, const char *by, const char *name)
 
 /* ---- The rule ----------------------------------------------------------- */
 
-static const char *root_of(const struct manifest_file *f,
-                           char out[CARD_HASH_SIZE])
-{
-    hex_encode(f->root, sizeof f->root, out);
-    return out;
-}
-
-/* Delete from `roots` the contents that `m` has outside the link's path. */
-static void drop_common(json_t *roots, const struct weblink *l,
-                        const struct manifest *m)
-{
-    size_t first, count = choice_find(m, l->path, strlen(l->path), &first);
-    char root[CARD_HASH_SIZE];
-
-    for (size_t i = 0; i < m->file_count; i++) {
-        if (i < first || i >= first + count) {
-            json_object_del(roots, root_of(&m->files[i], root));
-        }
-    }
-}
-
-/* Identifies what is at the link's path: a string with the Merkle root of a
- * single file, an array with one hash over a folder's paths and roots, or false
- * for no files. */
-static json_t *fingerprint(const struct weblink *l, const struct manifest *m)
-{
-    size_t first, count = choice_find(m, l->path, strlen(l->path), &first);
-    char root[CARD_HASH_SIZE];
-    uint8_t hash[SHA256_SIZE], sum[SHA256_SIZE] = {0};
-
-    for (size_t i = first; i < first + count; i++) {
-        if (strcmp(m->files[i].path, l->path) == 0) {
-            return json_string(root_of(&m->files[i], root));
-        }
-        sha256_digest(m->files[i].path, strlen(m->files[i].path), hash);
-        sha256_pair(sum, hash, hash);
-        sha256_pair(hash, m->files[i].root, sum);
-    }
-    hex_encode(sum, sizeof sum, root);
-    return count > 0 ? json_pack("[s]", root) : json_false();
-}
-
-/* The sample has Merkle roots that occur only at the path. Its key "/" holds
- * the fingerprint; release 0.8 stored only `true` there. */
-void webcover_sample(struct weblink *l, const struct manifest *m)
-{
-    size_t first, count = choice_find(m, l->path, strlen(l->path), &first);
-    char root[CARD_HASH_SIZE];
-
-    json_object_clear(l->sample);
-    json_object_set_new(l->sample, "/", fingerprint(l, m));
-    for (size_t i = first; i < first + count; i += 1 + count / SAMPLE_FILES) {
-        if (m->files[i].size > 0) {
-            json_object_set(l->sample, root_of(&m->files[i], root),
-                            json_true());
-        }
-    }
-    drop_common(l->sample, l, m);
-}
-
-bool webcover_is_empty(const struct weblink *l)
-{
-    return json_is_false(json_object_get(l->sample, "/"));
-}
-
-/* A folder without files still has its path. */
-static bool has_path(const struct manifest *m, const char *path)
-{
-    size_t first, length = strlen(path);
-    bool has = choice_find(m, path, length, &first) > 0;
-
-    for (size_t i = 0; !has && i < m->extra_count; i++) {
-        has = strncmp(m->extras[i].path, path, length) == 0 &&
-              strchr("/", m->extras[i].path[length]) != NULL;
-    }
-    return has;
-}
-
-/* Only the author may fetch missed versions, so the sample must tell whether
- * the path was reused: most of it has to be there still. A content that is now
- * both there and elsewhere counts for neither side. */
-static bool keeps_sample(const struct weblink *l, const struct manifest *m)
-{
-    size_t first, count = choice_find(m, l->path, strlen(l->path), &first);
-    json_t *kept = json_object();
-    char root[CARD_HASH_SIZE];
-    size_t lost;
-    bool keeps;
-
-    for (size_t i = first; i < first + count; i++) {
-        if (json_object_get(l->sample, root_of(&m->files[i], root)) != NULL) {
-            json_object_set(kept, root, json_true());
-        }
-    }
-    lost = json_object_size(l->sample) - 1 - json_object_size(kept);
-    drop_common(kept, l, m);
-    keeps = json_object_size(kept) > lost;
-    json_decref(kept);
-    return keeps;
-}
-
-/* Whether the link's path in `m`, `steps` versions after the pin, seems to be
- * the same file or folder. A file that has changed was edited, unless its old
- * content shows that it was renamed in a missed version. */
-static bool seems_same(const struct weblink *l, const struct manifest *m,
-                       size_t steps)
-{
-    json_t *before = json_object_get(l->sample, "/"), *now = fingerprint(l, m);
-    const bool is_file = json_is_string(before) && json_is_string(now);
-    bool has_moved = false, is_equal = json_equal(before, now);
-    char root[CARD_HASH_SIZE];
-
-    json_decref(now);
-    for (size_t i = 0; is_file && steps > 1 && i < m->file_count; i++) {
-        has_moved |=
-            text_equal(root_of(&m->files[i], root), json_string_value(before));
-    }
-    return is_equal || (is_file ? !has_moved : keeps_sample(l, m));
-}
-
-static char *describe_change(const struct weblink *l)
-{
-    return mem_printf(_("The contents of %s/%s have changed, and the link %08x "
-                        "gives whatever is there now."),
-                      l->name, l->path, l->id);
-}
-
-/* One version cannot tell a renamed folder from one that was emptied and filled
- * again on purpose, so the link goes on and the user decides. */
-static void warn_of_change(struct core *c, struct weblink *l)
-{
-    char *text = describe_change(l);
-
-    l->changes++;
-    core_warn(c, 0, "link_changed", NULL, _("%s To revoke it: unlink %08x"),
-              text, l->id);
-    core_touch_status(c);
-    free(text);
-}
-
-void webcover_add_status(struct core *c, struct rows *list)
-{
-    const struct weblink *l;
-
-    TAILQ_FOREACH(l, &c->web->list, entry)
-    {
-        const struct group *g = group_find_id(c, l->group_id);
-
-        if (l->changes > 0 && l->until != 0 && g != NULL) {
-            char *command = mem_printf("unlink %08" PRIx32, l->id);
-
-            status_add(list,
-                       (struct status_entry){.kind = STATUS_LINK_CHANGED,
-                                             .key = command,
-                                             .group = group_name(g),
-                                             .name = l->name,
-                                             .message = describe_change(l),
-                                             .command = command,
-                                             .count = l->changes});
-        }
-    }
-}
-
-/* How many versions `v` is ahead of the pin; SIZE_MAX if it is another item. */
-static size_t distance(struct core *c, const struct pin *pin,
-                       const struct listing *v, const struct manifest *m)
+/* Whether `v` is the pinned version or one of its successors. */
+static bool descends(struct core *c, const struct pin *pin,
+                     const struct listing *v, const struct manifest *m)
 {
     const struct index_row *row = index_get_hex(c->index, v->hash);
     const struct group *g = group_find_id(c, v->group);
     char served[CARD_HASH_SIZE];
     uint8_t hash[MANIFEST_HASH];
 
-    if (pin->hash == NULL ||
-        (pin->served[0] != '\0' &&
-         text_equal(pin->served, served_at(row, served)))) {
-        return 0;
+    if (pin->served[0] != '\0' &&
+        text_equal(pin->served, served_at(row, served))) {
+        return true;
     }
     /* The same content under a new serial was withdrawn in between. */
     if (strcmp(v->hash, pin->hash) == 0 &&
         (json_int_t)v->serial > pin->serial &&
         (row == NULL || !row->is_original) && g != NULL &&
         listing_is_by_author(v, group_roster(g))) {
-        return SIZE_MAX;
+        return false;
     }
-    return hex_decode(pin->hash, hash, sizeof hash) == 0
-               ? manifest_distance(m, hash)
-               : SIZE_MAX;
+    return hex_decode(pin->hash, hash, sizeof hash) == 0 &&
+           manifest_distance(m, hash) != SIZE_MAX;
 }
 
 static bool is_pinned(const struct weblink *l, const struct pin *pin,
@@ -404,18 +229,50 @@ static bool is_pinned(const struct weblink *l, const struct pin *pin,
 {
     return text_equal(pin->hash, v->hash) &&
            (json_int_t)v->serial <= pin->serial &&
-           (l->path == NULL ||
-            (json_object_size(l->sample) > 0 &&
-             !json_is_true(json_object_get(l->sample, "/"))));
+           (l->name == NULL || webrecord_is_of(l->record, v->hash));
+}
+
+/* Returns why the link's path in `m` is not the file or folder that the link
+ * was made for, or NULL if it still is. */
+static const char *judge_path(struct weblink *l, const struct manifest *m)
+{
+    const enum webrecord_verdict verdict =
+        webrecord_compare(l->record, l->path, m);
+    const bool has_uploads = webrecord_take_uploads(l->uploads, l->path, m);
+
+    if (verdict == WEBRECORD_SAME) {
+        return NULL;
+    }
+    if (verdict == WEBRECORD_NO_PATH) {
+        return N_("its path was renamed or removed");
+    }
+    /* An upload folder is normally emptied, and filled again by guests. */
+    if (l->quota > 0 &&
+        (has_uploads || !webrecord_has_new_content(l->record, l->path, m))) {
+        return NULL;
+    }
+    return verdict == WEBRECORD_MOVED
+               ? N_("its files have moved to another path")
+               : N_("none of its files is there any more");
+}
+
+/* Returns why the version `v` ends the link, or NULL. */
+static const char *judge_version(struct core *c, struct weblink *l,
+                                 const struct pin *pin, const struct listing *v,
+                                 const struct manifest *m)
+{
+    if (!text_equal(pin->hash, v->hash) &&
+        sharing_is_unrelated(c, v->hash, m)) {
+        return N_("its item was replaced by unrelated files");
+    }
+    return l->name != NULL ? judge_path(l, m) : NULL;
 }
 
 bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
                     const struct manifest *m)
 {
     struct pin pin;
-    size_t steps;
-    const bool is_refilled = webcover_is_empty(l) && l->has_new_upload;
-    bool is_doubtful;
+    const char *why;
 
     if (!get_pin(l, v, &pin)) {
         return false;
@@ -423,8 +280,7 @@ bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
     if (is_pinned(l, &pin, v)) {
         return true;
     }
-    steps = distance(c, &pin, v, m);
-    if (steps == SIZE_MAX) {
+    if (!descends(c, &pin, v, m)) {
         /* An older version decides nothing; another computer can sign within
          * the same second. A served file that returns is listed before it has
          * the row that tells its path. */
@@ -438,26 +294,13 @@ bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
         }
         return false;
     }
-    if (l->path != NULL && !has_path(m, l->path)) {
-        leave(c, l, v, N_("its path was renamed or removed"), true);
+    why = judge_version(c, l, &pin, v, m);
+    if (why != NULL) {
+        leave(c, l, v, why, true);
         return false;
     }
-    is_doubtful = l->path != NULL && steps > 0 && !seems_same(l, m, steps);
-    if (is_doubtful && steps > 1) {
-        leave(c, l, v,
-              N_("this computer missed versions, in which its path may have "
-                 "been reused"),
-              true);
-        return false;
-    }
-    if (l->path != NULL) {
-        webcover_sample(l, m);
-        l->has_new_upload &= webcover_is_empty(l);
-    }
-    /* An upload folder is normally emptied, and filled again by guests. */
-    if (is_doubtful && !l->is_for_player && !is_refilled &&
-        !(l->quota > 0 && webcover_is_empty(l))) {
-        warn_of_change(c, l);
+    if (l->name != NULL) {
+        webrecord_take(l->record, l->path, m);
     }
     set_pin(c, l, v);
     return true;
@@ -492,6 +335,25 @@ void webcover_published(struct core *c, const struct listing *v,
                       l->id, v->name, l->id);
         }
     }
+}
+
+void webcover_uploaded(struct core *c, const struct weblink *through,
+                       const char *added)
+{
+    char *path = through->inside != NULL ? mem_join(through->inside, added)
+                                         : mem_strdup(added);
+    struct weblink *l;
+
+    TAILQ_FOREACH(l, &c->web->list, entry)
+    {
+        if (l->quota > 0 && text_equal(l->group_id, through->group_id) &&
+            text_equal(l->name, through->name) &&
+            text_equal(l->path, through->path)) {
+            webrecord_add_upload(l->uploads, path);
+            l->has_new_pins = true;
+        }
+    }
+    free(path);
 }
 
 static void withdraw(struct core *c, const struct listing *v, bool needs_note,
@@ -558,11 +420,10 @@ static bool review_item(struct core *c, struct weblink *l,
     if (!get_pin(l, item, &pin)) {
         return false;
     }
-    row = pin.hash != NULL ? index_get_hex(c->index, pin.hash) : NULL;
+    row = index_get_hex(c->index, pin.hash);
     if (f == NULL) {
         /* Absence alone proves nothing: the tracker may have lost the item. */
-        if ((row != NULL ? row->is_withdrawn && row->wish != INDEX_NEWEST
-                         : pin.hash == NULL) &&
+        if (row != NULL && row->is_withdrawn && row->wish != INDEX_NEWEST &&
             filelist_is_current(c->files, group_name(g))) {
             leave(c, l, item, was_withdrawn, true);
         }

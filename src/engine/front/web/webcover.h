@@ -4,10 +4,11 @@
  *
  * A name can be reused for unrelated content, so a link does not rely on names
  * alone. For each of its items it keeps a pin: the last version that it
- * covered. The pin moves only to a descendant of that version which still has
- * the link's path; otherwise the item leaves the link for good. A link with no
- * item left gets `until` 0, and weblink.c deletes it in the loop's next turn
- * (or stores it so, if the links are unloaded first).
+ * covered. The pin moves only to a descendant of that version in which the
+ * link's path still holds the same file or folder (webrecord.h); otherwise the
+ * item leaves the link for good. A link with no item left gets `until` 0, and
+ * weblink.c deletes it in the loop's next turn (or stores it so, if the links
+ * are unloaded first).
  */
 #ifndef P2P_ENGINE_WEBCOVER_H
 #define P2P_ENGINE_WEBCOVER_H
@@ -19,7 +20,6 @@ struct core;
 struct index_row;
 struct listing;
 struct manifest;
-struct rows;
 struct weblink;
 
 /* Identifies the warning, and the status note, that a link has ended because no
@@ -28,14 +28,9 @@ struct weblink;
 
 /* Add the item of `v` to the link, pinned to its newest known version. */
 void webcover_add(struct core *c, struct weblink *l, const struct listing *v);
-/* Record what `m` has at the link's path: a fingerprint of it all, and a sample
- * of the file contents that occur only there. Later versions are compared with
- * these to detect that the path was reused. */
-void webcover_sample(struct weblink *l, const struct manifest *m);
-/* Whether the version that was sampled last has no file at the link's path. */
-bool webcover_is_empty(const struct weblink *l);
-/* Add pins to a link that was stored by release 0.7, which had none. */
-void webcover_upgrade(struct core *c, struct weblink *l);
+/* If the link has no record of its pinned version, take one from this
+ * computer's copy. Without such a copy, the next review fetches the version. */
+void webcover_take_record(struct core *c, struct weblink *l);
 
 /* Whether the link includes the item `name` by the author `by`. That is not
  * enough to serve a file: webcover_admit() must accept the version too. */
@@ -50,15 +45,15 @@ bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
 bool webcover_admits_original(const struct core *c, const struct weblink *l,
                               const struct index_row *row);
 
-/* Add a status entry to `list` for each link whose file or folder may have been
- * replaced by an unrelated one. */
-void webcover_add_status(struct core *c, struct rows *list);
-
 /* Update all links for a new version `v`, such as one that this computer has
  * published. Unless `request` is 0, that command gets a warning for each link
  * that serves `v`, except those made for a media player. */
 void webcover_published(struct core *c, const struct listing *v,
                         const struct manifest *m, uint64_t request);
+/* Note that a guest has uploaded `added`, a path below the folder of the link
+ * `through`. A version with that file keeps the folder's upload links. */
+void webcover_uploaded(struct core *c, const struct weblink *through,
+                       const char *added);
 /* Remove the item from its links after the user's `unpublish` has withdrawn
  * `v`. Links that are pinned to a newer version keep it. */
 void webcover_unpublished(struct core *c, const struct listing *v);

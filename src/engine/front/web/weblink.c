@@ -15,6 +15,7 @@
 #include "engine/front/web/webcover.h"
 #include "engine/front/web/webhome.h"
 #include "engine/front/web/webinbox.h"
+#include "engine/front/web/webpath.h"
 #include "engine/front/web/webthumb.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
@@ -45,7 +46,8 @@ struct weblink *weblink_new(void)
 
     l->until = INT64_MAX;
     l->items = json_object();
-    l->sample = json_object();
+    l->record = json_object();
+    l->uploads = json_object();
     l->guests = json_array();
     return l;
 }
@@ -60,7 +62,8 @@ void weblink_free(struct weblink *l)
         free(l->inside);
         webinbox_unref(l->inbox);
         json_decref(l->items);
-        json_decref(l->sample);
+        json_decref(l->record);
+        json_decref(l->uploads);
         json_decref(l->guests);
         free(l);
     }
@@ -108,6 +111,9 @@ const char *weblink_withholds(struct core *c, const struct weblink *l,
                            *row = NULL;
     bool is_held = false;
 
+    if (!f->is_directory && webpath_is_hidden(f->name)) {
+        return _("links never give this file");
+    }
     if (!webcover_has(l, f->by, f->name) || f->publisher == NULL ||
         f->is_replaced || catalog_file_is_older(f) ||
         (own != NULL && own->is_withdrawn)) {
@@ -333,7 +339,7 @@ static void on_upload(void *arg, uint64_t id, const char *added, int code)
 
     if (g != NULL && added != NULL) {
         l->told = l->told == P2P_EBUSY ? 0 : l->told;
-        l->has_new_upload = true;
+        webcover_uploaded(w->core, l, added);
         watches_arrivals_add_upload(w->core, group_name(g), l->name, l->path,
                                     added);
         tell_added(w->core, group_name(g), l->name, added);
@@ -389,14 +395,13 @@ static void save_link(struct weblinks *w, struct weblink *l)
     put(w, link_rows, l,
         json_pack(
             "{s:I,s:s,s:s,s:s*,s:s*,s:I,s:I,s:b,s:O,s:I,s:s*,s:I,s:s*,s:b,s:O,"
-            "s:I}",
+            "s:O}",
             "id", (json_int_t)l->id, "hash", hash, "group", l->group_id, "name",
             l->name, "path", l->path, "made", (json_int_t)l->made, "until",
             (json_int_t)l->until, "local", l->kind == WEBSERVER_LOCAL, "items",
             l->items, "number", (json_int_t)l->number, "network", l->network,
             "quota", (json_int_t)l->quota, "inside", inside, "own_phone",
-            l->is_for_own_phone, "sample", l->sample, "changes",
-            (json_int_t)l->changes));
+            l->is_for_own_phone, "record", l->record, "uploads", l->uploads));
     l->has_new_pins = false;
     free(inside);
 }
@@ -490,7 +495,6 @@ static void on_row(void *arg, const struct profiledb_row *row)
     l->number = core_json_integer(j, "number");
     l->network = core_json_text(j, "network");
     l->quota = core_json_integer(j, "quota");
-    l->changes = (uint32_t)core_json_integer(j, "changes");
     l->inside = read_inside(j);
     l->is_for_own_phone = json_is_true(json_object_get(j, "own_phone"));
     l->kind = json_is_true(json_object_get(j, "local")) ? WEBSERVER_LOCAL
@@ -503,7 +507,8 @@ static void on_row(void *arg, const struct profiledb_row *row)
         profiledb_delete(db, PROFILEDB_NOTES, row->key, row->key_size);
         weblink_free(l);
     } else {
-        json_object_update(l->sample, json_object_get(j, "sample"));
+        json_object_update(l->record, json_object_get(j, "record"));
+        json_object_update(l->uploads, json_object_get(j, "uploads"));
         load_counts(w, l);
         insert(w, l);
     }
@@ -635,7 +640,7 @@ void weblinks_load(struct core *c)
         free(prefix);
         for (struct weblink *l = TAILQ_FIRST(&w->list); l != NULL;
              l = TAILQ_NEXT(l, entry)) {
-            webcover_upgrade(c, l);
+            webcover_take_record(c, l);
         }
         webinbox_sweep(profile_db(c->profile), w->user_id, c->port);
     }

@@ -16,6 +16,7 @@
 #include "engine/front/web/webinbox.h"
 #include "engine/front/web/weblink.h"
 #include "engine/front/web/webpath.h"
+#include "engine/front/web/webrecord.h"
 #include "engine/front/web/webroute.h"
 #include "engine/front/web/webserver.h"
 #include "engine/group/catalog/catalog.h"
@@ -399,6 +400,10 @@ static void on_manifest(void *arg, int code, const char *text,
         }
         text = e.text;
     }
+    if (code == 0 && webpath_is_hidden(m->link->path)) {
+        code = P2P_EINVAL;
+        text = _("links never give this file");
+    }
     if (code == 0) {
         choice_find(manifest, m->link->path, strlen(m->link->path), &first);
         m->is_file = strcmp(manifest->files[first].path, m->link->path) == 0;
@@ -406,7 +411,7 @@ static void on_manifest(void *arg, int code, const char *text,
             m->link->inside =
                 webpath_on_disk(&manifest->files[first], strlen(m->link->path));
         }
-        webcover_sample(m->link, manifest);
+        webrecord_take(m->link->record, m->link->path, manifest);
         free(m->title);
         m->title = webpath_readable(
             manifest, m->link->path,
@@ -460,6 +465,7 @@ static void cover_item(struct weblinkcmd *m, const struct catalog_file *f)
         task_end(&m->task, P2P_EINVAL, why);
     } else if (inside == NULL || inside[0] == '\0') {
         m->is_file = !f->is_directory;
+        webcover_take_record(c, m->link);
         look_and_make(m);
     } else if (!f->is_directory) {
         task_end(&m->task, P2P_ENOENT,
@@ -636,7 +642,7 @@ static char *why_not(struct core *c, const struct weblink *l,
     if (why == NULL && weblink_is_away(c->web, l)) {
         why = _("it was made in another network, or at another address");
     }
-    if (why == NULL && webcover_is_empty(l)) {
+    if (why == NULL && webrecord_is_empty(l->record)) {
         why = _("its folder has no shared files now");
     }
     if (why != NULL || k == NULL) {

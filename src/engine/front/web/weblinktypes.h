@@ -16,12 +16,12 @@ struct weblink {
     /* The hash of the secret token. */
     uint8_t hash[SHA256_SIZE];
     char *group_id;
-    char *name;       /* of the linked item; NULL for a link to a whole group */
-    char *path;       /* linked file or folder inside that item, or NULL */
-    json_t *items;    /* the covered items: "BY/NAME" -> pin (webcover.h) */
-    json_t *sample;   /* contents of `path`; see webcover_sample() */
-    uint32_t changes; /* versions in which `path` seemed to be replaced */
-    json_t *guests;   /* [address, bytes, time] for each, most recent first */
+    char *name;      /* of the linked item; NULL for a link to a whole group */
+    char *path;      /* linked file or folder inside that item, or NULL */
+    json_t *items;   /* the covered items: "BY/NAME" -> pin (webcover.h) */
+    json_t *record;  /* of the files that it gives (webrecord.h) */
+    json_t *uploads; /* guests' files that no version has had yet (likewise) */
+    json_t *guests;  /* [address, bytes, time] for each, most recent first */
     /* Creation and expiry in seconds since 1970, and the bytes sent to
      * guests. */
     int64_t made, until, sent;
@@ -35,9 +35,6 @@ struct weblink {
     bool is_for_player; /* for a media player; neither stored nor listed */
     /* Uploads go into a directory with the user's name by default. */
     bool is_for_own_phone;
-    /* A guest has uploaded a file since the last version that had files at
-     * `path`. */
-    bool has_new_upload;
     /* Unsaved changes: to `sent` and `guests`, and to the pins. */
     bool is_changed, has_new_pins;
 };

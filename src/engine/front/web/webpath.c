@@ -16,6 +16,7 @@
 #include "util/spelling.h"
 #include "util/name_escape.h"
 #include "util/text.h"
+#include "wire/ignore.h"
 #include "wire/manifest.h"
 
 enum { WINDOWS_NAME_MAX = 255 };
@@ -34,6 +35,14 @@ const char *webpath_split(const char *path, char token[WEBSERVER_TOKEN_MAX + 1])
     path += 1 + length;
     /* rclone puts "./" before a name with a colon. */
     return strncmp(path, "/./", 3) == 0 ? path + 2 : path;
+}
+
+/* In any case, since the author's disk may not tell the spellings apart. */
+bool webpath_is_hidden(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+
+    return strcasecmp(slash != NULL ? slash + 1 : path, IGNORE_FILE) == 0;
 }
 
 static bool locate(const struct manifest *m, const char *path, size_t length,
@@ -208,8 +217,8 @@ static bool enter(const struct manifest *m, struct webpath *p, const char *name,
     return is_found;
 }
 
-bool webpath_find(const struct manifest *m, const char *top, const char *rest,
-                  struct webpath *out)
+static bool resolve(const struct manifest *m, const char *top, const char *rest,
+                    struct webpath *out)
 {
     top = m->is_directory || *top != '\0' ? top : m->files[0].path;
     if (!locate(m, top, strlen(top), out)) {
@@ -231,6 +240,13 @@ bool webpath_find(const struct manifest *m, const char *top, const char *rest,
         rest += length + (out->is_folder && rest[length] == '/');
     }
     return true;
+}
+
+bool webpath_find(const struct manifest *m, const char *top, const char *rest,
+                  struct webpath *out)
+{
+    return resolve(m, top, rest, out) &&
+           (out->is_folder || !webpath_is_hidden(m->files[out->first].path));
 }
 
 struct webpath webpath_parent(const struct manifest *m, size_t file)
@@ -294,7 +310,8 @@ struct webpage_entry *webpath_list(const struct manifest *m,
         for (; i < p.first + p.count; i++) {
             const struct manifest_file *f = &m->files[i];
 
-            if (left_out == NULL || !bitfield_test(left_out, (uint32_t)i)) {
+            if (!webpath_is_hidden(f->path) &&
+                (left_out == NULL || !bitfield_test(left_out, (uint32_t)i))) {
                 e.file_count++;
                 e.size += f->size;
                 e.mtime =

@@ -28,6 +28,10 @@ struct webpath {
 const char *webpath_split(const char *path,
                           char token[WEBSERVER_TOKEN_MAX + 1]);
 
+/* Whether links hide the file at `path` from guests. That is .p2pignore, whose
+ * patterns name what the author keeps private. */
+bool webpath_is_hidden(const char *path);
+
 /* Resolve `rest`, as returned by webpath_split(), relative to `top`, which is a
  * path as the manifest spells it, or "" for the whole item. If `top` is a file,
  * `rest` must be empty or that file's name. Returns false if there is no such

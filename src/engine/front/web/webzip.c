@@ -107,7 +107,8 @@ static void add_span(struct webzip *z, const struct webpath *p,
     size_t files = 0, folders = 0;
 
     for (uint32_t i = (uint32_t)p->first; i < p->first + p->count; i++) {
-        if (changed == NULL || !bitfield_test(changed, i)) {
+        if (!webpath_is_hidden(m->files[i].path) &&
+            (changed == NULL || !bitfield_test(changed, i))) {
             entries[files++] = i;
         }
     }

@@ -89,6 +89,7 @@ struct sharecmd {
     uint8_t replaces[MANIFEST_HASH];
     bool has_old;
     bool was_shared;          /* an original was here, perhaps being updated */
+    bool had_copy_here;       /* a copy of the item, in any state, lay here */
     struct manifest *base;    /* of `replaces`, if it could be read */
     struct manifest *parent;  /* listed version to build on instead of `base` */
     bool takes_over, watches; /* --replace, --watch */

@@ -37,6 +37,7 @@
 #include "util/mem.h"
 #include "util/name_escape.h"
 #include "util/text.h"
+#include "wire/ignore.h"
 
 enum { SERIAL_AHEAD_S = 86400 };
 
@@ -140,6 +141,20 @@ const char *sharing_find_continued(const struct sharecmd *s)
     } while (row != NULL && !is_orphan_at(c, row, s->group, s->path));
     free(listed);
     return row != NULL ? row->by : NULL;
+}
+
+bool sharing_has_copy_at(struct core *c, const char *group, const char *name,
+                         const char *path)
+{
+    char *listed = name_escape_name(name);
+    const struct index_row *row = NULL;
+
+    do {
+        row = index_named_copy(c->index, listed, row);
+    } while (row != NULL &&
+             !(text_equal(row->group, group) && lies_at(row, path)));
+    free(listed);
+    return row != NULL;
 }
 
 struct index_row *sharing_find_own(struct core *c, const char *group,
@@ -622,7 +637,8 @@ bool sharing_settle_note(struct core *c, const struct listing *l,
     return true;
 }
 
-bool sharing_is_publishing(const struct core *c, const char *hash)
+static const struct sharecmd *find_publishing(const struct core *c,
+                                              const char *hash)
 {
     const struct sharecmd *s;
     size_t cursor = 0;
@@ -630,7 +646,45 @@ bool sharing_is_publishing(const struct core *c, const char *hash)
     do {
         s = map_next(c->shares, &cursor, NULL, NULL);
     } while (s != NULL && !text_equal(s->listing.hash, hash));
-    return s != NULL;
+    return s;
+}
+
+bool sharing_is_publishing(const struct core *c, const char *hash)
+{
+    return find_publishing(c, hash) != NULL;
+}
+
+static bool has_common_content(const struct manifest *a,
+                               const struct manifest *b)
+{
+    struct map *roots = map_new();
+    bool has_any = false;
+
+    for (size_t i = 0; i < a->file_count; i++) {
+        const struct manifest_file *f = &a->files[i];
+
+        if (f->size > 0 && !text_equal(listing_name_in(f->path), IGNORE_FILE)) {
+            (void)map_put(roots, f->root, sizeof f->root, roots);
+        }
+    }
+    for (size_t i = 0; !has_any && i < b->file_count; i++) {
+        const struct manifest_file *f = &b->files[i];
+
+        has_any = map_get(roots, f->root, sizeof f->root) != NULL;
+    }
+    map_free(roots, NULL);
+    return has_any;
+}
+
+bool sharing_is_unrelated(const struct core *c, const char *hash,
+                          const struct manifest *m)
+{
+    const struct sharecmd *s = find_publishing(c, hash);
+
+    if (s == NULL || !s->takes_over || s->had_copy_here) {
+        return false;
+    }
+    return sharing_base(s) == NULL || !has_common_content(sharing_base(s), m);
 }
 
 bool sharing_is_replaced(const struct core *c, const uint8_t hash[32])

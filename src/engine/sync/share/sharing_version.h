@@ -102,11 +102,20 @@ void sharing_retire(const struct sharecmd *s);
  * the tracker request fails. */
 void sharing_sign_again(struct sharecmd *s, void (*then)(struct sharecmd *s));
 
+/* Whether `path` holds a copy of an item with the true name `name`. */
+bool sharing_has_copy_at(struct core *c, const char *group, const char *name,
+                         const char *path);
+
 /* Whether a running share is replacing the version `hash`. */
 bool sharing_is_replaced(const struct core *c, const uint8_t hash[32]);
 
 /* Whether a running share is publishing the version `hash` (hex, or NULL). */
 bool sharing_is_publishing(const struct core *c, const char *hash);
+
+/* Whether a running `share --replace` takes that version, whose manifest is
+ * `m`, from another path, with no content in common with the one before. */
+bool sharing_is_unrelated(const struct core *c, const char *hash,
+                          const struct manifest *m);
 
 /* On a worker, add the replaced version to the history (update/versions.h), and
  * then call `then`. Returns false, without calling it, if that is already done
