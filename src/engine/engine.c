@@ -37,10 +37,10 @@
 #include "engine/handlers.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/diskping.h"
-#include "engine/local/disk/ignore_files.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/rules/rules.h"
 #include "engine/local/store/sweep.h"
 #include "engine/local/update/dedup_sources.h"
 #include "engine/peers/server/server.h"
@@ -458,7 +458,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->announce = announce_new(c, &engine_announce_ops, e);
     c->gossip = gossip_new(c);
     c->dialer = ways_new_dialer(c, setup->listen_host);
-    ignore_files_set_nested(c->state_dir, setup->nested_ignore);
+    rules_set_nested(c->state_dir, setup->nested_ignore);
     c->mirrors = mirrors_new(c);
     changes_open(c);
     weblinks_open(c, &setup->links, weblinkcmd_resume);

@@ -22,6 +22,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/index/profiledb.h"
+#include "engine/local/rules/rules.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/removal.h"
@@ -381,15 +382,15 @@ static void rule_3_replaced_files_go_to_the_trash(void **unused)
 
 static void rule_3_trash_is_never_shared(void **unused)
 {
-    struct exclusion x;
+    struct rules *rules;
 
     (void)unused;
     write_file(EXCLUSION_TRASH "/x/a", "1");
     write_file(EXCLUSION_FILE, "!" EXCLUSION_TRASH "\n");
-    assert_int_equal(exclusion_open(&x, home, true, NULL), 0);
-    assert_int_not_equal(exclusion_cause(&x, "d/" EXCLUSION_TRASH, true),
+    rules = rules_load(home, &(struct rules_setup){.keeps_litter = true});
+    assert_int_not_equal(rules_ask_path(rules, "d/" EXCLUSION_TRASH "/a"),
                          LEFTOUT_NONE);
-    exclusion_close(&x);
+    rules_free(rules);
     assert_int_equal(exclusion_check_place(at(EXCLUSION_TRASH "/x/a"), NULL),
                      P2P_EINVAL);
 }

@@ -28,7 +28,7 @@ static void scan(void *task)
     struct share_preview *p = task;
     const struct tree_setup setup = {
         .path = p->task.command->path,
-        .keeps_litter = command_has(p->task.command, COMMAND_OPTION_ALL),
+        .rules.keeps_litter = command_has(p->task.command, COMMAND_OPTION_ALL),
         .cancel = &p->task.is_stopped};
     struct tree tree;
 

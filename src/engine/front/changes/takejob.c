@@ -14,8 +14,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/scan/hash_reuse.h"
-#include "engine/local/scan/downloads.h"
-#include "engine/local/scan/lastignore.h"
+#include "engine/local/rules/rules.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/removal.h"
 #include "engine/local/update/checkout.h"
@@ -35,26 +34,6 @@
 #define SCRATCH EXCLUSION_UPLOAD "additions"
 
 enum { NAME_TRIES = 100 };
-
-/* A hidden file, such as .p2pignore or a hook of git, could act on her folder.
- */
-static enum leftout_cause judge(const struct exclusion *x, const char *path)
-{
-    enum leftout_cause cause = LEFTOUT_NONE;
-
-    for (size_t end = 0; cause == LEFTOUT_NONE && path[end] != '\0';) {
-        const size_t start = end + (end > 0);
-        char *part;
-
-        end = start + strcspn(path + start, "/");
-        part = mem_strndup(path, end);
-        cause = exclusion_is_temporary(part + start)
-                    ? LEFTOUT_TEMPORARY
-                    : exclusion_cause(x, part, path[end] != '\0');
-        free(part);
-    }
-    return cause;
-}
 
 /* In the table meta, with the version of the additions that gave the file. If
  * the author deletes it, no later one brings it back. */
@@ -82,7 +61,7 @@ static void note_taken(const struct takejob *j, const struct manifest_file *f)
 }
 
 static void choose_files(struct takejob *j, const struct manifest *folder,
-                         const struct exclusion *x)
+                         struct rules *rules)
 {
     const struct manifest *m = j->record->manifest;
     struct map *roots = map_new();
@@ -94,7 +73,7 @@ static void choose_files(struct takejob *j, const struct manifest *folder,
     j->needed = bitfield_new((uint32_t)m->file_count);
     for (uint32_t i = 0; i < m->file_count; i++) {
         const struct manifest_file *f = &m->files[i];
-        const enum leftout_cause cause = judge(x, f->true_path);
+        const enum leftout_cause cause = rules_ask_path(rules, f->true_path);
 
         if (cause != LEFTOUT_NONE) {
             leftout_add(&j->left_out, f->true_path, cause);
@@ -123,7 +102,6 @@ void takejob_choose(struct takejob *j)
     struct hash_reuse *folder = hash_reuse_load(j->db, j->folder, NULL);
     struct hash_reuse *held =
         hash_reuse_load(j->db, item_key(j->record), j->record->manifest);
-    struct exclusion x = {0};
 
     j->files = versionfiles_open(
         j->db, held != NULL
@@ -139,14 +117,18 @@ void takejob_choose(struct takejob *j)
     } else if (folder == NULL) {
         (void)err_set(&j->err, P2P_EAGAIN, _("%s has changed on disk"),
                       j->path);
-    } else if (exclusion_open(&x, j->path, false, &j->err) == 0) {
+    } else {
+        /* A hidden file, such as a hook of git, could act on her folder. */
+        struct rules *rules = rules_load(
+            j->path, &(struct rules_setup){.db = j->db,
+                                           .hidden = HIDDEN_NONE,
+                                           .downloads = j->downloads});
+
         mem_set_string(&j->true_name, folder->record->manifest->true_name);
-        (void)lastignore_apply(j->db, j->path, LASTIGNORE_LOOK, &x);
-        downloads_exclude(&x, NULL, j->path, j->downloads);
-        choose_files(j, folder->record->manifest, &x);
-        (void)ignore_files_check(x.nested, &j->err);
+        choose_files(j, folder->record->manifest, rules);
+        (void)rules_check(rules, &j->err);
+        rules_free(rules);
     }
-    exclusion_close(&x);
     hash_reuse_free(folder);
     hash_reuse_free(held);
 }

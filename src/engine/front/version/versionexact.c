@@ -30,6 +30,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
+#include "wire/ignore.h"
 #include "wire/manifest.h"
 
 /* Files may appear or change between a scan and its plan. */
@@ -57,7 +58,7 @@ static bool is_wanted(const struct strays *s, const char *path)
 
     free(key);
     return map_get_text(s->wanted, path) != NULL ||
-           ignore_files_is_nested(path) ||
+           rules_is_nested_file(path) ||
            (alike != NULL && beneath_stat(s->tree.dir, path, &one) == 0 &&
             beneath_stat(s->tree.dir, alike, &other) == 0 &&
             one.st_ino == other.st_ino);
@@ -82,7 +83,8 @@ static void add_step(struct strays *s, const char *path, struct planfile old)
     planfile_pack(&s->steps, &step);
     s->has_private |=
         s->job->ignore.is_unsure ||
-        exclusion_is_ignored(&s->job->ignore.rules, path, old.is_directory);
+        rules_ask_private(s->job->ignore.rules, path, old.is_directory,
+                          false) != LEFTOUT_NONE;
     s->count += !old.is_directory;
     free(full);
 }
@@ -153,7 +155,7 @@ static int run_steps(struct strays *s)
 /* What has the name of a lost .p2pignore goes to the trash. */
 static int replace_patterns(struct strays *s, const char *top)
 {
-    char name[] = EXCLUSION_FILE;
+    char name[] = IGNORE_FILE;
     struct tree_file f = {.path = name};
     struct stat status;
     int rv;
@@ -176,10 +178,10 @@ static int replace_patterns(struct strays *s, const char *top)
 static int scan(struct strays *s, const char *top)
 {
     struct versionjob *j = s->job;
-    const struct tree_setup setup = {.path = top,
-                                     .downloads = j->downloads,
-                                     .ignore_db = j->db,
-                                     .cancel = &j->task.is_stopped};
+    const struct tree_setup setup = {
+        .path = top,
+        .rules = {.db = j->db, .downloads = j->downloads},
+        .cancel = &j->task.is_stopped};
 
     for (int scans = 0; scans < SCANS_MAX; scans++) {
         int rv = tree_scan(&s->tree, &setup, &j->err);
@@ -226,7 +228,7 @@ int versionexact_run(struct versionjob *j, const struct item_record *r)
                        .has_ctimes = guard_works(r->directory)};
     int rv;
 
-    tree_collect_path(s.wanted, EXCLUSION_FILE);
+    tree_collect_path(s.wanted, IGNORE_FILE);
     for (size_t i = 0; i < r->manifest->file_count; i++) {
         char *key = spelling_key(r->manifest->files[i].true_path);
 

@@ -68,8 +68,7 @@ static int read_patterns(struct revert_ignore *g, const char *directory,
     if (rv == 0 && !ignore_is_text(text)) {
         rv = P2P_EINVAL;
     } else if (rv == 0) {
-        ignore_free(g->rules.patterns);
-        g->rules.patterns = ignore_parse(text);
+        mem_set_string(&g->patterns, text);
         g->is_suspect = is_suspect(text);
         g->has_syntax =
             strstr(text, "*.") != NULL || strstr(text, "/\n") != NULL;
@@ -237,14 +236,15 @@ static int read_present(struct versionjob *j, const char *path, DIR *top,
 
 /* Whether something excluded lies at `path`, or in place of its directory. */
 static bool meets_excluded(struct revert_ignore *g, int top, const char *path,
-                           bool is_directory)
+                           bool is_directory, bool is_published)
 {
     struct stat status = {0};
 
     if (beneath_stat(top, path, &status) < 0 && errno == ENOENT) {
         return false;
     }
-    if (exclusion_is_ignored(&g->rules, path, S_ISDIR(status.st_mode))) {
+    if (rules_ask_private(g->rules, path, S_ISDIR(status.st_mode),
+                          is_published) == LEFTOUT_IGNORED) {
         return true;
     }
     /* A directory in a file's way is renamed, and may escape its patterns. */
@@ -257,21 +257,22 @@ static bool meets_excluded(struct revert_ignore *g, int top, const char *path,
 static bool keeps_nested(struct versionjob *j, const struct item_record *r,
                          const char *inside)
 {
-    char *path = mem_printf("%s/%s/%s", r->directory, r->file_name, inside),
-         *text = NULL;
+    char *path = mem_printf("%s/%s/%s", r->directory, r->file_name, inside);
+    char *directory = mem_strndup(path, (size_t)(strrchr(path, '/') - path));
+    char *text = rules_read_patterns(directory);
     const struct manifest_file *own = find_file(j->manifest, inside);
-    const int rv = ignore_files_read(path, &text, NULL);
     const bool keeps =
-        text != NULL && ignore_is_text(text) &&
+        text != NULL &&
         (j->command->only == NULL || strstr(j->command->only, inside) == NULL);
     const bool is_only_missing =
-        rv == 0 && text == NULL && own != NULL &&
+        !fd_exists_in(directory, IGNORE_FILE) && own != NULL &&
         (j->copy == NULL ||
          has_root(find_file(j->copy->manifest, inside), own->root));
 
     j->ignore.is_unsure |=
         keeps ? *text == '\0' || is_suspect(text) : !is_only_missing;
     free(text);
+    free(directory);
     free(path);
     return keeps;
 }
@@ -285,15 +286,13 @@ static bool is_spared(struct versionjob *j, const struct item_record *r,
     if (strcmp(inside, IGNORE_FILE) == 0) {
         return !g->is_named;
     }
-    if (ignore_files_is_nested(inside)) {
+    if (rules_is_nested_file(inside)) {
         return keeps_nested(j, r, inside);
     }
-    if (exclusion_spares_published(&g->rules, inside, f->is_directory) &&
-        j->copy != NULL && find_file(j->copy->manifest, inside) != NULL) {
-        return false;
-    }
-    return (g->rules.patterns != NULL || ignore_files_is_nested_on()) &&
-           meets_excluded(g, top, inside, f->is_directory);
+    return (g->patterns != NULL || rules_is_nested_on()) &&
+           meets_excluded(g, top, inside, f->is_directory,
+                          j->copy != NULL &&
+                              find_file(j->copy->manifest, inside) != NULL);
 }
 
 /* Returns how many chosen files of `r` are excluded and lie on the disk. */
@@ -319,6 +318,14 @@ static unsigned spare(struct versionjob *j, const struct item_record *r,
     return count;
 }
 
+static void load_rules(struct revert_ignore *g, const char *top)
+{
+    rules_free(g->rules);
+    g->rules = rules_load(
+        top, &(struct rules_setup){.patterns =
+                                       g->patterns != NULL ? g->patterns : ""});
+}
+
 bool versionignore_open(struct versionjob *j, const struct item_record *r)
 {
     struct revert_ignore *g = &j->ignore;
@@ -330,12 +337,11 @@ bool versionignore_open(struct versionjob *j, const struct item_record *r)
         top != NULL && !g->is_lost ? read_present(j, path, top, &e) : 0;
     bool is_ready = true;
 
-    ignore_files_free(g->rules.nested);
-    g->rules.nested = ignore_files_new(path);
-    free(path);
     map_free(g->spared, NULL);
     g->spared = map_new();
     if (top == NULL) {
+        load_rules(g, path);
+        free(path);
         return true;
     }
     g->is_named = own != NULL && r->chosen != NULL &&
@@ -354,11 +360,13 @@ bool versionignore_open(struct versionjob *j, const struct item_record *r)
         /* It may be older than the lost one. */
         g->is_unsure |= !has_root(find_published(j), own->root);
     }
+    load_rules(g, path);
+    free(path);
     g->unreverted = spare(j, r, dirfd(top));
     if (j->copy != NULL) {
         (void)spare(j, j->copy, dirfd(top));
     }
-    g->is_unsure |= ignore_files_check(g->rules.nested, NULL) < 0;
+    g->is_unsure |= rules_check(g->rules, NULL) < 0;
     closedir(top);
     return is_ready;
 }

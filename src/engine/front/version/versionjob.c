@@ -217,7 +217,8 @@ void versionjob_close(struct versionjob *j)
     versionpast_free(j->past);
     revert_close(&j->revert);
     rows_close(&j->rows);
-    exclusion_close(&j->ignore.rules);
+    rules_free(j->ignore.rules);
+    free(j->ignore.patterns);
     map_free(j->ignore.spared, NULL);
     manifest_free(j->ignore.manifest);
     free(j->ignore.data);

@@ -6,8 +6,8 @@
 
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
-#include "engine/local/disk/exclusion.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/rules/rules.h"
 #include "engine/local/update/revert.h"
 #include "engine/local/update/versions.h"
 #include "msgq/rows.h"
@@ -15,7 +15,8 @@
 
 /* The .p2pignore that a revert obeys (versionignore.h). */
 struct revert_ignore {
-    struct exclusion rules;
+    char *patterns; /* of the top .p2pignore that is obeyed; or NULL */
+    struct rules *rules;
     struct map *spared;  /* paths that the revert leaves alone */
     unsigned unreverted; /* files of the version among those paths */
     bool is_named;       /* --only names .p2pignore itself */

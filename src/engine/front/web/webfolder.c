@@ -16,7 +16,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/exclusion.h"
-#include "engine/local/scan/lastignore.h"
+#include "engine/local/rules/rules.h"
 #include "engine/sync/mirror/dirscan.h"
 #include "trust/listing.h"
 #include "util/err.h"
@@ -90,21 +90,14 @@ static DIR *list(int parent, const char *path)
 
 /* ---- Names -------------------------------------------------------------- */
 
-/* Cuts `path`. */
-static bool is_left_out(const struct exclusion *x, char *path)
+static bool is_too_deep(const char *path)
 {
-    for (unsigned depth = 0;
-         depth < MANIFEST_DEPTH_MAX &&
-         exclusion_cause(x, path, depth > 0) == LEFTOUT_NONE;
-         depth++) {
-        char *slash = strrchr(path, '/');
+    unsigned depth = 1;
 
-        if (slash == NULL) {
-            return false;
-        }
-        *slash = '\0';
+    for (; *path != '\0'; path++) {
+        depth += *path == '/';
     }
-    return true;
+    return depth > MANIFEST_DEPTH_MAX;
 }
 
 int webfolder_check_names(const struct webfolder *f, struct profiledb *db,
@@ -113,21 +106,19 @@ int webfolder_check_names(const struct webfolder *f, struct profiledb *db,
     char *path = f->inside != NULL
                      ? mem_printf("%s/%s/%s", f->inside, directory, name)
                      : mem_join(directory, name);
-    struct exclusion x;
-    int rv = exclusion_open(&x, f->top, false, NULL) < 0 ? P2P_EIO : 0;
+    struct rules *rules = rules_load(f->top, &(struct rules_setup){.db = db});
+    int rv = 0;
 
-    (void)lastignore_apply(db, f->top, LASTIGNORE_LOOK, &x);
-    if (rv == 0 &&
-        (exclusion_is_key_name(name) ||
-         exclusion_is_temporary(listing_name_in(directory)) ||
-         exclusion_is_temporary(name) || strlen(path) >= MANIFEST_PATH_MAX ||
-         is_left_out(&x, path))) {
+    if (exclusion_is_key_name(name) ||
+        exclusion_is_temporary(listing_name_in(directory)) ||
+        exclusion_is_temporary(name) || strlen(path) >= MANIFEST_PATH_MAX ||
+        is_too_deep(path) || rules_ask_path(rules, path) != LEFTOUT_NONE) {
         rv = P2P_EINVAL;
     }
-    if (ignore_files_check(x.nested, NULL) < 0) {
+    if (rules_check(rules, NULL) < 0) {
         rv = P2P_EIO;
     }
-    exclusion_close(&x);
+    rules_free(rules);
     free(path);
     return rv;
 }

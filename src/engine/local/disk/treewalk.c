@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/mounts.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -36,23 +37,6 @@ static int enter(const struct treewalk *w, const struct treewalk_dir *parent,
     return rv;
 }
 
-static enum leftout_cause apply_rules(const struct treewalk *w,
-                                      const char *path, bool is_directory)
-{
-    const enum leftout_cause cause =
-        exclusion_cause(&w->exclusion, path, is_directory);
-
-    if (cause != LEFTOUT_IGNORED || w->is_published == NULL ||
-        !exclusion_spares_published(&w->exclusion, path, is_directory) ||
-        !w->is_published(w->arg, path)) {
-        return cause;
-    }
-    if (!is_directory) {
-        ignore_files_note_published(w->exclusion.nested, path);
-    }
-    return LEFTOUT_NONE;
-}
-
 /* If `only` is set, `x` is merely a directory on the way to that path. It must
  * pass the same checks as any other entry. */
 static int examine(const struct treewalk *w, struct treewalk_entry *x,
@@ -70,11 +54,7 @@ static int examine(const struct treewalk *w, struct treewalk_entry *x,
         fstatat(x->parent->fd, x->name, &x->status, AT_SYMLINK_NOFOLLOW) < 0) {
         return leave_out(w, x->path, LEFTOUT_NONE);
     }
-    cause = apply_rules(w, x->path, S_ISDIR(x->status.st_mode));
-    if (w->err != NULL && ignore_files_check(w->exclusion.nested, w->err) < 0) {
-        return w->err->code;
-    }
-    cause = w->judge(w->arg, x, cause);
+    cause = w->judge(w->arg, x);
     if (cause != LEFTOUT_NONE) {
         return leave_out(w, x->path, cause);
     }
@@ -85,10 +65,6 @@ static int examine(const struct treewalk *w, struct treewalk_entry *x,
                   O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
     if (d.fd < 0) {
         return leave_out(w, x->path, LEFTOUT_NONE);
-    }
-    if (exclusion_holds_keys(d.fd)) {
-        fd_close(d.fd);
-        return leave_out(w, x->path, LEFTOUT_KEYS);
     }
     return enter(w, x->parent, d);
 }

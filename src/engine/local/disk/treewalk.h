@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: MIT */
-/* treewalk: walks a shared or served directory, applies the exclusion rules,
- * and calls back for each entry. It follows no symbolic link, and enters no
- * subdirectory that holds private keys. Blocks. */
+/* treewalk: walks a directory, and calls back for each entry. It follows no
+ * symbolic link. Blocks. */
 #ifndef P2P_ENGINE_TREEWALK_H
 #define P2P_ENGINE_TREEWALK_H
 
 #include <dirent.h>
 #include <stdatomic.h>
+#include <stdbool.h>
 #include <stdint.h>
 #include <sys/stat.h>
 
-#include "engine/local/disk/exclusion.h"
+#include "msgq/leftout.h"
 
 struct treewalk_dir {
     int fd;
@@ -31,25 +31,18 @@ struct treewalk_entry {
 /* The options and callbacks of a walk. If an on_* callback returns nonzero, the
  * walk ends with that result. */
 struct treewalk {
-    struct exclusion exclusion;
     const atomic_bool *cancel;
     /* The set of paths to visit, each with everything below it; NULL for
      * all. */
     const struct map *paths;
     /* Returns true to skip an entry before any stat(). May be NULL. */
     bool (*passes_over)(const struct dirent *entry);
-    /* Whether a path is already published, for exclusion_spares_published().
-     * NULL means that none is. */
-    bool (*is_published)(void *arg, const char *path);
     /* May fill in the status of an entry that is known to be unchanged, which
      * saves its stat(). Returns whether it did. May be NULL. */
     bool (*recall)(void *arg, struct treewalk_entry *x);
-    struct err *err; /* if set, an unusable nested .p2pignore ends the walk */
-    /* Returns why the entry is left out, or LEFTOUT_NONE to accept it. `rule`
-     * is the verdict of `exclusion`. This callback must also limit the
-     * depth. */
-    enum leftout_cause (*judge)(void *arg, const struct treewalk_entry *x,
-                                enum leftout_cause rule);
+    /* Returns why the entry is left out, or LEFTOUT_NONE to accept it. This
+     * callback must also limit the depth. */
+    enum leftout_cause (*judge)(void *arg, const struct treewalk_entry *x);
     /* Reports an entry that is left out. The cause LEFTOUT_NONE means that a
      * system call failed; see errno. May be NULL. */
     int (*on_left_out)(void *arg, const char *path, enum leftout_cause cause);
@@ -62,7 +55,7 @@ struct treewalk {
 };
 
 /* Walk the open directory `fd`, and close it. Returns 0, a callback's nonzero
- * result, the error put in `err`, or P2P_ECANCELED once `cancel` is set. */
+ * result, or P2P_ECANCELED once `cancel` is set. */
 int treewalk_run(const struct treewalk *w, int fd);
 /* Visit the entries of `d`. Call it from on_directory(); the results are those
  * of treewalk_run(). */

@@ -11,7 +11,6 @@
 
 #include "crypto/merkle.h"
 #include "engine/local/disk/beneath.h"
-#include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/bitrot.h"
@@ -150,7 +149,7 @@ static bool has_litter(const struct manifest *m)
  * lacks. */
 bool hash_reuse_may_keep(const struct hash_reuse *c, const struct leftout *l)
 {
-    const bool is_nested = ignore_files_is_nested_on();
+    const bool is_nested = rules_is_nested_on();
     uint32_t others = l->totals[LEFTOUT_DOWNLOAD] +
                       (is_nested ? l->totals[LEFTOUT_IGNORED] : 0);
 
@@ -565,7 +564,6 @@ struct absence {
     const struct map *recent;
     char *directory;          /* the last one checked for a missing mount */
     struct bitfield *missing; /* files, by their number plus 1 */
-    struct exclusion exclusion;
     bool has_ctimes;
     uint32_t going, vanished;
 };
@@ -613,6 +611,12 @@ static bool has_content(const struct absence *a, uint32_t file,
     return has;
 }
 
+static bool is_private(const struct absence *a, const char *path)
+{
+    return rules_ask_private(a->tree->rules, path, false, false) !=
+           LEFTOUT_NONE;
+}
+
 static void keep_if_moved(struct absence *a, const char *path,
                           const struct stat *status)
 {
@@ -630,8 +634,7 @@ static void keep_if_moved(struct absence *a, const char *path,
     now.ctime_ns = a->has_ctimes ? now.ctime_ns : 0;
     if (old->size == now.size &&
         (old->size > 0 || old->mtime == status->st_mtim.tv_sec) &&
-        !exclusion_is_ignored(&a->exclusion, old->true_path, false) &&
-        !exclusion_is_ignored(&a->exclusion, path, false) &&
+        !is_private(a, old->true_path) && !is_private(a, path) &&
         has_content(a, n - 1, path, &now)) {
         struct tree_file *f = hash_reuse_add_file(a->carry, a->tree, n - 1);
 
@@ -688,8 +691,6 @@ static void keep_hidden(struct absence *a)
     const void *key;
 
     a->has_ctimes = guard_works(a->tree->path);
-    /* Errors are ignored: the scan has just read the .p2pignore. */
-    (void)exclusion_open(&a->exclusion, a->tree->path, true, NULL);
     while (bitfield_count(a->missing) > 0 &&
            map_next(a->tree->temporary, &cursor, &key, &size) != NULL) {
         char *path = mem_strndup(key, size);
@@ -697,7 +698,6 @@ static void keep_hidden(struct absence *a)
         find_moved(a, path, 0);
         free(path);
     }
-    exclusion_close(&a->exclusion);
 }
 
 static bool must_stay(struct absence *a, const char *path)

@@ -32,7 +32,6 @@
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/sidecar_set.h"
 #include "engine/local/scan/hidden_names.h"
-#include "engine/local/scan/lastnested.h"
 #include "engine/local/scan/published.h"
 #include "engine/local/scan/watch_filter.h"
 #include "engine/local/scan/tree.h"
@@ -86,7 +85,6 @@ struct share {
     struct manifest *parent;
     char *computer, *continues;
     struct watch_filter watch;
-    struct lastnested nested;
     struct rescan *rescan;
 
     struct tree tree;
@@ -128,7 +126,6 @@ static void share_unref(struct share *s)
     hash_reuse_free(s->known);
     map_free(s->local, free);
     watch_filter_close(&s->watch);
-    lastnested_close(&s->nested);
     rescan_free(s->rescan);
     manifest_free(s->parent);
     free(s->computer);
@@ -232,7 +229,7 @@ static bool is_piece_length(uint32_t length)
            (length & (length - 1)) == 0;
 }
 
-static enum leftout_cause filter(void *arg, const struct exclusion *rules,
+static enum leftout_cause filter(void *arg, struct rules *rules,
                                  const char *path,
                                  const struct storage_stamp *stamp)
 {
@@ -258,6 +255,36 @@ static bool is_in_base(void *arg, const char *path)
     return s->is_base && s->known != NULL && hash_reuse_has(s->known, path);
 }
 
+static bool has_moved(void *arg, const char *path)
+{
+    const struct share *s = arg;
+
+    return hash_reuse_has_moved(s->known, s->path, path);
+}
+
+static struct rules_setup choose_rules(struct share *s)
+{
+    const bool is_automatic = s->watch.recent != NULL;
+
+    return (struct rules_setup){
+        .db = s->db,
+        .mode = s->ignore_mode,
+        .forgets_patterns = s->only != NULL,
+        .may_be_reused = !s->has_scanned && !is_automatic &&
+                         s->ignore_mode == LASTIGNORE_DECIDE,
+        .group = s->group,
+        .watched_name = s->is_watch ? s->name : NULL,
+        .is_automatic = is_automatic,
+        .keeps_litter = s->keeps_litter,
+        .keeps_kept = s->keeps_litter && !is_automatic,
+        .hidden = is_automatic ? HIDDEN_KNOWN : HIDDEN_ALL,
+        .downloads = s->downloads,
+        .detects_edits = true,
+        .is_published = is_in_base,
+        .has_moved = is_automatic ? has_moved : NULL,
+        .arg = s};
+}
+
 static void scan_work(void *arg)
 {
     struct chunk *c = arg;
@@ -266,27 +293,16 @@ static void scan_work(void *arg)
     struct tree_setup setup = {
         .path = s->path,
         .top = s->top,
-        .keeps_litter = s->keeps_litter,
-        .is_automatic = s->watch.recent != NULL,
         .is_shared = true,
-        .downloads = s->downloads,
-        .db = s->db,
-        .ignore_db = s->only == NULL ? s->db : NULL,
-        .ignore_mode = s->ignore_mode,
-        .may_be_reused = !s->has_scanned && s->watch.recent == NULL &&
-                         s->ignore_mode == LASTIGNORE_DECIDE,
-        .nested = &s->nested,
+        .rules = choose_rules(s),
         .only = s->only,
         .model = s->model,
-        .keeps = is_in_base,
         .cancel = &s->is_cancelled,
         .filter = s->watch.recent != NULL ? filter : NULL,
+        .explain = s->watch.recent != NULL ? watch_filter_explain : NULL,
         .on_mount = s->db != NULL && s->top == NULL ? on_mount : NULL,
         .arg = s};
 
-    if (s->is_watch && !s->has_scanned) {
-        lastnested_load(&s->nested, s->db, s->group, s->name);
-    }
     s->has_scanned = true;
     if (s->watch.recent != NULL && !is_again &&
         (!s->is_base || (s->known = hash_reuse_load(s->db, s->known_item,
@@ -758,8 +774,8 @@ static void finish_work(void *arg)
     hold_decayed(s);
     if (tree_finish(&s->tree, &c->err) == 0 && keep_entries(s, &c->err) == 0) {
         if (s->tree.is_directory && (s->is_watch || s->forgets_nested)) {
-            lastnested_store(&s->nested, s->db, s->group, item_name(s),
-                             s->tree.path, s->forgets_nested);
+            rules_store(s->tree.rules, s->group, item_name(s),
+                        s->forgets_nested);
         }
         if (has_base(s) && s->is_all_known && s->parent == NULL &&
             hash_reuse_is_same(s->known, &s->tree)) {
@@ -954,7 +970,7 @@ struct share *share_start(const struct share_setup *setup)
     s->group = mem_strdup(setup->group);
     s->ignore_mode = setup->ignore_mode;
     s->downloads = setup->downloads;
-    s->is_watch = setup->is_private != NULL;
+    s->is_watch = setup->is_watch;
     s->forgets_nested = setup->forgets_nested;
     s->only = setup->only;
     s->rescan = setup->rescan;
@@ -977,7 +993,6 @@ struct share *share_start(const struct share_setup *setup)
     s->continues = mem_strdup(setup->continues);
     if (setup->recent != NULL) {
         watch_filter_open(&s->watch, setup->recent, setup->urgent);
-        s->watch.is_private = setup->is_private;
         s->watch.quiet_ms = SHARE_QUIET_MS;
         find_base(s, s->path);
     }

@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "engine/local/scan/lastignore.h"
+#include "engine/local/rules/rules.h"
 
 struct bitfield;
 struct share;
@@ -86,11 +86,12 @@ struct share_setup {
     const char *root_pem;    /* group root, goes into the manifest */
     uint32_t piece_length;   /* 0: chosen from the size */
     const char *leaves_path; /* file to write the leaves to; replaced */
-    char *downloads;         /* as in struct tree_setup; taken */
-    const struct map *only;  /* the same; borrowed until on_done */
+    char *downloads;         /* as in struct rules_setup; taken */
+    const struct map
+        *only; /* as in struct tree_setup; borrowed until on_done */
     enum lastignore_mode ignore_mode;
     bool keeps_litter;
-    bool forgets_nested;           /* as lastnested_store() does */
+    bool forgets_nested;           /* as rules_store() does */
     bool refuses_secrets;          /* as hidden_names_check() does */
     bool accepts_decay;            /* as a change (index/bitrot.h) */
     const struct manifest *model;  /* no rule leaves its paths out; or NULL */
@@ -100,13 +101,13 @@ struct share_setup {
     const char *computer;          /* that the manifest names, or NULL */
     const char *continues;         /* as in struct manifest_source */
     /* Of a watch, else NULL: the set of paths that are not quiet yet, which is
-     * copied. They stay as they are in the base; new names that `is_private`
-     * are left out. */
+     * copied. They stay as they are in the base; new hidden names are
+     * left out. */
     const struct map *recent;
     /* A set of printable paths, also copied: new directories that need not be
      * quiet; "" stands for all. Or NULL. */
     const struct map *urgent;
-    bool (*is_private)(const char *name);
+    bool is_watch;
     struct rescan *rescan; /* taken; NULL: every directory is read */
     const struct share_ops *ops;
     void *arg;

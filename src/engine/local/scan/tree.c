@@ -12,13 +12,10 @@
 #include <unistd.h>
 
 #include "engine/local/disk/beneath.h"
+#include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/disk/treewalk.h"
-#include "engine/local/index/kept.h"
-#include "engine/local/scan/downloads.h"
-#include "engine/local/scan/lastnested.h"
-#include "engine/local/store/provenance.h"
 #include "engine/local/store/removal.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -38,8 +35,6 @@ struct tree_scan {
     const char *top; /* for messages */
     const struct tree_setup *setup;
     struct treewalk walk;
-    struct map *kept; /* paths of the model, and their directories; or NULL */
-    struct kept_scan kept_files;
     bool needs_standins;
     struct err *err;
 };
@@ -55,7 +50,7 @@ void tree_hold(struct tree *t, const char *path)
 void tree_leave_out(struct tree *t, const char *path, enum leftout_cause cause)
 {
     leftout_add(&t->left_out, path, cause);
-    if (cause <= LEFTOUT_CHANGED) {
+    if (rules_keeps_content(cause)) {
         tree_hold(t, path);
     }
     if (cause == LEFTOUT_TEMPORARY || cause == LEFTOUT_ARRIVING) {
@@ -88,6 +83,10 @@ static int leave_out(void *arg, const char *path, enum leftout_cause cause)
     if (cause == LEFTOUT_NONE || *path == '\0') {
         return err_set_errno(s->err, errno, _("cannot read %s/%s"), s->top,
                              path);
+    }
+    if (s->setup->explain != NULL &&
+        (cause == LEFTOUT_TEMPORARY || cause == LEFTOUT_ARRIVING)) {
+        cause = s->setup->explain(s->t->rules, s->top, path, cause);
     }
     if (!is_outside(s, path)) {
         tree_leave_out(s->t, path, cause);
@@ -276,11 +275,11 @@ static int scan_link(struct tree_scan *s, int parent, const char *name,
     return add_extra(s, path, target, e);
 }
 
-static bool is_published(void *arg, const char *path)
+static bool is_published(const struct tree_scan *s, const char *path)
 {
-    const struct tree_setup *setup = ((struct tree_scan *)arg)->setup;
+    const struct rules_setup *r = &s->setup->rules;
 
-    return setup->keeps != NULL && setup->keeps(setup->arg, path);
+    return r->is_published != NULL && r->is_published(r->arg, path);
 }
 
 static bool recall(void *arg, struct treewalk_entry *x)
@@ -291,38 +290,34 @@ static bool recall(void *arg, struct treewalk_entry *x)
            setup->recall(setup->rescan, x->path, &x->status);
 }
 
-static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
-                                enum leftout_cause rule)
+static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
 {
     const struct tree_scan *s = arg;
     const struct tree_setup *setup = s->setup;
     struct storage_stamp stamp;
+    enum leftout_cause cause;
 
     if (is_outside(s, x->path)) {
         return LEFTOUT_IGNORED;
     }
-    if (rule == LEFTOUT_NONE && S_ISREG(x->status.st_mode) &&
-        provenance_find_owner(kept_scan_find(&s->kept_files, x->path),
-                              x->parent->fd, x->name,
-                              HASH_TOUCHED) != OWNER_USER) {
-        rule = LEFTOUT_KEPT;
+    cause = rules_ask(s->t->rules, x);
+    if (cause == LEFTOUT_IGNORED && s->t->left_out.withdrawn == NULL &&
+        is_published(s, x->path)) {
+        s->t->left_out.withdrawn =
+            name_escape_printable(x->path, strlen(x->path));
     }
-    if (rule != LEFTOUT_NONE &&
-        !(rule != LEFTOUT_IGNORED && !exclusion_is_own_name(x->name) &&
-          is_published(arg, x->path)) &&
-        (s->kept == NULL || map_get_text(s->kept, x->path) == NULL)) {
-        if (s->t->left_out.withdrawn == NULL && rule == LEFTOUT_IGNORED &&
-            is_published(arg, x->path)) {
-            s->t->left_out.withdrawn =
-                name_escape_printable(x->path, strlen(x->path));
-        }
-        return rule;
+    if (cause != LEFTOUT_NONE) {
+        return cause;
+    }
+    if (strlen(x->path) >= MANIFEST_PATH_MAX) {
+        return LEFTOUT_TOO_LONG;
+    }
+    if (x->parent->depth > MANIFEST_DEPTH_MAX) {
+        return LEFTOUT_TOO_DEEP;
     }
     storage_make_stamp(&x->status, &stamp);
-    return strlen(x->path) >= MANIFEST_PATH_MAX    ? LEFTOUT_TOO_LONG
-           : x->parent->depth > MANIFEST_DEPTH_MAX ? LEFTOUT_TOO_DEEP
-           : setup->filter != NULL
-               ? setup->filter(setup->arg, &s->walk.exclusion, x->path,
+    return setup->filter != NULL
+               ? setup->filter(setup->arg, s->t->rules, x->path,
                                S_ISREG(x->status.st_mode) ? &stamp : NULL)
                : LEFTOUT_NONE;
 }
@@ -396,18 +391,17 @@ static int on_directory(void *arg, struct treewalk_dir *d)
         }
     }
     d->data = map_new();
-    rv = kept_scan_enter(&s->kept_files, d->fd, d->path, s->err);
+    rv = rules_enter(s->t->rules, d->fd, d->path, s->err);
     rv = rv == 0 ? treewalk_read(&s->walk, d) : rv;
     map_free(d->data, NULL);
     /* Its author has deleted a directory that has only kept files. */
     if (s->t->extent.files == before &&
         s->t->left_out.totals[LEFTOUT_KEPT] > kept &&
-        (s->setup->keeps == NULL || !s->setup->keeps(s->setup->arg, d->path))) {
+        !is_published(s, d->path)) {
         return rv;
     }
     if (rv == 0 && d->depth > 1 && s->t->extent.files == before) {
-        if (exclusion_is_traversed(&s->walk.exclusion, d->path) &&
-            (s->kept == NULL || map_get_text(s->kept, d->path) == NULL)) {
+        if (rules_ask_empty(s->t->rules, d->path) != LEFTOUT_NONE) {
             retract(s->t, d->path, LEFTOUT_IGNORED);
             return 0;
         }
@@ -706,47 +700,31 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
                     struct err *e)
 {
     struct tree *t = s->t;
-    int fd = openat(t->dir, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    int rv = fd >= 0 ? exclusion_open(&s->walk.exclusion, s->top,
-                                      setup->keeps_litter, e)
-                     : err_set_errno(e, errno, _("cannot open %s"), s->top);
+    struct rules_setup rules = setup->rules;
+    const int fd = openat(t->dir, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    int rv;
 
-    if (rv == 0 && setup->is_automatic) {
-        rv = exclusion_check_damage(&s->walk.exclusion, s->top, e);
+    if (fd < 0) {
+        return err_set_errno(e, errno, _("cannot open %s"), s->top);
     }
-    if (rv < 0) {
-        exclusion_close(&s->walk.exclusion);
-        fd_close(fd);
-        return rv;
-    }
-    if (setup->may_be_reused && s->walk.exclusion.text == NULL) {
-        lastignore_release(setup->ignore_db, s->top);
-    }
-    t->ignore = lastignore_apply(setup->ignore_db, s->top, setup->ignore_mode,
-                                 &s->walk.exclusion);
-    downloads_exclude(&s->walk.exclusion, setup->db, s->top, setup->downloads);
-    s->kept = setup->model != NULL ? tree_collect_paths(setup->model) : NULL;
-    if (setup->is_automatic || !setup->keeps_litter) {
-        s->kept_files.db = setup->db != NULL ? setup->db : setup->ignore_db;
-        s->kept_files.top = s->top;
-    }
-    if (setup->nested != NULL) {
-        ignore_files_set_recall(s->walk.exclusion.nested, lastnested_recall,
-                                setup->nested);
+    t->required =
+        setup->model != NULL ? tree_collect_paths(setup->model) : NULL;
+    rules.required = t->required;
+    t->rules = rules_load(s->top, &rules);
+    if (rules_check(t->rules, e) < 0) {
+        close(fd);
+        return e->code;
     }
     rv = treewalk_run(&s->walk, fd);
-    kept_scan_close(&s->kept_files);
     rv = rv == P2P_ECANCELED ? err_set(e, rv, _("canceled")) : rv;
+    rv = rv == 0 ? rules_check(t->rules, e) : rv;
     if (rv == 0 && setup->rescan != NULL) {
         s->needs_standins |= setup->fill(setup->rescan, t);
     }
     if (t->extent.files >= NOTE_ENTRIES) {
         note_size(s, rv == 0);
     }
-    t->left_out.warning = ignore_files_warning(s->walk.exclusion.nested);
-    t->left_out.vanished = ignore_files_get_vanished(s->walk.exclusion.nested);
-    map_free(s->kept, NULL);
-    exclusion_close(&s->walk.exclusion);
+    rules_report(t->rules, &t->left_out);
     return rv == 0 ? arrange(t, s->needs_standins, e) : rv;
 }
 
@@ -802,9 +780,7 @@ int tree_scan(struct tree *t, const struct tree_setup *setup, struct err *e)
                           .err = e,
                           .walk = {.cancel = setup->cancel,
                                    .passes_over = is_removal,
-                                   .is_published = is_published,
                                    .recall = recall,
-                                   .err = e,
                                    .judge = judge,
                                    .on_left_out = leave_out,
                                    .on_file = on_file,
@@ -852,6 +828,8 @@ void tree_close(struct tree *t)
         free_extra(&t->extras[i]);
     }
     free(t->extras);
+    rules_free(t->rules);
+    map_free(t->required, NULL);
     map_free(t->held, NULL);
     map_free(t->temporary, NULL);
     leftout_close(&t->left_out);

@@ -11,14 +11,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "engine/local/scan/lastignore.h"
+#include "engine/local/rules/rules.h"
 #include "engine/local/store/storage_stamp.h"
 #include "msgq/leftout.h"
 #include "wire/manifest.h"
 
 struct err;
-struct exclusion;
-struct lastnested;
 struct map;
 struct profiledb;
 struct rescan;
@@ -61,33 +59,29 @@ struct tree {
     struct map *held;      /* a set: left out for what may pass; or NULL */
     struct map *temporary; /* a set: new names that wait; or NULL */
     uint32_t hidden;       /* names below the top that begin with a dot */
-    enum lastignore_state ignore;
+    struct rules *rules;   /* of a directory; else NULL */
+    struct map *required;  /* for `rules` */
 };
 
 struct tree_setup {
     const char *path; /* absolute: a file, or a directory with all below */
     const char *top;  /* a directory that holds it; no symbolic link is followed
                          on the way from there. NULL: none */
-    bool keeps_litter;
-    bool is_automatic;     /* by a watch: exclusion_check_damage() applies */
-    bool is_shared;        /* so a lack of memory is blamed on it (mem.h) */
-    const char *downloads; /* these two for downloads_exclude() */
-    struct profiledb *db;
-    struct profiledb *ignore_db; /* these two for lastignore_apply() */
-    enum lastignore_mode ignore_mode;
-    struct lastnested *nested;    /* or NULL */
-    bool may_be_reused;           /* lastignore_release() applies */
-    const struct manifest *model; /* no rule leaves its paths out; or NULL */
+    bool is_shared;   /* so a lack of memory is blamed on it (mem.h) */
+    struct rules_setup rules;
+    const struct manifest *model; /* its paths are rules.required; or NULL */
     /* A set of paths and their directories: the rest is not even reported. Or
      * NULL. */
     const struct map *only;
-    /* Whether the path is published, which overrides some rules. Or NULL. */
-    bool (*keeps)(void *arg, const char *path);
     const atomic_bool *cancel; /* stops it early, with P2P_ECANCELED */
-    /* May leave out more; `stamp` is NULL unless it is a file. Or NULL. */
-    enum leftout_cause (*filter)(void *arg, const struct exclusion *rules,
+    /* May postpone an entry that the rules publish; `stamp` is NULL unless it
+     * is a file. Or NULL. */
+    enum leftout_cause (*filter)(void *arg, struct rules *rules,
                                  const char *path,
                                  const struct storage_stamp *stamp);
+    /* May replace the cause for which a new name waits. Or NULL. */
+    enum leftout_cause (*explain)(struct rules *rules, const char *top,
+                                  const char *path, enum leftout_cause cause);
     void (*on_mount)(void *arg, const char *point); /* or NULL */
     void *arg;
     /* Or NULL. `skip` counts the files that `fill` will add for a directory; 0:

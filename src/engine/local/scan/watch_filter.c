@@ -22,7 +22,7 @@ enum search_goal { FIND_FILE, FIND_CHANGE, FIND_ANY_CHANGE };
 struct entry_search {
     const struct watch_filter *filter;
     const struct hash_reuse *base;
-    const struct exclusion *rules;
+    struct rules *rules;
     const char *top, *path;
     enum search_goal goal;
     struct treewalk walk;
@@ -69,17 +69,23 @@ static bool is_fresh(const struct entry_search *s, const struct stat *status)
     return hash_reuse_is_fresh(s->base, &stamp, s->filter->quiet_ms);
 }
 
-static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
-                                enum leftout_cause rule)
+static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
 {
     const struct entry_search *s = arg;
-    char *path = mem_join(s->path, x->path);
+    struct treewalk_entry in_top = *x;
+    char *path;
+    enum leftout_cause cause;
 
-    rule = s->goal == FIND_ANY_CHANGE
-               ? LEFTOUT_NONE
-               : exclusion_cause(s->rules, path, S_ISDIR(x->status.st_mode));
+    if (x->parent->depth > MANIFEST_DEPTH_MAX) {
+        return LEFTOUT_TOO_DEEP;
+    }
+    if (s->goal == FIND_ANY_CHANGE) {
+        return LEFTOUT_NONE;
+    }
+    in_top.path = path = mem_join(s->path, x->path);
+    cause = rules_ask(s->rules, &in_top);
     free(path);
-    return x->parent->depth > MANIFEST_DEPTH_MAX ? LEFTOUT_TOO_DEEP : rule;
+    return cause != LEFTOUT_TEMPORARY ? cause : LEFTOUT_NONE;
 }
 
 static int on_file(void *arg, const struct treewalk_entry *x)
@@ -130,44 +136,40 @@ static bool is_arriving(struct entry_search *s)
     const char *path = s->path, *slash = strrchr(path, '/');
     char *parent = mem_strndup(path, slash ? (size_t)(slash - path) : 0);
     char *shown = name_escape_printable(path, strlen(path));
-    const bool is = !hash_reuse_has(s->base, path) &&
-                    (slash == NULL || hash_reuse_has(s->base, parent)) &&
-                    map_get_text(f->urgent, "") == NULL &&
-                    map_get_text(f->urgent, shown) == NULL &&
-                    (ignore_files_is_nested_on()
-                         ? map_get_text(f->restless, path) != NULL ||
-                               find(s, FIND_ANY_CHANGE)
-                         : find(s, FIND_CHANGE));
+    const bool is =
+        !hash_reuse_has(s->base, path) &&
+        (slash == NULL || hash_reuse_has(s->base, parent)) &&
+        map_get_text(f->urgent, "") == NULL &&
+        map_get_text(f->urgent, shown) == NULL &&
+        (rules_is_nested_on() ? map_get_text(f->restless, path) != NULL ||
+                                    find(s, FIND_ANY_CHANGE)
+                              : find(s, FIND_CHANGE));
 
     free(shown);
     free(parent);
     return is;
 }
 
-/* Returns `cause`, or LEFTOUT_IGNORED for a directory that would not be
- * published anyway, so that it is not reported as waiting. */
-static enum leftout_cause hold(struct entry_search *s, enum leftout_cause cause)
+enum leftout_cause watch_filter_explain(struct rules *rules, const char *top,
+                                        const char *path,
+                                        enum leftout_cause cause)
 {
-    return exclusion_is_traversed(s->rules, s->path) && !find(s, FIND_FILE)
-               ? LEFTOUT_IGNORED
-               : cause;
+    struct entry_search s = {.rules = rules, .top = top, .path = path};
+    const enum leftout_cause if_empty = rules_ask_empty(rules, path);
+
+    return if_empty != LEFTOUT_NONE && !find(&s, FIND_FILE) ? if_empty : cause;
 }
 
 enum leftout_cause watch_filter_judge(const struct watch_filter *f,
                                       const struct hash_reuse *base,
-                                      const struct exclusion *rules,
-                                      const char *top, const char *path,
+                                      struct rules *rules, const char *top,
+                                      const char *path,
                                       const struct storage_stamp *stamp)
 {
     struct entry_search s = {f, base, rules, top, .path = path};
-    const char *slash = strrchr(path, '/');
 
-    if (f->is_private(slash != NULL ? slash + 1 : path) &&
-        !hash_reuse_has(base, path) && !hash_reuse_has_moved(base, top, path)) {
-        return hold(&s, LEFTOUT_TEMPORARY);
-    }
     if (stamp == NULL && is_arriving(&s)) {
-        return hold(&s, LEFTOUT_ARRIVING);
+        return LEFTOUT_ARRIVING;
     }
     return map_get_text(f->recent, path) != NULL ||
                    (stamp != NULL &&

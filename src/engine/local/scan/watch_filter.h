@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* watch_filter: decides what the automatic scan of a watched folder holds back:
- * new hidden names, files that have changed recently, and new directories that
+ * files that have changed recently, and new directories that
  * are still being filled, since their .p2pignore may arrive last. */
 #ifndef P2P_ENGINE_WATCH_FILTER_H
 #define P2P_ENGINE_WATCH_FILTER_H
@@ -9,22 +9,20 @@
 
 #include "msgq/leftout.h"
 
-struct exclusion;
 struct hash_reuse;
 struct map;
+struct rules;
 struct storage_stamp;
 
-/* `recent`, `urgent` and `is_private` are as in struct share_setup. A file
+/* `recent` and `urgent` are as in struct share_setup. A file
  * counts as recently changed for `quiet_ms`. */
 struct watch_filter {
     struct map *recent, *urgent;
     struct map *restless; /* set of the directories above `recent` */
-    bool (*is_private)(const char *name);
     int quiet_ms;
 };
 
-/* Copy the two sets into `f`. The caller then sets `is_private` and
- * `quiet_ms`. */
+/* Copy the two sets into `f`. The caller then sets `quiet_ms`. */
 void watch_filter_open(struct watch_filter *f, const struct map *recent,
                        const struct map *urgent);
 void watch_filter_close(struct watch_filter *f);
@@ -34,8 +32,14 @@ void watch_filter_close(struct watch_filter *f);
  * file, as for `filter` in struct tree_setup. Blocks. */
 enum leftout_cause watch_filter_judge(const struct watch_filter *f,
                                       const struct hash_reuse *base,
-                                      const struct exclusion *rules,
-                                      const char *top, const char *path,
+                                      struct rules *rules, const char *top,
+                                      const char *path,
                                       const struct storage_stamp *stamp);
+
+/* Returns `cause`, for which `path` is held back, unless it is a directory that
+ * would not be published anyway and so must not be reported as waiting. */
+enum leftout_cause watch_filter_explain(struct rules *rules, const char *top,
+                                        const char *path,
+                                        enum leftout_cause cause);
 
 #endif /* P2P_ENGINE_WATCH_FILTER_H */

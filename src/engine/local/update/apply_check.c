@@ -11,11 +11,10 @@
 #include <string.h>
 
 #include "engine/local/disk/beneath.h"
-#include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/xattr_tag.h"
 #include "engine/local/disk/treewalk.h"
 #include "engine/local/index/kept.h"
-#include "engine/local/scan/lastignore.h"
+#include "engine/local/rules/rules.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/disk/layout.h"
@@ -25,6 +24,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "wire/ignore.h"
 #include "wire/manifest.h"
 
 size_t apply_next_node(const struct planner *p, size_t i)
@@ -176,17 +176,18 @@ int apply_check_top(struct planner *p)
                          r->directory, r->file_name);
 }
 
-/* Whether `x` excludes `f`, which counts as a directory if it is one in the
+/* Whether patterns exclude `w`, which counts as a directory if it is one in the
  * manifest or on disk. */
-static bool is_ignored(const struct planner *p, const struct exclusion *x,
-                       const struct planfile *f)
+static bool is_ignored(const struct planner *p, struct rules *rules,
+                       const struct node *w, const char *inside)
 {
     struct stat status;
-    const bool is_directory = beneath_stat(p->home.fd, f->path, &status) == 0 &&
-                              S_ISDIR(status.st_mode);
+    const bool is_directory =
+        beneath_stat(p->home.fd, w->f.path, &status) == 0 &&
+        S_ISDIR(status.st_mode);
 
-    return exclusion_is_ignored(x, f->path + strlen(p->t->new->file_name) + 1,
-                                f->is_directory || is_directory);
+    return rules_ask_private(rules, inside, w->f.is_directory || is_directory,
+                             w->old != NULL) != LEFTOUT_NONE;
 }
 
 static bool differs(struct planner *p, const struct node *n)
@@ -199,23 +200,34 @@ static bool differs(struct planner *p, const struct node *n)
 
 static bool has_ignore_file(const struct item_record *r)
 {
-    return choice_find(r->manifest, EXCLUSION_FILE, strlen(EXCLUSION_FILE),
+    return choice_find(r->manifest, IGNORE_FILE, strlen(IGNORE_FILE),
                        &(size_t){0}) > 0;
 }
 
-static bool conflicts_with_nested(struct planner *p,
-                                  struct ignore_files *nested,
-                                  const struct node *w, const char *inside)
+/* Whether `w` is a .p2pignore that was edited on both computers. */
+static bool replaces_patterns(struct planner *p, const struct node *w,
+                              const char *inside)
 {
-    struct stat status = {0};
-    const bool exists = beneath_stat(p->home.fd, w->f.path, &status) == 0;
-    const enum nested_verdict verdict = ignore_files_match(
-        nested, inside, w->f.is_directory || S_ISDIR(status.st_mode));
+    struct stat status;
 
-    return verdict == NESTED_EXCLUDED ||
-           (verdict == NESTED_UNLESS_PUBLISHED && w->old == NULL) ||
-           (exists && ignore_files_is_nested(inside) && differs(p, w) &&
-            differs(p, w->old));
+    return (strcmp(inside, IGNORE_FILE) == 0 || rules_is_nested_file(inside)) &&
+           beneath_stat(p->home.fd, w->f.path, &status) == 0 && differs(p, w) &&
+           differs(p, w->old);
+}
+
+static int refuse_conflict(struct planner *p, const struct rules *rules,
+                           const char *top, const char *inside)
+{
+    const enum lastignore_state state = rules_patterns_state(rules);
+
+    return err_set(
+        p->e, P2P_EINVAL,
+        state == LASTIGNORE_PENDING || state == LASTIGNORE_LOST
+            ? _("%s of the new version conflicts with the last "
+                "patterns of %s; an empty .p2pignore there ends them")
+            : _("%s of the new version conflicts with a .p2pignore "
+                "in %s; make that file the same on both computers"),
+        inside, top);
 }
 
 /* There are two kinds of conflict. If a new file is ignored here, the next scan
@@ -224,20 +236,20 @@ static bool conflicts_with_nested(struct planner *p,
 int apply_check_ignored(struct planner *p)
 {
     const struct item_record *r = p->t->new;
-    char *top = mem_join(r->directory, r->file_name);
-    struct exclusion x = {0};
-    int rv = 0;
+    struct rules *rules;
+    char *top;
+    int rv;
 
-    if (p->t->old->manifest->is_directory && r->manifest->is_directory) {
-        rv = exclusion_open(&x, top, true, p->e);
-        /* The remembered patterns end if the new version brings a
-         * .p2pignore. */
-        if (!has_ignore_file(r)) {
-            (void)lastignore_apply(p->t->db, top, LASTIGNORE_LOOK, &x);
-        }
+    if (!p->t->old->manifest->is_directory || !r->manifest->is_directory) {
+        return 0;
     }
-    for (size_t i = 0; x.nested != NULL && rv == 0 && i < p->wanted_count;
-         i++) {
+    top = mem_join(r->directory, r->file_name);
+    /* The remembered patterns end if the new version brings a .p2pignore. */
+    rules = rules_load(
+        top, &(struct rules_setup){.db = p->t->db,
+                                   .forgets_patterns = has_ignore_file(r)});
+    rv = rules_check(rules, p->e);
+    for (size_t i = 0; rv == 0 && i < p->wanted_count; i++) {
         const struct node *w = &p->wanted[i];
         const char *inside;
 
@@ -246,72 +258,57 @@ int apply_check_ignored(struct planner *p)
             continue;
         }
         inside = w->f.path + strlen(r->file_name) + 1;
-        if (is_ignored(p, &(struct exclusion){.patterns = x.patterns}, &w->f) ||
-            (x.text != NULL && strcmp(inside, EXCLUSION_FILE) == 0 &&
-             differs(p, w) && differs(p, w->old))) {
-            rv = err_set(
-                p->e, P2P_EINVAL,
-                x.text != NULL
-                    ? _("%s of the new version conflicts with %s/.p2pignore; "
-                        "make that file the same on both computers")
-                    : _("%s of the new version conflicts with the last "
-                        "patterns of %s; an empty .p2pignore there ends them"),
-                inside, top);
-        } else if (conflicts_with_nested(p, x.nested, w, inside)) {
-            rv = err_set(
-                p->e, P2P_EINVAL,
-                _("%s of the new version conflicts with a .p2pignore in a "
-                  "subfolder of %s; make that file the same on both computers"),
-                inside, top);
+        if (is_ignored(p, rules, w, inside) ||
+            replaces_patterns(p, w, inside)) {
+            rv = refuse_conflict(p, rules, top, inside);
         }
     }
-    exclusion_close(&x);
+    rules_free(rules);
     free(top);
     return rv;
 }
 
-static bool has_ignored_file(const struct manifest *m,
-                             const struct exclusion *x)
+static bool has_ignored_file(const struct planner *p, const char *top)
 {
+    const struct manifest *m = p->t->new->manifest;
+    struct rules *rules =
+        rules_load(top, &(struct rules_setup){.db = p->t->db});
     bool has = false;
 
     for (size_t i = 0; !has && i < m->file_count; i++) {
-        has = exclusion_is_ignored(x, m->files[i].true_path, false);
+        has = rules_ask_private(rules, m->files[i].true_path, false, true) ==
+              LEFTOUT_IGNORED;
     }
+    rules_free(rules);
     return has;
 }
 
 void apply_keep_patterns(const struct planner *p)
 {
     const struct item_record *r = p->t->new;
-    struct exclusion x;
-    char *top;
+    char *top, *text;
 
     if ((r->mode != ITEM_FETCH && r->mode != ITEM_FOLLOW) ||
         !r->manifest->is_directory || has_ignore_file(r)) {
         return;
     }
     top = mem_join(r->directory, r->file_name);
-    if (exclusion_open(&x, top, true, NULL) == 0 && x.text != NULL &&
-        has_ignore_file(p->t->old)) {
-        lastignore_put(p->t->db, top, x.text, NULL);
+    text = rules_read_patterns(top);
+    if (text != NULL && has_ignore_file(p->t->old)) {
+        rules_remember_patterns(p->t->db, top, text, NULL);
         if (r->is_original) {
-            lastignore_set_place(p->t->db, r->group, r->manifest->true_name,
-                                 top);
+            rules_set_place(p->t->db, r->group, r->manifest->true_name, top);
         }
     }
     /* If the new version has a file that the remembered patterns exclude, the
      * author has dropped them. Drop them here too, so that the download is
      * complete when it is shared again. */
     if (!r->is_original &&
-        lastignore_get_state(p->t->db, top) == LASTIGNORE_LOST) {
-        (void)lastignore_apply(p->t->db, top, LASTIGNORE_LOOK, &x);
-        if (has_ignored_file(r->manifest,
-                             &(struct exclusion){.patterns = x.patterns})) {
-            lastignore_put(p->t->db, top, "", NULL);
-        }
+        rules_get_patterns_state(p->t->db, top) == LASTIGNORE_LOST &&
+        has_ignored_file(p, top)) {
+        rules_remember_patterns(p->t->db, top, "", NULL);
     }
-    exclusion_close(&x);
+    free(text);
     free(top);
 }
 
@@ -319,16 +316,16 @@ void apply_keep_patterns(const struct planner *p)
  * ends with 1 at the first. */
 struct private_search {
     struct treewalk walk;
-    struct exclusion rules;
+    struct rules *rules;
     const struct manifest *published;
     const char *directory; /* its path in that manifest */
 };
 
-static enum leftout_cause skip_litter(void *arg, const struct treewalk_entry *x,
-                                      enum leftout_cause rule)
+static enum leftout_cause skip_litter(void *arg, const struct treewalk_entry *x)
 {
     (void)arg;
-    return x->parent->depth > MANIFEST_DEPTH_MAX ? LEFTOUT_IGNORED : rule;
+    return x->parent->depth > MANIFEST_DEPTH_MAX ? LEFTOUT_IGNORED
+                                                 : rules_ask_plain(x);
 }
 
 static int search_directory(void *search, struct treewalk_dir *d)
@@ -341,7 +338,7 @@ static int is_private(void *search, const struct treewalk_entry *x)
     const struct private_search *s = search;
     char *path = mem_join(s->directory, x->path);
     const bool is =
-        exclusion_is_ignored(&s->rules, x->path, false) &&
+        rules_ask_private(s->rules, x->path, false, false) == LEFTOUT_IGNORED &&
         choice_find(s->published, path, strlen(path), &(size_t){0}) == 0;
 
     free(path);
@@ -366,9 +363,9 @@ static bool excludes_private_file(const struct planner *p, const char *file)
                                .directory = strchr(directory, '/') + 1};
     bool excludes;
 
-    (void)exclusion_open(&s.rules, top, true, NULL);
+    s.rules = rules_load(top, &(struct rules_setup){0});
     excludes = fd >= 0 && treewalk_run(&s.walk, fd) != 0;
-    exclusion_close(&s.rules);
+    rules_free(s.rules);
     free(top);
     free(directory);
     return excludes;
@@ -383,7 +380,7 @@ void apply_keep_nested_patterns(struct planner *p)
         const char *inside = strchr(h->f.path, '/');
 
         if (h->fate == FATE_OPEN && inside != NULL &&
-            ignore_files_is_nested(inside + 1) && !apply_is_revert(p)) {
+            rules_is_nested_file(inside + 1) && !apply_is_revert(p)) {
             (void)map_put_text(leaving, h->f.path, h);
         }
     }

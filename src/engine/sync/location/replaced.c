@@ -18,6 +18,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/rules/rules.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/leaves.h"
@@ -76,11 +77,11 @@ bool replaced_has(const struct index_row *row)
 
 /* ---- On a worker --------------------------------------------------------- */
 
-static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
-                                enum leftout_cause rule)
+static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
 {
     (void)arg;
-    return x->parent->depth > MANIFEST_DEPTH_MAX ? LEFTOUT_REFUSED : rule;
+    return x->parent->depth > MANIFEST_DEPTH_MAX ? LEFTOUT_REFUSED
+                                                 : rules_ask_plain(x);
 }
 
 static void add_content(struct replaced *r, const struct manifest_file *f)

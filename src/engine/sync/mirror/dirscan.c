@@ -19,10 +19,9 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/disk/treewalk.h"
-#include "engine/local/index/kept.h"
 #include "engine/local/scan/tree.h"
-#include "engine/local/store/provenance.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/map.h"
@@ -38,7 +37,8 @@ struct dir_walk {
     struct treewalk walk;
     struct dirscan *d;
     const struct dirscan_request *request;
-    struct kept_scan kept_files;
+    struct rules *rules;
+    struct err *err;
     size_t top_length;
 };
 
@@ -132,13 +132,7 @@ static int on_directory(void *arg, struct treewalk_dir *dir)
             watch_directory(w->d, w->request->notify, dir->fd, dir->path);
         }
     }
-    if (w->request->nested != NULL && dir->depth > 1) { /* read its patterns */
-        char *name = mem_join(dir->path, EXCLUSION_FILE);
-
-        (void)ignore_files_match(w->walk.exclusion.nested, name, false);
-        free(name);
-    }
-    if (kept_scan_enter(&w->kept_files, dir->fd, dir->path, w->walk.err) < 0) {
+    if (rules_enter(w->rules, dir->fd, dir->path, w->err) < 0) {
         return P2P_EIO;
     }
     return w->request->is_flat ? 0 : treewalk_read(&w->walk, dir);
@@ -162,19 +156,14 @@ static int on_left_out(void *arg, const char *path, enum leftout_cause cause)
     return 0;
 }
 
-static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
-                                enum leftout_cause rule)
+static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
 {
     const struct dir_walk *w = arg;
     const mode_t mode = x->status.st_mode;
+    const enum leftout_cause cause = rules_ask(w->rules, x);
 
-    if (exclusion_is_temporary(x->name) && !w->request->only_directories) {
-        return LEFTOUT_TEMPORARY;
-    }
-    if (rule != LEFTOUT_NONE &&
-        (rule != LEFTOUT_LITTER || w->request->kept == NULL ||
-         map_get_text(w->request->kept, x->path) == NULL)) {
-        return rule;
+    if (cause != LEFTOUT_NONE) {
+        return cause;
     }
     /* An item's name has "--" for '/', and its place is an absolute path. */
     if (strlen(x->path) + x->parent->depth - 1 > MANIFEST_PATH_MAX ||
@@ -187,11 +176,6 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
     }
     if (!S_ISREG(mode)) {
         return S_ISLNK(mode) ? LEFTOUT_LINK : LEFTOUT_SPECIAL;
-    }
-    if (provenance_find_owner(kept_scan_find(&w->kept_files, x->path),
-                              x->parent->fd, x->name,
-                              HASH_TOUCHED) != OWNER_USER) {
-        return LEFTOUT_KEPT;
     }
     /* As an item, a journal would outlive its state of the database. */
     return x->name[sidecar_stem(x->name)] != '\0' &&
@@ -206,6 +190,7 @@ static bool is_published(void *arg, const char *path)
     const struct dirscan_request *r = ((struct dir_walk *)arg)->request;
 
     return r->only_directories ||
+           (r->kept != NULL && map_get_text(r->kept, path) != NULL) ||
            (r->published != NULL && map_get_text(r->published, path) != NULL);
 }
 
@@ -272,20 +257,44 @@ bool dirscan_same_rights(const struct dirscan_rights *a,
     return a->mode == b->mode && a->user == b->user && a->group == b->group;
 }
 
-static enum lastignore_state
-apply_last_patterns(const struct dirscan_request *r, struct exclusion *x)
+/* A served directory that has no .p2pignore may be a copy of one that had. */
+static void inherit_patterns(const struct dirscan_request *r)
 {
-    enum lastignore_state state;
-
-    if (x->text == NULL && r->is_new) {
-        (void)lastignore_inherit_from_source(r->ignore_db, r->top);
-    } else if (x->text == NULL) {
-        (void)lastignore_inherit(r->ignore_db, LASTIGNORE_SERVED, r->top,
-                                 r->top);
+    if (fd_exists_in(r->top, EXCLUSION_FILE)) {
+        return;
     }
-    state = lastignore_apply(r->ignore_db, r->top, r->ignore_mode, x);
-    lastignore_set_place(r->ignore_db, LASTIGNORE_SERVED, r->top, r->top);
-    return state;
+    if (r->is_new) {
+        (void)rules_inherit_from_source(r->ignore_db, r->top);
+    } else {
+        (void)rules_inherit(r->ignore_db, RULES_SERVED, r->top, r->top);
+    }
+}
+
+static int load_rules(struct dir_walk *w)
+{
+    const struct dirscan_request *r = w->request;
+    const bool is_served = !r->only_directories;
+
+    if (r->ignore_db != NULL) {
+        inherit_patterns(r);
+    }
+    w->rules = rules_load(
+        r->top,
+        &(struct rules_setup){.db = is_served ? r->ignore_db : r->nested_db,
+                              .mode = r->ignore_mode,
+                              .forgets_patterns = !is_served,
+                              /* A change of .p2pignore causes a whole scan. */
+                              .is_automatic = is_served && r->paths == NULL,
+                              .keeps_litter = r->keeps_litter,
+                              .keeps_kept = r->keeps_litter || !is_served,
+                              .hidden = is_served ? HIDDEN_NONE : HIDDEN_ALL,
+                              .is_published = is_published,
+                              .arg = w});
+    if (r->ignore_db != NULL) {
+        w->d->ignore = rules_patterns_state(w->rules);
+        rules_set_place(r->ignore_db, RULES_SERVED, r->top, r->top);
+    }
+    return rules_check(w->rules, w->err);
 }
 
 int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
@@ -296,8 +305,6 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
         .walk = {.cancel = r->cancel,
                  .paths = r->paths,
                  .passes_over = r->only_directories ? is_file : NULL,
-                 .is_published = is_published,
-                 .err = r->only_directories ? NULL : e,
                  .judge = judge,
                  .on_left_out = on_left_out,
                  .on_file = add_file,
@@ -305,7 +312,7 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
                  .arg = &w},
         .d = out,
         .request = r,
-        .kept_files = {.db = r->keeps_litter ? NULL : r->ignore_db, .top = top},
+        .err = e,
         .top_length = strlen(top)};
     int fd = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     struct stat status = {0};
@@ -321,28 +328,21 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
     out->device = status.st_dev;
     out->inode = status.st_ino;
     rv = exclusion_check_place(top, e);
-    rv = rv == 0 ? exclusion_open(&w.walk.exclusion, top, r->keeps_litter, e)
-                 : rv;
-    /* A change of .p2pignore causes a whole scan, so others need not check. */
-    if (rv == 0 && !r->only_directories && r->paths == NULL) {
-        rv = exclusion_check_damage(&w.walk.exclusion, top, e);
-    }
+    rv = rv == 0 ? load_rules(&w) : rv;
     if (rv < 0) {
-        exclusion_close(&w.walk.exclusion);
+        rules_free(w.rules);
         close(fd);
         return rv;
     }
-    if (r->ignore_db != NULL) {
-        out->ignore = apply_last_patterns(r, &w.walk.exclusion);
-    }
-    if (r->nested != NULL) {
-        ignore_files_set_recall(w.walk.exclusion.nested, lastnested_recall,
-                                r->nested);
-    }
     rv = treewalk_run(&w.walk, fd);
-    kept_scan_close(&w.kept_files);
-    out->left_out.warning = ignore_files_warning(w.walk.exclusion.nested);
-    exclusion_close(&w.walk.exclusion);
+    if (rv == 0 && !r->only_directories) {
+        rv = rules_check(w.rules, e);
+    }
+    if (r->nested_db != NULL) {
+        rules_store(w.rules, r->group, r->name, false);
+    }
+    rules_report(w.rules, &out->left_out);
+    rules_free(w.rules);
     if (rv < 0 && rv != P2P_ECANCELED) {
         return rv;
     }

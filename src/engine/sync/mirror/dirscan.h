@@ -3,7 +3,7 @@
  * and watch its directories (inotify) for changes.
  *
  * Hidden files, temporary names, symbolic links, what is no regular file and
- * what exclusion.h names are left out. Nothing outside of the directory is
+ * what rules.h names are left out. Nothing outside of the directory is
  * reached.
  */
 #ifndef P2P_ENGINE_DIRSCAN_H
@@ -14,8 +14,7 @@
 #include <stddef.h>
 
 #include "engine/local/disk/exclusion.h"
-#include "engine/local/scan/lastignore.h"
-#include "engine/local/scan/lastnested.h"
+#include "engine/local/rules/rules.h"
 #include "engine/local/store/storage_stamp.h"
 #include "msgq/leftout.h"
 
@@ -53,13 +52,15 @@ struct dirscan_mount {
 struct dirscan_request {
     const char *top;             /* absolute */
     uint64_t profile_mount;      /* for mounts_identity() */
-    struct profiledb *ignore_db; /* these two for lastignore_apply() */
+    struct profiledb *ignore_db; /* these two as in struct rules_setup */
     enum lastignore_mode ignore_mode;
     bool is_new; /* it may be a copy of a directory with patterns */
-    struct lastnested *nested; /* or NULL */
+    /* If set, the nested patterns are stored for this watched item. */
+    struct profiledb *nested_db;
+    const char *group, *name;
     bool keeps_litter;
     struct map *kept; /* a set: litter that is kept all the same; or NULL */
-    struct map *published; /* a set, for struct treewalk; or NULL */
+    struct map *published; /* a set of paths; or NULL */
     bool only_directories; /* hidden ones too */
     bool is_flat;          /* only the top itself */
     /* A descriptor of dirwatch.c, or -1. Each directory is watched before it is

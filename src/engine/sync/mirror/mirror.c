@@ -230,7 +230,7 @@ static struct map *list_published(void *arg, bool is_whole_scan)
 {
     struct mirror *s = arg;
     const bool is_needed =
-        ignore_files_is_nested_on() &&
+        rules_is_nested_on() &&
         (is_whole_scan || s->answer.left_out.warning != NULL);
     struct map *paths = map_new();
     const struct index_row *row;

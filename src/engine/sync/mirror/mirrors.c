@@ -14,6 +14,7 @@
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/rules/rules.h"
 #include "engine/sync/mirror/mirror.h"
 #include "engine/sync/mirror/mirrorlist.h"
 #include "engine/sync/mirror/mirrorplan.h"
@@ -321,8 +322,8 @@ void mirrors_setting(struct mirrors *v, const struct command *command)
 {
     if (text_equal(command->name, "share.nested-ignore") &&
         command->text != NULL) {
-        ignore_files_set_nested(v->core->state_dir,
-                                spelling_switch(command->text) == 1);
+        rules_set_nested(v->core->state_dir,
+                         spelling_switch(command->text) == 1);
         treewatch_hub_scan(v->hub);
     }
 }

@@ -156,7 +156,7 @@ static void add_nested_ignore(struct rows *list, struct status_entry e,
         e.cause = "nested_ignore";
         e.key = key;
         /* A higher count makes a dismissed note appear again. */
-        e.count = ignore_files_is_nested_on();
+        e.count = rules_is_nested_on();
         e.message = mem_strdup(l->warning);
         status_add(list, e);
         free(key);
@@ -310,7 +310,7 @@ static void add_watch(const struct item_watch *w, struct rows *list)
     if (w->left_out.totals[LEFTOUT_IGNORED] > 0) {
         add_lost_patterns(
             list, e, w->path,
-            lastignore_get_state(profile_db(w->core->profile), w->path));
+            rules_get_patterns_state(profile_db(w->core->profile), w->path));
     }
     if (w->problem != NULL) {
         add_stall(w, row, e, list);
@@ -319,8 +319,7 @@ static void add_watch(const struct item_watch *w, struct rows *list)
     for (size_t i = 0; i < w->left_out.count; i++) {
         const struct leftout_entry *x = &w->left_out.entries[i];
 
-        if ((x->cause == LEFTOUT_TEMPORARY &&
-             ignore_files_is_nested(x->path)) ||
+        if ((x->cause == LEFTOUT_TEMPORARY && rules_is_nested_file(x->path)) ||
             (x->cause == LEFTOUT_ARRIVING && !is_overdue(w, x->path))) {
             continue;
         }

@@ -317,9 +317,12 @@ static void share(struct mirror *s, const struct dirscan_file *file,
                   const struct index_row *row)
 {
     const struct mirror_refusal *before = map_get_text(s->refused, file->path);
-    bool is_foreign = is_download(s, file);
+    const bool is_refused = before != NULL && is_as_refused(before, file);
+    const enum leftout_cause cause = rules_judge(&(struct rules_facts){
+        .is_unpublished = is_refused && before->is_unpublished,
+        .is_download = is_download(s, file)});
 
-    if (!is_foreign && (before == NULL || !is_as_refused(before, file))) {
+    if (cause == LEFTOUT_NONE && !is_refused) {
         free(map_remove_text(s->refused, file->path));
         mirror_work_add(s, file->path, file, row);
         s->is_count_stale |= s->plan.found->paths != NULL &&
@@ -329,7 +332,7 @@ static void share(struct mirror *s, const struct dirscan_file *file,
     mirror_work_release(s, file->path);
     if (s->plan.found->paths == NULL) {
         mirroranswer_refuse(&s->answer, file,
-                            is_foreign ? LEFTOUT_DOWNLOAD : before->cause);
+                            cause != LEFTOUT_NONE ? cause : before->cause);
     }
 }
 

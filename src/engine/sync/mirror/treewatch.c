@@ -51,8 +51,6 @@ struct treewatch_job {
     struct treewatch_hub *hub;
     struct dirscan_request request;
     char *top, *group, *name;
-    struct profiledb *nested_db;
-    struct lastnested nested;
     atomic_bool is_cancelled;
     bool is_done;
     int64_t began_ms;
@@ -459,7 +457,6 @@ static void scan_free(void *arg)
     map_free(n->request.published, NULL);
     map_free(n->closed, NULL);
     dirscan_close(&n->found);
-    lastnested_close(&n->nested);
     free(n->group);
     free(n->name);
     free(n->top);
@@ -533,14 +530,6 @@ static void scan_work(void *arg)
     if (dirscan_run(&n->request, &n->found, &n->err) == 0 &&
         map_count(n->closed) > 0) {
         keep_closed(n);
-    }
-    /* The stored patterns are loaded only after the scan, so that it does not
-     * apply those of a vanished .p2pignore, and watches those directories
-     * too. */
-    if (n->nested.seen != NULL) {
-        lastnested_load(&n->nested, n->nested_db, n->group, n->name);
-        lastnested_store(&n->nested, n->nested_db, n->group, n->name, n->top,
-                         false);
     }
 }
 
@@ -668,7 +657,6 @@ static void fill_request(struct treewatch *w, struct treewatch_job *n)
     n->top = mem_strdup(w->setup.top);
     n->group = mem_strdup(w->setup.group);
     n->name = mem_strdup(w->setup.name);
-    n->nested_db = w->setup.nested_db;
     n->closed = list_written(w);
     n->request = (struct dirscan_request){
         .top = n->top,
@@ -678,7 +666,9 @@ static void fill_request(struct treewatch *w, struct treewatch_job *n)
                            ? LASTIGNORE_DECIDE
                            : LASTIGNORE_WAIT,
         .is_new = w->setup.is_new,
-        .nested = n->nested_db != NULL ? &n->nested : NULL,
+        .nested_db = w->setup.nested_db,
+        .group = n->group,
+        .name = n->name,
         .keeps_litter = w->keeps_litter,
         .kept = w->kept != NULL ? copy_set(w->kept) : NULL,
         .notify = n->hub->notify >= 0

@@ -58,7 +58,7 @@ struct treewatch_setup {
     void (*on_change)(void *arg, const char *path);
     bool is_flat;
     /* If set, each scan stores the patterns of the nested .p2pignore files
-     * (scan/lastnested.h) under `group` and `name`. */
+     * (rules.h) under `group` and `name`. */
     struct profiledb *nested_db;
     const char *group, *name; /* borrowed */
     /* Returns a new set for `published` in struct dirscan_request, which the
@@ -95,7 +95,7 @@ void treewatch_scan(struct treewatch *w, const char *path, int64_t delay_ms);
  * start. */
 void treewatch_go_on(struct treewatch *w);
 
-/* Report whether .p2pignore looks deleted (scan/lastignore.h), after a scan
+/* Report whether .p2pignore looks deleted (rules.h), after a scan
  * that the caller made itself. The user may be deleting the whole tree, and the
  * ignored files must not be published meanwhile. So the deletion is confirmed,
  * and a full scan starts, only when nothing has been removed for

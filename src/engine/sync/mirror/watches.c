@@ -290,8 +290,8 @@ static void on_end(void *arg, int code, const char *text)
     w->order = 0;
     if (code == 0 && w->is_directory) {
         treewatch_note_pending(
-            w->tree, lastignore_get_state(profile_db(w->core->profile),
-                                          w->path) == LASTIGNORE_PENDING);
+            w->tree, rules_get_patterns_state(profile_db(w->core->profile),
+                                              w->path) == LASTIGNORE_PENDING);
     }
     if (code != 0 && is_behind(w)) {
         look_in(w, 0);
@@ -362,7 +362,7 @@ static void on_left_out(void *arg, const struct leftout *l)
             }
         }
         leftout_add(&w->left_out, x.path, x.cause);
-        if (is_news && !ignore_files_is_nested(x.path)) {
+        if (is_news && !rules_is_nested_file(x.path)) {
             mirrornews_tell_of_watch(w, &x);
         }
     }
@@ -452,7 +452,7 @@ static void publish(struct item_watch *w, const struct index_row *row)
         .urgent = watches_arrivals_get_urgent(w),
         .on_empty = on_empty,
         .rescan = w->rescan,
-        .is_private = exclusion_is_temporary,
+        .is_watch = true,
         .keeps_litter = w->keeps_litter,
         .accepts_deletion = is_confirmed,
         .refuses_changes = is_undone,

@@ -9,7 +9,6 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/disk/beneath.h"
-#include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/kept.h"
@@ -75,20 +74,6 @@ struct selector {
     struct map *kept;   /* the copy's kept files (kept.h) */
     struct tree tree;
 };
-
-static enum leftout_cause filter(void *arg, const struct exclusion *rules,
-                                 const char *path,
-                                 const struct storage_stamp *stamp)
-{
-    const char *slash = strrchr(path, '/');
-
-    (void)arg;
-    (void)rules;
-    (void)stamp;
-    return exclusion_is_temporary(slash != NULL ? slash + 1 : path)
-               ? LEFTOUT_TEMPORARY
-               : LEFTOUT_NONE;
-}
 
 static bool is_published(void *shared, const char *path)
 {
@@ -208,15 +193,15 @@ static int select_files(struct selector *x, struct err *e)
 {
     const struct item_record *r = x->copy->record;
     char *path = mem_join(r->directory, r->file_name);
-    const int rv =
-        tree_scan(&x->tree,
-                  &(struct tree_setup){.path = path,
+    const int rv = tree_scan(
+        &x->tree,
+        &(struct tree_setup){.path = path,
+                             .rules = {.hidden = HIDDEN_NONE,
                                        .downloads = x->scan->downloads,
-                                       .cancel = x->scan->cancel,
-                                       .filter = filter,
-                                       .keeps = is_published,
+                                       .is_published = is_published,
                                        .arg = x->shared},
-                  e);
+                             .cancel = x->scan->cancel},
+        e);
 
     free(path);
     if (rv < 0) {

@@ -434,7 +434,7 @@ static void hash_files(struct sharecmd *s, const char *root_pem)
         .recent = s->recent,
         .urgent = s->urgent,
         .rescan = s->rescan,
-        .is_private = s->is_private,
+        .is_watch = s->is_watch,
         .ops = &sharing_ops,
         .arg = s,
     };
@@ -612,7 +612,7 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     s->accepts_deletion = order->accepts_deletion;
     s->refuses_changes = order->refuses_changes;
     s->on_left_out = order->on_left_out;
-    s->is_private = order->is_private;
+    s->is_watch = order->is_watch;
     s->keeps_litter = order->keeps_litter;
     s->is_wanted = order->is_wanted;
     s->on_empty = order->on_empty;

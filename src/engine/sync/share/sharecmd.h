@@ -45,7 +45,7 @@ struct sharecmd_order {
     const struct listing *listing;
     /* Of a watch, as in struct share_setup; borrowed until on_end. */
     const struct map *recent, *urgent;
-    bool (*is_private)(const char *name);
+    bool is_watch;
     struct rescan *rescan; /* taken, unless the order is refused; or NULL */
     bool keeps_litter, accepts_decay;
     bool accepts_deletion; /* of .p2pignore, as a command does */

@@ -14,7 +14,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/scan/downloads.h"
+#include "engine/local/rules/rules.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -51,7 +51,7 @@ char *sharing_list_downloads(const struct core *c, const char *group)
     buf_init(&list, SIZE_MAX / 2);
     while ((row = index_next(c->index, group, &cursor)) != NULL) {
         if (sharing_is_download(row) && !row->is_shared) {
-            downloads_add(&list, row);
+            rules_list_download(&list, row);
         }
     }
     (void)buf_append(&list, "", 1);

@@ -116,7 +116,7 @@ struct sharecmd {
     struct rescan *rescan; /* likewise, until the scan takes it */
     bool accepts_decay, accepts_deletion, refuses_changes;
     void (*on_left_out)(void *arg, const struct leftout *l);
-    bool (*is_private)(const char *name);
+    bool is_watch;
     /* The listed version that conflicts with ours. A rebase makes it
      * `parent`. */
     struct listing in_the_way;
@@ -135,7 +135,7 @@ struct item_layout *sharing_layout(const struct sharecmd *s);
 bool sharing_is_download(const struct index_row *row);
 
 /* The paths of a group's downloads that the user has not shared, for
- * downloads_exclude(); free(). */
+ * struct rules_setup; free(). */
 char *sharing_list_downloads(const struct core *c, const char *group);
 
 /* Lock the shared path with copylock_share(). `holds_up` is the scope of the

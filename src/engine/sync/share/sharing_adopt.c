@@ -12,7 +12,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/hidden_names.h"
-#include "engine/local/scan/lastignore.h"
+#include "engine/local/rules/rules.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/plan.h"
@@ -158,7 +158,7 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
     }
     warn_of_secrets(s, t);
     if (r->left_out != NULL && strstr(r->left_out, "ignored\t") != NULL &&
-        lastignore_get_state(profile_db(s->core->profile), s->path) ==
+        rules_get_patterns_state(profile_db(s->core->profile), s->path) ==
             LASTIGNORE_LOST) {
         warn_of_lost_patterns(s);
     }
@@ -605,8 +605,8 @@ void sharing_adopt(struct sharecmd *s)
     sharing_reserve(s, COPYLOCK_FILES);
     sharing_save_alias(s);
     if (s->manifest->is_directory && s->only == NULL) {
-        lastignore_set_place(profile_db(s->core->profile), s->group,
-                             sharing_name(s), s->path);
+        rules_set_place(profile_db(s->core->profile), s->group, sharing_name(s),
+                        s->path);
     }
     if (later != NULL && transfer_row_listing(s->core, later, &s->listing)) {
         keep_item(s, later);

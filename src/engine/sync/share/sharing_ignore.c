@@ -114,10 +114,10 @@ static void exclude(struct guess *g, const char *path)
     }
 }
 
-static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
-                                enum leftout_cause rule)
+static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
 {
     struct guess *g = arg;
+    const enum leftout_cause rule = rules_ask_plain(x);
 
     if (rule == LEFTOUT_NONE && map_get_text(g->published, x->path) == NULL) {
         exclude(g, x->path);
@@ -184,7 +184,7 @@ static bool has_patterns(const struct manifest *m)
 {
     size_t i;
 
-    return choice_find(m, EXCLUSION_FILE, strlen(EXCLUSION_FILE), &i) == 1 &&
+    return choice_find(m, IGNORE_FILE, strlen(IGNORE_FILE), &i) == 1 &&
            m->files[i].size > 0;
 }
 
@@ -193,20 +193,21 @@ static bool has_patterns(const struct manifest *m)
 static bool has_nested_patterns(const char *top, const struct manifest *last,
                                 const char *left_out)
 {
-    struct ignore_files *nested = ignore_files_new(top);
+    struct rules *nested =
+        rules_load(top, &(struct rules_setup){.patterns = ""});
     struct leftout_entry entry;
     bool has = false;
 
     for (size_t i = 0; !has && i < last->file_count; i++) {
-        has = ignore_files_is_nested(last->files[i].true_path);
+        has = rules_is_nested_file(last->files[i].true_path);
     }
     while (!has && leftout_next(&left_out, &entry)) {
-        has = ignore_files_is_nested(entry.path) ||
-              ignore_files_match(nested, entry.path, true) >=
-                  NESTED_UNLESS_PUBLISHED;
+        has =
+            rules_is_nested_file(entry.path) ||
+            rules_ask_private(nested, entry.path, true, false) != LEFTOUT_NONE;
         free(entry.path);
     }
-    ignore_files_free(nested);
+    rules_free(nested);
     return has;
 }
 
@@ -219,12 +220,9 @@ static bool derive(const struct share_scan *scan, const struct manifest *last)
     const bool is_here = place != NULL && strcmp(place, top) == 0;
     bool is_whole = false, has;
     char *left_out = load_left_out(scan->db, base, &is_whole), *text = NULL;
-    struct exclusion old = {0};
 
-    if (place != NULL && !is_here &&
-        exclusion_open(&old, place, false, NULL) == 0 && old.text != NULL &&
-        ignore_is_text(old.text)) {
-        text = mem_strdup(old.text);
+    if (place != NULL && !is_here) {
+        text = rules_read_patterns(place);
     }
     if (text == NULL &&
         (has_patterns(last) ||
@@ -233,9 +231,8 @@ static bool derive(const struct share_scan *scan, const struct manifest *last)
     }
     has = text != NULL && *text != '\0';
     if (has) {
-        lastignore_put(scan->db, top, text, is_here ? base : NULL);
+        rules_remember_patterns(scan->db, top, text, is_here ? base : NULL);
     }
-    exclusion_close(&old);
     free(text);
     free(left_out);
     free(place);
@@ -277,26 +274,28 @@ bool sharing_ignore_recover(const struct share_scan *scan)
     const struct tree *t = scan->tree;
     const struct manifest *last =
         scan->base != NULL ? scan->base->manifest : scan->parent;
+    enum lastignore_state state;
 
     if (!t->is_directory) {
         return false;
     }
+    state = rules_patterns_state(t->rules);
     if (last == NULL) { /* a new item: an equal name proves nothing */
-        const bool is_copy = t->ignore == LASTIGNORE_NONE &&
-                             lastignore_inherit_from_source(scan->db, t->path);
+        const bool is_copy = state == LASTIGNORE_NONE &&
+                             rules_inherit_from_source(scan->db, t->path);
 
-        set_inherited(scan, is_copy || t->ignore == LASTIGNORE_LOST);
+        set_inherited(scan, is_copy || state == LASTIGNORE_LOST);
         return is_copy;
     }
     /* With a parent but no local base, the first scan mistook the folder for a
      * new item. */
-    if (t->ignore == LASTIGNORE_PRESENT || scan->base == NULL) {
+    if (state == LASTIGNORE_PRESENT || scan->base == NULL) {
         set_inherited(scan, false);
     }
-    if (t->ignore == LASTIGNORE_PRESENT) {
+    if (state == LASTIGNORE_PRESENT) {
         return false;
     }
-    return lastignore_inherit(scan->db, scan->group, scan->name, t->path) ||
-           (t->ignore == LASTIGNORE_NONE && last->is_directory &&
+    return rules_inherit(scan->db, scan->group, scan->name, t->path) ||
+           (state == LASTIGNORE_NONE && last->is_directory &&
             derive(scan, last));
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* sharing_ignore: recovers the last ignore patterns (scan/lastignore.h) of a
+/* sharing_ignore: recovers the last ignore patterns (rules.h) of a
  * folder that is shared without a .p2pignore, so that private files stay
  * private. If none are stored, as after an upgrade or on the author's other
  * computer, they are derived from the last version. The functions block, and

@@ -4,7 +4,7 @@
  * file. */
 #include "config.h"
 
-#include "engine/local/scan/lastignore.h"
+#include "engine/local/rules/lastignore.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -13,12 +13,14 @@
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/crc32c.h"
+#include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/treewalk.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
+#include "engine/local/rules/ignore_files.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/storage_stamp.h"
@@ -156,11 +158,11 @@ static void pack_file(struct buf *out, const char *path,
 
 /* Hidden files are not sampled: they stay behind when a folder is emptied with
  * "rm *", and so prove nothing. */
-static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
-                                enum leftout_cause rule)
+static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
 {
     (void)arg;
-    return exclusion_is_temporary(x->name) ? LEFTOUT_TEMPORARY : rule;
+    return exclusion_is_temporary(x->name) ? LEFTOUT_TEMPORARY
+                                           : rules_ask_plain(x);
 }
 
 static int on_file(void *arg, const struct treewalk_entry *x)
@@ -325,7 +327,7 @@ static enum lastignore_state judge_absence(const char *top,
 
 enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
                                        enum lastignore_mode mode,
-                                       struct exclusion *x)
+                                       const char *text, char **remembered)
 {
     enum lastignore_state state;
     uint8_t *value;
@@ -334,16 +336,16 @@ enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
     if (db == NULL) {
         return LASTIGNORE_NONE;
     }
-    if (x->text != NULL) {
+    if (text != NULL) {
         if (mode != LASTIGNORE_LOOK) {
-            store_anew(db, top, LASTIGNORE_PRESENT, x->text);
+            store_anew(db, top, LASTIGNORE_PRESENT, text);
         }
         return LASTIGNORE_PRESENT;
     }
     s = load(db, top, &value);
     state = judge_absence(top, s, mode);
     if (state == LASTIGNORE_PENDING || state == LASTIGNORE_LOST) {
-        x->patterns = ignore_parse(s.patterns);
+        *remembered = mem_strdup(s.patterns);
     }
     if (state == LASTIGNORE_LOST && mode != LASTIGNORE_LOOK) {
         store_anew(db, top, state, s.patterns);
@@ -357,8 +359,8 @@ enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
     return state;
 }
 
-enum lastignore_state lastignore_get_state(struct profiledb *db,
-                                           const char *top)
+enum lastignore_state rules_get_patterns_state(struct profiledb *db,
+                                               const char *top)
 {
     uint8_t *value;
     const enum lastignore_state state = load(db, top, &value).state;
@@ -390,8 +392,9 @@ static int64_t find_last_seen_ns(const struct item_record *r)
     return seen_ns;
 }
 
-void lastignore_put(struct profiledb *db, const char *top, const char *patterns,
-                    const struct item_record *files)
+void rules_remember_patterns(struct profiledb *db, const char *top,
+                             const char *patterns,
+                             const struct item_record *files)
 {
     const int64_t seen_ns = files != NULL ? find_last_seen_ns(files) : 0;
     struct buf sample;
@@ -438,10 +441,10 @@ static char *place_without_patterns(struct profiledb *db, const char *top)
     return place;
 }
 
-void lastignore_set_place(struct profiledb *db, const char *group,
-                          const char *name, const char *top)
+void rules_set_place(struct profiledb *db, const char *group, const char *name,
+                     const char *top)
 {
-    char *place = lastignore_get_state(db, top) != LASTIGNORE_NONE
+    char *place = rules_get_patterns_state(db, top) != LASTIGNORE_NONE
                       ? mem_strdup(top)
                       : place_without_patterns(db, top);
 
@@ -459,12 +462,11 @@ static bool copy_patterns(struct profiledb *db, const char *from,
     const struct stored_patterns s = load(db, from, &value);
 
     if (s.state != LASTIGNORE_NONE) {
-        struct exclusion x;
-        const bool is_sound = exclusion_open(&x, from, false, NULL) == 0 &&
-                              x.text != NULL && ignore_is_text(x.text);
+        char *text = rules_read_patterns(from);
 
-        lastignore_put(db, top, is_sound ? x.text : s.patterns, NULL);
-        exclusion_close(&x);
+        rules_remember_patterns(db, top, text != NULL ? text : s.patterns,
+                                NULL);
+        free(text);
     }
     free(value);
     return s.state != LASTIGNORE_NONE;
@@ -480,7 +482,7 @@ static bool inherit_released(struct profiledb *db, const char *place,
     char *released = load_place(db, RELEASED, top);
     char *unused = place_without_patterns(db, top);
     const bool has = released != NULL && !text_equal(place, unused) &&
-                     lastignore_get_state(db, top) == LASTIGNORE_NONE &&
+                     rules_get_patterns_state(db, top) == LASTIGNORE_NONE &&
                      copy_patterns(db, released, top);
 
     free(unused);
@@ -488,14 +490,14 @@ static bool inherit_released(struct profiledb *db, const char *place,
     return has;
 }
 
-bool lastignore_inherit(struct profiledb *db, const char *group,
-                        const char *name, const char *top)
+bool rules_inherit(struct profiledb *db, const char *group, const char *name,
+                   const char *top)
 {
     char *place = load_place(db, group, name);
     bool has = place != NULL && strcmp(place, top) != 0 &&
                copy_patterns(db, place, top);
 
-    if (!has && strcmp(group, LASTIGNORE_SERVED) != 0) {
+    if (!has && strcmp(group, RULES_SERVED) != 0) {
         has = inherit_released(db, place, top);
     }
     free(place);
@@ -563,12 +565,12 @@ static void on_candidate(void *arg, const struct profiledb_row *row)
     }
 }
 
-bool lastignore_inherit_from_source(struct profiledb *db, const char *top)
+bool rules_inherit_from_source(struct profiledb *db, const char *top)
 {
     struct closest_source s = {.top = top};
     bool has;
 
-    if (lastignore_get_state(db, top) == LASTIGNORE_NONE) {
+    if (rules_get_patterns_state(db, top) == LASTIGNORE_NONE) {
         (void)profiledb_each(db, PROFILEDB_META, PATTERNS_KEY,
                              strlen(PATTERNS_KEY), on_candidate, &s);
     }

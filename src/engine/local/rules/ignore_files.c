@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/local/disk/ignore_files.h"
+#include "engine/local/rules/ignore_files.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "engine/local/disk/beneath.h"
+#include "engine/local/rules/rules.h"
 #include "msgq/status.h"
 #include "util/commalist.h"
 #include "util/err.h"
@@ -94,6 +95,18 @@ int ignore_files_check_text(const char *top, const char *name, struct err *e)
     return 0;
 }
 
+char *rules_read_patterns(const char *directory)
+{
+    char *path = mem_join(directory, IGNORE_FILE), *text = NULL;
+
+    if (ignore_files_read(path, &text, NULL) < 0 ||
+        (text != NULL && !ignore_is_text(text))) {
+        mem_set_string(&text, NULL);
+    }
+    free(path);
+    return text;
+}
+
 /* Ransomware appends a suffix to the files that it encrypts. Editors also do so
  * for their swap and backup files, which must not count. */
 bool ignore_files_is_renamed(const char *name)
@@ -112,7 +125,7 @@ static double to_seconds(struct timespec t)
 /* The time is stored as a file's mtime, since it is compared with the times of
  * other files. If that file cannot be created, every nested .p2pignore counts
  * as older, so nothing published is withdrawn. */
-void ignore_files_set_nested(const char *state_dir, bool is_on)
+void rules_set_nested(const char *state_dir, bool is_on)
 {
     char *path = mem_join(state_dir, "nested-ignore-since");
     struct stat status;
@@ -129,12 +142,12 @@ void ignore_files_set_nested(const char *state_dir, bool is_on)
     free(path);
 }
 
-bool ignore_files_is_nested_on(void)
+bool rules_is_nested_on(void)
 {
     return on_since > 0;
 }
 
-bool ignore_files_is_nested(const char *path)
+bool rules_is_nested_file(const char *path)
 {
     const char *slash = strrchr(path, '/');
 

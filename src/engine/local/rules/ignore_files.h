@@ -36,14 +36,6 @@ int ignore_files_check_text(const char *top, const char *name, struct err *e);
 /* Whether `name` looks like a renamed .p2pignore, such as .p2pignore.locked. */
 bool ignore_files_is_renamed(const char *name);
 
-/* Set or get share.nested-ignore, for the whole process. The time at which it
- * was turned on is stored in `state_dir`. Any thread. */
-void ignore_files_set_nested(const char *state_dir, bool is_on);
-bool ignore_files_is_nested_on(void);
-
-/* Whether a relative path names a nested .p2pignore, and the setting is on. */
-bool ignore_files_is_nested(const char *path);
-
 /* Create the state for one scan of the directory `top`. Of the functions below,
  * ignore_files_free(), _match(), _check() and _warning() accept NULL for
  * `n`. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/local/scan/lastnested.h"
+#include "engine/local/rules/lastnested.h"
 
 #include <fcntl.h>
 #include <inttypes.h>

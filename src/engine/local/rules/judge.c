@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: MIT */
+/* judge: from the facts about an entry to its verdict; declared in rules.h. */
+#include "config.h"
+
+#include "engine/local/rules/rules.h"
+
+static enum leftout_cause judge_private(const struct rules_facts *f)
+{
+    if (f->is_unpublished) {
+        return LEFTOUT_REFUSED;
+    }
+    if (f->ignored == PRIVACY_FIRM || f->is_bare) {
+        return LEFTOUT_IGNORED;
+    }
+    if (f->ignored == PRIVACY_IF_NEW && !f->is_published) {
+        return LEFTOUT_IGNORED;
+    }
+    return LEFTOUT_NONE;
+}
+
+/* An entry that is not the user's work. */
+static enum leftout_cause judge_foreign(const struct rules_facts *f)
+{
+    if (f->is_staging) {
+        return LEFTOUT_DOWNLOAD;
+    }
+    if (f->is_published) {
+        return LEFTOUT_NONE;
+    }
+    if (f->is_download) {
+        return LEFTOUT_DOWNLOAD;
+    }
+    if (f->is_junk) {
+        return LEFTOUT_LITTER;
+    }
+    if (f->is_kept) {
+        return LEFTOUT_KEPT;
+    }
+    return f->is_hidden ? LEFTOUT_TEMPORARY : LEFTOUT_NONE;
+}
+
+static enum leftout_cause judge_rows(const struct rules_facts *f)
+{
+    enum leftout_cause cause;
+
+    if (f->is_scratch) {
+        return LEFTOUT_LITTER;
+    }
+    cause = judge_private(f);
+    return cause != LEFTOUT_NONE ? cause : judge_foreign(f);
+}
+
+enum leftout_cause rules_judge(const struct rules_facts *f)
+{
+    const enum leftout_cause cause =
+        f->is_required ? LEFTOUT_NONE : judge_rows(f);
+
+    /* Keys count as a failure, unless another rule leaves them out anyway. */
+    return cause == LEFTOUT_NONE && f->holds_keys ? LEFTOUT_KEYS : cause;
+}
+
+bool rules_keeps_content(enum leftout_cause cause)
+{
+    return cause != LEFTOUT_NONE && cause <= LEFTOUT_CHANGED;
+}

@@ -1,0 +1,194 @@
+/* SPDX-License-Identifier: MIT */
+/* rules: decides what a shared or served folder publishes. rules_load() reads a
+ * folder's rules, rules_ask() gathers the facts about one of its entries, and
+ * rules_judge() turns facts into a verdict. The verdict is the cause for which
+ * the entry is left out, or LEFTOUT_NONE if it is published.
+ *
+ * Paths are relative to the folder, whose own path is `top`. Functions block
+ * and are for worker threads, unless noted. */
+#ifndef P2P_ENGINE_RULES_H
+#define P2P_ENGINE_RULES_H
+
+#include <stdbool.h>
+
+#include "msgq/leftout.h"
+
+struct buf;
+struct err;
+struct index_row;
+struct item_record;
+struct map;
+struct profiledb;
+struct rules;
+struct treewalk_entry;
+
+/* ---- The judge: no I/O, any thread --------------------------------------- */
+
+/* How patterns apply to an entry. If several do, the highest value wins. */
+enum rules_privacy {
+    PRIVACY_NONE,
+    PRIVACY_IF_NEW, /* it is left out unless it is published already */
+    PRIVACY_FIRM,   /* it is left out, and withdrawn */
+};
+
+struct rules_facts {
+    bool is_published; /* the previous version has this path */
+    bool is_required;  /* the result must equal a manifest that has it */
+
+    /* Private. */
+    bool holds_keys; /* a profile, or a tracker's directory */
+    enum rules_privacy ignored;
+    /* A directory that only a wildcard '!' lets through, with nothing published
+     * below it. */
+    bool is_bare;
+    bool is_unpublished; /* a served file that somebody took off the list */
+
+    /* Not the user's work. The first two are p2ptui's own files. */
+    bool is_scratch, is_staging;
+    bool is_download, is_junk, is_kept;
+    bool is_hidden; /* a hidden or temporary name that nobody asked for */
+};
+
+enum leftout_cause rules_judge(const struct rules_facts *f);
+
+/* Whether the published content of an entry stays when it is left out for this
+ * cause. */
+bool rules_keeps_content(enum leftout_cause cause);
+
+/* ---- A folder's rules ---------------------------------------------------- */
+
+/* The state of a directory's .p2pignore. The values are stored, so add new ones
+ * only at the end. */
+enum lastignore_state {
+    LASTIGNORE_NONE,
+    LASTIGNORE_PRESENT,
+    LASTIGNORE_PENDING, /* looks deleted, but its patterns still apply */
+    LASTIGNORE_LOST,    /* its patterns apply until there is a new file */
+    LASTIGNORE_DELETED, /* never stored: its patterns have just ended */
+};
+
+enum lastignore_mode {
+    LASTIGNORE_LOOK,   /* like LASTIGNORE_DECIDE, but nothing is stored */
+    LASTIGNORE_WAIT,   /* a deletion stays pending */
+    LASTIGNORE_DECIDE, /* a deletion ends the patterns */
+};
+
+/* Which hidden and temporary names are published. */
+enum rules_hidden {
+    HIDDEN_ALL,
+    HIDDEN_KNOWN, /* those that are published already, as in a watch */
+    HIDDEN_NONE,  /* as in a served directory */
+};
+
+/* All pointers are borrowed until rules_free(), and may be NULL. */
+struct rules_setup {
+    struct profiledb *db; /* for kept files and remembered patterns */
+    enum lastignore_mode mode;
+    bool forgets_patterns; /* remembered patterns do not apply */
+    /* Remembered patterns end if the folder has none of its former files. */
+    bool may_be_reused;
+    /* The item whose vanished nested .p2pignore files still apply. */
+    const char *group, *watched_name;
+    const char *patterns; /* in place of the top's .p2pignore */
+    /* Nobody has asked for this scan, so a .p2pignore that looks encrypted by
+     * ransomware is an error. */
+    bool is_automatic;
+    bool keeps_litter, keeps_kept;
+    enum rules_hidden hidden;
+    const char *downloads; /* a list from rules_list_download() */
+    /* A single-file download that the user has edited counts as the user's. */
+    bool detects_edits;
+    const struct map *required; /* set of paths, for `is_required` */
+    bool (*is_published)(void *arg, const char *path);
+    /* Whether a hidden entry was published in a directory that has since been
+     * renamed. */
+    bool (*has_moved)(void *arg, const char *path);
+    void *arg;
+};
+
+/* Returns the rules of the directory `top`; never NULL. Call rules_check()
+ * before relying on them. */
+struct rules *rules_load(const char *top, const struct rules_setup *setup);
+void rules_free(struct rules *r); /* NULL is allowed */
+
+/* Returns 0, or the error of a .p2pignore that cannot be used. Nested files are
+ * read on demand, so check again before publishing. */
+int rules_check(const struct rules *r, struct err *e);
+
+/* A walk calls this for each directory that it opens, starting with "". Returns
+ * 0 or a negative error code. */
+int rules_enter(struct rules *r, int fd, const char *path, struct err *e);
+
+/* The verdict on an entry that a walk has reached. */
+enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x);
+/* The same in a directory without patterns, downloads or kept files. */
+enum leftout_cause rules_ask_plain(const struct treewalk_entry *x);
+/* The verdict on a directory in which nothing is published. */
+enum leftout_cause rules_ask_empty(struct rules *r, const char *directory);
+/* The verdict on a file that need not exist, and on the directories above
+ * it. */
+enum leftout_cause rules_ask_path(struct rules *r, const char *path);
+/* The verdict by privacy alone, on `path` and the directories above it. */
+enum leftout_cause rules_ask_private(struct rules *r, const char *path,
+                                     bool is_directory, bool is_published);
+
+/* Fill in the warnings of `out` after a walk. */
+void rules_report(const struct rules *r, struct leftout *out);
+
+/* Remember the nested patterns that a walk has met, for the item's watch. With
+ * `forgets`, the earlier ones end. */
+void rules_store(struct rules *r, const char *group, const char *name,
+                 bool forgets);
+
+/* Append a download to the list for struct rules_setup. The caller ends the
+ * list with an extra NUL. No I/O. */
+void rules_list_download(struct buf *list, const struct index_row *row);
+
+/* ---- .p2pignore files ---------------------------------------------------- */
+
+/* Returns the text of the .p2pignore in `directory`, or NULL if it is missing
+ * or cannot be used; free(). */
+char *rules_read_patterns(const char *directory);
+
+/* Whether the top has a .p2pignore, and else what applies in its place. */
+enum lastignore_state rules_patterns_state(const struct rules *r);
+
+/* Set or get share.nested-ignore, for the whole process. The time at which it
+ * was turned on is stored in `state_dir`. Any thread. */
+void rules_set_nested(const char *state_dir, bool is_on);
+bool rules_is_nested_on(void);
+
+/* Whether a path names a nested .p2pignore, and the setting is on. */
+bool rules_is_nested_file(const char *path);
+
+/* ---- Remembered patterns ------------------------------------------------- */
+
+/* Returns the stored state, without looking at the directory. Any thread. */
+enum lastignore_state rules_get_patterns_state(struct profiledb *db,
+                                               const char *top);
+
+/* Store patterns for `top` that did not come from a scan of it. `files` is the
+ * record of the copy at `top`, from which the sample is taken. If it is NULL,
+ * the patterns are stored as LASTIGNORE_LOST. */
+void rules_remember_patterns(struct profiledb *db, const char *top,
+                             const char *patterns,
+                             const struct item_record *files);
+
+/* For a served directory, pass this as `group` below, and `top` as `name`. */
+#define RULES_SERVED ""
+
+/* Record that the item with this true (unescaped) name lies at `top`, for
+ * rules_inherit(). Any thread. */
+void rules_set_place(struct profiledb *db, const char *group, const char *name,
+                     const char *top);
+
+/* If the item was last at another path, give `top` the patterns of that path.
+ * Returns whether `top` got any. */
+bool rules_inherit(struct profiledb *db, const char *group, const char *name,
+                   const char *top);
+
+/* If `top` has no stored patterns, give it those of a directory from which it
+ * was copied or moved, judging by the samples. Returns whether it got any. */
+bool rules_inherit_from_source(struct profiledb *db, const char *top);
+
+#endif /* P2P_ENGINE_RULES_H */
