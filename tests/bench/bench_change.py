@@ -1,17 +1,18 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""What one small change to a watched and followed folder costs, beside release 0.8.
+"""What one small change to a watched and followed folder costs, beside release 0.9.
 
-    bench_change.py [calls] [flat] [cpu] [offline]
+    bench_change.py [calls] [flat] [cpu] [ignore] [offline]
 
   calls    stat calls of each end for one new or deleted file among 5,000, also after a quiet minute
   flat     the same, with all files in one directory
-  cpu      CPU time of both ends for one new file among 100,000, after a quiet minute (best of 3)
+  cpu      CPU time for one new file among 100,000, after a quiet minute (best of 3)
+  ignore   the same, with a .p2pignore that hides a file in each directory
   offline  traffic for one new file among 10,000, with the tracker on and off
 
 Environment:
-  BENCH_SCALE   divides the numbers of files, for a quick look (1)
-  BENCH_OLD     a directory with the programs of 0.8, instead of building them
+  BENCH_SCALE   divides the numbers of files and the rest, for a quick look (1)
+  BENCH_OLD     a directory with the programs of 0.9, instead of building them
 """
 import itertools
 import os
@@ -27,25 +28,35 @@ from costlib import enter_own_network, loopback_bytes, traced, write_photos  # n
 
 SCALE = int(os.environ.get('BENCH_SCALE', 1))
 PATIENCE = 3600  # seconds
-REST = 60  # seconds
+REST = 60 / SCALE  # seconds
+PATTERNS = '*.xmp\ncache/\n/0/taxes/\n/*/notes-*.txt\n'
 Figures = dict[str, float]
 
 
 class Folder:
     """Anna watches it and Bob follows it. The first changes cost a whole scan, and are over."""
 
-    def __init__(self, lab: Lab, build: Optional[str], files: int, is_flat: bool) -> None:
+    def __init__(self, lab: Lab, build: Optional[str], files: int, is_flat: bool,
+                 ignores: bool) -> None:
         self.lab = lab
         self.anna = lab.member('anna', 'club', build=build)
         self.bob = lab.member('bob', 'club', self.anna, build=build)
         self.top, self.copy = lab.path('photos'), self.bob.home + '/photos'
         write_photos(self.top + '/0' * is_flat, files, files if is_flat else 100)
+        if ignores:
+            self.hide_notes()
         self.names = ('/0/new%d' % n for n in itertools.count())
         self.anna.do('upload_file %s club --watch' % self.top, PATIENCE)
         self.bob.do('download_file club photos', PATIENCE)
         self.bob.do('follow club photos --into ' + self.bob.home)
         for _ in range(2):
             self.add()
+
+    def hide_notes(self) -> None:
+        for directory in os.listdir(self.top):
+            make_file('%s/%s/notes-%s.txt' % (self.top, directory, directory), 100)
+        with open(self.top + '/.p2pignore', 'w') as f:
+            f.write(PATTERNS)
 
     def cpu(self) -> float:
         return rivals.cpu_of(self.anna.process) + rivals.cpu_of(self.bob.process)
@@ -84,12 +95,13 @@ def calls(folder: Folder) -> Figures:
 
 
 def cpu(folder: Folder) -> Figures:
-    def measure() -> float:
+    def measure() -> tuple[float, float]:
         time.sleep(REST)
-        before = folder.cpu()
+        watch, both = rivals.cpu_of(folder.anna.process), folder.cpu()
         folder.add()
-        return folder.cpu() - before
-    return {'CPU s of both ends': min(measure() for _ in range(3))}
+        return rivals.cpu_of(folder.anna.process) - watch, folder.cpu() - both
+    watch, both = zip(*(measure() for _ in range(3)))
+    return {'CPU s of the watch': min(watch), 'CPU s of both ends': min(both)}
 
 
 def offline(folder: Folder) -> Figures:
@@ -105,14 +117,14 @@ def offline(folder: Folder) -> Figures:
     return figures
 
 
-def compare(story: Callable[[Folder], Figures], files: int,
-            is_flat: bool = False) -> dict[str, Figures]:
+def compare(story: Callable[[Folder], Figures], files: int, is_flat: bool = False,
+            ignores: bool = False) -> dict[str, Figures]:
     old = os.environ.get('BENCH_OLD')
     table = {}
     for name, build in {'p2ptui': None,
-                        **({'0.8': old} if old else rivals.build_releases(['0.8']))}.items():
+                        **({'0.9': old} if old else rivals.build_releases(['0.9']))}.items():
         with Lab(build=build) as lab:
-            table[name] = story(Folder(lab, build, files // SCALE, is_flat))
+            table[name] = story(Folder(lab, build, files // SCALE, is_flat, ignores))
     print('%-52s' % '' + ''.join('%12s' % name for name in table))
     for what in table['p2ptui']:
         print('%-52s' % what + ''.join('%12.5g' % one[what] for one in table.values()), flush=True)
@@ -124,15 +136,15 @@ def main() -> None:
         return
     allow_inspection()
     stories = {'calls': (calls, 5000), 'flat': (calls, 5000, True), 'cpu': (cpu, 100000),
-               'offline': (offline, 10000)}
+               'ignore': (cpu, 100000, False, True), 'offline': (offline, 10000)}
     for name in sys.argv[1:] or stories:
         print('-- ' + name, flush=True)
         table = compare(*stories[name])
         for what, value in table['p2ptui'].items():
-            if name != 'cpu':
+            if name not in ('cpu', 'ignore'):
                 goals.at_most(what, value, 100 if name == 'offline' else 1000)
-            elif '0.8' in table:
-                goals.at_most(what + ", against 0.8's", value / table['0.8'][what], 0.5)
+            elif '0.9' in table:
+                goals.at_most(what + ", against 0.9's", value / table['0.9'][what], 1.1)
     goals.finish()
 
 
