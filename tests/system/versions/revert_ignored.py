@@ -81,7 +81,8 @@ def lost(lab: Lab, anna: Client, bob: Client) -> None:
             fill(album.top, {'last': 1})
             album.publish(False)
         album.patterns.write_bytes(CIPHERTEXTS.get(name, CIPHERTEXTS['short']))
-        if name == 'published':
+        if name == 'published':  # only UTF-8 can be
+            album.patterns.write_bytes(b'\x07q\x01Z')
             album.publish()
         elif name == 'deleted':
             album.patterns.unlink()
