@@ -6,6 +6,7 @@
 #include <iconv.h>
 #include <stdlib.h>
 #include <string.h>
+#include <utf8proc.h>
 #include <wchar.h>
 
 #include "util/mem.h"
@@ -187,40 +188,20 @@ bool text_is_blank(uint32_t character)
 
 size_t text_decode(const char *text, size_t length, uint32_t *character)
 {
-    static const uint32_t smallest[5] = {0, 0, 0x80, 0x800, 0x10000};
-    const uint8_t *bytes = (const uint8_t *)text;
-    uint32_t value = bytes[0];
-    size_t size;
+    const utf8proc_uint8_t *bytes = (const utf8proc_uint8_t *)text;
+    utf8proc_int32_t value;
+    utf8proc_ssize_t size;
 
-    if (value < 0x80) {
-        *character = value;
+    if (bytes[0] < 0x80) { /* the usual case saves a call */
+        *character = bytes[0];
         return 1;
     }
-    if (value >= 0xc2 && value <= 0xdf) {
-        size = 2;
-    } else if (value >= 0xe0 && value <= 0xef) {
-        size = 3;
-    } else if (value >= 0xf0 && value <= 0xf4) {
-        size = 4;
-    } else {
+    size = utf8proc_iterate(bytes, (utf8proc_ssize_t)length, &value);
+    if (size <= 0) {
         return 0;
     }
-    if (size > length) {
-        return 0;
-    }
-    value &= 0x7fu >> size;
-    for (size_t i = 1; i < size; i++) {
-        if ((bytes[i] & 0xc0) != 0x80) {
-            return 0;
-        }
-        value = value << 6 | (bytes[i] & 0x3fu);
-    }
-    if (value < smallest[size] || value > 0x10ffff ||
-        (value >= 0xd800 && value <= 0xdfff)) {
-        return 0;
-    }
-    *character = value;
-    return size;
+    *character = (uint32_t)value;
+    return (size_t)size;
 }
 
 size_t text_encode(uint32_t character, char out[4])
@@ -229,22 +210,8 @@ size_t text_encode(uint32_t character, char out[4])
         out[0] = (char)character;
         return 1;
     }
-    if (character < 0x800) {
-        out[0] = (char)(0xc0 | character >> 6);
-        out[1] = (char)(0x80 | (character & 0x3f));
-        return 2;
-    }
-    if (character < 0x10000) {
-        out[0] = (char)(0xe0 | character >> 12);
-        out[1] = (char)(0x80 | (character >> 6 & 0x3f));
-        out[2] = (char)(0x80 | (character & 0x3f));
-        return 3;
-    }
-    out[0] = (char)(0xf0 | character >> 18);
-    out[1] = (char)(0x80 | (character >> 12 & 0x3f));
-    out[2] = (char)(0x80 | (character >> 6 & 0x3f));
-    out[3] = (char)(0x80 | (character & 0x3f));
-    return 4;
+    return (size_t)utf8proc_encode_char((utf8proc_int32_t)character,
+                                        (utf8proc_uint8_t *)out);
 }
 
 bool text_equal(const char *a, const char *b)
