@@ -8,11 +8,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <time.h>
 
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/mem.h"
+#include "wire/httpdate.h"
 #include "wire/httpreq.h"
 
 /* Is `etag` in the list? RFC 9110 8.8.3.2: a weak comparison ignores "W/". */
@@ -70,50 +70,6 @@ static struct httpfield_range read_range(const char *text, uint64_t size)
     return (struct httpfield_range){206, first, last - first + 1};
 }
 
-/* In `form`, each of "ydhms" is a digit, and "bbb" the month. */
-static bool read_date_as(const char *text, const char *form, int64_t *out)
-{
-    static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
-    static const char letters[] = "ydhms";
-    struct tm t = {0};
-    int *const numbers[] = {&t.tm_year, &t.tm_mday, &t.tm_hour, &t.tm_min,
-                            &t.tm_sec};
-    size_t month = 0;
-
-    if (strlen(text) != strlen(form)) {
-        return false;
-    }
-    for (size_t i = 0; form[i] != '\0'; i++) {
-        const char *letter = strchr(letters, form[i]);
-
-        if (letter != NULL && text[i] >= '0' && text[i] <= '9') {
-            int *number = numbers[letter - letters];
-
-            *number = 10 * *number + (text[i] - '0');
-        } else if (letter != NULL || (form[i] != 'b' && form[i] != text[i])) {
-            return false;
-        }
-    }
-    text += strcspn(form, "b");
-    while (month < 12 && strncmp(text, months + 3 * month, 3) != 0) {
-        month++;
-    }
-    t.tm_mon = (int)month;
-    t.tm_year += t.tm_year < 70 ? 100 : t.tm_year < 100 ? 0 : -1900;
-    *out = timegm(&t);
-    return month < 12;
-}
-
-/* 5.6.7; the day of the week says nothing. */
-static bool read_date(const char *text, int64_t *out)
-{
-    text += strcspn(text, ", ");
-    return read_date_as(text, ", dd bbb yyyy hh:mm:ss GMT", out) ||
-           read_date_as(text, ", dd-bbb-yy hh:mm:ss GMT", out) ||
-           read_date_as(text, " bbb dd hh:mm:ss yyyy", out) ||
-           read_date_as(text, " bbb  d hh:mm:ss yyyy", out);
-}
-
 /* In the order of 13.2.2. A date in If-Range never matches: two versions of a
  * file may have the same, and their parts must not be joined. */
 struct httpfield_range httpfield_select(const struct httpreq *r,
@@ -126,13 +82,13 @@ struct httpfield_range httpfield_select(const struct httpreq *r,
 
     if (r->if_match[0] != '\0'
             ? !lists_etag(r->if_match, etag, false)
-            : has_date && read_date(r->if_unmodified_since, &date) &&
+            : has_date && httpdate_parse(r->if_unmodified_since, &date) &&
                   modified > date) {
         return (struct httpfield_range){.status = 412};
     }
     if (r->if_none_match[0] != '\0'
             ? lists_etag(r->if_none_match, etag, true)
-            : has_date && read_date(r->if_modified_since, &date) &&
+            : has_date && httpdate_parse(r->if_modified_since, &date) &&
                   modified <= date) {
         return (struct httpfield_range){.status = 304};
     }
@@ -196,10 +152,10 @@ int httpfield_add_file(struct buf *out, const struct httpfield_range *range,
                        const char *etag, uint64_t size, int64_t modified)
 {
     int64_t now = clock_wall();
-    char date[HTTPREQ_DATE_MAX];
+    char date[HTTPDATE_MAX];
     char line[96] = "";
 
-    httpreq_date(modified < 0 ? 0 : modified < now ? modified : now, date);
+    httpdate_format(modified < 0 ? 0 : modified < now ? modified : now, date);
     if (range->status == 206) {
         (void)snprintf(line, sizeof line,
                        "Content-Range: bytes %" PRIu64 "-%" PRIu64 "/%" PRIu64

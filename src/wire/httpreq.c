@@ -7,12 +7,12 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
-#include <time.h>
 
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/hex.h"
+#include "wire/httpdate.h"
 
 enum {
     BAD_REQUEST = -400,
@@ -484,30 +484,16 @@ static const char *reason_of(int status)
     return "Unknown";
 }
 
-void httpreq_date(int64_t seconds, char out[HTTPREQ_DATE_MAX])
-{
-    static const char days[] = "SunMonTueWedThuFriSat";
-    static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
-    time_t when = (time_t)seconds;
-    struct tm t = {0};
-
-    (void)gmtime_r(&when, &t);
-    (void)snprintf(out, HTTPREQ_DATE_MAX,
-                   "%.3s, %02d %.3s %04d %02d:%02d:%02d GMT",
-                   days + 3 * t.tm_wday, t.tm_mday, months + 3 * t.tm_mon,
-                   t.tm_year + 1900, t.tm_hour, t.tm_min, t.tm_sec);
-}
-
 int httpreq_head(struct buf *out, const struct httpreq *r, int status,
                  const char *type, uint64_t length, const char *fields)
 {
-    char date[HTTPREQ_DATE_MAX];
+    char date[HTTPDATE_MAX];
 
     type = status == 304 ? "" : type;
     if (buf_reserve(out, HEAD_MAX + strlen(type) + strlen(fields)) == NULL) {
         return P2P_ETOOBIG;
     }
-    httpreq_date(clock_wall(), date);
+    httpdate_format(clock_wall(), date);
     (void)buf_printf(out, "HTTP/1.1 %d %s\r\nDate: %s\r\n", status,
                      reason_of(status), date);
     if (status != 204 && status != 304) {
@@ -522,9 +508,9 @@ int httpreq_head(struct buf *out, const struct httpreq *r, int status,
 int httpreq_answer_error(struct buf *out, int status, const char *allow)
 {
     const char *reason = reason_of(status);
-    char date[HTTPREQ_DATE_MAX];
+    char date[HTTPDATE_MAX];
 
-    httpreq_date(clock_wall(), date);
+    httpdate_format(clock_wall(), date);
     if (buf_reserve(out, HEAD_MAX + (allow != NULL ? strlen(allow) : 0)) ==
         NULL) {
         return P2P_ETOOBIG;

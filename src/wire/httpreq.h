@@ -19,7 +19,6 @@ enum {
     HTTPREQ_FIELDS_MAX = 32,
     HTTPREQ_VALUE_MAX = 256,     /* bytes that are kept of a field */
     HTTPREQ_METADATA_MAX = 2048, /* and of Upload-Metadata */
-    HTTPREQ_DATE_MAX = 40,       /* "Sun, 06 Nov 1994 08:49:37 GMT" and a NUL */
 };
 
 struct httpreq {
@@ -64,9 +63,6 @@ int httpreq_parse_with_body(const char *data, size_t size, struct httpreq *out);
  * it is malformed or too long. */
 int httpreq_parameter(const char **query, const char *name, char *out,
                       size_t size);
-
-/* Seconds since 1970 as RFC 9110 5.6.7 wants them, whatever the locale is. */
-void httpreq_date(int64_t seconds, char out[HTTPREQ_DATE_MAX]);
 
 /* Append the head of an answer: Date, Content-Type and Content-Length (neither
  * with 204 or 304), `fields` (whole lines with CRLF, or ""), Connection. 0, or
