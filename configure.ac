@@ -141,7 +141,7 @@ P2P_NEED([JPEG], [libjpeg], [libjpeg-dev]) dnl libjpeg-turbo
 P2P_NEED([ARGON2], [libargon2], [libargon2-dev])
 P2P_NEED([UPNP], [miniupnpc >= 2.1], [libminiupnpc-dev])
 P2P_NEED([UTF8PROC], [libutf8proc >= 2.5], [libutf8proc-dev])
-LIBS="$UTF8PROC_LIBS $LIBS" dnl util uses it, and every program links util
+LIBS="$UTF8PROC_LIBS $OPENSSL_LIBS $LIBS" dnl util uses them, and every program links util
 AC_ARG_WITH([raft],
   [AS_HELP_STRING([--without-raft], [no clusters: p2p-tracker can only stand alone])],
   [], [with_raft=check])

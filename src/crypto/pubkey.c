@@ -104,7 +104,7 @@ void pubkey_sign(const struct key *k, const void *data, size_t size,
              1 &&
          EVP_DigestSign(ctx, signature, &length, data, size) == 1);
     EVP_MD_CTX_free(ctx);
-    out[base64_write(signature, length, out)] = '\0';
+    (void)base64_write(signature, length, out);
 }
 
 /* NULL for what is no point of the curve. */

@@ -3,8 +3,13 @@
 
 #include "util/hex.h"
 
+#include <limits.h>
+#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
+
+#include <openssl/evp.h>
 
 #include "util/err.h"
 #include "util/mem.h"
@@ -59,87 +64,44 @@ int hex_decode(const char *text, void *out, size_t size)
     return 0;
 }
 
-static const char base64_digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-                                    "abcdefghijklmnopqrstuvwxyz0123456789+/";
-
-static char *write_group(uint32_t group, char *to)
-{
-    to[0] = base64_digits[group >> 18];
-    to[1] = base64_digits[group >> 12 & 63];
-    to[2] = base64_digits[group >> 6 & 63];
-    to[3] = base64_digits[group & 63];
-    return to + 4;
-}
+/* OpenSSL counts in int, so data is encoded in parts of whole groups. */
+enum { BASE64_PART = 3 * 1024 };
 
 size_t base64_write(const void *data, size_t size, char *out)
 {
     const uint8_t *from = data;
-    char *to = out;
 
-    for (; size >= 3; size -= 3, from += 3) {
-        to = write_group(
-            (uint32_t)from[0] << 16 | (uint32_t)from[1] << 8 | from[2], to);
+    *out = '\0';
+    for (size_t at = 0; at < size; at += BASE64_PART) {
+        (void)EVP_EncodeBlock((uint8_t *)out + BASE64_LENGTH(at), from + at,
+                              (int)MIN(size - at, BASE64_PART));
     }
-    if (size > 0) {
-        to = write_group((uint32_t)from[0] << 16 |
-                             (size == 2 ? (uint32_t)from[1] << 8 : 0),
-                         to);
-        to[-1] = '=';
-        if (size == 1) {
-            to[-2] = '=';
-        }
-    }
-    return (size_t)(to - out);
+    return BASE64_LENGTH(size);
 }
 
 char *base64_encode(const void *data, size_t size)
 {
     char *text = mem_alloc(BASE64_LENGTH(size) + 1);
 
-    text[base64_write(data, size, text)] = '\0';
+    (void)base64_write(data, size, text);
     return text;
 }
 
-/* The value of a base64 digit, or -1. */
-static int base64_value(char c)
+/* OpenSSL accepts spare bits, and '=' in any place. Two texts must not mean the
+ * same bytes, so only the one that encoding gives is valid. */
+static bool encodes_to(const uint8_t *data, size_t size, const char *text)
 {
-    if (c >= 'A' && c <= 'Z') {
-        return c - 'A';
-    }
-    if (c >= 'a' && c <= 'z') {
-        return c - 'a' + 26;
-    }
-    if (c >= '0' && c <= '9') {
-        return c - '0' + 52;
-    }
-    if (c == '+') {
-        return 62;
-    }
-    return c == '/' ? 63 : -1;
-}
+    char again[BASE64_LENGTH(BASE64_PART) + 1];
+    bool is_same = true;
 
-/* Decode four characters of which the last `padding` are '='. */
-static int decode_group(const char *text, size_t padding, uint8_t out[3])
-{
-    uint32_t group = 0;
+    for (size_t at = 0; is_same && at < size; at += BASE64_PART) {
+        const size_t length =
+            base64_write(data + at, MIN(size - at, BASE64_PART), again);
 
-    for (size_t i = 0; i < 4; i++) {
-        int value = i < 4 - padding ? base64_value(text[i]) : 0;
-
-        if (value < 0) {
-            return P2P_EINVAL;
-        }
-        group = group << 6 | (uint32_t)value;
+        is_same = memcmp(again, text + BASE64_LENGTH(at), length) == 0;
     }
-    /* Bits that encode to nothing must be zero, or two texts would mean the
-     * same bytes. */
-    if ((group & ((1u << (8 * padding)) - 1)) != 0) {
-        return P2P_EINVAL;
-    }
-    out[0] = (uint8_t)(group >> 16);
-    out[1] = (uint8_t)(group >> 8);
-    out[2] = (uint8_t)group;
-    return 0;
+    mem_wipe(again, BASE64_LENGTH(MIN(size, BASE64_PART))); /* perhaps a key */
+    return is_same;
 }
 
 int base64_decode(const char *text, size_t max, uint8_t **out, size_t *size)
@@ -156,18 +118,15 @@ int base64_decode(const char *text, size_t max, uint8_t **out, size_t *size)
         padding = text[length - 2] == '=' ? 2 : 1;
     }
     total = length / 4 * 3 - padding;
-    if (total > max) {
+    if (total > max || length > INT_MAX) {
         return P2P_ETOOBIG;
     }
     data = mem_alloc(length / 4 * 3);
-    for (size_t i = 0; i < length / 4; i++) {
-        size_t here = i == length / 4 - 1 ? padding : 0;
-        int rv = decode_group(text + 4 * i, here, data + 3 * i);
-
-        if (rv < 0) {
-            free(data);
-            return rv;
-        }
+    if (EVP_DecodeBlock(data, (const uint8_t *)text, (int)length) <
+            (int)total ||
+        !encodes_to(data, total, text)) {
+        free(data);
+        return P2P_EINVAL;
     }
     *out = data;
     *size = total;

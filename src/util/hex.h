@@ -19,7 +19,7 @@ int hex_decode(const char *text, void *out, size_t size);
 /* Characters of the base64 of so many bytes. */
 #define BASE64_LENGTH(size) (((size) + 2) / 3 * 4)
 
-/* Write the base64 of the data, without a NUL; returns its length. */
+/* Write the base64 of the data and a NUL; returns its length. */
 size_t base64_write(const void *data, size_t size, char *out);
 
 /* The same in new memory with a NUL; free() it. */

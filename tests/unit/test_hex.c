@@ -108,11 +108,12 @@ static void base64_all_bytes(void **state)
 static void base64_decode_refuses(void **state)
 {
     static const char *const bad[] = {
-        "Z",     "Zg",       "Zg=",      "Zh==",     "Zm9=",  "====",
-        "=",     "A===",     "Zg==\n",   " Zg==",    "Zg ==", "Zg==Zg==",
-        "Zm9v=", "Zm-v",     "Zm_v",     "Zm9v\n",   "Z=g=",  "Zg=a",
-        "=Zg=",  "\xffm9v",  "Zm9\x80",  "Zm9vY=",   "Zm9vY", "AB==",
-        "AAB=",  "Zm9v====", "Zm9v\r\n", "Zm9vZh==",
+        "Z",     "Zg",       "Zg=",      "Zh==",     "Zm9=",     "====",
+        "=",     "A===",     "Zg==\n",   " Zg==",    "Zg ==",    "Zg==Zg==",
+        "Zm9v=", "Zm-v",     "Zm_v",     "Zm9v\n",   "Z=g=",     "Zg=a",
+        "=Zg=",  "\xffm9v",  "Zm9\x80",  "Zm9vY=",   "Zm9vY",    "AB==",
+        "AAB=",  "Zm9v====", "Zm9v\r\n", "Zm9vZh==", "    Zm9v", "Zm9v\n\n\n\n",
+        "    ",  "Zm9v----",
     };
 
     (void)state;
@@ -124,6 +125,25 @@ static void base64_decode_refuses(void **state)
         assert_null(out);
         assert_int_equal(size, 99);
     }
+}
+
+/* Long data is handled in parts, and each of them is checked. */
+static void base64_decode_long(void **state)
+{
+    static uint8_t zeros[10000];
+    char *text = base64_encode(zeros, sizeof zeros);
+    uint8_t *back = NULL;
+    size_t size = 0;
+
+    (void)state;
+    assert_int_equal(base64_decode(text, sizeof zeros, &back, &size), 0);
+    assert_int_equal(size, sizeof zeros);
+    assert_memory_equal(back, zeros, size);
+    free(back);
+    text[9000] = '=';
+    assert_int_equal(base64_decode(text, sizeof zeros, &back, &size),
+                     P2P_EINVAL);
+    free(text);
 }
 
 /* The maximum counts bytes of the result. */
@@ -148,6 +168,7 @@ int main(void)
         cmocka_unit_test(base64_vectors),
         cmocka_unit_test(base64_all_bytes),
         cmocka_unit_test(base64_decode_refuses),
+        cmocka_unit_test(base64_decode_long),
         cmocka_unit_test(base64_decode_maximum),
     };
     return cmocka_run_group_tests_name("util/hex", tests, NULL, NULL);
