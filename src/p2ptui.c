@@ -26,6 +26,7 @@
 #include "engine/engine.h"
 #include "engine/group/list/storedlist.h"
 #include "engine/local/update/trash.h"
+#include "engine/upgrade/oldtext.h"
 #include "engine/upgrade/pre01_profile.h"
 #include "engine/upgrade/upgrade.h"
 #include "nat/main.h"
@@ -895,6 +896,20 @@ static int read_subcommand(const struct options *o, struct subcommand *s,
     return subcommand_parse(s, e) < 0 ? P2P_EUSAGE : check_account(o, s, e);
 }
 
+/* The settings file of an older profile is converted first. */
+static int read_options(const struct subcommand *sub, struct options *out,
+                        struct err *e)
+{
+    char *state_dir, *path;
+
+    if (options_locate(sub->argc, sub->argv, &state_dir, &path)) {
+        oldtext_convert_settings(state_dir, path);
+        free(state_dir);
+        free(path);
+    }
+    return options_read(sub->argc, sub->argv, sub->count > 0, out, e);
+}
+
 int main(int argc, char **argv)
 {
     struct subcommand sub;
@@ -913,7 +928,7 @@ int main(int argc, char **argv)
         shelltab_run(argv[2], connect_for_tab, storedlist_read);
     }
     subcommand_take(&sub, argc, argv);
-    rv = options_read(sub.argc, sub.argv, sub.count > 0, &options, &e);
+    rv = read_options(&sub, &options, &e);
     use_language(&options);
     prose_setup(&options);
     newcomer_set_dht_supported(tunnel_is_supported());

@@ -369,7 +369,7 @@ bool spelling_is_utf8_or_path(const char *text)
         return true;
     }
     path = spelling_path(text);
-    while (!text_is_utf8(path + end, strlen(path + end))) {
+    while (path[end] != '\0' && text_is_utf8(path, end)) {
         end += 1 + strcspn(path + end + 1, "/");
     }
     path[end] = '\0';

@@ -57,8 +57,8 @@ char *spelling_path(const char *text);
  * normalization that they have on disk. */
 char *spelling_on_disk(const char *typed);
 
-/* Whether `text` is UTF-8, or a path whose other bytes are all in components
- * that exist. Only such a value is accepted from a text file. */
+/* Whether `text` is UTF-8, or a path that exists up to the first component that
+ * is not. Only such a value is accepted from a text file. */
 bool spelling_is_utf8_or_path(const char *text);
 
 /* Prepare a path from a text file for spelling_path(): respell it with

@@ -183,9 +183,7 @@ static bool is_encoded(const char *text)
            strcspn(text, "\n") >= ENCODED_MIN;
 }
 
-/* The offset of the high byte in each code unit if the data looks like UTF-16,
- * by its byte-order mark or the zero halves of ASCII characters; else -1. */
-static int utf16_high_byte(const uint8_t *data, size_t size)
+int filetype_utf16_high_byte(const uint8_t *data, size_t size)
 {
     enum { HEAD = 128 };
     const size_t count = size < HEAD ? size : HEAD;
@@ -230,7 +228,7 @@ static size_t outline_utf16(const uint8_t *data, size_t size, int high,
 bool filetype_is_text(const uint8_t *data, size_t size)
 {
     enum { NOISE_MAX = 64 /* longer noise has a control character */ };
-    const int high_byte = utf16_high_byte(data, size);
+    const int high_byte = filetype_utf16_high_byte(data, size);
     char text[FILETYPE_SAMPLE + 1];
     size_t length = size < FILETYPE_SAMPLE ? size : FILETYPE_SAMPLE, high = 0;
 

@@ -27,6 +27,10 @@ bool filetype_is_known(const uint8_t *data, size_t size);
 bool filetype_is_encrypted_7z(const uint8_t head[FILETYPE_BYTES],
                               const uint8_t *tail, size_t size);
 
+/* The offset of the high byte in each code unit if the data looks like UTF-16,
+ * by its byte-order mark or the zero halves of ASCII characters; else -1. */
+int filetype_utf16_high_byte(const uint8_t *data, size_t size);
+
 /* Whether the data is text, in UTF-16 or an encoding that extends ASCII. An
  * empty file does not count, nor does pure base64 or hex, which is typical of
  * encrypted data. */

@@ -19,6 +19,7 @@
 #include "engine/upgrade/oldkeys.h"
 #include "engine/upgrade/oldlinks.h"
 #include "engine/upgrade/oldpaths.h"
+#include "engine/upgrade/oldtext.h"
 #include "engine/upgrade/oldupdates.h"
 #include "engine/upgrade/pre01_profile.h"
 #include "engine/upgrade/upgrade_step.h"
@@ -42,6 +43,7 @@ static const struct step steps[] = {
     {OLDKEYS_DONE, oldkeys_convert},
     {"parents resolved", oldpaths_convert},
     {"links converted", oldlinks_convert},
+    {"text converted", oldtext_convert_patterns},
 };
 
 static int run_once(struct profile *p, const struct step *step, struct err *e)

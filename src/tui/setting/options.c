@@ -576,22 +576,46 @@ static int read_system_files(struct reading *r, struct err *e)
     return rv;
 }
 
+/* The user's settings file; NULL with --no-config. free(). */
+static char *settings_file(const struct reading *r)
+{
+    char *home, *path;
+
+    if (r->no_config) {
+        return NULL; /* and nothing is kept */
+    }
+    if (r->config != NULL) {
+        return pathname_absolute(r->config);
+    }
+    home = xdg("XDG_CONFIG_HOME", ".config");
+    path = mem_printf("%s/p2ptui/p2ptui.conf", home);
+    free(home);
+    return path;
+}
+
+static char *state_directory(const struct options *o)
+{
+    char *home = xdg("XDG_STATE_HOME", ".local/state");
+    char *path = o->state_dir != NULL
+                     ? mem_strdup(o->state_dir)
+                     : mem_printf("%s/p2ptui/%s", home, o->profile);
+
+    free(home);
+    return path;
+}
+
 static int read_files(struct reading *r, struct err *e)
 {
-    char *home;
     int rv;
 
     r->o->has_config = r->no_config || r->config != NULL;
+    replace(&r->o->settings.path, settings_file(r));
     if (r->no_config) {
-        return 0; /* and nothing is kept */
+        return 0;
     }
     if (r->config != NULL) {
-        replace(&r->o->settings.path, pathname_absolute(r->config));
         return read_file(r, r->config, ORIGIN_FILE, true, e);
     }
-    home = xdg("XDG_CONFIG_HOME", ".config");
-    replace(&r->o->settings.path, mem_printf("%s/p2ptui/p2ptui.conf", home));
-    free(home);
     rv = read_system_files(r, e);
     return rv < 0 ? rv
                   : read_file(r, r->o->settings.path, ORIGIN_FILE, false, e);
@@ -690,7 +714,7 @@ static int scan(struct reading *r, int argc, char **argv, bool config_only,
         }
         if (config_only) {
             if (value == OPT_CONFIG || value == OPT_NO_CONFIG ||
-                value == OPT_JSON) {
+                value == OPT_JSON || value == 'p' || value == OPT_STATE_DIR) {
                 rv = apply(r, value, optarg, e);
             }
             continue;
@@ -913,13 +937,8 @@ static char *usual_downloads(enum options_mode mode)
 static void settle(struct reading *r)
 {
     struct options *o = r->o;
-    char *home;
 
-    if (o->state_dir == NULL) {
-        home = xdg("XDG_STATE_HOME", ".local/state");
-        o->state_dir = mem_printf("%s/p2ptui/%s", home, o->profile);
-        free(home);
-    }
+    replace(&o->state_dir, state_directory(o));
     profile_defaults_load(&o->settings, o->state_dir);
     contact_parse_listen(settings_value(&o->settings, SETTING_LISTEN),
                          &o->listen, NULL);
@@ -944,6 +963,24 @@ static void settle(struct reading *r)
     if (o->download_dir == NULL) {
         o->download_dir = usual_downloads(o->mode);
     }
+}
+
+bool options_locate(int argc, char **argv, char **state_dir, char **settings)
+{
+    struct options o = {.profile = mem_strdup("default")};
+    struct reading r = {.o = &o};
+    bool has_file;
+
+    settings_init(&o.settings);
+    has_file =
+        scan(&r, argc, argv, true, &(struct err){0}) == 0 && !r.no_config;
+    if (has_file) {
+        *state_dir = state_directory(&o);
+        *settings = settings_file(&r);
+    }
+    free(r.config);
+    options_close(&o);
+    return has_file;
 }
 
 int options_read(int argc, char **argv, bool has_subcommand,

@@ -66,6 +66,10 @@ int options_read(int argc, char **argv, bool has_subcommand,
                  struct options *out, struct err *e);
 void options_close(struct options *o);
 
+/* Find the profile's directory and the user's settings file, without reading
+ * either; free() both. Returns false if no such file is used. */
+bool options_locate(int argc, char **argv, char **state_dir, char **settings);
+
 /* The index of the first word that is no option and no value of one. */
 int options_first_operand(int argc, char **argv);
 
