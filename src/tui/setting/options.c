@@ -5,7 +5,6 @@
 
 #include <errno.h>
 #include <getopt.h>
-#include <pwd.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,6 +14,7 @@
 #include "tui/setting/pathname.h"
 #include "tui/setting/profile_defaults.h"
 #include "tui/setting/secret.h"
+#include "tui/setting/userdirs.h"
 #include "util/buf.h"
 #include "util/conf.h"
 #include "util/err.h"
@@ -22,7 +22,6 @@
 #include "util/log.h"
 #include "util/mem.h"
 #include "util/spelling.h"
-#include "util/textfile.h"
 
 enum {
     OPT_TRACKERS = 256,
@@ -526,32 +525,6 @@ static int read_file(struct reading *r, const char *path,
     return 0;
 }
 
-/* A service may have no HOME. Earlier releases then put its profile below "/",
- * where it stays. */
-static const char *home_directory(void)
-{
-    const char *home = getenv("HOME");
-    const struct passwd *user;
-
-    if (home != NULL && home[0] != '\0') {
-        return home;
-    }
-    user =
-        access("/.local/state/p2ptui", W_OK) != 0 ? getpwuid(getuid()) : NULL;
-    return user != NULL ? user->pw_dir : "";
-}
-
-/* XDG: relative values of the variables are ignored. */
-static char *xdg(const char *variable, const char *fallback)
-{
-    const char *value = getenv(variable);
-
-    if (value != NULL && value[0] == '/') {
-        return mem_strdup(value);
-    }
-    return mem_printf("%s/%s", home_directory(), fallback);
-}
-
 /* Of the directories of XDG_CONFIG_DIRS the first counts most, so it is read
  * last. */
 static int read_system_files(struct reading *r, struct err *e)
@@ -587,7 +560,7 @@ static char *settings_file(const struct reading *r)
     if (r->config != NULL) {
         return pathname_absolute(r->config);
     }
-    home = xdg("XDG_CONFIG_HOME", ".config");
+    home = userdirs_base("XDG_CONFIG_HOME", ".config");
     path = mem_printf("%s/p2ptui/p2ptui.conf", home);
     free(home);
     return path;
@@ -595,7 +568,7 @@ static char *settings_file(const struct reading *r)
 
 static char *state_directory(const struct options *o)
 {
-    char *home = xdg("XDG_STATE_HOME", ".local/state");
+    char *home = userdirs_base("XDG_STATE_HOME", ".local/state");
     char *path = o->state_dir != NULL
                      ? mem_strdup(o->state_dir)
                      : mem_printf("%s/p2ptui/%s", home, o->profile);
@@ -859,68 +832,6 @@ static int take_positional(struct reading *r, int count, char **words,
                    _("wrong number of arguments; see 'p2ptui --help'"));
 }
 
-/* The last XDG_DOWNLOAD_DIR="$HOME/NAME" or "/PATH" of user-dirs.dirs(5); NULL
- * when there is none. */
-static char *downloads_in(char *text)
-{
-    char *found = NULL;
-
-    for (char *line; (line = strsep(&text, "\n")) != NULL;) {
-        const char *value;
-        struct conf *c;
-
-        if (conf_parse("", line, &c, NULL) < 0) {
-            continue;
-        }
-        value = conf_get(c, "XDG_DOWNLOAD_DIR");
-        if (value != NULL) {
-            replace(&found, spelling_path(value));
-        }
-        conf_free(c);
-    }
-    for (char *at = found; at != NULL && (at = strchr(at, '\\')) != NULL;
-         at++) {
-        if (at[1] == '$' || at[1] == '`') { /* escaped for the shell */
-            memmove(at, at + 1, strlen(at));
-        }
-    }
-    return found;
-}
-
-/* The home directory itself means that the user has turned the folder off. */
-static bool is_download_folder(const char *path)
-{
-    char *home = pathname_absolute("~");
-    size_t length = strlen(home);
-    bool is_home;
-
-    length -= home[length - 1] == '/';
-    is_home = strncmp(path, home, length) == 0 &&
-              path[length + strspn(path + length, "/")] == '\0';
-    free(home);
-    return path[0] == '/' && !is_home;
-}
-
-static char *desktop_downloads(void)
-{
-    const char *given = getenv("XDG_DOWNLOAD_DIR");
-    char *path = given != NULL ? spelling_path(given) : NULL;
-    char *config = xdg("XDG_CONFIG_HOME", ".config");
-    char *file = mem_printf("%s/user-dirs.dirs", config), *text = NULL;
-
-    if (path == NULL || path[0] != '/') {
-        (void)textfile_read_bytes(file, CONF_FILE_MAX, &text, NULL, NULL);
-        replace(&path, downloads_in(text));
-        if (path == NULL || !is_download_folder(path)) {
-            replace(&path, pathname_absolute("~/Downloads"));
-        }
-    }
-    free(text);
-    free(file);
-    free(config);
-    return path;
-}
-
 /* A command puts files where it was typed, as others do. Who opens the screen,
  * or starts a service, means no directory in particular. */
 static char *usual_downloads(enum options_mode mode)
@@ -928,7 +839,7 @@ static char *usual_downloads(enum options_mode mode)
     char *here;
 
     if (mode == OPTIONS_SCREEN || mode == OPTIONS_HEADLESS) {
-        return desktop_downloads();
+        return userdirs_downloads();
     }
     here = getcwd(NULL, 0);
     return here != NULL ? here : pathname_absolute(".");
