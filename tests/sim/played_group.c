@@ -539,9 +539,6 @@ ALWAYS(const char *route_absence(const struct core *c, const char *label),
        "away")
 ALWAYS(struct route route_of(const struct core *c, const char *label),
        (struct route){.pin = ""})
-ALWAYS(bool route_lacks(const struct core *c, const char *pin,
-                        enum ability ability),
-       false)
 /* Slow, so that computers which are apart often choose one serial. */
 ALWAYS(int64_t route_time(const struct core *c, const char *label),
        world->now_ms / 60000)

@@ -42,32 +42,6 @@ const char *server_host(const struct server *s)
     return "127.0.0.1";
 }
 
-/* By --wrap: the played session gets an uplink, of release 0.1 or not. */
-static bool is_old_tracker;
-const struct uplink *__wrap_session_uplink(const struct session *s, size_t n);
-const char *__wrap_uplink_known_pin(const struct uplink *u);
-bool __wrap_uplink_lacks(const struct uplink *u, enum ability ability);
-
-const struct uplink *__wrap_session_uplink(const struct session *s, size_t n)
-{
-    (void)s;
-    (void)n;
-    return items >= ANNOUNCE_OLD_LIMIT ? (const void *)&lab : NULL;
-}
-
-const char *__wrap_uplink_known_pin(const struct uplink *u)
-{
-    (void)u;
-    return CORELAB_PIN;
-}
-
-bool __wrap_uplink_lacks(const struct uplink *u, enum ability ability)
-{
-    (void)u;
-    (void)ability;
-    return is_old_tracker;
-}
-
 static bool describe(void *arg, const struct index_row *row,
                      struct announce_item *out)
 {
@@ -114,7 +88,6 @@ static int set_up(void **state)
     corelab_init(&lab);
     announce = announce_new(&lab.core, &ops, NULL);
     items = 0;
-    is_old_tracker = false;
     added_peers = 0;
     dropped[0] = '\0';
     return 0;
@@ -245,26 +218,9 @@ static void offer_all(json_t *result)
 static void announce_very_many_with_few_calls_open(void **state)
 {
     (void)state;
-    items = ANNOUNCE_OLD_LIMIT + 1;
+    items = 20001;
     offer_all(json_object());
     assert_null(announce_refusal(announce, row_of(0)));
-}
-
-static void announce_warns_once_past_what_an_old_tracker_takes(void **state)
-{
-    (void)state;
-    is_old_tracker = true;
-    items = ANNOUNCE_OLD_LIMIT;
-    offer_all(json_object());
-    assert_null(announce_refusal(announce, row_of(0)));
-    items++;
-    offer_all(json_object());
-    assert_non_null(announce_refusal(announce, row_of(0)));
-    assert_non_null(strstr(announce_refusal(announce, row_of(0)), "20001"));
-    assert_non_null(strstr(announce_refusal(announce, row_of(0)),
-                           "version 0.1 takes at most 20000"));
-    corelab_assert_waits(&lab, 1); /* reads the events */
-    assert_int_equal(lab.notices, 1);
 }
 
 static void announce_passes_a_refusal_on(void **state)
@@ -400,7 +356,6 @@ int main(void)
         TEST(announce_keeps_trackers_apart),
         TEST(announce_brings_peers),
         TEST(announce_very_many_with_few_calls_open),
-        TEST(announce_warns_once_past_what_an_old_tracker_takes),
         TEST(announce_passes_a_refusal_on),
         TEST(announce_leaves_together),
     };

@@ -752,11 +752,6 @@ static void on_escrow(void *arg, int code, const char *text, json_t *result)
     }
     if (code == P2P_ENOENT) {
         refuse_words(l, _("Name or password is wrong."));
-    } else if (code == P2P_ENOTSUP) {
-        proceed(
-            l, P2P_EAUTH,
-            _("This tracker has no account with that name and password. It is "
-              "too old to help you back in: that needs release 0.3 or later."));
     } else if (code != 0) {
         proceed(l, code, text);
     } else if (has_tried &&

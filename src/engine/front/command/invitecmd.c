@@ -436,9 +436,6 @@ static void describe(struct errand *e, const struct deed *d)
 {
     json_t *newest = json_object_get(e->result, "newest");
     const char *name = json_string_value(json_object_get(newest, "name"));
-    /* A tracker before 0.3 counts only items. */
-    const char *files =
-        json_object_get(e->result, "files") != NULL ? "files" : "items";
 
     rows_init(&e->rows, ROWS_FIELDS);
     core_add_field(&e->rows, "tracker", _("Tracker"),
@@ -448,7 +445,7 @@ static void describe(struct errand *e, const struct deed *d)
     core_add_field(&e->rows, "role", _("Role"), d->entry->argument[1]);
     add_people(&e->rows, e->history->roster);
     core_add_number(&e->rows, "files", _("Files"),
-                    (uint64_t)core_json_integer(e->result, files));
+                    (uint64_t)core_json_integer(e->result, "files"));
     if (name != NULL) {
         core_add_field(&e->rows, "newest", _("Newest file"), name);
         core_add_number(&e->rows, "newest_size", _("Size"),

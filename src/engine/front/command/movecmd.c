@@ -158,7 +158,7 @@ bool movecmd_can_bring_password(const struct core *c, const char *pin)
     const struct deposit *there = profile_deposit(c->profile, pin);
 
     return there != NULL && there->is_bare && c->session != NULL &&
-           can_check_password(c) && !route_lacks(c, pin, ABILITY_RECOVERY);
+           can_check_password(c);
 }
 
 /* 'host start' has brought only the card to our own tracker. */

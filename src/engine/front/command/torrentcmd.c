@@ -296,7 +296,7 @@ static const char *find_signer(const struct torrentcmd *t)
 }
 
 /* A tracker that has lost the item, or never had it, learns of it from the next
- * holder who comes online. A tracker of 0.4 does not tell. */
+ * holder who comes online. */
 static void on_withdrawn(void *arg, int code, const char *text, json_t *result)
 {
     struct torrentcmd *t = arg;

@@ -53,7 +53,6 @@ static bool is_login(struct profile *p, const char *pin, const char *login)
     return text_equal(own, login);
 }
 
-/* An older tracker refuses these calls, and then has no orders either. */
 static void on_answer(void *core, int code, const char *text, json_t *result)
 {
     (void)text;

@@ -22,9 +22,8 @@
 struct copy_query {
     struct task task;
     struct rows rows;  /* the answer */
-    struct rows files; /* ROWS_FILES with name, hash and seeders */
+    struct rows files; /* ROWS_FILES with name and hash */
     size_t done;
-    bool is_old; /* the tracker knows only who is online */
 };
 
 struct index_row *copylist_own(struct core *c, const char *hash)
@@ -82,29 +81,18 @@ static void query_clear(void *query)
 static const struct task_type copies_task = {.size = sizeof(struct copy_query),
                                              .clear = query_clear};
 
-/* The next file is done. Seeders at a tracker of 0.1 count once for each user.
- */
+/* Add the copies of the next file to the answer. */
 static void take_file(struct copy_query *q, const json_t *copies)
 {
     const struct row_file *f = &q->files.files[q->done++];
-    json_t *users = json_object();
 
     if (copylist_own(q->task.core, f->hash) != NULL) {
         (void)copylist_add(q->task.core, &q->rows, q->task.command->group,
                            f->name, NULL);
     }
     for (size_t i = 0; i < json_array_size(copies); i++) {
-        json_t *one = json_array_get(copies, i);
-        const char *user = json_string_value(json_object_get(one, "user_id"));
-
-        if (!q->is_old || (json_is_true(json_object_get(one, "seed")) &&
-                           user != NULL && !json_object_get(users, user))) {
-            json_object_set_new(users, user, json_true());
-            (void)copylist_add(q->task.core, &q->rows, q->task.command->group,
-                               f->name, one);
-        }
+        (void)copylist_add(q->task.core, &q->rows, q->task.command->group, f->name, json_array_get(copies, i));
     }
-    json_decref(users);
 }
 
 /* The rows come with an error: they lack whoever cannot be reached. */
@@ -113,7 +101,6 @@ static void ask_members(struct copy_query *q)
     const struct group *g = group_find(q->task.core, q->task.command->group);
     struct err why;
 
-    q->is_old = false;
     while (q->done < q->files.count) {
         json_t *copies = trackerless_copy_list(q->task.core->lan, g,
                                                q->files.files[q->done].hash);
@@ -155,13 +142,8 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
     if (code == P2P_ENOTRACKER || code == P2P_EPIN) {
         ask_members(q);
         return;
-    } else if (code == P2P_ENOTSUP && !q->is_old) {
-        q->is_old = true;
-        code = 0;
-    } else if (q->is_old && (code == 0 || code == P2P_ENOENT)) {
-        take_file(q, json_object_get(result, "peers"));
-        code = 0;
-    } else if (code == 0 && json_array_size(page) == 0) {
+    }
+    if (code == 0 && json_array_size(page) == 0) {
         code = P2P_EPROTO;
     }
     if (code != 0) {
@@ -182,27 +164,15 @@ static void ask(struct copy_query *q)
     const char *group = q->task.command->group;
     json_t *hashes;
 
-    while (q->is_old && q->done < q->files.count &&
-           files[q->done].seeders == 0) {
-        take_file(q, NULL);
-    }
     if (q->done == q->files.count) {
         task_end_rows(&q->task, &q->rows);
-    } else if (q->is_old) {
-        route_call(
-            c, group, "swarm.locate",
-            json_pack("{s:s,s:i}", "hash", files[q->done].hash, "piece", 0),
-            on_answer, q);
-    } else {
-        hashes = json_array();
-        for (size_t i = q->done;
-             i < q->files.count && i < q->done + COPYLIST_PAGE; i++) {
-            json_array_append_new(hashes, json_string(files[i].hash));
-        }
-        route_call(c, group, "copy.list",
-                   json_pack("{s:s,s:o}", "group", group, "hashes", hashes),
-                   on_answer, q);
+        return;
     }
+    hashes = json_array();
+    for (size_t i = q->done; i < q->files.count && i < q->done + COPYLIST_PAGE; i++) {
+        json_array_append_new(hashes, json_string(files[i].hash));
+    }
+    route_call(c, group, "copy.list", json_pack("{s:s,s:o}", "group", group, "hashes", hashes), on_answer, q);
 }
 
 static void add_file(struct copy_query *q, const struct catalog *k,
@@ -213,8 +183,7 @@ static void add_file(struct copy_query *q, const struct catalog *k,
     *(struct row_file *)rows_add(&q->files) = (struct row_file){
         .name = transfer_row_label(q->task.core, k, q->task.command->group, &l,
                                    f->publisher),
-        .hash = mem_strdup(f->hash),
-        .seeders = f->piece_count > 0 ? f->seeders : 0};
+        .hash = mem_strdup(f->hash)};
 }
 
 static void on_listed(void *arg, int code, const char *text,

@@ -281,15 +281,10 @@ static void on_asked(void *arg, int code, const char *text, json_t *result)
 {
     struct copywait *w = arg;
 
+    (void)code;
     (void)text;
     (void)result;
     w->is_asking = false;
-    if (code == P2P_ENOTSUP &&
-        (goal_of(w) > 1 || !copylist_own(w->task.core, w->hash))) {
-        task_end(&w->task, code,
-                 _("the tracker is too old to have copies confirmed; 'copies' "
-                   "shows who is online with the file"));
-    }
 }
 
 /* Who has got the version meanwhile has just verified it, and need not stay to

@@ -225,7 +225,6 @@ static void name_candidates(struct hostoffer *o, struct group *g,
     }
 }
 
-/* An older tracker refuses the call, and nothing is offered. */
 static void on_hosts(void *arg, int code, const char *text, json_t *result)
 {
     struct hosts_call *call = arg;

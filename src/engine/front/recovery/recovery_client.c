@@ -230,7 +230,7 @@ void recovery_client_groups(struct core *c, uint64_t request, bool reviews_all,
 
     if (u == NULL || !uplink_is_logged_in(u) ||
         (!reviews_all &&
-         (uplink_owner(u) == NULL || uplink_lacks(u, ABILITY_RECOVERY)))) {
+         uplink_owner(u) == NULL)) {
         cb(arg);
         return;
     }

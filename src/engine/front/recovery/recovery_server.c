@@ -35,7 +35,7 @@ static void on_sent(void *arg, int code, const char *text, json_t *result)
 
 void recovery_server_serve(struct core *c, const char *pin)
 {
-    if (c->session != NULL && !route_lacks(c, pin, ABILITY_RECOVERY)) {
+    if (c->session != NULL) {
         session_call_all(c->session, pin, "recovery.serve", json_object(),
                          on_sent, NULL);
     }

@@ -75,12 +75,7 @@ static bool is_given(struct versionfetch *f,
                      const struct oldversion_poll_answer *a)
 {
     if (a->outcome != OLDVERSION_POLL_ANSWERED) {
-        add_obstacle(
-            f, mem_printf(
-                   a->outcome == OLDVERSION_POLL_UNSUPPORTED
-                       ? _("%s must upgrade to 0.3 to give earlier versions")
-                       : _("%s did not answer"),
-                   a->user));
+        add_obstacle(f, mem_printf(_("%s did not answer"), a->user));
     }
     return a->size > 0;
 }

@@ -677,7 +677,7 @@ static uint16_t count_at(json_t *list, size_t at, json_int_t fallback)
     return count < 0 ? 0 : count > UINT16_MAX ? UINT16_MAX : (uint16_t)count;
 }
 
-/* Without a list, as from a tracker of 0.1, the copies are the seeders. */
+/* The tracker omits the list when the seeders have the only copies. */
 static struct catalog_copies read_copies(json_t *list, uint32_t seeders)
 {
     return (struct catalog_copies){count_at(list, 0, seeders),

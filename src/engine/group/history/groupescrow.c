@@ -133,8 +133,7 @@ void groupescrow_sync(struct group *g)
     json_t *escrows;
 
     (void)update(g, NULL);
-    if (g->core->session == NULL || group_me(g) == NULL ||
-        route_lacks(g->core, g->pin, ABILITY_RECOVERY)) {
+    if (g->core->session == NULL || group_me(g) == NULL) {
         return;
     }
     escrows = json_object();

@@ -163,20 +163,6 @@ const char *route_owner(const struct core *c, const char *pin)
     return NULL;
 }
 
-bool route_lacks(const struct core *c, const char *pin, enum ability ability)
-{
-    for (size_t i = 0; c->session != NULL && i < session_count(c->session);
-         i++) {
-        const struct uplink *u = session_uplink(c->session, i);
-
-        if (u != NULL && text_equal(uplink_known_pin(u), pin) &&
-            uplink_lacks(u, ability)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 int64_t route_heard_ms(const struct core *c, const char *label)
 {
     struct route r = route_of(c, label);

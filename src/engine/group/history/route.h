@@ -60,9 +60,6 @@ int64_t route_heard_ms(const struct core *c, const char *label);
 /* The user on whose computer the tracker with this pin runs, or NULL. */
 const char *route_owner(const struct core *c, const char *pin);
 
-/* Is a tracker with this pin connected that lacks `ability`? */
-bool route_lacks(const struct core *c, const char *pin, enum ability ability);
-
 /* As session_call() and session_write(); a parameter "group" becomes the name.
  */
 void route_call(const struct core *c, const char *label, const char *method,

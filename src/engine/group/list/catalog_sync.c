@@ -637,7 +637,6 @@ static void on_page(void *arg, int code, const char *text, json_t *page)
     }
 }
 
-/* A tracker of 0.1 ignores the limit, and sends one page. */
 static void ask_page(struct catalog_sync *r, const char *cursor)
 {
     const struct groupfiles *s = r->files;

@@ -82,8 +82,7 @@ static bool find_tracker(const struct reach *r, const struct group *g,
 {
     size_t trackers[CONTACT_LIST_MAX];
 
-    if (reach_trackers(r, group_pin(g), trackers) == 0 ||
-        route_lacks(r->core, group_pin(g), ABILITY_UDP_MEETINGS)) {
+    if (reach_trackers(r, group_pin(g), trackers) == 0) {
         return false;
     }
     *out = trackers[0];

@@ -53,10 +53,6 @@ enum {
      * of its files and pieces. */
     PAUSE_MS = 250,
     PAUSE_HASHES = 128,
-    /* With an older tracker the pause grows for up to STREAK_MAX versions in a
-     * row. A gap of STREAK_GAP_MS ends the streak. */
-    STREAK_MAX = 16,
-    STREAK_GAP_MS = 10000,
     /* An item with fewer files is always scanned in full, which is fast
      * enough. */
     RESCAN_FILES = 1000,
@@ -260,21 +256,13 @@ static void retry(struct item_watch *w)
 }
 
 /* Set the pause after a new version. It is proportional to the size of the
- * manifest, which every member reads in full. An older tracker also writes it
- * in full, so there the pause grows with each version in a row. */
+ * manifest, which every member reads in full. */
 static void pause_after(struct item_watch *w, const struct index_row *row)
 {
     int64_t now = loop_now_ms(w->core->loop);
     int64_t read_ms = ((int64_t)row->files + row->piece_count) / PAUSE_HASHES;
-    int64_t write_ms = route_lacks(w->core, route_of(w->core, w->group).pin,
-                                   ABILITY_PART_PATCHES)
-                           ? 2 * read_ms
-                           : 0;
 
-    w->streak = now - w->resume_ms > STREAK_GAP_MS
-                    ? 1
-                    : w->streak + (w->streak < STREAK_MAX);
-    w->resume_ms = now + PAUSE_MS + read_ms + (w->streak - 1) * write_ms;
+    w->resume_ms = now + PAUSE_MS + read_ms;
 }
 
 static bool is_behind(const struct item_watch *w)

@@ -58,7 +58,6 @@ struct item_watch {
     int failure;            /* last result that set or cleared `problem` */
     bool is_behind;         /* waits for its original to be updated */
     int64_t resume_ms, retry_ms;
-    unsigned streak;
     uint64_t copy_serial;         /* version of the folder that it adds to */
     char *problem;                /* why it does not publish, or NULL */
     const char *cause;            /* that reason as a keyword for scripts */

@@ -124,8 +124,7 @@ static void on_close(void *call, int code, const char *why)
         hang_up(k);
         dial(k);
     } else {
-        end_call(k, k->is_heard ? OLDVERSION_POLL_UNREACHED
-                                : OLDVERSION_POLL_UNSUPPORTED);
+        end_call(k, OLDVERSION_POLL_UNREACHED);
     }
 }
 
@@ -156,9 +155,9 @@ static void on_failed(void *call, bool was_answered)
 {
     struct oldversion_call *k = call;
 
+    (void)was_answered;
     k->wish = NULL;
-    end_call(k, was_answered ? OLDVERSION_POLL_UNSUPPORTED
-                             : OLDVERSION_POLL_UNREACHED);
+    end_call(k, OLDVERSION_POLL_UNREACHED);
 }
 
 static void on_stranger(void *call)

@@ -19,7 +19,6 @@ enum {
 enum oldversion_poll_outcome {
     OLDVERSION_POLL_ANSWERED,
     OLDVERSION_POLL_UNREACHED,
-    OLDVERSION_POLL_UNSUPPORTED, /* closed without a byte, like release 0.2 */
 };
 
 struct oldversion_poll_answer {

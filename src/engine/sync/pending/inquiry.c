@@ -67,7 +67,6 @@ struct inquiry {
     bool is_waiting;    /* for its turn */
     bool has_ridden;    /* in vain: its manifest may be too long for that */
     bool is_riding;     /* takes no turn */
-    bool was_left_over; /* by an answer that had no room for it */
     STAILQ_HEAD(, inquiry) riders;
     inquiry_cb cb;
     void *arg;
@@ -101,13 +100,12 @@ static void call(struct inquiry *q, const char *method, json_t *params,
 /* Take the oldest that wait along. */
 static json_t *board(struct inquiry *q)
 {
-    unsigned most = q->was_left_over ? JSONRPC_MORE_MAX : JSONRPC_MANY_MAX;
     json_t *hashes = json_array();
     struct inquiry *r;
 
     TAILQ_FOREACH(r, &q->core->inquiries, link)
     {
-        if (r->is_waiting && !r->has_ridden && json_array_size(hashes) < most &&
+        if (r->is_waiting && !r->has_ridden && json_array_size(hashes) < JSONRPC_MANY_MAX &&
             strcmp(r->listing.group, q->listing.group) == 0) {
             STAILQ_INSERT_TAIL(&q->riders, r, riding);
             r->is_waiting = false;
@@ -451,8 +449,8 @@ static int take_item(struct inquiry *q, json_t *result, struct err *e)
     return rv;
 }
 
-/* One that every tracker would have looked at, and that is not in the answer,
- * asks alone. The others ride again, in the smaller groups of release 0.1. */
+/* An answer has room for the first JSONRPC_MORE_MAX riders, so one of those that
+ * is missing asks alone. The others ride again. */
 static void alight(struct inquiry *q, int code, json_t *more)
 {
     struct inquiry *r;
@@ -466,7 +464,6 @@ static void alight(struct inquiry *q, int code, json_t *more)
             parse(r, NULL);
         } else {
             r->has_ridden = code == 0 && n < JSONRPC_MORE_MAX;
-            r->was_left_over = true;
             r->is_riding = false;
             r->is_waiting = true;
         }

@@ -234,16 +234,11 @@ static void note_refusal(struct announce_tracker *k, const char *reason)
     }
 }
 
-/* A tracker of 0.1 says nothing as long as it takes one item of a call. */
 static void check_refusal(struct announce_tracker *k, json_t *result)
 {
     const char *message = json_string_value(
         json_object_get(json_object_get(result, "refused"), "message"));
 
-    if (message == NULL && k->items > ANNOUNCE_OLD_LIMIT &&
-        route_lacks(k->announce->core, k->pin, ABILITY_ITEM_PAGES)) {
-        message = "too many items are announced"; /* as when it takes none */
-    }
     if (message != NULL) {
         note_refusal(k, message);
     }
@@ -623,8 +618,7 @@ static void settle(void *arg)
     for (size_t i = 0; i < session_count(s); i++) {
         const struct uplink *u = session_uplink(s, i);
 
-        if (u != NULL && uplink_is_logged_in(u) &&
-            !uplink_lacks(u, ABILITY_COPIES)) {
+        if (u != NULL && uplink_is_logged_in(u)) {
             session_call_at(s, i, "copy.settle",
                             json_pack("{s:s}", "computer",
                                       profile_computer(a->core->profile)),
