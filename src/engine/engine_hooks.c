@@ -237,13 +237,7 @@ static void on_tally(void *arg, const uint8_t hash[32],
 {
     struct core *c = arg;
     struct transfer *t = transfer_active(c, hash);
-    struct group *g = y->is_last ? group_of_item(c, hash) : NULL;
-    const struct roster_member *m =
-        g != NULL ? roster_find_name(group_roster(g), y->user) : NULL;
 
-    if (m != NULL) {
-        addressbook_put_item(c, g, m->card.id, hash);
-    }
     if (t != NULL) {
         transfer_receipt_tally(t, y);
     } else {
@@ -415,7 +409,6 @@ static void add_peer(void *arg, const uint8_t hash[32],
         transfer_add_peer(t, p);
         if (g != NULL) {
             addressbook_put_peer(g, p);
-            addressbook_put_item(&e->core, g, p->key, hash);
         }
         core_stir(&e->core);
     }

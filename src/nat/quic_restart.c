@@ -8,8 +8,6 @@
  *      its own is acknowledged. The server follows at its first authentic
  *      packet.
  *   3. Each stream is sent again from the offset in the list.
- *
- * Release 0.7 allows no unidirectional stream, and so is never asked.
  */
 #include "config.h"
 

@@ -17,11 +17,11 @@ struct buf;
 struct err;
 
 enum {
-    JSONRPC_BATCH_MAX = 32,            /* writes in one item.batch */
-    JSONRPC_MANY_MAX = 500, /* further hashes in one item.get */
-    JSONRPC_MORE_MAX = 15, /* of them always find room in the answer */
-    JSONRPC_PAGE_MAX = 2000,           /* items in a page of item.list */
-    JSONRPC_LINE_MAX = 64 * 1024,      /* bytes of an ordinary line */
+    JSONRPC_BATCH_MAX = 32,       /* writes in one item.batch */
+    JSONRPC_MANY_MAX = 500,       /* further hashes in one item.get */
+    JSONRPC_MORE_MAX = 15,        /* of them always find room in the answer */
+    JSONRPC_PAGE_MAX = 2000,      /* items in a page of item.list */
+    JSONRPC_LINE_MAX = 64 * 1024, /* bytes of an ordinary line */
     JSONRPC_PUBLISH_MAX = 1536 * 1024, /* bytes of a line with a manifest, or a
                                           part of one */
     JSONRPC_ANSWER_MAX = 32 * 1024 * 1024, /* what a client accepts: an announce

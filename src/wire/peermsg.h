@@ -200,9 +200,8 @@ struct peermsg_load {
     uint64_t own;      /* the receiver's part of `queue` */
     uint64_t line;     /* bytes per second that it can send; 0: not known */
     uint64_t use;      /* the percentage of that which is in use */
-    bool has_use;      /* since 0.6, and if it is known */
+    bool has_use;      /* `use` is known */
     bool is_yielding;  /* it holds back for its home's other traffic */
-    bool has_own;      /* since 0.5 */
     bool is_queued;    /* it would not request a suggested piece now */
     bool is_lossy;     /* packet loss limits what it sends to the receiver */
     bool is_paused;    /* its user has paused uploads to the receiver */

@@ -34,9 +34,7 @@ int peermsg_put_load(struct buf *b, uint8_t id, const struct peermsg_load *l)
     if (l->is_lossy) {
         put(&text, "lossy", 1);
     }
-    if (l->has_own) {
-        put(&text, "own", l->own);
-    }
+    put(&text, "own", l->own);
     if (l->is_paused) {
         put(&text, "paused", 1);
     }
@@ -89,7 +87,7 @@ int peermsg_read_load(const uint8_t *data, size_t size,
         (get(&dict, "held", &l.held) < 0 || l.held > 100)) {
         return P2P_EPROTO;
     }
-    l.has_own = get(&dict, "own", &l.own) == 0;
+    (void)get(&dict, "own", &l.own);
     l.is_spreading = get(&dict, "spreading", &flag) == 0 && flag > 0;
     l.is_paused = get(&dict, "paused", &flag) == 0 && flag > 0;
     l.is_lossy = get(&dict, "lossy", &flag) == 0 && flag > 0;

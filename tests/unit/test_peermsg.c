@@ -765,7 +765,8 @@ static void peermsg_load_golden(void **state)
 {
     struct fixture *f = *state;
     static const char golden[] =
-        "d4:heldi99e5:limiti1024e5:queuei131072e4:ratei625000e5:slotsi3ee";
+        "d4:heldi99e5:limiti1024e3:owni0e5:queuei131072e4:ratei625000e"
+        "5:slotsi3ee";
     static const char *const bad[] = {
         "",
         "le",
@@ -789,14 +790,14 @@ static void peermsg_load_golden(void **state)
     assert_int_equal(m.size, sizeof(golden) - 1);
     assert_memory_equal(m.data, golden, m.size);
     assert_int_equal(peermsg_read_load(m.data, m.size, &theirs), 0);
-    assert_memory_equal(&theirs, &ours, offsetof(struct peermsg_load, has_own));
+    assert_memory_equal(&theirs, &ours, offsetof(struct peermsg_load, has_use));
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         assert_int_equal(
             peermsg_read_load((const uint8_t *)bad[i], strlen(bad[i]), &theirs),
             P2P_EPROTO);
     }
-    assert_memory_equal(&theirs, &ours, offsetof(struct peermsg_load, has_own));
-    assert_false(theirs.has_own || theirs.is_queued || theirs.is_spreading);
+    assert_memory_equal(&theirs, &ours, offsetof(struct peermsg_load, has_use));
+    assert_false(theirs.is_queued || theirs.is_spreading);
 }
 
 static void peermsg_load_optional_keys(void **state)
@@ -810,7 +811,7 @@ static void peermsg_load_optional_keys(void **state)
 
     assert_int_equal(
         peermsg_read_load((const uint8_t *)golden, sizeof golden - 1, &l), 0);
-    assert_true(l.has_own && l.own == 7 && l.is_queued && l.is_spreading);
+    assert_true(l.own == 7 && l.is_queued && l.is_spreading);
     assert_true(l.line == 8 && l.has_use && l.use == 0 && l.is_yielding);
     assert_int_equal(peermsg_put_load(&f->b, 5, &l), 0);
     assert_int_equal(read_one(f, buf_head(&f->b), buf_length(&f->b), &m), 1);

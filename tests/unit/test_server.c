@@ -431,42 +431,6 @@ static void server_opens_files_on_demand(void **state)
     stage_close(&t);
 }
 
-/* Who cannot reach us is called, and served like one who came. */
-static void server_call_serves(void **state)
-{
-    struct stage t;
-    struct lab_node *lotte;
-    struct endpoint p;
-
-    (void)state;
-    stage_open(&t, 1024 * KIB, true);
-    lotte = lab_loader(t.lab, "lotte", NULL);
-    p = lab_endpoint(lotte);
-    server_serve(t.server, t.host->content, t.host->membership);
-    server_call(t.server, t.lab->manifest->hash, &p);
-    assert_true(lab_run(t.lab, lab_is_complete, lotte, LIMIT_MS));
-    assert_true(lab_is_same(lotte));
-    stage_close(&t);
-}
-
-/* A call in vain leaves nothing behind, nor does one for what is not here. */
-static void server_call_in_vain(void **state)
-{
-    struct endpoint p = {.key = "u/1", .id = "1", .count = 1};
-    struct stage t;
-
-    (void)state;
-    stage_open(&t, 1024 * KIB, true);
-    (void)snprintf(p.addresses[0], sizeof p.addresses[0], "127.0.0.1:1");
-    server_call(t.server, t.lab->manifest->hash, &p);
-    server_serve(t.server, t.host->content, t.host->membership);
-    server_call(t.server, t.lab->manifest->hash, &p);
-    server_ask_stats(t.server, NULL, take_stats, &t);
-    assert_true(lab_run(t.lab, is_answered, &t, LIMIT_MS));
-    assert_int_equal(t.total_up, 0);
-    stage_close(&t);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -482,8 +446,6 @@ int main(void)
         cmocka_unit_test(server_free_in_the_middle),
         cmocka_unit_test(server_new_port_is_taken),
         cmocka_unit_test(server_opens_files_on_demand),
-        cmocka_unit_test(server_call_serves),
-        cmocka_unit_test(server_call_in_vain),
     };
 
     return cmocka_run_group_tests_name("engine/server", tests, NULL, NULL);

@@ -485,14 +485,6 @@ void server_drop_user(struct server *s, const uint8_t hash[32],
     (void)user;
 }
 
-void server_call(struct server *s, const uint8_t hash[32],
-                 const struct endpoint *p)
-{
-    (void)s;
-    (void)hash;
-    (void)p;
-}
-
 void announce_item(struct announce *a, const uint8_t hash[32],
                    const char *event)
 {
@@ -639,12 +631,6 @@ void swarm_drop_peer(struct swarm *s, const char *key)
 {
     (void)s;
     (void)key;
-}
-
-void swarm_call(struct swarm *s, const struct endpoint *p)
-{
-    (void)s;
-    (void)p;
 }
 
 void swarm_hurry(struct swarm *s)

@@ -76,7 +76,7 @@ static bool is_in_other_group(const struct friendline *f, const char *group,
     return is_there;
 }
 
-/* Only release 0.6 reads NAME@OWNER, so it is left out where it can be. */
+/* The group is named only if the item's name alone would be ambiguous. */
 char *friendline_get(const struct friendline *f, const char *group,
                      const char *name, const char *hash)
 {

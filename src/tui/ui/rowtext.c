@@ -77,7 +77,7 @@ static const char *text_of(const struct rowfield *f, const void *row)
 {
     const char *text = *(char *const *)((const char *)row + f->offset);
 
-    /* A computer of an older release is known by its address only. */
+    /* A caller that has not named its computer is shown by its address. */
     return text == NULL && f == rows_field(ROWS_SESSIONS, "computer_name")
                ? ((const struct row_session *)row)->address
                : text;

@@ -141,7 +141,7 @@ def flood(client, here):
 def member(client, there, alice, eve, mallory, hidden):
     talk = dial(there, eve, alice)
     check(talk.is_proven, 'a member gets a proof')
-    talk.send(method='lan.hello', params={'id': 'f' * 16, 'port': 7003})
+    talk.send(method='lan.hello', params={'id': 'f' * 16, 'port': 7003, 'ping_ms': 290000})
     head = talk.until('lan.history')['params']
     talk.send(method='lan.history', params=dict(head, group=hidden['group']))
     talk.send(method='lan.history', params=dict(head, group=hidden['group'], **{'from': 0}))
@@ -170,9 +170,7 @@ def member(client, there, alice, eve, mallory, hidden):
     talk.send(id=talk.until('item.get_part')['id'], result=manifest)
     check('does not match' in client.answer()['error']['message'], 'a false manifest is refused')
     offer('forged', eve, alice)
-    # The end by silence would come only after two pings.
-    check(talk.until('lan.ping') is None or talk.until('lan.ping') is None,
-          'a false signature ends the talk')
+    check(talk.until('the end') is None, 'a false signature ends the talk')
 
 
 def main():

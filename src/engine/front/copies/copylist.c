@@ -91,7 +91,8 @@ static void take_file(struct copy_query *q, const json_t *copies)
                            f->name, NULL);
     }
     for (size_t i = 0; i < json_array_size(copies); i++) {
-        (void)copylist_add(q->task.core, &q->rows, q->task.command->group, f->name, json_array_get(copies, i));
+        (void)copylist_add(q->task.core, &q->rows, q->task.command->group,
+                           f->name, json_array_get(copies, i));
     }
 }
 
@@ -169,10 +170,13 @@ static void ask(struct copy_query *q)
         return;
     }
     hashes = json_array();
-    for (size_t i = q->done; i < q->files.count && i < q->done + COPYLIST_PAGE; i++) {
+    for (size_t i = q->done; i < q->files.count && i < q->done + COPYLIST_PAGE;
+         i++) {
         json_array_append_new(hashes, json_string(files[i].hash));
     }
-    route_call(c, group, "copy.list", json_pack("{s:s,s:o}", "group", group, "hashes", hashes), on_answer, q);
+    route_call(c, group, "copy.list",
+               json_pack("{s:s,s:o}", "group", group, "hashes", hashes),
+               on_answer, q);
 }
 
 static void add_file(struct copy_query *q, const struct catalog *k,

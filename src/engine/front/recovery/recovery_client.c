@@ -229,8 +229,7 @@ void recovery_client_groups(struct core *c, uint64_t request, bool reviews_all,
     struct recovery_client *r;
 
     if (u == NULL || !uplink_is_logged_in(u) ||
-        (!reviews_all &&
-         uplink_owner(u) == NULL)) {
+        (!reviews_all && uplink_owner(u) == NULL)) {
         cb(arg);
         return;
     }

@@ -24,7 +24,6 @@ void letter_free(void *message)
     ferry_drop(t->cargo);
     free(t->why);
     free(t->user);
-    free(t->endpoint);
     free(t->history);
     free(t->items);
     free(t->stats);

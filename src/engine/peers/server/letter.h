@@ -24,7 +24,6 @@ enum letter_kind {
     LETTER_STOP,
     LETTER_ASK_TAKERS, /* takers_cb, arg */
     LETTER_DROP,       /* hash, user */
-    LETTER_CALL,       /* hash, endpoint */
     LETTER_HISTORY, /* both ways: hash, ticket, history; up: user, membership */
     LETTER_INCOMING, /* to p2p-dl: hash, parcel, handshake */
     LETTER_WANTED,   /* hash */
@@ -51,7 +50,6 @@ struct letter {
     void *cargo; /* of a ferry */
     char *why;
     char *user;
-    struct endpoint *endpoint;
     uint64_t ticket, total_up;
     struct peermsg_history *history;
     struct swarm_tally tally;

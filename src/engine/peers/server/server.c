@@ -14,7 +14,6 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/content.h"
-#include "engine/peers/member/endpoint.h"
 #include "engine/peers/member/membership.h"
 #include "engine/peers/server/doorway.h"
 #include "engine/peers/server/waiting_conn.h"
@@ -612,21 +611,6 @@ static void drop_user(struct server *s, const struct letter *t)
     }
 }
 
-static void call_taker(struct server *s, const struct letter *t)
-{
-    struct served *v = map_get(s->served, t->hash, MANIFEST_ID);
-
-    if (v == NULL || v->content == NULL) {
-        return; /* withdrawn meanwhile */
-    }
-    if (v->shop == NULL) {
-        open_shop(v);
-    }
-    swarm_call(v->shop->swarm, t->endpoint);
-    timer_start(v->linger, SERVER_LINGER_MS);
-    mailbox_send(s->to_dl, letter_new(LETTER_BUSY, v->hash));
-}
-
 static void begin_stop(struct server *s)
 {
     s->stopping = true;
@@ -698,9 +682,6 @@ static void on_serve_mail(void *arg, void *message)
         break;
     case LETTER_DROP:
         drop_user(s, t);
-        break;
-    case LETTER_CALL:
-        call_taker(s, t);
         break;
     case LETTER_MOVED:
         lobby_moved(s->lobby);

@@ -31,7 +31,6 @@ struct err;
 struct rows;
 struct swarm_stats;
 struct swarm_tally;
-struct endpoint;
 struct peermsg_history;
 
 enum { SERVER_WAITING_EACH = 256 /* connections, while one item opens */ };
@@ -140,9 +139,5 @@ void server_ask_takers(struct server *s, server_takers_cb cb, void *arg);
  * SWARM_REFUSED_MS. */
 void server_drop_user(struct server *s, const uint8_t hash[32],
                       const char *user);
-
-/* As swarm_call(), for a served item. */
-void server_call(struct server *s, const uint8_t hash[32],
-                 const struct endpoint *p);
 
 #endif /* P2P_ENGINE_SERVER_H */

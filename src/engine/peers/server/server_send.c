@@ -3,7 +3,6 @@
 #include "config.h"
 
 #include "engine/local/store/content.h"
-#include "engine/peers/member/endpoint.h"
 #include "engine/peers/member/membership.h"
 #include "engine/peers/server/letter.h"
 #include "engine/peers/server/mailbox.h"
@@ -109,14 +108,5 @@ void server_drop_user(struct server *s, const uint8_t hash[32],
     struct letter *t = letter_new(LETTER_DROP, hash);
 
     t->user = mem_strdup(user);
-    post(s, t);
-}
-
-void server_call(struct server *s, const uint8_t hash[32],
-                 const struct endpoint *p)
-{
-    struct letter *t = letter_new(LETTER_CALL, hash);
-
-    t->endpoint = mem_dup(p, sizeof *p);
     post(s, t);
 }

@@ -77,7 +77,6 @@ static struct peermsg_load measure(const struct member *m, int64_t now_ms)
     struct peermsg_load l = {.queue = loadmeter_read(&line, now_ms),
                              .slots = choke_free(m->swarm),
                              .own = m->meter.computer->queue,
-                             .has_own = true,
                              .is_queued = (m->swarm->is_queued ||
                                            m->throttle.is_paused[SPEED_DOWN]) &&
                                           m->load.is_spreading,
@@ -114,7 +113,7 @@ static bool is_of_use(const struct member *m)
     }
     return peer_wants_us(m->peer) &&
            (!upload_is_choked(peer_upload(m->peer)) ||
-            (m->swarm->picker == NULL && !m->busy.told.has_own) ||
+            (m->swarm->picker == NULL && !m->busy.has_begun) ||
             m->swarm->is_spreading != m->busy.told.is_spreading ||
             m->throttle.is_paused[SPEED_UP] != m->busy.told.is_paused);
 }
@@ -128,10 +127,10 @@ void busy_tell(struct member *m)
     if (!is_of_use(m)) {
         return;
     }
-    if (!b->told.has_own) {
+    if (!b->has_begun) {
+        b->has_begun = true;
         ratelimit_init(&b->limit, PEERMSG_LOADS_PER_SECOND, BUSY_BURST, now);
-        b->told = (struct peermsg_load){.has_own = true,
-                                        .slots = choke_free(m->swarm)};
+        b->told = (struct peermsg_load){.slots = choke_free(m->swarm)};
     }
     l = measure(m, now);
     if ((is_item_news(&l, b, now) ||
@@ -216,9 +215,7 @@ void busy_poll(struct swarm *s)
 void busy_heard(struct member *m, const struct peermsg_load *l)
 {
     m->load = *l;
-    if (!l->has_own) {
-        m->load.own = pace_under_way(&m->pace);
-    }
+    m->busy.has_report = true;
     keep(&m->meter.computer->heard, &m->load, loop_now_ms(m->swarm->loop));
     busy_recall(m);
 }

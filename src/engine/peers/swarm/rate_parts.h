@@ -80,6 +80,8 @@ struct busy_reports {
     int64_t told_ms;
     struct ratelimit limit;
     bool has_heard;
+    bool has_begun;  /* `told` and `limit` are initialised */
+    bool has_report; /* the peer has sent one for this item */
 };
 
 #endif /* P2P_ENGINE_RATE_PARTS_H */

@@ -195,8 +195,8 @@ static void renew_offer(struct swarm *s, struct member *m)
 }
 
 /* A seeder is left to its new pieces only while the other takers pass them on
- * to us. Its items take turns, so any of them counts. Before 0.5 its
- * suggestions were the only sign of spreading. */
+ * to us. Its items take turns, so any of them counts. Until its first
+ * load report, its suggestions are the only sign of spreading. */
 static bool is_reserved(const struct swarm *s, const struct member *m)
 {
     struct loadmeter_peer *c = m->meter.computer;
@@ -206,7 +206,7 @@ static bool is_reserved(const struct swarm *s, const struct member *m)
 
     c->passed_ms = MAX(c->passed_ms, s->passed_ms);
     waited = (double)(loop_now_ms(s->loop) - MAX(c->passed_ms, m->joined_ms));
-    if (m->load.has_own) {
+    if (m->busy.has_report) {
         return m->load.is_spreading &&
                waited < superseed_patience_ms(m->pace.others_ms, piece_ms,
                                               s->member_count == 1);

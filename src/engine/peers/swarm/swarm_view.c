@@ -264,18 +264,12 @@ static int32_t load_of(const struct member *m)
     return m->pace.others_ms >= 2000 ? 100 : (int32_t)(m->pace.others_ms / 20);
 }
 
-/* How much of what it can send is in use. A peer of 0.5 does not say, but
- * a limit or a long queue shows that it is full. */
+/* How much of what it can send is in use. */
 static void fill_use(const struct member *m, struct row_peer *row)
 {
     const struct loadmeter_report *r = &m->meter.computer->heard;
 
     row->use = row->load >= 0 ? r->use : -1;
-    if (row->load >= 0 && row->use < 0 && r->rate > 0 &&
-        (m->load.limit > 0 ||
-         bandwidth_queue_ms(r->queue, (double)r->rate) >= PACE_BUSY_MS)) {
-        row->use = 100;
-    }
 }
 
 /* A digit for each of `parts` equal parts of `have`; free(). */

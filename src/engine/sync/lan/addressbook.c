@@ -75,7 +75,6 @@ bool addressbook_get(const struct group *g, const char *user_id,
     *out = (struct addressbook_entry){
         .time = core_json_integer(note, "time"),
         .entries = (uint32_t)core_json_integer(note, "entries")};
-    snprintf(out->item, sizeof out->item, "%s", lanmsg_text(note, "hash"));
     read_list(note, "addresses", &out->at);
     read_list(note, "closed", &out->closed);
     json_decref(note);
@@ -98,9 +97,9 @@ static void store(struct group *g, const char *user_id,
                   const struct addressbook_entry *e)
 {
     json_t *note =
-        json_pack("{s:o,s:o,s:I,s:I,s:s}", "addresses", write_list(&e->at),
+        json_pack("{s:o,s:o,s:I,s:I}", "addresses", write_list(&e->at),
                   "closed", write_list(&e->closed), "time", (json_int_t)e->time,
-                  "entries", (json_int_t)e->entries, "hash", e->item);
+                  "entries", (json_int_t)e->entries);
     char *text = json_dumps(note, JSON_COMPACT);
 
     if (e->at.count + e->closed.count > 0 &&
@@ -216,20 +215,6 @@ void addressbook_put_address(struct group *g, const char *user_id,
     (void)addressbook_get(g, user_id, &e);
     if (time >= e.time || time >= now) { /* our clock may have been set back */
         merge(&e, &named, time < now ? time : now);
-        store(g, user_id, &e);
-    }
-}
-
-void addressbook_put_item(struct core *c, struct group *g, const char *key,
-                          const uint8_t item[32])
-{
-    struct addressbook_entry e;
-    char user_id[CARD_ID_SIZE];
-
-    snprintf(user_id, sizeof user_id, "%.*s", CARD_ID_SIZE - 1, key);
-    if (addressbook_get(g, user_id, &e) &&
-        index_get_hex(c->index, e.item) == NULL) {
-        hex_encode(item, 32, e.item);
         store(g, user_id, &e);
     }
 }

@@ -24,7 +24,6 @@ struct addressbook_entry {
     int64_t time;           /* when `at` last changed; seconds since 1970 */
     /* How many entries of the membership log the member is known to have. */
     uint32_t entries;
-    char item[CARD_HASH_SIZE]; /* an item that we both have, or "" */
 };
 
 /* Read a member's entry into `out`. Returns false if it has no address. */
@@ -43,12 +42,6 @@ void addressbook_put_peers(struct core *c, struct group *g, json_t *list);
  * before the entry's last change is ignored, since it may be a replay. */
 void addressbook_put_address(struct group *g, const char *user_id,
                              const char *address, int64_t time);
-
-/* Record an item that both the member and this computer have, unless the one
- * recorded earlier is still in the index. `key` is a user id or an endpoint key
- * (endpoint.h). Does nothing for a member without a known address. */
-void addressbook_put_item(struct core *c, struct group *g, const char *key,
-                          const uint8_t item[32]);
 
 /* Record that the member has our whole membership log. */
 void addressbook_set_current(struct group *g, const char *user_id);

@@ -312,7 +312,7 @@ void lan_tell_relay(const struct lan *l)
     for (const struct trackerless_conn *k = l != NULL ? TAILQ_FIRST(&l->lines)
                                                       : NULL;
          k != NULL; k = TAILQ_NEXT(k, link)) {
-        if (k->neighbour != NULL && k->ping_ms > 0) {
+        if (k->neighbour != NULL) {
             talk_notify(k->other.talk, "lan.relay", NULL);
         }
     }

@@ -51,9 +51,7 @@ struct trackerless_conn {
     struct neighbour_setup other;
     struct neighbour *neighbour;
     int64_t begun_ms;
-    /* Interval of the dialling side's keepalives. 0 if the peer is an older
-     * release that cannot act as a hub. */
-    int64_t ping_ms;
+    int64_t ping_ms; /* interval of the dialling side's keepalives */
     struct timer *ping;
     bool is_wanted; /* kept open by trackerless_dial.c or trackerless_dht.c */
     bool has_said_relay;

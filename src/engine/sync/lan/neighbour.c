@@ -811,8 +811,6 @@ bool neighbour_hear(struct neighbour *n, const char *method, json_t *params)
     }
     if (strcmp(method, "lan.gone") == 0) {
         hear_gone(n, params);
-    } else if (strcmp(method, "lan.ping") == 0) {
-        talk_notify(n->is.talk, "lan.pong", NULL);
     }
     return true;
 }

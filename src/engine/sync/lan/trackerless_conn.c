@@ -89,27 +89,22 @@ static void send_history(struct core *c, const struct gossip_way *way,
 
 void trackerless_conn_probe(struct trackerless_conn *k)
 {
-    if (k->neighbour != NULL && k->ping_ms > 0) {
+    if (k->neighbour != NULL) {
         talk_notify(k->other.talk, "lan.alive", NULL);
     }
 }
 
-/* Keepalive timer. An older release is pinged only while we lack a tracker, so
- * that the connection times out once neither side needs it. */
+/* Keepalive timer. Only the side that dialled sends keepalives. */
 static void on_ping(void *arg)
 {
     struct trackerless_conn *k = arg;
 
-    if (k->ping_ms == 0 && k->lan->away > 0) {
-        talk_notify(k->other.talk, "lan.ping", NULL);
-    } else if (k->port != 0) {
+    if (k->port != 0) {
         trackerless_conn_probe(k);
     }
-    if (k->ping_ms > 0 || k->lan->away > 0) {
-        neighbour_look(k->neighbour);
-    }
+    neighbour_look(k->neighbour);
     trackerless_hub_tell_address(k);
-    timer_start(k->ping, k->ping_ms > 0 ? k->ping_ms : TRACKERLESS_OLD_PING_MS);
+    timer_start(k->ping, k->ping_ms);
 }
 
 static int64_t clamp_ping(int64_t ms)
@@ -173,13 +168,11 @@ static void welcome(struct trackerless_conn *k)
     log_info("lan", "a member is at %s", k->other.address);
     k->neighbour = neighbour_new(&k->other);
     show_change(k->lan->core);
-    if (k->ping_ms > 0) {
-        talk_allow_silence(
-            k->other.talk,
-            k->port != 0 ? 0 : k->ping_ms + TRACKERLESS_PING_LATE_MS);
-    }
+    talk_allow_silence(k->other.talk,
+                       k->port != 0 ? 0
+                                    : k->ping_ms + TRACKERLESS_PING_LATE_MS);
     trackerless_hub_tell_address(k);
-    timer_start(k->ping, k->ping_ms > 0 ? k->ping_ms : TRACKERLESS_OLD_PING_MS);
+    timer_start(k->ping, k->ping_ms);
 }
 
 /* Whether `k` is a duplicate to be closed. Beacons keep triggering new
@@ -227,8 +220,8 @@ static bool hear_hello(struct trackerless_conn *k, json_t *params)
     memcpy(where.host, k->host, sizeof k->host);
     contact_format(&where, k->other.address, sizeof k->other.address);
     snprintf(k->seen, sizeof k->seen, "%s", lanmsg_text(params, "seen"));
-    if (ping_ms <= 0 || k->port == 0) {
-        k->ping_ms = ping_ms > 0 ? clamp_ping(ping_ms) : 0;
+    if (k->port == 0) {
+        k->ping_ms = clamp_ping(ping_ms);
     }
     if (order == 0 || (order < 0 && is_needless(k))) {
         return false;
@@ -297,54 +290,6 @@ static void on_room(void *arg)
     }
 }
 
-/* ---- Programs that have no talks at their port -------------------------- */
-
-struct trackerless_old_call {
-    struct core *core;
-    uint8_t hash[INDEX_HASH];
-    struct endpoint to;
-};
-
-static void on_item_open(void *arg)
-{
-    struct trackerless_old_call *q = arg;
-    struct transfer *t =
-        q->core->is_stopping ? NULL : transfer_active(q->core, q->hash);
-
-    if (t != NULL) {
-        transfer_call(t, &q->to);
-    }
-    free(q);
-}
-
-/* Release 0.1 accepts no control connection at its peer port, and compares
- * membership logs only on an item's connection. So dial it for a common
- * item. */
-static void call_about_items(const struct trackerless_conn *k)
-{
-    struct trackerless_old_call q = {.core = k->lan->core, .to.count = 1};
-    struct contact where = {.port = k->port};
-    struct addressbook_entry e;
-    const struct group *g;
-    size_t cursor = 0;
-
-    memcpy(where.host, k->host, sizeof k->host);
-    contact_format(&where, q.to.addresses[0], sizeof q.to.addresses[0]);
-    while ((g = map_next(q.core->groups, &cursor, NULL, NULL)) != NULL) {
-        const struct roster_member *m =
-            roster_find_key(group_roster(g), k->key);
-        struct index_row *row = m != NULL && addressbook_get(g, m->card.id, &e)
-                                    ? index_active_hex(q.core->index, e.item)
-                                    : NULL;
-
-        if (row != NULL && transfer_row_is_announced(row)) {
-            memcpy(q.hash, row->hash, sizeof q.hash);
-            transfer_when_open(q.core, row, on_item_open,
-                               mem_dup(&q, sizeof q));
-        }
-    }
-}
-
 /* ---- Life --------------------------------------------------------------- */
 
 /* Redial soon after losing a hub. A hub that has no use for us closes each
@@ -369,9 +314,6 @@ static void on_close(void *arg)
         timer_start(l->call, LAN_FIRST_MS);
     } else if (k->neighbour != NULL && k->is_wanted) {
         call_again(k);
-    } else if (k->target != NULL && k->ping_ms == 0 &&
-               talk_is_connected(k->other.talk)) {
-        call_about_items(k);
     }
     if (k->neighbour != NULL) {
         show_change(l->core);

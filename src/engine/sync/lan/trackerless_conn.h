@@ -8,9 +8,7 @@
 #include "engine/sync/lan/lan_parts.h"
 
 enum {
-    /* Keepalive interval with an older release that cannot act as a hub. */
-    TRACKERLESS_OLD_PING_MS = 20000,
-    /* With other peers only the dialling side sends keepalives. The interval
+    /* Only the dialling side sends keepalives. The interval
      * grows by EACH_MS for each person in our groups, because a hub has to
      * acknowledge them all. It stays below five minutes, after which routers
      * forget a connection. The other side closes when a keepalive is LATE_MS

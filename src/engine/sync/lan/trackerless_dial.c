@@ -365,15 +365,13 @@ static bool review_isolation(struct lan *l)
 
 /* ---- All groups --------------------------------------------------------- */
 
-/* Whether to keep `k` open. One with an older release (`ping_ms` is 0) is left
- * to time out. */
+/* Whether to keep `k` open. */
 static bool is_needed(const struct trackerless_conn *k)
 {
     const struct group *g;
     size_t cursor = 0;
 
-    if (k->is_wanted || k->neighbour == NULL || k->ping_ms == 0 ||
-        !STAILQ_EMPTY(&k->lan->polls)) {
+    if (k->is_wanted || k->neighbour == NULL || !STAILQ_EMPTY(&k->lan->polls)) {
         return true;
     }
     while ((k->port == 0 || k->is_by_beacon) &&

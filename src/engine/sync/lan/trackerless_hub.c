@@ -377,7 +377,7 @@ static void on_state(struct trackerless_conn *to, const struct group *g)
                 pass_arrival(to, k, g);
             }
         }
-    } else if (to->ping_ms > 0 && l->core->session != NULL &&
+    } else if (l->core->session != NULL &&
                now - l->retried_ms >= TRACKERLESS_RETRY_MIN_MS) {
         l->retried_ms = now;
         session_retry(l->core->session); /* the peer can reach the tracker */
@@ -493,8 +493,7 @@ static struct trackerless_conn *find_giver(const struct lan *l,
 
     TAILQ_FOREACH(k, &l->lines, link)
     {
-        if (k->ping_ms > 0 &&
-            text_equal(user_in(k, g), lanmsg_text(wish, "user_id")) &&
+        if (text_equal(user_in(k, g), lanmsg_text(wish, "user_id")) &&
             strcmp(k->other.id, lanmsg_text(wish, "id")) == 0) {
             break;
         }
@@ -640,7 +639,7 @@ static bool ask(void *arg, const struct group *g, size_t n, const char *method,
 
     TAILQ_FOREACH(k, &l->lines, link)
     {
-        if (k != giver && k->ping_ms > 0 && user_in(k, g) != NULL &&
+        if (k != giver && user_in(k, g) != NULL &&
             (k->target != NULL || k->address != NULL) && n-- == 0) {
             describe(k, g, out);
             talk_call(k->other.talk, method, json_incref(wish), cb, cb_arg);

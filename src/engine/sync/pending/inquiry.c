@@ -63,10 +63,10 @@ struct inquiry {
     struct timer *watch; /* runs while the tracker has an item.get */
     unsigned silent_ticks;
     struct index_key base;
-    bool has_base;      /* patches for it are asked for */
-    bool is_waiting;    /* for its turn */
-    bool has_ridden;    /* in vain: its manifest may be too long for that */
-    bool is_riding;     /* takes no turn */
+    bool has_base;   /* patches for it are asked for */
+    bool is_waiting; /* for its turn */
+    bool has_ridden; /* in vain: its manifest may be too long for that */
+    bool is_riding;  /* takes no turn */
     STAILQ_HEAD(, inquiry) riders;
     inquiry_cb cb;
     void *arg;
@@ -105,7 +105,8 @@ static json_t *board(struct inquiry *q)
 
     TAILQ_FOREACH(r, &q->core->inquiries, link)
     {
-        if (r->is_waiting && !r->has_ridden && json_array_size(hashes) < JSONRPC_MANY_MAX &&
+        if (r->is_waiting && !r->has_ridden &&
+            json_array_size(hashes) < JSONRPC_MANY_MAX &&
             strcmp(r->listing.group, q->listing.group) == 0) {
             STAILQ_INSERT_TAIL(&q->riders, r, riding);
             r->is_waiting = false;
@@ -449,8 +450,8 @@ static int take_item(struct inquiry *q, json_t *result, struct err *e)
     return rv;
 }
 
-/* An answer has room for the first JSONRPC_MORE_MAX riders, so one of those that
- * is missing asks alone. The others ride again. */
+/* An answer has room for the first JSONRPC_MORE_MAX riders, so one of those
+ * that is missing asks alone. The others ride again. */
 static void alight(struct inquiry *q, int code, json_t *more)
 {
     struct inquiry *r;

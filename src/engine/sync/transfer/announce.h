@@ -21,9 +21,9 @@ enum {
     ANNOUNCE_BYTES = 48 * 1024, /* of items in a call; an ordinary line has
                                    64 KiB (JSONRPC_LINE_MAX) */
     ANNOUNCE_WINDOW = 4, /* calls without an answer, while idle items go out */
-    ANNOUNCE_SOON_MS = 20,      /* gathers what changes together */
-    ANNOUNCE_HAVE_MS = 5000,    /* between progress reports of one item */
-    ANNOUNCE_HUNGRY_MS = 5000,  /* between questions for more peers */
+    ANNOUNCE_SOON_MS = 20,     /* gathers what changes together */
+    ANNOUNCE_HAVE_MS = 5000,   /* between progress reports of one item */
+    ANNOUNCE_HUNGRY_MS = 5000, /* between questions for more peers */
     ANNOUNCE_SETTLE_MS =
         1000, /* between looks for items that are still being opened, */
     ANNOUNCE_SETTLE_TRIES = 30, /* and how many */

@@ -127,8 +127,6 @@ void transfer_leave_group(struct core *c, const char *group, const char *why);
 void transfer_resume_all(struct core *c); /* after a login */
 void transfer_add_peer(struct transfer *t, const struct endpoint *p);
 void transfer_drop_peer(struct transfer *t, const char *key);
-/* It wants the item and cannot reach us. */
-void transfer_call(struct transfer *t, const struct endpoint *p);
 
 /* Ask the tracker for members and call those that are known; false when it is
  * not being loaded. */

@@ -481,15 +481,6 @@ void transfer_drop_peer(struct transfer *t, const char *key)
     }
 }
 
-void transfer_call(struct transfer *t, const struct endpoint *p)
-{
-    if (transfer_is_in(t, STAGE_SHARING)) {
-        server_call(t->core->server, t->hash, p);
-    } else if (t->swarm != NULL) {
-        swarm_call(t->swarm, p);
-    }
-}
-
 bool transfer_call_peers(struct transfer *t)
 {
     if (t->swarm == NULL || t->record->complete ||
