@@ -162,7 +162,7 @@ static void on_unpublished(struct core *c, json_t *params)
             oldversion_access_note_withdrawal(c, text_of(params, "group"),
                                               text_of(params, "hash"));
         }
-        pending_unpublished(c, hash);
+        pending_unpublished(c, hash, is_replaced);
         if (!sharing_is_replaced(c, hash) &&
             !mirrors_unpublished(c->mirrors, hash)) {
             const bool is_other = has_other_author(c, text_of(params, "hash"));

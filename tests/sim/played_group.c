@@ -161,7 +161,7 @@ static void on_version(void *arg)
         return;
     }
     (void)hex_decode(replaced, hash, sizeof hash);
-    pending_unpublished(family.core, hash);
+    pending_unpublished(family.core, hash, true);
     if (!sharing_is_replaced(family.core, hash)) {
         transfer_unpublished(family.core, hash, "bob", true);
     }

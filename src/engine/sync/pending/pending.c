@@ -178,29 +178,31 @@ static void end(struct pending_item *o, int code, const char *why)
     pending_store_drop(o);
 }
 
-static void withdraw(struct pending_item *o)
+static void withdraw(struct pending_item *o, bool is_replaced)
 {
-    if (!pending_run_withdrawn(o)) {
+    if (!is_replaced || !pending_run_replaced(o)) {
         end(o, P2P_ENOENT, _("it was withdrawn from its group"));
     }
 }
 
 /* The first loop finds the downloads that have a row. The second finds those of
  * commands, which usually have none while they start. */
-void pending_unpublished(struct core *c, const uint8_t hash[32])
+void pending_unpublished(struct core *c, const uint8_t hash[32],
+                         bool is_replaced)
 {
     struct pending_set *all = pending_store_of(c);
     struct pending_item *o, *next = pending_store_next(all, hash, NULL);
 
     while ((o = next) != NULL) {
         next = pending_store_next(all, hash, o);
-        withdraw(o);
+        withdraw(o, is_replaced);
     }
     for (o = TAILQ_FIRST(&all->lists[PENDING_STARTING]); o != NULL; o = next) {
         next = TAILQ_NEXT(o, link);
-        if (o->attempt != NULL && o->attempt->has != PENDING_HAS_WITHDRAWAL &&
+        if (o->attempt != NULL &&
+            o->attempt->has != PENDING_HAS_REPLACED_VERSION &&
             memcmp(o->hash, hash, INDEX_HASH) == 0) {
-            withdraw(o);
+            withdraw(o, is_replaced);
         }
     }
 }
@@ -266,7 +268,7 @@ static void end_older(struct core *c, const char *group,
             row != index_listed(c->index, &l) &&
             listing_is_by_author(&l, group_roster(group_find(c, group)))) {
             memcpy(hash, row->hash, sizeof hash);
-            pending_unpublished(c, hash);
+            pending_unpublished(c, hash, true);
             transfer_unpublished(c, hash, NULL, true);
         }
     }

@@ -62,9 +62,10 @@ void pending_cancel_followed(struct core *c, const uint8_t hash[32]);
  * available again. */
 void pending_retry(struct core *c);
 
-/* A version was withdrawn. Its pending downloads fail, except those that wait
- * briefly for a next version (pending_run_withdrawn()). */
-void pending_unpublished(struct core *c, const uint8_t hash[32]);
+/* A version has left the list. Its pending downloads fail, unless it was
+ * replaced and they can take the next one (pending_run_replaced()). */
+void pending_unpublished(struct core *c, const uint8_t hash[32],
+                         bool is_replaced);
 /* The user is no longer in `group`. Its pending downloads fail. */
 void pending_group_lost(struct core *c, const char *group);
 /* The logged-in user has changed. Posts a notice that counts the downloads

@@ -214,7 +214,7 @@ void pending_run_known(struct pending_item *o, const struct listing *l,
     pending_reconcile(o, NULL);
 }
 
-/* ---- A withdrawal, which a new version may follow ------------------------ */
+/* ---- A replaced version ------------------------------------------------- */
 
 static void await_successor(struct pending_item *o)
 {
@@ -237,7 +237,7 @@ static void await_successor(struct pending_item *o)
     }
 }
 
-bool pending_run_withdrawn(struct pending_item *o)
+bool pending_run_replaced(struct pending_item *o)
 {
     if (o->is_pinned || o->is_followed || o->by == NULL ||
         o->cause == PENDING_FAILED) {
@@ -245,16 +245,17 @@ bool pending_run_withdrawn(struct pending_item *o)
     }
     pending_store_move(o, PENDING_HELD); /* that ends its attempt */
     begin_attempt(o);
-    o->attempt->has = PENDING_HAS_WITHDRAWAL;
+    o->attempt->has = PENDING_HAS_REPLACED_VERSION;
     return true;
 }
 
-static bool take_withdrawal(struct pending_item *o, const struct index_row *row)
+static bool take_replacement(struct pending_item *o,
+                             const struct index_row *row)
 {
-    if (row->wish == INDEX_THIS_VERSION || transfer_is_going(row->transfer)) {
+    if (row->wish != INDEX_NEWEST || transfer_is_going(row->transfer)) {
         return false;
     }
-    return pending_run_withdrawn(o);
+    return pending_run_replaced(o);
 }
 
 /* ---- With the transfer -------------------------------------------------- */
@@ -307,7 +308,7 @@ bool pending_run_take_end(struct pending_item *o, const struct index_row *row,
         return false;
     }
     timer_start(o->all->soon, 0);
-    if (code == P2P_ECANCELED && take_withdrawal(o, row)) {
+    if (code == P2P_ECANCELED && take_replacement(o, row)) {
         return true;
     }
     if (code == 0 && o->attempt->is_update && o->anew_directory != NULL &&
@@ -365,7 +366,7 @@ void pending_run_continue(struct pending_item *o)
     case PENDING_HAS_TRANSFER:
         after_failure(o);
         break;
-    case PENDING_HAS_WITHDRAWAL:
+    case PENDING_HAS_REPLACED_VERSION:
         await_successor(o);
         break;
     }

@@ -26,8 +26,8 @@ void pending_run_continue(struct pending_item *o);
 bool pending_run_take_end(struct pending_item *o, const struct index_row *row,
                           int code, const char *why);
 
-/* The version of `o` was withdrawn. Returns true if `o` now waits a few seconds
- * for a next version, and false if the caller must end it. */
-bool pending_run_withdrawn(struct pending_item *o);
+/* The version of `o` was replaced. Returns true if `o` now waits a few seconds
+ * for the next version to be listed, and false if the caller must end it. */
+bool pending_run_replaced(struct pending_item *o);
 
 #endif /* P2P_ENGINE_PENDING_RUN_H */

@@ -66,8 +66,12 @@ struct pending_attempt {
     int64_t begun_ms;
     int64_t requested_ms; /* since when it waits for requested blocks, or 0 */
     /* The stage: working towards a transfer (WISH), handed over to a transfer,
-     * or waiting for the successor of a withdrawn version. */
-    enum { PENDING_HAS_WISH, PENDING_HAS_TRANSFER, PENDING_HAS_WITHDRAWAL } has;
+     * or waiting for the successor of a replaced version. */
+    enum {
+        PENDING_HAS_WISH,
+        PENDING_HAS_TRANSFER,
+        PENDING_HAS_REPLACED_VERSION
+    } has;
     struct pending_look look;
     unsigned absences;          /* checks that found the disk unmounted */
     struct index_key forgotten; /* the last copy forgotten in its favour */
