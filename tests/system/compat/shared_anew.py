@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Without TO, an item that was shared anew goes to the current directory, as in 0.1; a next
-version updates the copy where it lies."""
+"""Without TO, an item that was shared anew goes to the current directory; a next version
+updates the copy where it lies."""
 import os
 import subprocess
 
@@ -57,17 +57,17 @@ def share_same_content(lab: Lab, d: Dump) -> None:
 
 def same_content_anew(lab: Lab, d: Dump) -> None:
     d.bob.stop()
-    for day in 'one', 'two', 'three':
-        share_same_content(lab, d)
-        if day == 'three':  # a p2ptui has seen the new listing before the script runs
-            d.bob.start()
-            d.bob.do('list_files club')
-            wait_for(lambda: d.anna.do('list_files club')[0]['seeders'] == 2, "bob's offer")
-            d.bob.stop()
-        answer = d.download_in(day).stdout
-        check(d.holds(**{day: 'same'}), 'an equal file arrives on day %s: %s' % (day, answer))
-    check(d.download_in('four').returncode == 0 and os.listdir(lab.path('four')) == [],
-          'it is copied once each time that it is shared')
+    share_same_content(lab, d)
+    d.download_in('one')
+    share_same_content(lab, d)
+    answer = d.download_in('two')
+    check(answer.returncode == 0 and d.holds(one='same') and os.listdir(lab.path('two')) == [],
+          'an item that is here already is not copied: ' + answer.stdout)
+    d.bob.start()
+    check(d.bob.do('download_file club dump')[0]['path'] == lab.path('one', 'dump'),
+          'the answer has its path')
+    d.bob.do('download_file club dump %s/' % lab.path('two'))
+    check(d.holds(one='same', two='same'), 'a destination gets a copy')
 
 
 def main() -> None:

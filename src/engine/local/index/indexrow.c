@@ -63,7 +63,7 @@ enum flag {
     IS_FURTHER = 2048,
     HAS_OWN_NAME = 4096,
     LACKS_CONSENT = 8192,
-    IS_SHARED_ANEW = 16384,
+    /* 16384 is set in some rows of releases up to 0.9: do not reuse it. */
 };
 enum { TEXTS = 9 };
 
@@ -78,7 +78,6 @@ static uint64_t flags_of(const struct index_row *r)
            (r->is_sequential ? IS_SEQUENTIAL : 0U) |
            (r->is_withdrawn ? IS_WITHDRAWN : 0U) |
            (r->is_retired ? IS_RETIRED : 0U) |
-           (r->is_shared_anew ? IS_SHARED_ANEW : 0U) |
            (r->needs_details ? NEEDS_DETAILS : 0U) |
            (r->lacks_consent ? LACKS_CONSENT : 0U) |
            (r->reused > 0 ? HAS_REUSED : 0U);
@@ -183,7 +182,6 @@ static struct index_row row_of(const uint64_t n[NUMBERS])
         .is_sequential = (n[FLAGS] & IS_SEQUENTIAL) != 0,
         .is_retired = (n[FLAGS] & IS_RETIRED) != 0,
         .is_withdrawn = (n[FLAGS] & IS_WITHDRAWN) != 0,
-        .is_shared_anew = (n[FLAGS] & IS_SHARED_ANEW) != 0,
         .needs_details = (n[FLAGS] & NEEDS_DETAILS) != 0,
         .lacks_consent = (n[FLAGS] & LACKS_CONSENT) != 0,
         .serial = n[SERIAL],

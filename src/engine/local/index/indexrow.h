@@ -86,8 +86,6 @@ struct index_row {
     /* Has dotfiles, but only those that need no consent, so none was given
      * (pending_hidden.h). */
     bool lacks_consent : 1;
-    /* Its author has listed the same content again since the download. */
-    bool is_shared_anew : 1;
 
     struct pending_item *order; /* set until the download has begun */
 

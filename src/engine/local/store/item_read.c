@@ -61,7 +61,6 @@ static void take_row(struct item_record *r, const struct index_row *row)
     r->is_shared = row->is_shared;
     r->is_sequential = row->is_sequential;
     r->lacks_consent = row->lacks_consent;
-    r->is_shared_anew = row->is_shared_anew;
     r->rank = row->rank;
 }
 

@@ -61,7 +61,6 @@ struct item_record {
     bool is_adopted;    /* its path had files before the download */
     bool is_shared;     /* a download that was shared again; also adopted */
     bool lacks_consent; /* as in struct index_row */
-    bool is_shared_anew;
     enum item_mode mode;
     enum item_entry entry; /* `entry` and `claim` are not stored */
     enum item_claim claim;

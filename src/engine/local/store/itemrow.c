@@ -61,7 +61,6 @@ void itemrow_of(const struct item_record *r, struct index_row *out)
         .is_sequential = r->is_sequential,
         .is_withdrawn = r->is_withdrawn,
         .lacks_consent = r->lacks_consent,
-        .is_shared_anew = r->is_shared_anew,
         .needs_details = true,
     };
     add_content(r, out);

@@ -654,8 +654,8 @@ static bool look_holds(const struct pending_look *l,
 
 /* Receives the manifest for a script's request without a destination. If it
  * names no base version, the item was shared anew, and goes to `anew_directory`
- * instead of updating the older copy. Scripts written for release 0.1, which
- * had no versions, expect each item in the directory where they run. */
+ * instead of updating the older copy. So today's dump does not replace
+ * yesterday's. */
 static void on_lineage(void *arg, int code, const char *text,
                        struct manifest *m)
 {
@@ -681,23 +681,6 @@ static void on_lineage(void *arg, int code, const char *text,
     pending_reconcile(o, NULL);
 }
 
-/* Whether a complete copy of this version was downloaded under its current
- * listing. Serials alone cannot tell, because upkeep.c gives an old copy the
- * new listing. */
-static bool has_copy_since_listing(const struct pending_item *o)
-{
-    const struct listing *l = &o->attempt->listing;
-    const struct index_row *row = NULL;
-
-    while ((row = index_with_hash(o->all->core->index, o->hash, row)) != NULL) {
-        if (row->state == INDEX_COMPLETE && row->serial >= l->serial &&
-            !row->is_shared_anew) {
-            return true;
-        }
-    }
-    return false;
-}
-
 void pending_reconcile(struct pending_item *o, const struct group *ready)
 {
     struct pending_attempt *a = o->attempt;
@@ -707,11 +690,6 @@ void pending_reconcile(struct pending_item *o, const struct group *ready)
         return;
     }
     row = find_row(o);
-    if (o->anew_directory != NULL && row != NULL &&
-        row == pending_attempt_held(o) && row->state == INDEX_COMPLETE &&
-        a->is_listed && !has_copy_since_listing(o)) {
-        o->is_usual = false; /* the same content was shared anew: copy it */
-    }
     if (o->anew_directory != NULL && a->manifest == NULL && a->err.code == 0 &&
         row != NULL && pending_attempt_held(o) == NULL) {
         inquiry_start(o->all->core, &a->listing, on_lineage,

@@ -263,14 +263,6 @@ static bool accepts_author(const struct transfer *t, const char *by)
            text_equal(by, profile_user_id(t->core->profile));
 }
 
-static bool is_shared_anew(const struct transfer *t, const struct listing *l)
-{
-    const struct item_record *r = t->record;
-
-    return r->complete && !r->is_original && t->row->role == INDEX_MAIN &&
-           strcmp(r->listing.by, l->by) == 0 && l->serial > r->listing.serial;
-}
-
 void transfer_set_listing(struct transfer *t, const struct listing *l,
                           const char *publisher)
 {
@@ -284,7 +276,6 @@ void transfer_set_listing(struct transfer *t, const struct listing *l,
         (!r->is_withdrawn && listing_equal(&r->listing, l))) {
         return;
     }
-    r->is_shared_anew |= is_shared_anew(t, l);
     r->listing = *l;
     r->is_withdrawn = false;
     t->row->wish = INDEX_THIS_VERSION;
