@@ -573,8 +573,8 @@ static void answer(struct core *c, const struct command *command)
         struct rows globbed;
 
         rows_init(&globbed, ROWS_FOUND);
-        best = fill(c, command->text, is_inside, searchcmd_mode(c, command),
-                    is_screen, &rows);
+        best = fill(c, command->text, is_inside, SEARCH_BY_WORDS, is_screen,
+                    &rows);
         if (rows.count == 0 && choice_has_wildcard(command->text)) {
             fill(c, command->text, is_inside, SEARCH_BY_GLOB, is_screen,
                  is_inside ? &globbed : &rows);

@@ -504,14 +504,6 @@ static void add_folders(struct searchcmd *s, const char *group)
     }
 }
 
-enum search_mode searchcmd_mode(struct core *c, const struct command *command)
-{
-    return core_is_of_screen(c, command->request) ||
-                   command_has(command, COMMAND_OPTION_BY_HAND)
-               ? SEARCH_BY_WORDS
-               : SEARCH_WHOLE_FIRST;
-}
-
 void searchcmd_run(struct core *c, struct listcache *lists,
                    const struct command *command, struct rows *items,
                    enum search_fit best, struct rows *globbed)
@@ -526,7 +518,7 @@ void searchcmd_run(struct core *c, struct listcache *lists,
     s->room = s->limit = s->is_for_screen ? ROWS_NEWS_MAX : SEARCH_RESULTS_MAX;
     s->best = best;
     rows_move(&s->globbed, globbed);
-    begin_pass(s, items, searchcmd_mode(c, command));
+    begin_pass(s, items, SEARCH_BY_WORDS);
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         add_folders(s, group_name(g));
     }

@@ -18,11 +18,6 @@ struct rows;
 
 enum { SEARCH_RESULTS_MAX = 100000 /* a TUI gets ROWS_NEWS_MAX */ };
 
-/* Returns how to match for this command. A person gets every name that contains
- * all the words. A script gets those only if no name contains the whole
- * text. */
-enum search_mode searchcmd_mode(struct core *c, const struct command *command);
-
 /* Search the folders and answer `command`. `items` are the items whose own
  * names match, and `best` is how well they match. `globbed` are the items that
  * match the text as a wildcard pattern; they count only if the literal text is

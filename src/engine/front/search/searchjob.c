@@ -51,7 +51,6 @@ void search_pattern_init(struct search_pattern *p, const char *text,
 {
     *p = (struct search_pattern){.key_of = ignores_accents ? spelling_loose_key
                                                            : spelling_key,
-                                 .prefers_whole = mode == SEARCH_WHOLE_FIRST,
                                  .has_slash = strchr(text, '/') != NULL};
     p->key = p->key_of(text);
     if (mode == SEARCH_BY_GLOB) {
@@ -93,7 +92,7 @@ static enum search_fit fit_key(const struct search_pattern *p, const char *key,
     if (p->word_count == 0) { /* the text is blank */
         return SEARCH_FIT_NONE;
     }
-    return p->prefers_whole ? SEARCH_FIT_WORDS : SEARCH_FIT_FULLY;
+    return SEARCH_FIT_FULLY;
 }
 
 static enum search_fit fit_name(const struct search_pattern *p,

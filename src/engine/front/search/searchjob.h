@@ -18,8 +18,7 @@ enum {
 };
 
 enum search_mode {
-    SEARCH_BY_WORDS,    /* each word, anywhere in the name */
-    SEARCH_WHOLE_FIRST, /* the same, but the whole text ranks higher */
+    SEARCH_BY_WORDS, /* each word, anywhere in the name */
     SEARCH_BY_GLOB,
 };
 
@@ -29,9 +28,6 @@ enum search_mode {
 enum search_fit {
     SEARCH_FIT_NONE,
     SEARCH_FIT_PATH, /* the words are spread over the path */
-    /* The name has all the words but not the whole text
-     * (SEARCH_WHOLE_FIRST). */
-    SEARCH_FIT_WORDS,
     SEARCH_FIT_FULLY,
 };
 
@@ -48,8 +44,7 @@ struct search_pattern {
     char *key;
     struct search_word *words; /* of the key; none for a glob */
     size_t word_count;
-    struct ignore *glob; /* the key as a wildcard pattern; or NULL */
-    bool prefers_whole;
+    struct ignore *glob;          /* the key as a wildcard pattern; or NULL */
     bool has_slash;               /* whole paths are matched, not only names */
     struct spelling_search whole; /* finds names that escaping has shortened */
 };
