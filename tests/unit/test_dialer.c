@@ -17,6 +17,9 @@
 #include "engine/peers/trunk/dialer.h"
 #include "lib/swarmlab.h"
 #include "msgq/rows.h"
+#include "engine/peers/policy/book.h"
+#include "engine/peers/swarm/swarm_dial.h"
+#include "engine/peers/swarm/swarm_parts.h"
 #include "net/conn.h"
 #include "net/dial.h"
 #include "net/loop.h"
@@ -406,6 +409,12 @@ static void server_gives_while_downloader_stands(void **state)
     scene_close(&s);
 }
 
+/* Dial `to` even from a complete copy, which wants no peers. */
+static void dial_from(struct swarm *s, const struct endpoint *to)
+{
+    swarm_dial_now(s, book_add(s->book, to));
+}
+
 /* Bert is called at his server, and loads from who called. */
 static void ferry_brings_what_is_loading(void **state)
 {
@@ -418,7 +427,7 @@ static void ferry_brings_what_is_loading(void **state)
     (void)state;
     scene_open(&s, 8 * MIB, false);
     s.to = lab_endpoint(s.lena);
-    swarm_call(s.sara->swarm, &s.to);
+    dial_from(s.sara->swarm, &s.to);
     assert_true(lab_run(s.lab, lab_is_complete, s.lena, LIMIT_MS));
     lab_stop(s.sara);
     bert = lab_loader(s.lab, "bert", NULL);
@@ -428,7 +437,7 @@ static void ferry_brings_what_is_loading(void **state)
                  bert->membership);
     server_expect(server, s.lab->manifest->hash, bert->membership);
     name_first(&s, server, other->manifest->hash);
-    swarm_call(s.lena->swarm, &s.to);
+    dial_from(s.lena->swarm, &s.to);
     assert_true(lab_run(s.lab, lab_is_complete, bert, LIMIT_MS));
     assert_true(lab_is_same(bert));
     assert_int_equal(dialer_counts(s.dialer).handshakes, 1);

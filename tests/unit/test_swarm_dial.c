@@ -37,25 +37,6 @@ static bool is_unreached(void *node)
     return lab_stats(node).reason == SWARM_REASON_UNREACHED;
 }
 
-/* Somebody has it all and told no address: nothing comes until it calls. */
-static void swarm_call_by_who_cannot_be_called(void **state)
-{
-    struct lab *l = open_lab();
-    struct lab_node *lena = lab_loader(l, "lena", NULL);
-    struct lab_node *sara = lab_seeder(l, "sara", NULL);
-    struct endpoint p = lab_endpoint(sara);
-
-    (void)state;
-    p.count = 0;
-    swarm_add_peer(lena->swarm, &p);
-    assert_true(lab_run(l, is_unreached, lena, LIMIT_MS));
-    p = lab_endpoint(lena);
-    swarm_call(sara->swarm, &p);
-    assert_true(lab_run(l, lab_is_complete, lena, LIMIT_MS));
-    assert_true(lab_is_same(lena));
-    lab_free(l);
-}
-
 static void swarm_drop_peer_who_refuses(void **state)
 {
     struct lab *l = open_lab();
@@ -189,7 +170,6 @@ static void swarm_calls_nobody_who_is_connected(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(swarm_call_by_who_cannot_be_called),
         cmocka_unit_test(swarm_drop_peer_who_refuses),
         cmocka_unit_test(swarm_loses_holder_that_was_reached),
         cmocka_unit_test(swarm_add_peer_while_calling),

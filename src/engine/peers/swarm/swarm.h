@@ -60,9 +60,6 @@ void swarm_drop_peer(struct swarm *s, const char *key);
 /* An address "ip:port" alone. */
 void swarm_add_address(struct swarm *s, const char *address);
 
-/* Call it once, also for a complete item: it has to hear of the group. */
-void swarm_call(struct swarm *s, const struct endpoint *p);
-
 /* Nobody is connected, nor being called. */
 bool swarm_is_empty(const struct swarm *s);
 

@@ -66,7 +66,6 @@ enum {
     ASK_AT_ONCE = 16,           /* requests: one run, when a peer has many */
     LEAF_WAIT_MS = 10000,       /* then a piece goes on without leaves */
     LEAF_FRESH_MS = 1000,       /* then they are asked of others too */
-    SWARM_LOST_MS = 5000,       /* silence of one who is to be called */
     SWARM_MOVED_MS = 2000,      /* of one who is said to be elsewhere */
     STALLED_TIMEOUTS = 3,       /* so many without one block: close */
     REJECTED_MS = 1000,         /* rest after a rejected request */

@@ -73,47 +73,6 @@ void swarm_drop_peer(struct swarm *s, const char *key)
     book_drop(s->book, book_find_key(s->book, key));
 }
 
-/* A connection that is silent may have been lost on the way, and would keep us
- * from calling. */
-static void end_lost(struct swarm *s, const struct endpoint *p)
-{
-    int64_t before_ms = loop_now_ms(s->loop) - SWARM_LOST_MS;
-    char key[ENDPOINT_KEY];
-
-    for (uint32_t i = 0; i < s->slots; i++) {
-        struct member *m = s->members[i];
-
-        if (m != NULL && m->was_active &&
-            (peer_heard_ms(m->peer) <= before_ms ||
-             peer_is_stranded(m->peer)) &&
-            meet_key(s, m, key) && strcmp(key, p->key) == 0) {
-            member_end(s, m, false);
-            return;
-        }
-    }
-}
-
-void swarm_call(struct swarm *s, const struct endpoint *p)
-{
-    struct book_entry *e;
-
-    loop_assert_owner(s->loop);
-    if (!is_open(s)) {
-        return;
-    }
-    end_lost(s, p);
-    e = book_add(s->book, p);
-    if (e == NULL || e->state != BOOK_IDLE) {
-        return; /* under way, or connected */
-    }
-    if (e->count > 0) {
-        swarm_dial_now(s, e);
-    }
-    if (!swarm_wants_peers(s)) {
-        book_drop(s->book, e); /* once is enough */
-    }
-}
-
 void swarm_hurry(struct swarm *s)
 {
     loop_assert_owner(s->loop);
