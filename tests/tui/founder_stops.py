@@ -35,7 +35,7 @@ def check_terminal(shell: Shell) -> None:
     print(text)
     piped = shell.expect(0, 'host').stdout
     check('running' in text and '\nAddress ' in text, 'a terminal has state and address')
-    for label in 'Its line', 'Confined', 'Reach', 'Relayed now':
+    for label in 'Confined', 'Reach', 'Relayed now':
         check(label in piped and label not in text, 'only a pipe has ' + label)
 
 

@@ -517,21 +517,6 @@ char *rowtext_value(const struct row_field *f)
 
 const char *rowtext_label(const struct row_field *f)
 {
-    static const char *const usual[][2] = {
-        {"litter", N_("Junk")},
-        {"dht_news", N_("Note")},
-        {"meetings", N_("Hole punches")},
-    };
-
-    for (size_t i = 0; i < sizeof usual / sizeof *usual; i++) {
-        if (text_equal(f->key, usual[i][0])) {
-            return _(usual[i][1]);
-        }
-    }
-    if (text_equal(f->label,
-                   _("Its line"))) { /* invitations have its key too */
-        return _("Address");
-    }
     return f->label != NULL ? f->label : f->key;
 }
 

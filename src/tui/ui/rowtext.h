@@ -27,7 +27,7 @@ char *rowtext_full(const struct rowfield *f, const void *row);
 /* The same for a named value. */
 char *rowtext_value(const struct row_field *f);
 
-/* Its label for a person. Piped output keeps the engine's older words. */
+/* The label of a named value, or its key if it has none. */
 const char *rowtext_label(const struct row_field *f);
 
 /* The titles of the columns, or NULL where they say themselves; free(). */

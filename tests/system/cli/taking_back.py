@@ -107,8 +107,8 @@ def replacing_without_a_copy(ann: Shell) -> None:
     text = said(ann, 'share', 'new/trip', '--replace')
     check('replaces the listed version' in text and 'another computer' not in text,
           'no second computer is blamed')
-    check('Litter' not in said(ann, 'info', 'trip') and 'Litter' in ann.run('info', 'trip').stdout
-          and 'Meetings' in ann.run('whoami').stdout, 'a pipe keeps its labels')
+    check('Junk' in ann.run('info', 'trip').stdout and 'Hole punches' in ann.run('whoami').stdout,
+          'a pipe has the same labels as a terminal')
 
 
 def check_silent(done: 'subprocess.CompletedProcess[str]') -> None:

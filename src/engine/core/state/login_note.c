@@ -21,7 +21,7 @@ void login_add_line(const struct core *c, const char *name, struct rows *fields)
                                   rows_value(fields, "addresses"), name);
 
     if (line != NULL && rows_value(fields, "tracker_line") == NULL) {
-        core_add_field(fields, "tracker_line", _("Its line"), line);
+        core_add_field(fields, "tracker_line", _("Address"), line);
     }
     free(line);
 }

@@ -388,7 +388,7 @@ static void add_counts(struct rows *rows, const struct dialer *d)
     struct dialer_counts n = dialer_counts(d);
 
     core_add_number(rows, "handshakes", _("Handshakes"), n.handshakes);
-    core_add_number(rows, "meetings", _("Meetings"), n.meetings);
+    core_add_number(rows, "meetings", _("Hole punches"), n.meetings);
     core_add_number(rows, "relays", _("Relays asked"), n.relays);
 }
 

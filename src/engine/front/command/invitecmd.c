@@ -142,8 +142,7 @@ static void complete_line(struct errand *e)
     if ((meets_there && groupplace_name(r, name)) || name[0] != '\0') {
         invitation_add_name(&e->line, name);
         core_add_field(&e->rows, "dht", "DHT", "published");
-        core_add_field(&e->rows, "dht_news", _("Meeting"),
-                       invitecmd_dht_news());
+        core_add_field(&e->rows, "dht_news", _("Note"), invitecmd_dht_news());
     }
 }
 

@@ -255,7 +255,7 @@ static void add_report(struct rows *rows, const struct receipt_report *r)
 {
     if (r->left_out != NULL) {
         core_add_number(rows, "hidden_names", _("Hidden names"), r->hidden);
-        core_add_number(rows, "litter", _("Litter"), r->litter);
+        core_add_number(rows, "litter", _("Junk"), r->litter);
         core_add_number(rows, "left_out_count", _("Left out in all"),
                         r->left_out_count);
         core_add_field(rows, LEFTOUT_KEY, _("Left out"), r->left_out);

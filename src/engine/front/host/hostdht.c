@@ -105,7 +105,7 @@ void hostdht_add_state(const struct hostdht *d, struct rows *rows)
     }
     core_add_field(rows, "dht", "DHT", states[d->state].word);
     if (news != NULL) {
-        core_add_field(rows, "dht_news", _("Meeting"), news);
+        core_add_field(rows, "dht_news", _("Note"), news);
     }
 }
 

@@ -75,7 +75,7 @@ void hostfriend_reply(const struct hostnews *n,
         mem_printf("%s\n# %s", line,
                    _("I can host your group. In p2ptui, give this address to "
                      "Group > Manage > Move to a tracker, or to move_group.")));
-    core_add_field(rows, "line", _("Its line"), line);
+    core_add_field(rows, "line", _("Address"), line);
     if (n->dht.state >= HOSTDHT_UNUSED) {
         hostdht_add_state(&n->dht, rows);
     }

@@ -335,7 +335,7 @@ void hostnews_describe_renamed(const struct hostnews *n, struct rows *rows)
     invitation_write(&n->line, line);
     rows_init(rows, ROWS_FIELDS);
     add(rows, "news", _("Now"), news);
-    core_add_field(rows, "line", _("Its line"), line);
+    core_add_field(rows, "line", _("Address"), line);
 }
 
 void hostnews_describe(const struct hostnews *n, const char *dir,
@@ -354,7 +354,7 @@ void hostnews_describe(const struct hostnews *n, const char *dir,
         add(rows, "news", _("Now"), news_of(n));
         add_advice(n, dir, rows);
         invitation_write(&n->line, text);
-        core_add_field(rows, "line", _("Its line"), text);
+        core_add_field(rows, "line", _("Address"), text);
         /* Friends elsewhere use the name in the DHT, not these addresses. */
         hostnews_add_addresses(n,
                                hostnews_relies_on_dht(n) ? _("In your network")

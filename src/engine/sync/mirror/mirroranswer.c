@@ -103,7 +103,7 @@ static void reply_figures(struct mirroranswer *a, uint64_t request)
     core_add_number(&rows, "refused", _("Not shared"),
                     a->refusals + a->failures -
                         a->left_out.totals[LEFTOUT_DOWNLOAD]);
-    core_add_number(&rows, "litter", _("Litter"),
+    core_add_number(&rows, "litter", _("Junk"),
                     a->left_out.totals[LEFTOUT_LITTER]);
     core_add_number(&rows, "left_out_count", _("Left out in all"),
                     a->left_out.total + held.total);
