@@ -130,16 +130,12 @@ def several_words(lab, alice, bob, shell):
     check(list(found(bob, 'papers/a 24')) == ['papers/a/tax_return_24.pdf'], 'words of a path')
     check(len(found(bob, 'coeur lodz')) == 1, 'strokes and ligatures need not be typed')
 
-    # Looser results come before it: among the items, in a newer folder and in its own.
-    share(lab, alice, 'lab', 'scans', {'a return tax': 1, 'b tax return': 1, 'c return tax': 1})
-    share(lab, bob, 'lab', 'mine', {'tax-return': 1})
-    check(list(found(bob, 'tax return')) == ['scans/b tax return'],
-          'a script gets only the whole text, if a name has it')
-    check(len(printed_names(shell, 'tax return')) == 7, 'a person gets all')
+    share(lab, alice, 'lab', 'scans', {'a return tax': 1, 'b tax return': 1})
     alice.do('share "%s" lab' % make_file(lab.path('my tax return'), 2))
-    check(set(found(bob, 'tax return')) == {'my tax return', 'scans/b tax return'} and
-          [row['name'] for row in bob.do('search tax return')] == ['my tax return'],
-          'an item with the whole text counts too')
+    check(set(found(bob, 'tax return')) == loose | {'scans/a return tax', 'scans/b tax return',
+                                                    'my tax return'}
+          and len(bob.do('search tax return')) == 2, 'a name with the whole text hides no other')
+    check(len(printed_names(shell, 'tax return')) == 6, 'a person gets the same')
 
 
 def interrupted(lab, alice, bob, shell):
