@@ -150,20 +150,6 @@ static void open_item(struct typedname *n, bool opens)
     transfer_when_open(n->task.core, row, on_open, n);
 }
 
-/* The codes of release 0.1, where `verify` tells files that were missing at the
- * start from those that went later. */
-static int away_code(struct core *c, const struct command *command)
-{
-    struct index_row *row;
-    struct err e = {0};
-
-    if (command->kind == COMMAND_VERIFY &&
-        transfer_row_of_command(c, command, &row, &e) == 0 && row->was_here) {
-        return row->state == INDEX_COMPLETE ? P2P_ENOENT : P2P_EBUSY;
-    }
-    return command->kind == COMMAND_OPEN ? P2P_ENOENT : P2P_EIO;
-}
-
 static void on_looked(void *arg, enum place_state state, const char *why)
 {
     struct typedname *n = arg;
@@ -176,7 +162,7 @@ static void on_looked(void *arg, enum place_state state, const char *why)
     if (why != NULL && (n->traits & TRAIT_NEEDS_FILES) != 0 &&
         (state == PLACE_UNMOUNTED ||
          (command->options & COMMAND_OPTION_REPAIR) == 0)) {
-        task_end(&n->task, away_code(n->task.core, command), why);
+        task_end(&n->task, P2P_EIO, why);
     } else {
         open_item(n, true);
     }

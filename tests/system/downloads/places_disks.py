@@ -30,7 +30,7 @@ def shares(lab: Lab, alice: Client, bob: Client, kind: str) -> None:
         for command in 'verify', 'resume', 'open':
             message = alice.ask('%s club %s' % (command, film))['error']['message']
             check(point in message, '%s says: %s' % (command, message))
-        alice.refused('verify club ' + film, 'not_found')
+        alice.refused('verify club ' + film, 'io')
         check(not alice.ask('look club ' + film)['ok'], 'look shows nothing')
         alice.do('clear')
         alice.stop()

@@ -28,7 +28,7 @@ def downloaded_again(lab: Lab, alice: Client, bob: Client) -> None:
     check(tree(here) == tree(source), 'also after verify has found it missing')
     shutil.rmtree(here)
     for _ in 'finds it missing', 'knows it':
-        bob.refused('verify club album', 'not_found')
+        bob.refused('verify club album', 'io')
     bob.do('download_file club album')
     check(tree(here) == tree(source), 'the whole folder')
     os.rename(here, here + '-mine')
@@ -62,7 +62,7 @@ def answers(lab: Lab, alice: Client, bob: Client) -> None:
         said = reply['result']['reason'] if reply['ok'] else reply['error']['message']
         check(path + ' is missing' in said, '%s: %s' % (command, said))
         wait_away(alice, 'note.txt')
-        alice.refused('verify club note.txt', 'not_found')
+        alice.refused('verify club note.txt', 'io')
         os.rename(path + '~', path)
         if command != 'info':  # or it comes back by itself
             alice.do('resume club note.txt')
