@@ -821,9 +821,6 @@ static bool empty_bin(struct profiledb *db, struct bin *b,
         } else if (!e->takes_own &&
                    !trash_roots_is_published(roots, row->place +
                                                         strlen(b->place) + 1)) {
-            /* Scripts expect a date in this answer, even for the user's own
-             * files, which never expire. */
-            row->until = until(b);
             *(struct row_trash *)rows_add(e->spared) = *row;
             *row = (struct row_trash){0};
         } else if (unlink(row->place) < 0) {
