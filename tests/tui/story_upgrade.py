@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """Accounts of 81ff322, the release before 0.1, return on the full screen: from
-the old profile, and on a new computer."""
+the old profile. Without one, the TUI does not offer to send the password."""
 import subprocess
 
 import steps
@@ -23,14 +23,20 @@ def old_profile(stage, lab):
     alice.wait('Recovery note')
 
 
-def new_computer(stage):
+def new_computer(stage, lab):
     frank = stage.screen('newcomer', options=('-l', '127.0.0.1:0'))
     frank.wait('No invitation')
     frank.keys('l', address('tracker'), 'Tab', 'frank', 'Tab',
                'password of frank', 'Enter')
-    frank.wait('press F4', 'F4 +Upgrade')
-    frank.keys('F4')
-    frank.wait('Your account is upgraded', 'Esc Later')
+    frank.wait('no profile of that', absent='F4')
+    frank.keys('F4', 'Escape')
+    frank.wait('No invitation')
+    login = [BUILD + '/p2ptui', '-l', '127.0.0.1:0', '--state-dir', lab.path('frank2'),
+             '-t', address('tracker'), 'login', 'frank', 'password of frank']
+    done = subprocess.run(login, capture_output=True, text=True, timeout=PATIENCE)
+    check(done.returncode == 4 and '--upgrade' in done.stderr,
+          'neither F4 nor a plain login has claimed the account: ' + done.stderr)
+    subprocess.run(login + ['--upgrade'], check=True, timeout=PATIENCE)
 
 
 def by_command(lab, name, words):
@@ -49,7 +55,7 @@ def main():
         by_command(lab, 'bob', 'after its owner alice has logged in')
         old_profile(stage, lab)
         by_command(lab, 'gina', 'as soon as its owner alice')
-        new_computer(stage)
+        new_computer(stage, lab)
 
 
 if __name__ == '__main__':

@@ -462,14 +462,22 @@ static void on_logged_in(struct page *p, const struct event *e)
 static void on_not_logged_in(struct page *p, const struct event *e)
 {
     page_complain(p, e);
-    if (text_equal(rows_value(&e->rows, "remedy"), "upgrade")) {
-        /* That sentence is for the command line. */
-        page_set_flag(p, "awaited", true);
-        page_say(
-            p, NOTICE_WARNING, "%s",
-            _("This account is from before version 0.1. If you used it "
-              "then, press F4, which shows the tracker your old password."));
+    if (!text_equal(rows_value(&e->rows, "remedy"), "upgrade")) {
+        return;
     }
+    /* Any tracker can claim this, so only a local profile justifies the offer.
+     */
+    if (!p->ui->setup->is_old_profile) {
+        page_say(p, NOTICE_WARNING, "%s",
+                 _("The tracker asks for your password, for an account from "
+                   "before version 0.1. This computer has no profile of that "
+                   "time, so it was not sent."));
+        return;
+    }
+    page_set_flag(p, "awaited", true);
+    page_say(p, NOTICE_WARNING, "%s",
+             _("This account is from before version 0.1. If you used it "
+               "then, press F4, which shows the tracker your old password."));
 }
 
 static void send_login(struct page *p, int64_t bits)
