@@ -28,7 +28,7 @@ def new_computer(stage, lab):
     frank.wait('No invitation')
     frank.keys('l', address('tracker'), 'Tab', 'frank', 'Tab',
                'password of frank', 'Enter')
-    frank.wait('no profile of that', absent='F4')
+    check('F4' not in frank.wait('no profile of that'), 'the upgrade is not offered')
     frank.keys('F4', 'Escape')
     frank.wait('No invitation')
     login = [BUILD + '/p2ptui', '-l', '127.0.0.1:0', '--state-dir', lab.path('frank2'),
