@@ -80,7 +80,7 @@ struct row_session {
     bool is_online; /* else it has no address, and was last heard `since` */
     bool is_revoked;
     char *id;                       /* the start of `computer` */
-    char *computer, *computer_name; /* all three NULL before 0.3 */
+    char *computer, *computer_name; /* all three NULL if it gave none */
 };
 
 /* An open invitation. Its line is kept nowhere. */

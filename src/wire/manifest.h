@@ -53,12 +53,6 @@ enum {
 };
 #define MANIFEST_FILE_SIZE_MAX (UINT64_C(1) << 44) /* 16 TiB */
 
-/* What clients and trackers of release 0.1 take. */
-enum {
-    MANIFEST_OLD_INFO_MAX = 10 * 1024 * 1024,
-    MANIFEST_OLD_LAYERS_MAX = 72 * 1024 * 1024,
-};
-
 /* What the limits are about. */
 struct manifest_extent {
     size_t files;       /* with links and empty directories */

@@ -26,22 +26,6 @@ bool protocol_is_too_old(const json_t *hello)
     return package_is_too_old(package_parse_version(version));
 }
 
-uint64_t protocol_abilities(const json_t *hello)
-{
-    const json_t *words = json_object_get(hello, "abilities");
-    uint64_t bits = 0;
-
-    for (size_t i = 0; i < json_array_size(words); i++) {
-        const char *word = json_string_value(json_array_get(words, i));
-
-        for (enum ability a = 0; a < ABILITY_COUNT; a++) {
-            bits |=
-                text_equal(word, package_ability_word(a)) ? ABILITY_BIT(a) : 0;
-        }
-    }
-    return bits;
-}
-
 bool protocol_is_mismatch(const char *message)
 {
     return message != NULL &&

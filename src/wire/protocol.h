@@ -18,10 +18,6 @@ bool protocol_is_too_new(const json_t *hello);
  * without a version does not. */
 bool protocol_is_too_old(const json_t *hello);
 
-/* The capability flags in `hello`, as ABILITY_BIT()s; unknown ones are
- * ignored. */
-uint64_t protocol_abilities(const json_t *hello);
-
 /* Whether an error message says that a method is unknown or a parameter is
  * missing. Between our own programs, that means that their versions differ.
  * NULL is allowed. */

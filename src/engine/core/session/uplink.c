@@ -332,7 +332,6 @@ static int read_hello(struct uplink *u, json_t *result, struct err *e)
     mem_set_string(&u->version, version);
     snprintf(u->owner, sizeof u->owner, "%s",
              owner != NULL && text_is_name(owner) ? owner : "");
-    u->abilities = protocol_abilities(result);
     u->delay_ms = (int32_t)(loop_now_ms(u->loop) - u->asked_ms);
     if (json_integer_value(json_object_get(result, "protocol")) <= 0) {
         return err_set(e, P2P_EPROTO, "%s",

@@ -148,8 +148,6 @@ const struct vigil *uplink_vigil(const struct uplink *u);
 
 const struct contact *uplink_contact(const struct uplink *u);
 const char *uplink_address(const struct uplink *u); /* "host:port" */
-/* It is ready, and did not report this ability. */
-bool uplink_lacks(const struct uplink *u, enum ability ability);
 const char *uplink_version(const struct uplink *u); /* or NULL */
 const char *uplink_problem(const struct uplink *u); /* or NULL */
 int uplink_problem_code(const struct uplink *u);

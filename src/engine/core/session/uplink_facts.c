@@ -56,11 +56,6 @@ const char *uplink_address(const struct uplink *u)
     return u->address;
 }
 
-bool uplink_lacks(const struct uplink *u, enum ability ability)
-{
-    return uplink_is_ready(u) && (u->abilities & ABILITY_BIT(ability)) == 0;
-}
-
 const char *uplink_version(const struct uplink *u)
 {
     return u->version;

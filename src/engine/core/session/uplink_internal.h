@@ -115,7 +115,6 @@ struct uplink {
     char pin[2 * CONTACT_PIN_SIZE + 1];
     int64_t cert_until;
     char *version;
-    uint64_t abilities;            /* ABILITY_BIT()s */
     int64_t clock_ahead;           /* seconds, of the tracker's clock */
     char owner[TEXT_NAME_MAX + 1]; /* as its hello names him, or "" */
     struct uplink_away absence;

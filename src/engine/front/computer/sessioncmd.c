@@ -55,7 +55,7 @@ static const char *text_of(const json_t *object, const char *key)
     return json_string_value(json_object_get(object, key));
 }
 
-/* NULL for a client or tracker before 0.3. */
+/* NULL for a session that has not named its computer. */
 static const char *computer_of(struct core *c, const json_t *one)
 {
     const char *id = text_of(one, "computer"), *login = text_of(one, "login");
