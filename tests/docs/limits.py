@@ -63,8 +63,7 @@ def numbers(text):
 
 def claims():
     """(where, the text with the numbers, the names of their constants)"""
-    older = re.findall(r'(?s)\| limit \|.*?\n\n', read('docs/older-releases.md'))[0]
-    for line in (read('docs/limits.md') + older).splitlines():
+    for line in read('docs/limits.md').splitlines():
         if line.startswith('| ') and not line.startswith('| limit |'):
             _, limit, number, rest = line.split('|', 3)
             names = re.search(r'<!-- (.*) -->', rest)

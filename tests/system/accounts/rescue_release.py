@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Accounts of each release can be recovered once their programs are upgraded."""
+"""Accounts of the last release can be recovered once their programs are upgraded."""
 import clientlib
 import releaselib
 from clientlib import HomeLab, check
@@ -16,11 +16,6 @@ def main() -> None:
             words = alice.do('create_user alice')['spare']
             alice.do('create_group lab')
             carol.do('join %s carol' % alice.do('invite lab')['line'])
-            if commit in (releaselib.RELEASE_0_1, releaselib.RELEASE_0_2):
-                early = lab.client('early')
-                check('too old' in come_back(early, line, words, 'zoe')['error']['message'],
-                      'an old tracker is named as the cause')
-                early.do('trackers')
             for one in alice, carol:
                 one.stop()
                 lab.operate(one, 'stop')

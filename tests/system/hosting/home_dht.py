@@ -1,18 +1,16 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""A group whose founder is behind a closed router: a silent DHT, friends from elsewhere and of
-release 0.5, a new address, a new name, a backup, a friend who cannot host, and the name's end."""
+"""A group whose founder is behind a closed router: a silent DHT, friends from elsewhere and at
+home, a new address, a new name, a backup, a friend who cannot host, and the name's end."""
 import os
 import re
 from pathlib import Path
 
 import meetlib
 from clientlib import BUILD, HomeLab, check, make_file, run, sha256, wait_for
-from releaselib import RELEASE_0_5, release_build
 from shelllib import converse
 from statuslib import entries
 
-OLD = release_build(RELEASE_0_5)
 
 
 def name_in(text):
@@ -126,9 +124,9 @@ def main():
         bob.do('join %s bob' % line)
         check(passes(alice, bob, 'there.bin') and passes(bob, alice, 'back.bin'),
               'files flow both ways')
-        sister = lab.client('sister', host=net.host('sister', behind=home.router), build=OLD)
+        sister = lab.client('sister', host=net.host('sister', behind=home.router))
         sister.do('join %s sister' % meetlib.invite(alice))
-        check(passes(alice, sister, 'near.bin'), 'release 0.5 joins in the same network')
+        check(passes(alice, sister, 'near.bin'), 'a member joins in the same network')
         alice.do('set_role lab bob admin')
         wait_for(lambda: bob.ask('invite lab')['ok'], 'bob to be an admin')
         check(meetlib.invite(bob).split('/')[0] == line.split('/')[0], 'he names the same places')

@@ -12,7 +12,7 @@ from typing import Optional
 
 from clientlib import DEADLINE, Client, Lab, check, make_file, run, wait_for
 from costlib import enter_own_network, loopback_bytes, write_photos
-from releaselib import RELEASE_0_8, release_build
+from releaselib import release_build
 from talklib import Talk, key_of, opening
 from trustlib import Key
 
@@ -150,12 +150,12 @@ def main() -> None:
         with Lab() as lab:
             part(lab)
             lab.tracker.start()
-    old = release_build(RELEASE_0_8)
+    old = release_build()
     for publisher, follower in (old, None), (None, old):
         with Lab() as lab:
             alice = member(lab, 'alice', publisher)
             follow_offline(lab, alice, member(lab, 'bob', follower), 100)
-            print('ok: release 0.8 as the ' + ('publisher' if publisher else 'follower'))
+            print('ok: the last release as the ' + ('publisher' if publisher else 'follower'))
             lab.tracker.start()
 
 

@@ -1,11 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Members of release 0.1 while the tracker is away. They have no talks at the port for pieces."""
+"""Members who run the last release, while the tracker is offline."""
 import os
 
 import netlab
-import profilelib
-from clientlib import Client, HomeLab, Lab, check, make_file, run, sha256, skip_part, wait_for
+from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
 from releaselib import release_build
 
 OLD = release_build()
@@ -43,31 +42,7 @@ def removal(net: netlab.Net) -> None:
         check(len(bob.do('history lab')) == known, 'Bob has missed the removal')
         alice.start()
         wait_for(lambda: len(bob.do('history lab')) == known + 1, 'Bob to hear of it')
-        print('ok: a member of 0.1 hears of a removal')
-
-
-def new_address(net: netlab.Net) -> None:
-    before, after = net.router('before'), net.router('after')
-    desk, office = net.host('desk', behind=before), net.host('office')
-    with HomeLab() as lab:
-        for router in before, after:
-            router.open_ports(lab.dir)
-        alice = lab.client('alice', ['--set', 'net.router=on'], desk)
-        for line in 'host start', 'create_user alice', 'create_group lab':
-            alice.do(line)
-        share(alice, 'common.bin')
-        maria = lab.client('maria', host=office, build=OLD)
-        maria.do('join %s maria' % alice.do('invite lab')['line'])
-        check(load(maria, alice, 'common.bin'), 'a friend has a file from the host')
-        wait_for(lambda: any(office.address.encode() in note and b'"hash":""' not in note
-                             for note in profilelib.rows(alice, 'notes').values()),
-                 'Alice to note her address and their file')
-        alice.do('host stop')
-        desk.carry(after)
-        alice.do('host start')
-        wait_for(lambda: [t['address'] for t in maria.do('trackers') if t['connected']] ==
-                 [after.address + ':16666'], 'Maria to find the tracker again')
-        print("ok: a member of 0.1 hears of the tracker's new address")
+        print('ok: a member of the last release hears of a removal')
 
 
 def in_a_lan(net: netlab.Net) -> None:
@@ -90,10 +65,6 @@ def main() -> None:
     with netlab.Net() as net:
         removal(net)
         in_a_lan(net)
-        if netlab.MINIUPNPD is None:
-            skip_part('miniupnpd is not installed')
-        else:
-            new_address(net)
 
 
 run(main)

@@ -5,7 +5,6 @@ import os
 
 from clientlib import Client, Lab, check, run, sha256, wait_for
 from pastlib import Holder, keys
-from releaselib import RELEASE_0_2, release_build
 from revertlib import dated, new_computer, publish, version, write
 
 PASSWORD = 'a-new-long-password'
@@ -56,24 +55,9 @@ def access(lab: Lab) -> None:
     check(not any(holder.gives(hers, first)), 'a withdrawn item is given to nobody')
 
 
-def old_release(lab: Lab) -> None:
-    alice = lab.member('alice', 'family')
-    bob = lab.member('bob', 'family', alice)
-    olga = lab.member('olga', 'family', alice, build=lab.build)
-    first, good = two_versions(lab, alice, [bob, olga])
-    path = alice.do('download_file family photos --version ' + first)[0]['path']
-    check(dated(path) == good, 'a tracker of 0.2 is enough')
-    bob.stop()
-    check('olga must upgrade' in alice.refused('revert family photos ' + first, 'not_found'),
-          'a member of 0.2 is named')
-    check('no_past' in alice.ask('versions family photos')['warnings'], 'also with the list')
-
-
 def main() -> None:
     with Lab() as lab:
         access(lab)
-    with Lab(build=release_build(RELEASE_0_2)) as lab:
-        old_release(lab)
 
 
 run(main)
