@@ -115,9 +115,8 @@ def forks(story: Homes) -> None:
     alice.router.run('nft', 'delete table inet cut')
     restart(alice)
     all_follow(carol, alice, bob)
-    alice.do('settle lab')
     check('nothing to settle' in alice.refused('settle lab', 'invalid'),
-          'an owner can settle once, for older programs')
+          'the fork needs no settle')
 
 
 def recover(story: Homes, helper: Member) -> Member:

@@ -471,16 +471,10 @@ void groupcmd_delete(struct core *c, const struct command *command)
     errand_open(errand_about_group(c, command), end_group);
 }
 
-static const char *unsettled(const struct group *g)
-{
-    return group_quarrel(g) != NULL ? group_quarrel(g)
-                                    : group_note(g, "group", "yielded");
-}
-
 /* An entry for each of the other histories. */
 static void settle_next(struct errand *e)
 {
-    const char *other = unsettled(e->group);
+    const char *other = group_quarrel(e->group);
 
     if (other == NULL) {
         errand_end(e, 0, _("%sYour history of %s is now the valid one."),
@@ -558,7 +552,7 @@ static void settle(struct errand *e)
     if (!errand_may(e, ROSTER_OWNER)) {
         return;
     }
-    if (unsettled(e->group) != NULL) {
+    if (group_quarrel(e->group) != NULL) {
         errand_unlock(e, list_other_files);
     } else if (group_is_parted(e->group)) {
         errand_end(e, P2P_EACCES,

@@ -269,26 +269,6 @@ static bool note_quarrel(struct group *g, struct group_rival *rival,
     return true;
 }
 
-/* Nobody is warned of a branch that yields to a move. But programs before 0.3
- * leave it only for a settle, which has to name it. */
-static void note_yielded(struct group *g, const struct history *other,
-                         uint32_t parted)
-{
-    const char *first = other->entries[parted]->hash;
-
-    for (uint32_t i = parted; i < g->history->roster->count; i++) {
-        const struct entry *entry = g->history->entries[i];
-
-        if (entry->act == ENTRY_SETTLE &&
-            strcmp(entry->argument[0], first) == 0) {
-            return;
-        }
-    }
-    if (history_is_routine(other, parted)) {
-        group_set_note(g, "group", "yielded", first);
-    }
-}
-
 /* Those that the entries from `from` on have decided. */
 static void end_quarrels(struct group *g, uint32_t from)
 {
@@ -300,10 +280,6 @@ static void end_quarrels(struct group *g, uint32_t from)
         group_set_note(g, "quarrels", entry->hash, NULL);
         if (entry->act == ENTRY_SETTLE) {
             group_set_note(g, "quarrels", entry->argument[0], NULL);
-            if (text_equal(group_note(g, "group", "yielded"),
-                           entry->argument[0])) {
-                group_set_note(g, "group", "yielded", NULL);
-            }
         }
     }
     suspension_review(&s, from, group_count_notes(g, "quarrels") > 0);
@@ -325,7 +301,6 @@ static void change_over(struct group *g, struct group_rival *rival,
         g->saved = 0;
     }
     (void)learn_from(g, g->lost, parted);
-    note_yielded(g, g->lost, parted);
 }
 
 /* ---- Taking entries ---------------------------------------------------- */
@@ -397,10 +372,10 @@ static int weigh_rival(struct group *g, struct group_rival *rival,
         take_effect(g, parted, was_in);
         return 0;
     case HISTORY_PARTED:
-        if (history_compare(rival->history, g->history, &parted) ==
-            HISTORY_SETTLED) {
-            note_yielded(g, rival->history, parted);
-        } else if (note_quarrel(g, rival, who, parted)) {
+        /* A branch that yields to ours is no reason to warn. */
+        if (history_compare(rival->history, g->history, &parted) !=
+                HISTORY_SETTLED &&
+            note_quarrel(g, rival, who, parted)) {
             groupstate_publish(g);
         }
         return HISTORY_PARTED;
