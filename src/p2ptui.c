@@ -875,17 +875,6 @@ static int check_account(const struct options *o, struct subcommand *s,
 static int read_subcommand(const struct options *o, struct subcommand *s,
                            struct err *e)
 {
-    if (s->host != NULL && strcmp(s->host, "search") == 0 && !o->quiet) {
-        prose_print(2, _("warning: 'search' and the number after it name a "
-                         "tracker and its port; to search, add --inside\n"));
-    } else if (s->host != NULL && !o->quiet) {
-        prose_print(
-            2,
-            _("warning: '%s' and the number after it name a tracker and "
-              "its port; for the command, name the group too, or use "
-              "-c\n"),
-            s->host);
-    }
     if (s->count == 0 || o->mode >= OPTIONS_HELP) {
         return 0;
     }

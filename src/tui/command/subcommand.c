@@ -82,14 +82,8 @@ void subcommand_take(struct subcommand *s, int argc, char **argv)
     if (first >= argc || !is_meant_as_command(argv + first)) {
         return;
     }
-    if (options_name_tracker(argc, argv) &&
-        !(strcmp(argv[first], "search") == 0 &&
-          options_are_interactive(argc, argv))) {
-        /* With capitals, it is hardly meant as a command. */
-        if (action_find_command(argv[first]) != NULL &&
-            strpbrk(argv[first], "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == NULL) {
-            s->host = argv[first];
-        }
+    if (action_find_command(argv[first]) == NULL &&
+        options_name_tracker(argc, argv)) {
         return;
     }
     s->argc = first;

@@ -20,10 +20,7 @@ struct subcommand {
     char **words;                /* the command and its arguments */
     size_t count;                /* 0: there is no subcommand */
     const struct action *action; /* NULL: unknown command */
-    /* HOST of "p2ptui HOST PORT", if that word is also a command's name; else
-     * NULL. The caller warns of the ambiguity. */
-    const char *host;
-    bool begins_profile;   /* the guide (guide.h) sets up an account */
+    bool begins_profile;         /* the guide (guide.h) sets up an account */
     struct lineparse line; /* empty if it does not parse without a GROUP */
     /* Whether subcommand_settle() should look for a missing GROUP. */
     bool may_lack_group;

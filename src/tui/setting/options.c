@@ -740,25 +740,6 @@ bool options_name_tracker(int argc, char **argv)
     return does;
 }
 
-bool options_are_interactive(int argc, char **argv)
-{
-    char **copy = mem_dup(argv, ((size_t)argc + 1) * sizeof *argv);
-    struct option longs[ENTRIES + 2];
-    char letters[2 * ENTRIES + 2] = {':'};
-    bool is_interactive = isatty(STDIN_FILENO) && isatty(STDOUT_FILENO);
-    int value;
-
-    fill_getopt(longs, letters + 1);
-    optind = opterr = 0;
-    while ((value = getopt_long(argc, copy, letters, longs, NULL)) != -1) {
-        is_interactive &= value != 'c' && value != 'q' && value != OPT_JSON &&
-                          value != OPT_PLAIN && value != OPT_HEADLESS &&
-                          value != OPT_BACKGROUND && value != OPT_PRINT_CONFIG;
-    }
-    free(copy);
-    return is_interactive;
-}
-
 bool options_know(const char *word, const char **value)
 {
     for (size_t i = 0; word[0] == '-' && i < ENTRIES; i++) {

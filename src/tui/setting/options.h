@@ -76,9 +76,6 @@ int options_first_operand(int argc, char **argv);
 /* Is it a valid command line with the operands HOST PORT [LISTEN_PORT]? */
 bool options_name_tracker(int argc, char **argv);
 
-/* Whether input and output are terminals, and no option is one for scripts. */
-bool options_are_interactive(int argc, char **argv);
-
 /* Is `word` an option that is spelled in full? Then `value` is the name of its
  * value if that is the next word, else NULL. */
 bool options_know(const char *word, const char **value);

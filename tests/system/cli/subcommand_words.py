@@ -1,13 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """The words of a subcommand: odd names, several paths, options, a group that is left out, secrets,
-and the operands that release 0.3 took."""
+and the classic operands."""
 import os
 import subprocess
 from pathlib import Path
 
-from clientlib import BUILD, DEADLINE, Lab, check, reserve_port, run, wait_for
-from releaselib import RELEASE_0_3, release_build
+from clientlib import DEADLINE, Lab, check, reserve_port, run, wait_for
 from shelllib import Shell
 
 ODD = ["Anna's notes.txt", '"quoted"', 'a "b" $(touch ran).txt', 'back\\slash *', '-n.txt',
@@ -97,33 +96,30 @@ def secrets(bob: Shell) -> None:
     process.communicate(timeout=DEADLINE)
 
 
-def old_operands(lab: Lab) -> None:
-    """Nothing is called: these lines only print their settings."""
+def classic_operands(lab: Lab) -> None:
     trackers = lab.path('trackers')
     Path(trackers).write_text(lab.tracker_options()[1])
-    old, new = Shell(lab, 'old', release_build(RELEASE_0_3)), Shell(lab, 'new', BUILD)
-
-    def meaning(done: subprocess.CompletedProcess) -> list:
-        return [line for line in done.stdout.splitlines() if line.startswith(('tracker', 'net.l'))]
-    for words in (['get', '2026'], ['ls', '16666', '7000'], ['host', '-q', '16666'],
-                  ['share', '2026', '127.0.0.1:7000'], ['--', 'help', '1'],
-                  ['link', '80', '--js', '-cversion'], ['example', '16666'], ['7000', trackers],
-                  ['localhost', trackers], ['127.0.0.1:7000', trackers], ['::1', '16666']):
-        before, now = (shell.expect(0, '--print-config', *words) for shell in (old, new))
-        check(meaning(before) == meaning(now) and len(meaning(now)) > 1, '%s as in 0.3' % words)
-    check('name the group too' in new.expect(0, '--print-config', 'get', '2026').stderr,
-          'get 2026 warns')
+    shell = Shell(lab, 'new')
+    # Nothing is called: these lines only print their settings.
+    for words, meant in ((['tracker', '16666'], 'tracker:16666'),
+                         (['tracker', '-q', '16666', '7000'], 'tracker:16666'),
+                         (['example', '16666'], 'example:16666'), (['::1', '16666'], '[::1]:16666'),
+                         (['-t', 'host:16666'], 'host:16666'), (['7000', trackers], '7000'),
+                         (['127.0.0.1:7000', trackers], '127.0.0.1:7000')):
+        said = shell.expect(0, '--print-config', *words).stdout
+        check(meant in said, '%s mean %s' % (words, meant))
     for words in ['127.0.0.1', str(lab.tracker.port)], ['127.0.0.1:%d' % reserve_port(), trackers]:
-        before, now = (shell.do('-c', 'tracker cert', *words) for shell in (old, new))
-        check(before == now, '%s reach the tracker' % words)
+        check(shell.answers('-c', 'tracker cert', *words)[0]['ok'], '%s reach the tracker' % words)
 
 
 def numbers(alice: Shell, bob: Shell) -> None:
     Path(alice.home, '2026').write_text('a year')
     alice.do('share', '2026', 'lab')
     wait_for(lambda: '2026' in names(bob.do('ls', 'lab')), 'the item')
-    bob.do('get', 'lab', '2026')
-    check(Path(bob.home, '2026').read_text() == 'a year', 'with its group, a number is an item')
+    check(names(bob.do('search', '2026')) == ['2026'], 'a number is searched for')
+    bob.do('get', '2026')
+    check(Path(bob.home, '2026').read_text() == 'a year', 'and downloaded')
+    bob.expect(5, 'get', '2027')
 
 
 def main() -> None:
@@ -137,7 +133,7 @@ def main() -> None:
         numbers(alice, bob)
         group_left_out(alice, bob)
         secrets(bob)
-        old_operands(lab)
+        classic_operands(lab)
 
 
 run(main)
