@@ -77,6 +77,7 @@ def emptied_and_thinned(lab, anna, bob):
     spared = bob.do('trash --empty ' + copy)
     check([sha256(row['place']) for row in spared] == [own] and len(bob.do('trash')) == 1,
           'emptying spares and names what the user wrote')
+    check(spared[0]['until'] == bob.do('trash')[0]['until'], 'with the date that the list gives')
     check(bob.do('trash --empty --all') == [] == bob.do('trash'), '--all takes that too')
 
 

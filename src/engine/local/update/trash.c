@@ -806,7 +806,8 @@ static bool empty_bin(struct profiledb *db, struct bin *b,
     (void)walk(b, AT_FDCWD, b->place, "", &files);
     (void)trash_roots_archive(db, b);
     (void)trash_roots_mark_work(db, b, &files, 0);
-    (void)trash_roots_mark_archived(db, b, period(), false, &files, 0);
+    (void)trash_roots_mark_archived(db, b, period(), !atomic_load(&keeps_all),
+                                    &files, 0);
     for (size_t i = 0; i < files.count; i++) {
         struct row_trash *row = rows_at(&files, i);
 
