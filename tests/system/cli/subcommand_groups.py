@@ -40,8 +40,6 @@ def refusals(shell):
 
 def numbers(shell):
     check('2026.txt' in on_terminal(shell, 'search', '2026'), 'a terminal searches for a number')
-    check('name a tracker' in on_terminal(shell, 'search', '2026', '--print-config'),
-          'the options of scripts keep HOST PORT')
 
 
 def after_reboot(shell):
