@@ -4,9 +4,80 @@ occur. Both lists are emptied at a release.
 
 To add one, give it a row here and the same text in NEWS, under "What changes for scripts".
 corrected.py compares the lists, plays each example, and checks that the row is narrow."""
-from verdict import Correction
+import re
+from typing import Any
 
-CORRECTIONS: list[Correction] = []
+from comparison import ABSENT
+from verdict import Correction, Situation
+
+
+def verifies_missing_copy(s: Situation) -> bool:
+    codes = [values for fact, values in s.differences.items() if fact.endswith('.error.code')]
+    return 'verify' in s.step.words and any(
+        values in (('not_found', 'io'), ('busy', 'io')) for values in codes)
+
+
+def is_io_error(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    return fact.startswith('answer.') and (fact.split('.')[-1], new) in (
+        ('status', 6), ('code', 'io'))
+
+
+def empties_trash(s: Situation) -> bool:
+    return 'trash' in s.step.words and '--empty' in s.step.words and any(
+        is_without_expiry(s, fact, *values) for fact, values in s.differences.items())
+
+
+def is_without_expiry(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    return bool(re.fullmatch(r'answer\..*\.until', fact)) and new == 0
+
+
+def second_copies(s: Situation) -> set[tuple[str, str]]:
+    """The computer and path of each file that only the release got by a download after an
+    unpublish."""
+    found = set()
+    for n, step in enumerate(s.steps):
+        if not ({'download_file', 'get'} & {*step.words}
+                and any('unpublish' in earlier.words for earlier in s.steps[:n])):
+            continue
+        before, after = (s.outcomes[at]['files'][step.computer] for at in (n - 1, n))
+        had, has = (s.tree_outcomes[at]['files'][step.computer] for at in (n - 1, n))
+        if has == had:
+            found |= {(step.computer, path) for path in after.keys() - before.keys()}
+    return found
+
+
+def lacks_second_copy(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    copies = second_copies(s)
+    if match := re.fullmatch(r'files\.(\w+)', fact):
+        return all((match[1], path) in copies for path in {*old} ^ {*new})
+    if match := re.fullmatch(r'files\.(\w+)\.(.*?)(\.(content|mode|modified))?', fact):
+        return (match[1], match[2]) in copies and new == ABSENT
+    return fact.startswith(('rows.', 'answer.output.'))
+
+
+CORRECTIONS: list[Correction] = [
+    Correction(
+        'get without a destination makes no second copy of an unchanged item that was withdrawn'
+        ' and shared again. Name a destination to get one.',
+        lambda s: bool(second_copies(s)), lacks_second_copy,
+        ['alice: write album/a', 'alice: upload_file album club',
+         'bob: download_file club album ~/', 'alice: unpublish club album',
+         'alice: upload_file album club', 'bob: cd stick', 'bob: download_file club album'], lacks_second_copy),
+    Correction(
+        "verify and open exit with 6 (io) if the copy's path is missing, like resume. They "
+        'gave 5 or 1 in some cases; test for 6.',
+        verifies_missing_copy, is_io_error,
+        ['alice: write album/a album/b', 'alice: upload_file album club',
+         'bob: download_file club album ~/', 'bob: rm album', 'bob: verify club album'],
+        diverges=False),
+    Correction(
+        'trash --empty gives until 0 for a spared file that never expires.',
+        empties_trash, is_without_expiry,
+        ['alice: write album/a album/b', 'alice: upload_file album club',
+         'alice: write album/c', 'alice: upload_file album club', 'alice: write album/own',
+         'alice: revert club album {album@2} --exact', 'alice: trash --empty'],
+        diverges=False),
+]
 
 # Changes in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
@@ -16,4 +87,19 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'command. The first start converts your settings file. A password file in Latin-1 still '
     'opens its account.':
         'system/cli/text_encodings.py',
+    "A command's name is never a tracker's host: 'p2ptui get 2026' downloads, and 'p2ptui "
+    "search 2026' searches. For a host with such a name, use -t HOST:PORT.":
+        'system/cli/subcommand_words.py',
+    'search gives a script every name that has all the words, also when one name has the '
+    'whole text. Filter the result if you want only those.':
+        'system/cli/search.py',
+    'A large folder keeps its dates. The warnings no_dates and needs_upgrade are gone, and '
+    'so are the peer messages lan.ping and lan.pong.':
+        'system/compat/large_folders.py',
+    'Piped text has the labels of a terminal: Junk, Note, Hole punches and Address, for '
+    'Litter, Meeting, Meetings and Its line. JSON is unchanged.':
+        'system/cli/taking_back.py',
+    'settle is refused after a fork that a move of the group has decided, since nothing is '
+    'left to settle.':
+        'system/hosting/home_return.py',
 }
