@@ -15,28 +15,6 @@
 
 enum { VERSION_PARTS = 3, PART_BITS = 16, PART_MAX = (1 << PART_BITS) - 1 };
 
-static const struct {
-    const char *word;
-} abilities[ABILITY_COUNT] = {
-    [ABILITY_ROW_CHECKSUMS] = {"row-checksums"},
-    [ABILITY_SCRAPE_DOWNLOADED] = {"scrape-downloaded"},
-    [ABILITY_STAND_IN_NAMES] = {"stand-in-names"},
-    [ABILITY_FILE_DATES] = {"file-dates"},
-    [ABILITY_IGNORE_FILE] = {"ignore-file"},
-    [ABILITY_HYBRID_IMPORT] = {"hybrid-import"},
-    [ABILITY_ITEM_PAGES] = {"item-pages"},
-    [ABILITY_MANY_MANIFESTS] = {"many-manifests"},
-    [ABILITY_RAISED_LIMITS] = {"raised-limits"},
-    [ABILITY_LARGE_FOLDERS] = {"large-folders"},
-    [ABILITY_VERSIONS] = {"versions"},
-    [ABILITY_COPIES] = {"copies"},
-    [ABILITY_LINKS] = {"links"},
-    [ABILITY_RECOVERY] = {"recovery"},
-    [ABILITY_LINK_UPLOADS] = {"link-uploads"},
-    [ABILITY_PART_PATCHES] = {"part-patches"},
-    [ABILITY_UDP_MEETINGS] = {"udp-meetings"},
-};
-
 const char *const package_client_abilities[] = {
     "stand-in-names", "file-dates",   "ignore-file", "hybrid-import",
     "links",          "link-uploads", NULL};
@@ -45,11 +23,6 @@ const char *const package_tracker_abilities[] = {
     "row-checksums", "scrape-downloaded", "item-pages",   "many-manifests",
     "raised-limits", "large-folders",     "versions",     "copies",
     "recovery",      "part-patches",      "udp-meetings", NULL};
-
-const char *package_ability_word(enum ability ability)
-{
-    return abilities[ability].word;
-}
 
 /* Not translated: scripts read it. */
 void package_print_abilities(const char *const *words)

@@ -8,32 +8,6 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Capabilities added since release 0.1, which reports none. The members of a
- * cluster exchange them as a bit mask, so add new ones at the end and never
- * reuse a number. */
-enum ability {
-    ABILITY_ROW_CHECKSUMS,
-    ABILITY_SCRAPE_DOWNLOADED,
-    ABILITY_STAND_IN_NAMES,
-    ABILITY_FILE_DATES,
-    ABILITY_IGNORE_FILE,
-    ABILITY_HYBRID_IMPORT,
-    ABILITY_ITEM_PAGES,
-    ABILITY_MANY_MANIFESTS,
-    ABILITY_RAISED_LIMITS,
-    ABILITY_LARGE_FOLDERS,
-    ABILITY_VERSIONS,
-    ABILITY_COPIES,
-    ABILITY_LINKS,
-    ABILITY_RECOVERY,
-    ABILITY_LINK_UPLOADS,
-    ABILITY_PART_PATCHES,
-    ABILITY_UDP_MEETINGS,
-    ABILITY_COUNT
-};
-
-#define ABILITY_BIT(ability) (UINT64_C(1) << (ability))
-
 /* A release works with the one before it, and refuses older programs. */
 #define PACKAGE_OLDEST_SUPPORTED "0.9"
 
@@ -47,8 +21,6 @@ extern const char *const package_tracker_abilities[];
 
 /* The tracker's abilities as the bit mask that cluster members exchange. */
 enum { PACKAGE_TRACKER_ABILITY_BITS = 0x1afc3 };
-
-const char *package_ability_word(enum ability ability);
 
 /* Print the last line of --version, the abilities, to standard output. */
 void package_print_abilities(const char *const *words);
