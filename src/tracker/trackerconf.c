@@ -209,7 +209,9 @@ static int apply_key(struct tracker_options *o, const char *key,
     char *value = is_path ? spelling_saved_path(text) : spelling_value(text);
     int rv = 0;
 
-    if (is_path) {
+    if (is_path && value[0] == '\0') {
+        rv = err_set(e, P2P_EINVAL, "the value is empty; name a directory");
+    } else if (is_path) {
         free(o->data_dir);
         o->data_dir = spelling_path(value);
     } else {

@@ -19,14 +19,14 @@ def save(lab, name, text, form=FORMS[0]):
     return lab.path(name)
 
 
-def call(lab, program, *words, data=b''):
+def call(lab, program, *words, data=b'', status=0):
     environment = {k: v for k, v in os.environ.items() if not k.startswith('XDG_')}
     done = subprocess.run(
         [os.path.abspath(os.path.join(BUILD, program)), *words], input=data, capture_output=True,
         cwd=lab.path('cwd'), timeout=DEADLINE,
         env=dict(environment, HOME=lab.path('home'), LC_ALL='C.UTF-8'))
-    check(done.returncode == 0, '%s %s %r' % (program, words[-1], done.stderr[-200:]))
-    return done.stdout.decode()
+    check(done.returncode == status, '%s %s %r' % (program, words[-1], done.stderr[-200:]))
+    return (done.stderr if status else done.stdout).decode()
 
 
 def configuration(lab, form):
@@ -92,6 +92,9 @@ def main():
         call(lab, 'p2p-tracker', '--config', save(lab, 'conf', 'data-dir = ~/tu\u0308'),
              '--fingerprint')
         check(not os.path.exists(lab.path('home', 'tu\u0308')), 'NFD names the existing folder')
+        check('conf:1: data-dir: the value is empty' in call(
+            lab, 'p2p-tracker', '--config', save(lab, 'conf', 'data-dir ='), '--fingerprint',
+            status=2), 'an empty data-dir is named')
         cluster(lab)
         download_folder(lab, invitations(lab))
         check(os.listdir(lab.path('cwd')) == [], 'no folder is called ~, $HOME or a quote')
