@@ -7,6 +7,7 @@ import subprocess
 from pathlib import Path
 
 from clientlib import BUILD, DEADLINE, Lab, check, run
+from publishlib import contents
 
 WORDS = {'UTF-16': 'зелёные яблоки', 'CP1251': 'зелёные яблоки', 'CP1252': 'Grüne Äpfel'}
 
@@ -89,12 +90,25 @@ def path_by_its_bytes(lab: Lab) -> None:
         check(call('p2ptui', *client, *words)[0] == 0, 'until it is unset')
 
 
+def ignore_file(lab: Lab) -> None:
+    anna, top = lab.member('anna', 'club'), Path(lab.path('top'))
+    top.mkdir()
+    for name in b'public', 'тайна'.encode(), 'тайна'.encode('CP1251'):
+        (top / os.fsdecode(name)).write_text('content')
+    path = save(lab, 'top/.p2pignore', '# first\nтайна\n'.encode('CP1251'))
+    follow_advice(anna.refused('upload_file %s club' % top, 'invalid'), path, 'CP1251')
+    anna.do('upload_file %s club' % top)
+    check(set(contents(anna, 'top')) - {'.p2pignore'} == {'public'},
+          'the converted pattern hides the name in both encodings')
+
+
 def main() -> None:
     with Lab() as lab:
         for encoding, words in WORDS.items():
             each_kind(lab, encoding, words)
         failed_login(lab)
         path_by_its_bytes(lab)
+        ignore_file(lab)
 
 
 run(main)
