@@ -208,6 +208,7 @@ static void set_limits(struct tracker *t)
     swarmdb_set_memory(t->rpc.swarmdb, limits.swarm_memory);
     t->rpc.is_sign_up_closed = t->setup.is_sign_up_closed;
     t->rpc.owner = t->setup.owner;
+    t->rpc.is_hosted = t->setup.is_hosted;
     t->rpc.relays_for_owner_only = t->setup.relay == 0;
     relay_set_rate(rendezvous_relay(t->rpc.rendezvous),
                    t->setup.relay > 0 ? t->setup.relay : t->setup.owner_relay);

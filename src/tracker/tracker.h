@@ -40,6 +40,7 @@ struct tracker_setup {
     uint64_t owner_relay; /* without `relay`: for the owner's groups only */
     const struct gate *owner_gate; /* paces that relay; or NULL */
     char owner[RECORD_ID]; /* id of the account whose computer this is, or "" */
+    bool is_hosted;        /* by p2ptui: strangers get no list of groups */
     bool is_sign_up_closed; /* new accounts need an invitation */
     struct client_limits clients;
     struct charter charter; /* its secret is borrowed */

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "trust/lines.h"
 #include "tunnel/tunnel.h"
@@ -280,6 +281,24 @@ static int apply_config(struct tracker_options *o, struct err *e)
     return rv;
 }
 
+/* Whether `p2ptui host start` runs this tracker. Every release of it passes
+ * --sandbox, and keeps the configuration in the data directory. */
+static bool is_hosted(const struct tracker_options *o)
+{
+    struct stat given, own;
+    char *path;
+    bool is;
+
+    if (!o->is_confined || o->config == NULL || o->data_dir == NULL) {
+        return false;
+    }
+    path = mem_join(o->data_dir, "p2p-tracker.conf");
+    is = stat(o->config, &given) == 0 && stat(path, &own) == 0 &&
+         given.st_dev == own.st_dev && given.st_ino == own.st_ino;
+    free(path);
+    return is;
+}
+
 int trackerconf_resolve(struct tracker_options *o, struct err *e)
 {
     int rv;
@@ -307,6 +326,7 @@ int trackerconf_resolve(struct tracker_options *o, struct err *e)
     if (o->command_dir != NULL) {
         mem_set_string(&o->data_dir, o->command_dir);
     }
+    o->setup.is_hosted = is_hosted(o);
     return rv;
 }
 

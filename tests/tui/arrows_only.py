@@ -63,7 +63,7 @@ def start_group(ann: Screen) -> str:
     press(ann, 'Enter', 'Invite a friend to lake', 'p2p:')
     invitation = copied(ann)
     press(ann, 'Enter', 'No files here yet')
-    menu(ann, 'Left', 'Requests', 'Nobody waits', 'p2p:')
+    menu(ann, 'Left', 'Requests', 'Nobody waits', 'lake:', 'p2p:')
     press(ann, 'Enter', 'Copied.*tracker address')
     press(ann, 'Escape', 'No files here yet')
     return copied(ann, invitation)
@@ -73,7 +73,8 @@ def ask_and_accept(ann: Screen, bob: Screen, address: str) -> None:
     bob.wait('No invitation')
     paste(bob, address)
     see(bob, 'Make an account', WORDS)
-    press(bob, 'Enter', '▌lake', 'Enter Ask')
+    press(bob, 'Enter', 'Type the name', 'Enter Ask')
+    bob.type('lake')
     numbers = re.findall(NUMBERS, press(bob, 'Enter', NUMBERS))[0]
     press(bob, 'Enter', 'The files appear here')
     see(ann, r'Groups \?1')
@@ -109,7 +110,8 @@ def share_and_download(ann: Screen, bob: Screen) -> None:
 def leave_and_reject(ann: Screen, bob: Screen) -> None:
     menu(bob, 'Left', 'Leave', r'Leave lake\?', 'Enter Stay')
     say_yes(bob, 'Leave', NO_GROUP)
-    press(bob, 'Down Enter', '▌lake', 'Enter Ask')
+    press(bob, 'Down Enter', 'Type the name', 'Enter Ask')
+    bob.type('lake')
     press(bob, 'Enter', NUMBERS)
     press(bob, 'Enter', 'Files lake')
     ann.wait(r'Groups \?1')

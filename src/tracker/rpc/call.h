@@ -92,6 +92,7 @@ struct rpc {
     size_t escrows_swept; /* their number after the last sweep */
     struct notify *notify;
     const char *owner; /* as in struct tracker_setup; NULL is like "" */
+    bool is_hosted;    /* likewise */
     bool is_sign_up_closed;
     bool relays_for_owner_only;
     bool is_on_laptop;  /* says the owner */

@@ -189,6 +189,23 @@ static const struct form join_form = {
     .hint = N_("Tab Next field  Enter Ask  Esc Cancel"),
 };
 
+/* For a tracker that lists no groups to strangers. */
+static const struct form join_by_name_form = {
+    .title = N_("Ask to join a group"),
+    .width = 56,
+    .lines = {{.kind = PART_BLANK},
+              {.kind = PART_TEXT,
+               .text = N_("Type the name that the group's owner gave you. The "
+                          "owner reads your message and lets you in, or not.")},
+              {.kind = PART_BLANK},
+              {PART_FIELD, N_("Group"), "GROUP", .max = TEXT_NAME_MAX,
+               .must = N_("Type a name, without leading or trailing spaces.")},
+              {PART_FIELD, N_("Message"), "MESSAGE", .max = GROUP_MESSAGE_MAX}},
+    .send = N_("Ask"),
+    .close = N_("Cancel"),
+    .hint = N_("Tab Next field  Enter Ask  Esc Cancel"),
+};
+
 /* Those of the answer that one may ask to join. */
 static void list_strangers(struct dialog *d, struct part *list,
                            const struct rows *rows)
@@ -229,9 +246,8 @@ static void on_all_groups(struct ui *ui, struct ui_request *r, struct event *e)
     list_strangers(d, list, &e->rows);
     if (list->row_count == 0) {
         dialog_free(d);
-        form_message(ui, _("Ask to join a group"),
-                     _("There is no other group at this tracker. Create one "
-                       "with c, or ask its owner for the tracker's address."));
+        form_open(ui, &join_by_name_form,
+                  &(struct command){.kind = COMMAND_JOIN_GROUP});
         return;
     }
     dialog_add_blank(d);

@@ -464,11 +464,15 @@ static void draw_no_requests(struct ui *ui, struct canvas *c)
     const char *text;
 
     if (groups_state_address(ui) != NULL) {
+        char *how =
+            mem_printf(_("Nobody waits to join. To ask, others paste this "
+                         "address into p2ptui (Enter here copies it), and name "
+                         "the group %s:"),
+                       g->name);
         int y =
-            draw_wrapped(c, 1, 0, c->width - 2, 0, c->height, ROLE_FRAME,
-                         _("Nobody waits to join. To ask, others paste this "
-                           "address into p2ptui (Enter here copies it):"));
+            draw_wrapped(c, 1, 0, c->width - 2, 0, c->height, ROLE_FRAME, how);
 
+        free(how);
         draw_empty(ui, c, GROUPS_REQUESTS, "");
         draw_wrapped(c, 1, y, c->width - 2, 0, c->height - y, ROLE_TEXT,
                      groups_state_address(ui));
