@@ -102,4 +102,14 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'settle is refused after a fork that a move of the group has decided, since nothing is '
     'left to settle.':
         'system/hosting/home_return.py',
+    "A link ends when most of its files have moved to other paths, when none of a folder's "
+    'files remains, and when --replace takes unrelated files from another path. The warning '
+    'and the note link_changed are gone, and the upgrade ends links that had it. Watch for '
+    'link_ended, and make a new link.':
+        'system/links/link_paths.py',
+    "A link's guests get no .p2pignore, in its pages, its ZIP or by URL.":
+        'system/links/link_paths.py',
+    "A tracker of 'host start' lists its groups only to their members. Tell others the "
+    "group's name for join_group, or invite them. Restart the tracker after the upgrade.":
+        'system/hosting/home_strangers.py',
 }
