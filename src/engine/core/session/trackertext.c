@@ -22,6 +22,10 @@ static const char is_closed[] =
     N_("this tracker takes new accounts only by invitation. To found, restore "
        "or move a group here, ask its operator to set sign-up = open");
 
+static const char is_unknown_request[] =
+    N_("the tracker (version %s) does not know this request; its operator must "
+       "upgrade p2p-tracker");
+
 /* All that the plan*.c and rpc_*.c of the tracker refuse with, which
  * tests/check-po makes sure of; and the rules of trust/roster.c. A sentence has
  * one number or name at most.
@@ -53,8 +57,7 @@ static const char *const sentences[] = {
     N_("the operation id was used for something else"),
     N_("no such group"),
     N_("unknown command"),
-    N_("the tracker (version %s) does not know this request; its operator must "
-       "upgrade p2p-tracker"),
+    is_unknown_request,
     N_("this client is too old for the tracker (version %s); upgrade p2ptui"),
     N_("not a call"),
     N_("the line is too long"),
