@@ -112,4 +112,13 @@ TESTED_ELSEWHERE: dict[str, str] = {
     "A tracker of 'host start' lists its groups only to their members. Tell others the "
     "group's name for join_group, or invite them. Restart the tracker after the upgrade.":
         'system/hosting/home_strangers.py',
+    'A client, tracker or cluster node from before 0.9 is refused, and told what to upgrade; '
+    'nothing that it stored is changed. Upgrade it to 0.9 or later.':
+        'system/compat/versions_release.py',
+    'A cluster keeps all its abilities while a node is off, so a new version no longer ends '
+    'the links to its item. common_abilities is always the whole list.':
+        'system/cluster/cluster_too_old.py',
+    'p2p-tracker restart fails if the running tracker has not saved its options, as before '
+    '0.5. Use stop, then start with the options.':
+        'system/tracker/tracker_restart.py',
 }
