@@ -68,6 +68,7 @@
 #include "engine/group/reach/ways.h"
 #include "engine/sync/oldversion/oldversion.h"
 #include "engine/sync/share/relist.h"
+#include "engine/upgrade/oldfiles.h"
 #include "engine/upgrade/pre01_login.h"
 #include "engine/upgrade/upgrade.h"
 #include "msgq/link.h"
@@ -394,7 +395,7 @@ static void *engine_thread(void *arg)
     follows_open(&e->core, engine_show_lists, status_is_dismissed);
     mirrors_load(e->core.mirrors);
     weblinks_load(&e->core);
-    upgrade_finish(&e->core);
+    oldfiles_finish(&e->core);
     status_open(&e->core, e->status_program);
     pre01_login_remind(&e->core);
     core_post_session(&e->core);

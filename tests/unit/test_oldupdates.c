@@ -26,17 +26,17 @@
 static const struct item_record *old_base; /* of every other record */
 
 // NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*): the linker wants the name
-int __real_item_load_old_base(struct profiledb *db, struct index_key key,
-                              uint8_t base[32]);
+int __real_oldrows_read_base(struct profiledb *db, struct index_key key,
+                             uint8_t base[32]);
 // NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*): the linker wants the name
-int __wrap_item_load_old_base(struct profiledb *db, struct index_key key,
-                              uint8_t base[32]);
+int __wrap_oldrows_read_base(struct profiledb *db, struct index_key key,
+                             uint8_t base[32]);
 
 /* Only release 0.2 stores the hash of a base in a record. */
-int __wrap_item_load_old_base(struct profiledb *db, struct index_key key,
-                              uint8_t base[32])
+int __wrap_oldrows_read_base(struct profiledb *db, struct index_key key,
+                             uint8_t base[32])
 {
-    int rv = __real_item_load_old_base(db, key, base);
+    int rv = __real_oldrows_read_base(db, key, base);
 
     if (rv != P2P_ENOENT || old_base == NULL ||
         memcmp(key.hash, old_base->manifest->hash, MANIFEST_HASH) == 0) {

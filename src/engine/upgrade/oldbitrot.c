@@ -3,17 +3,22 @@
 
 #include "engine/upgrade/oldbitrot.h"
 
-#include "engine/core/state/core.h"
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "engine/local/disk/layout.h"
 #include "engine/local/index/bitrot.h"
-#include "engine/local/index/index.h"
-#include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/leaves.h"
 #include "engine/local/store/storage_stamp.h"
-#include "engine/sync/transfer/transfer_heal.h"
-#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/upgrade/upgrade_step.h"
 #include "util/err.h"
+#include "util/fd.h"
+#include "util/mem.h"
 #include "wire/manifest.h"
 
 enum {
@@ -21,50 +26,93 @@ enum {
     NS_PER_S = 1000000000,
 };
 
-static const char done[] = "old decay recorded"; /* in the table meta */
+struct search {
+    struct profiledb *db;
+    bool has_read_error;
+};
 
-/* Those that nobody has written to since their version was published. */
-static bool record_files(struct profiledb *db, const struct item_record *r)
+/* Whether the file fails verification, although nobody has written to it since
+ * its version was published. */
+static bool is_decayed(const struct item_record *r, size_t file)
 {
-    bool has_any = false;
+    const struct manifest_file *f = &r->manifest->files[file];
+    const struct storage_stamp *s = &r->stamps[file];
 
-    for (size_t i = 0; i < r->manifest->file_count; i++) {
-        const struct manifest_file *f = &r->manifest->files[i];
-        const struct storage_stamp *s = &r->stamps[i];
-
-        if (!choice_is_whole(f, r->good) && s->size == f->size &&
-            (!f->has_mtime || f->mtime == s->mtime_ns / NS_PER_S) &&
-            s->ctime_ns != 0 &&
-            s->ctime_ns / NS_PER_S + CLOCK_SLACK_S <
-                (int64_t)r->listing.serial) {
-            bitrot_note_file(db, f->root, INDEX_STAMP_OF(s), true);
-            has_any = true;
-        }
+    if (choice_is_whole(f, r->good) || s->size != f->size) {
+        return false;
     }
-    return has_any;
+    if (f->has_mtime && f->mtime != s->mtime_ns / NS_PER_S) {
+        return false;
+    }
+    return s->ctime_ns != 0 &&
+           s->ctime_ns / NS_PER_S + CLOCK_SLACK_S < (int64_t)r->listing.serial;
 }
 
-void oldbitrot_record(struct core *c)
+/* Returns the path of a file of the copy; free(). */
+static char *path_of(const struct item_record *r, size_t file)
 {
-    struct profiledb *db = profile_db(c->profile);
-    struct index_row *row;
-    size_t cursor = 0;
+    char *top = mem_join(r->directory, r->file_name), *below, *path;
 
-    if (profiledb_get(db, PROFILEDB_META, done, sizeof done - 1, NULL, NULL) ==
-        0) {
+    if (!r->manifest->is_directory) {
+        return top;
+    }
+    below = layout_path(r->layout, r->manifest->files[file].path);
+    path = mem_join(top, below);
+    free(below);
+    free(top);
+    return path;
+}
+
+/* Record the corrupt content too, so that the finding outlasts a rename. For a
+ * file that is away, the next check of the copy does that. */
+static void record_content(struct profiledb *db, const struct item_record *r,
+                           size_t file)
+{
+    const struct manifest_file *f = &r->manifest->files[file];
+    char *path = path_of(r, file);
+    const int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    uint8_t root[MANIFEST_HASH];
+    struct stat status;
+
+    if (fd >= 0 && fstat(fd, &status) == 0) {
+        const int64_t ctime_ns =
+            (int64_t)status.st_ctim.tv_sec * NS_PER_S + status.st_ctim.tv_nsec;
+
+        if (ctime_ns == r->stamps[file].ctime_ns &&
+            leaves_hash_file(fd, f->size, root) &&
+            memcmp(root, f->root, sizeof root) != 0) {
+            bitrot_note_root(db, f->root, root);
+        }
+    }
+    fd_close(fd);
+    free(path);
+}
+
+static void examine(void *search, const struct index_row *row)
+{
+    struct search *s = search;
+    struct item_record *r = NULL;
+
+    if (!row->is_original || (!row->is_directory && !row->needs_details)) {
         return;
     }
-    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
-        struct item_record *r = NULL;
-        struct transfer *t;
-
-        if (row->is_original && (row->is_directory || row->needs_details) &&
-            item_load(db, row->key, &r, &(struct err){0}) == 0 &&
-            r->stamps != NULL && r->good != NULL && record_files(db, r) &&
-            (t = transfer_of(c, row)) != NULL) {
-            transfer_confirm(t, 0); /* its check records the roots */
+    s->has_read_error |= item_load(s->db, row->key, &r, NULL) == P2P_EIO;
+    if (r != NULL && r->stamps != NULL && r->good != NULL) {
+        for (size_t i = 0; i < r->manifest->file_count; i++) {
+            if (is_decayed(r, i)) {
+                bitrot_note_file(s->db, r->manifest->files[i].root,
+                                 INDEX_STAMP_OF(&r->stamps[i]), true);
+                record_content(s->db, r, i);
+            }
         }
-        item_record_free(r);
     }
-    profiledb_put(db, PROFILEDB_META, done, sizeof done - 1, "", 0);
+    item_record_free(r);
+}
+
+int oldbitrot_record(struct profile *p, struct err *e)
+{
+    struct search s = {.db = profile_db(p)};
+    const int rv = item_each_row(s.db, examine, &s, e);
+
+    return s.has_read_error ? upgrade_step_unreadable(s.db, e) : rv;
 }

@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: MIT */
 /* oldbitrot: release 0.2 recorded hash mismatches without telling bit rot
- * (index/bitrot.h) from edits. The first start of a later release classifies
- * them. */
+ * (index/bitrot.h) from edits. This classifies them. */
 #ifndef P2P_ENGINE_OLDBITROT_H
 #define P2P_ENGINE_OLDBITROT_H
 
-struct core;
+struct err;
+struct profile;
 
-/* Call this after the index is loaded, and before anything is shared.
- * Blocks. */
-void oldbitrot_record(struct core *c);
+/* A step of upgrade.c. */
+int oldbitrot_record(struct profile *p, struct err *e);
 
 #endif /* P2P_ENGINE_OLDBITROT_H */

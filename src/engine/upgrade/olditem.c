@@ -14,6 +14,7 @@
 
 #include "crypto/sha256.h"
 #include "engine/local/disk/layout.h"
+#include "engine/local/disk/staging.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
@@ -486,6 +487,9 @@ int olditem_import(struct profiledb *db, const char *path,
     }
     r = mem_calloc(1, sizeof *r);
     rv = olditem_read(path, hash, r, &why);
+    if (rv == 0 && !r->complete) {
+        r->staging = staging_plain_name(r->file_name);
+    }
     rv = rv == 0 ? import(db, path, r, &why) : rv;
     if (rv == 0 && is_removed) {
         item_put_aside(db, item_key(r), since_ms);

@@ -76,22 +76,6 @@ static bool has_later(struct rekeying *k, const uint8_t copy[INDEX_HASH],
     return is_later;
 }
 
-/* A further copy had a row while it was downloaded. Its details said so. */
-static void convert_role(struct rekeying *k, const struct index_row *row)
-{
-    struct item_record *r = NULL;
-
-    check_read(k, item_load(k->db, row->key, &r, NULL));
-    if (r != NULL && r->role == INDEX_FURTHER) {
-        struct index_row further;
-
-        itemrow_of(r, &further);
-        (void)item_save_wish(k->db, &further);
-        item_update(k->db, r);
-    }
-    item_record_free(r);
-}
-
 /* At rest it was only a base. Its stamps spare the hashing. */
 static void convert_base(void *rekeying, struct item_record *base)
 {
@@ -141,9 +125,6 @@ static void convert_row(void *rekeying, const struct index_row *row)
 
         merged_additions_note(k->db, path, key);
         free(path);
-    }
-    if (row->needs_details && !row->is_original) {
-        convert_role(k, row);
     }
     check_read(k, k->err->code == 0 ? item_move(k->db, row->key, key.copy) : 0);
 }

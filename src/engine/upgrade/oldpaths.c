@@ -6,12 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/place.h"
 #include "engine/upgrade/upgrade_step.h"
+#include "util/buf.h"
 #include "util/err.h"
 #include "util/mem.h"
 
@@ -117,4 +119,32 @@ int oldpaths_convert(struct profile *p, struct err *e)
     convert_keys(&v, PROFILEDB_FOLLOWS, "");
     convert_keys(&v, PROFILEDB_META, "mount ");
     return v.has_failed ? upgrade_step_unreadable(v.db, e) : 0;
+}
+
+/* A row of the trash begins with the path of its copy. */
+static void convert_bin(void *db, const struct profiledb_row *row)
+{
+    struct unpack u = {.at = row->value, .left = row->size};
+    char *home = mem_strdup(unpack_text(&u));
+
+    if (!row->is_damaged && place_resolve_parents(&home)) {
+        struct buf value;
+
+        buf_init(&value, PACK_MAX);
+        pack_text(&value, home);
+        (void)buf_append(&value, u.at, u.left);
+        profiledb_put(db, PROFILEDB_TRASH, row->key, row->key_size,
+                      buf_head(&value), buf_length(&value));
+        buf_close(&value);
+    }
+    free(home);
+}
+
+int oldpaths_convert_trash(struct profile *p, struct err *e)
+{
+    struct profiledb *db = profile_db(p);
+    const int rv =
+        profiledb_each(db, PROFILEDB_TRASH, NULL, 0, convert_bin, db);
+
+    return rv < 0 ? upgrade_step_unreadable(db, e) : 0;
 }

@@ -13,6 +13,7 @@
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/storage_stamp.h"
 #include "engine/upgrade/oldkeys.h"
+#include "engine/upgrade/oldrows.h"
 #include "engine/upgrade/upgrade_step.h"
 #include "util/bitfield.h"
 #include "util/err.h"
@@ -114,7 +115,7 @@ static void convert(void *arg, const struct profiledb_row *stored)
     if (memcmp(row.copy, row.hash, INDEX_HASH) != 0) {
         return; /* keyed by copy, so of release 0.4 or later */
     }
-    is_update = was_read(c, item_load_old_base(c->db, row.key, base));
+    is_update = was_read(c, oldrows_read_base(c->db, row.key, base));
     if (c->has_read_error || (!is_update && row.state != INDEX_INCOMPLETE) ||
         !was_read(c, item_load(c->db, row.key, &r, NULL))) {
         return;

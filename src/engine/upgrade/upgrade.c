@@ -18,8 +18,12 @@
 #include "engine/upgrade/oldfiles.h"
 #include "engine/upgrade/oldkeys.h"
 #include "engine/upgrade/oldlinks.h"
+#include "engine/upgrade/oldorders.h"
 #include "engine/upgrade/oldpaths.h"
 #include "engine/upgrade/oldtext.h"
+#include "engine/upgrade/oldquotas.h"
+#include "engine/upgrade/oldrows.h"
+#include "engine/upgrade/oldrules.h"
 #include "engine/upgrade/oldupdates.h"
 #include "engine/upgrade/pre01_profile.h"
 #include "engine/upgrade/upgrade_step.h"
@@ -38,12 +42,18 @@ struct step {
 
 /* In the order in which they run. Add new steps at the end. */
 static const struct step steps[] = {
+    {"rows in one layout", oldrows_convert},
     {"files imported", oldfiles_import},
     {"old updates converted", oldupdates_convert},
     {OLDKEYS_DONE, oldkeys_convert},
     {"parents resolved", oldpaths_convert},
     {"links converted", oldlinks_convert},
     {"text converted", oldtext_convert_patterns},
+    {"trash parents resolved", oldpaths_convert_trash},
+    {"orders converted", oldorders_convert},
+    {"rules converted", oldrules_convert},
+    {"old decay recorded", oldbitrot_record},
+    {"hosted quotas raised", oldquotas_raise},
 };
 
 static int run_once(struct profile *p, const struct step *step, struct err *e)
@@ -141,10 +151,4 @@ int upgrade_if_due(const char *state_dir)
 bool upgrade_has_begun(const char *state_dir)
 {
     return place_exists(state_dir, BEGUN);
-}
-
-void upgrade_finish(struct core *c)
-{
-    oldfiles_finish(c);
-    oldbitrot_record(c);
 }

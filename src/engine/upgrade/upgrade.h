@@ -7,7 +7,6 @@
 
 #include <stdbool.h>
 
-struct core;
 struct err;
 struct profile;
 
@@ -23,10 +22,5 @@ int upgrade_if_due(const char *state_dir);
 
 /* Whether a process has begun to upgrade the profile, and has not finished. */
 bool upgrade_has_begun(const char *state_dir);
-
-/* Call this before the loop runs. It starts deleting the remaining old files on
- * disk workers, records old bit rot (oldbitrot.h), and warns if any records
- * could not be upgraded. */
-void upgrade_finish(struct core *c);
 
 #endif /* P2P_ENGINE_UPGRADE_H */

@@ -41,11 +41,6 @@ static const char name_file[] = "tracker/dht-name";
 
 enum { HOSTFILES_WAIT_MS = 15000, HOSTFILES_CERT_MAX = 65536 };
 
-/* One account gets a fifth of the total, which has to hold a full group. */
-#define QUOTA_NOTE \
-    "# Whoever finds it can make an account, but not store more than this.\n"
-#define QUOTA_TOTAL "5G"
-
 /* The user's consent. As a line of the file it is in each backup, and outlasts
  * a run with net.dht = off. */
 #define DHT_NOTE "# While this line is here, an unset net.dht allows the DHT."
@@ -54,7 +49,8 @@ enum { HOSTFILES_WAIT_MS = 15000, HOSTFILES_CERT_MAX = 65536 };
 
 static const char first_config[] =
     "# The tracker that p2ptui starts; p2p-tracker(8) explains the keys.\n"
-    "http = off\n" QUOTA_NOTE "quota-total = " QUOTA_TOTAL "\n";
+    "http = off\n" HOSTFILES_QUOTA_NOTE "quota-total = " HOSTFILES_QUOTA_TOTAL
+    "\n";
 
 char *hostfiles_dir(const struct core *c)
 {
@@ -63,7 +59,7 @@ char *hostfiles_dir(const struct core *c)
 
 static char *config_path(const struct core *c)
 {
-    return mem_printf("%s/tracker/p2p-tracker.conf", c->state_dir);
+    return mem_join(c->state_dir, HOSTFILES_CONFIG);
 }
 
 static int complain(int rv, const char *path, struct err *e)
@@ -149,29 +145,6 @@ static bool has_only(const char *text, const char *key, const char *value)
     return is_same;
 }
 
-/* Raise the quotas that release 0.1 wrote, unless they were edited. Its note
- * goes, so that the same values stay when the user sets them later. */
-static void raise_quotas(char **text)
-{
-    static const char note[] = "# Whoever finds it can make an account, but "
-                               "cannot fill this computer.\n";
-    char *old = *text;
-    const char *at = strstr(old, note);
-
-    if (at == NULL) {
-        return;
-    }
-    *text = mem_printf("%.*s" QUOTA_NOTE "%s", (int)(at - old), old,
-                       at + strlen(note));
-    if (has_only(old, "quota-total", "1G")) {
-        set(text, "quota-total", QUOTA_TOTAL);
-    }
-    if (has_only(old, "items-total", "200000")) {
-        set(text, "items-total", NULL);
-    }
-    free(old);
-}
-
 /* Store the consent if it is given now. Returns whether the file has it. */
 static bool keep_consent(char **text, const char *note, bool is_given)
 {
@@ -228,7 +201,6 @@ static int configure(const struct core *c, const char *dir, const char *path,
     }
     text = old != NULL ? mem_strdup(old)
                        : hostport_choose(c, first_config, address);
-    raise_quotas(&text);
     set(&text, "router", c->asks_router ? "on" : "off");
     set(&text, "owner-yield", yield_value(upload_control_shared_is_enabled()));
     set_dht(c, &text, wish);

@@ -16,6 +16,13 @@ struct child;
 struct core;
 struct err;
 
+#define HOSTFILES_CONFIG "tracker/p2p-tracker.conf" /* in the profile */
+
+/* One account gets a fifth of the total, which has to hold a full group. */
+#define HOSTFILES_QUOTA_NOTE \
+    "# Whoever finds it can make an account, but not store more than this.\n"
+#define HOSTFILES_QUOTA_TOTAL "5G"
+
 char *hostfiles_dir(const struct core *c); /* free() it */
 
 bool hostfiles_is_wanted(const struct core *c);

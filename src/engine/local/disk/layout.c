@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* The stored form is a sequence of NUL-terminated strings: LINKS or NO_LINKS,
  * then a path and its local name for each entry of the map. A moved file has
- * the key "/NUMBER/PATH", which matches no path, so release 0.4 ignores it. */
+ * the key "/NUMBER/PATH", which matches no path. */
 #include "config.h"
 
 #include "engine/local/disk/layout.h"

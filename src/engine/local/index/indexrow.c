@@ -22,7 +22,7 @@
 
 enum number {
     STATE,
-    PAUSED, /* 0: no; 1 and 2 both read as paused */
+    PAUSED,
     WISH,
     FLAGS,
     SERIAL,
@@ -59,7 +59,7 @@ enum flag {
     IS_RETIRED = 128,
     IS_ADOPTED = 256,
     IS_SHARED = 512,
-    HAS_HASH = 1024,
+    HAS_HASH = 1024, /* always set; upgrade/oldrows.c converts other rows */
     IS_FURTHER = 2048,
     HAS_OWN_NAME = 4096,
     LACKS_CONSENT = 8192,
@@ -168,8 +168,7 @@ static bool get_texts(const uint8_t *at, const uint8_t *end,
 static struct index_row row_of(const uint64_t n[NUMBERS])
 {
     return (struct index_row){
-        /* Release 0.2 stored 0 for a pending download. */
-        .state = n[STATE] != 0 ? (uint8_t)n[STATE] : INDEX_INCOMPLETE,
+        .state = (uint8_t)n[STATE],
         .is_paused = n[PAUSED] != 0,
         .wish = (uint8_t)n[WISH],
         .role = (n[FLAGS] & IS_FURTHER) != 0 ? INDEX_FURTHER : INDEX_MAIN,
@@ -210,21 +209,22 @@ bool indexrow_decode(const uint8_t key[INDEX_HASH], const uint8_t *value,
 {
     uint64_t n[NUMBERS];
     struct unpack u = {.at = value, .left = size};
-    size_t hash_size;
 
     for (size_t i = 0; i < REUSED; i++) {
         n[i] = unpack_number(&u);
     }
     n[REUSED] = (n[FLAGS] & HAS_REUSED) != 0 ? unpack_number(&u) : 0;
-    hash_size = (n[FLAGS] & HAS_HASH) != 0 ? INDEX_HASH : 0;
-    if (u.has_failed || u.left < hash_size || n[STATE] > INDEX_DAMAGED ||
-        n[PAUSED] > 2 || n[WISH] > INDEX_NOT_WANTED) {
+    if (u.has_failed || (n[FLAGS] & HAS_HASH) == 0 || u.left < INDEX_HASH) {
+        return false;
+    }
+    if (n[STATE] < INDEX_INCOMPLETE || n[STATE] > INDEX_DAMAGED ||
+        n[PAUSED] > 1 || n[WISH] > INDEX_NOT_WANTED) {
         return false;
     }
     *out = row_of(n);
-    memcpy(out->hash, hash_size > 0 ? u.at : key, INDEX_HASH);
+    memcpy(out->hash, u.at, INDEX_HASH);
     memcpy(out->copy, key, INDEX_HASH);
-    return get_texts(u.at + hash_size, value + size, out);
+    return get_texts(u.at + INDEX_HASH, value + size, out);
 }
 
 bool indexrow_is_stopped(const struct index_row *row)

@@ -137,8 +137,7 @@ void indexrow_copy_key(const struct index_row *row, uint8_t out[INDEX_HASH]);
 uint8_t *indexrow_encode(const struct index_row *row, size_t *size);
 
 /* Parse a stored row. Returns false if it is invalid. The strings of `out`
- * point into `value`. Up to release 0.3 a row did not contain its hash but was
- * stored under it, so the hash of such a row is taken from `key`. */
+ * point into `value`. */
 bool indexrow_decode(const uint8_t key[INDEX_HASH], const uint8_t *value,
                      size_t size, struct index_row *out);
 

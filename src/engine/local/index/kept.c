@@ -144,8 +144,7 @@ int kept_load(struct profiledb *db, const uint8_t *copy, struct map *list)
     return rv == P2P_EIO ? rv : 0;
 }
 
-/* A leftover's size and mtime follow its root within the same field. Release
- * 0.8 skips such an entry. */
+/* A leftover's size and mtime follow its root within the same field. */
 void kept_save(struct profiledb *db, const uint8_t *copy,
                const struct map *list)
 {

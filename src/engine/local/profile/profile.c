@@ -115,7 +115,7 @@ static int save_small(const struct profile *p, const char *name,
 }
 
 /* Damage empties a file, flips a bit, or leaves bytes that nobody types. Any
- * other change is taken for an edit, or for the work of release 0.1. */
+ * other change is taken for an edit. */
 static bool is_edited(const uint8_t *data, size_t size, const uint8_t *copy,
                       size_t copy_size)
 {

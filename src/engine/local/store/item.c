@@ -38,14 +38,19 @@ enum {
     NAMES_MAX = 2 * MANIFEST_PATHS_MAX,
 };
 
+/* The letters and numbers are stored, so they must not change. */
 static const struct {
-    enum profiledb_table table;
-    uint8_t letter; /* behind the key, or 0 */
+    enum profiledb_table table; /* of a current copy */
+    uint8_t letter;             /* behind its key there, or 0 */
+    uint8_t number;             /* before the key in `aside` and `copies` */
 } parts[PARTS] = {
-    [ROW] = {PROFILEDB_ITEMS, 0},          [DETAILS] = {PROFILEDB_DETAILS, 0},
-    [CHOSEN] = {PROFILEDB_DETAILS, 'c'},   [BLOCKED] = {PROFILEDB_DETAILS, 'b'},
-    [MANIFEST] = {PROFILEDB_MANIFESTS, 0}, [NAMES] = {PROFILEDB_MANIFESTS, 'n'},
-    [STAMPS] = {PROFILEDB_STAMPS, 0},      [RECEIPT] = {PROFILEDB_RECEIPTS, 0},
+    [ROW] = {PROFILEDB_ITEMS, 0, 0},
+    [DETAILS] = {PROFILEDB_DETAILS, 0, 1},
+    [CHOSEN] = {PROFILEDB_DETAILS, 'c', 2},
+    [MANIFEST] = {PROFILEDB_MANIFESTS, 0, 4},
+    [NAMES] = {PROFILEDB_MANIFESTS, 'n', 5},
+    [STAMPS] = {PROFILEDB_STAMPS, 0, 6},
+    [RECEIPT] = {PROFILEDB_RECEIPTS, 0, 7},
 };
 
 enum item_file { JOURNAL, LEAVES, FILES };
@@ -68,7 +73,7 @@ static struct part_key key_of(const struct stored *s, enum item_part part)
 
     if (s->shelf != SHELF_ROWS) {
         k.table = s->shelf == SHELF_BASES ? PROFILEDB_COPIES : PROFILEDB_ASIDE;
-        k.bytes[0] = (uint8_t)part;
+        k.bytes[0] = part == SINCE ? SINCE : parts[part].number;
         memcpy(k.bytes + 1, s->key.copy, MANIFEST_HASH);
     } else {
         k.table = parts[part].table;
@@ -223,39 +228,11 @@ void item_commit_version(const struct stored *s)
     pthread_mutex_unlock(&committing);
 }
 
-/* Details begin with a row, too. */
-static void copy_details(const struct stored *from, const struct stored *to)
-{
-    struct unpack u = {0};
-    struct index_row row;
-    uint8_t *value;
-
-    (void)item_get(from, DETAILS, &value, &u.left);
-    u.at = value;
-    if (value != NULL && item_unpack_row(&u, from->key.hash, &row)) {
-        struct buf out;
-
-        pack_row(&out, &row);
-        (void)buf_append(&out, u.at, u.left);
-        put_buf(to, DETAILS, &out);
-    }
-    free(value);
-}
-
-/* Rows are written anew, since those of release 0.3 lack their hash. */
 void item_copy_all(const struct stored *from, const struct stored *to)
 {
-    struct index_row row;
-    uint8_t *value = item_get_row(from, &row);
-
     item_drop_all(to);
-    if (value != NULL) {
-        memcpy(row.hash, from->key.hash, sizeof row.hash);
-        item_put_row(to, &row);
-    }
-    free(value);
-    copy_details(from, to);
-    for (int part = DETAILS + 1; part < PARTS; part++) {
+    for (int part = 0; part < PARTS; part++) {
+        uint8_t *value;
         size_t size;
 
         if (item_get(from, part, &value, &size) == 0) {
@@ -712,9 +689,6 @@ void item_put_changes(const struct stored *s, const struct item_record *r)
         take_wish(&row, &old);
     }
     item_put_record(s, r, &row, false);
-    if (r->chosen != NULL) {
-        item_drop(s, BLOCKED);
-    }
     if (!r->complete && r->stamps == NULL) {
         item_drop(s, STAMPS);
     }

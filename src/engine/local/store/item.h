@@ -134,11 +134,6 @@ int item_load_choice(struct profiledb *db, struct index_key key, size_t files,
 int item_load_listing(struct profiledb *db, struct index_key key,
                       struct listing *out);
 
-/* Release 0.2 gave the version that an update replaces a row of its own: its
- * hash. P2P_ENOENT if this record is no such update. */
-int item_load_old_base(struct profiledb *db, struct index_key key,
-                       uint8_t base[32]);
-
 /* Items that were removed and may come back. Workers.
  * item_take_back() gives P2P_EEXIST when the copy has a row again. */
 struct item_aside {

@@ -17,13 +17,10 @@ struct profiledb;
 struct profiledb_batch;
 struct unpack;
 
-/* These values are part of the keys in the tables `aside` and `copies`, so they
- * must not change. */
 enum item_part {
     ROW,
     DETAILS,
     CHOSEN,
-    BLOCKED, /* of release 0.2: chosen files that the user has changed */
     MANIFEST,
     NAMES,
     STAMPS,
@@ -32,16 +29,12 @@ enum item_part {
     SINCE = UINT8_MAX, /* when it was removed or became a base; its version */
 };
 
-/* Flags stored in the part DETAILS. */
+/* Flags stored in the part DETAILS. The gaps are in upgrade/oldrows.c. */
 enum {
     IS_COMPLETE = 1,
     HAS_CHOICE = 2,
     HAS_NAMES = 4,
-    HAS_BASE = 8, /* this and the next two are of release 0.2 */
-    KEEPS_DELETED = 16,
-    HAS_PART = 32,
     HAS_STAGING = 64,
-    WAS_FURTHER = 256, /* of release 0.3 */
     HAS_PATTERNS = 512,
     HAS_FILTER = 1024,
 };

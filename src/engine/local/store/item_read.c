@@ -64,23 +64,8 @@ static void take_row(struct item_record *r, const struct index_row *row)
     r->rank = row->rank;
 }
 
-/* An unfinished download without a stored staging name was begun by an older
- * release, which used "NAME.part". */
-static void unpack_staging(struct unpack *u, unsigned flags,
-                           struct item_record *r)
-{
-    r->mode = (flags & KEEPS_DELETED) != 0 ? ITEM_FOLLOW : ITEM_FETCH;
-    if ((flags & HAS_STAGING) != 0) {
-        r->staging = mem_strdup(unpack_text(u));
-        r->mode = (enum item_mode)unpack_number(u);
-    } else if ((flags & IS_COMPLETE) == 0 &&
-               (flags & (HAS_BASE | HAS_PART)) != HAS_BASE) {
-        r->staging = staging_plain_name(r->file_name);
-    }
-}
-
 static int read_details(const struct stored *s, struct item_record *r,
-                        unsigned *flags, uint8_t old_base[32])
+                        unsigned *flags)
 {
     struct listing *l = &r->listing;
     struct unpack u = {0};
@@ -89,14 +74,17 @@ static int read_details(const struct stored *s, struct item_record *r,
     int rv = get_needed(s, DETAILS, &value, &u.left);
 
     u.at = value;
-    if (rv == 0 && item_unpack_row(&u, s->key.hash, &row) &&
+    if (rv == 0 && item_unpack_row(&u, s->key.copy, &row) &&
         memcmp(row.hash, s->key.hash, INDEX_HASH) == 0) {
         take_row(r, &row);
         *flags = (unsigned)unpack_number(&u);
         l->entries = (uint32_t)unpack_number(&u);
         copy_text(l->signer, sizeof l->signer, unpack_text(&u));
         copy_text(l->signature, sizeof l->signature, unpack_text(&u));
-        unpack_staging(&u, *flags, r);
+        if ((*flags & HAS_STAGING) != 0) {
+            r->staging = mem_strdup(unpack_text(&u));
+            r->mode = (enum item_mode)unpack_number(&u);
+        }
         if ((*flags & HAS_PATTERNS) != 0) {
             selection_clear(&r->patterns);
             selection_add(&r->patterns, SELECT_PATTERN, unpack_text(&u));
@@ -104,13 +92,6 @@ static int read_details(const struct stored *s, struct item_record *r,
         if ((*flags & HAS_FILTER) != 0) {
             selection_clear(&r->filter);
             r->filter = selection_parse(unpack_text(&u));
-        }
-        if (old_base != NULL && (*flags & HAS_BASE) != 0) {
-            size_t size;
-            const uint8_t *base = unpack_bytes(&u, &size);
-
-            memcpy(old_base, size == MANIFEST_HASH ? base : s->key.hash,
-                   MANIFEST_HASH);
         }
     } else if (rv == 0) {
         rv = P2P_EVERIFY;
@@ -143,7 +124,7 @@ static int read_row_instead(const struct stored *s, struct item_record *r,
     size_t size;
     int rv = item_get(s, ROW, &value, &size);
 
-    if (rv == 0 && indexrow_decode(s->key.hash, value, size, &row)) {
+    if (rv == 0 && indexrow_decode(s->key.copy, value, size, &row)) {
         take_row(r, &row);
         *flags = (row.state != INDEX_INCOMPLETE ? IS_COMPLETE : 0U) |
                  (row.is_partial ? HAS_CHOICE : 0U);
@@ -278,17 +259,7 @@ static bool read_choice(const struct stored *s, struct item_record *r,
     uint32_t count = (uint32_t)r->manifest->file_count;
     int rv = read_bits(s, CHOSEN, count, &r->chosen);
 
-    if (rv == 0) {
-        struct bitfield *blocked;
-
-        rv = read_bits(s, BLOCKED, count, &blocked);
-        if (blocked != NULL) {
-            choice_add(r->chosen, blocked);
-        }
-        bitfield_free(blocked);
-        return rv == 0 || rv == P2P_ENOENT;
-    }
-    if (rv == P2P_ENOENT && !is_needed) {
+    if (rv == 0 || (rv == P2P_ENOENT && !is_needed)) {
         return true;
     }
     r->chosen = bitfield_new(count);
@@ -326,7 +297,6 @@ static void heal(const struct stored *from, const struct item_record *r)
     row.is_retired = r->is_retired;
     free(value);
     item_drop(&s, STAMPS);
-    item_drop(&s, BLOCKED);
     item_put_record(&s, r, &row, true);
     if (!r->complete && r->is_paused) { /* read_choice() may have paused it */
         item_put_row(&s, &row);
@@ -362,7 +332,7 @@ int item_get_all(struct stored s, const struct manifest *known,
 
     s.has_failed = &has_failed;
     memcpy(r->copy, s.key.copy, sizeof r->copy);
-    is_whole = read_details(&s, r, &flags, NULL) == 0;
+    is_whole = read_details(&s, r, &flags) == 0;
     rv = is_whole ? 0 : read_row_instead(&s, r, &flags);
     r->manifest = known != NULL ? manifest_ref(known) : NULL;
     rv = rv == 0 && known == NULL ? read_manifest(&s, r) : rv;
@@ -370,7 +340,6 @@ int item_get_all(struct stored s, const struct manifest *known,
     if (rv == 0) {
         copy_text(r->listing.name, sizeof r->listing.name, r->manifest->name);
         read_wish(&s, r);
-        r->role = (flags & WAS_FURTHER) != 0 ? INDEX_FURTHER : r->role;
         r->complete = (flags & IS_COMPLETE) != 0;
         is_whole &= read_stamps(&s, r);
         is_whole &= (!r->manifest->is_directory && (flags & HAS_CHOICE) == 0) ||
@@ -432,18 +401,6 @@ int item_load_with(struct profiledb *db, struct index_key key,
     return item_get_all(item_reading(db, key), m, out, e);
 }
 
-int item_load_old_base(struct profiledb *db, struct index_key key,
-                       uint8_t base[32])
-{
-    struct item_record *r = mem_calloc(1, sizeof *r);
-    const struct stored s = item_reading(db, key);
-    unsigned flags = 0;
-    int rv = read_details(&s, r, &flags, base);
-
-    item_record_free(r);
-    return rv == 0 && (flags & HAS_BASE) == 0 ? P2P_ENOENT : rv;
-}
-
 int item_load_info(struct profiledb *db, struct index_key key, uint8_t **memory,
                    const uint8_t **info, size_t *size)
 {
@@ -473,7 +430,7 @@ int item_load_listing(struct profiledb *db, struct index_key key,
     struct item_record *r = mem_calloc(1, sizeof *r);
     const struct stored s = item_reading(db, key);
     unsigned flags;
-    int rv = read_details(&s, r, &flags, NULL);
+    int rv = read_details(&s, r, &flags);
 
     *out = r->listing;
     item_record_free(r);

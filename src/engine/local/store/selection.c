@@ -187,7 +187,7 @@ struct file_selection *selection_parse(const char *stored)
     return s;
 }
 
-/* Release 0.8 needs a newline before and after each line. A pattern is stored
+/* Each line has a newline before and after it. A pattern is stored
  * without its kind, and an empty pattern not at all. */
 void selection_pack(struct buf *out, const struct file_selection *s)
 {

@@ -28,7 +28,6 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/itemrecord.h"
-#include "engine/local/store/place.h"
 #include "engine/local/store/removal.h"
 #include "msgq/rows.h"
 #include "util/buf.h"
@@ -138,7 +137,6 @@ static void add_row(void *arg, const struct profiledb_row *row)
     b = &list->all[list->count++];
     b->place = mem_strdup((const char *)row->key);
     b->home = mem_strdup(unpack_text(&u));
-    (void)place_resolve_parents(&b->home); /* as oldpaths.h does */
     b->group = mem_strdup(unpack_text(&u));
     b->name = mem_strdup(unpack_text(&u));
     b->time_ms = (int64_t)unpack_number(&u);

@@ -23,7 +23,6 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/place.h"
 #include "engine/local/store/selection.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/pending/pending.h"
@@ -287,10 +286,8 @@ void follow_rule_store(const struct follow_rule *r)
     pack_number(&value, r->takes_hidden);
     pack_number(&value, r->updates_original);
     pack_number(&value, r->keeps_deleted);
-    if (r->words != NULL || r->has_new_selection) {
-        selection_pack(&value, r->words);
-        pack_number(&value, r->has_new_selection);
-    }
+    selection_pack(&value, r->words);
+    pack_number(&value, r->has_new_selection);
     set(r->all->core, rule_key(r), buf_head(&value), buf_length(&value));
     buf_close(&value);
 }
@@ -329,8 +326,10 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     const char *directory = unpack_text(&u);
     uint64_t max = unpack_number(&u), goal = unpack_number(&u);
     bool takes_hidden = unpack_number(&u) != 0;
-    /* Release 0.2 did not store this field. */
-    bool updates_original = u.left > 0 && unpack_number(&u) != 0;
+    bool updates_original = unpack_number(&u) != 0;
+    bool keeps_deleted = unpack_number(&u) != 0;
+    const char *words = unpack_text(&u);
+    bool has_new_selection = unpack_number(&u) != 0;
     struct follow_rule *r;
 
     if (row->is_damaged || u.has_failed || key == NULL || group == NULL ||
@@ -347,10 +346,9 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     r->goal = (uint32_t)goal;
     r->takes_hidden = takes_hidden;
     r->updates_original = updates_original;
-    r->keeps_deleted = unpack_number(&u) != 0; /* absent up to 0.6 */
-    r->words = u.left > 0 ? selection_parse(unpack_text(&u)) : NULL;
-    r->has_new_selection = unpack_number(&u) != 0;
-    (void)place_resolve_parents(&r->directory); /* as oldpaths.h does */
+    r->keeps_deleted = keeps_deleted;
+    r->words = selection_parse(words);
+    r->has_new_selection = has_new_selection;
 }
 
 void follow_rule_load_all(struct follows *all)

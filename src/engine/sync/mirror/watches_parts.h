@@ -18,7 +18,7 @@ enum { WATCH_TOLD_MAX = 100 /* paths that get a notice */ };
  * are stored in the profile. */
 enum watch_block {
     BLOCK_NONE = 0,
-    BLOCK_UNKNOWN = ' ', /* also stored by release 0.2 */
+    BLOCK_UNKNOWN = ' ',
     /* Most of the item's files have vanished. */
     BLOCK_VANISHED = 'v',
     /* Another computer has undone a mass change (PROVENANCE_UNDONE), and this

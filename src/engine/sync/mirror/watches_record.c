@@ -55,7 +55,7 @@ bool watches_record_read(const struct profiledb_row *row,
     w.block = value[2] == '1' ? (enum watch_block)value[3] : BLOCK_NONE;
     w.is_empty = value[3] == 'e';
     w.disk = strtoull(value + 4, &rest, 16);
-    w.top_id = strtoull(rest, NULL, 16); /* release 0.2 stored none */
+    w.top_id = strtoull(rest, NULL, 16); /* 0 if unknown */
     *out = w;
     return true;
 }

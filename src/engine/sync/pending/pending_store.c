@@ -2,7 +2,7 @@
 /* A pending download is stored in the table "orders", under the `copy` key of
  * its row. The value (pack.h) has: the STORED_ flags, the typed name if it is
  * unresolved, `only`, the message of a failure, the row as indexrow.c encodes
- * it, `anew_directory`, and the filter if there is one. */
+ * it, `anew_directory`, and the filter. */
 #include "config.h"
 
 #include "engine/sync/pending/pending_store.h"
@@ -20,7 +20,6 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/place.h"
 #include "engine/local/store/selection.h"
 #include "engine/sync/pending/pending_target.h"
 #include "engine/sync/transfer/transfer_queue.h"
@@ -310,9 +309,7 @@ static void store(const struct pending_item *o, const struct index_row *row)
     pack_text(&value, o->cause == PENDING_FAILED ? o->detail : NULL);
     pack_bytes(&value, encoded, size);
     pack_text(&value, o->anew_directory);
-    if (o->filter != NULL) {
-        selection_pack(&value, o->filter);
-    }
+    selection_pack(&value, o->filter);
     profiledb_put(db_of(o->all), PROFILEDB_ORDERS, row->copy, INDEX_HASH,
                   buf_head(&value), buf_length(&value));
     buf_close(&value);
@@ -547,12 +544,9 @@ struct stored_pending {
 static void restore(struct pending_set *all, struct stored_pending *s)
 {
     struct index_row *row = &s->row;
-    char *directory = mem_strdup(row->directory);
-    struct pending_item *o;
+    struct pending_item *o =
+        allocate(all, s->words != NULL ? s->words : row->name, row->directory);
 
-    (void)place_resolve_parents(&directory); /* as oldpaths.h does */
-    o = allocate(all, s->words != NULL ? s->words : row->name, directory);
-    free(directory);
     memcpy(o->hash, row->hash, INDEX_HASH);
     o->group = copy_unless_empty(row->group);
     o->group_id = copy_unless_empty(row->group_id);
@@ -598,8 +592,8 @@ static bool read_order(struct pending_set *all, const struct profiledb_row *r)
     s.only = unpack_text(&u);
     s.failure = unpack_text(&u);
     encoded = unpack_bytes(&u, &size);
-    s.anew_directory = u.left > 0 ? unpack_text(&u) : NULL; /* since 0.3 */
-    s.filter = u.left > 0 ? unpack_text(&u) : NULL;
+    s.anew_directory = unpack_text(&u);
+    s.filter = unpack_text(&u);
     if (r->is_damaged || r->key_size != INDEX_HASH || u.has_failed ||
         !indexrow_decode(r->key, encoded, size, &s.row) ||
         s.row.state != INDEX_INCOMPLETE) {
@@ -631,22 +625,15 @@ static int compare_ranks(const void *left, const void *right)
     return (a > b) - (a < b);
 }
 
-/* Puts a restored download into its list. Up to release 0.3 a download was
- * stored under its hash, so such an entry is moved to its current key. */
+/* Puts a restored download into its list. */
 static void enter_list(struct pending_item *o)
 {
-    struct index_row row = row_of(o);
-
-    if (row.is_paused || o->cause == PENDING_FAILED) {
+    if (pending_store_is_paused(o) || o->cause == PENDING_FAILED) {
         pending_store_move(o, PENDING_ASIDE);
     } else if (o->cause != PENDING_NO_CAUSE) {
         pending_store_move(o, PENDING_HELD);
     } else {
         pending_store_make_ready(o);
-    }
-    if (!index_key_equal(&row.key, &o->row)) {
-        store(o, &row); /* before the old entry is deleted, in case of a kill */
-        keep(o, &row);
     }
 }
 

@@ -131,7 +131,7 @@ void transfer_update_suspend(struct transfer *t, const char *staging)
     t->row->is_paused = t->is_update = true;
     previous = item_record_copy(r);
     item_record_unfinish(r, ITEM_FOLLOW);
-    /* NULL would be read as release 0.2's NAME.part. */
+    /* The mode is stored only together with a staging name. */
     if (r->staging == NULL) {
         r->staging = mem_strdup(staging);
     }
