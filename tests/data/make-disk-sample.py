@@ -65,11 +65,7 @@ zeno       has a trash with an expiring revision, an edit of his own and an arch
 """
 import base64
 import importlib
-import json
-import lzma
 import os
-import socket
-import subprocess
 import sys
 from typing import TYPE_CHECKING
 from urllib.parse import urljoin
@@ -523,26 +519,6 @@ def story(lab: 'DiskLab', release: str, facts: dict) -> None:
         leave_order(gina, facts)
 
 
-def pack(lab: 'DiskLab', release: str, facts: dict) -> None:
-    with open(lab.path('facts.json'), 'w') as f:
-        json.dump(facts, f, indent=1)
-    for path in [client.log_path for client in lab.clients] + [lab.servers[0].log]:
-        os.remove(path)
-    os.sync()
-    disks = [disk for disk in (lab.stick, lab.disk) if disk.point]
-    for disk in disks:
-        subprocess.run(['fstrim', disk.point], check=True)  # free blocks become zeros
-        disk.unplug()
-        subprocess.run(['fallocate', '--dig-holes', disk.source], check=True)
-    archive = subprocess.check_output(['tar', '-cS', '--numeric-owner', '-C', lab.scratch,
-                                       *(os.path.basename(disk.source) for disk in disks)])
-    assert os.path.dirname(sample.TESTS).encode() not in archive
-    assert socket.gethostname().encode() not in archive.split()
-    with lzma.open(sample.DISK_SAMPLES[release], 'wb') as f:
-        f.write(archive)
-    lab.disk.plug(lab.dir)
-
-
 def main() -> None:
     if len(sys.argv) != 2 or sys.argv[1] not in RELEASES:
         sys.exit(__doc__)
@@ -551,7 +527,7 @@ def main() -> None:
     with sample.DiskLab(build=releaselib.release_build(RELEASES[release])) as lab:
         facts: dict = {}
         story(lab, release, facts)
-        pack(lab, release, facts)
+        lab.pack(sample.DISK_SAMPLES[release], facts)
 
 
 placelib.enter_namespace()

@@ -41,6 +41,16 @@ struct old_file {
 
 /* ---- Of the profile: each returns whether all was understood ------------ */
 
+static bool has_element(const json_t *array, const json_t *element)
+{
+    for (size_t i = 0; i < json_array_size(array); i++) {
+        if (json_equal(json_array_get(array, i), element)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Of two rules about the same the later one counts. */
 static bool import_limits(const struct old_file *f)
 {
@@ -50,6 +60,9 @@ static bool import_limits(const struct old_file *f)
 
     json_array_foreach(kept, i, rule)
     {
+        if (has_element(f->json, rule)) {
+            continue; /* an interrupted upgrade has imported it */
+        }
         if (json_integer_value(json_object_get(rule, "priority")) > 0 ||
             !text_equal(json_string_value(json_object_get(rule, "limit")),
                         "none")) {

@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""A NAS's thumbnails and recycle bins are left out, unless release 0.3 has published them."""
+"""A NAS's thumbnails and recycle bins are left out, unless release 0.3 has published them
+(case-litter.tar.xz)."""
 import os
 
-import releaselib
-from clientlib import Client, Lab, check, make_file, run, wait_for
+from clientlib import Client, check, make_file, run, wait_for
+from placelib import enter_namespace
+from samplelib import CaseLab
 
 OLD = 'a.jpg', '@eaDir/a.jpg/thumb.jpg', '2025/@Recycle/b.jpg', '2025/@Recycle/c.jpg'
 NEW = '2026/d.jpg', '2026/@eaDir/d.jpg/thumb.jpg', '#recycle/e.jpg', '@Recycle/f.jpg'
@@ -21,19 +23,11 @@ def served(member: Client) -> set[str]:
 
 
 def main() -> None:
-    old = releaselib.release_build(releaselib.RELEASE_0_3)
-    with Lab() as lab:
+    with CaseLab('litter') as lab:
         album, archive = lab.path('album'), lab.path('archive')
-        nas = lab.member('nas', 'club', build=old)
-        fill(album, *OLD)
-        fill(archive, *OLD)
-        check(nas.do('upload_file %s club' % album)[0]['files'] == 4
-              and nas.do('serve %s club' % archive)['files'] == '4', '0.3 publishes them')
-        nas.stop()
         fill(album, *NEW, '.@__thumb/g.jpg')
         fill(archive, *NEW)
-        nas.build = None
-        nas.start()
+        nas = lab.online('alice')
 
         [row] = nas.do('upload_file %s club' % album)
         check((row['files'], row['litter']) == (5, 4), 'the next version lacks only the new ones')
@@ -49,4 +43,5 @@ def main() -> None:
         check(set(NEW) <= served(nas), 'which then stays without --all, as in 0.3')
 
 
+enter_namespace()
 run(main)

@@ -1,32 +1,29 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """The totals that release 0.1 wrote for a hosted tracker are raised, unless edited."""
-import os
+from pathlib import Path
 
-import clientlib
-import netlab
-from clientlib import HomeLab, check
+from clientlib import HomeLab, check, run
+
+NOTE = '# Whoever finds it can make an account, but cannot fill this computer.\n'
+
+
+def after_start(lab, name, text):
+    path = Path(lab.path(name, 'tracker', 'p2p-tracker.conf'))
+    path.parent.mkdir(parents=True)
+    path.write_text(text)
+    lab.client(name).do('version')
+    return path.read_text()
 
 
 def main():
-    note = '# Whoever finds it can make an account, but cannot fill this computer.\n'
-    with netlab.Net() as net, HomeLab() as lab:
-        alice = lab.client('alice', host=net.host('desk'))
-        path = os.path.join(alice.state, 'tracker', 'p2p-tracker.conf')
-        os.makedirs(os.path.dirname(path))
-
-        def after_start(text):
-            with open(path, 'w') as f:
-                f.write(text)
-            alice.do('host start')
-            alice.do('host stop')
-            with open(path) as f:
-                return f.read()
-        text = after_start('http = off\n' + note + 'quota-total = 1G\nitems-total = 200000\n')
+    old = 'http = off\n' + NOTE + 'quota-total = 1G\nitems-total = 200000\n'
+    with HomeLab() as lab:
+        text = after_start(lab, 'alice', old)
         check('quota-total = 5G\n#items-total' in text, "0.1's values are raised")
-        check('= 1G\n' in after_start(text.replace('5G', '1G')), 'but only once')
-        check('quota-total = 2G\n#items-total' in after_start(
-            'http = off\n' + note + 'quota-total = 2G\nitems-total = 200000\n'), 'edits stay')
+        check('= 1G\n' in after_start(lab, 'bob', text.replace('5G', '1G')), 'but only once')
+        check('quota-total = 2G\n#items-total' in after_start(lab, 'cora', old.replace('1G', '2G')),
+              'edits stay')
 
 
-clientlib.run(main)
+run(main)

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The first start on data of release 0.1, killed before one of its writes: the next start has
-everything. Each write of a tracker is tried; of a profile a seeded choice, larger with "full"."""
+"""A tracker's first start on data of release 0.1, killed before each of its writes: the next start
+has everything. upgrade_faults.py does the same to profiles."""
 import contextlib
 import itertools
 import os
@@ -10,19 +10,15 @@ import signal
 import sqlite3
 import subprocess
 
-import crashlib
-from clientlib import Failure, check, run, wait_for
-from samplelib import SampleLab, expect, killat, tree, unpack
+from clientlib import check, run
+from samplelib import SampleLab, killat, unpack
 
 COPY = '.before-upgrade'
-KEPT = ('account', 'history')
-OLD = ('items', 'items.upgraded', 'not-upgraded', 'upgrading', 'notes', 'serials', 'served')
 
 
 def renew(lab, name):
-    for folder in name, name + '-home':
-        shutil.rmtree(lab.path(folder), ignore_errors=True)
-    return unpack(lab.dir, (name, name + '-home'))
+    shutil.rmtree(lab.path(name), ignore_errors=True)
+    return unpack(lab.dir, [name])
 
 
 def dump(path):
@@ -88,46 +84,11 @@ def member(lab):
           "a member's database needs no migration")
 
 
-def first_start(lab, name, facts, prefix=()):
-    client = lab.person(name, prefix=prefix)
-    try:
-        expect(client, facts, is_alone=True)
-        client.stop()
-    except (Failure, BrokenPipeError):
-        if not prefix or wait_for(client.process.poll, 'its end', 10) != -signal.SIGKILL:
-            raise
-    lab.clients.remove(client)
-    return client.process.returncode
-
-
-def profile(lab, name, prefix, random):
-    number = kills = 0
-    while True:
-        number += random.randint(1, 7 if crashlib.IS_FULL else 24)
-        facts = renew(lab, name)[name]
-        old, home = tree(lab.path(name)), tree(lab.path(name + '-home'))
-        status = first_start(lab, name, facts, prefix + ['KILLAT=%d' % number])
-        first_start(lab, name, facts)
-        now = tree(lab.path(name))
-        check(tree(lab.path(name + '-home')) == home
-              and all(now[path] == old[path] for path in old if os.path.basename(path) in KEPT)
-              and not [path for path in now if os.path.basename(path) in OLD],
-              '%s, write %d: the second start finishes' % (name, number))
-        if status == 0:
-            break
-        kills += 1
-    check(kills > 3, '%s: %d kills' % (name, kills))
-
-
 def main():
     with SampleLab() as lab:
-        prefix, random = killat(lab), crashlib.seeded()
-        unpack(lab.dir, ['files'])
-        tracker(lab, prefix)
+        tracker(lab, killat(lab))
         no_room(lab)
         member(lab)
-        for name in 'bob', 'carol', 'alice':
-            profile(lab, name, prefix, random)
 
 
 run(main)

@@ -1,14 +1,14 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """An item has one original and one main download: after `undo`, and in a profile in which
-release 0.7 left two. The copy that loses keeps its files."""
+release 0.7 left two (case-mains.tar.xz). The copy that loses keeps its files."""
 import os
 import shutil
 import subprocess
 
 from clientlib import BUILD, Client, Lab, check, run, wait_for
-from placelib import fill, listed, tree
-from releaselib import RELEASE_0_7, release_build
+from placelib import fill, listed, may_mount, tree, try_namespace
+from samplelib import CaseLab
 
 
 def roles(client: Client) -> dict:
@@ -26,7 +26,7 @@ def undo_beside_newer_copies(lab: Lab, anna: Client, bob: Client) -> list[str]:
     wait_for(lambda: listed(bob).get('album', {}).get('hash') == newest[0]['hash'], 'version 2')
     bob.do('get club album %s/' % lab.path('second'))
     return [subprocess.check_output(
-        [(client.build or BUILD) + '/p2ptui', '--config', lab.config, '--state-dir', client.state,
+        [BUILD + '/p2ptui', '--config', lab.config, '--state-dir', client.state,
          '-c', 'undo'], stderr=subprocess.STDOUT, text=True) for client in (anna, bob)]
 
 
@@ -48,27 +48,26 @@ def check_former_original_stays(lab: Lab, anna: Client) -> None:
           'remove deletes neither the original nor the former one')
 
 
-def scenario(build: str | None) -> None:
+def check_restarts(lab: Lab, anna: Client, bob: Client) -> None:
+    """The second start reads what the first has stored."""
+    check_roles(lab, anna, bob)
+    for client in anna, bob:
+        client.stop()
+        client.start()
+    check_roles(lab, anna, bob)
+    check_former_original_stays(lab, anna)
+    anna.do('downloads')  # its last command gives the exit status
+
+
+def after_undo() -> None:
     with Lab() as lab:
-        anna = lab.member('anna', 'club', build=build)
-        bob = lab.member('bob', 'club', anna, build=build)
+        anna = lab.member('anna', 'club')
+        bob = lab.member('bob', 'club', anna)
         annas, bobs = undo_beside_newer_copies(lab, anna, bob)
-        if build is None:
-            check(lab.path('old', 'album') + ' is forgotten, and any files stay' in annas
-                  and lab.path('first', 'album') + ' stays as a secondary' in bobs,
-                  'the answers say what became of the restored copies')
-            check_roles(lab, anna, bob)
-        else:
-            check([list(roles(one).values()) for one in (anna, bob)] == [[True, True]] * 2,
-                  'release 0.7 leaves two originals, and two main downloads')
-        for _ in range(2):  # the second start reads what the first has stored
-            for client in anna, bob:
-                client.stop()
-                client.build = None
-                client.start()
-            check_roles(lab, anna, bob)
-        check_former_original_stays(lab, anna)
-        anna.do('downloads')  # its last command gives the exit status
+        check(lab.path('old', 'album') + ' is forgotten, and any files stay' in annas
+              and lab.path('first', 'album') + ' stays as a secondary' in bobs,
+              'the answers say what became of the restored copies')
+        check_restarts(lab, anna, bob)
 
 
 def undo_beside_same_version() -> None:
@@ -100,8 +99,11 @@ def share_from_new_path() -> None:
 def main() -> None:
     share_from_new_path()
     undo_beside_same_version()
-    scenario(None)
-    scenario(release_build(RELEASE_0_7))
+    after_undo()
+    if may_mount('the sample'):
+        with CaseLab('mains') as lab:
+            check_restarts(lab, lab.online('alice'), lab.online('bob'))
 
 
+try_namespace()
 run(main)

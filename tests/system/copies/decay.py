@@ -6,10 +6,8 @@ import shutil
 import subprocess
 
 from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
-from folderlib import works
-from placelib import Disk, enter_namespace, fill, listed, plugged, tree
+from placelib import enter_namespace, fill, listed, plugged, tree
 from publishlib import check_download, contents, version, wait_listed
-from releaselib import RELEASE_0_2, release_build
 
 MIB = 1 << 20
 
@@ -226,33 +224,6 @@ def without_ctimes(top: str, anna: Client, bob: Client) -> None:
     check(sha256(top + '/rots') == good and len(os.listdir(top)) == 2, 'and is repaired')
 
 
-def found_by_release_0_2(lab: Lab, anna: Client) -> None:
-    disk = Disk(lab, 'ext4', 'old')
-    fill(lab.path('seed', 'year'), {'rots': 5000, 'tagged': 5000})
-    subprocess.run(['mkfs.ext4', '-qF', '-d', lab.path('seed'), disk.source], check=True)
-    subprocess.run(['debugfs', '-w', '-R', 'sif /year/rots ctime 20200101', disk.source],
-                   check=True, capture_output=True)
-    disk.plug(lab.path('old'))
-    try:
-        top = fill(lab.path('old', 'year'), {'new': 10})
-        os.utime(lab.path('old'))  # with nanoseconds, as on a disk in use
-        old = lab.member('olga', 'club', anna, build=release_build(RELEASE_0_2))
-        share(old, top)
-        Decayer(disk.source)(top + '/rots')
-        edit_unseen(top + '/tagged')
-        old.refused('verify club year', 'verify')
-        old.do('list')
-        old.stop()
-        old.build = None
-        old.start()
-        wait_for(lambda: 'bit rot' in (old.transfer('year')['reason'] or ''), 'the upgrade')
-        os.chmod(top + '/rots', 0o600)
-        check(share(old, top) == [('rots', 'decayed')], 'decay that 0.2 found stays known')
-        check('1 changed' in old.log(), 'and an edit that it found is published')
-    finally:
-        works('umount', '-l', disk.point)
-
-
 def main() -> None:
     enter_namespace()
     with Lab() as lab, plugged(lab, 'ext4', lab.path('disk')) as disk:
@@ -264,7 +235,6 @@ def main() -> None:
             part(lab.path('disk', name), anna, bob, Decayer(disk.source))
         with plugged(lab, 'exfat', lab.path('usb')):
             without_ctimes(lab.path('usb', 'stick'), anna, bob)
-        found_by_release_0_2(lab, anna)
 
 
 run(main)

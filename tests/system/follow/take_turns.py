@@ -7,7 +7,6 @@ from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
 from linklib import get
 from placelib import listed, wait_stalled
-from releaselib import RELEASE_0_2, release_build
 from turnlib import FIRST, Computer, computers
 
 
@@ -192,21 +191,6 @@ def paused(lab: Lab, anna: Client, bob: Client) -> None:
     check(is_behind(anna), 'wait does not wait for a paused update')
 
 
-def old_rule(lab: Lab, anna: Client, bob: Client) -> None:
-    old = lab.client('old', build=release_build(RELEASE_0_2))
-    old.do('login anna "password of anna"')
-    desk, lap = computers(lab, old)
-    old.do('follow club docs --into %s' % desk.top.parent)
-    old.stop()
-    old.build = None
-    old.start()
-    wait_listed(old, lap.publish(n='n1'))
-    check(is_behind(old) and len(old.do('follows')) == len(old.do('show_downloads')) == 1
-          and desk.read() == FIRST, 'a rule of 0.2 writes into no original')
-    old.do('follow club docs')
-    check(not is_behind(old) and desk.read() == lap.read(), 'wait waits for the repeated rule')
-
-
 def guest(lab: Lab, anna: Client, bob: Client) -> None:
     desk, lap = computers(lab, anna)
     url = anna.do('link club docs --local')['url'].rstrip('/') + '/n'
@@ -220,7 +204,7 @@ def guest(lab: Lab, anna: Client, bob: Client) -> None:
 def main() -> None:
     run_parts(by_commands, missed_versions, unrelated, lost_laptop, apart)
     run_parts(ignored, additions, stranger, elsewhere, one_file)
-    run_parts(second_album, paused, old_rule, guest)
+    run_parts(second_album, paused, guest)
 
 
 run(main)

@@ -1,31 +1,37 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """On a disk without stable inodes, folders that differ only in their bytes are told apart. Where
-release 0.4 has published one with the hashes of another, neither way out loses a file."""
+one was published with the hashes of another, as release 0.4 did, neither way out loses a file."""
 import os
 
-from clientlib import Client, Lab, check, run, sha256
+from clientlib import Client, Lab, check, make_file, run, sha256
 from folder_model import play_twins
 from placelib import enter_namespace, fill, plugged, tree
 from publishlib import wait_listed
-from releaselib import RELEASE_0_4, release_build
 
 
-def share_twin(lab: Lab, alice: Client, name: str, size: int = 40000) -> str:
-    top = fill(lab.path('card', name), {'1.raw': size, '2.raw': size})
-    for file in os.listdir(top):
-        os.utime(os.path.join(top, file), (1600000000,) * 2)
+def write_twin(top: str, size: int, content: str) -> str:
+    os.makedirs(top, exist_ok=True)
+    for name in '1.raw', '2.raw':
+        os.utime(make_file(os.path.join(top, name), size, content + name), (1600000000,) * 2)
+    return top
+
+
+def share_twin(lab: Lab, alice: Client, name: str, size: int = 40000, content: str = '') -> str:
+    top = write_twin(lab.path('card', name), size, content or name)
     alice.do('upload_file %s club' % top)
     return top
 
 
 def wrong_hashes(lab: Lab, alice: Client, bob: Client) -> None:
-    left, right, third = (share_twin(lab, alice, name) for name in ('left', 'right', 'third'))
-    own = tree(right)
+    left, right, third = (share_twin(lab, alice, name, content='left')
+                          for name in ('left', 'right', 'third'))
     for name in 'left', 'right':
         bob.do('download_file club ' + name)
     alice.stop()
-    alice.build = None
+    for top in right, third:  # sizes and dates stay
+        write_twin(top, 40000, top)
+    own = tree(right)
     alice.options += ['--set', 'download.trash-days=0']
     alice.start()
     check('share --replace' in alice.refused('verify club third', 'verify'), 'verify finds it')
@@ -60,7 +66,7 @@ def hidden_move(lab: Lab, alice: Client, bob: Client) -> None:
 def main() -> None:
     play_twins(range(1, 4))
     with Lab() as lab, plugged(lab, 'exfat', lab.path('card')):
-        alice = lab.member('alice', 'club', build=release_build(RELEASE_0_4))
+        alice = lab.member('alice', 'club')
         bob = lab.member('bob', 'club', alice)
         wrong_hashes(lab, alice, bob)
         renamed(lab, alice, bob)

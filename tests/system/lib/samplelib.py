@@ -12,13 +12,17 @@ Addresses are part of signed and checksummed data, so they are fixed: each progr
 loopback address, and one test at a time uses them.
 """
 import contextlib
+import hashlib
 import http.client
 import json
+import lzma
 import os
 import shutil
 import socket
+import struct
 import subprocess
 import tarfile
+from pathlib import Path
 from urllib.parse import urlsplit
 
 import clusterlib
@@ -64,6 +68,11 @@ STORED = {
 OF_TRACKER = ('list_requests', 'list_files', 'list_my_groups')
 # A served file with a new inode is hashed again, and has a second row meanwhile.
 TRANSIENT = ('hashing', 'publishing')
+
+
+def case_sample(name: str) -> str:
+    """The image that tests/data/make-case-sample.py has written."""
+    return os.path.join(TESTS, 'data', 'case-%s.tar.xz' % name)
 
 
 def address(name, port=26660):
@@ -306,6 +315,26 @@ class DiskLab(SampleLab):
         disk.plug(point)
         subprocess.run(['mount', '-o', 'remount,strictatime', point], check=True)
 
+    def pack(self, archive: str, facts: dict) -> None:
+        """Write the sample. All programs have ended."""
+        with open(self.path('facts.json'), 'w') as f:
+            json.dump(facts, f, indent=1)
+        for path in [client.log_path for client in self.clients] + [self.servers[0].log]:
+            os.remove(path)
+        os.sync()
+        disks = [disk for disk in (self.stick, self.disk) if disk.point]
+        for disk in disks:
+            subprocess.run(['fstrim', disk.point], check=True)  # free blocks become zeros
+            disk.unplug()
+            subprocess.run(['fallocate', '--dig-holes', disk.source], check=True)
+        images = subprocess.check_output(['tar', '-cS', '--numeric-owner', '-C', self.scratch,
+                                          *(os.path.basename(disk.source) for disk in disks)])
+        assert os.path.dirname(TESTS).encode() not in images
+        assert socket.gethostname().encode() not in images.split()
+        with lzma.open(archive, 'wb') as f:
+            f.write(images)
+        self.disk.plug(self.dir)
+
     def clean_up(self):
         self.stick.unplug()
         self.disk.unplug()
@@ -317,6 +346,39 @@ class DiskLab(SampleLab):
         return super().person(
             name, '--set', 'link.listen=' + address(name, 26662), '--set', 'download.check-days=0',
             '--set', 'download.trash-days=3650', *options, prefix=prefix)
+
+
+class CaseLab(DiskLab):
+    """A case sample, whose tracker runs. `facts` is what its maker has noted."""
+
+    def __init__(self, name: str) -> None:
+        super().__init__(case_sample(name))
+        self.facts: dict = {}
+
+    def __enter__(self) -> 'CaseLab':
+        super().__enter__()
+        with open(self.path('facts.json')) as f:
+            self.facts = json.load(f)
+        for path in Path(self.dir).glob('*/items/*/stamps'):
+            self.renumber(path)
+        self.server('tracker').start()
+        return self
+
+    def renumber(self, stamps_file: Path) -> None:
+        """Release 0.1 stored the numbers of loop devices, which differ from run to run."""
+        with open(stamps_file, 'r+b') as f:
+            data = bytearray(f.read()[:-32])
+            for file in range(struct.unpack_from('<Q', data, 8)[0]):
+                at = 16 + 32 * file + 24
+                was_here = struct.unpack_from('<Q', data, at)[0] == self.facts['device']
+                struct.pack_into('<Q', data, at, os.stat(self.dir).st_dev if was_here else 1)
+            f.seek(0)
+            f.write(data + hashlib.sha256(data).digest())
+
+    def online(self, name: str) -> Client:
+        client = self.person(name)
+        wait_for(lambda: client.ask('list_files club --fresh')['ok'], 'the tracker')
+        return client
 
 
 def two_homes(lab: DiskLab, net: meetlib.Internet) -> list[Client]:

@@ -1,15 +1,15 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """Remembered patterns belong to their item, not to a later one at the same path. Release 0.6
-stores them here, and also publishes a recycle bin."""
+has stored them here, and has also published a recycle bin (case-patterns.tar.xz)."""
 import shutil
 from pathlib import Path
 
-from clientlib import Client, Lab, check, run
-from placelib import fill, listed
+from clientlib import Client, check, run
+from placelib import enter_namespace, fill, listed
 from publishlib import contents
-from releaselib import RELEASE_0_6, release_build
-from statuslib import restart, shell
+from samplelib import CaseLab
+from statuslib import shell
 
 
 def refill(top: Path, *names: str) -> Path:
@@ -73,18 +73,9 @@ def copied(anna: Client, bob: Client, top: Path, name: str) -> None:
 
 
 def main() -> None:
-    with Lab() as lab:
-        anna = lab.member('anna', 'club', build=release_build(RELEASE_0_6))
-        bob = lab.member('bob', 'club', anna)
-        top = refill(Path(lab.path('out')), 'a.tex', 'draft.pdf')
-        (top / '.p2pignore').write_text('*.pdf\n')
-        share(anna, top, 'paper')
-        stick = refill(Path(lab.path('stick')), 'a', '$RECYCLE.BIN/b', '.Trashes/c')
-        share(anna, stick, 'old')
-        anna.do('serve %s club' % stick)
-        anna.build = None
-        restart(anna)
-
+    with CaseLab('patterns') as lab:
+        anna, bob = lab.online('alice'), lab.online('bob')
+        top, stick = Path(lab.path('out')), Path(lab.path('stick'))
         anna.do('serve %s club' % stick)
         check(len(share(anna, stick, 'old')) == 3 and '$RECYCLE.BIN--b' in listed(anna),
               'published junk stays published')
@@ -95,9 +86,8 @@ def main() -> None:
         anna.do('create_group other')
         other_group(anna, Path(lab.path('direct')), False)
         other_group(anna, Path(lab.path('reused')), True)
-        laptop = lab.client('laptop')
-        laptop.do('login anna "password of anna"')
-        downloaded(anna, laptop, Path(lab.path('site')))
+        downloaded(anna, lab.online('laptop'), Path(lab.path('site')))
 
 
+enter_namespace()
 run(main)
