@@ -20,10 +20,10 @@
 #include "engine/upgrade/oldlinks.h"
 #include "engine/upgrade/oldorders.h"
 #include "engine/upgrade/oldpaths.h"
-#include "engine/upgrade/oldtext.h"
 #include "engine/upgrade/oldquotas.h"
 #include "engine/upgrade/oldrows.h"
 #include "engine/upgrade/oldrules.h"
+#include "engine/upgrade/oldtext.h"
 #include "engine/upgrade/oldupdates.h"
 #include "engine/upgrade/pre01_profile.h"
 #include "engine/upgrade/upgrade_step.h"
@@ -40,20 +40,21 @@ struct step {
     upgrade_step_fn run;
 };
 
-/* In the order in which they run. Add new steps at the end. */
+/* In the order in which they run. Add new steps at the end; but a step that
+ * changes the layout of a row must precede all that load such a row. */
 static const struct step steps[] = {
     {"rows in one layout", oldrows_convert},
     {"files imported", oldfiles_import},
     {"old updates converted", oldupdates_convert},
     {OLDKEYS_DONE, oldkeys_convert},
     {"parents resolved", oldpaths_convert},
-    {"links converted", oldlinks_convert},
-    {"text converted", oldtext_convert_patterns},
     {"trash parents resolved", oldpaths_convert_trash},
     {"orders converted", oldorders_convert},
     {"rules converted", oldrules_convert},
     {"old decay recorded", oldbitrot_record},
     {"hosted quotas raised", oldquotas_raise},
+    {"links converted", oldlinks_convert},
+    {"text converted", oldtext_convert_patterns},
 };
 
 static int run_once(struct profile *p, const struct step *step, struct err *e)
