@@ -26,7 +26,7 @@ enum {
     NS_PER_S = 1000000000,
 };
 
-struct search {
+struct bitrot_search {
     struct profiledb *db;
     bool has_read_error;
 };
@@ -90,7 +90,7 @@ static void record_content(struct profiledb *db, const struct item_record *r,
 
 static void examine(void *search, const struct index_row *row)
 {
-    struct search *s = search;
+    struct bitrot_search *s = search;
     struct item_record *r = NULL;
 
     if (!row->is_original || (!row->is_directory && !row->needs_details)) {
@@ -111,7 +111,7 @@ static void examine(void *search, const struct index_row *row)
 
 int oldbitrot_record(struct profile *p, struct err *e)
 {
-    struct search s = {.db = profile_db(p)};
+    struct bitrot_search s = {.db = profile_db(p)};
     const int rv = item_each_row(s.db, examine, &s, e);
 
     return s.has_read_error ? upgrade_step_unreadable(s.db, e) : rv;

@@ -25,7 +25,7 @@ enum {
     TAIL_TEXTS = 2,
 };
 
-struct conversion {
+struct order_conversion {
     struct profiledb *db;
     struct index_row row; /* of the order at hand */
     bool has_read_error;
@@ -33,7 +33,7 @@ struct conversion {
 
 static void yield_to_main(void *conversion, const struct profiledb_row *stored)
 {
-    struct conversion *c = conversion;
+    struct order_conversion *c = conversion;
     struct index_row other;
 
     if (stored->is_damaged || stored->key_size != INDEX_HASH ||
@@ -48,7 +48,7 @@ static void yield_to_main(void *conversion, const struct profiledb_row *stored)
 
 /* An order to a named destination makes a secondary copy if the item has a main
  * download elsewhere. */
-static void give_key_and_role(struct conversion *c, uint64_t flags)
+static void give_key_and_role(struct order_conversion *c, uint64_t flags)
 {
     uint8_t copy[INDEX_HASH];
 
@@ -69,8 +69,9 @@ static void give_key_and_role(struct conversion *c, uint64_t flags)
 }
 
 /* Replace `old`: its first `head_size` bytes, then c->row, then `tail`. */
-static void replace(const struct conversion *c, const struct profiledb_row *old,
-                    size_t head_size, struct unpack tail)
+static void replace(const struct order_conversion *c,
+                    const struct profiledb_row *old, size_t head_size,
+                    struct unpack tail)
 {
     struct profiledb_batch *batch = profiledb_batch_new();
     size_t size;
@@ -93,7 +94,7 @@ static void replace(const struct conversion *c, const struct profiledb_row *old,
 
 static void convert(void *conversion, const struct profiledb_row *old)
 {
-    struct conversion *c = conversion;
+    struct order_conversion *c = conversion;
     struct unpack u = {.at = old->value, .left = old->size};
     const uint64_t flags = unpack_number(&u);
     const uint8_t *encoded;
@@ -126,7 +127,7 @@ static void convert(void *conversion, const struct profiledb_row *old)
 
 int oldorders_convert(struct profile *p, struct err *e)
 {
-    struct conversion c = {.db = profile_db(p)};
+    struct order_conversion c = {.db = profile_db(p)};
     const int rv = profiledb_each(c.db, PROFILEDB_ORDERS, NULL, 0, convert, &c);
 
     return rv < 0 || c.has_read_error ? upgrade_step_unreadable(c.db, e) : 0;

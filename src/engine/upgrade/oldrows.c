@@ -38,11 +38,11 @@ enum {
 };
 
 /* In the tables `aside` and `copies`, a key begins with one of these. */
-enum part { ROW, DETAILS, CHOSEN, BLOCKED, SINCE = UINT8_MAX };
+enum old_part { ROW, DETAILS, CHOSEN, BLOCKED, SINCE = UINT8_MAX };
 
 enum { KEY_MAX = INDEX_HASH + 1 };
 
-struct conversion {
+struct row_conversion {
     struct profiledb *db;
     /* PROFILEDB_ASIDE, PROFILEDB_COPIES, or PROFILEDB_ITEMS for the current
      * copies, whose parts are in several tables. */
@@ -67,8 +67,9 @@ struct details {
 
 /* ---- Parts of a record -------------------------------------------------- */
 
-static struct address address_of(const struct conversion *c,
-                                 const uint8_t copy[INDEX_HASH], enum part part)
+static struct address address_of(const struct row_conversion *c,
+                                 const uint8_t copy[INDEX_HASH],
+                                 enum old_part part)
 {
     struct address a = {.table = c->shelf, .key = {part}, .size = KEY_MAX};
 
@@ -87,8 +88,8 @@ static struct address address_of(const struct conversion *c,
 }
 
 /* Returns the value of a part (free()), or NULL if it cannot be read. */
-static uint8_t *get(struct conversion *c, const uint8_t copy[INDEX_HASH],
-                    enum part part, size_t *size)
+static uint8_t *get(struct row_conversion *c, const uint8_t copy[INDEX_HASH],
+                    enum old_part part, size_t *size)
 {
     const struct address a = address_of(c, copy, part);
     uint8_t *value = NULL;
@@ -101,8 +102,8 @@ static uint8_t *get(struct conversion *c, const uint8_t copy[INDEX_HASH],
 }
 
 /* Nothing is written after a read error, because the value may be wrong. */
-static void put(const struct conversion *c, const uint8_t copy[INDEX_HASH],
-                enum part part, const void *value, size_t size)
+static void put(const struct row_conversion *c, const uint8_t copy[INDEX_HASH],
+                enum old_part part, const void *value, size_t size)
 {
     const struct address a = address_of(c, copy, part);
 
@@ -113,7 +114,8 @@ static void put(const struct conversion *c, const uint8_t copy[INDEX_HASH],
 
 /* A base, and a removed copy since 0.4, have their version in SINCE. Any other
  * old record is stored under it. */
-static void read_version(struct conversion *c, const uint8_t copy[INDEX_HASH],
+static void read_version(struct row_conversion *c,
+                         const uint8_t copy[INDEX_HASH],
                          uint8_t out[INDEX_HASH])
 {
     const bool is_current = c->shelf == PROFILEDB_ITEMS;
@@ -173,7 +175,8 @@ bool oldrows_convert_row(const uint8_t *value, size_t size,
     return !u.has_failed && buf_append(out, u.at, u.left) == 0;
 }
 
-static void convert_row(struct conversion *c, const uint8_t copy[INDEX_HASH],
+static void convert_row(struct row_conversion *c,
+                        const uint8_t copy[INDEX_HASH],
                         const struct profiledb_row *stored)
 {
     uint8_t hash[INDEX_HASH];
@@ -190,7 +193,8 @@ static void convert_row(struct conversion *c, const uint8_t copy[INDEX_HASH],
     buf_close(&row);
 }
 
-static void make_secondary(struct conversion *c, const uint8_t copy[INDEX_HASH])
+static void make_secondary(struct row_conversion *c,
+                           const uint8_t copy[INDEX_HASH])
 {
     struct index_row row;
     size_t size;
@@ -242,7 +246,7 @@ static void pack_staging(struct buf *out, uint64_t flags,
     free(name);
 }
 
-static void put_details(struct conversion *c, const struct details *d,
+static void put_details(struct row_conversion *c, const struct details *d,
                         const struct index_row *row)
 {
     uint64_t flags =
@@ -273,7 +277,7 @@ static bool are_old_details(const struct details *d)
            (d->flags & WAS_FURTHER) != 0;
 }
 
-static void convert_details(struct conversion *c,
+static void convert_details(struct row_conversion *c,
                             const uint8_t copy[INDEX_HASH],
                             const struct profiledb_row *stored)
 {
@@ -330,7 +334,7 @@ int oldrows_read_base(struct profiledb *db, struct index_key key,
 
 /* Release 0.2 moved a selected file that the user had changed from CHOSEN to
  * BLOCKED. Both are bitfields. */
-static void convert_blocked(struct conversion *c,
+static void convert_blocked(struct row_conversion *c,
                             const uint8_t copy[INDEX_HASH],
                             const struct profiledb_row *blocked)
 {
@@ -390,7 +394,7 @@ static void visit_shelved(void *conversion, const struct profiledb_row *r)
     }
 }
 
-static void walk(struct conversion *c, enum profiledb_table table,
+static void walk(struct row_conversion *c, enum profiledb_table table,
                  const uint8_t *part /* or NULL */, profiledb_visit_cb visit)
 {
     if (profiledb_each(c->db, table, part, part != NULL, visit, c) < 0) {
@@ -403,7 +407,7 @@ int oldrows_convert(struct profile *p, struct err *e)
     static const enum profiledb_table shelves[] = {PROFILEDB_ASIDE,
                                                    PROFILEDB_COPIES};
     static const uint8_t parts[] = {ROW, DETAILS, BLOCKED}; /* rows first */
-    struct conversion c = {.db = profile_db(p), .shelf = PROFILEDB_ITEMS};
+    struct row_conversion c = {.db = profile_db(p), .shelf = PROFILEDB_ITEMS};
 
     walk(&c, PROFILEDB_ITEMS, NULL, visit_current_row);
     walk(&c, PROFILEDB_DETAILS, NULL, visit_current_details);

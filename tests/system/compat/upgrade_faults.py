@@ -4,7 +4,7 @@
 leaves the same rows and files as an upgrade that was left alone; the tests of the samples show that
 those are whole. Meanwhile, an older release refuses the profile or finds it unchanged.
 
-The short form tries one profile of each sample, with a kill in every commit. "full" tries more
+The short form covers every release, with a kill in every commit of its profiles. "full" tries more
 profiles, every write, and every block of free space."""
 import contextlib
 import itertools
@@ -23,11 +23,14 @@ from placelib import enter_namespace
 from samplelib import DISK_SAMPLES, FIRST_SAMPLE, SAMPLE, DiskLab, SampleLab, case_sample
 
 # For each sample, the profiles of the short form, and those that "full" adds.
-FILE_SAMPLES = {FIRST_SAMPLE: ('bob', 'alice'), SAMPLE: ('bob', 'alice carol hana')}
+FILE_SAMPLES = {FIRST_SAMPLE: ('bob', 'alice'), SAMPLE: ('bob hana', 'alice carol')}
 IMAGES = {
     DISK_SAMPLES['0.2']: ('dave', 'alice bob carol'),
     DISK_SAMPLES['0.3']: ('gina', 'frank erin bob dave'),
-    **{DISK_SAMPLES['0.%d' % minor]: ('bob', 'gina') for minor in range(4, 10)},
+    **{DISK_SAMPLES[release]: ('bob', 'alice gina') for release in ('0.4', '0.5', '0.6')},
+    DISK_SAMPLES['0.7']: ('alice', 'bob gina sven'),
+    DISK_SAMPLES['0.8']: ('vera', 'bob gina walt'),
+    DISK_SAMPLES['0.9']: ('xena', 'bob gina zeno'),
     case_sample('states'): ('', 'bob'),
     case_sample('unfinished'): ('carol', 'dave'),
     case_sample('parents'): ('bob', ''),
