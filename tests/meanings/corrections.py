@@ -82,6 +82,12 @@ CORRECTIONS: list[Correction] = [
 # Changes in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    'The first start converts the profile, and 0.9 then refuses it. To be able to go back, '
+    'copy the profile first.':
+        'system/compat/newer_format.py',
+    'Records of 0.1 are imported once. Those moved back from not-upgraded/ are not read; '
+    'share or download their items again.':
+        'system/compat/upgrade_profile.py',
     'Settings files, trackers files, password files, scripts and .p2pignore must be UTF-8. '
     'Other text is refused with the line and the iconv command that converts it; run that '
     'command. The first start converts your settings file. A password file in Latin-1 still '

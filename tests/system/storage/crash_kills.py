@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """kill -9 before a seeded write of each step of the story of crashlib.py, which goes round and
-round: 20 kills; with "full", 200. migration_kill.py does the same to an upgrade."""
+round: 20 kills; with "full", 200. upgrade_faults.py does the same to an upgrade."""
 import collections
 import contextlib
 import os

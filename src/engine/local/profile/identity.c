@@ -245,7 +245,7 @@ struct deposit *identity_place(struct identity *i, const char *pin)
 
 /* ---- As text ------------------------------------------------------------- */
 
-/* Of all but itself. Release 0.1 ignores it, and writes none. */
+/* Of all but itself. Release 0.1 wrote none. */
 static json_int_t checksum_of(const json_t *all)
 {
     char *text = json_dumps(all, JSON_COMPACT | JSON_SORT_KEYS);

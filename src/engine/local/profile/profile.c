@@ -363,7 +363,7 @@ void profile_close(struct profile *p)
         return;
     }
     profiledb_close(p->db);
-    /* The next holder may be an older release, which names no host. */
+    /* Else it names this host until the next holder has written its own. */
     if (p->lock >= 0 && ftruncate(p->lock, 0) < 0) {
         log_trace("profile", "cannot clear the lock: %s", strerror(errno));
     }

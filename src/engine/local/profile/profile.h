@@ -3,7 +3,7 @@
  * and the pins of trackers. Secrets are 0600 in a 0700 directory.
  *
  *   lock            held while a p2ptui uses the profile
- *   format          the version of all files here; missing: 1
+ *   format          the version of all files here (upgrade/upgrade.h)
  *   account         see engine/local/profile/identity.h
  *   last-user       the name alone, kept after a logout
  *   trackers        HOST:PORT sha256:PIN, one a line: the trackers in use
