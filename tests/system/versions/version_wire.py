@@ -55,20 +55,17 @@ def whole_after_failure(lab, anna, bob, evil):
 
 
 def old_version_stays(lab, anna, bob, evil):
-    """Without "replaces" the base is withdrawn first."""
-    refusals = [Refusal(-32008, 'full', 'no room')]
+    """A refused version is not tried again as a withdrawal and a new item."""
     evil.answers['item.publish'] = lambda params: (
-        Refusal(-32601, 'unsupported', 'too old') if 'replaces' in params else
-        refusals.pop() if refusals else None)
+        Refusal(-32601, 'unsupported', 'no') if 'replaces' in params else None)
     before, = bob.do('list_files lab')
     make_file(lab.path('photos', 'a-fifth'), 100)
     evil.heard.clear()
-    anna.refused('upload_file %s lab' % lab.path('photos'), 'full')
-    order = [m for who, m, _ in evil.heard
-             if who == 'anna' and m in ('item.put_part', 'item.unpublish')]
-    check(order[:3] == ['item.put_part'] * 2 + ['item.unpublish'], 'the parts go first')
-    check([r['hash'] for r in bob.do('list_files lab')] == [before['hash']], 'it is back')
+    anna.refused('upload_file %s lab' % lab.path('photos'), 'unsupported')
+    check(not calls(evil, 'anna', 'item.unpublish'), 'nothing is withdrawn')
+    check([r['hash'] for r in bob.do('list_files lab')] == [before['hash']], 'the base is listed')
     check(has(lab, bob, 'a-fourth'), 'and is served')
+    evil.answers.clear()
     add_photo(lab, anna, evil, 'a-sixth')
     check(has(lab, bob, 'a-sixth'), 'the next version follows it')
 
