@@ -62,7 +62,8 @@ CORRECTIONS: list[Correction] = [
         lambda s: bool(second_copies(s)), lacks_second_copy,
         ['alice: write album/a', 'alice: upload_file album club',
          'bob: download_file club album ~/', 'alice: unpublish club album',
-         'alice: upload_file album club', 'bob: cd stick', 'bob: download_file club album'], lacks_second_copy),
+         'alice: upload_file album club', 'bob: cd stick', 'bob: download_file club album'],
+        lacks_second_copy),
     Correction(
         "verify and open exit with 6 (io) if the copy's path is missing, like resume. They "
         'gave 5 or 1 in some cases; test for 6.',

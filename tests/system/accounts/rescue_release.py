@@ -12,7 +12,7 @@ def main() -> None:
         with HomeLab() as lab:
             alice, carol = (lab.client(name, build=releaselib.release_build(commit))
                             for name in ('alice', 'carol'))
-            line = alice.do('host start')['line']
+            alice.do('host start')
             words = alice.do('create_user alice')['spare']
             alice.do('create_group lab')
             carol.do('join %s carol' % alice.do('invite lab')['line'])

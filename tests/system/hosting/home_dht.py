@@ -12,7 +12,6 @@ from shelllib import converse
 from statuslib import entries
 
 
-
 def name_in(text):
     found = re.findall(r'[a-z2-7]{16}\.dht\.invalid', text)
     return found[-1] if found else None
