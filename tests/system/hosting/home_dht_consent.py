@@ -8,10 +8,8 @@ from pathlib import Path
 import meetlib
 from clientlib import BUILD, HomeLab, check, run, wait_for
 from pagelib import Computer
-from releaselib import RELEASE_0_5, release_build
 from shelllib import converse
 
-OLD = release_build(RELEASE_0_5)
 ROUTER = ['--set', 'net.router=on']
 
 
@@ -65,14 +63,15 @@ def needless(net, lab, dht):
 
 
 def upgraded(lab, home):
-    alice = lab.client('alice', ROUTER, home, OLD)
+    """Without the DHT, the configuration says nothing of it, like one of release 0.5."""
+    alice = lab.client('alice', ROUTER + ['--set', 'net.dht=off'], home)
     meetlib.found(alice)
     config = Path(alice.state, 'tracker/p2p-tracker.conf')
     alice.stop()
     alice.start()  # which names the owner there
     alice.do('host')
     before = config.read_text()
-    alice.build = None
+    check('dht' not in before.lower(), 'neither a setting nor a consent')
     check(restart(alice, ROUTER)['dht'] == 'unasked' and config.read_text() == before,
           'an upgrade turns nothing on, and leaves the configuration alone')
     alice.do('host stop')
