@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""The programs of earlier releases, built from the git history."""
+"""The programs of the last release, built from the git history. Only the scripts that write a
+stored sample name another commit."""
 import atexit
 import os
 import shutil
@@ -10,16 +11,7 @@ from pathlib import Path
 
 from clientlib import BUILD
 
-RELEASE_0_1 = 'ad7620d4'
-RELEASE_0_2 = 'e2584490'
-RELEASE_0_3 = 'ac5f2b87'
-RELEASE_0_4 = '9e8d9d51'
-RELEASE_0_5 = '0635148b'
-RELEASE_0_6 = '18a5daf1'
-RELEASE_0_7 = '74cfd8b4'
-RELEASE_0_8 = 'a0a0af36'
 RELEASE = '0ab2971c'  # 0.9
-RELEASES = (RELEASE,)
 TESTS = os.path.abspath(os.path.join(os.path.dirname(__file__), '../..'))
 
 

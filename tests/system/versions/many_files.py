@@ -10,7 +10,7 @@ from pathlib import Path
 
 from clientlib import Failure, Lab, Staging, check, run, wait_for
 from profilelib import CHUNKED_FILES, change, chunked_tables, database, rows
-from releaselib import RELEASES, release_build
+from releaselib import release_build
 from samplelib import killat
 
 DOWNLOAD = 'download_file lab album'
@@ -146,7 +146,7 @@ def edit_while_stalled(album: Album) -> None:
 
 def partial_holder(album: Album) -> None:
     takers = [album.lab.member('taker%d' % number, 'lab', album.anna, build=build)
-              for number, build in enumerate([None, *map(release_build, RELEASES)])]
+              for number, build in enumerate([None, release_build()])]
     album.anna.stop()
     for one in takers:
         one.do(DOWNLOAD + ' --only 73')
