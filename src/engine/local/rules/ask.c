@@ -77,7 +77,7 @@ static void load_top(struct rules *r)
     }
     if (rv == 0) {
         r->state = lastignore_apply(s->forgets_patterns ? NULL : s->db, r->top,
-                                    s->mode, text, &last);
+                                    s->remembers, text, &last);
     }
     if (text != NULL) {
         r->state = LASTIGNORE_PRESENT;

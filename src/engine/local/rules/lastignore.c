@@ -14,22 +14,18 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/crc32c.h"
 #include "engine/local/disk/exclusion.h"
-#include "engine/local/disk/layout.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/treewalk.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/rules/ignore_files.h"
-#include "engine/local/store/choice.h"
-#include "engine/local/store/itemrecord.h"
 #include "engine/local/store/storage_stamp.h"
 #include "util/buf.h"
 #include "util/fd.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/ignore.h"
-#include "wire/manifest.h"
 
 /* Keys in the table PROFILEDB_META. An item's "place" is the path under which
  * its patterns are stored. */
@@ -110,7 +106,7 @@ static void store(struct profiledb *db, const char *top,
     struct buf value;
 
     buf_init(&value, PACK_MAX);
-    if (s.state == LASTIGNORE_DELETED) {
+    if (s.state == LASTIGNORE_CLEARED) {
         profiledb_delete(db, PROFILEDB_META, key, strlen(key));
     } else {
         pack_number(&value, s.state);
@@ -297,63 +293,33 @@ static struct comparison compare(const char *top, struct unpack sample)
 
 /* ---- One place ----------------------------------------------------------- */
 
-/* Decide whether a missing .p2pignore was deleted or lost. */
-static enum lastignore_state judge_absence(const char *top,
-                                           struct stored_patterns s,
-                                           enum lastignore_mode mode)
-{
-    struct comparison n;
-
-    if (s.state == LASTIGNORE_NONE) {
-        return LASTIGNORE_NONE;
-    }
-    if (*s.patterns == '\0') {
-        return LASTIGNORE_DELETED;
-    }
-    if (s.state == LASTIGNORE_LOST) {
-        return LASTIGNORE_LOST;
-    }
-    n = compare(top, s.sample);
-    if (s.top_id != 0 && s.top_id != n.top_id) { /* a new directory */
-        return LASTIGNORE_LOST;
-    }
-    /* One copied file is tolerated: an editor may have saved it by renaming a
-     * new file over it. */
-    if (n.copied > 1 || n.same == 0 || 2 * n.same < n.all) {
-        return LASTIGNORE_LOST;
-    }
-    return mode == LASTIGNORE_WAIT ? LASTIGNORE_PENDING : LASTIGNORE_DELETED;
-}
-
 enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
-                                       enum lastignore_mode mode,
-                                       const char *text, char **remembered)
+                                       bool stores, const char *text,
+                                       char **remembered)
 {
-    enum lastignore_state state;
-    uint8_t *value;
+    enum lastignore_state state = LASTIGNORE_NONE;
     struct stored_patterns s;
+    uint8_t *value;
 
-    if (db == NULL) {
-        return LASTIGNORE_NONE;
+    if (text != NULL && db != NULL && stores) {
+        store_anew(db, top, LASTIGNORE_PRESENT, text);
     }
-    if (text != NULL) {
-        if (mode != LASTIGNORE_LOOK) {
-            store_anew(db, top, LASTIGNORE_PRESENT, text);
-        }
-        return LASTIGNORE_PRESENT;
+    if (text != NULL || db == NULL) {
+        return text != NULL ? LASTIGNORE_PRESENT : LASTIGNORE_NONE;
     }
     s = load(db, top, &value);
-    state = judge_absence(top, s, mode);
-    if (state == LASTIGNORE_PENDING || state == LASTIGNORE_LOST) {
+    if (s.state != LASTIGNORE_NONE) {
+        state = *s.patterns != '\0' ? LASTIGNORE_LOST : LASTIGNORE_CLEARED;
+    }
+    if (state == LASTIGNORE_LOST) {
         *remembered = mem_strdup(s.patterns);
     }
-    if (state == LASTIGNORE_LOST && mode != LASTIGNORE_LOOK) {
+    if (stores && state == LASTIGNORE_LOST) {
         store_anew(db, top, state, s.patterns);
-    } else if (state != s.state && mode != LASTIGNORE_LOOK) {
-        s.state = state;
+    } else if (stores && state == LASTIGNORE_CLEARED) {
         /* Released patterns of this path end too. */
         store_place(db, RELEASED, top, NULL);
-        store(db, top, s);
+        store(db, top, (struct stored_patterns){.state = state});
     }
     free(value);
     return state;
@@ -369,62 +335,10 @@ enum lastignore_state rules_get_patterns_state(struct profiledb *db,
     return state;
 }
 
-/* Returns a time at which the copy's files were certainly still beside their
- * .p2pignore: the latest ctime in the record. If the record has no stamp for
- * that file, a check may have renewed the other stamps after its loss, so the
- * publication time (the serial) is used instead. */
-static int64_t find_last_seen_ns(const struct item_record *r)
-{
-    int64_t seen_ns = 0;
-    size_t at;
-
-    if (choice_find(r->manifest, IGNORE_FILE, strlen(IGNORE_FILE), &at) == 0 ||
-        r->stamps[at].inode == 0) {
-        return r->listing.serial < INT64_MAX / SECOND_NS
-                   ? (int64_t)r->listing.serial * SECOND_NS
-                   : 0;
-    }
-    for (size_t i = 0; i < r->manifest->file_count; i++) {
-        if (r->stamps[i].ctime_ns > seen_ns) {
-            seen_ns = r->stamps[i].ctime_ns;
-        }
-    }
-    return seen_ns;
-}
-
 void rules_remember_patterns(struct profiledb *db, const char *top,
-                             const char *patterns,
-                             const struct item_record *files)
+                             const char *patterns)
 {
-    const int64_t seen_ns = files != NULL ? find_last_seen_ns(files) : 0;
-    struct buf sample;
-
-    /* If the directory was created after `seen_ns`, the files were moved into
-     * it and the copy's index row followed them, so the .p2pignore counts as
-     * lost. */
-    if (files == NULL || find_birth_ns(AT_FDCWD, top) > seen_ns) {
-        store_anew(db, top, LASTIGNORE_LOST, patterns);
-        return;
-    }
-    buf_init(&sample, PACK_MAX);
-    for (size_t i = 0; i < files->manifest->file_count;
-         i += files->manifest->file_count / SAMPLE_FILES + 1) {
-        const char *path = layout_file(files->layout, files->manifest, i);
-
-        if (*path != '.') {
-            struct storage_stamp stamp = files->stamps[i];
-
-            stamp.ctime_ns =
-                stamp.ctime_ns < seen_ns ? stamp.ctime_ns : seen_ns;
-            pack_file(&sample, path, &stamp, 0);
-        }
-    }
-    store(db, top,
-          (struct stored_patterns){
-              .state = LASTIGNORE_PRESENT,
-              .patterns = patterns,
-              .sample = {buf_head(&sample), buf_length(&sample), false}});
-    buf_close(&sample);
+    store_anew(db, top, LASTIGNORE_LOST, patterns);
 }
 
 /* ---- A new place --------------------------------------------------------- */
@@ -464,8 +378,7 @@ static bool copy_patterns(struct profiledb *db, const char *from,
     if (s.state != LASTIGNORE_NONE) {
         char *text = rules_read_patterns(from);
 
-        rules_remember_patterns(db, top, text != NULL ? text : s.patterns,
-                                NULL);
+        rules_remember_patterns(db, top, text != NULL ? text : s.patterns);
         free(text);
     }
     free(value);
@@ -539,7 +452,7 @@ void lastignore_release(struct profiledb *db, const char *top)
                            strlen(PLACE_PREFIX), change_place,
                            &(struct place_change){db, top, aside}) == 0) {
             store(db, top,
-                  (struct stored_patterns){.state = LASTIGNORE_DELETED});
+                  (struct stored_patterns){.state = LASTIGNORE_CLEARED});
         }
         free(aside);
     }

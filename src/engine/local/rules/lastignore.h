@@ -2,10 +2,9 @@
 /* lastignore: remembers the last .p2pignore patterns of each shared or served
  * directory, so that losing that file does not publish private files.
  *
- * If the user deletes the file, its patterns end. If it is lost, as when the
- * directory is recreated without it, they still apply. A stored sample of the
- * directory's files tells the two apart: after a deletion those are still the
- * same inodes.
+ * A missing file keeps its last text, and only an empty one clears it. A stored
+ * sample of the directory's files shows whether another directory is a copy of
+ * it, and whether its path has been reused for other files.
  *
  * `top` is the directory's path. For worker threads, unless noted.
  */
@@ -16,12 +15,12 @@
 
 #include "engine/local/rules/rules.h"
 
-/* Store `text`, the content of the .p2pignore of `top`. If that is NULL, set
+/* `text` is the content of the .p2pignore of `top`. If that is NULL, set
  * `*remembered` to the earlier patterns if they still apply; free() it. Returns
  * the resulting state. Does nothing if `db` is NULL. */
 enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
-                                       enum lastignore_mode mode,
-                                       const char *text, char **remembered);
+                                       bool stores, const char *text,
+                                       char **remembered);
 
 /* If none of the sampled files is left in `top`, detach the patterns from that
  * path, so that they do not apply to unrelated content. The items that had them

@@ -16,7 +16,6 @@
 struct buf;
 struct err;
 struct index_row;
-struct item_record;
 struct map;
 struct profiledb;
 struct rules;
@@ -57,20 +56,12 @@ bool rules_keeps_content(enum leftout_cause cause);
 
 /* ---- A folder's rules ---------------------------------------------------- */
 
-/* The state of a directory's .p2pignore. The values are stored, so add new ones
- * only at the end. */
+/* The state of a folder's .p2pignore. The values are stored. */
 enum lastignore_state {
-    LASTIGNORE_NONE,
-    LASTIGNORE_PRESENT,
-    LASTIGNORE_PENDING, /* looks deleted, but its patterns still apply */
-    LASTIGNORE_LOST,    /* its patterns apply until there is a new file */
-    LASTIGNORE_DELETED, /* never stored: its patterns have just ended */
-};
-
-enum lastignore_mode {
-    LASTIGNORE_LOOK,   /* like LASTIGNORE_DECIDE, but nothing is stored */
-    LASTIGNORE_WAIT,   /* a deletion stays pending */
-    LASTIGNORE_DECIDE, /* a deletion ends the patterns */
+    LASTIGNORE_NONE = 0,
+    LASTIGNORE_PRESENT = 1,
+    LASTIGNORE_LOST = 3, /* its last text applies until there is a new file */
+    LASTIGNORE_CLEARED = 4, /* never stored: it was empty, and is gone now */
 };
 
 /* Which hidden and temporary names are published. */
@@ -82,8 +73,8 @@ enum rules_hidden {
 
 /* All pointers are borrowed until rules_free(), and may be NULL. */
 struct rules_setup {
-    struct profiledb *db; /* for kept files and remembered patterns */
-    enum lastignore_mode mode;
+    struct profiledb *db;  /* for kept files and remembered patterns */
+    bool remembers;        /* the top's patterns are stored for later scans */
     bool forgets_patterns; /* remembered patterns do not apply */
     /* Remembered patterns end if the folder has none of its former files. */
     bool may_be_reused;
@@ -167,12 +158,9 @@ bool rules_is_nested_file(const char *path);
 enum lastignore_state rules_get_patterns_state(struct profiledb *db,
                                                const char *top);
 
-/* Store patterns for `top` that did not come from a scan of it. `files` is the
- * record of the copy at `top`, from which the sample is taken. If it is NULL,
- * the patterns are stored as LASTIGNORE_LOST. */
+/* Store patterns for `top` that did not come from a scan of it. */
 void rules_remember_patterns(struct profiledb *db, const char *top,
-                             const char *patterns,
-                             const struct item_record *files);
+                             const char *patterns);
 
 /* For a served directory, pass this as `group` below, and `top` as `name`. */
 #define RULES_SERVED ""

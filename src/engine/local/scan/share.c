@@ -69,7 +69,7 @@ struct share {
     char *root_pem, *leaves_path;
     const struct map *only;
     uint32_t piece_length;
-    enum lastignore_mode ignore_mode;
+    bool remembers;
     bool keeps_litter, accepts_decay;
     bool refuses_secrets, has_scanned, is_watch, forgets_nested;
     struct manifest *model, *parsed;
@@ -268,10 +268,8 @@ static struct rules_setup choose_rules(struct share *s)
 
     return (struct rules_setup){
         .db = s->db,
-        .mode = s->ignore_mode,
-        .forgets_patterns = s->only != NULL,
-        .may_be_reused = !s->has_scanned && !is_automatic &&
-                         s->ignore_mode == LASTIGNORE_DECIDE,
+        .remembers = s->remembers,
+        .may_be_reused = !s->has_scanned && !s->is_watch && s->remembers,
         .group = s->group,
         .watched_name = s->is_watch ? s->name : NULL,
         .is_automatic = is_automatic,
@@ -372,10 +370,10 @@ static void plan_work(void *arg)
         is_stale =
             has_base(s) && hash_reuse_may_keep(s->known, &s->tree.left_out);
     }
-    is_stale |= s->ignore_mode != LASTIGNORE_LOOK &&
-                s->ops->recover_patterns(&(struct share_scan){
-                    s->db, &s->tree, s->group, item_name(s),
-                    has_base(s) ? s->known->record : NULL, s->parent});
+    is_stale |=
+        s->remembers && s->ops->recover_patterns(&(struct share_scan){
+                            s->db, &s->tree, s->group, item_name(s),
+                            has_base(s) ? s->known->record : NULL, s->parent});
     if (is_stale) { /* the first scan lacked the base, or the patterns */
         tree_close(&s->tree);
         scan_work(c);
@@ -968,7 +966,7 @@ struct share *share_start(const struct share_setup *setup)
     s->top = mem_strdup(setup->top);
     s->name = mem_strdup(setup->name);
     s->group = mem_strdup(setup->group);
-    s->ignore_mode = setup->ignore_mode;
+    s->remembers = setup->remembers;
     s->downloads = setup->downloads;
     s->is_watch = setup->is_watch;
     s->forgets_nested = setup->forgets_nested;

@@ -39,7 +39,7 @@ struct share_scan {
 };
 
 struct share_ops {
-    /* On a worker, unless `ignore_mode` is LASTIGNORE_LOOK: true if it has
+    /* On a worker, if `remembers` is set: true if it has
      * found lost patterns, so that the scan is repeated. */
     bool (*recover_patterns)(const struct share_scan *scan);
     /* At most 4 times a second. */
@@ -88,8 +88,8 @@ struct share_setup {
     const char *leaves_path; /* file to write the leaves to; replaced */
     char *downloads;         /* as in struct rules_setup; taken */
     const struct map
-        *only; /* as in struct tree_setup; borrowed until on_done */
-    enum lastignore_mode ignore_mode;
+        *only;      /* as in struct tree_setup; borrowed until on_done */
+    bool remembers; /* as in struct rules_setup */
     bool keeps_litter;
     bool forgets_nested;           /* as rules_store() does */
     bool refuses_secrets;          /* as hidden_names_check() does */

@@ -218,11 +218,10 @@ static bool replaces_patterns(struct planner *p, const struct node *w,
 static int refuse_conflict(struct planner *p, const struct rules *rules,
                            const char *top, const char *inside)
 {
-    const enum lastignore_state state = rules_patterns_state(rules);
 
     return err_set(
         p->e, P2P_EINVAL,
-        state == LASTIGNORE_PENDING || state == LASTIGNORE_LOST
+        rules_patterns_state(rules) == LASTIGNORE_LOST
             ? _("%s of the new version conflicts with the last "
                 "patterns of %s; an empty .p2pignore there ends them")
             : _("%s of the new version conflicts with a .p2pignore "
@@ -295,7 +294,7 @@ void apply_keep_patterns(const struct planner *p)
     top = mem_join(r->directory, r->file_name);
     text = rules_read_patterns(top);
     if (text != NULL && has_ignore_file(p->t->old)) {
-        rules_remember_patterns(p->t->db, top, text, NULL);
+        rules_remember_patterns(p->t->db, top, text);
         if (r->is_original) {
             rules_set_place(p->t->db, r->group, r->manifest->true_name, top);
         }
@@ -306,7 +305,7 @@ void apply_keep_patterns(const struct planner *p)
     if (!r->is_original &&
         rules_get_patterns_state(p->t->db, top) == LASTIGNORE_LOST &&
         has_ignored_file(p, top)) {
-        rules_remember_patterns(p->t->db, top, "", NULL);
+        rules_remember_patterns(p->t->db, top, "");
     }
     free(text);
     free(top);

@@ -281,8 +281,7 @@ static int load_rules(struct dir_walk *w)
     w->rules = rules_load(
         r->top,
         &(struct rules_setup){.db = is_served ? r->ignore_db : r->nested_db,
-                              .mode = r->ignore_mode,
-                              .forgets_patterns = !is_served,
+                              .remembers = is_served,
                               /* A change of .p2pignore causes a whole scan. */
                               .is_automatic = is_served && r->paths == NULL,
                               .keeps_litter = r->keeps_litter,

@@ -52,8 +52,7 @@ struct dirscan_mount {
 struct dirscan_request {
     const char *top;             /* absolute */
     uint64_t profile_mount;      /* for mounts_identity() */
-    struct profiledb *ignore_db; /* these two as in struct rules_setup */
-    enum lastignore_mode ignore_mode;
+    struct profiledb *ignore_db; /* of a served directory; or NULL */
     bool is_new; /* it may be a copy of a directory with patterns */
     /* If set, the nested patterns are stored for this watched item. */
     struct profiledb *nested_db;

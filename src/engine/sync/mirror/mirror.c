@@ -246,14 +246,6 @@ static struct map *list_published(void *arg, bool is_whole_scan)
     return paths;
 }
 
-static void scan_all(struct mirror *s)
-{
-    if (mirroranswer_is_due(&s->answer)) {
-        treewatch_confirm_deletion(s->watch);
-    }
-    treewatch_scan(s->watch, NULL, 0);
-}
-
 static void turn_on(struct mirror *s)
 {
     const struct treewatch_setup setup = {
@@ -277,7 +269,7 @@ static void turn_on(struct mirror *s)
                     _("Changes in %s are seen once a minute: %s"), s->directory,
                     _(err_text(treewatch_problem(s->watch))));
     }
-    scan_all(s);
+    treewatch_scan(s->watch, NULL, 0);
 }
 
 /* From here on notices keep the catalog, in which orders look for namesakes.
@@ -325,7 +317,7 @@ void mirror_wake(struct mirror *s)
         state_move(&s->state, MIRROR_ASKING);
         group_need(s->core, s->group, on_group, s);
     } else if (s->state.now == MIRROR_ON) {
-        scan_all(s);
+        treewatch_scan(s->watch, NULL, 0);
     }
 }
 

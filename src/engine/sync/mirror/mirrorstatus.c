@@ -130,13 +130,6 @@ static void add_lost_patterns(struct rows *list, struct status_entry e,
                          "still keep files private. An empty .p2pignore ends "
                          "them."),
                        place);
-    } else if (state == LASTIGNORE_PENDING) {
-        e.cause = "deleted_patterns";
-        e.message =
-            mem_printf(_("The .p2pignore of %s was deleted. Unless you put it "
-                         "back, the files that it excluded are published in a "
-                         "minute."),
-                       place);
     } else {
         return;
     }

@@ -95,17 +95,16 @@ struct treewatch {
     struct map *watched; /* watch descriptor -> relative path */
     struct map *open;    /* path -> &created or &written */
     struct map *active;  /* stem -> struct activity */
-    struct timer *soon, *look, *sweep, *next_probe, *deletion;
+    struct timer *soon, *look, *sweep, *next_probe;
     struct top_probe *probe; /* under way, or NULL */
     uint64_t device, inode;  /* of the top, at the last full scan */
     int64_t scanned_ms;
-    int64_t soon_ms;    /* when the timer `soon` fires */
-    int64_t away_ms;    /* current backoff for a missing top */
-    int64_t confirm_ms; /* when a deletion of .p2pignore counts; 0: none */
+    int64_t soon_ms; /* when the timer `soon` fires */
+    int64_t away_ms; /* current backoff for a missing top */
     struct treewatch_job *scan;
 
     /* What the next scan has to cover. */
-    bool is_due, needs_all, has_directories, is_remounted, is_confirmed;
+    bool is_due, needs_all, has_directories, is_remounted;
     struct map *paths;
 };
 
@@ -136,31 +135,6 @@ void treewatch_scan(struct treewatch *w, const char *path, int64_t delay_ms)
 static void on_look(void *arg)
 {
     treewatch_scan(arg, NULL, 0);
-}
-
-void treewatch_note_pending(struct treewatch *w, bool is_pending)
-{
-    const int64_t now = loop_now_ms(w->setup.loop);
-
-    if (!is_pending) {
-        w->confirm_ms = 0;
-        return;
-    }
-    if (w->confirm_ms == 0) {
-        w->confirm_ms = now + TREEWATCH_DELETION_MS;
-    }
-    timer_start(w->deletion, w->confirm_ms > now ? w->confirm_ms - now : 0);
-}
-
-bool treewatch_is_deletion_confirmed(const struct treewatch *w)
-{
-    return w->is_confirmed ||
-           (w->confirm_ms != 0 && loop_now_ms(w->setup.loop) >= w->confirm_ms);
-}
-
-void treewatch_confirm_deletion(struct treewatch *w)
-{
-    w->is_confirmed = true;
 }
 
 void treewatch_hub_scan(struct treewatch_hub *hub)
@@ -333,11 +307,6 @@ static void on_event(void *arg, const struct dirwatch_event *e)
     const char *directory = map_get(w->watched, &e->watch, sizeof e->watch);
     char *path;
 
-    if (w->confirm_ms != 0 &&
-        (e->change == DIRWATCH_LOST ||
-         (e->change == DIRWATCH_GONE && directory != NULL))) {
-        w->confirm_ms = loop_now_ms(w->setup.loop) + TREEWATCH_DELETION_MS;
-    }
     if (e->change == DIRWATCH_LOST) { /* close events may be lost too */
         map_free(w->open, NULL);
         w->open = map_new();
@@ -633,9 +602,6 @@ static void scan_done(void *arg)
     }
     w->away_ms = 0;
     w->setup.is_new = false;
-    if (w->setup.ignore_db != NULL) {
-        treewatch_note_pending(w, n->found.ignore == LASTIGNORE_PENDING);
-    }
     plan_polling(w, n);
     w->setup.on_scan(w->setup.arg, &n->found);
 }
@@ -662,9 +628,6 @@ static void fill_request(struct treewatch *w, struct treewatch_job *n)
         .top = n->top,
         .profile_mount = mounts_id(AT_FDCWD, w->setup.state_dir),
         .ignore_db = w->setup.ignore_db,
-        .ignore_mode = w->needs_all && treewatch_is_deletion_confirmed(w)
-                           ? LASTIGNORE_DECIDE
-                           : LASTIGNORE_WAIT,
         .is_new = w->setup.is_new,
         .nested_db = w->setup.nested_db,
         .group = n->group,
@@ -691,7 +654,6 @@ static void fill_request(struct treewatch *w, struct treewatch_job *n)
     }
     w->paths = map_new();
     w->is_due = w->needs_all = w->has_directories = w->is_remounted = false;
-    w->is_confirmed = false;
 }
 
 static void on_soon(void *arg)
@@ -767,7 +729,6 @@ struct treewatch *treewatch_new(const struct treewatch_setup *setup)
     w->sweep = timer_new(setup->loop, on_sweep, w);
     w->soon = timer_new(setup->loop, on_soon, w);
     w->look = timer_new(setup->loop, on_look, w);
-    w->deletion = timer_new(setup->loop, on_look, w);
     w->next_probe = timer_new(setup->loop, on_next_probe, w);
     w->mounts = mounts_watch_new(setup->loop, on_mount, w);
     w->needs_all = w->is_remounted = true;
@@ -807,7 +768,6 @@ void treewatch_free(struct treewatch *w)
     drain_queue(w, false);
     timer_free(w->soon);
     timer_free(w->look);
-    timer_free(w->deletion);
     timer_free(w->sweep);
     map_free(w->active, free);
     map_free(w->watched, free);

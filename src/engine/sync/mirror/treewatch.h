@@ -30,7 +30,6 @@ enum {
      * watches, and between checks that the top has not moved. */
     TREEWATCH_LOOK_MS = 60000,
     TREEWATCH_AWAY_MS = 8000, /* upper limit of the backoff for a missing top */
-    TREEWATCH_DELETION_MS = 60000, /* see treewatch_note_pending() */
 };
 
 /* The hub is the one inotify instance that all treewatches share, since a user
@@ -94,18 +93,6 @@ void treewatch_scan(struct treewatch *w, const char *path, int64_t delay_ms);
 /* Release the scan that was passed to on_scan, so that the next one can
  * start. */
 void treewatch_go_on(struct treewatch *w);
-
-/* Report whether .p2pignore looks deleted (rules.h), after a scan
- * that the caller made itself. The user may be deleting the whole tree, and the
- * ignored files must not be published meanwhile. So the deletion is confirmed,
- * and a full scan starts, only when nothing has been removed for
- * TREEWATCH_DELETION_MS. */
-void treewatch_note_pending(struct treewatch *w, bool is_pending);
-bool treewatch_is_deletion_confirmed(const struct treewatch *w);
-
-/* Confirm such a deletion for the next scan, because the user has asked for
- * that scan. */
-void treewatch_confirm_deletion(struct treewatch *w);
 
 /* Whether a scan is scheduled, running, or not yet released. */
 bool treewatch_is_busy(const struct treewatch *w);

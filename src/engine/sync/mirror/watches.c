@@ -276,11 +276,6 @@ static void on_end(void *arg, int code, const char *text)
     const struct index_row *row;
 
     w->order = 0;
-    if (code == 0 && w->is_directory) {
-        treewatch_note_pending(
-            w->tree, rules_get_patterns_state(profile_db(w->core->profile),
-                                              w->path) == LASTIGNORE_PENDING);
-    }
     if (code != 0 && is_behind(w)) {
         look_in(w, 0);
         return;
@@ -431,7 +426,6 @@ static void block_until_shared(struct item_watch *w)
 static void publish(struct item_watch *w, const struct index_row *row)
 {
     const bool is_undone = watches_record_is_undone(w);
-    const bool is_confirmed = treewatch_is_deletion_confirmed(w->tree);
     const struct sharecmd_order order = {
         .group = w->group,
         .path = w->path,
@@ -442,7 +436,6 @@ static void publish(struct item_watch *w, const struct index_row *row)
         .rescan = w->rescan,
         .is_watch = true,
         .keeps_litter = w->keeps_litter,
-        .accepts_deletion = is_confirmed,
         .refuses_changes = is_undone,
         .on_left_out = on_left_out,
         .on_end = on_end,

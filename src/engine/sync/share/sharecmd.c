@@ -385,16 +385,6 @@ static const struct share_ops sharing_ops = {
     .on_done = on_hashed,
 };
 
-/* A scan for given paths changes no stored patterns. */
-static enum lastignore_mode choose_ignore_mode(const struct sharecmd *s)
-{
-    if (s->only != NULL || s->model != NULL) {
-        return LASTIGNORE_LOOK;
-    }
-    return s->on_end == NULL || s->accepts_deletion ? LASTIGNORE_DECIDE
-                                                    : LASTIGNORE_WAIT;
-}
-
 static void hash_files(struct sharecmd *s, const char *root_pem)
 {
     const struct index_row *own =
@@ -412,7 +402,8 @@ static void hash_files(struct sharecmd *s, const char *root_pem)
         .only = s->only,
         .name = s->item_name,
         .group = s->group,
-        .ignore_mode = choose_ignore_mode(s),
+        /* A scan for given paths changes no stored patterns. */
+        .remembers = s->only == NULL && s->model == NULL,
         .downloads =
             s->is_served ? NULL : sharing_list_downloads(s->core, s->group),
         .piece_length = s->piece_length,
@@ -609,7 +600,6 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     s->urgent = order->urgent;
     s->rescan = order->rescan;
     s->accepts_decay = order->accepts_decay;
-    s->accepts_deletion = order->accepts_deletion;
     s->refuses_changes = order->refuses_changes;
     s->on_left_out = order->on_left_out;
     s->is_watch = order->is_watch;

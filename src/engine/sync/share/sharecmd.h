@@ -48,8 +48,7 @@ struct sharecmd_order {
     bool is_watch;
     struct rescan *rescan; /* taken, unless the order is refused; or NULL */
     bool keeps_litter, accepts_decay;
-    bool accepts_deletion; /* of .p2pignore, as a command does */
-    bool refuses_changes;  /* any ends it with P2P_ERANGE */
+    bool refuses_changes; /* any ends it with P2P_ERANGE */
     void (*on_left_out)(void *arg, const struct leftout *l);
     /* Asked when the file is hashed: is it still what should be shared? May be
      * NULL. */

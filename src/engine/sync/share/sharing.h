@@ -114,7 +114,7 @@ struct sharecmd {
     const struct map *recent,
         *urgent;           /* of a watch, as in struct share_setup */
     struct rescan *rescan; /* likewise, until the scan takes it */
-    bool accepts_decay, accepts_deletion, refuses_changes;
+    bool accepts_decay, refuses_changes;
     void (*on_left_out)(void *arg, const struct leftout *l);
     bool is_watch;
     /* The listed version that conflicts with ours. A rebase makes it

@@ -231,7 +231,7 @@ static bool derive(const struct share_scan *scan, const struct manifest *last)
     }
     has = text != NULL && *text != '\0';
     if (has) {
-        rules_remember_patterns(scan->db, top, text, is_here ? base : NULL);
+        rules_remember_patterns(scan->db, top, text);
     }
     free(text);
     free(left_out);
