@@ -459,7 +459,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->announce = announce_new(c, &engine_announce_ops, e);
     c->gossip = gossip_new(c);
     c->dialer = ways_new_dialer(c, setup->listen_host);
-    rules_set_nested(c->state_dir, setup->nested_ignore);
+    rules_set_nested(setup->nested_ignore);
     c->mirrors = mirrors_new(c);
     changes_open(c);
     weblinks_open(c, &setup->links, weblinkcmd_resume);

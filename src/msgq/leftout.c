@@ -20,6 +20,7 @@ static const struct {
     [LEFTOUT_NONE] = {"unknown", N_("cause unknown")},
     [LEFTOUT_PERMISSION] = {"no_permission", N_("no permission to read it")},
     [LEFTOUT_UNREADABLE] = {"unreadable", N_("it cannot be read")},
+    [LEFTOUT_FROZEN] = {"bad_patterns", N_("its .p2pignore cannot be used")},
     [LEFTOUT_DECAYED] =
         {"decayed",
          N_("it has bit rot; use 'verify --repair', or a member's copy")},
@@ -40,6 +41,9 @@ static const struct {
     [LEFTOUT_BUSY] = {"busy", N_("it is open or keeps changing")},
     [LEFTOUT_MOVED] = {"moved_to_hidden",
                        N_("it was moved to a hidden name; share again")},
+    [LEFTOUT_STILL_PUBLISHED] =
+        {"still_published",
+         N_("private now, so its changes are not published")},
     [LEFTOUT_OUTWARD_LINK] = {"outward_link",
                               N_("a link that may lead out of the folder")},
     [LEFTOUT_LINK] = {"link", N_("a symbolic link")},
@@ -77,8 +81,9 @@ void leftout_close(struct leftout *l)
         free(l->entries[i].path);
     }
     free(l->entries);
-    free(l->warning);
-    free(l->vanished);
+    for (size_t i = 0; i < l->advice_count; i++) {
+        free(l->advice[i].text);
+    }
     free(l->withdrawn);
     memset(l, 0, sizeof *l);
 }

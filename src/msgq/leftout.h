@@ -21,6 +21,7 @@ enum leftout_cause {
     LEFTOUT_NONE,
     LEFTOUT_PERMISSION,
     LEFTOUT_UNREADABLE,
+    LEFTOUT_FROZEN,
     LEFTOUT_DECAYED,
     LEFTOUT_ARRIVING,
     LEFTOUT_CHANGED,
@@ -35,6 +36,7 @@ enum leftout_cause {
     LEFTOUT_UNWATCHED,
     LEFTOUT_BUSY,
     LEFTOUT_MOVED,
+    LEFTOUT_STILL_PUBLISHED,
     LEFTOUT_OUTWARD_LINK,
     LEFTOUT_LINK,
     LEFTOUT_SPECIAL,
@@ -57,6 +59,13 @@ struct leftout_entry {
     char *path;
 };
 
+enum { LEFTOUT_ADVICE_MAX = 8 };
+
+struct leftout_advice {
+    const char *word; /* for scripts; static */
+    char *text;
+};
+
 /* A zeroed struct is an empty list. */
 struct leftout {
     struct leftout_entry *entries;
@@ -64,10 +73,9 @@ struct leftout {
     /* The counts include the entries that the limits keep off the list. */
     uint32_t total, totals[LEFTOUT_CAUSES];
     size_t bytes[LEFTOUT_CAUSES];
-    /* A warning that a nested .p2pignore is not obeyed, or that files which
-     * match one stay published; or NULL. */
-    char *warning;
-    char *vanished;  /* a directory that has lost its .p2pignore; or NULL */
+    /* Warnings that say what to do about some of the entries. */
+    struct leftout_advice advice[LEFTOUT_ADVICE_MAX];
+    size_t advice_count;
     char *withdrawn; /* a published path that a pattern excludes; or NULL */
 };
 

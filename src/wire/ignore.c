@@ -348,6 +348,26 @@ enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
     return verdict;
 }
 
+char *ignore_line_for(const char *path)
+{
+    const bool is_utf8 = text_is_utf8(path, strlen(path));
+    char *line = mem_alloc(2 * strlen(path) + 2), *to = line;
+
+    *to++ = '/';
+    for (const char *c = path; *c != '\0'; c++) {
+        if (strchr("*?[\\", *c) != NULL || (*c == ' ' && c[1] == '\0')) {
+            *to++ = '\\';
+        }
+        if ((uint8_t)*c < ' ' || ((uint8_t)*c >= 0x80 && !is_utf8)) {
+            *to++ = '?';
+        } else {
+            *to++ = *c;
+        }
+    }
+    *to = '\0';
+    return line;
+}
+
 static const char *last_name(const char *path)
 {
     const char *slash = strrchr(path, '/');
@@ -393,19 +413,18 @@ bool ignore_is_litter(const char *name)
            strcasecmp(name, "desktop.ini") == 0 || is_nas_litter(name);
 }
 
-bool ignore_is_litter_path(const char *path)
-{
-    return ignore_is_litter(last_name(path)) || ignore_was_served_litter(path);
-}
-
-bool ignore_was_served_litter(const char *path)
+static bool is_sync_litter(const char *path)
 {
     const char *name = last_name(path);
 
-    return is_nas_litter(name) || strcmp(name, ".stversions") == 0 ||
-           strcmp(name, ".stfolder") == 0 ||
+    return strcmp(name, ".stversions") == 0 || strcmp(name, ".stfolder") == 0 ||
            strcmp(path, ".sync/Archive") == 0 ||
            name_matches("*/.sync/Archive", path);
+}
+
+bool ignore_is_litter_path(const char *path)
+{
+    return ignore_is_litter(last_name(path)) || is_sync_litter(path);
 }
 
 bool ignore_lies_in_litter(const char *path)

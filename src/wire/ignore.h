@@ -37,6 +37,9 @@ bool ignore_is_text(const char *text);
 enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
                                  bool is_directory);
 
+/* Returns a printable pattern that matches the relative `path`; free(). */
+char *ignore_line_for(const char *path);
+
 /* Whether `name` is that of a junk file, as file managers, editors or file
  * systems leave behind. */
 bool ignore_is_litter(const char *name);
@@ -47,10 +50,5 @@ bool ignore_is_litter(const char *name);
 bool ignore_is_litter_path(const char *path);
 /* The same test for the path and for each directory above it. */
 bool ignore_lies_in_litter(const char *path);
-
-/* Whether the path is one of the kinds of junk that earlier releases served:
- * the thumbnails and recycle bins of Synology, QNAP and Windows, and the
- * directories of sync programs. */
-bool ignore_was_served_litter(const char *path);
 
 #endif /* P2P_WIRE_IGNORE_H */

@@ -20,6 +20,7 @@
 #include "engine/upgrade/oldlinks.h"
 #include "engine/upgrade/oldorders.h"
 #include "engine/upgrade/oldpaths.h"
+#include "engine/upgrade/oldpatterns.h"
 #include "engine/upgrade/oldquotas.h"
 #include "engine/upgrade/oldrows.h"
 #include "engine/upgrade/oldrules.h"
@@ -55,6 +56,7 @@ static const struct step steps[] = {
     {"hosted quotas raised", oldquotas_raise},
     {"links converted", oldlinks_convert},
     {"text converted", oldtext_convert_patterns},
+    {"ignore files converted", oldpatterns_convert},
 };
 
 static int run_once(struct profile *p, const struct step *step, struct err *e)

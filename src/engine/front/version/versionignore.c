@@ -239,14 +239,17 @@ static bool meets_excluded(struct revert_ignore *g, int top, const char *path,
                            bool is_directory, bool is_published)
 {
     struct stat status = {0};
+    enum leftout_cause cause;
 
     if (beneath_stat(top, path, &status) < 0 && errno == ENOENT) {
         return false;
     }
-    if (rules_ask_private(g->rules, path, S_ISDIR(status.st_mode),
-                          is_published) == LEFTOUT_IGNORED) {
+    cause = rules_ask_private(g->rules, path, S_ISDIR(status.st_mode),
+                              is_published);
+    if (rules_is_private(cause)) {
         return true;
     }
+    g->is_unsure |= cause == LEFTOUT_FROZEN;
     /* A directory in a file's way is renamed, and may escape its patterns. */
     g->is_unsure |= S_ISDIR(status.st_mode) && !is_directory;
     return false;
@@ -269,6 +272,9 @@ static bool keeps_nested(struct versionjob *j, const struct item_record *r,
         (j->copy == NULL ||
          has_root(find_file(j->copy->manifest, inside), own->root));
 
+    if (text == NULL && j->err.code == 0) {
+        (void)rules_check_encoding(directory, &j->err);
+    }
     j->ignore.is_unsure |=
         keeps ? *text == '\0' || is_suspect(text) : !is_only_missing;
     free(text);
@@ -289,8 +295,7 @@ static bool is_spared(struct versionjob *j, const struct item_record *r,
     if (rules_is_nested_file(inside)) {
         return keeps_nested(j, r, inside);
     }
-    return (g->patterns != NULL || rules_is_nested_on()) &&
-           meets_excluded(g, top, inside, f->is_directory,
+    return meets_excluded(g, top, inside, f->is_directory,
                           j->copy != NULL &&
                               find_file(j->copy->manifest, inside) != NULL);
 }
@@ -318,12 +323,17 @@ static unsigned spare(struct versionjob *j, const struct item_record *r,
     return count;
 }
 
-static void load_rules(struct revert_ignore *g, const char *top)
+static void load_rules(struct versionjob *j, const char *top)
 {
+    struct revert_ignore *g = &j->ignore;
+
     rules_free(g->rules);
     g->rules = rules_load(
-        top, &(struct rules_setup){.patterns =
-                                       g->patterns != NULL ? g->patterns : ""});
+        top, &(struct rules_setup){
+                 .db = j->db,
+                 .group = j->command->group,
+                 .previous = j->copy != NULL ? j->copy->manifest : NULL,
+                 .patterns = g->patterns});
 }
 
 bool versionignore_open(struct versionjob *j, const struct item_record *r)
@@ -340,13 +350,14 @@ bool versionignore_open(struct versionjob *j, const struct item_record *r)
     map_free(g->spared, NULL);
     g->spared = map_new();
     if (top == NULL) {
-        load_rules(g, path);
+        load_rules(j, path);
         free(path);
         return true;
     }
     g->is_named = own != NULL && r->chosen != NULL &&
                   choice_has(r->chosen, (size_t)(own - r->manifest->files));
-    if (rv < 0 && rv != P2P_ENOENT && rv != P2P_EINVAL) {
+    if ((rv < 0 && rv != P2P_ENOENT && rv != P2P_EINVAL) ||
+        (rv == P2P_EINVAL && rules_check_encoding(path, &e) < 0)) {
         j->err = e;
         is_ready = false;
     } else if (rv < 0 && !g->is_named &&
@@ -360,7 +371,7 @@ bool versionignore_open(struct versionjob *j, const struct item_record *r)
         /* It may be older than the lost one. */
         g->is_unsure |= !has_root(find_published(j), own->root);
     }
-    load_rules(g, path);
+    load_rules(j, path);
     free(path);
     g->unreverted = spare(j, r, dirfd(top));
     if (j->copy != NULL) {
@@ -368,7 +379,7 @@ bool versionignore_open(struct versionjob *j, const struct item_record *r)
     }
     g->is_unsure |= rules_check(g->rules, NULL) < 0;
     closedir(top);
-    return is_ready;
+    return is_ready && j->err.code == 0;
 }
 
 int versionignore_restore(struct versionjob *j, const struct item_record *r)

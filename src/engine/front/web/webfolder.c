@@ -115,7 +115,8 @@ int webfolder_check_names(const struct webfolder *f, struct profiledb *db,
         is_too_deep(path) || rules_ask_path(rules, path) != LEFTOUT_NONE) {
         rv = P2P_EINVAL;
     }
-    if (rules_check(rules, NULL) < 0) {
+    if (rules_check(rules, NULL) < 0 ||
+        rules_ask_private(rules, path, false, false) == LEFTOUT_FROZEN) {
         rv = P2P_EIO;
     }
     rules_free(rules);

@@ -1,171 +1,19 @@
 /* SPDX-License-Identifier: MIT */
-/* ask: loads a folder's rules, and gathers the facts about its entries;
- * declared in rules.h. */
+/* ask: gathers the facts about an entry, and hands them to the judge. */
 #include "config.h"
 
-#include "engine/local/rules/rules.h"
+#include "engine/local/rules/rules_internal.h"
 
-#include <dirent.h>
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/disk/treewalk.h"
-#include "engine/local/index/kept.h"
-#include "engine/local/rules/downloads.h"
-#include "engine/local/rules/ignore_files.h"
-#include "engine/local/rules/lastignore.h"
-#include "engine/local/rules/lastnested.h"
 #include "engine/local/store/provenance.h"
-#include "util/err.h"
-#include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/ignore.h"
-
-struct rules {
-    struct rules_setup setup;
-    char *top;
-    struct ignore *patterns; /* of the top; or NULL */
-    enum lastignore_state state;
-    struct ignore_files *nested;
-    struct lastnested last_nested;
-    struct downloads downloads;
-    struct kept_scan kept;
-    struct err err;
-};
-
-/* ---- Loading ------------------------------------------------------------- */
-
-/* Fail if the .p2pignore looks encrypted by ransomware, in place or under a
- * name like .p2pignore.locked. */
-static int check_damage(bool is_present, const char *top, struct err *e)
-{
-    const struct dirent *entry;
-    DIR *directory;
-    int rv = 0;
-
-    if (is_present) {
-        return ignore_files_check_text(top, IGNORE_FILE, e);
-    }
-    directory = opendir(top);
-    if (directory == NULL) {
-        return err_set_errno(e, errno, _("cannot read %s"), top);
-    }
-    while (rv == 0 && (entry = readdir(directory)) != NULL) {
-        if (ignore_files_is_renamed(entry->d_name)) {
-            rv = ignore_files_check_text(top, entry->d_name, e);
-        }
-    }
-    closedir(directory);
-    return rv;
-}
-
-static void load_top(struct rules *r)
-{
-    const struct rules_setup *s = &r->setup;
-    char *path = mem_join(r->top, IGNORE_FILE), *text = NULL, *last = NULL;
-    int rv = ignore_files_read(path, &text, &r->err);
-
-    if (rv == 0 && s->is_automatic) {
-        rv = check_damage(text != NULL, r->top, &r->err);
-    }
-    if (rv == 0 && s->may_be_reused && text == NULL) {
-        lastignore_release(s->db, r->top);
-    }
-    if (rv == 0) {
-        r->state = lastignore_apply(s->forgets_patterns ? NULL : s->db, r->top,
-                                    s->remembers, text, &last);
-    }
-    if (text != NULL) {
-        r->state = LASTIGNORE_PRESENT;
-    }
-    if (text != NULL || last != NULL) {
-        r->patterns = ignore_parse(text != NULL ? text : last);
-    }
-    free(last);
-    free(text);
-    free(path);
-}
-
-struct rules *rules_load(const char *top, const struct rules_setup *setup)
-{
-    struct rules *r = mem_calloc(1, sizeof *r);
-
-    r->setup = *setup;
-    r->top = mem_strdup(top);
-    r->nested = ignore_files_new(top);
-    r->kept = (struct kept_scan){.db = setup->keeps_kept ? NULL : setup->db,
-                                 .top = r->top};
-    if (setup->patterns != NULL) {
-        r->patterns = ignore_parse(setup->patterns);
-    } else {
-        load_top(r);
-    }
-    if (setup->watched_name != NULL) {
-        lastnested_load(&r->last_nested, setup->db, setup->group,
-                        setup->watched_name);
-    }
-    ignore_files_set_recall(r->nested, lastnested_recall, &r->last_nested);
-    downloads_open(&r->downloads, setup->detects_edits ? setup->db : NULL, top,
-                   setup->downloads);
-    return r;
-}
-
-void rules_free(struct rules *r)
-{
-    if (r != NULL) {
-        kept_scan_close(&r->kept);
-        downloads_close(&r->downloads);
-        lastnested_close(&r->last_nested);
-        ignore_files_free(r->nested);
-        ignore_free(r->patterns);
-        free(r->top);
-        free(r);
-    }
-}
-
-int rules_check(const struct rules *r, struct err *e)
-{
-    return r->err.code != 0 ? err_set(e, r->err.code, "%s", r->err.text)
-                            : ignore_files_check(r->nested, e);
-}
-
-enum lastignore_state rules_patterns_state(const struct rules *r)
-{
-    return r->state;
-}
-
-int rules_enter(struct rules *r, int fd, const char *path, struct err *e)
-{
-    if (*path != '\0' && rules_is_nested_on()) { /* read its patterns */
-        char *name = mem_join(path, IGNORE_FILE);
-
-        (void)ignore_files_match(r->nested, name, false);
-        free(name);
-    }
-    return kept_scan_enter(&r->kept, fd, path, e);
-}
-
-void rules_report(const struct rules *r, struct leftout *out)
-{
-    out->warning = ignore_files_warning(r->nested);
-    out->vanished = ignore_files_get_vanished(r->nested);
-}
-
-void rules_store(struct rules *r, const char *group, const char *name,
-                 bool forgets)
-{
-    if (!forgets && r->last_nested.stored == NULL) {
-        lastnested_load(&r->last_nested, r->setup.db, group, name);
-    }
-    lastnested_store(&r->last_nested, r->setup.db, group, name, r->top,
-                     forgets);
-}
-
-/* ---- Gathering facts ----------------------------------------------------- */
 
 static const char *last_name(const char *path)
 {
@@ -180,33 +28,87 @@ static bool is_required(const struct rules *r, const char *path)
            map_get_text(r->setup.required, path) != NULL;
 }
 
-/* The facts that the name alone gives. */
-static struct rules_facts examine_name(const char *path)
+bool ask_is_published(const struct rules *r, const char *path)
 {
-    return (struct rules_facts){.is_scratch =
-                                    exclusion_is_scratch(last_name(path)),
-                                .is_staging = staging_is_name(last_name(path)),
-                                .is_junk = ignore_is_litter_path(path)};
+    return r->setup.is_published != NULL &&
+           r->setup.is_published(r->setup.arg, path);
+}
+
+/* ---- Privacy ------------------------------------------------------------- */
+
+static struct rules_match match_directory(struct rules *r,
+                                          struct rules_directory *d);
+
+static struct rules_match match_entry(struct rules *r, const char *path,
+                                      bool is_directory)
+{
+    struct rules_match m = match_directory(r, patterns_parent(r, path));
+    struct rules_match own = {0};
+
+    /* No file is read below a directory that is withdrawn. */
+    if (m.ignored != PRIVACY_FIRM) {
+        own = patterns_match(r, path, is_directory);
+    }
+    m.is_included = own.is_included;
+    m.is_traversed = own.is_traversed;
+    if (own.ignored > m.ignored) {
+        m.ignored = own.ignored;
+        m.by = own.by;
+        m.length = own.length;
+    }
+    return m;
+}
+
+static struct rules_match match_directory(struct rules *r,
+                                          struct rules_directory *d)
+{
+    if (!d->has_match) {
+        d->match = match_entry(r, d->path, true);
+        d->has_match = true;
+    }
+    return d->match;
+}
+
+static struct rules_match match(struct rules *r, const char *path,
+                                bool is_directory)
+{
+    return is_directory
+               ? match_directory(r, patterns_directory(r, path, strlen(path)))
+               : match_entry(r, path, false);
+}
+
+static struct rules_facts examine_privacy(struct rules *r, const char *path,
+                                          bool is_directory,
+                                          const struct rules_match *m)
+{
+    struct rules_directory *parent = patterns_parent(r, path);
+    struct rules_facts f = {.is_directory = is_directory,
+                            .ignored = m->ignored};
+
+    if (parent->match.ignored != PRIVACY_FIRM &&
+        patterns_are_frozen(r, parent)) {
+        return (struct rules_facts){.is_frozen = true};
+    }
+    return f;
+}
+
+/* ---- All facts ----------------------------------------------------------- */
+
+static void examine_name(const char *path, struct rules_facts *f)
+{
+    f->is_scratch = exclusion_is_scratch(last_name(path));
+    f->is_staging = staging_is_name(last_name(path));
+    f->is_junk = ignore_is_litter_path(path);
 }
 
 static struct rules_facts examine(struct rules *r, const char *path,
-                                  bool is_directory)
+                                  bool is_directory,
+                                  const struct rules_match *m)
 {
-    const enum ignore_verdict top =
-        ignore_match(r->patterns, path, is_directory);
-    const enum nested_verdict nested =
-        ignore_files_match(r->nested, path, is_directory);
-    struct rules_facts f = examine_name(path);
+    struct rules_facts f = examine_privacy(r, path, is_directory, m);
 
-    if (top == IGNORE_EXCLUDED || nested == NESTED_EXCLUDED) {
-        f.ignored = PRIVACY_FIRM;
-    } else if (nested == NESTED_UNLESS_PUBLISHED) {
-        f.ignored = PRIVACY_IF_NEW;
-    }
-    if (r->setup.keeps_litter || top != IGNORE_NO_MATCH ||
-        nested != NESTED_NO_MATCH) {
-        f.is_junk = false;
-    }
+    examine_name(path, &f);
+    f.is_junk &= !r->setup.keeps_litter && !m->is_included;
     f.is_required = is_required(r, path);
     f.is_download = downloads_has(&r->downloads, path, last_name(path));
     f.is_hidden = r->setup.hidden != HIDDEN_ALL &&
@@ -224,42 +126,77 @@ static enum leftout_cause decide(const struct rules *r, const char *path,
     if (f->is_hidden && s->hidden == HIDDEN_NONE) {
         return rules_judge(&(struct rules_facts){.is_hidden = true});
     }
-    f->is_published = true;
-    if (rules_judge(f) == if_new) {
-        f->is_published = false;
-        return if_new;
+    if (if_new == LEFTOUT_NONE) {
+        return LEFTOUT_NONE;
     }
-    f->is_published = s->is_published != NULL && s->is_published(s->arg, path);
-    if (f->is_hidden && !f->is_published && s->has_moved != NULL) {
+    if (s->is_provisional) {
+        (void)map_put_text(r->doubts, path, r->doubts);
+    }
+    f->is_published = ask_is_published(r, path);
+    if (if_new == LEFTOUT_TEMPORARY && !f->is_published &&
+        s->has_moved != NULL) {
         f->is_hidden = !s->has_moved(s->arg, path);
     }
+    return rules_judge(f);
+}
+
+bool rules_need_previous(const struct rules *r)
+{
+    bool needs = false;
+    size_t cursor = 0;
+    char *path = NULL;
+
+    while (!needs && rules_rows_next(r->doubts, &cursor, &path) != NULL) {
+        needs = ask_is_published(r, path);
+    }
+    free(path);
+    return needs;
+}
+
+/* A directory is looked into only if it would be published. */
+static enum leftout_cause look_into(struct rules *r,
+                                    const struct treewalk_entry *x,
+                                    struct rules_facts *f)
+{
+    f->holds_keys = exclusion_holds_keys(x->parent->fd, x->name);
+    f->is_frozen |=
+        patterns_are_frozen(r, patterns_directory(r, x->path, strlen(x->path)));
     return rules_judge(f);
 }
 
 enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
 {
     const bool is_directory = S_ISDIR(x->status.st_mode);
-    struct rules_facts f = examine(r, x->path, is_directory);
+    const struct rules_match m = match(r, x->path, is_directory);
+    struct rules_facts f = examine(r, x->path, is_directory, &m);
     enum leftout_cause cause;
 
-    f.holds_keys = is_directory && exclusion_holds_keys(x->parent->fd, x->name);
+    patterns_check_renamed(r, x->path);
     f.is_kept =
         S_ISREG(x->status.st_mode) &&
         provenance_find_owner(kept_scan_find(&r->kept, x->path), x->parent->fd,
                               x->name, HASH_TOUCHED) != OWNER_USER;
     cause = decide(r, x->path, &f);
-    if (f.ignored == PRIVACY_IF_NEW && f.is_published && !is_directory) {
-        ignore_files_note_published(r->nested, x->path);
+    if (cause == LEFTOUT_NONE && is_directory) {
+        cause = look_into(r, x, &f);
     }
+    if (f.is_published && f.ignored == PRIVACY_SPARING) {
+        for (struct rules_directory *d = patterns_parent(r, x->path); d != NULL;
+             d = d->parent) {
+            d->may_spare = true;
+        }
+    }
+    findings_add(r, x->path, cause, &m);
     return cause;
 }
 
 enum leftout_cause rules_ask_plain(const struct treewalk_entry *x)
 {
-    struct rules_facts f = examine_name(x->path);
+    struct rules_facts f = {.holds_keys =
+                                S_ISDIR(x->status.st_mode) &&
+                                exclusion_holds_keys(x->parent->fd, x->name)};
 
-    f.holds_keys = S_ISDIR(x->status.st_mode) &&
-                   exclusion_holds_keys(x->parent->fd, x->name);
+    examine_name(x->path, &f);
     return rules_judge(&f);
 }
 
@@ -267,10 +204,7 @@ enum leftout_cause rules_ask_empty(struct rules *r, const char *directory)
 {
     return rules_judge(&(struct rules_facts){
         .is_required = is_required(r, directory),
-        .is_bare =
-            ignore_match(r->patterns, directory, true) == IGNORE_TRAVERSED ||
-            ignore_files_match(r->nested, directory, true) ==
-                NESTED_TRAVERSED});
+        .is_bare = match(r, directory, true).is_traversed});
 }
 
 enum leftout_cause rules_ask_path(struct rules *r, const char *path)
@@ -278,12 +212,14 @@ enum leftout_cause rules_ask_path(struct rules *r, const char *path)
     enum leftout_cause cause = LEFTOUT_NONE;
 
     for (size_t end = 0; cause == LEFTOUT_NONE && path[end] != '\0';) {
+        struct rules_match m;
         struct rules_facts f;
         char *part;
 
         end += 1 + strcspn(path + end + 1, "/");
         part = mem_strndup(path, end);
-        f = examine(r, part, path[end] != '\0');
+        m = match(r, part, path[end] != '\0');
+        f = examine(r, part, path[end] != '\0', &m);
         cause = decide(r, part, &f);
         free(part);
     }
@@ -293,16 +229,9 @@ enum leftout_cause rules_ask_path(struct rules *r, const char *path)
 enum leftout_cause rules_ask_private(struct rules *r, const char *path,
                                      bool is_directory, bool is_published)
 {
-    struct rules_facts f = {.is_published = is_published};
-    char *above = mem_strdup(path), *slash;
+    const struct rules_match m = match(r, path, is_directory);
+    struct rules_facts f = examine_privacy(r, path, is_directory, &m);
 
-    f.ignored = examine(r, path, is_directory).ignored;
-    while ((slash = strrchr(above, '/')) != NULL) {
-        *slash = '\0';
-        if (ignore_match(r->patterns, above, true) == IGNORE_EXCLUDED) {
-            f.ignored = PRIVACY_FIRM;
-        }
-    }
-    free(above);
+    f.is_published = is_published;
     return rules_judge(&f);
 }

@@ -12,10 +12,12 @@ static enum leftout_cause judge_private(const struct rules_facts *f)
     if (f->ignored == PRIVACY_FIRM || f->is_bare) {
         return LEFTOUT_IGNORED;
     }
-    if (f->ignored == PRIVACY_IF_NEW && !f->is_published) {
-        return LEFTOUT_IGNORED;
+    if (f->ignored == PRIVACY_SPARING && f->is_published) {
+        /* A directory is entered, to judge each of its files. */
+        return f->is_directory ? LEFTOUT_NONE : LEFTOUT_STILL_PUBLISHED;
     }
-    return LEFTOUT_NONE;
+    return f->ignored != PRIVACY_NONE && !f->is_published ? LEFTOUT_IGNORED
+                                                          : LEFTOUT_NONE;
 }
 
 /* An entry that is not the user's work. */
@@ -47,7 +49,10 @@ static enum leftout_cause judge_rows(const struct rules_facts *f)
         return LEFTOUT_LITTER;
     }
     cause = judge_private(f);
-    return cause != LEFTOUT_NONE ? cause : judge_foreign(f);
+    if (cause != LEFTOUT_NONE) {
+        return cause;
+    }
+    return f->is_frozen ? LEFTOUT_FROZEN : judge_foreign(f);
 }
 
 enum leftout_cause rules_judge(const struct rules_facts *f)
@@ -61,5 +66,16 @@ enum leftout_cause rules_judge(const struct rules_facts *f)
 
 bool rules_keeps_content(enum leftout_cause cause)
 {
-    return cause != LEFTOUT_NONE && cause <= LEFTOUT_CHANGED;
+    return (cause != LEFTOUT_NONE && cause <= LEFTOUT_CHANGED) ||
+           cause == LEFTOUT_TOO_BIG || cause == LEFTOUT_STILL_PUBLISHED;
+}
+
+bool rules_is_private(enum leftout_cause cause)
+{
+    return cause == LEFTOUT_IGNORED;
+}
+
+bool rules_has_finding(enum leftout_cause cause)
+{
+    return cause == LEFTOUT_FROZEN || cause == LEFTOUT_STILL_PUBLISHED;
 }

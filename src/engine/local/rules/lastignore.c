@@ -9,20 +9,14 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "engine/local/disk/beneath.h"
 #include "engine/local/disk/crc32c.h"
-#include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/mounts.h"
-#include "engine/local/disk/treewalk.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/rules/ignore_files.h"
-#include "engine/local/store/storage_stamp.h"
+#include "engine/local/rules/sample.h"
 #include "util/buf.h"
-#include "util/fd.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/ignore.h"
@@ -39,14 +33,6 @@
 /* Appended to that place for an item that was later shared from the path
  * without those patterns. */
 #define UNUSED_SUFFIX "-unused"
-
-enum {
-    SAMPLE_FILES = 16,
-    SUBDIRECTORY_FILES = 4, /* at most, from one subdirectory of the top */
-    SAMPLE_DIRECTORIES = 64,
-    HEAD_BYTES = 4096,
-    SECOND_NS = 1000000000,
-};
 
 struct stored_patterns {
     enum lastignore_state state;
@@ -120,98 +106,21 @@ static void store(struct profiledb *db, const char *top,
     free(key);
 }
 
-/* ---- The sample ---------------------------------------------------------- */
-
-struct sampler {
-    struct treewalk walk;
-    struct buf packed;
-    unsigned files, limit, directories;
-};
-
-/* Returns a checksum of a file's size and first bytes, or 0 if it cannot be
- * read. */
-static uint64_t checksum(int dir, const char *path)
-{
-    uint8_t head[HEAD_BYTES];
-    struct stat status;
-    const int fd = beneath_open_file(dir, path, O_RDONLY, &status);
-    const ssize_t size = fd >= 0 ? pread(fd, head, sizeof head, 0) : -1;
-
-    fd_close(fd);
-    return size < 0 ? 0
-                    : ((uint64_t)status.st_size + 1) << 32 |
-                          crc32c(0, head, (size_t)size);
-}
-
-static void pack_file(struct buf *out, const char *path,
-                      const struct storage_stamp *stamp, uint64_t sum)
-{
-    pack_text(out, path);
-    pack_number(out, stamp->inode);
-    pack_number(out, (uint64_t)stamp->ctime_ns);
-    pack_number(out, sum);
-}
-
-/* Hidden files are not sampled: they stay behind when a folder is emptied with
- * "rm *", and so prove nothing. */
-static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
-{
-    (void)arg;
-    return exclusion_is_temporary(x->name) ? LEFTOUT_TEMPORARY
-                                           : rules_ask_plain(x);
-}
-
-static int on_file(void *arg, const struct treewalk_entry *x)
-{
-    struct sampler *s = arg;
-    struct storage_stamp stamp;
-
-    if (S_ISREG(x->status.st_mode)) {
-        storage_make_stamp(&x->status, &stamp);
-        pack_file(&s->packed, x->path, &stamp,
-                  checksum(x->parent->fd, x->name));
-        s->files++;
-    }
-    return s->files >= s->limit;
-}
-
-static int on_directory(void *arg, struct treewalk_dir *d)
-{
-    struct sampler *s = arg;
-    const unsigned limit = s->limit;
-
-    if (d->depth == 2 && s->files + SUBDIRECTORY_FILES < limit) {
-        s->limit = s->files + SUBDIRECTORY_FILES;
-    }
-    if (++s->directories < SAMPLE_DIRECTORIES) {
-        (void)treewalk_read(&s->walk, d);
-    }
-    s->limit = limit;
-    return s->files >= limit || s->directories >= SAMPLE_DIRECTORIES;
-}
-
 /* Store the patterns with a new sample. If no file is left, the old sample is
  * kept, since it may identify the files at their new location. An unchanged row
  * is not rewritten. */
 static void store_anew(struct profiledb *db, const char *top,
                        enum lastignore_state state, const char *patterns)
 {
-    static const atomic_bool never;
-    struct sampler s = {.walk = {.cancel = &never,
-                                 .judge = judge,
-                                 .on_file = on_file,
-                                 .on_directory = on_directory,
-                                 .arg = &s},
-                        .limit = SAMPLE_FILES};
     uint8_t *value;
     const struct stored_patterns old = load(db, top, &value);
-    const int dir = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    const uint64_t top_id = mounts_directory_id(dir, "");
+    const uint64_t top_id = mounts_directory_id(AT_FDCWD, top);
     struct unpack sample;
+    struct buf packed;
 
-    buf_init(&s.packed, PACK_MAX);
-    (void)treewalk_run(&s.walk, dir);
-    sample = (struct unpack){buf_head(&s.packed), buf_length(&s.packed), false};
+    buf_init(&packed, PACK_MAX);
+    sample_take(top, &packed);
+    sample = (struct unpack){buf_head(&packed), buf_length(&packed), false};
     if (sample.left == 0) {
         sample = old.sample;
     }
@@ -222,73 +131,8 @@ static void store_anew(struct profiledb *db, const char *top,
         store(db, top,
               (struct stored_patterns){state, patterns, top_id, sample});
     }
-    buf_close(&s.packed);
+    buf_close(&packed);
     free(value);
-}
-
-/* Returns the file's birth time, or 0 if the file system keeps none. */
-static int64_t find_birth_ns(int dir, const char *path)
-{
-#ifdef STATX_BTIME
-    struct statx x;
-
-    if (statx(dir, path, AT_SYMLINK_NOFOLLOW, STATX_BTIME, &x) == 0 &&
-        (x.stx_mask & STATX_BTIME) != 0 && x.stx_btime.tv_sec > 0 &&
-        x.stx_btime.tv_sec < INT64_MAX / SECOND_NS) {
-        return x.stx_btime.tv_sec * SECOND_NS + x.stx_btime.tv_nsec;
-    }
-#endif
-    (void)dir;
-    (void)path;
-    return 0;
-}
-
-/* Whether `path` is still the sampled file. Inode numbers are reused, so the
- * file must also have existed at `ctime_ns`. */
-static bool is_same_inode(int dir, const char *path, uint64_t inode,
-                          int64_t ctime_ns)
-{
-    struct storage_stamp now;
-    struct stat status;
-    int64_t birth_ns;
-
-    if (beneath_stat(dir, path, &status) < 0 || status.st_ino != inode) {
-        return false;
-    }
-    storage_make_stamp(&status, &now);
-    birth_ns = find_birth_ns(dir, path);
-    return birth_ns != 0 ? birth_ns <= ctime_ns : now.ctime_ns == ctime_ns;
-}
-
-struct comparison {
-    /* Counts of sampled files: all, those with the same inode, and those with
-     * another inode but the same checksum. */
-    unsigned all, same, copied;
-    int64_t newest_ns; /* the sample's latest ctime */
-    uint64_t top_id;
-};
-
-static struct comparison compare(const char *top, struct unpack sample)
-{
-    const int dir = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
-    struct comparison n = {.top_id = mounts_directory_id(dir, "")};
-    const char *path;
-
-    while ((path = unpack_text(&sample)) != NULL) {
-        const uint64_t inode = unpack_number(&sample);
-        const int64_t ctime_ns = (int64_t)unpack_number(&sample);
-        const uint64_t sum = unpack_number(&sample);
-
-        n.all++;
-        n.newest_ns = ctime_ns > n.newest_ns ? ctime_ns : n.newest_ns;
-        if (is_same_inode(dir, path, inode, ctime_ns)) {
-            n.same++;
-        } else if (sum != 0 && checksum(dir, path) == sum) {
-            n.copied++;
-        }
-    }
-    fd_close(dir);
-    return n;
 }
 
 /* ---- One place ----------------------------------------------------------- */
@@ -439,7 +283,7 @@ void lastignore_release(struct profiledb *db, const char *top)
 {
     uint8_t *value;
     const struct stored_patterns s = load(db, top, &value);
-    const struct comparison n = compare(top, s.sample);
+    const struct sample_match n = sample_compare(top, s.sample);
 
     if (s.state != LASTIGNORE_NONE && n.same + n.copied == 0) {
         char *aside =
@@ -468,7 +312,7 @@ struct closest_source {
 static void on_candidate(void *arg, const struct profiledb_row *row)
 {
     struct closest_source *s = arg;
-    const struct comparison n = compare(
+    const struct sample_match n = sample_compare(
         s->top, decode(row->value, row->is_damaged ? 0 : row->size).sample);
 
     if (2 * (n.same + n.copied) > n.all && n.newest_ns >= s->newest_ns) {

@@ -1,137 +1,261 @@
 /* SPDX-License-Identifier: MIT */
+/* lastnested: remembers the last text of a folder's nested .p2pignore files, so
+ * that it still applies when a file is missing. A directory is recognized by
+ * its id, or else by its path. A folder that is moved or copied takes along
+ * what is remembered about it. */
 #include "config.h"
 
-#include "engine/local/rules/lastnested.h"
+#include "engine/local/rules/rules_internal.h"
 
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "engine/local/disk/mounts.h"
-#include "engine/local/index/metarow.h"
 #include "engine/local/index/profiledb.h"
+#include "engine/local/rules/sample.h"
+#include "util/buf.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/text.h"
 
-/* Key prefix in PROFILEDB_META, with the group and the item's name. The
- * directory's id follows it. */
-#define NESTED_PREFIX "nested patterns %s/%s/"
+/* The rest of a key is a directory's id. The value is "PATH//TEXT", where PATH
+ * is empty once the directory has left the folder. */
+#define NESTED_PREFIX "nested patterns %s//" /* top */
+/* The rest of a key is a top about which something is remembered. The value is
+ * packed: its directory id, and a sample of its files. */
+#define SAMPLE_PREFIX "folder sample "
 
-static void on_row(void *arg, const struct profiledb_row *row)
+/* The prefixes of the rows that follow a folder. */
+static char *prefix_of(size_t kind, const char *top)
 {
-    struct lastnested *n = arg;
+    return kind == 0 ? mem_printf(NESTED_PREFIX, top) : NULL;
+}
 
-    if (!row->is_damaged && strstr((const char *)row->value, "//") != NULL) {
-        char *value = mem_strdup((const char *)row->value);
+/* ---- Moved, copied and reused folders ------------------------------------ */
 
-        (void)map_put_text(n->stored, strrchr((const char *)row->key, '/') + 1,
-                           value);
-        (void)map_put(n->paths, value, (size_t)(strstr(value, "//") - value),
-                      value);
+struct source_search {
+    const char *top;
+    uint64_t id;
+    char *found;
+    int64_t newest_ns;
+};
+
+static void on_sample(void *arg, const struct profiledb_row *row)
+{
+    struct source_search *s = arg;
+    struct unpack u = {row->value, row->is_damaged ? 0 : row->size, false};
+    const bool is_moved = unpack_number(&u) == s->id && s->id != 0;
+    const struct sample_match n = sample_compare(s->top, u);
+    const int64_t newest_ns = is_moved ? INT64_MAX : n.newest_ns;
+
+    if ((is_moved || 2 * (n.same + n.copied) > n.all) &&
+        newest_ns >= s->newest_ns) {
+        mem_set_string(&s->found,
+                       (const char *)row->key + strlen(SAMPLE_PREFIX));
+        s->newest_ns = newest_ns;
     }
 }
 
-void lastnested_load(struct lastnested *n, struct profiledb *db,
-                     const char *group, const char *name)
+/* Copy the rows of the folder `from` to `to`, or delete them if `to` is
+ * NULL. */
+static void copy_rows(struct profiledb *db, const char *from, const char *to)
 {
-    char *prefix = mem_printf(NESTED_PREFIX, group, name);
+    char *prefix;
 
-    n->stored = map_new();
-    n->paths = map_new();
-    (void)profiledb_each(db, PROFILEDB_META, prefix, strlen(prefix), on_row, n);
-    free(prefix);
-}
-
-void lastnested_close(struct lastnested *n)
-{
-    map_free(n->stored, free);
-    map_free(n->seen, free);
-    map_free(n->paths, NULL);
-}
-
-const char *lastnested_recall(void *arg, const char *top, const char *directory,
-                              const char *text)
-{
-    struct lastnested *n = arg;
-    struct stat status = {0};
-    char *path, *id;
-    uint64_t number;
-
-    if (text == NULL && (n->stored == NULL || map_count(n->stored) == 0)) {
-        return NULL;
-    }
-    path = mem_join(top, directory);
-    number = mounts_directory_id(AT_FDCWD, path);
-    if (number == 0 && lstat(path, &status) == 0) { /* no birth time */
-        number = status.st_ino;
-    }
-    id = mem_printf("%" PRIx64, number);
-    if (text == NULL) {
-        text = map_get_text(n->stored, id);
-        text = text != NULL ? text : map_get_text(n->paths, directory);
-        text = text != NULL ? strstr(text, "//") + 2 : NULL;
-    }
-    if (text != NULL && number != 0) {
-        n->seen = n->seen != NULL ? n->seen : map_new();
-        free(map_put_text(n->seen, id, mem_printf("%s//%s", directory, text)));
-    }
-    free(id);
-    free(path);
-    return text;
-}
-
-static void put(struct profiledb *db, const char *prefix, const char *id,
-                const char *value)
-{
-    metarow_set(db, mem_printf("%s%s", prefix, id), value);
-}
-
-/* If the directory is gone, remove the path from its row, so that a new
- * directory of the same name does not get its patterns. They stay stored under
- * its id, since it may come back. */
-static void detach_if_gone(struct profiledb *db, const char *prefix,
-                           const char *id, const char *top, const char *value)
-{
-    const char *rest = strstr(value, "//");
-    char *path = mem_printf("%s/%.*s", top, (int)(rest - value), value);
-
-    if (rest > value && access(path, F_OK) < 0 && access(top, F_OK) == 0) {
-        put(db, prefix, id, rest);
-    }
-    free(path);
-}
-
-void lastnested_store(const struct lastnested *n, struct profiledb *db,
-                      const char *group, const char *name, const char *top,
-                      bool forgets)
-{
-    const struct map *maps[] = {n->stored, n->seen};
-    char *prefix = mem_printf(NESTED_PREFIX, group, name);
-
-    if (forgets) {
-        profiledb_delete_prefix(db, PROFILEDB_META, prefix, strlen(prefix));
-    }
-    for (size_t i = 0; i < 2; i++) {
-        size_t cursor = 0, size;
+    for (size_t kind = 0; (prefix = prefix_of(kind, from)) != NULL; kind++) {
+        struct rules_rows source, target;
         const char *value;
-        const void *key;
+        size_t cursor = 0;
+        char *key = NULL;
 
-        while (maps[i] != NULL &&
-               (value = map_next(maps[i], &cursor, &key, &size)) != NULL) {
-            char *id = mem_strndup(key, size);
+        (void)rules_rows_load(&source, db, prefix);
+        (void)rules_rows_load(&target, db,
+                              prefix_of(kind, to != NULL ? to : from));
+        while ((value = rules_rows_next(source.values, &cursor, &key)) !=
+               NULL) {
+            (void)rules_rows_set(&target, key, to != NULL ? value : NULL);
+        }
+        rules_rows_close(&target);
+        rules_rows_close(&source);
+    }
+}
 
-            if (maps[i] == n->stored) {
-                detach_if_gone(db, prefix, id, top, value);
-            } else if (n->stored == NULL ||
-                       !text_equal(value, map_get_text(n->stored, id))) {
-                put(db, prefix, id, value);
-            }
-            free(id);
+/* Returns the row of the folder, or NULL; free(). */
+static uint8_t *load_sample(const struct rules *r, size_t *size)
+{
+    char *key = mem_printf(SAMPLE_PREFIX "%s", r->top);
+    uint8_t *value = NULL;
+
+    (void)profiledb_get(r->setup.db, PROFILEDB_META, key, strlen(key), &value,
+                        size);
+    free(key);
+    return value;
+}
+
+/* If no file is left, the old sample may still identify the files elsewhere. */
+static void store_sample(const struct rules *r)
+{
+    char *key = mem_printf(SAMPLE_PREFIX "%s", r->top);
+    size_t size = 0, id_size;
+    uint8_t *old = load_sample(r, &size);
+    struct buf value;
+
+    buf_init(&value, PACK_MAX);
+    pack_number(&value, mounts_directory_id(r->fd, ""));
+    id_size = buf_length(&value);
+    sample_take(r->top, &value);
+    if (old == NULL || (buf_length(&value) > id_size &&
+                        (size != buf_length(&value) ||
+                         memcmp(old, buf_head(&value), size) != 0))) {
+        profiledb_put(r->setup.db, PROFILEDB_META, key, strlen(key),
+                      buf_head(&value), buf_length(&value));
+    }
+    buf_close(&value);
+    free(old);
+    free(key);
+}
+
+static void inherit(const struct rules *r)
+{
+    uint8_t *own = load_sample(r, &(size_t){0});
+    struct source_search s = {.top = r->top};
+
+    if (own == NULL) {
+        s.id = mounts_directory_id(r->fd, "");
+        (void)profiledb_each(r->setup.db, PROFILEDB_META, SAMPLE_PREFIX,
+                             strlen(SAMPLE_PREFIX), on_sample, &s);
+    }
+    if (s.found != NULL) {
+        copy_rows(r->setup.db, s.found, r->top);
+        store_sample(r);
+    }
+    free(s.found);
+    free(own);
+}
+
+bool rules_forget_if_reused(struct rules *r)
+{
+    size_t size = 0;
+    uint8_t *value = load_sample(r, &size);
+    struct unpack u = {value, size, false};
+    const uint64_t id = unpack_number(&u);
+    const struct sample_match n = sample_compare(r->top, u);
+    /* Renaming a directory inside may have moved all sampled files. */
+    const bool is_reused = n.all > 0 && n.same + n.copied == 0 &&
+                           id != mounts_directory_id(r->fd, "");
+
+    if (is_reused) {
+        copy_rows(r->setup.db, r->top, NULL);
+    }
+    free(value);
+    return is_reused;
+}
+
+/* ---- Directories --------------------------------------------------------- */
+
+int lastnested_open(struct rules *r)
+{
+    const char *value;
+    size_t cursor = 0;
+    int rv;
+
+    if (r->setup.db != NULL && r->setup.remembers) {
+        inherit(r);
+    }
+    rv = rules_rows_load(&r->nested, r->setup.db, prefix_of(0, r->top));
+    r->nested_paths = map_new();
+    while ((value = map_next(r->nested.values, &cursor, NULL, NULL)) != NULL) {
+        char *end = strstr(value, "//");
+
+        if (end != NULL && end > value) {
+            (void)map_put(r->nested_paths, value, (size_t)(end - value),
+                          end + 2);
         }
     }
-    free(prefix);
+    return rv;
+}
+
+/* Without birth times an inode number proves nothing, so the path stands in.
+ * free(). */
+static char *id_of(const struct rules *r, const struct rules_directory *d)
+{
+    const uint64_t id = mounts_directory_id(r->fd, d->path);
+
+    return id != 0 ? mem_printf("%" PRIx64, id) : mem_printf("/%s", d->path);
+}
+
+const char *lastnested_recall(const struct rules *r,
+                              const struct rules_directory *d)
+{
+    const char *value, *end;
+    char *id;
+
+    if (map_count(r->nested.values) == 0) {
+        return NULL;
+    }
+    id = id_of(r, d);
+    value = map_get_text(r->nested.values, id);
+    end = value != NULL ? strstr(value, "//") : NULL;
+    free(id);
+    return end != NULL ? end + 2 : map_get_text(r->nested_paths, d->path);
+}
+
+/* A row that no directory has claimed loses its path if that is gone, or has
+ * other patterns now. It stays under its id, since the directory may come
+ * back. */
+static void detach(struct rules *r, const char *id, const char *value,
+                   bool is_whole)
+{
+    const char *rest = strstr(value, "//");
+    char *path = mem_strndup(value, rest != NULL ? (size_t)(rest - value) : 0);
+    const struct rules_directory *d = map_get_text(r->directories, path);
+    const bool is_replaced = d != NULL && d->text != NULL;
+
+    if (*path != '\0' &&
+        (is_replaced ||
+         (is_whole && !r->has_gaps && faccessat(r->fd, path, F_OK, 0) < 0))) {
+        (void)rules_rows_set(&r->nested, id, *id != '/' ? rest : NULL);
+    }
+    free(path);
+}
+
+static bool store_nested(struct rules *r, bool is_whole)
+{
+    struct map *claimed = map_new();
+    const struct rules_directory *d;
+    const char *value;
+    size_t cursor = 0;
+    char *id = NULL;
+    bool has_any;
+
+    while ((d = map_next(r->directories, &cursor, NULL, NULL)) != NULL) {
+        if (d->parent != NULL && d->text != NULL) {
+            char *own = id_of(r, d),
+                 *row = mem_printf("%s//%s", d->path, d->text);
+
+            (void)rules_rows_set(&r->nested, own, row);
+            (void)map_put_text(claimed, own, r);
+            free(row);
+            free(own);
+        }
+    }
+    for (cursor = 0;
+         (value = rules_rows_next(r->nested.values, &cursor, &id)) != NULL;) {
+        if (map_get_text(claimed, id) == NULL) {
+            detach(r, id, value, is_whole);
+        }
+    }
+    has_any = map_count(claimed) > 0;
+    map_free(claimed, NULL);
+    return has_any;
+}
+
+void rules_store_patterns(struct rules *r, bool is_whole)
+{
+    if (r->setup.db != NULL && r->fd >= 0 && store_nested(r, is_whole) &&
+        is_whole) {
+        store_sample(r);
+    }
 }

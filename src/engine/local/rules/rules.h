@@ -16,6 +16,7 @@
 struct buf;
 struct err;
 struct index_row;
+struct manifest;
 struct map;
 struct profiledb;
 struct rules;
@@ -26,11 +27,14 @@ struct treewalk_entry;
 /* How patterns apply to an entry. If several do, the highest value wins. */
 enum rules_privacy {
     PRIVACY_NONE,
-    PRIVACY_IF_NEW, /* it is left out unless it is published already */
-    PRIVACY_FIRM,   /* it is left out, and withdrawn */
+    /* Its published content stays, because the line that matches it was there
+     * when it was published. */
+    PRIVACY_SPARING,
+    PRIVACY_FIRM, /* it is left out, and withdrawn */
 };
 
 struct rules_facts {
+    bool is_directory;
     bool is_published; /* the previous version has this path */
     bool is_required;  /* the result must equal a manifest that has it */
 
@@ -41,6 +45,10 @@ struct rules_facts {
      * below it. */
     bool is_bare;
     bool is_unpublished; /* a served file that somebody took off the list */
+
+    /* Cannot be published now. */
+    bool is_frozen; /* it is, or lies in, a directory with an unusable
+                       .p2pignore */
 
     /* Not the user's work. The first two are p2ptui's own files. */
     bool is_scratch, is_staging;
@@ -53,6 +61,13 @@ enum leftout_cause rules_judge(const struct rules_facts *f);
 /* Whether the published content of an entry stays when it is left out for this
  * cause. */
 bool rules_keeps_content(enum leftout_cause cause);
+
+/* Whether this cause means that the entry is private, and not published. */
+bool rules_is_private(enum leftout_cause cause);
+
+/* Whether this cause comes with a finding (below), and so needs no other
+ * report. */
+bool rules_has_finding(enum leftout_cause cause);
 
 /* ---- A folder's rules ---------------------------------------------------- */
 
@@ -78,8 +93,11 @@ struct rules_setup {
     bool forgets_patterns; /* remembered patterns do not apply */
     /* Remembered patterns end if the folder has none of its former files. */
     bool may_be_reused;
-    /* The item whose vanished nested .p2pignore files still apply. */
-    const char *group, *watched_name;
+    /* The group that the folder is shared with, and its previous version there.
+     * They tell which lines of a .p2pignore are new. */
+    const char *group;
+    const struct manifest *previous;
+    bool is_provisional;  /* the previous version may be unknown so far */
     const char *patterns; /* in place of the top's .p2pignore */
     /* Nobody has asked for this scan, so a .p2pignore that looks encrypted by
      * ransomware is an error. */
@@ -102,8 +120,9 @@ struct rules_setup {
 struct rules *rules_load(const char *top, const struct rules_setup *setup);
 void rules_free(struct rules *r); /* NULL is allowed */
 
-/* Returns 0, or the error of a .p2pignore that cannot be used. Nested files are
- * read on demand, so check again before publishing. */
+/* Returns 0, or the error that keeps the whole folder from being published,
+ * such as an unusable .p2pignore at its top. Nested files are read on demand,
+ * so check again after a walk. */
 int rules_check(const struct rules *r, struct err *e);
 
 /* A walk calls this for each directory that it opens, starting with "". Returns
@@ -123,13 +142,40 @@ enum leftout_cause rules_ask_path(struct rules *r, const char *path);
 enum leftout_cause rules_ask_private(struct rules *r, const char *path,
                                      bool is_directory, bool is_published);
 
-/* Fill in the warnings of `out` after a walk. */
+/* Report that a scan has left out an entry, for whatever cause. */
+void rules_note(struct rules *r, const char *path, enum leftout_cause cause);
+
+/* After a walk with `is_provisional`: whether it must be repeated, now that
+ * `is_published` answers. */
+bool rules_need_previous(const struct rules *r);
+
+/* Fill in the advice of `out` after a walk. */
 void rules_report(const struct rules *r, struct leftout *out);
 
-/* Remember the nested patterns that a walk has met, for the item's watch. With
- * `forgets`, the earlier ones end. */
-void rules_store(struct rules *r, const char *group, const char *name,
-                 bool forgets);
+/* Store the nested patterns that a walk has met, so that they outlast their
+ * files. `is_whole`: the walk has skipped no directory. */
+void rules_store_patterns(struct rules *r, bool is_whole);
+
+/* Store what a walk has decided for setup.group: which lines spare published
+ * files, and the findings. Returns whether the findings have changed. */
+bool rules_store_verdicts(struct rules *r, bool is_whole);
+
+/* Whether rules_store_verdicts() has ever run for this folder and group. */
+bool rules_were_stored(const struct rules *r);
+
+/* A finding is a verdict that needs the user's attention until a later scan
+ * ends it. */
+struct rules_finding {
+    const char *group, *top, *path;
+    const char *word; /* its cause, for scripts; static */
+    const char *message;
+    bool is_problem;
+};
+
+/* Visit the stored findings of all folders. Any thread. */
+void rules_each_finding(struct profiledb *db,
+                        void (*visit)(void *arg, const struct rules_finding *f),
+                        void *arg);
 
 /* Append a download to the list for struct rules_setup. The caller ends the
  * list with an extra NUL. No I/O. */
@@ -141,12 +187,16 @@ void rules_list_download(struct buf *list, const struct index_row *row);
  * or cannot be used; free(). */
 char *rules_read_patterns(const char *directory);
 
+/* Returns P2P_EINVAL, with the command that converts it, if the .p2pignore in
+ * `directory` is text in an encoding other than UTF-8. Otherwise 0. Unlike a
+ * damaged one, such a file is the user's work and must never be replaced. */
+int rules_check_encoding(const char *directory, struct err *e);
+
 /* Whether the top has a .p2pignore, and else what applies in its place. */
 enum lastignore_state rules_patterns_state(const struct rules *r);
 
-/* Set or get share.nested-ignore, for the whole process. The time at which it
- * was turned on is stored in `state_dir`. Any thread. */
-void rules_set_nested(const char *state_dir, bool is_on);
+/* Set or get share.nested-ignore, for the whole process. Any thread. */
+void rules_set_nested(bool is_on);
 bool rules_is_nested_on(void);
 
 /* Whether a path names a nested .p2pignore, and the setting is on. */
@@ -174,6 +224,10 @@ void rules_set_place(struct profiledb *db, const char *group, const char *name,
  * Returns whether `top` got any. */
 bool rules_inherit(struct profiledb *db, const char *group, const char *name,
                    const char *top);
+
+/* If none of the folder's former files is left, forget its nested patterns, so
+ * that a new item does not get them. Returns whether there were any. */
+bool rules_forget_if_reused(struct rules *r);
 
 /* If `top` has no stored patterns, give it those of a directory from which it
  * was copied or moved, judging by the samples. Returns whether it got any. */

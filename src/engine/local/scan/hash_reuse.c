@@ -27,7 +27,6 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
-#include "wire/ignore.h"
 
 enum {
     FLAPPING_MAX = 2, /* tolerated deletions in progress, such as lock files */
@@ -129,39 +128,6 @@ bool hash_reuse_has(const struct hash_reuse *c, const char *path)
 {
     return map_get_text(paths_of(c), path) != NULL ||
            map_get_text(c->others, path) != NULL;
-}
-
-static bool has_litter(const struct manifest *m)
-{
-    bool has = false;
-
-    for (size_t i = 0; !has && i < m->file_count; i++) {
-        has = ignore_lies_in_litter(m->files[i].true_path);
-    }
-    for (size_t i = 0; !has && i < m->extra_count; i++) {
-        has = ignore_lies_in_litter(m->extras[i].true_path);
-    }
-    return has;
-}
-
-/* The list in `l` may be truncated, and escapes odd bytes as %XX. So this
- * starts from the totals, and subtracts only entries that the item certainly
- * lacks. */
-bool hash_reuse_may_keep(const struct hash_reuse *c, const struct leftout *l)
-{
-    const bool is_nested = rules_is_nested_on();
-    uint32_t others = l->totals[LEFTOUT_DOWNLOAD] +
-                      (is_nested ? l->totals[LEFTOUT_IGNORED] : 0);
-
-    for (size_t i = 0; i < l->count; i++) {
-        const struct leftout_entry *x = &l->entries[i];
-
-        others -= (x->cause == LEFTOUT_DOWNLOAD ||
-                   (is_nested && x->cause == LEFTOUT_IGNORED)) &&
-                  strchr(x->path, '%') == NULL && !hash_reuse_has(c, x->path);
-    }
-    return others > 0 || l->totals[LEFTOUT_KEPT] > 0 ||
-           (l->totals[LEFTOUT_LITTER] > 0 && has_litter(c->record->manifest));
 }
 
 uint32_t hash_reuse_at(const struct hash_reuse *c, const struct tree *t,
@@ -613,8 +579,8 @@ static bool has_content(const struct absence *a, uint32_t file,
 
 static bool is_private(const struct absence *a, const char *path)
 {
-    return rules_ask_private(a->tree->rules, path, false, false) !=
-           LEFTOUT_NONE;
+    return rules_is_private(
+        rules_ask_private(a->tree->rules, path, false, true));
 }
 
 static void keep_if_moved(struct absence *a, const char *path,
@@ -700,13 +666,17 @@ static void keep_hidden(struct absence *a)
     }
 }
 
+/* Privacy goes before any reason to keep the published content. */
 static bool must_stay(struct absence *a, const char *path)
 {
-    if (tree_is_below(a->tree->held, path) || lacks_disk(a, path)) {
-        return true;
+    const bool is_held =
+        tree_is_below(a->tree->held, path) || lacks_disk(a, path);
+
+    if ((!is_held && !tree_is_below(a->recent, path)) || is_private(a, path)) {
+        return false;
     }
-    a->going += tree_is_below(a->recent, path);
-    return tree_is_below(a->recent, path);
+    a->going += !is_held;
+    return true;
 }
 
 struct tree_file *hash_reuse_add_file(const struct hash_reuse *c,

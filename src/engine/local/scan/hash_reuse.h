@@ -18,7 +18,6 @@
 struct bitfield;
 struct err;
 struct item_record;
-struct leftout;
 struct manifest;
 struct manifest_file;
 struct map;
@@ -52,10 +51,6 @@ void hash_reuse_free(struct hash_reuse *c); /* NULL is allowed */
 
 /* Whether the item has a file, link or directory at this local path. */
 bool hash_reuse_has(const struct hash_reuse *c, const char *path);
-
-/* Whether the item may contain entries that a scan left out (`l`), but that
- * would be kept because they are already published. */
-bool hash_reuse_may_keep(const struct hash_reuse *c, const struct leftout *l);
 
 /* Whether the file had the content listed in the manifest when its stamp was
  * stored. */

@@ -35,6 +35,7 @@
 #include "engine/local/scan/published.h"
 #include "engine/local/scan/watch_filter.h"
 #include "engine/local/scan/tree.h"
+#include "engine/local/store/choice.h"
 #include "engine/local/store/hasher.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/leaves.h"
@@ -71,7 +72,7 @@ struct share {
     uint32_t piece_length;
     bool remembers;
     bool keeps_litter, accepts_decay;
-    bool refuses_secrets, has_scanned, is_watch, forgets_nested;
+    bool refuses_secrets, has_scanned, is_watch;
     struct manifest *model, *parsed;
     const struct share_ops *ops;
     void *arg;
@@ -83,6 +84,7 @@ struct share {
     bool has_findings;        /* of decay, anywhere in the profile */
     struct hash_reuse *known; /* or NULL */
     struct manifest *parent;
+    struct map *parent_paths; /* set, if there is a parent directory */
     char *computer, *continues;
     struct watch_filter watch;
     struct rescan *rescan;
@@ -128,6 +130,7 @@ static void share_unref(struct share *s)
     watch_filter_close(&s->watch);
     rescan_free(s->rescan);
     manifest_free(s->parent);
+    map_free(s->parent_paths, NULL);
     free(s->computer);
     free(s->continues);
     free(s->hashes);
@@ -247,12 +250,26 @@ static void on_mount(void *arg, const char *point)
     free(path);
 }
 
-/* What is published stays so, by whichever rule it would be left out now. */
-static bool is_in_base(void *arg, const char *path)
+static bool has_base(const struct share *s)
+{
+    return s->is_base && s->known != NULL;
+}
+
+/* The version that this one follows: the base, or else the listed parent. */
+static const struct manifest *previous_of(const struct share *s)
+{
+    return has_base(s) ? s->known->record->manifest : s->parent;
+}
+
+static bool is_published(void *arg, const char *path)
 {
     const struct share *s = arg;
 
-    return s->is_base && s->known != NULL && hash_reuse_has(s->known, path);
+    if (has_base(s)) {
+        return hash_reuse_has(s->known, path);
+    }
+    return s->parent_paths != NULL &&
+           map_get_text(s->parent_paths, path) != NULL;
 }
 
 static bool has_moved(void *arg, const char *path)
@@ -271,14 +288,15 @@ static struct rules_setup choose_rules(struct share *s)
         .remembers = s->remembers,
         .may_be_reused = !s->has_scanned && !s->is_watch && s->remembers,
         .group = s->group,
-        .watched_name = s->is_watch ? s->name : NULL,
+        .previous = previous_of(s),
+        .is_provisional = s->known == NULL,
         .is_automatic = is_automatic,
         .keeps_litter = s->keeps_litter,
         .keeps_kept = s->keeps_litter && !is_automatic,
         .hidden = is_automatic ? HIDDEN_KNOWN : HIDDEN_ALL,
         .downloads = s->downloads,
         .detects_edits = true,
-        .is_published = is_in_base,
+        .is_published = is_published,
         .has_moved = is_automatic ? has_moved : NULL,
         .arg = s};
 }
@@ -292,7 +310,6 @@ static void scan_work(void *arg)
         .path = s->path,
         .top = s->top,
         .is_shared = true,
-        .rules = choose_rules(s),
         .only = s->only,
         .model = s->model,
         .cancel = &s->is_cancelled,
@@ -301,7 +318,10 @@ static void scan_work(void *arg)
         .on_mount = s->db != NULL && s->top == NULL ? on_mount : NULL,
         .arg = s};
 
-    s->has_scanned = true;
+    if (s->parent != NULL && s->parent->is_directory &&
+        s->parent_paths == NULL) {
+        s->parent_paths = tree_collect_paths(s->parent);
+    }
     if (s->watch.recent != NULL && !is_again &&
         (!s->is_base || (s->known = hash_reuse_load(s->db, s->known_item,
                                                     s->parsed)) == NULL)) {
@@ -309,15 +329,13 @@ static void scan_work(void *arg)
                       _("its last version is not stored; share it again"));
         return;
     }
+    setup.rules = choose_rules(s);
+    setup.takes_spared = !has_base(s);
+    s->has_scanned = true;
     if (is_again || s->watch.recent == NULL || s->rescan == NULL ||
         !rescan_run(s->rescan, s->known, &s->tree, &setup)) {
         (void)tree_scan(&s->tree, &setup, &c->err);
     }
-}
-
-static bool has_base(const struct share *s)
-{
-    return s->is_base && s->known != NULL;
 }
 
 /* The hashes of longer pieces follow from those of shorter ones. */
@@ -367,8 +385,8 @@ static void plan_work(void *arg)
 
     if (s->has_known && s->known == NULL) {
         s->known = hash_reuse_load(s->db, s->known_item, s->parsed);
-        is_stale =
-            has_base(s) && hash_reuse_may_keep(s->known, &s->tree.left_out);
+        is_stale = has_base(s) && s->tree.is_directory &&
+                   (s->parent != NULL || rules_need_previous(s->tree.rules));
     }
     is_stale |=
         s->remembers && s->ops->recover_patterns(&(struct share_scan){
@@ -377,6 +395,9 @@ static void plan_work(void *arg)
     if (is_stale) { /* the first scan lacked the base, or the patterns */
         tree_close(&s->tree);
         scan_work(c);
+    }
+    if (c->err.code == 0 && s->remembers && s->tree.is_directory) {
+        rules_store_patterns(s->tree.rules, s->tree.is_whole);
     }
     if (c->err.code != 0 ||
         (s->refuses_secrets &&
@@ -738,6 +759,50 @@ static void hold_decayed(struct share *s)
     }
 }
 
+static bool has_parent_content(const struct share *s, const struct tree_file *f)
+{
+    merkle_hash root = {0};
+    size_t i;
+
+    if (f->source > 0) {
+        memcpy(root, known_file(s, f)->root, sizeof root);
+    } else if (f->piece_count > 0) {
+        merkle_file_root((const merkle_hash *)s->hashes + f->first_piece,
+                         f->piece_count, f->stamp.size, s->piece_length, root);
+    }
+    return choice_find(s->parent, f->path, strlen(f->path), &i) == 1 &&
+           s->parent->files[i].size == f->stamp.size &&
+           (f->stamp.size == 0 ||
+            memcmp(root, s->parent->files[i].root, sizeof root) == 0);
+}
+
+/* Without a base, as on a new disk, published content can stay only if the file
+ * on disk still has it. */
+static int check_spared(struct share *s, struct err *e)
+{
+    const struct tree *t = &s->tree;
+
+    if (has_base(s) || s->parent_paths == NULL || !t->is_directory) {
+        return 0;
+    }
+    if (t->left_out.totals[LEFTOUT_FROZEN] > 0) {
+        return err_set(e, P2P_EINVAL, "%s", t->left_out.advice[0].text);
+    }
+    for (const struct tree_file *f = t->files; f < t->files + t->count; f++) {
+        if (is_published(s, f->path) &&
+            rules_ask_private(t->rules, f->path, false, true) ==
+                LEFTOUT_STILL_PUBLISHED &&
+            !has_parent_content(s, f)) {
+            return err_set(
+                e, P2P_EINVAL,
+                _("%s is private, and differs from what is published; "
+                  "to withdraw it, list it in %s/.p2pignore"),
+                f->path, t->path);
+        }
+    }
+    return 0;
+}
+
 static int keep_entries(struct share *s, struct err *e)
 {
     int rv = sidecar_set_hold(&s->tree,
@@ -770,17 +835,17 @@ static void finish_work(void *arg)
         return;
     }
     hold_decayed(s);
-    if (tree_finish(&s->tree, &c->err) == 0 && keep_entries(s, &c->err) == 0) {
-        if (s->tree.is_directory && (s->is_watch || s->forgets_nested)) {
-            rules_store(s->tree.rules, s->group, item_name(s),
-                        s->forgets_nested);
-        }
+    if (tree_finish(&s->tree, &c->err) == 0 && check_spared(s, &c->err) == 0 &&
+        keep_entries(s, &c->err) == 0) {
         if (has_base(s) && s->is_all_known && s->parent == NULL &&
             hash_reuse_is_same(s->known, &s->tree)) {
             s->manifest = manifest_ref(s->known->record->manifest);
         } else {
             build_manifest(s, &c->err);
         }
+    }
+    if (s->remembers && s->tree.is_directory) {
+        (void)rules_store_verdicts(s->tree.rules, s->tree.is_whole);
     }
     if (c->err.code == 0 &&
         (s->known != NULL || s->manifest->piece_count != s->piece_count)) {
@@ -969,7 +1034,6 @@ struct share *share_start(const struct share_setup *setup)
     s->remembers = setup->remembers;
     s->downloads = setup->downloads;
     s->is_watch = setup->is_watch;
-    s->forgets_nested = setup->forgets_nested;
     s->only = setup->only;
     s->rescan = setup->rescan;
     s->root_pem = mem_strdup(setup->root_pem);

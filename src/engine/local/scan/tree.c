@@ -50,10 +50,14 @@ void tree_hold(struct tree *t, const char *path)
 void tree_leave_out(struct tree *t, const char *path, enum leftout_cause cause)
 {
     leftout_add(&t->left_out, path, cause);
+    if (t->rules != NULL) {
+        rules_note(t->rules, path, cause);
+    }
     if (rules_keeps_content(cause)) {
         tree_hold(t, path);
     }
-    if (cause == LEFTOUT_TEMPORARY || cause == LEFTOUT_ARRIVING) {
+    if (cause == LEFTOUT_TEMPORARY || cause == LEFTOUT_ARRIVING ||
+        cause == LEFTOUT_FROZEN) {
         t->temporary = t->temporary != NULL ? t->temporary : map_new();
         (void)map_put_text(t->temporary, path, &present);
     }
@@ -306,7 +310,8 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
         s->t->left_out.withdrawn =
             name_escape_printable(x->path, strlen(x->path));
     }
-    if (cause != LEFTOUT_NONE) {
+    if (cause != LEFTOUT_NONE &&
+        !(cause == LEFTOUT_STILL_PUBLISHED && setup->takes_spared)) {
         return cause;
     }
     if (strlen(x->path) >= MANIFEST_PATH_MAX) {
@@ -491,6 +496,11 @@ static int refuse_empty(struct tree *t, struct err *e)
     struct leftout_entry entry;
     int rv;
 
+    if (t->left_out.totals[LEFTOUT_FROZEN] > 0 &&
+        t->left_out.advice_count > 0) {
+        free(list);
+        return err_set(e, P2P_EINVAL, "%s", t->left_out.advice[0].text);
+    }
     if (!leftout_next(&at, &entry)) {
         free(list);
         return err_set(e, P2P_EINVAL,
@@ -724,6 +734,7 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
     if (t->extent.files >= NOTE_ENTRIES) {
         note_size(s, rv == 0);
     }
+    t->is_whole = setup->rescan == NULL && setup->only == NULL;
     rules_report(t->rules, &t->left_out);
     return rv == 0 ? arrange(t, s->needs_standins, e) : rv;
 }

@@ -61,6 +61,7 @@ struct tree {
     uint32_t hidden;       /* names below the top that begin with a dot */
     struct rules *rules;   /* of a directory; else NULL */
     struct map *required;  /* for `rules` */
+    bool is_whole;         /* every directory was read */
 };
 
 struct tree_setup {
@@ -73,6 +74,9 @@ struct tree_setup {
     /* A set of paths and their directories: the rest is not even reported. Or
      * NULL. */
     const struct map *only;
+    /* Take files that are LEFTOUT_STILL_PUBLISHED. The caller must check that
+     * they have their published content. */
+    bool takes_spared;
     const atomic_bool *cancel; /* stops it early, with P2P_ECANCELED */
     /* May postpone an entry that the rules publish; `stamp` is NULL unless it
      * is a file. Or NULL. */

@@ -21,6 +21,7 @@
 #include "engine/local/store/selection.h"
 #include "util/bitfield.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -176,18 +177,18 @@ int apply_check_top(struct planner *p)
                          r->directory, r->file_name);
 }
 
-/* Whether patterns exclude `w`, which counts as a directory if it is one in the
- * manifest or on disk. */
+/* Whether patterns keep `w` out: the next scan would withdraw it, or a private
+ * entry is in its place. It counts as a directory if it is one in the manifest
+ * or on disk. */
 static bool is_ignored(const struct planner *p, struct rules *rules,
                        const struct node *w, const char *inside)
 {
-    struct stat status;
-    const bool is_directory =
-        beneath_stat(p->home.fd, w->f.path, &status) == 0 &&
-        S_ISDIR(status.st_mode);
+    struct stat status = {0};
+    const bool exists = beneath_stat(p->home.fd, w->f.path, &status) == 0;
+    const bool is_directory = w->f.is_directory || S_ISDIR(status.st_mode);
 
-    return rules_ask_private(rules, inside, w->f.is_directory || is_directory,
-                             w->old != NULL) != LEFTOUT_NONE;
+    return rules_ask_private(rules, inside, is_directory,
+                             w->old != NULL || !exists) == LEFTOUT_IGNORED;
 }
 
 static bool differs(struct planner *p, const struct node *n)
@@ -221,12 +222,26 @@ static int refuse_conflict(struct planner *p, const struct rules *rules,
 
     return err_set(
         p->e, P2P_EINVAL,
-        rules_patterns_state(rules) == LASTIGNORE_LOST
+        rules_patterns_state(rules) == LASTIGNORE_LOST &&
+                !fd_exists_in(top, IGNORE_FILE)
             ? _("%s of the new version conflicts with the last "
                 "patterns of %s; an empty .p2pignore there ends them")
             : _("%s of the new version conflicts with a .p2pignore "
                 "in %s; make that file the same on both computers"),
         inside, top);
+}
+
+/* An unusable .p2pignore stops no update: its last text stands in. The
+ * remembered patterns end if the new version brings a file in their place. */
+static struct rules *load_rules(const struct planner *p, const char *top)
+{
+    return rules_load(top,
+                      &(struct rules_setup){.db = p->t->db,
+                                            .forgets_patterns =
+                                                has_ignore_file(p->t->new) &&
+                                                !fd_exists_in(top, IGNORE_FILE),
+                                            .group = p->t->old->group,
+                                            .previous = p->t->old->manifest});
 }
 
 /* There are two kinds of conflict. If a new file is ignored here, the next scan
@@ -237,17 +252,13 @@ int apply_check_ignored(struct planner *p)
     const struct item_record *r = p->t->new;
     struct rules *rules;
     char *top;
-    int rv;
+    int rv = 0;
 
     if (!p->t->old->manifest->is_directory || !r->manifest->is_directory) {
         return 0;
     }
     top = mem_join(r->directory, r->file_name);
-    /* The remembered patterns end if the new version brings a .p2pignore. */
-    rules = rules_load(
-        top, &(struct rules_setup){.db = p->t->db,
-                                   .forgets_patterns = has_ignore_file(r)});
-    rv = rules_check(rules, p->e);
+    rules = load_rules(p, top);
     for (size_t i = 0; rv == 0 && i < p->wanted_count; i++) {
         const struct node *w = &p->wanted[i];
         const char *inside;
@@ -337,7 +348,9 @@ static int is_private(void *search, const struct treewalk_entry *x)
     const struct private_search *s = search;
     char *path = mem_join(s->directory, x->path);
     const bool is =
-        rules_ask_private(s->rules, x->path, false, false) == LEFTOUT_IGNORED &&
+        (rules_check(s->rules, NULL) < 0 ||
+         rules_ask_private(s->rules, x->path, false, false) ==
+             LEFTOUT_IGNORED) &&
         choice_find(s->published, path, strlen(path), &(size_t){0}) == 0;
 
     free(path);

@@ -39,6 +39,7 @@ struct dir_walk {
     const struct dirscan_request *request;
     struct rules *rules;
     struct err *err;
+    bool is_frozen; /* the entry that was judged last */
     size_t top_length;
 };
 
@@ -105,6 +106,29 @@ static void add_mount(struct dirscan *d, const char *path, uint64_t identity)
         (struct dirscan_mount){mem_strdup(path), identity};
 }
 
+static int on_left_out(void *arg, const char *path, enum leftout_cause cause)
+{
+    const struct dir_walk *w = arg;
+    struct dirscan *d = w->d;
+
+    if (cause == LEFTOUT_NONE) {
+        cause = leftout_from_errno(errno);
+        d->is_partial |= *path == '\0';
+        if (*path == '\0' ||
+            cause == LEFTOUT_VANISHED) { /* it went while we looked */
+            return 0;
+        }
+        cause = cause != LEFTOUT_NONE ? cause : LEFTOUT_UNREADABLE;
+    }
+    if (rules_keeps_content(cause)) {
+        d->unread = d->unread != NULL ? d->unread : map_new();
+        (void)map_put_text(d->unread, path, d);
+    }
+    rules_note(w->rules, path, cause);
+    leftout_add(&d->left_out, path, cause);
+    return 0;
+}
+
 static int on_directory(void *arg, struct treewalk_dir *dir)
 {
     struct dir_walk *w = arg;
@@ -127,10 +151,16 @@ static int on_directory(void *arg, struct treewalk_dir *dir)
         free(absolute);
     }
     if (dir->only == NULL && (dir->depth > 1 || w->d->paths == NULL)) {
+        /* Only the files that were asked for are known to be published. */
+        w->d->is_partial |= w->request->published != NULL &&
+                            w->d->paths != NULL && !w->request->has_directories;
         w->d->has_directories = true;
         if (w->request->notify >= 0) {
             watch_directory(w->d, w->request->notify, dir->fd, dir->path);
         }
+    }
+    if (w->is_frozen) {
+        return on_left_out(w, dir->path, LEFTOUT_FROZEN);
     }
     if (rules_enter(w->rules, dir->fd, dir->path, w->err) < 0) {
         return P2P_EIO;
@@ -138,31 +168,15 @@ static int on_directory(void *arg, struct treewalk_dir *dir)
     return w->request->is_flat ? 0 : treewalk_read(&w->walk, dir);
 }
 
-static int on_left_out(void *arg, const char *path, enum leftout_cause cause)
-{
-    struct dirscan *d = ((struct dir_walk *)arg)->d;
-    enum leftout_cause failure = leftout_from_errno(errno);
-
-    if (cause != LEFTOUT_NONE) {
-        leftout_add(&d->left_out, path, cause);
-    } else if (*path == '\0') {
-        d->is_partial = true;
-    } else if (failure != LEFTOUT_VANISHED) { /* or it went while we looked */
-        d->unread = d->unread != NULL ? d->unread : map_new();
-        (void)map_put_text(d->unread, path, d);
-        leftout_add(&d->left_out, path,
-                    failure != LEFTOUT_NONE ? failure : LEFTOUT_UNREADABLE);
-    }
-    return 0;
-}
-
 static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
 {
-    const struct dir_walk *w = arg;
+    struct dir_walk *w = arg;
     const mode_t mode = x->status.st_mode;
     const enum leftout_cause cause = rules_ask(w->rules, x);
 
-    if (cause != LEFTOUT_NONE) {
+    /* A frozen directory is watched, to notice the repair of its .p2pignore. */
+    w->is_frozen = cause == LEFTOUT_FROZEN && S_ISDIR(mode);
+    if (cause != LEFTOUT_NONE && !w->is_frozen) {
         return cause;
     }
     /* An item's name has "--" for '/', and its place is an absolute path. */
@@ -190,7 +204,7 @@ static bool is_published(void *arg, const char *path)
     const struct dirscan_request *r = ((struct dir_walk *)arg)->request;
 
     return r->only_directories ||
-           (r->kept != NULL && map_get_text(r->kept, path) != NULL) ||
+
            (r->published != NULL && map_get_text(r->published, path) != NULL);
 }
 
@@ -264,9 +278,9 @@ static void inherit_patterns(const struct dirscan_request *r)
         return;
     }
     if (r->is_new) {
-        (void)rules_inherit_from_source(r->ignore_db, r->top);
+        (void)rules_inherit_from_source(r->db, r->top);
     } else {
-        (void)rules_inherit(r->ignore_db, RULES_SERVED, r->top, r->top);
+        (void)rules_inherit(r->db, RULES_SERVED, r->top, r->top);
     }
 }
 
@@ -275,12 +289,13 @@ static int load_rules(struct dir_walk *w)
     const struct dirscan_request *r = w->request;
     const bool is_served = !r->only_directories;
 
-    if (r->ignore_db != NULL) {
+    if (is_served && r->db != NULL) {
         inherit_patterns(r);
     }
     w->rules = rules_load(
         r->top,
-        &(struct rules_setup){.db = is_served ? r->ignore_db : r->nested_db,
+        &(struct rules_setup){.db = r->db,
+                              .group = r->group,
                               .remembers = is_served,
                               /* A change of .p2pignore causes a whole scan. */
                               .is_automatic = is_served && r->paths == NULL,
@@ -289,11 +304,23 @@ static int load_rules(struct dir_walk *w)
                               .hidden = is_served ? HIDDEN_NONE : HIDDEN_ALL,
                               .is_published = is_published,
                               .arg = w});
-    if (r->ignore_db != NULL) {
-        w->d->ignore = rules_patterns_state(w->rules);
-        rules_set_place(r->ignore_db, RULES_SERVED, r->top, r->top);
+    if (is_served && r->db != NULL) {
+        rules_set_place(r->db, RULES_SERVED, r->top, r->top);
     }
     return rules_check(w->rules, w->err);
+}
+
+/* A watch's scan sees no files, so its share stores the rest. */
+static void store_rules(const struct dir_walk *w)
+{
+    const struct dirscan_request *r = w->request;
+    const bool is_whole =
+        r->paths == NULL && !r->only_directories && !w->d->is_partial;
+
+    rules_store_patterns(w->rules, is_whole);
+    if (!r->only_directories) {
+        w->d->has_new_findings = rules_store_verdicts(w->rules, is_whole);
+    }
 }
 
 int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
@@ -337,8 +364,8 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
     if (rv == 0 && !r->only_directories) {
         rv = rules_check(w.rules, e);
     }
-    if (r->nested_db != NULL) {
-        rules_store(w.rules, r->group, r->name, false);
+    if (rv == 0) {
+        store_rules(&w);
     }
     rules_report(w.rules, &out->left_out);
     rules_free(w.rules);

@@ -50,15 +50,12 @@ struct dirscan_mount {
 };
 
 struct dirscan_request {
-    const char *top;             /* absolute */
-    uint64_t profile_mount;      /* for mounts_identity() */
-    struct profiledb *ignore_db; /* of a served directory; or NULL */
+    const char *top;        /* absolute */
+    uint64_t profile_mount; /* for mounts_identity() */
+    struct profiledb *db;   /* these two as in struct rules_setup */
+    const char *group;
     bool is_new; /* it may be a copy of a directory with patterns */
-    /* If set, the nested patterns are stored for this watched item. */
-    struct profiledb *nested_db;
-    const char *group, *name;
     bool keeps_litter;
-    struct map *kept; /* a set: litter that is kept all the same; or NULL */
     struct map *published; /* a set of paths; or NULL */
     bool only_directories; /* hidden ones too */
     bool is_flat;          /* only the top itself */
@@ -83,8 +80,8 @@ struct dirscan {
     struct dirscan_dir *dirs; /* those that are watched */
     size_t dir_count, dir_room;
     struct leftout left_out;
-    enum lastignore_state ignore;
-    struct map *unread; /* paths that could not be looked at; or NULL */
+    bool has_new_findings; /* rules_store_verdicts() */
+    struct map *unread;    /* paths whose published content stays; or NULL */
     bool is_partial;    /* the same for all: too many files, or a read error */
     bool is_unwatched;  /* the system allows no more watches */
     bool misses_events; /* a file system such as NFS, which others change */

@@ -33,7 +33,6 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "wire/ignore.h"
 
 enum mirror_state { MIRROR_OFF, MIRROR_ASKING, MIRROR_ON };
 
@@ -194,56 +193,48 @@ static void on_trim(void *arg)
 #endif
 }
 
-static void keep_litter_in(struct mirror *s, char *path)
+/* Events come only from directories that a scan has accepted, so those above
+ * `path` count as published. */
+static void collect_if_published(struct mirror *s, struct map *set,
+                                 const char *path)
 {
-    for (char *name = path, *end; name != NULL; name = end) {
-        end = strchr(name, '/');
-        if (end != NULL) {
-            *end = '\0';
-        }
-        if (ignore_was_served_litter(path)) {
-            treewatch_keep_path(s->watch, path);
-        }
-        if (end != NULL) {
-            *end++ = '/';
+    char *directory = mem_join(s->directory, path),
+         *name = strrchr(directory, '/');
+    const struct index_row *row = NULL;
+    char own[PATH_MAX];
+
+    *name++ = '\0';
+    tree_collect_directories(set, path);
+    while ((row = index_at(s->core->index, directory, name, row)) != NULL) {
+        if (mirror_work_path(s, row, own)) {
+            tree_collect_path(set, own);
         }
     }
+    free(directory);
 }
 
-/* Earlier releases served some junk files, which are not withdrawn. */
-static void set_litter_rules(struct mirror *s)
-{
-    const struct index_row *row;
-    char path[PATH_MAX];
-    size_t cursor = 0;
-
-    treewatch_keep_litter(s->watch, s->keeps_litter);
-    while ((row = index_next(s->core->index, s->group, &cursor)) != NULL) {
-        if (mirror_work_path(s, row, path)) {
-            keep_litter_in(s, path);
-        }
-    }
-}
-
-/* A partial scan needs the set only if the last whole one has spared files. */
-static struct map *list_published(void *arg, bool is_whole_scan)
+static struct map *list_published(void *arg, const struct map *files)
 {
     struct mirror *s = arg;
-    const bool is_needed =
-        rules_is_nested_on() &&
-        (is_whole_scan || s->answer.left_out.warning != NULL);
-    struct map *paths = map_new();
+    struct map *set = map_new();
     const struct index_row *row;
     char path[PATH_MAX];
-    size_t cursor = 0;
+    size_t cursor = 0, size;
+    const void *key;
 
-    while (is_needed &&
+    while (files != NULL && map_next(files, &cursor, &key, &size) != NULL) {
+        char *file = mem_strndup(key, size);
+
+        collect_if_published(s, set, file);
+        free(file);
+    }
+    while (files == NULL &&
            (row = index_next(s->core->index, s->group, &cursor)) != NULL) {
-        if (mirror_work_path(s, row, path) && strchr(path, '/') != NULL) {
-            tree_collect_path(paths, path);
+        if (mirror_work_path(s, row, path)) {
+            tree_collect_path(set, path);
         }
     }
-    return paths;
+    return set;
 }
 
 static void turn_on(struct mirror *s)
@@ -257,13 +248,14 @@ static void turn_on(struct mirror *s)
         .on_scan = serve_diff_on_scan,
         .on_failure = serve_diff_on_failure,
         .list_published = list_published,
-        .ignore_db = profile_db(s->core->profile),
+        .db = profile_db(s->core->profile),
+        .group = s->group,
         .is_new = place_served_get(s->disks, "")->identity == 0,
         .arg = s};
 
     state_move(&s->state, MIRROR_ON);
     s->watch = treewatch_new(&setup);
-    set_litter_rules(s);
+    treewatch_keep_litter(s->watch, s->keeps_litter);
     if (treewatch_problem(s->watch) < 0) {
         core_notice(s->core, NOTICE_WARNING, s->group, NULL,
                     _("Changes in %s are seen once a minute: %s"), s->directory,
@@ -404,7 +396,7 @@ void mirror_set_keeps_litter(struct mirror *s, bool keeps_litter)
 {
     s->keeps_litter = keeps_litter;
     if (s->watch != NULL) {
-        set_litter_rules(s);
+        treewatch_keep_litter(s->watch, s->keeps_litter);
     }
 }
 

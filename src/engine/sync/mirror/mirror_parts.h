@@ -69,8 +69,7 @@ struct mirror {
     void *arg;
     struct state state;
     bool keeps_litter;
-    enum lastignore_state ignore; /* of the last scan */
-    struct treewatch *watch;      /* NULL unless the mirror is on */
+    struct treewatch *watch; /* NULL unless the mirror is on */
     char *disks_prefix;
     struct map *disks; /* path -> struct place_mount */
     struct mirror_plan plan;

@@ -108,9 +108,9 @@ static void reply_figures(struct mirroranswer *a, uint64_t request)
     core_add_number(&rows, "left_out_count", _("Left out in all"),
                     a->left_out.total + held.total);
     core_add_field(&rows, LEFTOUT_KEY, _("Left out"), list);
-    if (a->left_out.warning != NULL) {
-        core_warn(a->core, request, "nested_ignore", a->group, "%s",
-                  a->left_out.warning);
+    for (size_t i = 0; i < a->left_out.advice_count; i++) {
+        core_warn(a->core, request, a->left_out.advice[i].word, a->group, "%s",
+                  a->left_out.advice[i].text);
     }
     core_reply_rows(a->core, request, &rows);
     leftout_close(&held);

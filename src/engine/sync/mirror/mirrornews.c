@@ -13,7 +13,6 @@
 #include "engine/sync/mirror/watches_parts.h"
 #include "msgq/leftout.h"
 #include "msgq/status.h"
-#include "net/loop.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -109,16 +108,7 @@ void mirrornews_tell(struct core *c, const char *group,
 
 void mirrornews_renew_warnings(struct item_watch *w, const struct leftout *l)
 {
-    /* A partial scan may have skipped the cause of the last ones. */
-    const struct leftout *old =
-        timer_is_running(w->whole_scan) ? &w->left_out : l;
-    const struct leftout next = {
-        .warning = mem_strdup(l->warning != NULL ? l->warning : old->warning),
-        .vanished =
-            mem_strdup(l->vanished != NULL ? l->vanished : old->vanished)};
-
     leftout_close(&w->left_out);
-    w->left_out = next;
     if (l->withdrawn != NULL) {
         char *key = mem_join(w->key, l->withdrawn);
 

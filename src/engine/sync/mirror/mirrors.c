@@ -322,8 +322,7 @@ void mirrors_setting(struct mirrors *v, const struct command *command)
 {
     if (text_equal(command->name, "share.nested-ignore") &&
         command->text != NULL) {
-        rules_set_nested(v->core->state_dir,
-                         spelling_switch(command->text) == 1);
+        rules_set_nested(spelling_switch(command->text) == 1);
         treewatch_hub_scan(v->hub);
     }
 }

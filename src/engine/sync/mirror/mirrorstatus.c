@@ -8,6 +8,7 @@
 #include "engine/core/diary/updatenews.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/exclusion.h"
+#include "engine/local/index/index.h"
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/masschange.h"
@@ -48,7 +49,8 @@ static void count_left_out(struct left_out_count *n, const void *path,
 {
     if (cause == LEFTOUT_IGNORED || cause == LEFTOUT_TAKEN ||
         cause == LEFTOUT_KEPT || cause == LEFTOUT_LITTER ||
-        cause == LEFTOUT_DOWNLOAD || cause == LEFTOUT_VANISHED) {
+        cause == LEFTOUT_DOWNLOAD || cause == LEFTOUT_VANISHED ||
+        rules_has_finding(cause)) {
         return;
     }
     /* Do not count .p2pignore itself: the note on hidden names tells the user
@@ -116,44 +118,6 @@ static void add_left_out(struct rows *list, struct status_entry e,
     free(some);
     free(first);
     free(n->first.path);
-}
-
-static void add_lost_patterns(struct rows *list, struct status_entry e,
-                              const char *place, enum lastignore_state state)
-{
-    char *key;
-
-    if (state == LASTIGNORE_LOST) {
-        e.cause = "lost_patterns";
-        e.message =
-            mem_printf(_("%s has lost its .p2pignore, so the last patterns "
-                         "still keep files private. An empty .p2pignore ends "
-                         "them."),
-                       place);
-    } else {
-        return;
-    }
-    e.kind = STATUS_UNPUBLISHED;
-    e.key = key = mem_join(e.cause, e.key);
-    status_add(list, e);
-    free(key);
-}
-
-static void add_nested_ignore(struct rows *list, struct status_entry e,
-                              const struct leftout *l)
-{
-    if (l->warning != NULL) {
-        char *key = mem_join("nested_ignore", e.key);
-
-        e.kind = STATUS_UNPUBLISHED;
-        e.cause = "nested_ignore";
-        e.key = key;
-        /* A higher count makes a dismissed note appear again. */
-        e.count = rules_is_nested_on();
-        e.message = mem_strdup(l->warning);
-        status_add(list, e);
-        free(key);
-    }
 }
 
 /* Add a temporary entry for delayed publishing; takes e.message. Nothing is
@@ -255,26 +219,6 @@ static void add_stall(const struct item_watch *w, const struct index_row *row,
     free(name);
 }
 
-static void add_vanished_patterns(const struct item_watch *w,
-                                  struct status_entry e, struct rows *list)
-{
-    char *key =
-        mem_printf("vanished_patterns/%s/%s", e.key, w->left_out.vanished);
-
-    e.kind = STATUS_UNPUBLISHED;
-    e.cause = "vanished_patterns";
-    e.key = key;
-    e.message = mem_printf(
-        _("%s/%s has lost its .p2pignore. The files that it excluded stay "
-          "private until you share the folder again."),
-        w->path, w->left_out.vanished);
-    e.command = has_additions(w)
-                    ? NULL
-                    : status_command("share", w->path, w->group, NULL);
-    status_add(list, e);
-    free(key);
-}
-
 /* Whether the new directory `path` has been held back for ARRIVAL_NOTE_MS. */
 static bool is_overdue(const struct item_watch *w, const char *path)
 {
@@ -296,15 +240,6 @@ static void add_watch(const struct item_watch *w, struct rows *list)
                                        row != NULL ? row->name : name_of(w)};
     struct left_out_count n = {.recent = w->recent};
 
-    add_nested_ignore(list, e, &w->left_out);
-    if (w->left_out.vanished != NULL) {
-        add_vanished_patterns(w, e, list);
-    }
-    if (w->left_out.totals[LEFTOUT_IGNORED] > 0) {
-        add_lost_patterns(
-            list, e, w->path,
-            rules_get_patterns_state(profile_db(w->core->profile), w->path));
-    }
     if (w->problem != NULL) {
         add_stall(w, row, e, list);
         return;
@@ -431,13 +366,54 @@ static void add_served(const struct mirror *s, struct rows *list)
                 .message = mem_printf(_("Changes to %s are not published: %s"),
                                       s->directory, s->problem.text)});
     } else {
-        const struct status_entry e = {.key = s->directory, .group = s->group};
-
         add_unserved_files(s, list);
-        add_nested_ignore(list, e, &s->answer.left_out);
-        add_lost_patterns(list, e, s->directory, s->ignore);
     }
     add_lost_files(s, list);
+}
+
+/* ---- Findings of the rules ----------------------------------------------- */
+
+struct finding_list {
+    const struct mirrors *mirrors;
+    struct rows *list;
+};
+
+/* The user's item that is shared with `group` from `top`, or NULL. */
+static const struct index_row *find_original(const struct core *c,
+                                             const char *group, const char *top)
+{
+    const char *slash = strrchr(top, '/');
+    char *directory = mem_strndup(top, slash > top ? (size_t)(slash - top) : 1);
+    const struct index_row *row = NULL;
+
+    do {
+        row = index_at(c->index, directory, slash + 1, row);
+    } while (row != NULL && (!row->is_original || row->is_withdrawn ||
+                             strcmp(row->group, group) != 0));
+    free(directory);
+    return row;
+}
+
+static void add_finding(void *arg, const struct rules_finding *f)
+{
+    const struct finding_list *l = arg;
+    const struct index_row *row =
+        find_original(l->mirrors->core, f->group, f->top);
+    char *key;
+
+    if (row == NULL && !mirrorstatus_serves(l->mirrors, f->group, f->top)) {
+        return;
+    }
+    key = mem_printf("%s/%s/%s", f->word, f->top, f->path);
+    status_add(l->list,
+               (struct status_entry){.kind = STATUS_UNPUBLISHED,
+                                     .key = key,
+                                     .group = f->group,
+                                     .name = row != NULL ? row->name : NULL,
+                                     .cause = f->word,
+                                     .message = mem_strdup(f->message),
+                                     .is_problem = f->is_problem});
+    free(key);
 }
 
 size_t mirrorstatus_add(const struct mirrors *v, struct rows *list)
@@ -451,6 +427,8 @@ size_t mirrorstatus_add(const struct mirrors *v, struct rows *list)
             count++;
         }
     }
+    rules_each_finding(profile_db(v->core->profile), add_finding,
+                       &(struct finding_list){v, list});
     return count;
 }
 

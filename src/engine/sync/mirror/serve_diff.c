@@ -534,8 +534,7 @@ void serve_diff_on_scan(void *mirror, struct dirscan *found)
         treewatch_go_on(s->watch);
         return;
     }
-    if (s->ignore != found->ignore) {
-        s->ignore = found->ignore;
+    if (found->has_new_findings) {
         core_touch_status(s->core);
     }
     s->plan.found = found;

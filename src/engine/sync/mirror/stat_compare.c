@@ -163,6 +163,11 @@ static void compare_extras(struct stat_compare_job *s,
     map_free(found, NULL);
 }
 
+static bool is_published(void *item, const char *path)
+{
+    return hash_reuse_has(*(const struct hash_reuse **)item, path);
+}
+
 int stat_compare_run(struct stat_compare_job *s, const struct hash_reuse *item,
                      struct err *e)
 {
@@ -181,8 +186,12 @@ int stat_compare_run(struct stat_compare_job *s, const struct hash_reuse *item,
             .path = path,
             .rules = {.db = item->db,
                       .forgets_patterns = !r->is_original || only != NULL,
+                      .group = r->group,
+                      .previous = m,
                       .downloads = s->downloads,
-                      .detects_edits = true},
+                      .detects_edits = true,
+                      .is_published = is_published,
+                      .arg = &item},
             .model = m,
             .only = only,
             .cancel = s->cancel},

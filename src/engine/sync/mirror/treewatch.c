@@ -50,7 +50,7 @@ struct treewatch_job {
     struct treewatch *watch; /* NULL: the treewatch has been freed */
     struct treewatch_hub *hub;
     struct dirscan_request request;
-    char *top, *group, *name;
+    char *top, *group;
     atomic_bool is_cancelled;
     bool is_done;
     int64_t began_ms;
@@ -87,7 +87,6 @@ struct treewatch {
     LIST_ENTRY(treewatch) link;
     struct treewatch_setup setup;
     bool keeps_litter, has_unwatched;
-    struct map *kept; /* as in dirscan_request */
     STAILQ_HEAD(, queued_event) queue;
     const struct queued_event *last; /* tail of `queue`, or NULL */
     size_t queued;
@@ -422,12 +421,10 @@ static void scan_free(void *arg)
 
     fd_close(n->request.notify);
     map_free(n->request.paths, NULL);
-    map_free(n->request.kept, NULL);
     map_free(n->request.published, NULL);
     map_free(n->closed, NULL);
     dirscan_close(&n->found);
     free(n->group);
-    free(n->name);
     free(n->top);
     free(n);
 }
@@ -606,34 +603,18 @@ static void scan_done(void *arg)
     w->setup.on_scan(w->setup.arg, &n->found);
 }
 
-static struct map *copy_set(const struct map *set)
-{
-    struct map *copy = map_new();
-    const void *key;
-    size_t cursor = 0, length;
-
-    while (map_next(set, &cursor, &key, &length) != NULL) {
-        (void)map_put(copy, key, length, copy);
-    }
-    return copy;
-}
-
 static void fill_request(struct treewatch *w, struct treewatch_job *n)
 {
     n->top = mem_strdup(w->setup.top);
     n->group = mem_strdup(w->setup.group);
-    n->name = mem_strdup(w->setup.name);
     n->closed = list_written(w);
     n->request = (struct dirscan_request){
         .top = n->top,
         .profile_mount = mounts_id(AT_FDCWD, w->setup.state_dir),
-        .ignore_db = w->setup.ignore_db,
+        .db = w->setup.db,
         .is_new = w->setup.is_new,
-        .nested_db = w->setup.nested_db,
         .group = n->group,
-        .name = n->name,
         .keeps_litter = w->keeps_litter,
-        .kept = w->kept != NULL ? copy_set(w->kept) : NULL,
         .notify = n->hub->notify >= 0
                       ? fcntl(n->hub->notify, F_DUPFD_CLOEXEC, 0)
                       : -1,
@@ -645,8 +626,8 @@ static void fill_request(struct treewatch *w, struct treewatch_job *n)
         .is_flat = w->setup.is_flat,
     };
     if (w->setup.list_published != NULL) {
-        n->request.published =
-            w->setup.list_published(w->setup.arg, w->needs_all);
+        n->request.published = w->setup.list_published(
+            w->setup.arg, w->has_directories ? NULL : n->request.paths);
     }
     if (w->needs_all) {
         map_free(w->paths, NULL);
@@ -773,7 +754,6 @@ void treewatch_free(struct treewatch *w)
     map_free(w->watched, free);
     map_free(w->open, NULL);
     map_free(w->paths, NULL);
-    map_free(w->kept, NULL);
     free(w);
 }
 
@@ -785,12 +765,6 @@ int treewatch_problem(const struct treewatch *w)
 bool treewatch_has_unwatched(const struct treewatch *w)
 {
     return w->has_unwatched;
-}
-
-void treewatch_keep_path(struct treewatch *w, const char *path)
-{
-    w->kept = w->kept != NULL ? w->kept : map_new();
-    (void)map_put_text(w->kept, path, w);
 }
 
 void treewatch_keep_litter(struct treewatch *w, bool keeps_litter)

@@ -56,15 +56,13 @@ struct treewatch_setup {
      * directories, or with `is_flat` only the top. */
     void (*on_change)(void *arg, const char *path);
     bool is_flat;
-    /* If set, each scan stores the patterns of the nested .p2pignore files
-     * (rules.h) under `group` and `name`. */
-    struct profiledb *nested_db;
-    const char *group, *name; /* borrowed */
     /* Returns a new set for `published` in struct dirscan_request, which the
-     * scan frees. May be NULL. */
-    struct map *(*list_published)(void *arg, bool is_whole_scan);
-    struct profiledb *ignore_db; /* as in struct dirscan_request */
-    bool is_new;                 /* likewise */
+     * scan frees. If `files` is not NULL, the scan is only of that set of
+     * files. May be NULL. */
+    struct map *(*list_published)(void *arg, const struct map *files);
+    struct profiledb *db; /* as in struct dirscan_request */
+    const char *group;    /* likewise; borrowed */
+    bool is_new;          /* likewise */
     void *arg;
 };
 
@@ -83,9 +81,6 @@ bool treewatch_has_unwatched(const struct treewatch *w);
 
 /* Set whether later scans include junk files (litter). */
 void treewatch_keep_litter(struct treewatch *w, bool keeps_litter);
-
-/* Include the junk file or directory at this relative path in later scans. */
-void treewatch_keep_path(struct treewatch *w, const char *path);
 
 /* Request a scan of the relative `path`, or with NULL of the whole tree. It
  * starts within `delay_ms`, or once the current scan has been released. */

@@ -663,9 +663,8 @@ static void set_path(struct item_watch *w, const char *path)
         .state_dir = c->state_dir,
         .on_change = on_change,
         .is_flat = !w->is_directory,
-        .nested_db = w->is_directory ? profile_db(c->profile) : NULL,
+        .db = w->is_directory ? profile_db(c->profile) : NULL,
         .group = w->group,
-        .name = name_of(w),
         .on_scan = on_scan,
         .on_failure = on_failure,
         .arg = w});

@@ -196,7 +196,11 @@ static int select_files(struct selector *x, struct err *e)
     const int rv = tree_scan(
         &x->tree,
         &(struct tree_setup){.path = path,
-                             .rules = {.hidden = HIDDEN_NONE,
+                             .rules = {.db = x->scan->db,
+                                       .remembers = x->scan->paths != NULL,
+                                       .group = r->group,
+                                       .keeps_kept = true,
+                                       .hidden = HIDDEN_NONE,
                                        .downloads = x->scan->downloads,
                                        .is_published = is_published,
                                        .arg = x->shared},
@@ -213,6 +217,10 @@ static int select_files(struct selector *x, struct err *e)
                        _("%s/%s exists already, and has none of the files that "
                          "were downloaded there"),
                        r->directory, r->file_name);
+    }
+    if (x->scan->paths != NULL) {
+        rules_store_patterns(x->tree.rules, true);
+        (void)rules_store_verdicts(x->tree.rules, true);
     }
     if (x->shared != NULL && x->scan->paths != NULL) {
         const struct manifest *m = x->shared->record->manifest;

@@ -58,13 +58,16 @@ static bool is_similar(const struct namesake_setup *s,
             (f->size == 0 ||
              memcmp(f->root, mine->root, sizeof f->root) == 0)) {
             matched++;
-        } else if (!s->allows_litter || !ignore_lies_in_litter(f->true_path)) {
+        } else if (!s->allows_private &&
+                   (!s->allows_litter ||
+                    !ignore_lies_in_litter(f->true_path))) {
             return false;
         }
     }
     return matched == own->file_count &&
-           (other->piece_length == own->piece_length ? s->allows_litter
-                                                     : s->allows_other_pieces);
+           (other->piece_length == own->piece_length
+                ? s->allows_litter || s->allows_private
+                : s->allows_other_pieces);
 }
 
 static void compare(struct namesake *n, const struct manifest *m)

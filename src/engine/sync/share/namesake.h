@@ -22,6 +22,8 @@ struct namesake_setup {
     /* If no item is equal, accept one that has additional junk files (litter),
      * or another piece length. */
     bool allows_litter, allows_other_pieces;
+    /* It may have any further files, which were left out here as private. */
+    bool allows_private;
     /* Called once, perhaps inside namesake_start(). `m` is the match, or NULL;
      * the callee frees it. */
     void (*on_done)(void *arg, struct manifest *m);

@@ -150,6 +150,7 @@ static void search_namesake(struct sharecmd *s, const struct index_row *row)
         .held = held,
         .is_catalog_fresh = is_served, /* mirror.c has asked */
         .allows_litter = s->report.litter > 0,
+        .allows_private = s->has_private,
         .allows_other_pieces = s->piece_length == 0 && !is_served,
         .on_done = on_namesake,
         .arg = s,
@@ -270,9 +271,16 @@ static void on_report(void *arg, const char *path, struct leftout *left_out,
     if (s->on_left_out != NULL) {
         s->on_left_out(s->arg, left_out);
     }
-    if (left_out->warning != NULL && s->on_end == NULL) {
-        core_warn(s->core, s->request, "nested_ignore", s->group, "%s",
-                  left_out->warning);
+    for (size_t i = 0; s->on_end == NULL && i < left_out->advice_count; i++) {
+        core_warn(s->core, s->request, left_out->advice[i].word, s->group, "%s",
+                  left_out->advice[i].text);
+    }
+    if (!s->is_served) {
+        core_touch_status(s->core); /* for the findings of its rules */
+    }
+    s->has_private = false;
+    for (enum leftout_cause c = LEFTOUT_NONE; c < LEFTOUT_CAUSES; c++) {
+        s->has_private |= rules_is_private(c) && left_out->totals[c] > 0;
     }
     s->report = (struct receipt_report){
         .left_out = leftout_text(left_out),
@@ -417,11 +425,6 @@ static void hash_files(struct sharecmd *s, const char *root_pem)
         .computer =
             s->is_served ? NULL : profile_computer_name(s->core->profile),
         .continues = sharing_find_continued(s),
-        .forgets_nested =
-            s->on_end == NULL && s->model == NULL &&
-            (s->only == NULL ||
-             additions_lie_in(s->item_name, profile_user(s->core->profile),
-                              s->path)),
         .recent = s->recent,
         .urgent = s->urgent,
         .rescan = s->rescan,

@@ -69,6 +69,7 @@ struct sharecmd {
     /* Whether `layout` applies. If not, the files have their true names. */
     bool has_layout;
     struct receipt_report report;
+    bool has_private;        /* the scan has left out private entries */
     struct namesake *search; /* while the search runs */
     struct sharing_first first;
     /* The hash of a local item that these files may be, under any name or

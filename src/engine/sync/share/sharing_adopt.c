@@ -86,15 +86,11 @@ static void tell_summary(const struct sharecmd *s, const struct transfer *t,
     core_post(s->core, e);
 }
 
-static void warn_of_lost_patterns(const struct sharecmd *s)
+static void warn_of_inherited_patterns(const struct sharecmd *s)
 {
     char *inherited = sharing_ignore_describe_inherited(
         profile_db(s->core->profile), s->group, sharing_name(s), s->path);
 
-    core_warn(s->core, s->request, "lost_patterns", s->group,
-              _("%s has lost its .p2pignore, so the last patterns still "
-                "keep files private. An empty .p2pignore ends them."),
-              s->path);
     if (inherited != NULL) {
         core_warn(s->core, s->request, "inherited_patterns", s->group, "%s",
                   inherited);
@@ -160,7 +156,7 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
     if (r->left_out != NULL && strstr(r->left_out, "ignored\t") != NULL &&
         rules_get_patterns_state(profile_db(s->core->profile), s->path) ==
             LASTIGNORE_LOST) {
-        warn_of_lost_patterns(s);
+        warn_of_inherited_patterns(s);
     }
     if (is_same_place(s, transfer_directory(t), transfer_file_name(t))) {
         transfer_receipt_set_report(t, r);

@@ -190,11 +190,13 @@ static bool has_patterns(const struct manifest *m)
 
 /* Whether a nested .p2pignore may have caused the exclusions in `left_out`. One
  * that ignores itself is missing from the version `last`. */
-static bool has_nested_patterns(const char *top, const struct manifest *last,
+static bool has_nested_patterns(const struct share_scan *scan,
+                                const struct manifest *last,
                                 const char *left_out)
 {
     struct rules *nested =
-        rules_load(top, &(struct rules_setup){.patterns = ""});
+        rules_load(scan->tree->path,
+                   &(struct rules_setup){.db = scan->db, .patterns = ""});
     struct leftout_entry entry;
     bool has = false;
 
@@ -226,7 +228,8 @@ static bool derive(const struct share_scan *scan, const struct manifest *last)
     }
     if (text == NULL &&
         (has_patterns(last) ||
-         (left_out != NULL && !has_nested_patterns(top, last, left_out)))) {
+         (left_out != NULL && !rules_were_stored(scan->tree->rules) &&
+          !has_nested_patterns(scan, last, left_out)))) {
         text = guess_patterns(top, last, is_whole ? left_out : NULL);
     }
     has = text != NULL && *text != '\0';
@@ -285,7 +288,7 @@ bool sharing_ignore_recover(const struct share_scan *scan)
                              rules_inherit_from_source(scan->db, t->path);
 
         set_inherited(scan, is_copy || state == LASTIGNORE_LOST);
-        return is_copy;
+        return rules_forget_if_reused(t->rules) || is_copy;
     }
     /* With a parent but no local base, the first scan mistook the folder for a
      * new item. */

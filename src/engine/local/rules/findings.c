@@ -1,0 +1,275 @@
+/* SPDX-License-Identifier: MIT */
+/* findings: words the verdicts that need the user's attention, and stores them
+ * for `status`. */
+#include "config.h"
+
+#include "engine/local/rules/rules_internal.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "engine/local/index/profiledb.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/name_escape.h"
+#include "wire/ignore.h"
+
+/* A key continues with "GROUP\nTOP//WORD PATH". The value is the message. */
+#define FINDING_PREFIX "finding "
+
+enum { FINDINGS_MAX = 10 /* of one kind, from one scan */ };
+
+static const struct {
+    const char *word;
+    bool is_problem;
+    bool is_warning; /* the answer to a command has it too */
+} kinds[FINDING_KINDS] = {
+    [FINDING_FROZEN] = {"bad_patterns", true, true},
+    [FINDING_STILL_PUBLISHED] = {"still_published", true, true},
+    [FINDING_LOST_PATTERNS] = {"lost_patterns", false, true},
+    [FINDING_NOT_SEEDED] = {"not_seeded", true, false},
+};
+
+_Static_assert((int)FINDING_KINDS <= (int)LEFTOUT_ADVICE_MAX,
+               "one advice of each kind");
+
+/* Returns the kind of a key "WORD PATH", or FINDING_KINDS. */
+static enum finding_kind kind_of(const char *key)
+{
+    enum finding_kind kind = 0;
+
+    while (kind < FINDING_KINDS) {
+        const size_t length = strlen(kinds[kind].word);
+
+        if (strncmp(key, kinds[kind].word, length) == 0 && key[length] == ' ') {
+            break;
+        }
+        kind++;
+    }
+    return kind;
+}
+
+/* ---- Words --------------------------------------------------------------- */
+
+/* The parts of a message about an entry; all printable. */
+struct finding_words {
+    char *path; /* absolute */
+    char *file; /* the .p2pignore to edit */
+    char *line; /* the pattern in it that matches exactly this entry */
+};
+
+static char *printable_path(const struct rules *r, const char *path)
+{
+    char *full = *path != '\0' ? mem_join(r->top, path) : mem_strdup(r->top);
+    char *printable = name_escape_printable(full, strlen(full));
+
+    free(full);
+    return printable;
+}
+
+static struct finding_words words_of(const struct rules *r, const char *path,
+                                     const struct rules_directory *by)
+{
+    char *directory = printable_path(r, by->path);
+    const struct finding_words w = {printable_path(r, path),
+                                    mem_join(directory, IGNORE_FILE),
+                                    ignore_line_for(path + by->prefix)};
+
+    free(directory);
+    return w;
+}
+
+static char *describe(enum finding_kind kind, const struct finding_words *w,
+                      const struct rules_match *m)
+{
+    switch (kind) {
+    case FINDING_FROZEN:
+        return mem_printf(_("Nothing in %s is published or withdrawn: %s"),
+                          w->path, m->by->problem);
+    case FINDING_STILL_PUBLISHED:
+        return mem_printf(
+            _("%s is ignored, but was published before. It stays published, "
+              "without "
+              "its changes. In %s, the line '%s' withdraws it, and '!%s' "
+              "publishes its changes; add one, and share again."),
+            w->path, w->file, w->line, w->line);
+    case FINDING_LOST_PATTERNS:
+        return mem_printf(
+            _("%s has lost its .p2pignore, so the last patterns still "
+              "keep files private. An empty .p2pignore ends them."),
+            w->path);
+    case FINDING_NOT_SEEDED:
+    case FINDING_KINDS:
+    default:
+        return mem_printf(
+            _("%s stays published, but this computer cannot send it. Make it "
+              "readable again; or to withdraw it, add the line '%s' to %s and "
+              "share again."),
+            w->path, w->line, w->file);
+    }
+}
+
+/* The finding is about the first `length` bytes of `path`. */
+static void add(struct rules *r, enum finding_kind kind, const char *path,
+                size_t length, const struct rules_match *m)
+{
+    char *key;
+
+    if (r->finding_counts[kind] == FINDINGS_MAX) {
+        return;
+    }
+    key = mem_printf("%s %.*s", kinds[kind].word, (int)length, path);
+    if (map_get_text(r->findings, key) == NULL) {
+        const bool is_about_line =
+            kind == FINDING_STILL_PUBLISHED && m->by != NULL;
+        const struct finding_words w =
+            words_of(r, strchr(key, ' ') + 1, is_about_line ? m->by : r->root);
+
+        r->finding_counts[kind]++;
+        (void)map_put_text(r->findings, key, describe(kind, &w, m));
+        free(w.line);
+        free(w.file);
+        free(w.path);
+    }
+    free(key);
+}
+
+void findings_add(struct rules *r, const char *path, enum leftout_cause cause,
+                  const struct rules_match *m)
+{
+    if (cause == LEFTOUT_FROZEN) {
+        const struct rules_directory *d = map_get_text(r->directories, path);
+
+        if (d != NULL && d->problem != NULL) {
+            add(r, FINDING_FROZEN, path, strlen(path),
+                &(struct rules_match){.by = d});
+        }
+    } else if (cause == LEFTOUT_STILL_PUBLISHED) {
+        add(r, FINDING_STILL_PUBLISHED, path, m->length, m);
+    } else if (cause == LEFTOUT_IGNORED && m->by != NULL &&
+               m->by->is_remembered) {
+        add(r, FINDING_LOST_PATTERNS, m->by->path, strlen(m->by->path), m);
+    }
+}
+
+void rules_note(struct rules *r, const char *path, enum leftout_cause cause)
+{
+    const bool is_unreadable = cause == LEFTOUT_PERMISSION ||
+                               cause == LEFTOUT_UNREADABLE ||
+                               cause == LEFTOUT_TOO_BIG;
+
+    r->has_gaps |=
+        is_unreadable || cause == LEFTOUT_FROZEN || cause == LEFTOUT_ARRIVING;
+    if (is_unreadable && ask_is_published(r, path)) {
+        add(r, FINDING_NOT_SEEDED, path, strlen(path),
+            &(struct rules_match){0});
+    }
+}
+
+void rules_report(const struct rules *r, struct leftout *out)
+{
+    const char *first[FINDING_KINDS] = {0}, *message;
+    size_t cursor = 0;
+    char *key = NULL;
+
+    while ((message = rules_rows_next(r->findings, &cursor, &key)) != NULL) {
+        const enum finding_kind kind = kind_of(key);
+
+        if (first[kind] == NULL || strcmp(message, first[kind]) < 0) {
+            first[kind] = message;
+        }
+    }
+    for (enum finding_kind kind = 0; kind < FINDING_KINDS; kind++) {
+        if (first[kind] != NULL && kinds[kind].is_warning) {
+            out->advice[out->advice_count++] = (struct leftout_advice){
+                kinds[kind].word, mem_strdup(first[kind])};
+        }
+    }
+}
+
+/* ---- Storing ------------------------------------------------------------- */
+
+/* Whether a stored finding that a partial walk did not make again is over. The
+ * edit of a .p2pignore causes a whole walk, so only the entry can have
+ * changed. */
+static bool has_ended(const struct rules *r, const char *key)
+{
+    const char *path = key + strcspn(key, " ") + 1;
+    const enum finding_kind kind = kind_of(key);
+    struct stat status;
+
+    if (kind == FINDING_KINDS ||
+        fstatat(r->fd, path, &status, AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH) <
+            0) {
+        return true;
+    }
+    return kind == FINDING_NOT_SEEDED && faccessat(r->fd, path, R_OK, 0) == 0;
+}
+
+bool rules_store_verdicts(struct rules *r, bool is_whole)
+{
+    struct rules_rows stored;
+    bool has_changed = false;
+    const char *message;
+    size_t cursor = 0;
+    char *key = NULL;
+
+    if (r->setup.group == NULL) {
+        return false;
+    }
+    oldlines_store(r, is_whole);
+    (void)rules_rows_load(
+        &stored, r->setup.db,
+        mem_printf(FINDING_PREFIX "%s\n%s//", r->setup.group, r->top));
+    while ((message = rules_rows_next(r->findings, &cursor, &key)) != NULL) {
+        has_changed |= rules_rows_set(&stored, key, message);
+    }
+    for (cursor = 0; rules_rows_next(stored.values, &cursor, &key) != NULL;) {
+        if (map_get_text(r->findings, key) == NULL &&
+            (is_whole || has_ended(r, key))) {
+            has_changed |= rules_rows_set(&stored, key, NULL);
+        }
+    }
+    rules_rows_close(&stored);
+    return has_changed;
+}
+
+struct finding_visit {
+    void (*visit)(void *arg, const struct rules_finding *f);
+    void *arg;
+};
+
+static void on_row(void *arg, const struct profiledb_row *row)
+{
+    const struct finding_visit *v = arg;
+    char *group = mem_strdup((const char *)row->key + strlen(FINDING_PREFIX));
+    char *top = strchr(group, '\n'),
+         *key = top != NULL ? strstr(top, "//") : NULL;
+    const enum finding_kind kind =
+        key != NULL ? kind_of(key + 2) : FINDING_KINDS;
+
+    if (!row->is_damaged && kind != FINDING_KINDS) {
+        *top = *key = '\0';
+        v->visit(v->arg,
+                 &(struct rules_finding){.group = group,
+                                         .top = top + 1,
+                                         .path = strchr(key + 2, ' ') + 1,
+                                         .word = kinds[kind].word,
+                                         .message = (const char *)row->value,
+                                         .is_problem = kinds[kind].is_problem});
+    }
+    free(group);
+}
+
+void rules_each_finding(struct profiledb *db,
+                        void (*visit)(void *arg, const struct rules_finding *f),
+                        void *arg)
+{
+    (void)profiledb_each(db, PROFILEDB_META, FINDING_PREFIX,
+                         strlen(FINDING_PREFIX), on_row,
+                         &(struct finding_visit){visit, arg});
+}

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: MIT */
+/* load: reads the rules of a folder. */
+#include "config.h"
+
+#include "engine/local/rules/rules_internal.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+struct rules *rules_load(const char *top, const struct rules_setup *setup)
+{
+    struct rules *r = mem_calloc(1, sizeof *r);
+    int rv;
+
+    r->setup = *setup;
+    r->top = mem_strdup(top);
+    r->fd = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    r->findings = map_new();
+    r->doubts = map_new();
+    r->kept = (struct kept_scan){.db = setup->keeps_kept ? NULL : setup->db,
+                                 .top = r->top};
+    patterns_open(r);
+    rv = lastnested_open(r);
+    rv = oldlines_open(r) < 0 ? P2P_EIO : rv;
+    if (rv < 0) {
+        (void)err_set(&r->err, rv, _("cannot read %s"), "profile.db");
+    }
+    downloads_open(&r->downloads, setup->detects_edits ? setup->db : NULL, top,
+                   setup->downloads);
+    return r;
+}
+
+void rules_free(struct rules *r)
+{
+    if (r == NULL) {
+        return;
+    }
+    kept_scan_close(&r->kept);
+    downloads_close(&r->downloads);
+    rules_rows_close(&r->old);
+    rules_rows_close(&r->nested);
+    map_free(r->nested_paths, NULL);
+    patterns_close(r);
+    map_free(r->doubts, NULL);
+    map_free(r->findings, free);
+    fd_close(r->fd);
+    free(r->top);
+    free(r);
+}
+
+int rules_check(const struct rules *r, struct err *e)
+{
+    return r->err.code == 0 ? 0 : err_set(e, r->err.code, "%s", r->err.text);
+}
+
+enum lastignore_state rules_patterns_state(const struct rules *r)
+{
+    return r->state;
+}
+
+int rules_enter(struct rules *r, int fd, const char *path, struct err *e)
+{
+    return kept_scan_enter(&r->kept, fd, path, e);
+}

@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: MIT */
+/* oldlines: tells the old lines of a .p2pignore from the new ones. A line is
+ * old if it was there when the previous version was published. A published file
+ * that it matches was then published by a release, or a computer, that did not
+ * apply it; it may be somebody's backup, so only a new line withdraws it.
+ *
+ * The previous version has the file's size and hash, which show whether it is
+ * unchanged or only has lines appended. For other edits, and for files that are
+ * not published, each scan stores the lines that have spared something. If
+ * neither is known, all lines count as old. */
+#include "config.h"
+
+#include "engine/local/rules/rules_internal.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "engine/local/store/choice.h"
+#include "engine/local/store/leaves.h"
+#include "util/buf.h"
+#include "util/fd.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "util/textfile.h"
+#include "wire/ignore.h"
+#include "wire/manifest.h"
+
+/* The rest of a key is a directory, or SCANNED. */
+#define OLD_PREFIX "old lines %s\n%s//" /* group, top */
+/* This row exists once a whole scan has stored the others. Its value tells
+ * whether that scan obeyed nested files. */
+#define SCANNED "/"
+#define WITH_NESTED "nested"
+
+int oldlines_open(struct rules *r)
+{
+    const char *group = r->setup.group;
+
+    return rules_rows_load(
+        &r->old, group != NULL ? r->setup.db : NULL,
+        mem_printf(OLD_PREFIX, group != NULL ? group : "", r->top));
+}
+
+bool rules_were_stored(const struct rules *r)
+{
+    return map_get_text(r->old.values, SCANNED) != NULL;
+}
+
+static char *read_start(int fd, const struct manifest_file *published)
+{
+    uint8_t root[MANIFEST_HASH], *data = mem_alloc(published->size);
+    char *text = NULL;
+
+    if (leaves_hash_file(fd, published->size, root) &&
+        memcmp(root, published->root, sizeof root) == 0 &&
+        fd_pread_all(fd, data, published->size, 0) == 0) {
+        (void)textfile_decode(IGNORE_FILE, data, published->size, &text, NULL,
+                              NULL);
+    }
+    free(data);
+    return text;
+}
+
+/* The text that the file of `d` has in the previous version, if the file on
+ * disk still begins with it; or NULL. free(). */
+static char *find_published_text(const struct rules *r,
+                                 const struct rules_directory *d)
+{
+    const struct manifest *m = r->setup.previous;
+    char *path = d->parent != NULL ? mem_join(d->path, IGNORE_FILE)
+                                   : mem_strdup(IGNORE_FILE);
+    char *text = NULL;
+    size_t i;
+
+    if (m != NULL && m->is_directory &&
+        choice_find(m, path, strlen(path), &i) == 1 &&
+        m->files[i].size <= IGNORE_TEXT_MAX) {
+        const int fd = openat(r->fd, path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+
+        text = m->files[i].size == 0 ? mem_strdup("")
+                                     : read_start(fd, &m->files[i]);
+        fd_close(fd);
+    }
+    free(path);
+    return text;
+}
+
+/* The text that has the old lines of `d`, and perhaps others; free(). */
+static char *find_old_text(const struct rules *r,
+                           const struct rules_directory *d)
+{
+    const char *scanned = map_get_text(r->old.values, SCANNED);
+    const char *stored = map_get_text(r->old.values, d->path);
+    char *published = d->is_remembered ? NULL : find_published_text(r, d);
+
+    if (published != NULL) {
+        return published;
+    }
+    if (d->is_remembered || scanned == NULL ||
+        (d->parent != NULL && strcmp(scanned, WITH_NESTED) != 0)) {
+        return mem_strdup(d->text);
+    }
+    return mem_strdup(stored != NULL ? stored : "");
+}
+
+/* Maps each line of `text` to an unsigned count. */
+static struct map *count_lines(const char *text)
+{
+    struct map *counts = map_new();
+
+    while (*text != '\0') {
+        const size_t length = strcspn(text, "\n");
+        unsigned *count = map_get(counts, text, length);
+
+        if (count == NULL) {
+            count = mem_calloc(1, sizeof *count);
+            (void)map_put(counts, text, length, count);
+        }
+        ++*count;
+        text += length + (text[length] == '\n');
+    }
+    return counts;
+}
+
+/* A line that is written once more is new too. */
+static void split_lines(const struct rules *r, struct rules_directory *d)
+{
+    char *old_text = find_old_text(r, d);
+    struct map *counts = count_lines(old_text);
+    struct buf old, new;
+
+    buf_init(&old, SIZE_MAX / 2);
+    buf_init(&new, SIZE_MAX / 2);
+    for (const char *line = d->text; *line != '\0';) {
+        const size_t length = strcspn(line, "\n");
+        unsigned *count = map_get(counts, line, length);
+
+        if (count != NULL && *count > 0) {
+            --*count;
+            (void)buf_printf(&old, "%.*s\n", (int)length, line);
+        } else if (*line != '!') {
+            (void)buf_printf(&new, "%.*s\n", (int)length, line);
+        }
+        line += length + (line[length] == '\n');
+    }
+    (void)buf_append(&old, "", 1);
+    (void)buf_append(&new, "", 1);
+    d->old_lines = mem_strdup((const char *)buf_head(&old));
+    d->new_patterns = ignore_parse((const char *)buf_head(&new));
+    buf_close(&new);
+    buf_close(&old);
+    map_free(counts, free);
+    free(old_text);
+}
+
+const struct ignore *oldlines_new_patterns(struct rules *r,
+                                           struct rules_directory *d)
+{
+    if (d->old_lines == NULL) {
+        split_lines(r, d);
+    }
+    return d->new_patterns;
+}
+
+/* Only a walk that saw everything shows that a directory spares nothing. */
+static bool may_spare(const struct rules *r, const struct rules_directory *d,
+                      bool is_whole)
+{
+    const bool did_spare =
+        !rules_were_stored(r) || map_get_text(r->old.values, d->path) != NULL;
+
+    return d->may_spare || (did_spare && (r->has_gaps || !is_whole));
+}
+
+void oldlines_store(struct rules *r, bool is_whole)
+{
+    struct rules_directory *d;
+    size_t cursor = 0;
+
+    while ((d = map_next(r->directories, &cursor, NULL, NULL)) != NULL) {
+        if (d->text != NULL && may_spare(r, d, is_whole)) {
+            (void)oldlines_new_patterns(r, d);
+            (void)rules_rows_set(&r->old, d->path, d->old_lines);
+        } else if (d->text != NULL) {
+            (void)rules_rows_set(&r->old, d->path, NULL);
+        }
+    }
+    if (is_whole) {
+        (void)rules_rows_set(&r->old, SCANNED,
+                             r->obeys_nested ? WITH_NESTED : "top");
+    }
+}

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: MIT */
+/* rows: the rows in which the rules of a folder remember things. */
+#include "config.h"
+
+#include "engine/local/rules/rules_internal.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/index/metarow.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+static void on_row(void *arg, const struct profiledb_row *row)
+{
+    const struct rules_rows *rows = arg;
+
+    if (!row->is_damaged) {
+        free(map_put_text(rows->values,
+                          (const char *)row->key + strlen(rows->prefix),
+                          mem_strdup((const char *)row->value)));
+    }
+}
+
+int rules_rows_load(struct rules_rows *rows, struct profiledb *db, char *prefix)
+{
+    *rows = (struct rules_rows){db, prefix, map_new()};
+    return db == NULL ? 0
+                      : profiledb_each(db, PROFILEDB_META, prefix,
+                                       strlen(prefix), on_row, rows);
+}
+
+void rules_rows_close(struct rules_rows *rows)
+{
+    map_free(rows->values, free);
+    free(rows->prefix);
+}
+
+bool rules_rows_set(const struct rules_rows *rows, const char *key,
+                    const char *value)
+{
+    const char *old = map_get_text(rows->values, key);
+
+    if (rows->db == NULL || old == value || text_equal(old, value)) {
+        return false;
+    }
+    metarow_set(rows->db, mem_printf("%s%s", rows->prefix, key), value);
+    return true;
+}
+
+const char *rules_rows_next(const struct map *values, size_t *cursor,
+                            char **key)
+{
+    const void *bytes;
+    size_t size;
+    const char *value = map_next(values, cursor, &bytes, &size);
+
+    free(*key);
+    *key = value != NULL ? mem_strndup(bytes, size) : NULL;
+    return value;
+}

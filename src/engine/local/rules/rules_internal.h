@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: MIT */
+/* rules_internal: the state of a folder's rules, shared by the files of this
+ * directory. */
+#ifndef P2P_ENGINE_RULES_INTERNAL_H
+#define P2P_ENGINE_RULES_INTERNAL_H
+
+#include <stdint.h>
+
+#include "engine/local/index/kept.h"
+#include "engine/local/rules/downloads.h"
+#include "engine/local/rules/rules.h"
+#include "util/err.h"
+
+enum { IGNORE_FILES_TOTAL_MAX = 1024 * 1024 /* bytes of all nested files */ };
+
+/* What makes an entry private. An entry inherits this from its directory. */
+struct rules_match {
+    enum rules_privacy ignored;
+    /* For advice: the directory whose .p2pignore matched, and the length of the
+     * path that it matched. */
+    const struct rules_directory *by;
+    size_t length;
+    /* Not inherited: a '!' line matches; and only one with a wildcard does. */
+    bool is_included, is_traversed;
+};
+
+struct rules_directory {
+    struct rules_directory *parent; /* NULL for the top */
+    char *path;
+    size_t prefix; /* length of `path` with a slash; 0 for the top */
+    bool has_match;
+    struct rules_match match; /* of the directory itself */
+
+    /* Its .p2pignore, set by patterns_load(). */
+    bool is_loaded;
+    char *text; /* or NULL */
+    struct ignore *patterns;
+    bool is_remembered; /* the file is missing or unusable */
+    char *problem;      /* why the file is unusable; or NULL */
+
+    /* Set by oldlines.c. */
+    char *old_lines;
+    struct ignore *new_patterns;
+    bool may_spare; /* a published entry below it was spared */
+};
+
+/* Rows of the table meta that share a prefix. */
+struct rules_rows {
+    struct profiledb *db; /* NULL: nothing is stored */
+    char *prefix;
+    struct map *values; /* the rest of the key -> its value */
+};
+
+enum finding_kind {
+    FINDING_FROZEN,
+    FINDING_STILL_PUBLISHED,
+    FINDING_LOST_PATTERNS,
+    FINDING_NOT_SEEDED,
+    FINDING_KINDS
+};
+
+struct rules {
+    struct rules_setup setup;
+    char *top;
+    int fd; /* of the top; or -1 */
+    bool obeys_nested;
+    enum lastignore_state state;
+    struct map *directories; /* path -> struct rules_directory */
+    struct rules_directory *root, *last_used;
+    size_t nested_bytes;
+    struct rules_rows nested; /* lastnested.c */
+    struct map *nested_paths; /* directory -> a value of `nested` */
+    struct rules_rows old;    /* oldlines.c */
+    struct map *findings;     /* "WORD PATH" -> message */
+    unsigned finding_counts[FINDING_KINDS];
+    struct map *doubts; /* set of the paths left out by a provisional walk */
+    bool has_gaps;      /* the walk could not look at everything */
+    struct downloads downloads;
+    struct kept_scan kept;
+    struct err err;
+};
+
+/* ---- rows.c ---- */
+
+/* Load the rows; takes `prefix`. Returns 0 or P2P_EIO. */
+int rules_rows_load(struct rules_rows *rows, struct profiledb *db,
+                    char *prefix);
+void rules_rows_close(struct rules_rows *rows);
+/* Store a row, or delete it if `value` is NULL. Returns false, and writes
+ * nothing, if it was loaded with that value. `values` stays as it was loaded.
+ */
+bool rules_rows_set(const struct rules_rows *rows, const char *key,
+                    const char *value);
+/* As map_next(), but `*key` is a string; it is freed by the next call. Start
+ * with NULL in it. */
+const char *rules_rows_next(const struct map *values, size_t *cursor,
+                            char **key);
+
+/* ---- patterns.c: the .p2pignore files ---- */
+
+void patterns_open(struct rules *r);
+void patterns_close(struct rules *r);
+
+/* The directory whose path is the first `length` bytes of `path`. */
+struct rules_directory *patterns_directory(struct rules *r, const char *path,
+                                           size_t length);
+/* The directory that holds `path`. */
+struct rules_directory *patterns_parent(struct rules *r, const char *path);
+/* Read the .p2pignore of `d`, unless that is done. Returns `d`. */
+struct rules_directory *patterns_load(struct rules *r,
+                                      struct rules_directory *d);
+
+/* What the lines in the directories above `path` say about that very entry. */
+struct rules_match patterns_match(struct rules *r, const char *path,
+                                  bool is_directory);
+
+/* Whether `d` or a directory above it has an unusable nested .p2pignore. */
+bool patterns_are_frozen(struct rules *r, struct rules_directory *d);
+
+/* Set r->err if `path` is a nested .p2pignore that ransomware has encrypted and
+ * renamed. */
+void patterns_check_renamed(struct rules *r, const char *path);
+
+/* ---- lastnested.c: the last text of nested files ---- */
+
+/* Load what is remembered about the folder, or about the one of which it is a
+ * copy. Returns 0 or P2P_EIO. */
+int lastnested_open(struct rules *r);
+/* The text for a directory that has no usable file, or NULL. */
+const char *lastnested_recall(const struct rules *r,
+                              const struct rules_directory *d);
+
+/* ---- oldlines.c: the lines that withdraw nothing ---- */
+
+int oldlines_open(struct rules *r);
+/* The patterns of `d` that are new since the previous version. */
+const struct ignore *oldlines_new_patterns(struct rules *r,
+                                           struct rules_directory *d);
+void oldlines_store(struct rules *r, bool is_whole);
+
+/* ---- findings.c ---- */
+
+/* Note what the user should know about a verdict. */
+void findings_add(struct rules *r, const char *path, enum leftout_cause cause,
+                  const struct rules_match *m);
+
+/* ---- ask.c ---- */
+
+bool ask_is_published(const struct rules *r, const char *path);
+
+#endif /* P2P_ENGINE_RULES_INTERNAL_H */
