@@ -20,6 +20,9 @@ struct ignore_parts {
 struct ignore_pattern {
     char *text; /* holds the parts */
     struct ignore_parts parts;
+    char *line;   /* as it was written */
+    char *folded; /* `text` in lower case */
+    bool has_upper_case, has_wildcard_name;
     bool is_negated, is_for_directories, has_wildcard;
     bool is_anchored; /* else it is one part, for a name at any depth */
 };
@@ -37,6 +40,30 @@ static bool is_ascii(const char *text)
         text++;
     }
     return *text == '\0';
+}
+
+/* Returns a copy of `size` bytes in lower case, whatever the locale; free(). */
+static char *fold(const char *text, size_t size)
+{
+    char *folded = mem_dup(text, size);
+
+    for (char *c = folded; c < folded + size; c++) {
+        *c = *c >= 'A' && *c <= 'Z' ? (char)(*c - 'A' + 'a') : *c;
+    }
+    return folded;
+}
+
+static bool has_wildcard_name(const char *pattern)
+{
+    const char *slash = strrchr(pattern, '/');
+
+    for (const char *c = slash != NULL ? slash + 1 : pattern; *c != '\0'; c++) {
+        if (strchr("*?[", *c) != NULL) {
+            return true;
+        }
+        c += c[0] == '\\' && c[1] != '\0';
+    }
+    return false;
 }
 
 static struct ignore_parts split(char *text)
@@ -87,6 +114,7 @@ static bool parse_line(char *line, struct ignore_pattern *p)
     p->is_negated = *line == '!';
     line += p->is_negated;
     p->has_wildcard = strpbrk(line, "*?[") != NULL;
+    p->has_wildcard_name = has_wildcard_name(line);
     p->is_anchored = strchr(line, '/') != NULL;
     p->parts = split(line + (*line == '/'));
     return true;
@@ -97,6 +125,11 @@ static void add_pattern(struct ignore *g, const char *line)
     struct ignore_pattern p = {.text = mem_strdup(line)};
 
     if (parse_line(p.text, &p)) {
+        const size_t size = (size_t)(p.parts.end - p.text);
+
+        p.line = mem_strdup(line);
+        p.folded = fold(p.text, size);
+        p.has_upper_case = memcmp(p.folded, p.text, size) != 0;
         g->patterns[g->count++] = p;
     } else {
         free(p.text);
@@ -197,6 +230,8 @@ void ignore_free(struct ignore *g)
         ignore_free(g->normalized);
         for (size_t i = 0; i < g->count; i++) {
             free(g->patterns[i].text);
+            free(g->patterns[i].line);
+            free(g->patterns[i].folded);
         }
         free(g->patterns);
         free(g);
@@ -259,52 +294,94 @@ static bool path_matches(struct ignore_parts pattern, struct ignore_parts path)
     return part == pattern.end;
 }
 
-static enum ignore_verdict match_bytes(const struct ignore *g, const char *path,
-                                       bool is_directory)
+/* A path, split for matching. */
+struct ignore_path {
+    char *text;
+    struct ignore_parts names;
+    const char *last;
+};
+
+static struct ignore_path split_path(char *text)
 {
-    enum ignore_verdict verdict = IGNORE_NO_MATCH;
-    const char *slash = strrchr(path, '/');
-    char *copy = mem_strdup(path);
-    const struct ignore_parts names = split(copy);
-    bool is_reached = false; /* by a '!' pattern with a wildcard */
+    const char *slash = strrchr(text, '/');
+    const char *last = slash != NULL ? slash + 1 : text;
 
-    for (size_t i = g->count; i > 0 && verdict == IGNORE_NO_MATCH; i--) {
-        const struct ignore_pattern *p = &g->patterns[i - 1];
-
-        if ((is_directory || !p->is_for_directories) &&
-            (p->is_anchored ? path_matches(p->parts, names)
-                            : name_matches(p->parts.first,
-                                           slash != NULL ? slash + 1 : path))) {
-            if (is_directory && p->is_negated && p->has_wildcard) {
-                is_reached = true;
-                continue;
-            }
-            verdict = p->is_negated ? IGNORE_INCLUDED : IGNORE_EXCLUDED;
-        }
-    }
-    free(copy);
-    return !is_reached                  ? verdict
-           : verdict == IGNORE_EXCLUDED ? IGNORE_TRAVERSED
-                                        : IGNORE_INCLUDED;
+    return (struct ignore_path){text, split(text), last};
 }
 
-static bool excludes_composed(const struct ignore *g, const char *path,
-                              bool is_directory)
+/* `text` is p->text or p->folded. */
+static bool pattern_matches(const struct ignore_pattern *p, const char *text,
+                            const struct ignore_path *path)
+{
+    const struct ignore_parts parts = {text + (p->parts.first - p->text),
+                                       text + (p->parts.end - p->text)};
+
+    return p->is_anchored ? path_matches(parts, path->names)
+                          : name_matches(parts.first, path->last);
+}
+
+/* What is asked about each spelling of a path. */
+struct ignore_query {
+    bool is_directory, folds_case;
+};
+
+static struct ignore_hit match_bytes(const struct ignore *g, const char *path,
+                                     struct ignore_query q)
+{
+    char *lower = fold(path, strlen(path) + 1);
+    const bool has_upper_case = strcmp(lower, path) != 0;
+    const struct ignore_path exact = split_path(mem_strdup(path));
+    const struct ignore_path folded = split_path(lower);
+    struct ignore_hit hit = {0};
+    bool is_reached = false; /* by a '!' pattern with a wildcard */
+
+    for (size_t i = g->count; i > 0 && hit.verdict == IGNORE_NO_MATCH; i--) {
+        const struct ignore_pattern *p = &g->patterns[i - 1];
+        const bool folds = q.folds_case && !p->is_negated &&
+                           (has_upper_case || p->has_upper_case);
+
+        if (p->is_for_directories && !q.is_directory) {
+            continue;
+        }
+        if (!pattern_matches(p, p->text, &exact) &&
+            !(folds && pattern_matches(p, p->folded, &folded))) {
+            continue;
+        }
+        if (q.is_directory && p->is_negated && p->has_wildcard) {
+            is_reached = true;
+            continue;
+        }
+        hit = (struct ignore_hit){
+            p->is_negated ? IGNORE_INCLUDED : IGNORE_EXCLUDED, p->line,
+            p->is_anchored, p->has_wildcard_name};
+    }
+    free(exact.text);
+    free(folded.text);
+    if (is_reached) {
+        hit.verdict =
+            hit.verdict == IGNORE_EXCLUDED ? IGNORE_TRAVERSED : IGNORE_INCLUDED;
+    }
+    return hit;
+}
+
+static struct ignore_hit match_composed(const struct ignore *g,
+                                        const char *path, struct ignore_query q)
 {
     char *composed =
         is_ascii(path) ? mem_strdup(path) : spelling_composed(path);
-    const enum ignore_verdict verdict = match_bytes(
-        g->normalized != NULL ? g->normalized : g, composed, is_directory);
+    const struct ignore_hit hit =
+        match_bytes(g->normalized != NULL ? g->normalized : g, composed, q);
 
     free(composed);
-    return verdict == IGNORE_EXCLUDED;
+    return hit;
 }
 
 /* Patterns are UTF-8, but a file name may be in an older encoding, which
  * nothing records. Such a file is excluded if it is under any of these, so that
  * converting a .p2pignore to UTF-8 exposes nothing. */
-static bool excludes_legacy_name(const struct ignore *g, const char *path,
-                                 bool is_directory)
+static struct ignore_hit match_legacy_name(const struct ignore *g,
+                                           const char *path,
+                                           struct ignore_query q)
 {
     static const char *const encodings[] = {
         "CP1250",     "CP1251",     "CP1253",    "CP1254",     "CP1255",
@@ -313,39 +390,53 @@ static bool excludes_legacy_name(const struct ignore *g, const char *path,
         "BIG5",       "CP949",      "MACINTOSH", "ISO-8859-2", "ISO-8859-5",
         "ISO-8859-7", "ISO-8859-15"};
     const size_t count = sizeof encodings / sizeof *encodings;
-    bool excludes = false;
+    struct ignore_hit hit = {0};
 
     if (g->is_ascii || text_is_utf8(path, strlen(path))) {
-        return false;
+        return hit;
     }
-    for (size_t i = 0; !excludes && i < count; i++) {
+    for (size_t i = 0; hit.verdict != IGNORE_EXCLUDED && i < count; i++) {
         char *name = text_convert(path, strlen(path), encodings[i]);
 
-        excludes = name != NULL && excludes_composed(g, name, is_directory);
+        if (name != NULL) {
+            hit = match_composed(g, name, q);
+        }
         free(name);
     }
-    return excludes;
+    return hit;
 }
 
 /* Other spellings only add exclusions, so that they never expose a file. */
+static struct ignore_hit match(const struct ignore *g, const char *path,
+                               struct ignore_query q)
+{
+    struct ignore_hit hit, other;
+
+    if (g == NULL) {
+        return (struct ignore_hit){0};
+    }
+    hit = match_bytes(g, path, q);
+    if (hit.verdict == IGNORE_EXCLUDED ||
+        (is_ascii(path) && g->normalized == NULL)) {
+        return hit;
+    }
+    other = match_composed(g, path, q);
+    if (other.verdict != IGNORE_EXCLUDED) {
+        other = match_legacy_name(g, path, q);
+    }
+    return other.verdict == IGNORE_EXCLUDED ? other : hit;
+}
+
 enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
                                  bool is_directory)
 {
-    enum ignore_verdict verdict;
+    return match(g, path, (struct ignore_query){is_directory, false}).verdict;
+}
 
-    if (g == NULL) {
-        return IGNORE_NO_MATCH;
-    }
-    verdict = match_bytes(g, path, is_directory);
-    if (verdict == IGNORE_EXCLUDED ||
-        (is_ascii(path) && g->normalized == NULL)) {
-        return verdict;
-    }
-    if (excludes_composed(g, path, is_directory) ||
-        excludes_legacy_name(g, path, is_directory)) {
-        return IGNORE_EXCLUDED;
-    }
-    return verdict;
+struct ignore_hit ignore_find(const struct ignore *g, const char *path,
+                              bool is_directory)
+{
+    return match(g, path, (struct ignore_query){is_directory, true});
 }
 
 char *ignore_line_for(const char *path)

@@ -37,6 +37,20 @@ bool ignore_is_text(const char *text);
 enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
                                  bool is_directory);
 
+/* The result of ignore_find(). The fields after the verdict describe the
+ * pattern that excludes the path, if one does. */
+struct ignore_hit {
+    enum ignore_verdict verdict;
+    const char *line;       /* borrowed from the struct ignore */
+    bool is_anchored;       /* it has a slash before its end */
+    bool has_wildcard_name; /* in its last component */
+};
+
+/* Like ignore_match(), but patterns that exclude also match in another ASCII
+ * case. Those with '!' stay exact. */
+struct ignore_hit ignore_find(const struct ignore *g, const char *path,
+                              bool is_directory);
+
 /* Returns a printable pattern that matches the relative `path`; free(). */
 char *ignore_line_for(const char *path);
 

@@ -343,8 +343,8 @@ static enum rules_privacy weigh(struct rules *r, struct rules_directory *d,
         ignore_match(d->patterns, inside, is_directory) == IGNORE_EXCLUDED) {
         return PRIVACY_FIRM;
     }
-    return ignore_match(oldlines_new_patterns(r, d), inside, is_directory) ==
-                   IGNORE_EXCLUDED
+    return ignore_find(oldlines_new_patterns(r, d), inside, is_directory)
+                       .verdict == IGNORE_EXCLUDED
                ? PRIVACY_FIRM
                : PRIVACY_SPARING;
 }
@@ -358,11 +358,11 @@ struct rules_match patterns_match(struct rules *r, const char *path,
     for (struct rules_directory *d = patterns_parent(r, path); d != NULL;
          d = d->parent) {
         const char *inside = path + d->prefix;
-        const enum ignore_verdict verdict =
-            ignore_match(patterns_load(r, d)->patterns, inside, is_directory);
+        const struct ignore_hit hit =
+            ignore_find(patterns_load(r, d)->patterns, inside, is_directory);
         const enum rules_privacy privacy =
-            verdict == IGNORE_EXCLUDED ? weigh(r, d, inside, is_directory)
-                                       : PRIVACY_NONE;
+            hit.verdict == IGNORE_EXCLUDED ? weigh(r, d, inside, is_directory)
+                                           : PRIVACY_NONE;
 
         if (privacy > m.ignored) {
             m.ignored = privacy;
@@ -370,8 +370,8 @@ struct rules_match patterns_match(struct rules *r, const char *path,
             m.length = strlen(path);
         }
         m.is_included |=
-            verdict == IGNORE_INCLUDED || verdict == IGNORE_TRAVERSED;
-        m.is_traversed |= verdict == IGNORE_TRAVERSED;
+            hit.verdict == IGNORE_INCLUDED || hit.verdict == IGNORE_TRAVERSED;
+        m.is_traversed |= hit.verdict == IGNORE_TRAVERSED;
     }
     return m;
 }
