@@ -772,13 +772,6 @@ static int run(struct options *o, struct subcommand *s)
     return status;
 }
 
-static bool is_interactive(const struct options *o)
-{
-    return o->mode == OPTIONS_SCREEN ||
-           (o->mode != OPTIONS_HEADLESS && o->command_count == 0 && !o->json &&
-            !o->quiet && isatty(0) && isatty(1));
-}
-
 static int run_front_end(struct options *o, struct subcommand *s)
 {
     struct err e = {0};
@@ -788,9 +781,6 @@ static int run_front_end(struct options *o, struct subcommand *s)
 
         portprofile_choose(o, running);
         free(running);
-    }
-    if (is_first_run(o) && is_interactive(o)) {
-        o->settings.new_profile = o->state_dir;
     }
     hold_signals();
     e.code = reaper_enter();

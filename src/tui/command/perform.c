@@ -331,7 +331,7 @@ static bool is_asked_when_typed(const struct ui *ui, const struct lineparse *p)
         return is_asked(ui, a);
     }
     return a->asks != 0 && is_asked(ui, a) &&
-           settings_origin(ui->setup->settings, a->asks) > ORIGIN_PROFILE;
+           settings_origin(ui->setup->settings, a->asks) > ORIGIN_BUILT_IN;
 }
 
 /* The grid and the peers are those of the file under the cursor. "ITEM/FILE"

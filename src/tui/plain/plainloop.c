@@ -23,7 +23,6 @@
 #include "tui/plain/subcommand_retry.h"
 #include "tui/setting/launch.h"
 #include "tui/setting/options.h"
-#include "tui/setting/profile_defaults.h"
 #include "tui/terminal/stopsignal.h"
 #include "tui/ui/opener.h"
 #include "util/buf.h"
@@ -632,16 +631,6 @@ static void on_notice(struct plain *p, const struct event *e)
 
 static void on_session(struct plain *p, const struct event_session *s)
 {
-    struct options *o = p->setup->options;
-
-    if (s->logged_in && o != NULL && profile_defaults_adopt(&o->settings)) {
-        struct command *c = launch_change(&o->settings, SETTING_NESTED_IGNORE);
-
-        c->request = link_next_request(p->link);
-        if (!link_send(p->link, c)) {
-            command_free(c);
-        }
-    }
     if (p->is_calling && s->connected) {
         plainwrite_clear(&p->out);
     }

@@ -140,7 +140,7 @@ char *launch_settings(const struct options *o, bool only_wishes)
     char *lines = mem_strdup("");
 
     for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
-        bool is_wish = settings_origin(&o->settings, id) > ORIGIN_PROFILE;
+        bool is_wish = settings_origin(&o->settings, id) > ORIGIN_BUILT_IN;
 
         if (is_compared(id) && (is_wish || !only_wishes)) {
             add_line(&lines, mem_printf("%s=%s", setting_at(id)->key,

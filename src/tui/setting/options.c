@@ -12,7 +12,6 @@
 #include <unistd.h>
 
 #include "tui/setting/pathname.h"
-#include "tui/setting/profile_defaults.h"
 #include "tui/setting/secret.h"
 #include "tui/setting/userdirs.h"
 #include "util/buf.h"
@@ -831,7 +830,6 @@ static void settle(struct reading *r)
     struct options *o = r->o;
 
     replace(&o->state_dir, state_directory(o));
-    profile_defaults_load(&o->settings, o->state_dir);
     contact_parse_listen(settings_value(&o->settings, SETTING_LISTEN),
                          &o->listen, NULL);
     if (o->mode == OPTIONS_HELP || o->mode == OPTIONS_VERSION ||

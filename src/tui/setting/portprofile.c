@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #include "tui/setting/options.h"
-#include "tui/setting/profile_defaults.h"
 #include "tui/setting/yesno.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -78,7 +77,6 @@ void portprofile_choose(struct options *o, const char *running)
         (access(dir, F_OK) == 0 || (running != NULL && ask(dir + parent)))) {
         mem_set_string(&o->profile, dir + parent);
         mem_set_string(&o->state_dir, dir);
-        profile_defaults_load(&o->settings, dir);
     }
     free(dir);
 }

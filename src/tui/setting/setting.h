@@ -123,9 +123,8 @@ enum setting_type {
 
 enum setting_origin {
     ORIGIN_BUILT_IN,
-    ORIGIN_PROFILE, /* profile_defaults.h */
-    ORIGIN_SYSTEM,  /* the file of this computer */
-    ORIGIN_FILE,    /* the user's */
+    ORIGIN_SYSTEM, /* the file of this computer */
+    ORIGIN_FILE,   /* the user's */
     ORIGIN_ENVIRONMENT,
     ORIGIN_LINE,    /* the command line */
     ORIGIN_SESSION, /* changed while it runs, and not (or not only) kept in
@@ -158,7 +157,6 @@ struct settings {
     bool changed[SETTING_COUNT];               /* since start, by the user */
     unsigned revision; /* counts changes: compare, and take the new values */
     char *path;        /* owned: the user's file; NULL: nothing is kept */
-    const char *new_profile; /* its directory, if a person sets it up now */
 };
 
 /* ---- The table ---- */

@@ -285,7 +285,7 @@ static const struct setting table[SETTING_COUNT] = {
         N_("Asks before a file is taken off the group's list."),
         NULL, SECTION_SHARING, SETTING_BOOL, 0, 0, true},
     [SETTING_NESTED_IGNORE] = {
-        "share.nested-ignore", NULL, "off", N_("Nested .p2pignore"), "",
+        "share.nested-ignore", NULL, "on", N_("Nested .p2pignore"), "",
         N_("A .p2pignore in a subfolder keeps files below it private. If this is off, only the one at the top counts."),
         NULL, SECTION_SHARING, SETTING_BOOL, 0, 0, true},
 
@@ -396,7 +396,6 @@ const char *setting_origin_name(enum setting_origin origin)
 {
     static const char *const names[ORIGIN_COUNT] = {
         [ORIGIN_BUILT_IN] = N_("built in"),
-        [ORIGIN_PROFILE] = N_("this profile"),
         [ORIGIN_SYSTEM] = N_("system file"),
         [ORIGIN_FILE] = N_("your file"),
         [ORIGIN_ENVIRONMENT] = N_("environment"),

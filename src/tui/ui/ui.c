@@ -10,7 +10,6 @@
 
 #include "msgq/link.h"
 #include "tui/setting/launch.h"
-#include "tui/setting/profile_defaults.h"
 #include "tui/widget/dialog.h"
 #include "tui/ui/advice.h"
 #include "tui/ui/recorder.h"
@@ -503,12 +502,7 @@ static void send_watch(struct ui *ui, int64_t flags)
 static void take_session(struct ui *ui, struct event *e)
 {
     bool had_user = model_user(&ui->model) != NULL;
-    struct settings *s = ui->setup->settings;
 
-    if (e->session.logged_in && !ui->setup->is_demo &&
-        profile_defaults_adopt(s)) {
-        ui_send(ui, launch_change(s, SETTING_NESTED_IGNORE), ui_ignore_reply);
-    }
     model_apply(&ui->model, e);
     if (had_user && ui->model.tables[ROWS_TRANSFERS] == NULL && ui->has_parts) {
         ui->has_parts = false;

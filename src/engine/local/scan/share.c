@@ -236,7 +236,7 @@ static enum leftout_cause filter(void *arg, struct rules *rules,
                                  const char *path,
                                  const struct storage_stamp *stamp)
 {
-    const struct share *s = arg;
+    struct share *s = arg;
 
     return watch_filter_judge(&s->watch, s->known, rules, s->path, path, stamp);
 }
@@ -1054,7 +1054,8 @@ struct share *share_start(const struct share_setup *setup)
     s->computer = mem_strdup(setup->computer);
     s->continues = mem_strdup(setup->continues);
     if (setup->recent != NULL) {
-        watch_filter_open(&s->watch, setup->recent, setup->urgent);
+        watch_filter_open(&s->watch, setup->recent, setup->urgent,
+                          setup->renamed);
         s->watch.quiet_ms = SHARE_QUIET_MS;
         find_base(s, s->path);
     }

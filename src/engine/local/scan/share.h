@@ -106,6 +106,8 @@ struct share_setup {
     /* A set of printable paths, also copied: new directories that need not be
      * quiet; "" stands for all. Or NULL. */
     const struct map *urgent;
+    /* A set, also copied: directories that arrived by a rename. Or NULL. */
+    const struct map *renamed;
     bool is_watch;
     struct rescan *rescan; /* taken; NULL: every directory is read */
     const struct share_ops *ops;

@@ -15,12 +15,13 @@
 #include "util/name_escape.h"
 
 /* What find() looks for, in order: a file that no rule excludes; a recent
- * change to such a file; a recent change to any file or directory. */
+ * change to such a file; that, or a recent change to any
+ * directory, as when an ignored file is created in it. */
 enum search_goal { FIND_FILE, FIND_CHANGE, FIND_ANY_CHANGE };
 
 /* A search in the new directory `path` below `top`. */
 struct entry_search {
-    const struct watch_filter *filter;
+    struct watch_filter *filter;
     const struct hash_reuse *base;
     struct rules *rules;
     const char *top, *path;
@@ -28,36 +29,31 @@ struct entry_search {
     struct treewalk walk;
 };
 
-static struct map *copy_set(const struct map *set, struct map *directories)
+static struct map *copy_set(const struct map *set)
 {
     struct map *copy = map_new();
     size_t size, cursor = 0;
     const void *key;
 
     while (set != NULL && map_next(set, &cursor, &key, &size) != NULL) {
-        char *path = mem_strndup(key, size);
-
-        (void)map_put_text(copy, path, copy);
-        if (directories != NULL && size > 0) {
-            tree_collect_directories(directories, path);
-        }
-        free(path);
+        (void)map_put(copy, key, size, copy);
     }
     return copy;
 }
 
 void watch_filter_open(struct watch_filter *f, const struct map *recent,
-                       const struct map *urgent)
+                       const struct map *urgent, const struct map *renamed)
 {
-    f->restless = map_new();
-    f->recent = copy_set(recent, f->restless);
-    f->urgent = copy_set(urgent, NULL);
+    f->recent = copy_set(recent);
+    f->urgent = copy_set(urgent);
+    f->renamed = copy_set(renamed);
 }
 
 void watch_filter_close(struct watch_filter *f)
 {
     map_free(f->recent, NULL);
     map_free(f->urgent, NULL);
+    map_free(f->renamed, NULL);
     map_free(f->restless, NULL);
 }
 
@@ -79,13 +75,14 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
     if (x->parent->depth > MANIFEST_DEPTH_MAX) {
         return LEFTOUT_TOO_DEEP;
     }
-    if (s->goal == FIND_ANY_CHANGE) {
+    if (s->goal == FIND_ANY_CHANGE && S_ISDIR(x->status.st_mode)) {
         return LEFTOUT_NONE;
     }
     in_top.path = path = mem_join(s->path, x->path);
     cause = rules_ask(s->rules, &in_top);
     free(path);
-    return cause != LEFTOUT_TEMPORARY ? cause : LEFTOUT_NONE;
+    return cause == LEFTOUT_TEMPORARY || cause == LEFTOUT_FROZEN ? LEFTOUT_NONE
+                                                                 : cause;
 }
 
 static int on_file(void *arg, const struct treewalk_entry *x)
@@ -125,29 +122,59 @@ static bool find(struct entry_search *s, enum search_goal goal)
     return fd >= 0 ? treewalk_run(&s->walk, fd) != 0 : goal == FIND_FILE;
 }
 
+/* Whether an event has named something below s->path that is not private. */
+static bool is_restless(const struct entry_search *s)
+{
+    struct watch_filter *f = s->filter;
+    size_t cursor = 0, size;
+    const void *key;
+
+    if (f->restless != NULL) {
+        return map_get_text(f->restless, s->path) != NULL;
+    }
+    f->restless = map_new();
+    while (map_next(f->recent, &cursor, &key, &size) != NULL) {
+        char *path = mem_strndup(key, size);
+
+        if (size > 0 && *path != '/' &&
+            !rules_is_private(
+                rules_ask_private(s->rules, path, false, false))) {
+            tree_collect_directories(f->restless, path);
+        }
+        free(path);
+    }
+    return is_restless(s);
+}
+
+/* Changes from before the directory was watched caused no event, so the disk is
+ * searched. A new ignored file counts too, since a nested .p2pignore may be
+ * copied after it; but a directory that was renamed has arrived whole. */
+static bool is_being_filled(struct entry_search *s)
+{
+    if (!rules_is_nested_on() ||
+        map_get_text(s->filter->renamed, s->path) != NULL) {
+        return find(s, FIND_CHANGE);
+    }
+    return is_restless(s) || find(s, FIND_ANY_CHANGE);
+}
+
 /* Whether s->path is a new directory that is still being filled. Only the
- * outermost new directory is tested, and decides for everything in it. Changes
- * from before it was watched caused no event, so the disk is searched. Ignored
- * files count only if nested .p2pignore files are enabled, since one may arrive
- * after them. */
+ * outermost new directory is tested, and decides for everything in it. */
 static bool is_arriving(struct entry_search *s)
 {
     const struct watch_filter *f = s->filter;
     const char *path = s->path, *slash = strrchr(path, '/');
     char *parent = mem_strndup(path, slash ? (size_t)(slash - path) : 0);
     char *shown = name_escape_printable(path, strlen(path));
-    const bool is =
+    const bool is_outermost =
         !hash_reuse_has(s->base, path) &&
-        (slash == NULL || hash_reuse_has(s->base, parent)) &&
-        map_get_text(f->urgent, "") == NULL &&
-        map_get_text(f->urgent, shown) == NULL &&
-        (rules_is_nested_on() ? map_get_text(f->restless, path) != NULL ||
-                                    find(s, FIND_ANY_CHANGE)
-                              : find(s, FIND_CHANGE));
+        (slash == NULL || hash_reuse_has(s->base, parent));
+    const bool is_urgent = map_get_text(f->urgent, "") != NULL ||
+                           map_get_text(f->urgent, shown) != NULL;
 
     free(shown);
     free(parent);
-    return is;
+    return is_outermost && !is_urgent && is_being_filled(s);
 }
 
 enum leftout_cause watch_filter_explain(struct rules *rules, const char *top,
@@ -160,7 +187,7 @@ enum leftout_cause watch_filter_explain(struct rules *rules, const char *top,
     return if_empty != LEFTOUT_NONE && !find(&s, FIND_FILE) ? if_empty : cause;
 }
 
-enum leftout_cause watch_filter_judge(const struct watch_filter *f,
+enum leftout_cause watch_filter_judge(struct watch_filter *f,
                                       const struct hash_reuse *base,
                                       struct rules *rules, const char *top,
                                       const char *path,

@@ -14,23 +14,25 @@ struct map;
 struct rules;
 struct storage_stamp;
 
-/* `recent` and `urgent` are as in struct share_setup. A file
+/* `recent`, `urgent` and `renamed` are as in struct share_setup. A file
  * counts as recently changed for `quiet_ms`. */
 struct watch_filter {
-    struct map *recent, *urgent;
-    struct map *restless; /* set of the directories above `recent` */
+    struct map *recent, *urgent, *renamed;
+    /* Set of the directories above the paths in `recent` that are not left
+     * out; filled on first use. */
+    struct map *restless;
     int quiet_ms;
 };
 
-/* Copy the two sets into `f`. The caller then sets `quiet_ms`. */
+/* Copy the three sets into `f`. The caller then sets `quiet_ms`. */
 void watch_filter_open(struct watch_filter *f, const struct map *recent,
-                       const struct map *urgent);
+                       const struct map *urgent, const struct map *renamed);
 void watch_filter_close(struct watch_filter *f);
 
 /* Returns why the entry at `path` below `top` is held back, or LEFTOUT_NONE.
  * `base` is the previous version, and `stamp` is NULL unless the entry is a
  * file, as for `filter` in struct tree_setup. Blocks. */
-enum leftout_cause watch_filter_judge(const struct watch_filter *f,
+enum leftout_cause watch_filter_judge(struct watch_filter *f,
                                       const struct hash_reuse *base,
                                       struct rules *rules, const char *top,
                                       const char *path,

@@ -263,6 +263,10 @@ static void note_fresh_sidecars(struct treewatch *w, const struct dirscan *d)
 static void on_entry_event(struct treewatch *w, const char *path,
                            const struct dirwatch_event *e)
 {
+    if (w->setup.on_directory != NULL && e->is_directory &&
+        (e->change == DIRWATCH_CREATED || e->change == DIRWATCH_CLOSED)) {
+        w->setup.on_directory(w->setup.arg, path, e->change == DIRWATCH_CLOSED);
+    }
     if (w->setup.on_change != NULL) {
         w->setup.on_change(w->setup.arg, path);
         if (!e->is_directory || w->setup.is_flat) {

@@ -55,6 +55,9 @@ struct treewatch_setup {
      * .p2pignore causes a full scan instead. If it is set, scans find only
      * directories, or with `is_flat` only the top. */
     void (*on_change)(void *arg, const char *path);
+    /* Called before on_change when a directory appears, by a rename or newly
+     * made. May be NULL. */
+    void (*on_directory)(void *arg, const char *path, bool is_renamed);
     bool is_flat;
     /* Returns a new set for `published` in struct dirscan_request, which the
      * scan frees. If `files` is not NULL, the scan is only of that set of

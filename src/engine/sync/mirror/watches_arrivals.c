@@ -21,12 +21,26 @@ void watches_arrivals_open(struct item_watch *w)
 {
     w->arrivals = map_new();
     w->urgent = map_new();
+    w->renamed = map_new();
 }
 
 void watches_arrivals_close(struct item_watch *w)
 {
     map_free(w->arrivals, free);
     map_free(w->urgent, NULL);
+    map_free(w->renamed, NULL);
+}
+
+void watches_arrivals_note_directory(void *watch, const char *path,
+                                     bool is_renamed)
+{
+    struct item_watch *w = watch;
+
+    if (is_renamed) {
+        (void)map_put_text(w->renamed, path, w);
+    } else {
+        (void)map_remove_text(w->renamed, path);
+    }
 }
 
 void watches_arrivals_note(struct item_watch *w, const struct leftout *l)
@@ -56,6 +70,12 @@ void watches_arrivals_note(struct item_watch *w, const struct leftout *l)
     }
     map_free(w->arrivals, free);
     w->arrivals = arrivals;
+    for (cursor = 0; map_count(arrivals) == 0 &&
+                     map_next(w->renamed, &cursor, &key, &size) != NULL;) {
+        if (map_get(w->recent, key, size) == NULL) {
+            (void)map_remove(w->renamed, key, size);
+        }
+    }
 }
 
 const struct map *watches_arrivals_get_urgent(struct item_watch *w)

@@ -7,6 +7,8 @@
 #ifndef P2P_ENGINE_WATCHES_ARRIVALS_H
 #define P2P_ENGINE_WATCHES_ARRIVALS_H
 
+#include <stdbool.h>
+
 struct core;
 struct item_watch;
 struct leftout;
@@ -31,5 +33,10 @@ const struct map *watches_arrivals_get_urgent(struct item_watch *w);
 void watches_arrivals_add_upload(struct core *c, const char *group,
                                  const char *name, const char *inside,
                                  const char *path);
+
+/* The on_directory callback of the treewatch; `watch` is a struct item_watch.
+ */
+void watches_arrivals_note_directory(void *watch, const char *path,
+                                     bool is_renamed);
 
 #endif /* P2P_ENGINE_WATCHES_ARRIVALS_H */

@@ -46,8 +46,8 @@ struct item_watch {
     struct map *recent;      /* path not yet quiet -> struct burst */
     struct map *told;        /* a set: left-out paths that were reported */
     struct map *arrivals;    /* new directory -> start of its wait, in ms */
-    struct map *urgent;      /* as in struct share_setup */
-    int64_t flush_ms;        /* last watches_flush(); 0: no `wait` runs */
+    struct map *urgent, *renamed; /* as in struct share_setup */
+    int64_t flush_ms;             /* last watches_flush(); 0: no `wait` runs */
     struct timer *timer;
     struct timer *whole_scan;
     struct rescan *rescan; /* the changes since the last order */

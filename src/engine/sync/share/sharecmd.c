@@ -427,6 +427,7 @@ static void hash_files(struct sharecmd *s, const char *root_pem)
         .continues = sharing_find_continued(s),
         .recent = s->recent,
         .urgent = s->urgent,
+        .renamed = s->renamed,
         .rescan = s->rescan,
         .is_watch = s->is_watch,
         .ops = &sharing_ops,
@@ -601,6 +602,7 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     s->is_served = order->top != NULL;
     s->recent = order->recent;
     s->urgent = order->urgent;
+    s->renamed = order->renamed;
     s->rescan = order->rescan;
     s->accepts_decay = order->accepts_decay;
     s->refuses_changes = order->refuses_changes;

@@ -44,7 +44,7 @@ struct sharecmd_order {
     const struct manifest *model;
     const struct listing *listing;
     /* Of a watch, as in struct share_setup; borrowed until on_end. */
-    const struct map *recent, *urgent;
+    const struct map *recent, *urgent, *renamed;
     bool is_watch;
     struct rescan *rescan; /* taken, unless the order is refused; or NULL */
     bool keeps_litter, accepts_decay;

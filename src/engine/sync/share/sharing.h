@@ -112,8 +112,8 @@ struct sharecmd {
      * started the share. */
     char *top;
     bool is_served;
-    const struct map *recent,
-        *urgent;           /* of a watch, as in struct share_setup */
+    /* Of a watch, as in struct share_setup. */
+    const struct map *recent, *urgent, *renamed;
     struct rescan *rescan; /* likewise, until the scan takes it */
     bool accepts_decay, refuses_changes;
     void (*on_left_out)(void *arg, const struct leftout *l);
