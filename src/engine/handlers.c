@@ -13,7 +13,6 @@
 #include "engine/front/changes/additionscmd.h"
 #include "engine/front/changes/backlog.h"
 #include "engine/front/changes/changes.h"
-#include "engine/front/changes/share_preview.h"
 #include "engine/front/changes/sharecheck.h"
 #include "engine/front/command/accountcmd.h"
 #include "engine/front/command/downloadcmd.h"
@@ -278,12 +277,6 @@ static bool has_trait(const struct command *command, enum command_trait trait)
  * does, and publishes nothing. */
 static const struct command_row *row_of(const struct command *command)
 {
-    static const struct command_row preview = {.run = share_preview_run,
-                                               .needs = TASK_FRONT};
-
-    if (command_has(command, COMMAND_OPTION_PREVIEW)) {
-        return &preview;
-    }
     if (versionlocal_is_asked(command) ||
         (command->version != NULL && has_trait(command, TRAIT_VERSIONS))) {
         return &handlers[COMMAND_VERSIONS];

@@ -227,8 +227,6 @@ enum {
 #define COMMAND_OPTION_NO_KEEP     (1LL << 35) /* the same two: no longer */
 #define COMMAND_OPTION_FORCE       (1LL << 36) /* MOVE_GROUP: even if members are cut off */
 #define COMMAND_OPTION_DHT_ALWAYS  (1LL << 37) /* HOST_START: consent to net.dht = always */
-#define COMMAND_OPTION_PREVIEW     (1LL << 38) /* UPLOAD_FILE: only name its secrets */
-#define COMMAND_OPTION_SECRETS     (1LL << 39) /* UPLOAD_FILE: the TUI need not ask about them */
 /* The bit of EXACT, which an engine of another release expects for this too. */
 #define COMMAND_OPTION_AS_SETTING  (1LL << 8)  /* LIMIT_*: edit the first limit for all */
 /* clang-format on */

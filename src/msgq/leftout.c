@@ -44,6 +44,7 @@ static const struct {
     [LEFTOUT_STILL_PUBLISHED] =
         {"still_published",
          N_("private now, so its changes are not published")},
+    [LEFTOUT_SECRET] = {"secret", N_("it may hold keys or passwords")},
     [LEFTOUT_OUTWARD_LINK] = {"outward_link",
                               N_("a link that may lead out of the folder")},
     [LEFTOUT_LINK] = {"link", N_("a symbolic link")},

@@ -439,6 +439,22 @@ struct ignore_hit ignore_find(const struct ignore *g, const char *path,
     return match(g, path, (struct ignore_query){is_directory, true});
 }
 
+bool ignore_names(const struct ignore *g, const char *path, bool is_directory)
+{
+    const struct ignore_path exact = split_path(mem_strdup(path));
+    bool names = false;
+
+    for (size_t i = 0; g != NULL && !names && i < g->count; i++) {
+        const struct ignore_pattern *p = &g->patterns[i];
+
+        names = p->is_negated && !p->has_wildcard_name &&
+                (is_directory || !p->is_for_directories) &&
+                pattern_matches(p, p->text, &exact);
+    }
+    free(exact.text);
+    return names;
+}
+
 char *ignore_line_for(const char *path)
 {
     const bool is_utf8 = text_is_utf8(path, strlen(path));

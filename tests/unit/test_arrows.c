@@ -400,11 +400,6 @@ static void take_over(void)
     takeover_register(""); /* later scenes have no profile */
 }
 
-static void offer_secrets(void)
-{
-    refuse_with(P2P_EINVAL, "remedy", "secrets");
-}
-
 static void ask_to_rename(void)
 {
     refuse_with(0, "question", "Rename it?");
@@ -509,7 +504,6 @@ static const struct scene dialogs[] = {
     {":share /a dev_team\n", "Continue it", COMMAND_UPLOAD_FILE, offer_move},
     {":share /a dev_team\n", "Share additions", COMMAND_SHARE_ADDED, offer_additions},
     {":share /a dev_team\n", "Share", COMMAND_UPLOAD_FILE, ask_for_name},
-    {":share /a dev_team\n", "Cancel", CLOSES, offer_secrets},
     {":forget /a\n", "Cancel", CLOSES, NULL},
     {":forget /a\n\t", "Forget", COMMAND_FORGET, NULL},
     {":remove /a --delete\n", "Cancel", CLOSES, NULL},

@@ -133,39 +133,12 @@ void form_offer_orphan(struct ui *ui, const struct row_transfer *t)
     free(path);
 }
 
-static bool on_secrets(struct ui *ui, struct dialog *d, int button)
-{
-    struct command *c = d->data;
-
-    if (button == OFFER_OTHER) {
-        c->options |= COMMAND_OPTION_SECRETS;
-        remedy_share(ui, c->path, c);
-    }
-    return true;
-}
-
-static void ask_about_secrets(struct ui *ui, const struct command *c,
-                              const char *reason)
-{
-    struct dialog *d =
-        offer_new(c, NULL, _("Share secrets too?"), mem_strdup(reason));
-
-    dialog_add_button(d, FORM_CLOSE, _("Cancel"), 0);
-    dialog_add_button(d, OFFER_OTHER, _("Share anyway"), 0);
-    d->on_button = on_secrets;
-    ui_open(ui, d);
-}
-
 bool form_offer(struct ui *ui, const struct command *refused,
                 const struct event *e)
 {
     const char *moved = rows_value(&e->rows, "moved");
     const char *copy = rows_value(&e->rows, "whole_copy");
 
-    if (text_equal(rows_value(&e->rows, "remedy"), "secrets")) {
-        ask_about_secrets(ui, refused, e->text);
-        return true;
-    }
     if (moved != NULL) {
         offer_to_continue(ui, refused, moved);
     } else if (copy != NULL) {

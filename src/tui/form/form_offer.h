@@ -12,7 +12,7 @@ struct row_transfer;
 struct ui;
 
 /* If the engine refused a share because the folder has moved, is a copy of an
- * existing item, or contains secrets, open the matching dialog and return true.
+ * existing item, open the matching dialog and return true.
  * `e` is the reply to `refused`. */
 bool form_offer(struct ui *ui, const struct command *refused,
                 const struct event *e);

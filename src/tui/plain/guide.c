@@ -605,28 +605,6 @@ static bool can_read(struct guide_talk *t, const char *path)
     return false;
 }
 
-static bool name_secrets(struct guide_talk *t, char *path, int64_t options)
-{
-    if (CALL(t, COMMAND_UPLOAD_FILE, .path = path,
-             .options = options | COMMAND_OPTION_PREVIEW) &&
-        t->last->text != NULL) {
-        char *shown = wording_path(path);
-
-        if (strcmp(t->last->text, ".") == 0) { /* the path itself */
-            prose_print(1, _("*%s* may hold keys or passwords.\n"), shown);
-        } else {
-            prose_print(
-                1,
-                _("%s contains *%s*, which may hold keys or passwords. To "
-                  "leave "
-                  "them out, first list these names in %s/.p2pignore.\n"),
-                shown, t->last->text, shown);
-        }
-        free(shown);
-    }
-    return t->last->code != P2P_ECANCELED;
-}
-
 /* `path` stays NULL for "later". */
 static bool ask_path(struct guide_talk *t, char **path)
 {
@@ -636,7 +614,7 @@ static bool ask_path(struct guide_talk *t, char **path)
         *path = typed != NULL ? pathname_absolute(typed) : NULL;
         free(typed);
         if (*path == NULL || can_read(t, *path)) {
-            return *path == NULL || name_secrets(t, *path, 0);
+            return true;
         }
         say_failure(t);
         mem_set_string(path, NULL);
@@ -721,8 +699,7 @@ static bool start_with(struct guide_talk *t, const struct lineparse *line,
 
     c.group = mem_strdup(c.group);
     for (size_t i = 0; is_done && i <= line->path_count; i++) {
-        is_done = can_read(t, path_at(line, i)) &&
-                  name_secrets(t, path_at(line, i), c.options);
+        is_done = can_read(t, path_at(line, i));
     }
     is_done = is_done && found_group(t, line, &c.group);
     for (size_t i = 0; is_done && i <= line->path_count; i++) {

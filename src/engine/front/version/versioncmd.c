@@ -160,7 +160,6 @@ static void publish(struct version_query *q)
                               .path = c->path,
                               .as = is_renamed ? j->manifest->true_name : NULL,
                               .options = COMMAND_OPTION_REPLACE |
-                                         COMMAND_OPTION_SECRETS |
                                          (c->options & COMMAND_OPTION_WATCH)},
             j->publishable);
         j->publishable = NULL;

@@ -56,6 +56,12 @@ static struct rules_match match_entry(struct rules *r, const char *path,
         m.by = own.by;
         m.length = own.length;
     }
+    if (m.ignored != PRIVACY_FIRM && !m.is_secret &&
+        secrets_match(r, path, is_directory) &&
+        !patterns_name(r, path, is_directory)) {
+        m.is_secret = true;
+        m.length = m.by != NULL ? m.length : strlen(path);
+    }
     return m;
 }
 
@@ -83,6 +89,7 @@ static struct rules_facts examine_privacy(struct rules *r, const char *path,
 {
     struct rules_directory *parent = patterns_parent(r, path);
     struct rules_facts f = {.is_directory = is_directory,
+                            .is_secret = m->is_secret,
                             .ignored = m->ignored};
 
     if (parent->match.ignored != PRIVACY_FIRM &&

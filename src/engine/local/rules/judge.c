@@ -12,12 +12,14 @@ static enum leftout_cause judge_private(const struct rules_facts *f)
     if (f->ignored == PRIVACY_FIRM || f->is_bare) {
         return LEFTOUT_IGNORED;
     }
-    if (f->ignored == PRIVACY_SPARING && f->is_published) {
+    if (f->is_published && (f->ignored == PRIVACY_SPARING || f->is_secret)) {
         /* A directory is entered, to judge each of its files. */
         return f->is_directory ? LEFTOUT_NONE : LEFTOUT_STILL_PUBLISHED;
     }
-    return f->ignored != PRIVACY_NONE && !f->is_published ? LEFTOUT_IGNORED
-                                                          : LEFTOUT_NONE;
+    if (f->ignored != PRIVACY_NONE && !f->is_published) {
+        return LEFTOUT_IGNORED;
+    }
+    return f->is_secret ? LEFTOUT_SECRET : LEFTOUT_NONE;
 }
 
 /* An entry that is not the user's work. */
@@ -72,7 +74,7 @@ bool rules_keeps_content(enum leftout_cause cause)
 
 bool rules_is_private(enum leftout_cause cause)
 {
-    return cause == LEFTOUT_IGNORED;
+    return cause == LEFTOUT_IGNORED || cause == LEFTOUT_SECRET;
 }
 
 bool rules_has_finding(enum leftout_cause cause)

@@ -375,3 +375,14 @@ struct rules_match patterns_match(struct rules *r, const char *path,
     }
     return m;
 }
+
+bool patterns_name(struct rules *r, const char *path, bool is_directory)
+{
+    struct rules_directory *d = patterns_parent(r, path);
+
+    while (d != NULL && !ignore_names(patterns_load(r, d)->patterns,
+                                      path + d->prefix, is_directory)) {
+        d = d->parent;
+    }
+    return d != NULL;
+}

@@ -40,6 +40,7 @@ struct rules_facts {
 
     /* Private. */
     bool holds_keys; /* a profile, or a tracker's directory */
+    bool is_secret;  /* and no '!' line names it */
     enum rules_privacy ignored;
     /* A directory that only a wildcard '!' lets through, with nothing published
      * below it. */
@@ -68,6 +69,10 @@ bool rules_is_private(enum leftout_cause cause);
 /* Whether this cause comes with a finding (below), and so needs no other
  * report. */
 bool rules_has_finding(enum leftout_cause cause);
+
+/* Whether a component of the path, which may be absolute, has the name of a
+ * secret, such as .ssh. */
+bool rules_lies_in_secret(const char *path);
 
 /* ---- A folder's rules ---------------------------------------------------- */
 

@@ -16,6 +16,7 @@ enum { IGNORE_FILES_TOTAL_MAX = 1024 * 1024 /* bytes of all nested files */ };
 /* What makes an entry private. An entry inherits this from its directory. */
 struct rules_match {
     enum rules_privacy ignored;
+    bool is_secret;
     /* For advice: the directory whose .p2pignore matched, and the length of the
      * path that it matched. */
     const struct rules_directory *by;
@@ -114,6 +115,9 @@ struct rules_directory *patterns_load(struct rules *r,
 struct rules_match patterns_match(struct rules *r, const char *path,
                                   bool is_directory);
 
+/* Whether a '!' line in those directories names the entry. */
+bool patterns_name(struct rules *r, const char *path, bool is_directory);
+
 /* Whether `d` or a directory above it has an unusable nested .p2pignore. */
 bool patterns_are_frozen(struct rules *r, struct rules_directory *d);
 
@@ -137,6 +141,11 @@ int oldlines_open(struct rules *r);
 const struct ignore *oldlines_new_patterns(struct rules *r,
                                            struct rules_directory *d);
 void oldlines_store(struct rules *r, bool is_whole);
+
+/* ---- secrets.c ---- */
+
+/* Whether this very entry is a secret, whatever its directory is. */
+bool secrets_match(const struct rules *r, const char *path, bool is_directory);
 
 /* ---- findings.c ---- */
 

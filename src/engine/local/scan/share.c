@@ -31,7 +31,6 @@
 #include "engine/local/index/bitrot.h"
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/sidecar_set.h"
-#include "engine/local/scan/hidden_names.h"
 #include "engine/local/scan/published.h"
 #include "engine/local/scan/watch_filter.h"
 #include "engine/local/scan/tree.h"
@@ -72,7 +71,7 @@ struct share {
     uint32_t piece_length;
     bool remembers;
     bool keeps_litter, accepts_decay;
-    bool refuses_secrets, has_scanned, is_watch;
+    bool has_scanned, is_watch;
     struct manifest *model, *parsed;
     const struct share_ops *ops;
     void *arg;
@@ -399,10 +398,7 @@ static void plan_work(void *arg)
     if (c->err.code == 0 && s->remembers && s->tree.is_directory) {
         rules_store_patterns(s->tree.rules, s->tree.is_whole);
     }
-    if (c->err.code != 0 ||
-        (s->refuses_secrets &&
-         hidden_names_check(&s->tree, has_base(s) ? s->known : NULL, &c->err) <
-             0)) {
+    if (c->err.code != 0) {
         return;
     }
     if (s->piece_length == 0) {
@@ -1040,7 +1036,6 @@ struct share *share_start(const struct share_setup *setup)
     s->leaves_path = mem_strdup(setup->leaves_path);
     s->piece_length = setup->piece_length;
     s->keeps_litter = setup->keeps_litter;
-    s->refuses_secrets = setup->refuses_secrets;
     s->accepts_decay = setup->accepts_decay;
     s->model = setup->model != NULL ? manifest_ref(setup->model) : NULL;
     s->parsed = setup->parsed != NULL ? manifest_ref(setup->parsed) : NULL;

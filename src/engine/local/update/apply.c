@@ -299,6 +299,9 @@ static int survey(struct planner *p)
         adopt_kept(p, i);
         rv = find_content(p, i);
     }
+    if (rv == 0 && apply_updates_original(p)) {
+        apply_keep_private(p);
+    }
     return rv;
 }
 

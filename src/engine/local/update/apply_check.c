@@ -383,26 +383,65 @@ static bool excludes_private_file(const struct planner *p, const char *file)
     return excludes;
 }
 
-void apply_keep_nested_patterns(struct planner *p)
+/* Returns the held entries of a folder that would be removed, by path. */
+static struct map *find_leaving(const struct planner *p)
 {
     struct map *leaving = map_new();
-    struct node *h;
 
-    for (h = p->held; h < p->held + p->held_count; h++) {
-        const char *inside = strchr(h->f.path, '/');
-
-        if (h->fate == FATE_OPEN && inside != NULL &&
-            rules_is_nested_file(inside + 1) && !apply_is_revert(p)) {
+    for (struct node *h = p->held; h < p->held + p->held_count; h++) {
+        if (h->fate == FATE_OPEN && strchr(h->f.path, '/') != NULL) {
             (void)map_put_text(leaving, h->f.path, h);
         }
     }
     for (size_t i = 0; (i = apply_next_node(p, i)) < p->wanted_count; i++) {
         (void)map_remove_text(leaving, p->wanted[i].f.path);
     }
+    return leaving;
+}
+
+void apply_keep_nested_patterns(struct planner *p)
+{
+    struct map *leaving = find_leaving(p);
+    struct node *h;
+
     for (size_t at = 0; (h = map_next(leaving, &at, NULL, NULL)) != NULL;) {
-        if (excludes_private_file(p, h->f.path)) {
+        if (rules_is_nested_file(strchr(h->f.path, '/') + 1) &&
+            !apply_is_revert(p) && excludes_private_file(p, h->f.path)) {
             h->fate = FATE_STAYS;
         }
+    }
+    map_free(leaving, NULL);
+}
+
+static void keep_private_by(const struct planner *p, const struct map *leaving,
+                            const char *name)
+{
+    char *top = mem_join(p->t->new->directory, name);
+    struct rules *rules = load_rules(p, top);
+    struct node *h;
+
+    for (size_t at = 0; (h = map_next(leaving, &at, NULL, NULL)) != NULL;) {
+        const char *inside = strchr(h->f.path, '/') + 1;
+        const enum leftout_cause cause =
+            rules_ask_private(rules, inside, h->f.is_directory, true);
+
+        if (rules_is_private(cause) || cause == LEFTOUT_STILL_PUBLISHED) {
+            h->fate = FATE_STAYS;
+        }
+    }
+    rules_free(rules);
+    free(top);
+}
+
+void apply_keep_private(struct planner *p)
+{
+    struct map *leaving = find_leaving(p);
+
+    if (map_count(leaving) > 0) {
+        keep_private_by(p, leaving, p->t->new->file_name);
+    }
+    if (map_count(leaving) > 0 && p->t->new->staging != NULL) {
+        keep_private_by(p, leaving, p->t->new->staging);
     }
     map_free(leaving, NULL);
 }

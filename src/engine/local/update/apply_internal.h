@@ -115,6 +115,11 @@ void apply_keep_patterns(const struct planner *p);
  * excludes an unpublished file, which the next scan would otherwise publish. */
 void apply_keep_nested_patterns(struct planner *p);
 
+/* An entry that the new version of an original lacks stays if it is private,
+ * by the present rules or by those that the version brings. The other computer
+ * has then withdrawn it, and not deleted it. */
+void apply_keep_private(struct planner *p);
+
 /* ---- apply_database.c: a database and its journals change together ---- */
 
 /* Add the files of `r` that have a journal there to p->databases. */

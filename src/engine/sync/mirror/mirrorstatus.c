@@ -47,7 +47,7 @@ struct left_out_count {
 static void count_left_out(struct left_out_count *n, const void *path,
                            size_t length, enum leftout_cause cause)
 {
-    if (cause == LEFTOUT_IGNORED || cause == LEFTOUT_TAKEN ||
+    if (rules_is_private(cause) || cause == LEFTOUT_TAKEN ||
         cause == LEFTOUT_KEPT || cause == LEFTOUT_LITTER ||
         cause == LEFTOUT_DOWNLOAD || cause == LEFTOUT_VANISHED ||
         rules_has_finding(cause)) {

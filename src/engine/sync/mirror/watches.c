@@ -327,7 +327,7 @@ static void on_left_out(void *arg, const struct leftout *l)
     for (size_t i = 0; i < l->count; i++) {
         struct leftout_entry x = l->entries[i];
         const struct burst *b = map_get_text(w->recent, x.path);
-        bool is_news = x.cause != LEFTOUT_IGNORED &&
+        bool is_news = !rules_is_private(x.cause) &&
                        x.cause != LEFTOUT_LITTER && x.cause != LEFTOUT_VANISHED;
 
         if (x.cause == LEFTOUT_ARRIVING) {

@@ -20,7 +20,6 @@
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/scan/hidden_names.h"
 #include "engine/local/scan/share.h"
 #include "engine/local/store/item.h"
 #include "engine/sync/pending/inquiry.h"
@@ -229,9 +228,6 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
                     COPYLOCK_UPDATE | (s->task != NULL ? COPYLOCK_RECORD : 0));
     if (s->first.namesake != NULL && code != P2P_ECANCELED) {
         on_hashed_again(s);
-    } else if (code == HIDDEN_NAMES_ESECRETS) {
-        s->remedy = "secrets";
-        sharing_end(s, P2P_EINVAL, why);
     } else if (code != 0) {
         sharing_end(s, code, why);
     } else if (!m->is_directory && s->report.left_out_count > 0) {
@@ -418,7 +414,6 @@ static void hash_files(struct sharecmd *s, const char *root_pem)
         .leaves_path = s->leaves_path,
         .root_pem = root_pem,
         .keeps_litter = s->keeps_litter,
-        .refuses_secrets = s->refuses_secrets,
         .accepts_decay = s->takes_over || s->accepts_decay,
         .model = s->model != NULL ? s->model : s->first.namesake,
         .parent = s->first.namesake == NULL ? s->parent : NULL,
@@ -686,8 +681,6 @@ void sharecmd_run(struct core *c, const struct command *command,
     s->piece_length = (uint32_t)command->number;
     s->keeps_litter = command_has(command, COMMAND_OPTION_ALL);
     s->item_name = mem_strdup(command->as);
-    s->refuses_secrets = core_is_of_screen(c, command->request) &&
-                         !command_has(command, COMMAND_OPTION_SECRETS);
     s->on_shared = on_shared;
     s->only = only;
     s->takes_over = (command->options & COMMAND_OPTION_REPLACE) != 0;

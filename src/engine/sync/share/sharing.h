@@ -64,7 +64,7 @@ struct sharecmd {
     struct manifest *manifest;
     struct storage_stamp *stamps;
     struct bitfield *good; /* as in struct item_record */
-    bool keeps_litter, refuses_secrets;
+    bool keeps_litter;
     struct item_layout *layout;
     /* Whether `layout` applies. If not, the files have their true names. */
     bool has_layout;

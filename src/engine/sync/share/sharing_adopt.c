@@ -98,13 +98,10 @@ static void warn_of_inherited_patterns(const struct sharecmd *s)
     free(inherited);
 }
 
-static void warn_of_secrets(const struct sharecmd *s, const struct transfer *t)
+/* A secret is published if the command names it. */
+static void warn_of_secret(const struct sharecmd *s, const struct transfer *t)
 {
-    char *names = s->report.hidden > 0
-                      ? hidden_names_list(transfer_manifest(t), 0)
-                      : NULL;
-
-    if (hidden_names_is_secret(s->path)) {
+    if (rules_lies_in_secret(s->path)) {
         char *operand = status_operand(transfer_name(t), s->listing.hash);
         char *command = status_command("unpublish", s->group, operand, NULL);
 
@@ -113,13 +110,7 @@ static void warn_of_secrets(const struct sharecmd *s, const struct transfer *t)
                   s->path, command);
         free(command);
         free(operand);
-    } else if (names != NULL) {
-        core_warn(s->core, s->request, "secrets", s->group,
-                  _("Keys or passwords may be published: %s. To take them "
-                    "back, list these names in %s/.p2pignore and share again."),
-                  names, s->path);
     }
-    free(names);
 }
 
 /* Report what was left out of a folder, and any warnings. `t` keeps the report
@@ -139,8 +130,7 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
     }
     free(summary);
     if (r->hidden > 0) {
-        char *first =
-            hidden_names_list(transfer_manifest(t), HIDDEN_NAMES_SHOWN);
+        char *first = hidden_names_list(transfer_manifest(t));
 
         core_notice(s->core, NOTICE_INFO, s->group, name,
                     ngettext("%u hidden name is included in %s",
@@ -152,7 +142,7 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
         }
         free(first);
     }
-    warn_of_secrets(s, t);
+    warn_of_secret(s, t);
     if (r->left_out != NULL && strstr(r->left_out, "ignored\t") != NULL &&
         rules_get_patterns_state(profile_db(s->core->profile), s->path) ==
             LASTIGNORE_LOST) {
@@ -414,7 +404,7 @@ static void add_item(struct sharecmd *s)
     } else if (r->manifest->is_directory) {
         tell_report(s, t);
     } else if (s->on_end == NULL) {
-        warn_of_secrets(s, t);
+        warn_of_secret(s, t);
     }
     tell_links(s, t);
     if (s->on_shared != NULL) {
@@ -498,7 +488,7 @@ static void keep_item(struct sharecmd *s, struct index_row *row)
         if (s->manifest->is_directory) {
             tell_report(s, t);
         } else {
-            warn_of_secrets(s, t);
+            warn_of_secret(s, t);
         }
         tell_links(s, t);
         if (s->on_shared != NULL) {

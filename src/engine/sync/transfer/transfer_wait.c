@@ -135,8 +135,7 @@ static void reply_row(struct transfer *t, uint64_t request,
     }
     if (request == receipt_report(t->receipt)->request) {
         row->left_out = mem_strdup(receipt_report(t->receipt)->left_out);
-        row->first_hidden =
-            hidden_names_list(t->record->manifest, HIDDEN_NAMES_SHOWN);
+        row->first_hidden = hidden_names_list(t->record->manifest);
     }
     if (kind == ANSWER_DOWNLOAD) {
         const struct choice_sum sum =
