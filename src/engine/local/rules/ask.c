@@ -49,13 +49,17 @@ static struct rules_match match_entry(struct rules *r, const char *path,
     if (m.ignored != PRIVACY_FIRM) {
         own = patterns_match(r, path, is_directory);
     }
+    if (r->outers != NULL && own.ignored == PRIVACY_NONE && !own.is_included) {
+        own = enclosing_match(r, path, is_directory);
+        own.is_traversed = own.is_traversed && !ask_is_published(r, path);
+    }
     m.is_included = own.is_included;
     m.is_traversed = own.is_traversed;
-    if (own.ignored > m.ignored) {
-        m.ignored = own.ignored;
+    if (own.ignored > m.ignored && own.by != NULL) {
         m.by = own.by;
         m.length = own.length;
     }
+    m.ignored = own.ignored > m.ignored ? own.ignored : m.ignored;
     if (m.ignored != PRIVACY_FIRM && !m.is_secret &&
         secrets_match(r, path, is_directory) &&
         !patterns_name(r, path, is_directory)) {

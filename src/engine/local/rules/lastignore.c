@@ -303,6 +303,17 @@ void lastignore_release(struct profiledb *db, const char *top)
     free(value);
 }
 
+bool lastignore_is_reused(struct profiledb *db, const char *top)
+{
+    uint8_t *value;
+    const struct stored_patterns s = load(db, top, &value);
+    const struct sample_match n = sample_compare(top, s.sample);
+
+    free(value);
+    return n.all > 0 && n.same + n.copied == 0 &&
+           (s.top_id == 0 || s.top_id != mounts_directory_id(AT_FDCWD, top));
+}
+
 struct closest_source {
     const char *top;
     char *found;

@@ -27,4 +27,8 @@ enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
  * get them back through rules_inherit(). */
 void lastignore_release(struct profiledb *db, const char *top);
 
+/* Whether `top` is another directory than the one whose patterns are stored,
+ * and has none of its sampled files. */
+bool lastignore_is_reused(struct profiledb *db, const char *top);
+
 #endif /* P2P_ENGINE_LASTIGNORE_H */

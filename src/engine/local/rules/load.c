@@ -12,7 +12,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-struct rules *rules_load(const char *top, const struct rules_setup *setup)
+struct rules *load_own_rules(const char *top, const struct rules_setup *setup)
 {
     struct rules *r = mem_calloc(1, sizeof *r);
     int rv;
@@ -35,11 +35,22 @@ struct rules *rules_load(const char *top, const struct rules_setup *setup)
     return r;
 }
 
+struct rules *rules_load(const char *top, const struct rules_setup *setup)
+{
+    struct rules *r = load_own_rules(top, setup);
+
+    if (setup->db != NULL) {
+        enclosing_open(r);
+    }
+    return r;
+}
+
 void rules_free(struct rules *r)
 {
     if (r == NULL) {
         return;
     }
+    enclosing_close(r);
     kept_scan_close(&r->kept);
     downloads_close(&r->downloads);
     rules_rows_close(&r->old);

@@ -27,6 +27,9 @@ struct treewalk_entry;
 /* How patterns apply to an entry. If several do, the highest value wins. */
 enum rules_privacy {
     PRIVACY_NONE,
+    /* It is left out unless it is published already: a line of an enclosing
+     * folder matches. */
+    PRIVACY_IF_NEW,
     /* Its published content stays, because the line that matches it was there
      * when it was published. */
     PRIVACY_SPARING,
@@ -146,6 +149,16 @@ enum leftout_cause rules_ask_path(struct rules *r, const char *path);
 /* The verdict by privacy alone, on `path` and the directories above it. */
 enum leftout_cause rules_ask_private(struct rules *r, const char *path,
                                      bool is_directory, bool is_published);
+
+/* The verdict by privacy on an absolute path that a command names among others,
+ * as a shell's wildcard does. Returns 0, or the error of a .p2pignore above
+ * it. */
+int rules_ask_swept(struct profiledb *db, const char *path,
+                    enum leftout_cause *cause, struct err *e);
+
+/* Record that `top` is shared or served, so that its patterns apply to folders
+ * inside it. rules_load() does so with `remembers`. Any thread. */
+void rules_note_folder(struct profiledb *db, const char *top);
 
 /* Report that a scan has left out an entry, for whatever cause. */
 void rules_note(struct rules *r, const char *path, enum leftout_cause cause);

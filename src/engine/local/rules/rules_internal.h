@@ -52,6 +52,12 @@ struct rules_rows {
     struct map *values; /* the rest of the key -> its value */
 };
 
+struct rules_outer {
+    struct rules_outer *next;
+    struct rules *rules;
+    char *inside; /* the path of the inner folder in this one */
+};
+
 enum finding_kind {
     FINDING_FROZEN,
     FINDING_STILL_PUBLISHED,
@@ -76,10 +82,24 @@ struct rules {
     unsigned finding_counts[FINDING_KINDS];
     struct map *doubts; /* set of the paths left out by a provisional walk */
     bool has_gaps;      /* the walk could not look at everything */
+    struct rules_outer *outers;
     struct downloads downloads;
     struct kept_scan kept;
     struct err err;
 };
+
+/* ---- load.c ---- */
+
+/* rules_load() without the enclosing folders. */
+struct rules *load_own_rules(const char *top, const struct rules_setup *setup);
+
+/* ---- enclosing.c ---- */
+
+void enclosing_open(struct rules *r);
+void enclosing_close(struct rules *r);
+/* What the enclosing folders say about this very entry. */
+struct rules_match enclosing_match(const struct rules *r, const char *path,
+                                   bool is_directory);
 
 /* ---- rows.c ---- */
 

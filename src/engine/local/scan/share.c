@@ -71,7 +71,7 @@ struct share {
     uint32_t piece_length;
     bool remembers;
     bool keeps_litter, accepts_decay;
-    bool has_scanned, is_watch;
+    bool has_scanned, is_watch, is_swept;
     struct manifest *model, *parsed;
     const struct share_ops *ops;
     void *arg;
@@ -300,6 +300,20 @@ static struct rules_setup choose_rules(struct share *s)
         .arg = s};
 }
 
+static int check_swept(const struct share *s, struct err *e)
+{
+    enum leftout_cause cause;
+    const int rv = rules_ask_swept(s->db, s->path, &cause, e);
+
+    if (rv < 0 || !rules_is_private(cause)) {
+        return rv;
+    }
+    return err_set(
+        e, SHARE_EPRIVATE,
+        _("Left out: %s (%s). It is shared only if you name it alone."),
+        s->path, leftout_reason(cause));
+}
+
 static void scan_work(void *arg)
 {
     struct chunk *c = arg;
@@ -326,6 +340,9 @@ static void scan_work(void *arg)
                                                     s->parsed)) == NULL)) {
         (void)err_set(&c->err, P2P_ENOENT,
                       _("its last version is not stored; share it again"));
+        return;
+    }
+    if (s->is_swept && !s->has_scanned && check_swept(s, &c->err) < 0) {
         return;
     }
     setup.rules = choose_rules(s);
@@ -1036,6 +1053,7 @@ struct share *share_start(const struct share_setup *setup)
     s->leaves_path = mem_strdup(setup->leaves_path);
     s->piece_length = setup->piece_length;
     s->keeps_litter = setup->keeps_litter;
+    s->is_swept = setup->is_swept;
     s->accepts_decay = setup->accepts_decay;
     s->model = setup->model != NULL ? manifest_ref(setup->model) : NULL;
     s->parsed = setup->parsed != NULL ? manifest_ref(setup->parsed) : NULL;

@@ -26,6 +26,7 @@
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/location/location_row.h"
+#include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/filelist.h"
 #include "msgq/rows.h"
 #include "net/loop.h"
@@ -254,6 +255,7 @@ static void turn_on(struct mirror *s)
         .arg = s};
 
     state_move(&s->state, MIRROR_ON);
+    sharing_note_enclosing(s->core, s->directory);
     s->watch = treewatch_new(&setup);
     treewatch_keep_litter(s->watch, s->keeps_litter);
     if (treewatch_problem(s->watch) < 0) {
@@ -329,6 +331,7 @@ struct mirror *mirror_new(const struct mirror_setup *setup)
     s->disks_prefix = place_served_prefix(s->group, s->directory);
     s->disks = place_served_load(profile_db(s->core->profile), s->disks_prefix,
                                  s->directory);
+    rules_note_folder(profile_db(s->core->profile), s->directory);
     s->refused = map_new();
     s->held = map_new();
     s->steps = map_new();

@@ -24,6 +24,7 @@
 #include "engine/local/scan/rescan.h"
 #include "util/buf.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 const char *sharing_name(const struct sharecmd *s)
 {
@@ -58,6 +59,29 @@ char *sharing_list_downloads(const struct core *c, const char *group)
     paths = mem_dup(buf_head(&list), buf_length(&list));
     buf_close(&list);
     return paths;
+}
+
+void sharing_note_enclosing(const struct core *c, const char *path)
+{
+    char *directory = mem_strdup(path), *name;
+
+    *strrchr(directory, '/') = '\0';
+    while ((name = strrchr(directory, '/')) != NULL) {
+        const struct index_row *row = NULL;
+
+        *name++ = '\0';
+        while ((row = index_at(c->index, *directory != '\0' ? directory : "/",
+                               name, row)) != NULL) {
+            if (row->is_original ||
+                text_equal(row->by, profile_user_id(c->profile))) {
+                char *top = mem_join(directory, name);
+
+                rules_note_folder(profile_db(c->profile), top);
+                free(top);
+            }
+        }
+    }
+    free(directory);
 }
 
 void sharing_reserve(struct sharecmd *s, unsigned holds_up)

@@ -64,7 +64,7 @@ struct sharecmd {
     struct manifest *manifest;
     struct storage_stamp *stamps;
     struct bitfield *good; /* as in struct item_record */
-    bool keeps_litter;
+    bool keeps_litter, is_swept;
     struct item_layout *layout;
     /* Whether `layout` applies. If not, the files have their true names. */
     bool has_layout;
@@ -138,6 +138,10 @@ bool sharing_is_download(const struct index_row *row);
 /* The paths of a group's downloads that the user has not shared, for
  * struct rules_setup; free(). */
 char *sharing_list_downloads(const struct core *c, const char *group);
+
+/* Tell the rules which of the user's folders lie around `path`, since they may
+ * not have been scanned on this computer (rules_note_folder()). */
+void sharing_note_enclosing(const struct core *c, const char *path);
 
 /* Lock the shared path with copylock_share(). `holds_up` is the scope of the
  * writers who must wait. */

@@ -1,0 +1,165 @@
+/* SPDX-License-Identifier: MIT */
+/* enclosing: the folders that lie around this one, and are or were shared or
+ * served. Their patterns hold back its new files too. */
+#include "config.h"
+
+#include "engine/local/rules/rules_internal.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "engine/local/index/metarow.h"
+#include "engine/local/rules/lastignore.h"
+#include "util/mem.h"
+
+/* A row with an empty value. It outlasts the share, so that ending a share
+ * publishes nothing in a folder inside it. */
+#define FOLDER_KEY "shared folder %s" /* top */
+
+void rules_note_folder(struct profiledb *db, const char *top)
+{
+    if (!metarow_has(db, mem_printf(FOLDER_KEY, top))) {
+        metarow_set(db, mem_printf(FOLDER_KEY, top), "");
+    }
+}
+
+static void add_outer(struct profiledb *db, const char *top, const char *inside,
+                      struct rules_outer **list)
+{
+    const struct rules_setup setup = {.db = db,
+                                      .forgets_patterns =
+                                          lastignore_is_reused(db, top),
+                                      .keeps_kept = true};
+
+    *list = mem_dup(&(struct rules_outer){*list, load_own_rules(top, &setup),
+                                          mem_strdup(inside)},
+                    sizeof **list);
+}
+
+static void add_above(struct profiledb *db, const char *path,
+                      struct rules_outer **list)
+{
+    for (const char *at = path;
+         (at = strchr(at + 1, '/')) != NULL && at[1] != '\0';) {
+        char *top = mem_strndup(path, (size_t)(at - path));
+
+        if (metarow_has(db, mem_printf(FOLDER_KEY, top))) {
+            add_outer(db, top, at + 1, list);
+        }
+        free(top);
+    }
+}
+
+/* The folders around `path`, as it is written and with its links resolved. */
+static struct rules_outer *find_outers(struct profiledb *db, const char *path,
+                                       const char *real)
+{
+    struct rules_outer *list = NULL;
+
+    add_above(db, path, &list);
+    if (real != NULL && strcmp(real, path) != 0) {
+        add_above(db, real, &list);
+    }
+    return list;
+}
+
+/* Frees the first of the list, and returns the rest. */
+static struct rules_outer *drop(struct rules_outer *o)
+{
+    struct rules_outer *next = o->next;
+
+    rules_free(o->rules);
+    free(o->inside);
+    free(o);
+    return next;
+}
+
+/* An unusable .p2pignore freezes the folders below it too. */
+static int check(const struct rules_outer *o, struct err *e)
+{
+    const struct rules_directory *d = patterns_parent(o->rules, o->inside);
+
+    while (d != NULL && d->problem == NULL) {
+        d = d->parent;
+    }
+    return d != NULL ? err_set(e, P2P_EINVAL, "%s", d->problem)
+                     : rules_check(o->rules, e);
+}
+
+void enclosing_open(struct rules *r)
+{
+    char *real = realpath(r->top, NULL);
+
+    if (r->setup.remembers) {
+        rules_note_folder(r->setup.db, r->top);
+        rules_note_folder(r->setup.db, real != NULL ? real : r->top);
+    }
+    r->outers = find_outers(r->setup.db, r->top, real);
+    for (struct rules_outer **o = &r->outers; *o != NULL;) {
+        /* The user has named a directory that these patterns ignore. */
+        if (rules_ask_private((*o)->rules, (*o)->inside, true, false) ==
+            LEFTOUT_IGNORED) {
+            *o = drop(*o);
+            continue;
+        }
+        if (r->err.code == 0) {
+            (void)check(*o, &r->err);
+        }
+        o = &(*o)->next;
+    }
+    free(real);
+}
+
+void enclosing_close(struct rules *r)
+{
+    while (r->outers != NULL) {
+        r->outers = drop(r->outers);
+    }
+}
+
+struct rules_match enclosing_match(const struct rules *r, const char *path,
+                                   bool is_directory)
+{
+    struct rules_match all = {0};
+
+    for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
+        char *outer_path = mem_join(o->inside, path);
+        const struct rules_match m =
+            patterns_match(o->rules, outer_path, is_directory);
+
+        if (m.ignored != PRIVACY_NONE) {
+            all.ignored = PRIVACY_IF_NEW;
+        }
+        all.is_traversed |= m.is_traversed;
+        free(outer_path);
+    }
+    return all;
+}
+
+int rules_ask_swept(struct profiledb *db, const char *path,
+                    enum leftout_cause *cause, struct err *e)
+{
+    char *parent = mem_strndup(path, (size_t)(strrchr(path, '/') - path));
+    char *real = realpath(path, NULL);
+    struct stat status;
+    const bool is_directory =
+        stat(path, &status) == 0 && S_ISDIR(status.st_mode);
+    int rv = 0;
+
+    /* The user has in effect shared the parent, so its patterns go on applying
+     * to the directories that are swept in. */
+    rules_note_folder(db, parent);
+    *cause = rules_lies_in_secret(parent) ? LEFTOUT_SECRET : LEFTOUT_NONE;
+    for (struct rules_outer *o = find_outers(db, path, real); o != NULL;
+         o = drop(o)) {
+        if (*cause == LEFTOUT_NONE && rv == 0) {
+            *cause =
+                rules_ask_private(o->rules, o->inside, is_directory, false);
+            rv = rules_is_private(*cause) ? 0 : check(o, e);
+        }
+    }
+    free(real);
+    free(parent);
+    return rv;
+}
