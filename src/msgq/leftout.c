@@ -45,6 +45,8 @@ static const struct {
         {"still_published",
          N_("private now, so its changes are not published")},
     [LEFTOUT_SECRET] = {"secret", N_("it may hold keys or passwords")},
+    [LEFTOUT_MOVED_PRIVATE] = {"moved_private",
+                               N_("it was ignored before its folder moved")},
     [LEFTOUT_OUTWARD_LINK] = {"outward_link",
                               N_("a link that may lead out of the folder")},
     [LEFTOUT_LINK] = {"link", N_("a symbolic link")},

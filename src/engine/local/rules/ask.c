@@ -36,6 +36,22 @@ bool ask_is_published(const struct rules *r, const char *path)
 
 /* ---- Privacy ------------------------------------------------------------- */
 
+static bool is_moved(struct rules *r, const char *path, bool is_directory,
+                     struct rules_match *m)
+{
+    bool is_known = moved_knows_name(r, path);
+
+    for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
+        is_known |= moved_knows_name(o->rules, path);
+    }
+    if (!is_known || ask_is_published(r, path) ||
+        patterns_name(r, path, is_directory)) {
+        return false;
+    }
+    return moved_match(r, path, is_directory, m) ||
+           enclosing_match_moved(r, path, is_directory, m);
+}
+
 static struct rules_match match_directory(struct rules *r,
                                           struct rules_directory *d);
 
@@ -66,6 +82,9 @@ static struct rules_match match_entry(struct rules *r, const char *path,
         m.is_secret = true;
         m.length = m.by != NULL ? m.length : strlen(path);
     }
+    if (m.ignored == PRIVACY_NONE && !m.is_secret && !m.is_moved) {
+        m.is_moved = is_moved(r, path, is_directory, &m);
+    }
     return m;
 }
 
@@ -94,7 +113,8 @@ static struct rules_facts examine_privacy(struct rules *r, const char *path,
     struct rules_directory *parent = patterns_parent(r, path);
     struct rules_facts f = {.is_directory = is_directory,
                             .is_secret = m->is_secret,
-                            .ignored = m->ignored};
+                            .ignored = m->ignored,
+                            .is_moved = m->is_moved};
 
     if (parent->match.ignored != PRIVACY_FIRM &&
         patterns_are_frozen(r, parent)) {

@@ -137,6 +137,21 @@ struct rules_match enclosing_match(const struct rules *r, const char *path,
     return all;
 }
 
+bool enclosing_match_moved(const struct rules *r, const char *path,
+                           bool is_directory, struct rules_match *m)
+{
+    bool is_moved = false;
+
+    for (const struct rules_outer *o = r->outers; o != NULL && !is_moved;
+         o = o->next) {
+        char *outer_path = mem_join(o->inside, path);
+
+        is_moved = moved_match(o->rules, outer_path, is_directory, m);
+        free(outer_path);
+    }
+    return is_moved;
+}
+
 int rules_ask_swept(struct profiledb *db, const char *path,
                     enum leftout_cause *cause, struct err *e)
 {

@@ -30,6 +30,7 @@ static const struct {
 } kinds[FINDING_KINDS] = {
     [FINDING_FROZEN] = {"bad_patterns", true, true},
     [FINDING_STILL_PUBLISHED] = {"still_published", true, true},
+    [FINDING_MOVED] = {"moved_private", false, true},
     [FINDING_LOST_PATTERNS] = {"lost_patterns", false, true},
     [FINDING_NOT_SEEDED] = {"not_seeded", true, false},
 };
@@ -83,6 +84,25 @@ static struct finding_words words_of(const struct rules *r, const char *path,
     return w;
 }
 
+static char *describe_moved(const struct finding_words *w,
+                            const struct rules_match *m)
+{
+    char *origin = name_escape_printable(m->origin, strlen(m->origin));
+    char *text = m->line != NULL
+                     ? mem_printf(_("%s stays private, since it may be the "
+                                    "ignored %s. To publish "
+                                    "it, remove the pattern '%s', or add the "
+                                    "line '!%s' to %s."),
+                                  w->path, origin, m->line, w->line, w->file)
+                     : mem_printf(_("%s stays private, since it may be the "
+                                    "ignored %s. To publish "
+                                    "it, add the line '!%s' to %s."),
+                                  w->path, origin, w->line, w->file);
+
+    free(origin);
+    return text;
+}
+
 static char *describe(enum finding_kind kind, const struct finding_words *w,
                       const struct rules_match *m)
 {
@@ -107,6 +127,8 @@ static char *describe(enum finding_kind kind, const struct finding_words *w,
               "its changes. In %s, the line '%s' withdraws it, and '!%s' "
               "publishes its changes; add one, and share again."),
             w->path, w->file, w->line, w->line);
+    case FINDING_MOVED:
+        return describe_moved(w, m);
     case FINDING_LOST_PATTERNS:
         return mem_printf(
             _("%s has lost its .p2pignore, so the last patterns still "
@@ -160,6 +182,8 @@ void findings_add(struct rules *r, const char *path, enum leftout_cause cause,
         }
     } else if (cause == LEFTOUT_STILL_PUBLISHED) {
         add(r, FINDING_STILL_PUBLISHED, path, m->length, m);
+    } else if (cause == LEFTOUT_MOVED_PRIVATE) {
+        add(r, FINDING_MOVED, path, strlen(path), m);
     } else if (cause == LEFTOUT_IGNORED && m->by != NULL &&
                m->by->is_remembered) {
         add(r, FINDING_LOST_PATTERNS, m->by->path, strlen(m->by->path), m);

@@ -19,6 +19,9 @@ static enum leftout_cause judge_private(const struct rules_facts *f)
     if (f->ignored != PRIVACY_NONE && !f->is_published) {
         return LEFTOUT_IGNORED;
     }
+    if (f->is_moved && !f->is_published) {
+        return LEFTOUT_MOVED_PRIVATE;
+    }
     return f->is_secret ? LEFTOUT_SECRET : LEFTOUT_NONE;
 }
 
@@ -74,10 +77,12 @@ bool rules_keeps_content(enum leftout_cause cause)
 
 bool rules_is_private(enum leftout_cause cause)
 {
-    return cause == LEFTOUT_IGNORED || cause == LEFTOUT_SECRET;
+    return cause == LEFTOUT_IGNORED || cause == LEFTOUT_SECRET ||
+           cause == LEFTOUT_MOVED_PRIVATE;
 }
 
 bool rules_has_finding(enum leftout_cause cause)
 {
-    return cause == LEFTOUT_FROZEN || cause == LEFTOUT_STILL_PUBLISHED;
+    return cause == LEFTOUT_FROZEN || cause == LEFTOUT_MOVED_PRIVATE ||
+           cause == LEFTOUT_STILL_PUBLISHED;
 }

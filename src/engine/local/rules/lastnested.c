@@ -30,7 +30,10 @@
 /* The prefixes of the rows that follow a folder. */
 static char *prefix_of(size_t kind, const char *top)
 {
-    return kind == 0 ? mem_printf(NESTED_PREFIX, top) : NULL;
+    if (kind == 0) {
+        return mem_printf(NESTED_PREFIX, top);
+    }
+    return kind == 1 ? mem_printf(MOVED_PREFIX, top) : NULL;
 }
 
 /* ---- Moved, copied and reused folders ------------------------------------ */
@@ -95,7 +98,7 @@ static uint8_t *load_sample(const struct rules *r, size_t *size)
 }
 
 /* If no file is left, the old sample may still identify the files elsewhere. */
-static void store_sample(const struct rules *r)
+void lastnested_store_sample(const struct rules *r)
 {
     char *key = mem_printf(SAMPLE_PREFIX "%s", r->top);
     size_t size = 0, id_size;
@@ -129,7 +132,7 @@ static void inherit(const struct rules *r)
     }
     if (s.found != NULL) {
         copy_rows(r->setup.db, s.found, r->top);
-        store_sample(r);
+        lastnested_store_sample(r);
     }
     free(s.found);
     free(own);
@@ -221,7 +224,7 @@ static void detach(struct rules *r, const char *id, const char *value,
     free(path);
 }
 
-static bool store_nested(struct rules *r, bool is_whole)
+bool lastnested_store(struct rules *r, bool is_whole)
 {
     struct map *claimed = map_new();
     const struct rules_directory *d;
@@ -250,12 +253,4 @@ static bool store_nested(struct rules *r, bool is_whole)
     has_any = map_count(claimed) > 0;
     map_free(claimed, NULL);
     return has_any;
-}
-
-void rules_store_patterns(struct rules *r, bool is_whole)
-{
-    if (r->setup.db != NULL && r->fd >= 0 && store_nested(r, is_whole) &&
-        is_whole) {
-        store_sample(r);
-    }
 }

@@ -27,6 +27,7 @@ struct rules *load_own_rules(const char *top, const struct rules_setup *setup)
     patterns_open(r);
     rv = lastnested_open(r);
     rv = oldlines_open(r) < 0 ? P2P_EIO : rv;
+    rv = moved_open(r) < 0 ? P2P_EIO : rv;
     if (rv < 0) {
         (void)err_set(&r->err, rv, _("cannot read %s"), "profile.db");
     }
@@ -53,6 +54,7 @@ void rules_free(struct rules *r)
     enclosing_close(r);
     kept_scan_close(&r->kept);
     downloads_close(&r->downloads);
+    moved_close(r);
     rules_rows_close(&r->old);
     rules_rows_close(&r->nested);
     map_free(r->nested_paths, NULL);
@@ -77,4 +79,21 @@ enum lastignore_state rules_patterns_state(const struct rules *r)
 int rules_enter(struct rules *r, int fd, const char *path, struct err *e)
 {
     return kept_scan_enter(&r->kept, fd, path, e);
+}
+
+void rules_store_patterns(struct rules *r, bool is_whole)
+{
+    bool has_any;
+
+    if (r->setup.db == NULL || r->fd < 0) {
+        return;
+    }
+    has_any = lastnested_store(r, is_whole);
+    has_any |= moved_store(r, is_whole);
+    if (has_any && is_whole) {
+        lastnested_store_sample(r);
+    }
+    for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
+        (void)moved_store(o->rules, false);
+    }
 }

@@ -364,6 +364,9 @@ struct rules_match patterns_match(struct rules *r, const char *path,
             hit.verdict == IGNORE_EXCLUDED ? weigh(r, d, inside, is_directory)
                                            : PRIVACY_NONE;
 
+        if (privacy != PRIVACY_NONE && m.ignored == PRIVACY_NONE) {
+            moved_remember(r, d, path, is_directory, &hit);
+        }
         if (privacy > m.ignored) {
             m.ignored = privacy;
             m.by = d;

@@ -45,6 +45,7 @@ struct rules_facts {
     bool holds_keys; /* a profile, or a tracker's directory */
     bool is_secret;  /* and no '!' line names it */
     enum rules_privacy ignored;
+    bool is_moved; /* it was ignored before a directory above it moved */
     /* A directory that only a wildcard '!' lets through, with nothing published
      * below it. */
     bool is_bare;
@@ -171,7 +172,8 @@ bool rules_need_previous(const struct rules *r);
 void rules_report(const struct rules *r, struct leftout *out);
 
 /* Store the nested patterns that a walk has met, so that they outlast their
- * files. `is_whole`: the walk has skipped no directory. */
+ * files, and the entries that must stay private if they move.
+ * `is_whole`: the walk has skipped no directory. */
 void rules_store_patterns(struct rules *r, bool is_whole);
 
 /* Store what a walk has decided for setup.group: which lines spare published
@@ -243,8 +245,9 @@ void rules_set_place(struct profiledb *db, const char *group, const char *name,
 bool rules_inherit(struct profiledb *db, const char *group, const char *name,
                    const char *top);
 
-/* If none of the folder's former files is left, forget its nested patterns, so
- * that a new item does not get them. Returns whether there were any. */
+/* If none of the folder's former files is left, forget what
+ * rules_store_patterns() stored, so that a new item does not get it. Returns
+ * whether it did. */
 bool rules_forget_if_reused(struct rules *r);
 
 /* If `top` has no stored patterns, give it those of a directory from which it

@@ -11,16 +11,21 @@
 #include "engine/local/rules/rules.h"
 #include "util/err.h"
 
+struct ignore_hit;
+
 enum { IGNORE_FILES_TOTAL_MAX = 1024 * 1024 /* bytes of all nested files */ };
 
 /* What makes an entry private. An entry inherits this from its directory. */
 struct rules_match {
     enum rules_privacy ignored;
-    bool is_secret;
+    bool is_secret, is_moved;
     /* For advice: the directory whose .p2pignore matched, and the length of the
      * path that it matched. */
     const struct rules_directory *by;
     size_t length;
+    /* With `is_moved`: where it was hidden, and by which line if that is known.
+     */
+    const char *origin, *line;
     /* Not inherited: a '!' line matches; and only one with a wildcard does. */
     bool is_included, is_traversed;
 };
@@ -31,6 +36,8 @@ struct rules_directory {
     size_t prefix; /* length of `path` with a slash; 0 for the top */
     bool has_match;
     struct rules_match match; /* of the directory itself */
+    bool has_id;
+    uint64_t id; /* mounts_directory_id() */
 
     /* Its .p2pignore, set by patterns_load(). */
     bool is_loaded;
@@ -61,6 +68,7 @@ struct rules_outer {
 enum finding_kind {
     FINDING_FROZEN,
     FINDING_STILL_PUBLISHED,
+    FINDING_MOVED,
     FINDING_LOST_PATTERNS,
     FINDING_NOT_SEEDED,
     FINDING_KINDS
@@ -78,7 +86,10 @@ struct rules {
     struct rules_rows nested; /* lastnested.c */
     struct map *nested_paths; /* directory -> a value of `nested` */
     struct rules_rows old;    /* oldlines.c */
-    struct map *findings;     /* "WORD PATH" -> message */
+    struct rules_rows hidden; /* moved.c */
+    struct map *hidden_names; /* name -> the stored entries that have it */
+    struct map *hidden_now; /* path -> the value that this walk gives its row */
+    struct map *findings;   /* "WORD PATH" -> message */
     unsigned finding_counts[FINDING_KINDS];
     struct map *doubts; /* set of the paths left out by a provisional walk */
     bool has_gaps;      /* the walk could not look at everything */
@@ -100,6 +111,9 @@ void enclosing_close(struct rules *r);
 /* What the enclosing folders say about this very entry. */
 struct rules_match enclosing_match(const struct rules *r, const char *path,
                                    bool is_directory);
+/* moved_match() in the enclosing folders. */
+bool enclosing_match_moved(const struct rules *r, const char *path,
+                           bool is_directory, struct rules_match *m);
 
 /* ---- rows.c ---- */
 
@@ -150,6 +164,10 @@ void patterns_check_renamed(struct rules *r, const char *path);
 /* Load what is remembered about the folder, or about the one of which it is a
  * copy. Returns 0 or P2P_EIO. */
 int lastnested_open(struct rules *r);
+/* Returns whether the walk has met nested patterns. */
+bool lastnested_store(struct rules *r, bool is_whole);
+/* Store what recognizes the folder after a move or in a copy. */
+void lastnested_store_sample(const struct rules *r);
 /* The text for a directory that has no usable file, or NULL. */
 const char *lastnested_recall(const struct rules *r,
                               const struct rules_directory *d);
@@ -161,6 +179,26 @@ int oldlines_open(struct rules *r);
 const struct ignore *oldlines_new_patterns(struct rules *r,
                                            struct rules_directory *d);
 void oldlines_store(struct rules *r, bool is_whole);
+
+/* ---- moved.c: ignored entries whose directory has moved ---- */
+
+/* The rest of a key is the entry's path. */
+#define MOVED_PREFIX "ignored entry %s//" /* top */
+
+int moved_open(struct rules *r); /* returns 0 or P2P_EIO */
+void moved_close(struct rules *r);
+/* Note that a line of `owner` hides this entry. */
+void moved_remember(struct rules *r, struct rules_directory *owner,
+                    const char *path, bool is_directory,
+                    const struct ignore_hit *hit);
+/* A quick test that comes before moved_match(). */
+bool moved_knows_name(const struct rules *r, const char *path);
+/* Whether an unpublished entry may be one that was hidden elsewhere. If so, it
+ * is remembered at this path too, and `m` gets its origin. */
+bool moved_match(struct rules *r, const char *path, bool is_directory,
+                 struct rules_match *m);
+/* Returns whether the walk has met a hidden entry. */
+bool moved_store(struct rules *r, bool is_whole);
 
 /* ---- secrets.c ---- */
 

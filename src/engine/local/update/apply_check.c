@@ -186,9 +186,11 @@ static bool is_ignored(const struct planner *p, struct rules *rules,
     struct stat status = {0};
     const bool exists = beneath_stat(p->home.fd, w->f.path, &status) == 0;
     const bool is_directory = w->f.is_directory || S_ISDIR(status.st_mode);
+    const enum leftout_cause cause = rules_ask_private(
+        rules, inside, is_directory, w->old != NULL || !exists);
 
-    return rules_ask_private(rules, inside, is_directory,
-                             w->old != NULL || !exists) == LEFTOUT_IGNORED;
+    /* A secret is still one under the name that an update gives it. */
+    return rules_is_private(cause) && cause != LEFTOUT_SECRET;
 }
 
 static bool differs(struct planner *p, const struct node *n)
