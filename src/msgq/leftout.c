@@ -51,7 +51,7 @@ static const struct {
                               N_("a link that may lead out of the folder")},
     [LEFTOUT_LINK] = {"link", N_("a symbolic link")},
     [LEFTOUT_SPECIAL] = {"special", N_("a device, pipe or socket")},
-    [LEFTOUT_DOWNLOAD] = {"download", N_("a download from the same group")},
+    [LEFTOUT_DOWNLOAD] = {"download", N_("a download")},
     [LEFTOUT_IGNORED] = {"ignored", N_("listed in .p2pignore")},
     [LEFTOUT_TAKEN] = {"taken_before",
                        N_("you took it in before, and deleted it")},

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* Each entry of the list is a NUL-terminated absolute path. For a complete
- * single file, "KEY SIZE MTIME_NS " precedes the path. */
+ * single file, "KEY SIZE MTIME_NS " precedes the path, and for a folder
+ * FOLDER_MARK and "KEY ". */
 #include "config.h"
 
 #include "engine/local/rules/downloads.h"
@@ -11,6 +12,7 @@
 #include <sys/stat.h>
 
 #include "engine/local/disk/diskping.h"
+#include "engine/local/disk/layout.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/index/indexrow.h"
@@ -24,14 +26,24 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-enum { KEY_DIGITS = 2 * sizeof(struct index_key) };
+enum { KEY_DIGITS = 2 * sizeof(struct index_key), FOLDER_MARK = '+' };
+
+/* A scan enters a downloaded folder only if it is published already. The files
+ * that the download brings there must still stay out. */
+struct downloaded_folder {
+    struct index_key key;
+    bool is_loaded;
+    struct map *paths; /* set of its local paths; NULL if they are unknown */
+};
 
 void rules_list_download(struct buf *list, const struct index_row *row)
 {
     char key[KEY_DIGITS + 1];
 
-    if (row->stamp.inode != 0 && row->state == INDEX_COMPLETE) {
-        hex_encode((const uint8_t *)&row->key, sizeof row->key, key);
+    hex_encode((const uint8_t *)&row->key, sizeof row->key, key);
+    if (row->is_directory) {
+        (void)buf_printf(list, "%c%s ", FOLDER_MARK, key);
+    } else if (row->stamp.inode != 0 && row->state == INDEX_COMPLETE) {
         (void)buf_printf(list, "%s %" PRIu64 " %" PRId64 " ", key, row->size,
                          row->stamp.mtime_ns);
     }
@@ -109,13 +121,22 @@ static const char *real_directory(struct map *known, const char *path,
     return real;
 }
 
+/* `entry` is the download's entry in the list, or NULL. */
 static void add_download(const struct downloads *x, const char *directory,
-                         const char *name)
+                         const char *name, const char *entry)
 {
     const char *below = directory + strlen(x->real_top);
     char *path = *below != '\0' ? mem_join(below + 1, name) : mem_strdup(name);
 
     (void)map_put_text(x->paths, path, x->paths);
+    if (entry != NULL && *entry == FOLDER_MARK) {
+        struct downloaded_folder *f = mem_calloc(1, sizeof *f);
+        char *digits = mem_strndup(entry + 1, KEY_DIGITS);
+
+        (void)hex_decode(digits, (uint8_t *)&f->key, sizeof f->key);
+        free(map_put_text(x->folders, path, f));
+        free(digits);
+    }
     free(path);
 }
 
@@ -145,35 +166,48 @@ static bool is_scanned(const struct downloads *x, const char *directory)
            (directory[length] == '/' || directory[length] == '\0');
 }
 
-static void add_paths(struct downloads *x, const char *top, const char *paths)
+static void add_with_directories(struct map *set, const char *path)
 {
-    struct map *known;
-
-    x->real_top = paths != NULL && *paths != '\0' ? realpath(top, NULL) : NULL;
-    if (x->real_top == NULL) {
-        return;
+    for (size_t end = 0; path[end] != '\0';) {
+        end += 1 + strcspn(path + end + 1, "/");
+        (void)map_put(set, path, end, set);
     }
-    known = map_new();
-    x->paths = map_new();
-    x->unresolved = map_new();
-    for (; *paths != '\0'; paths += strlen(paths) + 1) {
-        const char *slash = strrchr(paths, '/');
-        const char *directory =
-            real_directory(known, paths, (size_t)(slash - paths));
-        char *part = NULL;
+}
 
-        if (directory == NULL) {
-            part = staging_plain_name(slash + 1);
-            add_unresolved(x, paths, slash + 1);
-            add_unresolved(x, paths, part);
-        } else if (is_scanned(x, directory)) {
-            part = staging_plain_name(slash + 1);
-            add_download(x, directory, slash + 1);
-            add_download(x, directory, part);
+static bool folder_has(const struct downloads *x, struct downloaded_folder *f,
+                       const char *path)
+{
+    struct item_record *r = NULL;
+
+    if (!f->is_loaded && x->db != NULL &&
+        item_load(x->db, f->key, &r, NULL) == 0) {
+        const struct manifest *m = r->manifest;
+
+        f->paths = map_new();
+        for (size_t i = 0; i < m->file_count; i++) {
+            add_with_directories(f->paths, layout_file(r->layout, m, i));
         }
-        free(part);
+        for (size_t i = 0; i < m->extra_count; i++) {
+            add_with_directories(f->paths, layout_extra(r->layout, m, i));
+        }
+        item_record_free(r);
     }
-    map_free(known, free);
+    f->is_loaded = true;
+    return f->paths == NULL || map_get_text(f->paths, path) != NULL;
+}
+
+static bool is_in_folder(const struct downloads *x, const char *path)
+{
+    for (const char *at = path;
+         map_count(x->folders) > 0 && (at = strchr(at + 1, '/')) != NULL;) {
+        struct downloaded_folder *f =
+            map_get(x->folders, path, (size_t)(at - path));
+
+        if (f != NULL && folder_has(x, f, at + 1)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool downloads_has(const struct downloads *x, const char *path,
@@ -189,36 +223,70 @@ bool downloads_has(const struct downloads *x, const char *path,
         char *real = realpath(u->directory, NULL);
 
         if (real != NULL && is_scanned(x, real)) {
-            add_download(x, real, name);
+            add_download(x, real, name, NULL);
         }
         free(real);
     }
     free_unresolved(first);
-    return map_get_text(x->paths, path) != NULL;
+    return map_get_text(x->paths, path) != NULL || is_in_folder(x, path);
+}
+
+static void add_entry(struct downloads *x, struct map *known, const char *entry)
+{
+    const char *path = strchr(entry, '/'), *name = strrchr(path, '/') + 1;
+    const char *directory =
+        real_directory(known, path, (size_t)(name - 1 - path));
+    char *part = NULL;
+
+    if (directory == NULL) {
+        part = staging_plain_name(name);
+        add_unresolved(x, path, name);
+        add_unresolved(x, path, part);
+    } else if (is_scanned(x, directory)) {
+        part = staging_plain_name(name);
+        add_download(x, directory, name, entry);
+        add_download(x, directory, part, NULL);
+    }
+    free(part);
 }
 
 void downloads_open(struct downloads *x, struct profiledb *db, const char *top,
-                    const char *list)
+                    const char *list, bool detects_edits)
 {
-    struct buf rest;
+    struct map *known;
 
-    buf_init(&rest, SIZE_MAX / 2);
-    for (; list != NULL && *list != '\0'; list += strlen(list) + 1) {
+    x->real_top = list != NULL && *list != '\0' ? realpath(top, NULL) : NULL;
+    if (x->real_top == NULL) {
+        return;
+    }
+    known = map_new();
+    x->db = db;
+    x->paths = map_new();
+    x->folders = map_new();
+    x->unresolved = map_new();
+    for (; *list != '\0'; list += strlen(list) + 1) {
         const char *path = strchr(list, '/');
+        const bool may_be_edited =
+            detects_edits && db != NULL && path != list && *list != FOLDER_MARK;
 
-        if (db == NULL || path == list || !mounts_is_below(path, top) ||
+        if (!may_be_edited || !mounts_is_below(path, top) ||
             !is_edited(db, list, path)) {
-            (void)buf_append(&rest, path, strlen(path) + 1);
+            add_entry(x, known, list);
         }
     }
-    (void)buf_append(&rest, "", 1);
-    add_paths(x, top, (const char *)buf_head(&rest));
-    buf_close(&rest);
+    map_free(known, free);
+}
+
+static void free_folder(void *folder)
+{
+    map_free(((struct downloaded_folder *)folder)->paths, NULL);
+    free(folder);
 }
 
 void downloads_close(struct downloads *x)
 {
     map_free(x->paths, NULL);
+    map_free(x->folders, free_folder);
     map_free(x->unresolved, free_unresolved);
     free(x->real_top);
 }

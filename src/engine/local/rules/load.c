@@ -31,8 +31,8 @@ struct rules *load_own_rules(const char *top, const struct rules_setup *setup)
     if (rv < 0) {
         (void)err_set(&r->err, rv, _("cannot read %s"), "profile.db");
     }
-    downloads_open(&r->downloads, setup->detects_edits ? setup->db : NULL, top,
-                   setup->downloads);
+    downloads_open(&r->downloads, setup->db, top, setup->downloads,
+                   setup->detects_edits);
     return r;
 }
 

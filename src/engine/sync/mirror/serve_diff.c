@@ -286,10 +286,9 @@ static bool is_as_refused(const struct mirror_refusal *before,
             dirscan_same_rights(&before->rights, &now->rights));
 }
 
-/* Whether the file is a download from this group, or lies inside one. Serving
- * it again would send it back and forth between members who follow each
- * other. */
-static bool is_download(const struct mirror *s, const struct dirscan_file *file)
+/* The download that the file is, or lies inside; or NULL. */
+static const struct index_row *find_download(const struct mirror *s,
+                                             const struct dirscan_file *file)
 {
     char *path = mem_printf("%s/%s", s->directory, file->path), own[PATH_MAX];
     const struct index_row *row = NULL;
@@ -301,14 +300,13 @@ static bool is_download(const struct mirror *s, const struct dirscan_file *file)
         do {
             row = index_at(s->core->index, path, name, row);
         } while (row != NULL &&
-                 (!sharing_is_download(row) || row->is_shared ||
+                 (!sharing_is_foreign(row, s->group) ||
                   (!row->is_directory && row->state == INDEX_COMPLETE &&
                    row->size != file->stamp.size) ||
-                  strcmp(row->group, s->group) != 0 ||
                   mirror_work_path(s, row, own)));
     }
     free(path);
-    return row != NULL;
+    return row;
 }
 
 /* Queue a step to publish `file`, unless it is a download, or was refused and
@@ -318,9 +316,15 @@ static void share(struct mirror *s, const struct dirscan_file *file,
 {
     const struct mirror_refusal *before = map_get_text(s->refused, file->path);
     const bool is_refused = before != NULL && is_as_refused(before, file);
+    const struct index_row *download = find_download(s, file);
+    /* A download from this group is never served again: it would go back and
+     * forth between members who follow each other. */
+    const bool is_returned =
+        download != NULL && strcmp(download->group, s->group) == 0;
     const enum leftout_cause cause = rules_judge(&(struct rules_facts){
         .is_unpublished = is_refused && before->is_unpublished,
-        .is_download = is_download(s, file)});
+        .is_published = row != NULL && !is_returned,
+        .is_download = download != NULL});
 
     if (cause == LEFTOUT_NONE && !is_refused) {
         free(map_remove_text(s->refused, file->path));

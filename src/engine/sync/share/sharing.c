@@ -42,6 +42,12 @@ bool sharing_is_download(const struct index_row *row)
            (row->is_directory || row->state != INDEX_DAMAGED);
 }
 
+bool sharing_is_foreign(const struct index_row *row, const char *group)
+{
+    return sharing_is_download(row) &&
+           !(row->is_shared && strcmp(row->group, group) == 0);
+}
+
 char *sharing_list_downloads(const struct core *c, const char *group)
 {
     const struct index_row *row;
@@ -50,8 +56,8 @@ char *sharing_list_downloads(const struct core *c, const char *group)
     char *paths;
 
     buf_init(&list, SIZE_MAX / 2);
-    while ((row = index_next(c->index, group, &cursor)) != NULL) {
-        if (sharing_is_download(row) && !row->is_shared) {
+    while ((row = index_next_copy(c->index, NULL, &cursor)) != NULL) {
+        if (sharing_is_foreign(row, group)) {
             rules_list_download(&list, row);
         }
     }

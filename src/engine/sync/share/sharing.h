@@ -135,7 +135,11 @@ struct item_layout *sharing_layout(const struct sharecmd *s);
 /* Whether the row's path holds a download, rather than the user's own files. */
 bool sharing_is_download(const struct index_row *row);
 
-/* The paths of a group's downloads that the user has not shared, for
+/* Whether the row is a download that a folder around it must not publish to
+ * `group`. One that the user has shared to its own group may go there. */
+bool sharing_is_foreign(const struct index_row *row, const char *group);
+
+/* The list of all such downloads, for
  * struct rules_setup; free(). */
 char *sharing_list_downloads(const struct core *c, const char *group);
 
