@@ -41,6 +41,9 @@ static const struct {
     [LEFTOUT_BUSY] = {"busy", N_("it is open or keeps changing")},
     [LEFTOUT_MOVED] = {"moved_to_hidden",
                        N_("it was moved to a hidden name; share again")},
+    [LEFTOUT_REPLACED_BY_LINK] =
+        {"replaced_by_link",
+         N_("now a link out of the folder; it stays published")},
     [LEFTOUT_STILL_PUBLISHED] =
         {"still_published",
          N_("private now, so its changes are not published")},

@@ -238,6 +238,15 @@ enum leftout_cause rules_ask_empty(struct rules *r, const char *directory)
         .is_bare = match(r, directory, true).is_traversed});
 }
 
+enum leftout_cause rules_ask_outward(struct rules *r, const char *path)
+{
+    const enum leftout_cause cause =
+        decide(r, path, &(struct rules_facts){.is_outward_link = true});
+
+    findings_add(r, path, cause, &(struct rules_match){0});
+    return cause;
+}
+
 enum leftout_cause rules_ask_path(struct rules *r, const char *path)
 {
     enum leftout_cause cause = LEFTOUT_NONE;

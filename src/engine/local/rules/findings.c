@@ -30,6 +30,7 @@ static const struct {
 } kinds[FINDING_KINDS] = {
     [FINDING_FROZEN] = {"bad_patterns", true, true},
     [FINDING_STILL_PUBLISHED] = {"still_published", true, true},
+    [FINDING_REPLACED_BY_LINK] = {"replaced_by_link", true, true},
     [FINDING_MOVED] = {"moved_private", false, true},
     [FINDING_LOST_PATTERNS] = {"lost_patterns", false, true},
     [FINDING_NOT_SEEDED] = {"not_seeded", true, false},
@@ -127,6 +128,13 @@ static char *describe(enum finding_kind kind, const struct finding_words *w,
               "its changes. In %s, the line '%s' withdraws it, and '!%s' "
               "publishes its changes; add one, and share again."),
             w->path, w->file, w->line, w->line);
+    case FINDING_REPLACED_BY_LINK:
+        return mem_printf(_("%s is now a link out of the folder. Its files "
+                            "stay published, but this "
+                            "computer cannot send them. Move them back; or to "
+                            "withdraw them, add the "
+                            "line '%s' to %s and share again."),
+                          w->path, w->line, w->file);
     case FINDING_MOVED:
         return describe_moved(w, m);
     case FINDING_LOST_PATTERNS:
@@ -182,6 +190,8 @@ void findings_add(struct rules *r, const char *path, enum leftout_cause cause,
         }
     } else if (cause == LEFTOUT_STILL_PUBLISHED) {
         add(r, FINDING_STILL_PUBLISHED, path, m->length, m);
+    } else if (cause == LEFTOUT_REPLACED_BY_LINK) {
+        add(r, FINDING_REPLACED_BY_LINK, path, strlen(path), m);
     } else if (cause == LEFTOUT_MOVED_PRIVATE) {
         add(r, FINDING_MOVED, path, strlen(path), m);
     } else if (cause == LEFTOUT_IGNORED && m->by != NULL &&
@@ -240,6 +250,9 @@ static bool has_ended(const struct rules *r, const char *key)
         fstatat(r->fd, path, &status, AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH) <
             0) {
         return true;
+    }
+    if (kind == FINDING_REPLACED_BY_LINK) {
+        return !S_ISLNK(status.st_mode);
     }
     return kind == FINDING_NOT_SEEDED && faccessat(r->fd, path, R_OK, 0) == 0;
 }

@@ -57,7 +57,14 @@ static enum leftout_cause judge_rows(const struct rules_facts *f)
     if (cause != LEFTOUT_NONE) {
         return cause;
     }
-    return f->is_frozen ? LEFTOUT_FROZEN : judge_foreign(f);
+    if (f->is_frozen) {
+        return LEFTOUT_FROZEN;
+    }
+    if (f->is_outward_link) {
+        return f->is_published ? LEFTOUT_REPLACED_BY_LINK
+                               : LEFTOUT_OUTWARD_LINK;
+    }
+    return judge_foreign(f);
 }
 
 enum leftout_cause rules_judge(const struct rules_facts *f)
@@ -72,7 +79,8 @@ enum leftout_cause rules_judge(const struct rules_facts *f)
 bool rules_keeps_content(enum leftout_cause cause)
 {
     return (cause != LEFTOUT_NONE && cause <= LEFTOUT_CHANGED) ||
-           cause == LEFTOUT_TOO_BIG || cause == LEFTOUT_STILL_PUBLISHED;
+           cause == LEFTOUT_TOO_BIG || cause == LEFTOUT_REPLACED_BY_LINK ||
+           cause == LEFTOUT_STILL_PUBLISHED;
 }
 
 bool rules_is_private(enum leftout_cause cause)
@@ -83,6 +91,6 @@ bool rules_is_private(enum leftout_cause cause)
 
 bool rules_has_finding(enum leftout_cause cause)
 {
-    return cause == LEFTOUT_FROZEN || cause == LEFTOUT_MOVED_PRIVATE ||
-           cause == LEFTOUT_STILL_PUBLISHED;
+    return cause == LEFTOUT_FROZEN || cause == LEFTOUT_REPLACED_BY_LINK ||
+           cause == LEFTOUT_MOVED_PRIVATE || cause == LEFTOUT_STILL_PUBLISHED;
 }

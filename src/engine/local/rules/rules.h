@@ -52,8 +52,9 @@ struct rules_facts {
     bool is_unpublished; /* a served file that somebody took off the list */
 
     /* Cannot be published now. */
-    bool is_frozen; /* it is, or lies in, a directory with an unusable
-                       .p2pignore */
+    bool is_frozen;       /* it is, or lies in, a directory with an unusable
+                             .p2pignore */
+    bool is_outward_link; /* a symbolic link that may lead out of the folder */
 
     /* Not the user's work. The first two are p2ptui's own files. */
     bool is_scratch, is_staging;
@@ -144,6 +145,9 @@ enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x);
 enum leftout_cause rules_ask_plain(const struct treewalk_entry *x);
 /* The verdict on a directory in which nothing is published. */
 enum leftout_cause rules_ask_empty(struct rules *r, const char *directory);
+/* The verdict on an entry that rules_ask() has accepted, and that turns out to
+ * be a link out of the folder. */
+enum leftout_cause rules_ask_outward(struct rules *r, const char *path);
 /* The verdict on a file that need not exist, and on the directories above
  * it. */
 enum leftout_cause rules_ask_path(struct rules *r, const char *path);

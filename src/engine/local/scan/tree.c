@@ -268,7 +268,7 @@ static int scan_link(struct tree_scan *s, int parent, const char *name,
     text[length] = '\0';
     target = find_target(s, path, text);
     if (target == NULL) {
-        return leave_out(s, path, LEFTOUT_OUTWARD_LINK);
+        return leave_out(s, path, rules_ask_outward(s->t->rules, path));
     }
     for (const char *at = target; *at != '\0'; at += *at == '/') {
         size_t part = strcspn(at, "/");

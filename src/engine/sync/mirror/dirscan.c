@@ -168,6 +168,25 @@ static int on_directory(void *arg, struct treewalk_dir *dir)
     return w->request->is_flat ? 0 : treewalk_read(&w->walk, dir);
 }
 
+/* No link is served. One that leads out of the directory may stand for served
+ * files that were moved to another disk. */
+static enum leftout_cause judge_link(const struct dir_walk *w, const char *path)
+{
+    char *link, *target;
+    bool is_inward;
+
+    if (w->request->only_directories || w->request->published == NULL ||
+        map_get_text(w->request->published, path) == NULL) {
+        return LEFTOUT_LINK;
+    }
+    link = mem_join(w->request->top, path);
+    target = realpath(link, NULL);
+    is_inward = target != NULL && mounts_is_below(target, w->request->top);
+    free(target);
+    free(link);
+    return is_inward ? LEFTOUT_LINK : rules_ask_outward(w->rules, path);
+}
+
 static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
 {
     struct dir_walk *w = arg;
@@ -189,7 +208,7 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
                                                      : LEFTOUT_NONE;
     }
     if (!S_ISREG(mode)) {
-        return S_ISLNK(mode) ? LEFTOUT_LINK : LEFTOUT_SPECIAL;
+        return S_ISLNK(mode) ? judge_link(w, x->path) : LEFTOUT_SPECIAL;
     }
     /* As an item, a journal would outlive its state of the database. */
     return x->name[sidecar_stem(x->name)] != '\0' &&
