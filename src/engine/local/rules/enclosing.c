@@ -5,10 +5,13 @@
 
 #include "engine/local/rules/rules_internal.h"
 
+#include <fcntl.h>
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/local/disk/mounts.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/rules/lastignore.h"
 #include "util/mem.h"
@@ -16,18 +19,40 @@
 /* A row with an empty value. It outlasts the share, so that ending a share
  * publishes nothing in a folder inside it. */
 #define FOLDER_KEY "shared folder %s" /* top */
+/* The same by mounts_directory_id(), for a folder that has been moved. */
+#define FOLDER_ID_KEY "shared folder %" PRIx64
+
+static void note(struct profiledb *db, char *key)
+{
+    if (!metarow_has(db, mem_strdup(key))) {
+        metarow_set(db, mem_strdup(key), "");
+    }
+    free(key);
+}
 
 void rules_note_folder(struct profiledb *db, const char *top)
 {
-    if (!metarow_has(db, mem_printf(FOLDER_KEY, top))) {
-        metarow_set(db, mem_printf(FOLDER_KEY, top), "");
+    note(db, mem_printf(FOLDER_KEY, top));
+}
+
+/* Whether `top` is a folder that was shared from another path. If so, it gets
+ * its last patterns. */
+static bool adopt_if_moved(struct profiledb *db, const char *top)
+{
+    const uint64_t id = mounts_directory_id(AT_FDCWD, top);
+
+    if (id == 0 || !metarow_has(db, mem_printf(FOLDER_ID_KEY, id))) {
+        return false;
     }
+    (void)rules_inherit_from_source(db, top);
+    return true;
 }
 
 static void add_outer(struct profiledb *db, const char *top, const char *inside,
-                      struct rules_outer **list)
+                      bool is_moved, struct rules_outer **list)
 {
     const struct rules_setup setup = {.db = db,
+                                      .remembers = is_moved,
                                       .forgets_patterns =
                                           lastignore_is_reused(db, top),
                                       .keeps_kept = true};
@@ -45,7 +70,9 @@ static void add_above(struct profiledb *db, const char *path,
         char *top = mem_strndup(path, (size_t)(at - path));
 
         if (metarow_has(db, mem_printf(FOLDER_KEY, top))) {
-            add_outer(db, top, at + 1, list);
+            add_outer(db, top, at + 1, false, list);
+        } else if (adopt_if_moved(db, top)) {
+            add_outer(db, top, at + 1, true, list);
         }
         free(top);
     }
@@ -94,6 +121,8 @@ void enclosing_open(struct rules *r)
     if (r->setup.remembers) {
         rules_note_folder(r->setup.db, r->top);
         rules_note_folder(r->setup.db, real != NULL ? real : r->top);
+        note(r->setup.db,
+             mem_printf(FOLDER_ID_KEY, mounts_directory_id(r->fd, "")));
     }
     r->outers = find_outers(r->setup.db, r->top, real);
     for (struct rules_outer **o = &r->outers; *o != NULL;) {

@@ -316,6 +316,7 @@ bool lastignore_is_reused(struct profiledb *db, const char *top)
 
 struct closest_source {
     const char *top;
+    uint64_t top_id;
     char *found;
     int64_t newest_ns;
 };
@@ -323,19 +324,24 @@ struct closest_source {
 static void on_candidate(void *arg, const struct profiledb_row *row)
 {
     struct closest_source *s = arg;
-    const struct sample_match n = sample_compare(
-        s->top, decode(row->value, row->is_damaged ? 0 : row->size).sample);
+    const struct stored_patterns stored =
+        decode(row->value, row->is_damaged ? 0 : row->size);
+    const struct sample_match n = sample_compare(s->top, stored.sample);
+    const bool is_moved = s->top_id != 0 && s->top_id == stored.top_id;
+    const int64_t newest_ns = is_moved ? INT64_MAX : n.newest_ns;
 
-    if (2 * (n.same + n.copied) > n.all && n.newest_ns >= s->newest_ns) {
+    if ((is_moved || 2 * (n.same + n.copied) > n.all) &&
+        newest_ns >= s->newest_ns) {
         mem_set_string(&s->found,
                        (const char *)row->key + strlen(PATTERNS_KEY));
-        s->newest_ns = n.newest_ns;
+        s->newest_ns = newest_ns;
     }
 }
 
 bool rules_inherit_from_source(struct profiledb *db, const char *top)
 {
-    struct closest_source s = {.top = top};
+    struct closest_source s = {top, mounts_directory_id(AT_FDCWD, top), NULL,
+                               0};
     bool has;
 
     if (rules_get_patterns_state(db, top) == LASTIGNORE_NONE) {

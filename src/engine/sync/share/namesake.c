@@ -41,6 +41,11 @@ static void finish(struct namesake *n)
     setup.on_done(setup.arg, best);
 }
 
+static bool allows_more(const struct namesake_setup *s)
+{
+    return s->allows_litter || s->allows_private;
+}
+
 /* Whether `other` has all our files, and differs only as the setup allows. Both
  * manifests list their files in the same order. */
 static bool is_similar(const struct namesake_setup *s,
@@ -65,9 +70,8 @@ static bool is_similar(const struct namesake_setup *s,
         }
     }
     return matched == own->file_count &&
-           (other->piece_length == own->piece_length
-                ? s->allows_litter || s->allows_private
-                : s->allows_other_pieces);
+           (other->piece_length == own->piece_length ? allows_more(s)
+                                                     : s->allows_other_pieces);
 }
 
 static void compare(struct namesake *n, const struct manifest *m)
@@ -136,7 +140,7 @@ static void on_catalog(void *arg, int code, const char *text,
             n->equal = manifest_ref(own);
         } else if (f->publisher != NULL && n->count < NAMESAKE_FETCHES_MAX &&
                    (f->size == own->size ||
-                    (f->size > own->size && n->setup.allows_litter))) {
+                    (f->size > own->size && allows_more(&n->setup)))) {
             n->candidates[n->count++] = l;
         }
     }
