@@ -128,6 +128,20 @@ static enum stall classify_download(const struct row_transfer *t)
                : STALL_OTHER;
 }
 
+/* A folder may have files that stay published, but that its author cannot send.
+ * free(). */
+static char *explain_download(enum stall stall, const struct index_row *row,
+                              const struct row_transfer *t)
+{
+    if (stall == STALL_NO_HOLDER && row->is_directory && t->have > 0 &&
+        t->reason != NULL) {
+        return mem_printf(
+            _("%s. To do without these files, repeat 'follow' with --exclude"),
+            t->reason);
+    }
+    return mem_strdup(t->reason);
+}
+
 static enum stall ask_download(const struct follow_item *i,
                                const struct index_row *row, unsigned *asked,
                                char **why)
@@ -154,7 +168,7 @@ static enum stall ask_download(const struct follow_item *i,
     rows_init(&rows, ROWS_TRANSFERS);
     transfer_row_fill(c, row, rows_add(&rows));
     stall = classify_download(rows.transfers);
-    *why = mem_strdup(rows.transfers->reason);
+    *why = explain_download(stall, row, rows.transfers);
     rows_close(&rows);
     return stall;
 }
