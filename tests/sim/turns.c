@@ -83,22 +83,6 @@ void treewatch_go_on(struct treewatch *w)
     (void)w;
 }
 
-void treewatch_note_pending(struct treewatch *w, bool is_pending)
-{
-    (void)w, (void)is_pending;
-}
-
-bool treewatch_is_deletion_confirmed(const struct treewatch *w)
-{
-    (void)w;
-    return false;
-}
-
-void treewatch_confirm_deletion(struct treewatch *w)
-{
-    (void)w;
-}
-
 bool treewatch_is_busy(const struct treewatch *w)
 {
     (void)w;

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "msgq/leftout.h"
+#include "util/mem.h"
 #include "wire/ignore.h"
 
 /* The rules and examples of gitignore(5). */
@@ -149,7 +150,6 @@ static void ignore_is_litter_path_of_sync_programs(void **state)
     assert_true(ignore_is_litter_path("a/.stfolder"));
     assert_true(ignore_is_litter_path("a/.sync/Archive"));
     assert_true(ignore_lies_in_litter(".sync/Archive/2025/a.jpg"));
-    assert_true(ignore_was_served_litter("a/.stversions"));
     assert_false(ignore_lies_in_litter("Archive/a.jpg"));
     assert_false(ignore_lies_in_litter("my.sync/Archive/a.jpg"));
     assert_false(ignore_is_litter(".stversions")); /* it needs consent */
@@ -179,11 +179,53 @@ static void leftout_add_past_the_limit(void **state)
     leftout_close(&l);
 }
 
+static void ignore_find_folds_only_exclusions(void **state)
+{
+    struct ignore *g =
+        ignore_parse("*.mov\n!keep.mov\n/Trip/[a-c]*/\n\xc3\xa4");
+
+    (void)state;
+    assert_int_equal(ignore_match(g, "A.MOV", false), IGNORE_NO_MATCH);
+    assert_int_equal(ignore_find(g, "A.MOV", false).verdict, IGNORE_EXCLUDED);
+    assert_int_equal(ignore_find(g, "keep.mov", false).verdict,
+                     IGNORE_INCLUDED);
+    assert_int_equal(ignore_find(g, "KEEP.mov", false).verdict,
+                     IGNORE_EXCLUDED);
+    assert_string_equal(ignore_find(g, "tRIP/Bills", true).line,
+                        "/Trip/[a-c]*/");
+    assert_int_equal(ignore_find(g, "\xc3\x84", false).verdict,
+                     IGNORE_NO_MATCH);
+    ignore_free(g);
+}
+
+static void ignore_line_for_names_its_path(void **state)
+{
+    static const char *const paths[] = {"a/.env", "#a [1]*?", "!a\\b ",
+                                        "\xc3\xa4"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
+        char *line = ignore_line_for(paths[i]),
+             *negated = mem_printf("!%s", line);
+        struct ignore *out = ignore_parse(line), *in = ignore_parse(negated);
+
+        assert_int_equal(ignore_match(out, paths[i], false), IGNORE_EXCLUDED);
+        assert_true(ignore_names(in, paths[i], false));
+        assert_false(ignore_names(out, paths[i], false));
+        ignore_free(in);
+        ignore_free(out);
+        free(negated);
+        free(line);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(ignore_match_as_git),
         cmocka_unit_test(ignore_match_other_spellings),
+        cmocka_unit_test(ignore_find_folds_only_exclusions),
+        cmocka_unit_test(ignore_line_for_names_its_path),
         cmocka_unit_test(ignore_is_litter_by_name),
         cmocka_unit_test(ignore_is_litter_path_of_sync_programs),
         cmocka_unit_test(leftout_add_past_the_limit),

@@ -42,9 +42,9 @@ def watched(name: str, lab: Lab, anna: Client, bob: Client) -> None:
     check('private' not in wait_listed(bob, 'top', 'next'), 'the watch goes on after a revert')
     (top / '.p2pignore.un~').write_bytes(b'Vim\x9fUnDo\xe5\0')
     (top / '.p2pignore').rename(top / '.p2pignore.off')
-    wait_for(lambda: entries(anna, 'unpublished', 'deleted_patterns'), 'the note')
-    anna.do('upload_file %s club' % top)
-    check(wait_listed(bob, 'top', 'private'), 'patterns can still be put aside on purpose')
+    wait_for(lambda: entries(anna, 'unpublished', 'lost_patterns'), 'the note')
+    (top / '.p2pignore').touch()
+    check(wait_listed(bob, 'top', 'private'), 'patterns can still be ended on purpose')
 
 
 def served(lab: Lab, anna: Client, bob: Client) -> None:

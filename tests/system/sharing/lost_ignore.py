@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The last patterns of a lost .p2pignore go on holding, and those of a deleted one end. Arguments
+"""The last patterns of a missing .p2pignore go on holding, until an empty one ends them. Arguments
 name the parts to run."""
 import os
 import shutil
@@ -116,7 +116,7 @@ def same_place(lab: Lab, anna: Client, bob: Client) -> None:
         (top / name).unlink()
     fill(str(top), {'1.jpg': 1, 'new.jpg': 1})
     Path(shutil.copy(top / '3.jpg', top / 'saved')).rename(top / '3.jpg')
-    check(share(anna, top) == share(anna, top) == PUBLISHED, 'a deletion amid other work')
+    check(share(anna, top) == share(anna, top) == HELD, 'a deletion amid other work')
 
 
 def downloaded(lab: Lab, anna: Client, bob: Client) -> None:
@@ -126,7 +126,7 @@ def downloaded(lab: Lab, anna: Client, bob: Client) -> None:
         wait_for(lambda: 'top' in listed(bob) and version(bob, 'top') == version(anna, 'top'),
                  'the version')
         bob.do('download_file club top')
-        (top / '.p2pignore').unlink(missing_ok=True)
+        (top / '.p2pignore').write_text('')
     bob.do('create_group own')
     answer = bob.ask('upload_file %s own' % Path(bob.home, 'top'))
     check(answer['ok'] and 'lost_patterns' not in answer.get('warnings', []),
@@ -188,7 +188,7 @@ def old_profile(lab: Lab, anna: Client, bob: Client) -> None:
     anna.ask('verify club anew')
     check(share(anna, tops['anew']) == HELD, 'files that were put there anew')
     (tops['deleted'] / '.p2pignore').unlink()
-    check(share(anna, tops['deleted']) == PUBLISHED, 'a deletion')
+    check(share(anna, tops['deleted']) == HELD, 'a deletion')
 
 
 def watched(lab: Lab, anna: Client, bob: Client) -> None:
@@ -196,23 +196,7 @@ def watched(lab: Lab, anna: Client, bob: Client) -> None:
     top = make_album(lab, 'top')
     share(anna, top, '--watch')
     (top / '.p2pignore').unlink()
-    wait_note(anna, 'deleted_patterns')
-    for name in '0.jpg', '1.jpg':
-        (top / name).unlink()
-        wait_for(lambda name=name: name not in contents(bob, 'top'), 'the removal')
-        pass_seconds(anna, 35)
-    fill(str(top), {'next': 1})
-    check('private/x.jpg' not in wait_listed(bob, 'top', 'next'), 'removals prolong the minute')
-    pass_seconds(anna, 60)
-    check(wait_listed(bob, 'top', 'private/x.jpg'), 'then the deletion counts')
-
-
-def watched_anew(lab: Lab, anna: Client, bob: Client) -> None:
-    use_jumping_clock(lab, anna)
-    top = make_album(lab, 'top')
-    share(anna, top, '--watch')
-    (top / '.p2pignore').unlink()
-    wait_note(anna, 'deleted_patterns')
+    wait_note(anna, 'lost_patterns')
     restart(anna)
     put_anew(top)
     wait_note(anna, 'lost_patterns')
@@ -237,17 +221,15 @@ def served(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('serve %s club' % top)
     wait_note(anna, 'lost_patterns')
     check(listed(anna).keys() == PUBLIC.keys(), 'a copy at a new place')
-    for name in 'asked', 'waited':
-        fill(str(top), {name: 1, name + '.raw': 1})
-        (top / '.p2pignore').write_text(name + '.raw\n')
-        anna.do('serve %s club' % top)
-        (top / '.p2pignore').unlink()
-        wait_note(anna, 'deleted_patterns')
-        if name == 'asked':
-            anna.do('serve %s club' % top)
-        else:
-            pass_seconds(anna, 60)
-        wait_for(lambda name=name: name + '.raw' in listed(anna), 'a deletion to count')
+    fill(str(top), {'new.key': 1})
+    (top / '.p2pignore').write_text(PATTERNS + '*.key\n')
+    anna.do('serve %s club' % top)
+    (top / '.p2pignore').unlink()
+    pass_seconds(anna, 120)
+    anna.do('serve %s club' % top)
+    check('new.key' not in listed(anna), 'a deletion ends no pattern')
+    (top / '.p2pignore').touch()
+    wait_for(lambda: 'new.key' in listed(anna), 'an empty file to end them')
 
 
 def two_computers(lab: Lab, anna: Client, bob: Client) -> None:
@@ -268,8 +250,10 @@ def two_computers(lab: Lab, anna: Client, bob: Client) -> None:
     lap.publish(**{'.p2pignore': PATTERNS})
     wait_for(lambda: version(lap.client, 'docs') == version(anna, 'docs'), 'the version')
     desk.take()
-    (lap.top / '.p2pignore').unlink()
+    (lap.top / '.p2pignore').write_text('')
     shutil.rmtree(lap.top / 'private')
+    share(lap.client, lap.top)
+    (lap.top / '.p2pignore').unlink()
     share(lap.client, lap.top)
     wait_for(lambda: version(lap.client, 'docs') == version(anna, 'docs'), 'the version')
     desk.take()
@@ -286,6 +270,6 @@ def two_computers(lab: Lab, anna: Client, bob: Client) -> None:
           'a computer that never had the patterns publishes no new file')
 
 
-PARTS = (new_place, same_place, downloaded, files_of_others, old_profile, watched, watched_anew,
+PARTS = (new_place, same_place, downloaded, files_of_others, old_profile, watched,
          served, two_computers)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

@@ -19,7 +19,7 @@ from backloglib import run_parts
 from clientlib import DEADLINE, Client, Lab, check, run, wait_for
 from placelib import fill
 from publishlib import contents, wait_listed
-from statuslib import entries, jump, restart, shell, use_jumping_clock
+from statuslib import entries, jump, restart,  use_jumping_clock
 
 COUNT = int(sys.argv[1]) if sys.argv[1:] else 30
 FIRST = int(sys.argv[2]) if sys.argv[2:] else 0
@@ -82,7 +82,6 @@ def plan(top: Path, seed: int) -> Plan:
 
 def watch(lab: Lab, anna: Client, name: str) -> Path:
     """The old files are so many that no step is a mass deletion."""
-    anna.do('set share.nested-ignore on')
     top = Path(fill(lab.path(name), {'old/%d' % n: 1 for n in range(5 * COUNT)}))
     anna.do('upload_file %s club --watch' % top)
     return top
@@ -146,9 +145,11 @@ def shared_by_hand(lab: Lab, anna: Client, bob: Client) -> None:
     wait_listed(anna, 'top', 'party/a')
     (top / 'party/.p2pignore').unlink()
     (top / 'party').rename(top / 'feast')
-    note, = wait_for(lambda: entries(anna, 'unpublished', 'vanished_patterns'), 'the note')
+    note, = wait_for(lambda: entries(anna, 'unpublished', 'lost_patterns'), 'the note')
     check('feast' in note['message'] and not next_version(anna, top), 'a rename changes nothing')
-    check(shell(anna, 'p2ptui ' + note['command']).returncode == 0, note['command'])
+    anna.do('upload_file %s club' % top)
+    check(not next_version(anna, top), 'nor does a share')
+    write(top / 'feast/.p2pignore', '')
     write(top / 'feast/secret/3', '3')
     wait_listed(anna, 'top', 'feast/secret/3')
     wait_for(lambda: not entries(anna, 'unpublished'), 'the note to go')

@@ -15,6 +15,7 @@ from publishlib import contents, version, wait_listed
 from statuslib import entries, restart, shell
 from turnlib import computers
 
+TURN_OFF = 'set share.nested-ignore off'
 TURN_ON = 'set share.nested-ignore on'
 NESTED = 'album/.p2pignore'
 PATTERNS = 'private/\n*.raw\n'
@@ -33,23 +34,25 @@ def published(client: Client) -> set[str]:
 
 
 def notes(client: Client) -> str:
-    return ' '.join(row['message'] for row in entries(client, 'unpublished', 'nested_ignore'))
+    return ' '.join(row['message'] for row in entries(client, 'unpublished', 'still_published'))
 
 
 def turned_on(lab: Lab, anna: Client, bob: Client) -> None:
     top = make_folder(lab)
     share = 'p2ptui share %s club' % top
-    advice = shell(anna, share).stderr.partition('To apply it: ')[2].splitlines()[0]
-    check('album/private/x' in published(anna), 'the setting is off for scripts')
-    check(shell(anna, advice).returncode == 0, advice)
+    anna.do(TURN_OFF)
+    shell(anna, share)
+    check('album/private/x' in published(anna), 'the setting is off')
+    anna.do(TURN_ON)
     fill(str(top), {'album/private/new': 1, 'album/new.raw': 1})
-    for _ in range(2):
-        check('published: album/private/x.' in shell(anna, share).stderr, 'the match is listed')
+    for comment in '', '# saved again\n':
+        (top / NESTED).write_text(comment + PATTERNS)
+        check("'/private' withdraws it" in ' '.join(shell(anna, share).stderr.split()), 'advice')
         check(published(anna) == PUBLIC | {'album/private/x'}, 'it stays, and gets no company')
         restart(anna)
-    (top / NESTED).touch()
-    check('nested' not in shell(anna, share).stderr and published(anna) == PUBLIC,
-          'saving the patterns withdraws it')
+    (top / NESTED).write_text('/private\n' + PATTERNS)
+    check('withdraws' not in shell(anna, share).stderr and published(anna) == PUBLIC,
+          'a new line withdraws it')
 
 
 def automatic(lab: Lab, anna: Client, command: str) -> None:
@@ -59,15 +62,16 @@ def automatic(lab: Lab, anna: Client, command: str) -> None:
             else {name.replace('--', '/') for name in listed(anna)}), '%s: %s' % (command, more))
 
     top = make_folder(lab)
-    check('nested_ignore' in anna.ask(command % top)['warnings'], 'a warning while it is off')
+    anna.do(TURN_OFF)
+    anna.do(command % top)
     anna.do(TURN_ON)
-    wait_for(lambda: 'album/private/x' in notes(anna), 'the list of matches')
+    wait_for(lambda: 'album/private' in notes(anna), 'the list of matches')
     fill(str(top), {'album/private/x': 3, 'album/private/new': 1, 'next': 1})
     wait_files('album/private/x', 'next')
     other = Path(fill(lab.path('other'), {'private': 1, 'b': 2}))
     (other / '.p2pignore').write_text('private')
     other.rename(top / 'other')
-    (top / NESTED).touch()
+    (top / NESTED).write_text(PATTERNS + 'private/\n')
     wait_files('next', 'other/b')
     wait_for(lambda: not entries(anna, 'unpublished'), 'the notes to go')
     (top / (NESTED + '.locked')).write_bytes(CIPHERTEXT)
@@ -89,7 +93,6 @@ def served(lab: Lab, anna: Client, bob: Client) -> None:
 
 def no_top_file(lab: Lab, anna: Client, bob: Client) -> None:
     """Nested exclusions are not mistaken for those of a lost top-level .p2pignore."""
-    anna.do(TURN_ON)
     for name, patterns in ('listed', '*.pdf'), ('unlisted', '*'):
         top = Path(fill(lab.path(name), {'a': 1, 'b': 2, 'c': 3, 'album/tax.pdf': 4}))
         (top / NESTED).write_text(patterns)
@@ -98,12 +101,11 @@ def no_top_file(lab: Lab, anna: Client, bob: Client) -> None:
         fill(str(top), {'map.pdf': 5, 'next': 6})
         wait_listed(anna, name, 'next')
         check('map.pdf' in contents(anna, name), 'no guessed pattern holds a file back')
-        check(not entries(anna, 'unpublished', 'deleted_patterns'), 'no false alarm')
+        check(not entries(anna, 'unpublished', 'lost_patterns'), 'no false alarm')
         check('renamed/tax.pdf' not in contents(anna, name), 'the nested patterns apply')
 
 
 def untidy(lab: Lab, anna: Client, bob: Client) -> None:
-    anna.do(TURN_ON)
     top = make_folder(lab)
     share = 'upload_file %s club' % top
     (top / 'album/private/.p2pignore').write_bytes(CIPHERTEXT)  # excluded, so never read
@@ -111,15 +113,21 @@ def untidy(lab: Lab, anna: Client, bob: Client) -> None:
         (top / NESTED).write_bytes('./private \r\n.p2pignore'.encode(encoding))
         anna.do(share)
         check(set(contents(anna, 'top')) == PUBLIC, encoding)
-    for data, code in (CIPHERTEXT, 'invalid'), (b'a\0\0b', 'invalid'), (b'a\n' * 40000, 'too_big'):
+
+    def is_frozen() -> bool:
+        return ('bad_patterns' in anna.ask(share)['warnings'] and published(anna) == PUBLIC
+                and NESTED in entries(anna, 'unpublished', 'bad_patterns')[0]['message'])
+
+    fill(str(top), {'album/new': 1})
+    for data in CIPHERTEXT, b'a\0\0b', b'a\n' * 40000:
         (top / NESTED).write_bytes(data)
-        check(NESTED in anna.refused(share, code), 'an unusable file is named')
+        check(is_frozen(), 'an unusable file is named')
     (top / NESTED).unlink()
     os.mkfifo(top / NESTED)
-    check(NESTED in anna.refused(share, 'invalid'), 'so is a pipe')
+    check(is_frozen(), 'so is a pipe')
     (top / NESTED).unlink()
     (top / NESTED).symlink_to('../../moved')
-    check(NESTED in anna.refused(share, 'not_found'), 'and a broken link')
+    check(is_frozen(), 'and a broken link')
     for number in range(17):
         path = Path(lab.path('many', str(number), '.p2pignore'))
         path.parent.mkdir(parents=True)
@@ -131,7 +139,6 @@ def untidy(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def reverted(lab: Lab, anna: Client, bob: Client) -> None:
-    anna.do(TURN_ON)
     top = Path(fill(lab.path('top'), dict.fromkeys(PUBLIC, 9)))
     versions = []
     for patterns in None, '*.raw\n', PATTERNS:
@@ -152,7 +159,6 @@ def reverted(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def updated(lab: Lab, anna: Client, bob: Client) -> None:
-    anna.do(TURN_ON)
     desk, lap = computers(lab, anna, {'album/a': 'a'})
     desk.write(**{NESTED: 'notes', 'album/notes': 'private'})
     before = desk.read()
@@ -168,7 +174,6 @@ def updated(lab: Lab, anna: Client, bob: Client) -> None:
 
 def moved_away(lab: Lab, anna: Client, bob: Client) -> None:
     """The other computer renames or deletes directories, and lacks their private files."""
-    anna.do(TURN_ON)
     private = {'album/private/x': 'x', 'gone/below/y.raw': 'y'}
     desk, lap = computers(lab, anna, {'album/a': 'a', NESTED: PATTERNS, 'gone/.p2pignore': '*.raw',
                                       'idle/.p2pignore': '*.raw', 'idle/b': 'b', **private})
@@ -182,11 +187,11 @@ def moved_away(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def files_of_others(lab: Lab, anna: Client, bob: Client) -> None:
-    anna.do(TURN_ON)
     top = make_folder(lab)
     anna.do('upload_file %s club' % top)
     row, = bob.do('download_file club top')
     fill(row['path'], {'album/his.jpg': 3, 'album/his.raw': 4})
+    bob.do(TURN_OFF)
     bob.do('share_additions club top')
     bob.do(TURN_ON)
     fill(row['path'], {'album/later.raw': 5})

@@ -51,24 +51,28 @@ def directories(client: Client) -> set[str]:
 
 def busy_and_ignored(lab: Lab, anna: Client, bob: Client) -> None:
     top = watch(anna, '*.log\n/run/cache/\n')
-    with logging_to(top / 'run/out.log', top / 'run/deep/%d.log', top / 'run/cache/%d'):
-        write(top / 'run/result', 'done')
+    outside = write(Path(lab.path('moved/result')), 'done').parent
+    write(outside / 'deep/0.log', '0')
+    outside.rename(top / 'run')
+    with logging_to(top / 'run/deep/%d.log', top / 'run/cache/%d', top / 'made/out.log'):
+        write(top / 'made/result', 'done')
+        wait_listed(anna, 'top', 'made/result')
         check(set(wait_listed(anna, 'top', 'run/result'))
-              == {'.p2pignore', 'old/1.jpg', 'run/result'}, 'ignored files delay nothing')
+              == {'.p2pignore', 'old/1.jpg', 'run/result', 'made/result'},
+              'ignored files delay nothing')
 
 
-def busy_with_nested_patterns(lab: Lab, anna: Client, bob: Client) -> None:
+def filling_with_ignored(lab: Lab, anna: Client, bob: Client) -> None:
+    """A nested .p2pignore may still come, while files are being created."""
     def is_named() -> bool:
         jump(anna, 1 / 50)
-        return any('deep/out.log' in note['message']
-                   for note in entries(anna, 'unpublished', 'arriving'))
+        return any('run' in note['message'] for note in entries(anna, 'unpublished', 'arriving'))
     use_jumping_clock(lab, anna)
-    anna.do('set share.nested-ignore on')
     top = watch(anna, '*.log\n')
-    with logging_to(top / 'run/deep/out.log'):
+    with logging_to(top / 'run/deep/%d.log'):
         write(top / 'marker', 'marker')
         wait_listed(anna, 'top', 'marker')
-        wait_for(is_named, 'a note that names the busy file')
+        wait_for(is_named, 'a note that names the directory')
 
 
 def whitelist(lab: Lab, anna: Client, bob: Client) -> None:
@@ -94,7 +98,6 @@ def whitelist(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def nested_whitelist(lab: Lab, anna: Client, bob: Client) -> None:
-    anna.do('set share.nested-ignore on')
     top = Path(lab.path('top'))
     write(top / 'home/.p2pignore', PHOTOS_ONLY)
     for name in 'home/letters/1.pdf', 'home/2024/1.jpg', 'logs/1.log':
@@ -105,4 +108,4 @@ def nested_whitelist(lab: Lab, anna: Client, bob: Client) -> None:
           'nested patterns count too, and other empty directories stay')
 
 
-run(lambda: run_parts(busy_and_ignored, busy_with_nested_patterns, whitelist, nested_whitelist))
+run(lambda: run_parts(busy_and_ignored, filling_with_ignored, whitelist, nested_whitelist))

@@ -66,7 +66,7 @@ def present(lab: Lab, anna: Client, bob: Client) -> None:
 def in_the_way(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(anna, bob, 'directory', second=b'private\n/b/secret\n')
     fill(album.top, {'b/secret': 1})
-    album.revert('', '.p2pignore a b', 'not_reverted kept_private')
+    album.revert('', '.p2pignore a b', 'not_reverted moved_private')
     fill(lab.path('file'), {'notes/old': 1})
     album = Album(anna, bob, 'file', second=b'private\nnotes\n')
     shutil.rmtree(album.top + '/notes')
@@ -81,8 +81,8 @@ def lost(lab: Lab, anna: Client, bob: Client) -> None:
             fill(album.top, {'last': 1})
             album.publish(False)
         album.patterns.write_bytes(CIPHERTEXTS.get(name, CIPHERTEXTS['short']))
-        if name == 'published':  # only UTF-8 can be
-            album.patterns.write_bytes(b'\x07q\x01Z')
+        if name == 'published':  # only text can be
+            album.patterns.write_bytes(CIPHERTEXTS['note'])
             album.publish()
         elif name == 'deleted':
             album.patterns.unlink()

@@ -1,0 +1,221 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""What stays private under share, a watch and serve. Arguments name the parts to run."""
+import re
+import shutil
+import sys
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
+
+from backloglib import run_parts
+from clientlib import Client, Lab, check, run, wait_for
+from placelib import fill, listed
+from publishlib import contents, version
+from statuslib import entries, restart, shell
+from turnlib import computers
+
+MODES = 'upload_file %s club', 'upload_file %s club --watch', 'serve %s club'
+
+
+class Folder:
+    """A folder that is published by one of the MODES."""
+
+    def __init__(self, client: Client, mode: str, paths: str, patterns: str = '') -> None:
+        self.client, self.mode, self.steps = client, mode, 0
+        self.top = Path(client.lab.path('top'))
+        self.add(paths)
+        self.ignore(patterns)
+
+    def add(self, paths: str) -> None:
+        fill(str(self.top), dict.fromkeys(paths.split(), 9))
+
+    def ignore(self, lines: str, directory: str = '') -> None:
+        with (self.top / directory / '.p2pignore').open('a') as file:
+            file.write(lines + '\n')
+
+    def move(self, old: str, new: str) -> None:
+        (self.top / old).rename(self.top / new)
+
+    def paths(self) -> set[str]:
+        names = (contents(self.client, 'top') if 'upload' in self.mode
+                 else [name.replace('--', '/') for name in listed(self.client)])
+        return {name for name in names if not name.endswith('.p2pignore')}
+
+    def expect(self, paths: str, what: str) -> None:
+        """A new file shows that the changes so far have been scanned."""
+        self.steps += 1
+        self.add('step%d' % self.steps)
+        if self.steps == 1 or self.mode == MODES[0]:
+            self.client.do(self.mode % self.top)
+        wanted = {*paths.split(), *('step%d' % (n + 1) for n in range(self.steps))}
+        wait_for(lambda: self.paths() == wanted, '%s: %s' % (self.mode, what))
+
+    def advice(self, cause: str) -> list[str]:
+        """The lines that status quotes."""
+        entry = wait_for(lambda: entries(self.client, 'unpublished', cause), cause)[0]
+        check(entry['problem'] == (cause != 'moved_private'), 'the weight of ' + cause)
+        return re.findall("'([^']+)'", entry['message'])
+
+    def expect_no_advice(self, cause: str) -> None:
+        wait_for(lambda: not entries(self.client, 'unpublished', cause), cause + ' to end')
+
+
+def secrets(lab: Lab, anna: Client, bob: Client) -> None:
+    hidden = '.ssh/key .gnupg/key .aws/key .kube/config .netrc .pgpass .git-credentials ' \
+        '.password-store/bank .mozilla/x .config/chromium/x code/.env .env.local .ENV~ ' \
+        'old/key4.db old/cert9.db'
+    public = '.env.example .envoy .config/vim code/a'
+    folder = Folder(anna, MODES[0], hidden + ' ' + public, '!.*\n!*/')
+    folder.expect(public, 'a wildcard includes no secret')
+    left_out = anna.do(MODES[0] % folder.top)[0]['left_out']
+    check({one['cause'] for one in left_out} == {'secret'} and len(left_out) == 14, 'the answer')
+    folder.ignore('!.env\n!/.aws/')
+    folder.expect(public + ' code/.env .aws/key', 'a line that names one includes it')
+
+
+def swept(lab: Lab, anna: Client, bob: Client) -> None:
+    top = Folder(anna, MODES[0], 'a.jpg b.raw .env private/x trip/c.jpg trip/d.raw',
+                 '*.raw\nprivate/').top
+    done = shell(anna, 'p2ptui share %s/* %s/.env club' % (top, top))
+    check(done.returncode == 0 and 'b.raw' in done.stderr, 'a warning names what is left out')
+    anna.do(MODES[0] % (top / 'trip'))
+    check(listed(anna).keys() == {'a.jpg', 'trip'} and contents(anna, 'trip').keys() == {'c.jpg'},
+          'nothing private is swept in')
+    for name in 'b.raw', '.env', 'private':
+        check(shell(anna, 'p2ptui share %s club' % (top / name)).returncode == 0
+              and name in listed(anna), name + ' is shared when it is named alone')
+
+
+def any_case(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, mode, 'a Private/x IMG.MOV keep.mov KEEP.mov b.RAW c/d.XMP',
+                    'private/\n*.mov\n!keep.mov')
+    folder.expect('a keep.mov b.RAW c/d.XMP', 'only exclusions ignore case')
+    folder.ignore('*.raw')
+    folder.ignore('*.xmp', 'c')
+    folder.expect('a keep.mov', 'a new line withdraws')
+
+
+def frozen(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, mode, 'a b c album/old album/gone')
+    folder.expect('a b c album/old album/gone', 'the first version')
+    (folder.top / 'album/.p2pignore').write_bytes('\u0416/\r\n'.encode('cp1251'))
+    folder.expect('a b c album/old album/gone', 'the rest goes on')
+    folder.add('album/new album/\u0416/x')
+    (folder.top / 'album/gone').unlink()
+    folder.expect('a b c album/old album/gone', 'nothing below it changes')
+    check('iconv' in entries(anna, 'unpublished', 'bad_patterns')[0]['message'], 'the cause')
+    (folder.top / 'album/.p2pignore').write_text('\u0416/\n', 'utf-8')
+    folder.expect('a b c album/old album/new', 'a converted file')
+    folder.expect_no_advice('bad_patterns')
+
+
+def never_replaced(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna, {'a': 'a', '.p2pignore': 'private\n'})
+    first, text = version(anna, 'docs'), '\u0416/\r\n'.encode('cp1251')
+    (desk.top / '.p2pignore').write_bytes(text)
+    lap.publish(b='b')
+    desk.take()
+    check((desk.top / 'b').exists(), 'an update goes on')
+    check('iconv' in anna.refused('revert club docs ' + first, 'invalid')
+          and (desk.top / '.p2pignore').read_bytes() == text, 'a revert leaves the file alone')
+    check(contents(anna, 'docs').keys() == {'a', 'b', '.p2pignore'}, 'and publishes nothing')
+
+
+def enclosing(lab: Lab, anna: Client, bob: Client) -> None:
+    def share(name: str) -> set[str]:
+        anna.do(MODES[0] % (folder.top / name))
+        return contents(anna, Path(name).name).keys() - {'.p2pignore'}
+
+    folder = Folder(anna, MODES[0], 'a trip/b trip/old.raw private/c.raw', '*.raw\nprivate/')
+    check(share('trip') == {'b', 'old.raw'}, 'a directory that is not shared has no say')
+    folder.expect('a trip/b', 'the album')
+    folder.add('trip/new.raw trip/private/x trip/mine.raw')
+    folder.ignore('!mine.raw', 'trip')
+    check(share('trip') == {'b', 'old.raw', 'mine.raw'}, 'only new files are held back')
+    check(share('private') == {'c.raw'}, 'the patterns lapse in an ignored directory')
+    check(anna.do(MODES[2] % (folder.top / 'trip'))['files'] == '2', 'serve obeys them too')
+
+
+def renamed(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, mode, 'a b c 2024/d 2024/taxes/x drafts/e inbox/f.jpg inbox/g.jpg '
+                    'album/day/h.raw', '2024/taxes/\n/drafts/\n/inbox/*.jpg')
+    folder.ignore('*.raw', 'album')
+    folder.expect('a b c 2024/d', 'the first version')
+    for old, new in ('2024', 'italy'), ('drafts', 'chapter'), ('inbox/f.jpg', 'f.jpg'):
+        folder.move(old, new)
+    public = 'a b c italy/d chapter/e f.jpg'
+    folder.expect(public, 'only the entries that were moved themselves')
+    check(folder.advice('moved_private') == ['2024/taxes/', '!/italy/taxes'], 'both remedies')
+    restart(anna)
+    folder.add('2024/taxes/y')
+    folder.move('inbox', 'old')
+    folder.move('album/day', 'day')
+    folder.expect(public, 'a wildcard, a nested pattern, and a path that is used again')
+    folder.ignore('!/italy/taxes')
+    (folder.top / 'album/.p2pignore').write_text('')
+    folder.expect(public + ' italy/taxes/x day/h.raw', 'the remedies')
+
+
+def renamed_unseen(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a b c d 2024/e album/f.raw')
+    folder.ignore('*.raw', 'album')
+    folder.expect('a b c d 2024/e', 'the first version')
+    folder.add('2024/taxes/x')
+    folder.ignore('2024/taxes/')
+    folder.move('2024', 'italy')
+    (folder.top / 'album/.p2pignore').unlink()
+    folder.move('album', 'trip')
+    folder.expect('a b c d italy/e', 'a pattern that no share has applied')
+    anna.do(MODES[0] % shutil.copytree(folder.top, lab.path('copy')))
+    check(contents(anna, 'copy').keys() == contents(anna, 'top').keys(), 'a copy inherits it all')
+
+
+def other_group(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, mode, 'a')
+    anna.do('create_group family')
+    bob.do('join_group family')
+    anna.do('accept_request family bob')
+    wait_for(lambda: bob.ask('list_files family')['ok'], 'the membership')
+    baby = fill(lab.path('baby'), {'bath': 7, 'bed': 8})
+    for path in baby, baby + '/bath':
+        bob.do('upload_file %s family' % path)
+        anna.do('download_file family %s %s/' % (Path(path).name, folder.top))
+    folder.expect('a', 'downloads stay out')
+
+
+def link_left(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, mode, 'a b c films/1 films/2')
+    folder.expect('a b c films/1 films/2', 'the first version')
+    anna.stop()
+    (folder.top / 'films').rename(lab.path('films'))
+    (folder.top / 'films').symlink_to(lab.path('films'))
+    anna.start()
+    folder.expect('a b c films/1 films/2', 'the files stay published')
+    if mode == MODES[0]:
+        bob.do('follow club top')
+        wait_for(lambda: any('--exclude' in entry['message']
+                             for entry in entries(bob, 'stalled', 'no_holder')), "bob's advice")
+        bob.do('follow club top --exclude films')
+        wait_for(lambda: not entries(bob, 'stalled'), 'that advice to work')
+    folder.ignore(*folder.advice('replaced_by_link'))
+    folder.expect('a b c', 'the advice withdraws them')
+    folder.expect_no_advice('replaced_by_link')
+
+
+def updated(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna, {'a': 'a', 'b': 'b', 'raw/1': '1', '.p2pignore': '#\n'})
+    desk.write(**{'.env': 'of the desk'})
+    lap.publish(**{'.p2pignore': 'raw/\n!.env\n', '.env': 'of the laptop', 'b': None})
+    desk.take()
+    check('raw/1' in desk.read() and 'b' not in desk.read(), 'what was withdrawn is not deleted')
+    desk.publish()
+    check(contents(anna, 'docs').keys() == {'a', '.env', '.p2pignore'}, 'a secret moved aside')
+
+
+PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
+    **{part.__name__: [part]
+       for part in (secrets, swept, never_replaced, enclosing, renamed_unseen, updated)},
+    **{part.__name__: [partial(part, mode) for mode in MODES]
+       for part in (any_case, frozen, renamed, other_group, link_left)}}
+run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))
