@@ -128,4 +128,39 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'p2p-tracker restart fails if the running tracker has not saved its options, as before '
     '0.5. Use stop, then start with the options.':
         'system/tracker/tracker_restart.py',
+    'Secrets are left out of a folder, with the cause secret: .ssh, .gnupg, .aws, .kube, '
+    ".netrc, .pgpass, .git-credentials, .password-store, browsers' profiles, .env and .env.*. "
+    'To include one, name it in .p2pignore, as in !.env. The warning secrets is given only for '
+    'a path that you name.':
+        'system/sharing/private_rules.py',
+    'Of several paths, share leaves out those that are ignored or secret, with the warning '
+    'not_shared. Share such a path alone.':
+        'system/sharing/private_rules.py',
+    'share.nested-ignore is on by default, and the warning nested_ignore is gone. A new line '
+    'withdraws published files; saving the file again does not. An unusable nested .p2pignore '
+    'no longer fails a share: it freezes its directory, with the warning and problem '
+    'bad_patterns.':
+        'system/sharing/nested_ignore.py',
+    'A folder inside a shared or served one obeys its patterns for new files. Add a ! line to '
+    "the inner folder's .p2pignore to publish them.":
+        'system/sharing/private_rules.py',
+    'Patterns of .p2pignore that exclude ignore ASCII case. Add a ! line for the spelling that '
+    'you want published.':
+        'system/sharing/private_rules.py',
+    'A deleted .p2pignore keeps its last text. Empty it to end its patterns. The status causes '
+    'deleted_patterns and vanished_patterns are now lost_patterns.':
+        'system/sharing/lost_ignore.py',
+    'An ignored entry stays private when a directory above it is renamed or moved, with the '
+    'cause moved_private. status gives the lines that publish it.':
+        'system/sharing/private_rules.py',
+    'A download from any group is left out of a folder around it. Use forget to make it part of'
+    ' the folder.':
+        'system/sharing/private_rules.py',
+    'Published files that are replaced by a link out of the folder stay published. status has '
+    'the problem replaced_by_link, or not_seeded for unreadable ones, with the line that '
+    'withdraws them. serve keeps junk that it has published.':
+        'system/sharing/private_rules.py',
+    'A published file that only these rules make private stays published without its changes, '
+    'and status has the problem still_published. Add one of the two lines that it gives.':
+        'system/compat/private_release.py',
 }
