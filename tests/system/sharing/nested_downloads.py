@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""A folder is published without the downloads in it that came from the same group."""
+"""A folder is published without the downloads in it."""
 import os
 
 from clientlib import Lab, check, run, wait_for
@@ -31,7 +31,7 @@ def main() -> None:
         fill(top, {'new.jpg': 50})
         check(wait_listed(bob, 'anna-all', 'new.jpg') == {'a.jpg': 10, 'new.jpg': 50},
               'a watch leaves out what a rule brings')
-        wait_for(lambda: 'later (a download from the same group)' in anna.log(), 'its notice')
+        wait_for(lambda: 'later (a download)' in anna.log(), 'its notice')
 
         with open(top + '/in/note', 'w') as f:
             f.write('my own note')
@@ -41,7 +41,7 @@ def main() -> None:
 
         anna.do('create_group other')
         row, = anna.do('upload_file %s other' % top)
-        check(row['files'] == 5, 'another group gets all of it')
+        check(row['files'] == 3, 'another group gets no download either')
 
 
 run(main)

@@ -13,7 +13,7 @@ from publishlib import contents, wait_listed
 from turnlib import stopped_when
 
 PATTERNS = b'*.xmp\r\nprivate/\r\nB\xc3\xbcro'
-CIPHERTEXTS = {'binary': b'\x9c\0\xf1\x07' * 9, 'short': b'\xe1q\x93\xb7Z\xfe',
+CIPHERTEXTS = {'binary': b'\x9c\0\xf1\x07' * 9, 'short': b'\xe1q\x93\x07Z\xfe',
                'base64': base64.b64encode(PATTERNS), 'padded': b'x' * 70000,
                'note': b'*** ATTENTION ***\r\nAll of your files are encrypted.\r\n'}
 

@@ -264,15 +264,15 @@ static bool keeps_nested(struct versionjob *j, const struct item_record *r,
     char *directory = mem_strndup(path, (size_t)(strrchr(path, '/') - path));
     char *text = rules_read_patterns(directory);
     const struct manifest_file *own = find_file(j->manifest, inside);
-    const bool keeps =
-        text != NULL &&
-        (j->command->only == NULL || strstr(j->command->only, inside) == NULL);
+    const bool is_named =
+        j->command->only != NULL && strstr(j->command->only, inside) != NULL;
+    const bool keeps = text != NULL && !is_named;
     const bool is_only_missing =
         !fd_exists_in(directory, IGNORE_FILE) && own != NULL &&
         (j->copy == NULL ||
          has_root(find_file(j->copy->manifest, inside), own->root));
 
-    if (text == NULL && j->err.code == 0) {
+    if (text == NULL && !is_named && j->err.code == 0) {
         (void)rules_check_encoding(directory, &j->err);
     }
     j->ignore.is_unsure |=
@@ -357,7 +357,8 @@ bool versionignore_open(struct versionjob *j, const struct item_record *r)
     g->is_named = own != NULL && r->chosen != NULL &&
                   choice_has(r->chosen, (size_t)(own - r->manifest->files));
     if ((rv < 0 && rv != P2P_ENOENT && rv != P2P_EINVAL) ||
-        (rv == P2P_EINVAL && rules_check_encoding(path, &e) < 0)) {
+        (rv == P2P_EINVAL && !g->is_named &&
+         rules_check_encoding(path, &e) < 0)) {
         j->err = e;
         is_ready = false;
     } else if (rv < 0 && !g->is_named &&

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: MIT */
-/* Each entry of the list is a NUL-terminated absolute path. For a complete
+/* downloads: finds the downloads that lie inside a folder.
+ *
+ * Each entry of the list is a NUL-terminated absolute path. For a complete
  * single file, "KEY SIZE MTIME_NS " precedes the path, and for a folder
  * FOLDER_MARK and "KEY ". */
 #include "config.h"
 
-#include "engine/local/rules/downloads.h"
+#include "engine/local/rules/rules_internal.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -16,7 +18,6 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/index/indexrow.h"
-#include "engine/local/rules/rules.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
 #include "util/buf.h"

@@ -14,6 +14,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/rules/lastignore.h"
+#include "util/intl.h"
 #include "util/mem.h"
 
 /* A row with an empty value. It outlasts the share, so that ending a share
@@ -181,29 +182,34 @@ bool enclosing_match_moved(const struct rules *r, const char *path,
     return is_moved;
 }
 
-int rules_ask_swept(struct profiledb *db, const char *path,
-                    enum leftout_cause *cause, struct err *e)
+int rules_check_swept(struct profiledb *db, const char *path, struct err *e)
 {
     char *parent = mem_strndup(path, (size_t)(strrchr(path, '/') - path));
     char *real = realpath(path, NULL);
     struct stat status;
     const bool is_directory =
         stat(path, &status) == 0 && S_ISDIR(status.st_mode);
+    enum leftout_cause cause;
     int rv = 0;
 
     /* The user has in effect shared the parent, so its patterns go on applying
      * to the directories that are swept in. */
     rules_note_folder(db, parent);
-    *cause = rules_lies_in_secret(parent) ? LEFTOUT_SECRET : LEFTOUT_NONE;
+    cause = rules_lies_in_secret(parent) ? LEFTOUT_SECRET : LEFTOUT_NONE;
     for (struct rules_outer *o = find_outers(db, path, real); o != NULL;
          o = drop(o)) {
-        if (*cause == LEFTOUT_NONE && rv == 0) {
-            *cause =
-                rules_ask_private(o->rules, o->inside, is_directory, false);
-            rv = rules_is_private(*cause) ? 0 : check(o, e);
+        if (cause == LEFTOUT_NONE && rv == 0) {
+            cause = rules_ask_private(o->rules, o->inside, is_directory, false);
+            rv = rules_is_private(cause) ? 0 : check(o, e);
         }
     }
     free(real);
     free(parent);
-    return rv;
+    if (!rules_is_private(cause)) {
+        return rv;
+    }
+    return err_set(
+        e, RULES_EPRIVATE,
+        _("Left out: %s (%s). It is shared only if you name it alone."), path,
+        leftout_reason(cause));
 }

@@ -38,7 +38,7 @@ static char *prefix_of(size_t kind, const char *top)
 
 /* ---- Moved, copied and reused folders ------------------------------------ */
 
-struct source_search {
+struct sample_search {
     const char *top;
     uint64_t id;
     char *found;
@@ -47,7 +47,7 @@ struct source_search {
 
 static void on_sample(void *arg, const struct profiledb_row *row)
 {
-    struct source_search *s = arg;
+    struct sample_search *s = arg;
     struct unpack u = {row->value, row->is_damaged ? 0 : row->size, false};
     const bool is_moved = unpack_number(&u) == s->id && s->id != 0;
     const struct sample_match n = sample_compare(s->top, u);
@@ -123,7 +123,7 @@ void lastnested_store_sample(const struct rules *r)
 static void inherit(const struct rules *r)
 {
     uint8_t *own = load_sample(r, &(size_t){0});
-    struct source_search s = {.top = r->top};
+    struct sample_search s = {.top = r->top};
 
     if (own == NULL) {
         s.id = mounts_directory_id(r->fd, "");

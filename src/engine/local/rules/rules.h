@@ -155,11 +155,11 @@ enum leftout_cause rules_ask_path(struct rules *r, const char *path);
 enum leftout_cause rules_ask_private(struct rules *r, const char *path,
                                      bool is_directory, bool is_published);
 
-/* The verdict by privacy on an absolute path that a command names among others,
- * as a shell's wildcard does. Returns 0, or the error of a .p2pignore above
- * it. */
-int rules_ask_swept(struct profiledb *db, const char *path,
-                    enum leftout_cause *cause, struct err *e);
+/* Check an absolute path that a command names among others, as a shell's
+ * wildcard does. Returns 0, the internal code RULES_EPRIVATE if it must be left
+ * out, or the error of a .p2pignore above it. */
+enum { RULES_EPRIVATE = -200 };
+int rules_check_swept(struct profiledb *db, const char *path, struct err *e);
 
 /* Record that `top` is shared or served, so that its patterns apply to folders
  * inside it. rules_load() does so with `remembers`. Any thread. */

@@ -7,7 +7,6 @@
 #include <stdint.h>
 
 #include "engine/local/index/kept.h"
-#include "engine/local/rules/downloads.h"
 #include "engine/local/rules/rules.h"
 #include "util/err.h"
 
@@ -57,6 +56,15 @@ struct rules_rows {
     struct profiledb *db; /* NULL: nothing is stored */
     char *prefix;
     struct map *values; /* the rest of the key -> its value */
+};
+
+/* The downloads inside a folder. A zeroed struct has none. */
+struct downloads {
+    struct profiledb *db;
+    struct map *paths;      /* set of relative paths */
+    struct map *folders;    /* those of folders -> their contents */
+    struct map *unresolved; /* on a disk that did not respond, by file name */
+    char *real_top;
 };
 
 struct rules_outer {
@@ -200,6 +208,20 @@ bool moved_match(struct rules *r, const char *path, bool is_directory,
                  struct rules_match *m);
 /* Returns whether the walk has met a hidden entry. */
 bool moved_store(struct rules *r, bool is_whole);
+
+/* ---- downloads.c ---- */
+
+/* Add the entries of `list` (rules_list_download(); or NULL) whose directory
+ * resolves to `top` or below it, each with its NAME.part. With `detects_edits`,
+ * a single file that the user has edited is skipped; that may hash it. */
+void downloads_open(struct downloads *x, struct profiledb *db, const char *top,
+                    const char *list, bool detects_edits);
+void downloads_close(struct downloads *x);
+
+/* Whether the relative `path` is a download, or belongs to a downloaded folder.
+ * `name` is its last component. */
+bool downloads_has(const struct downloads *x, const char *path,
+                   const char *name);
 
 /* ---- secrets.c ---- */
 

@@ -32,9 +32,9 @@
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/sidecar_set.h"
 #include "engine/local/scan/published.h"
+#include "engine/local/scan/spared.h"
 #include "engine/local/scan/watch_filter.h"
 #include "engine/local/scan/tree.h"
-#include "engine/local/store/choice.h"
 #include "engine/local/store/hasher.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/leaves.h"
@@ -300,20 +300,6 @@ static struct rules_setup choose_rules(struct share *s)
         .arg = s};
 }
 
-static int check_swept(const struct share *s, struct err *e)
-{
-    enum leftout_cause cause;
-    const int rv = rules_ask_swept(s->db, s->path, &cause, e);
-
-    if (rv < 0 || !rules_is_private(cause)) {
-        return rv;
-    }
-    return err_set(
-        e, SHARE_EPRIVATE,
-        _("Left out: %s (%s). It is shared only if you name it alone."),
-        s->path, leftout_reason(cause));
-}
-
 static void scan_work(void *arg)
 {
     struct chunk *c = arg;
@@ -342,7 +328,8 @@ static void scan_work(void *arg)
                       _("its last version is not stored; share it again"));
         return;
     }
-    if (s->is_swept && !s->has_scanned && check_swept(s, &c->err) < 0) {
+    if (s->is_swept && !s->has_scanned &&
+        rules_check_swept(s->db, s->path, &c->err) < 0) {
         return;
     }
     setup.rules = choose_rules(s);
@@ -772,56 +759,15 @@ static void hold_decayed(struct share *s)
     }
 }
 
-static bool has_parent_content(const struct share *s, const struct tree_file *f)
-{
-    merkle_hash root = {0};
-    size_t i;
-
-    if (f->source > 0) {
-        memcpy(root, known_file(s, f)->root, sizeof root);
-    } else if (f->piece_count > 0) {
-        merkle_file_root((const merkle_hash *)s->hashes + f->first_piece,
-                         f->piece_count, f->stamp.size, s->piece_length, root);
-    }
-    return choice_find(s->parent, f->path, strlen(f->path), &i) == 1 &&
-           s->parent->files[i].size == f->stamp.size &&
-           (f->stamp.size == 0 ||
-            memcmp(root, s->parent->files[i].root, sizeof root) == 0);
-}
-
-/* Without a base, as on a new disk, published content can stay only if the file
- * on disk still has it. */
-static int check_spared(struct share *s, struct err *e)
-{
-    const struct tree *t = &s->tree;
-
-    if (has_base(s) || s->parent_paths == NULL || !t->is_directory) {
-        return 0;
-    }
-    if (t->left_out.totals[LEFTOUT_FROZEN] > 0) {
-        return err_set(e, P2P_EINVAL, "%s", t->left_out.advice[0].text);
-    }
-    for (const struct tree_file *f = t->files; f < t->files + t->count; f++) {
-        if (is_published(s, f->path) &&
-            rules_ask_private(t->rules, f->path, false, true) ==
-                LEFTOUT_STILL_PUBLISHED &&
-            !has_parent_content(s, f)) {
-            return err_set(
-                e, P2P_EINVAL,
-                _("%s is private, and differs from what is published; "
-                  "to withdraw it, list it in %s/.p2pignore"),
-                f->path, t->path);
-        }
-    }
-    return 0;
-}
-
 static int keep_entries(struct share *s, struct err *e)
 {
     int rv = sidecar_set_hold(&s->tree,
                               has_base(s) ? s->known->record->manifest : NULL,
                               s->watch.recent, e);
 
+    if (rv == 0 && !has_base(s) && s->parent != NULL) {
+        rv = spared_check(&s->tree, s->parent, e);
+    }
     if (rv == 0 && has_base(s)) {
         rv = hash_reuse_keep(s->known, &s->tree,
                              s->only ? NULL : s->watch.recent, e);
@@ -848,8 +794,7 @@ static void finish_work(void *arg)
         return;
     }
     hold_decayed(s);
-    if (tree_finish(&s->tree, &c->err) == 0 && check_spared(s, &c->err) == 0 &&
-        keep_entries(s, &c->err) == 0) {
+    if (tree_finish(&s->tree, &c->err) == 0 && keep_entries(s, &c->err) == 0) {
         if (has_base(s) && s->is_all_known && s->parent == NULL &&
             hash_reuse_is_same(s->known, &s->tree)) {
             s->manifest = manifest_ref(s->known->record->manifest);

@@ -29,9 +29,6 @@ enum {
     SHARE_QUIET_MS = 2000 /* without a change, before a watch takes a file */
 };
 
-/* The code for on_done if a path with `is_swept` is private. */
-enum { SHARE_EPRIVATE = -200 };
-
 /* A scan, and what is known of its item once that is done. */
 struct share_scan {
     struct profiledb *db;
@@ -94,7 +91,7 @@ struct share_setup {
         *only;      /* as in struct tree_setup; borrowed until on_done */
     bool remembers; /* as in struct rules_setup */
     bool keeps_litter;
-    bool is_swept; /* the command names other paths too: rules_ask_swept() */
+    bool is_swept; /* the command names other paths too: rules_check_swept() */
     bool accepts_decay;            /* as a change (index/bitrot.h) */
     const struct manifest *model;  /* no rule leaves its paths out; or NULL */
     const struct manifest *parsed; /* likely that of find_base; or NULL */

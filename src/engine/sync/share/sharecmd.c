@@ -228,7 +228,7 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
                     COPYLOCK_UPDATE | (s->task != NULL ? COPYLOCK_RECORD : 0));
     if (s->first.namesake != NULL && code != P2P_ECANCELED) {
         on_hashed_again(s);
-    } else if (code == SHARE_EPRIVATE) {
+    } else if (code == RULES_EPRIVATE) {
         core_warn(s->core, s->request, "not_shared", s->group, "%s", why);
         sharing_end(s, 0, NULL);
     } else if (code != 0) {
