@@ -47,6 +47,12 @@ static bool is_full_errno(int number)
     return number == ENOSPC || number == EDQUOT || number == EFBIG;
 }
 
+static bool found_disk_full(const struct store *s)
+{
+    return is_full_errno(s->step_errno) ||
+           is_full_errno(sqlite3_system_errno(s->db));
+}
+
 /* What the operator is told once fsync has failed. */
 static int unconfirmed(const struct store *s, struct err *e)
 {
@@ -70,7 +76,7 @@ static int store_code(struct store *s)
         return P2P_ENOSPC;
     case SQLITE_IOERR:
     case SQLITE_CANTOPEN:
-        return is_full_errno(s->step_errno) ? P2P_ENOSPC : P2P_EIO;
+        return found_disk_full(s) ? P2P_ENOSPC : P2P_EIO;
     case SQLITE_CORRUPT:
     case SQLITE_NOTADB:
         return P2P_EVERIFY;

@@ -60,6 +60,15 @@ static void sql_twin(sqlite3_context *context, int count, sqlite3_value **value)
     sqlite3_result_text(context, twin_of(name != NULL ? name : ""), -1, free);
 }
 
+/* SQLite calls a full disk an I/O error, unless a plain write finds it. */
+static int explain_failure(sqlite3 *db, const char *path, struct err *e)
+{
+    if (err_is_no_room(err_from_errno(sqlite3_system_errno(db)))) {
+        return err_set(e, P2P_ENOSPC, "%s: the disk is full", path);
+    }
+    return err_set(e, P2P_EIO, "%s: %s", path, sqlite3_errmsg(db));
+}
+
 static int open_file(const char *path, const char *sql, sqlite3 **db,
                      struct err *e)
 {
@@ -69,7 +78,7 @@ static int open_file(const char *path, const char *sql, sqlite3 **db,
                                 SQLITE_UTF8 | SQLITE_DETERMINISTIC, NULL,
                                 sql_twin, NULL, NULL) != SQLITE_OK ||
         sqlite3_exec(*db, sql, NULL, NULL, NULL) != SQLITE_OK) {
-        return err_set(e, P2P_EIO, "%s: %s", path, sqlite3_errmsg(*db));
+        return explain_failure(*db, path, e);
     }
     return 0;
 }
