@@ -247,7 +247,7 @@ check-full-crashes: $(long_needs)
 	$(run_each) full crash_kills crash_keep crash_cuts
 	@$(new_seed); export P2P_TEST_SEED=$$seed; $(run_each) '' crash_kills crash_keep crash_cuts
 check-full-upgrades: $(long_needs)
-	$(run_each) full upgrade_faults upgrade_unfinished first_kill
+	$(run_each) full upgrade_faults upgrade_unfinished first_kill first_full
 check-full-network: $(long_needs)
 	$(run_each) full away_hung away_silent away_many home_return home_tunnels reach_matrix \
 		rescue_admin rescue_founder rescue_release

@@ -5,15 +5,13 @@ choice of the writes is tried, with "full" three times as many."""
 import contextlib
 import ctypes
 import mmap
-import os
 import shutil
 import signal
-import sqlite3
 import subprocess
 
 import crashlib
 from clientlib import Failure, check, make_file, run, wait_for
-from firstlib import PATIENCE, FirstLab, unpack_first
+from firstlib import PATIENCE, FirstLab, come_back, dump, unpack_first
 from samplelib import killat, tree
 
 MEMBERS = 'alice', 'bob'
@@ -24,11 +22,6 @@ def steps(random, most):
     while True:
         number += random.randint(1, max(most // 3, 1) if crashlib.IS_FULL else most)
         yield number
-
-
-def dump(server, name):
-    with contextlib.closing(sqlite3.connect(os.path.join(server.data, name))) as db:
-        return list(db.iterdump())
 
 
 def first_start(lab, prefix, random):
@@ -62,12 +55,6 @@ class Countdown:
             f.truncate(16)
             self.left = ctypes.c_int64.from_buffer(mmap.mmap(f.fileno(), 16))
         self.prefix = prefix + ['KILLAT_FILE=' + lab.path('countdown')]
-
-
-def come_back(client):
-    """As a user does: log in, unless that has been done."""
-    if not (client.ask('whoami').get('result') or {}).get('user_id'):
-        client.do('login ' + client.name, PATIENCE)
 
 
 def client_dies(lab, name, countdown, number):

@@ -113,15 +113,12 @@ class Trial:
             self.recovers('killed at write %d' % number)
         return count
 
-    def resize(self, size: int) -> None:
-        subprocess.run(['mount', '-o', 'remount,size=%d' % size, self.disk], check=True)
-
     def full_disks(self) -> int:
         for count, blocks in enumerate(itertools.count(0, BLOCK_STRIDE)):
             self.renew()
-            self.resize(shutil.disk_usage(self.disk).used + blocks * samplelib.BLOCK)
+            samplelib.leave_free(self.disk, blocks)
             said = self.start().stderr
-            self.resize(64 << 20)
+            samplelib.resize(self.disk, 64 << 20)
             if 'in use' not in said and 'space' not in said and 'full' not in said:
                 raise Failure('%s: the cause is not named: %s' % (self.source, said))
             self.recovers('%d free blocks' % blocks)

@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: MIT
 """The sample of 81ff322, the release before 0.1 (tests/data/make-first-sample.py)."""
+import contextlib
 import glob
 import hashlib
 import os
 import shutil
+import sqlite3
 import struct
 
 from clientlib import DEADLINE, Failure, check, wait_for
@@ -61,6 +63,17 @@ def comes_to(client, line, expected):
             client.name, line, [row for row in expected if row not in said],
             [row for row in said if row not in expected])) from None
     print('ok: %s: %s' % (client.name, line))
+
+
+def dump(server, name):
+    with contextlib.closing(sqlite3.connect(os.path.join(server.data, name))) as db:
+        return list(db.iterdump())
+
+
+def come_back(client):
+    """As a user does: log in, unless that has been done."""
+    if not (client.ask('whoami').get('result') or {}).get('user_id'):
+        client.do('login ' + client.name, PATIENCE)
 
 
 class FirstLab(SampleLab):

@@ -216,6 +216,14 @@ def restart_decaying(lab: Lab, client: Client, days: int) -> None:
     client.start()
 
 
+def resize(tmpfs: str | Path, size: int) -> None:
+    subprocess.run(['mount', '-o', 'remount,size=%d' % size, tmpfs], check=True)
+
+
+def leave_free(tmpfs: str | Path, blocks: int) -> None:
+    resize(tmpfs, shutil.disk_usage(tmpfs).used + blocks * BLOCK)
+
+
 def killat(lab):
     """The prefix for a program that tests/lib/killat.c is to end; add its variable."""
     return ['env', 'LD_PRELOAD=%s %s' % (preload(lab, 'killat'), os.environ.get('LD_PRELOAD', '')),
