@@ -20,10 +20,10 @@ from typing import TYPE_CHECKING
 from unicodedata import normalize
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
-(clientlib, clocklib, crashlib, parentlib, placelib, releaselib, sample, statuslib,
+(clientlib, clocklib, crashlib, namelib, parentlib, placelib, releaselib, sample, statuslib,
  unfinished) = map(importlib.import_module, (
-     'clientlib', 'clocklib', 'crashlib', 'parentlib', 'placelib', 'releaselib', 'samplelib',
-     'statuslib', 'unfinishedlib'))
+     'clientlib', 'clocklib', 'crashlib', 'namelib', 'parentlib', 'placelib', 'releaselib',
+     'samplelib', 'statuslib', 'unfinishedlib'))
 check, fill, make_file, wait_for = (clientlib.check, placelib.fill, clientlib.make_file,
                                     clientlib.wait_for)
 if TYPE_CHECKING:
@@ -301,6 +301,18 @@ def places(lab: 'DiskLab', facts: dict) -> None:
     os.remove(lab.path('lost.disk'))
 
 
+def names(lab: 'DiskLab', facts: dict) -> None:
+    """compat/stored_names.py. Bob and carol have downloaded part of a folder under its escaped
+    names, and carol has forgotten it."""
+    alice = founder(lab)
+    namelib.make_tree(lab.path('source', 'a:b.'))
+    alice.do('upload_file "%s" club' % lab.path('source', 'a:b.'))
+    bob, carol = (member(lab, alice, name, '0.1') for name in ('bob', 'carol'))
+    for client in bob, carol:
+        facts[client.name] = client.do('download_file club a:b%2E --only=Vol%2E')[0]['path']
+    carol.do('forget club a:b%2E')
+
+
 def passwords(lab: 'DiskLab', facts: dict) -> None:
     """compat/stored_passwords.py. Tracker and clients run 0.1, which took a password's bytes."""
     words = 'Grüne Äpfel am Bach'
@@ -446,9 +458,19 @@ def clocks(lab: 'DiskLab', facts: dict) -> None:
     os.remove(lab.path('clockshift.so'))
 
 
+def latin(lab: 'DiskLab', facts: dict) -> None:
+    """compat/upgrade_faults.py. Alice's 0.9 has remembered patterns in Latin-1."""
+    alice = founder(lab)
+    top = fill(lab.path('top'), {'public': 9, 'sub/public': 9})
+    for directory in top, top + '/sub':
+        Path(directory, '.p2pignore').write_bytes(b'B\xfcro\n!n\xe9u\n')
+    alice.do('set share.nested-ignore on')
+    alice.do('upload_file %s club' % top)
+
+
 CASES = {'unfinished': unfinished_downloads,
-         **{case.__name__: case for case in (states, places, passwords, decay, rule, litter,
-                                             spellings, parents, patterns, mains, clocks)}}
+         **{case.__name__: case for case in (states, places, names, passwords, decay, rule, litter,
+                                             spellings, parents, patterns, mains, clocks, latin)}}
 
 
 def main() -> None:

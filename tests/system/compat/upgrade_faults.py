@@ -35,6 +35,7 @@ IMAGES = {
     case_sample('unfinished'): ('carol', 'dave'),
     case_sample('parents'): ('bob', ''),
     case_sample('decay'): ('alice', ''),
+    case_sample('latin'): ('alice', ''),
 }
 WRITE_STRIDE = 1 if crashlib.IS_FULL else 4  # a commit has at least that many writes
 BLOCK_STRIDE = 1 if crashlib.IS_FULL else 8

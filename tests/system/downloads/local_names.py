@@ -1,32 +1,17 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """Names on the receiver's disk: what differs from the sharer's is exactly what is
-reported, and every command still finds the files. On the usual disk, in a profile of
-release 0.1, and as root on exFAT, NTFS and a file system without sizes."""
+reported, and every command still finds the files. On the usual disk, and as root
+on exFAT, NTFS and a file system without sizes."""
 import os
 import re
 import resource
 
 from clientlib import Client, Lab, Staging, check, engine_of, make_file, run, sha256, wait_for
-from folderlib import DATE, compare, disk, entries
-from releaselib import release_build
+from folderlib import compare, disk, entries
+from namelib import JOINED, LINK, TARGET, make_tree
 
-JOINED = 'na\u200cme.txt'
-NAMES = ['plain.txt', 'PLAIN.txt', '10:15.wav', 'Vol./a?.txt', 'Vol./b.txt', 'back\\slash',
-         'line\nbreak', os.fsdecode(b'Gr\xfc\xdfe.txt'), JOINED, '\u24d0', '\u24b6', 'con',
-         '\u8a9e' * 84 + '.7z']
 READABLE = {'line%0Abreak': 'line break', 'Gr%FC%DFe.txt': 'Gr\xfc\xdfe.txt'}
-LINK, TARGET = 'latest', 'Vol./a?.txt'
-
-
-def make_tree(top: str) -> None:
-    os.makedirs(top + '/Vol.')
-    os.mkdir(top + '/empty:')
-    for number, name in enumerate(NAMES):
-        with open(os.path.join(top, name), 'w') as f:
-            f.write('%s %d\n' % (os.path.basename(top), number) * (1 + 20000 * (number == 2)))
-        os.utime(os.path.join(top, name), (DATE, DATE + 2 * number))
-    os.symlink(TARGET, os.path.join(top, LINK))
 
 
 def use(taker: Client, source: str, place: str) -> dict:
@@ -74,37 +59,6 @@ def usual_disk(lab: Lab, giver: Client, taker: Client, source: str) -> None:
     row = taker.do('download_file club ' + name)[0]
     check(row['path'] == taker.home + '/' + 'x' * 255 and sha256(row['path']) == sha256(longest),
           'a name that leaves no room for ".part"')
-
-
-def upgrade(lab: Lab, giver: Client, source: str) -> None:
-    old = lab.member('old', 'club', giver, build=release_build())
-    path = old.do('download_file club a:b%2E --only=Vol%2E')[0]['path']
-    old.stop()
-    old.build = None
-    old.start()
-    row = old.do('download_file club a:b%%2E %s/' % old.home)[0]
-    check(row['path'] == path and os.listdir(old.home).count('a:b.') == 0
-          and row['renamed_from'] == 'a:b.' and os.path.exists(path + '/Vol%2E/b.txt'),
-          'what release 0.1 began keeps its stand-ins')
-    found, expected = ({v[0] for v in entries(top).values()} for top in (path, source))
-    check(found == expected, 'and is complete')
-    old.do('verify club a:b%2E')
-    old.stop()
-
-
-def forgotten(lab: Lab, giver: Client, source: str) -> None:
-    old = lab.member('older', 'club', giver, build=release_build())
-    path = old.do('download_file club a:b%%2E %s/ --only=Vol%%2E' % old.home)[0]['path']
-    old.do('forget club a:b%2E')
-    old.stop()
-    old.build = None
-    old.start()
-    expected = sorted(str(v[0]) for v in entries(source).values())
-    row = old.do('download_file club a:b%%2E %s/' % old.home)[0]
-    check(row['path'] == path and sorted(str(v[0]) for v in entries(path).values()) == expected
-          and {'path': 'Vol.', 'saved_as': 'Vol%2E'} in row['renamed'],
-          'a forgotten download of release 0.1 goes on, with each file once')
-    old.stop()
 
 
 def later_choice(lab: Lab, giver: Client) -> None:
@@ -168,8 +122,6 @@ def main() -> None:
         giver.do('upload_file "%s" club' % source)
         giver.do('upload_file %s club' % large)
         usual_disk(lab, giver, taker, source)
-        upgrade(lab, giver, source)
-        forgotten(lab, giver, source)
         later_choice(lab, giver)
         for kind in 'exfat', 'ntfs', 'ramfs':
             with disk(lab, kind) as place:
