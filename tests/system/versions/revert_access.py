@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: MIT
 """Who gets what of an item's past; asked by hand, as p2p-protocol(7) says."""
 import os
+import signal
 
-from clientlib import Client, Lab, check, run, sha256, wait_for
+from clientlib import Client, Lab, check, freeze, run, sha256, wait_for
 from pastlib import Holder, keys
 from revertlib import dated, new_computer, publish, version, write
 
@@ -55,9 +56,23 @@ def access(lab: Lab) -> None:
     check(not any(holder.gives(hers, first)), 'a withdrawn item is given to nobody')
 
 
+def silent_member(lab: Lab) -> None:
+    alice = lab.member('alice', 'family')
+    bob = lab.member('bob', 'family', alice)
+    two_versions(lab, alice, [bob])
+    check(not alice.ask('versions family photos').get('warnings'), 'no warning if all answer')
+    freeze(bob.process)
+    reply = alice.ask('versions family photos')
+    bob.process.send_signal(signal.SIGCONT)
+    check(reply['ok'] and reply['warnings'] == ['no_past'] and len(reply['result']) == 2,
+          'versions warns if a member has not answered')
+
+
 def main() -> None:
     with Lab() as lab:
         access(lab)
+    with Lab() as lab:
+        silent_member(lab)
 
 
 run(main)
