@@ -117,8 +117,9 @@ static struct book_entry *learn(struct swarm *s, const struct member *m,
     return book_introduce(s->book, address, m->party);
 }
 
-bool meet_key(const struct swarm *s, const struct member *m,
-              char key[ENDPOINT_KEY])
+/* The key of its computer; after TLS. */
+static bool meet_key(const struct swarm *s, const struct member *m,
+                     char key[ENDPOINT_KEY])
 {
     char id[ENDPOINT_ID];
 

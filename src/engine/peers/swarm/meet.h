@@ -28,9 +28,6 @@ void meet_recognise(struct swarm *s, struct member *m); /* by its peer id */
 /* A connection of this computer ended: does it have another one, without an
  * entry? That one has it then. */
 bool meet_is_still_here(struct swarm *s, struct book_entry *e);
-/* The key of its computer; after TLS. */
-bool meet_key(const struct swarm *s, const struct member *m,
-              char key[ENDPOINT_KEY]);
 void meet_listening(struct swarm *s, struct member *m); /* says where */
 void meet_known(struct swarm *s, struct member *m);     /* is up */
 void meet_left(struct swarm *s);                        /* a member */

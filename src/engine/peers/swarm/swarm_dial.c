@@ -134,7 +134,8 @@ void swarm_end_dials(struct swarm *s)
     }
 }
 
-bool swarm_wants_peers(const struct swarm *s)
+/* Does it call anybody by itself? */
+static bool swarm_wants_peers(const struct swarm *s)
 {
     return s->load && !s->paused &&
            (s->state.now == SWARM_LOADING || s->state.now == SWARM_PARKED);

@@ -22,9 +22,6 @@ void swarm_dial_soon(struct swarm *s, struct book_entry *e);
 void swarm_end_dial(struct swarm *s, struct book_entry *e);
 void swarm_end_dials(struct swarm *s);
 
-/* Does it call anybody by itself? */
-bool swarm_wants_peers(const struct swarm *s);
-
 /* Ask for more addresses when nobody has what is missing. */
 void swarm_seek_holder(struct swarm *s);
 
