@@ -58,6 +58,7 @@ static bool is_overall(const struct budget_rule *r)
 /* False: there is no room. `is_first` as in limits_put(). */
 static bool put(struct limits *l, const struct budget_rule *r, bool is_first)
 {
+    static const struct speed unlimited;
     struct budget_rule *first = &l->rules[r->direction];
     const bool is_removal = r->speed.rate == 0 && r->priority <= 1;
 
@@ -71,7 +72,7 @@ static bool put(struct limits *l, const struct budget_rule *r, bool is_first)
     }
     if (is_overall(r) && (is_first || first->speed.rate == 0 ||
                           budget_rule_replaces(r, first))) {
-        first->speed = is_removal ? (struct speed){0} : r->speed;
+        first->speed = is_removal ? unlimited : r->speed;
     } else if (!is_removal && l->count == LIMITS_MAX) {
         return false;
     } else if (!is_removal) {
