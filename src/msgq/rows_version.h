@@ -62,8 +62,8 @@ struct row_follow {
 /* A computer that has a complete copy of an item's newest version. */
 struct row_copy {
     char *group, *name, *user;
-    char *computer;      /* its persistent id; NULL for a client of 0.1 */
-    char *computer_name; /* NULL for a client older than 0.3 */
+    char *computer;      /* its persistent id; NULL if it gave none */
+    char *computer_name; /* NULL if the tracker has none */
     int64_t heard;       /* last seen, in seconds since 1970 */
     bool is_online, is_own;
 };
