@@ -16,6 +16,7 @@
 
 #include "crypto/sha256.h"
 #include "engine/core/state/core.h"
+#include "engine/front/web/webpath.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
@@ -65,7 +66,14 @@ struct websource_turn {
     size_t skip, size;
     struct err failure; /* of that read */
     int code;           /* final */
-    bool is_patient, has_looked;
+    bool is_patient;
+    /* The progress of websource_look(). */
+    enum look_step {
+        LOOK_NONE,
+        LOOK_FOR_GAP,  /* p2p-dl is to choose a missing byte, if there is one */
+        LOOK_AT_BYTE,  /* the chosen byte is being read */
+        LOOK_AT_STAMPS /* a worker has looked for changed files */
+    } look;
 };
 
 struct websource {
@@ -131,6 +139,7 @@ static size_t least(uint64_t a, size_t b)
 static bool is_looked_at(const struct websource *s, size_t file)
 {
     return s->m->files[file].size > 0 &&
+           !webpath_is_hidden(s->m->files[file].path) &&
            (s->left_out == NULL || !bitfield_test(s->left_out, (uint32_t)file));
 }
 
@@ -246,11 +255,48 @@ static int await_piece(struct websource *s, const struct transfer *t)
     return transfer_was_complete(t) ? P2P_EVERIFY : P2P_EAGAIN;
 }
 
+/* Go to the first byte of a look that is missing here, and with `is_anywhere`
+ * also at all connected peers. Returns false if there is none. */
+static bool seek_missing(struct websource *s, const struct transfer *t,
+                         bool is_anywhere)
+{
+    const struct bitfield *good = content_verified(transfer_content(t));
+    size_t first, count = choice_find(s->m, s->path, strlen(s->path), &first);
+
+    for (size_t i = first; i < first + count; i++) {
+        const struct manifest_file *f = &s->m->files[i];
+
+        for (uint32_t k = 0; k < f->piece_count; k++) {
+            const uint32_t piece = f->first_piece + k;
+
+            if (bitfield_test(good, piece) ||
+                (is_anywhere && transfer_queue_is_available(t, piece))) {
+                continue;
+            }
+            if (!is_looked_at(s, i)) {
+                break;
+            }
+            s->turn.file = f;
+            s->turn.offset = (uint64_t)k * s->m->piece_length;
+            s->turn.end = s->turn.offset + 1;
+            return true;
+        }
+    }
+    return false;
+}
+
 static int lend(struct websource *s, struct transfer *t)
 {
     struct websource_turn *n = &s->turn;
     struct content *content = transfer_content(t);
 
+    if (n->look == LOOK_FOR_GAP) {
+        if (seek_missing(s, t, true)) {
+            return await_piece(s, t);
+        }
+        (void)seek_missing(s, t, false);
+        n->look = LOOK_AT_BYTE;
+    }
     if (!s->is_background) {
         prefer_range(s, t);
     }
@@ -317,6 +363,13 @@ static int examine(struct websource *s)
     return rv < 0 ? rv : lend(s, t);
 }
 
+static bool lacks_seeder(const struct websource *s,
+                         const struct row_transfer *row)
+{
+    return s->turn.look == LOOK_FOR_GAP &&
+           (row->state == TRANSFER_LOADING || row->state == TRANSFER_WAITING);
+}
+
 /* P2P_EAGAIN while waiting may help. It is futile if the order has failed or is
  * held up here, or if nobody online has the item. */
 static int judge_wait(const struct websource *s, int64_t waited_ms)
@@ -347,6 +400,8 @@ static int judge_wait(const struct websource *s, int64_t waited_ms)
                (text_equal(row->cause, "no_holder") &&
                 (f == NULL || f->seeders + f->near_seeders == 0))) {
         rv = futile;
+    } else if (lacks_seeder(s, row) && waited_ms >= WEBSOURCE_SEEDER_MS) {
+        rv = P2P_ETIMEDOUT;
     }
     rows_close(&rows);
     return rv;
@@ -642,13 +697,14 @@ int websource_look(struct websource *s, const struct bitfield *left_out)
             return 0;
         }
         websource_seek(s, file, 0, 1);
+        s->turn.look = LOOK_FOR_GAP;
     }
     rv = websource_read(s, &byte, 1);
-    if (rv < 0 || s->turn.has_looked) {
+    if (rv < 0 || s->turn.look == LOOK_AT_STAMPS) {
         return rv < 0 ? rv : 0;
     }
     websource_seek(s, (size_t)(s->turn.file - s->m->files), 0, 0);
-    s->turn.has_looked = true;
+    s->turn.look = LOOK_AT_STAMPS;
     return submit(s, look_work, 0, 0);
 }
 

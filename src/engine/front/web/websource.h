@@ -25,6 +25,8 @@ enum {
     /* The shorter timeout for the first byte when waiting is futile, as when
      * nobody online has the item. */
     WEBSOURCE_FUTILE_MS = 4000,
+    /* How long websource_look() waits for a peer that has a missing piece. */
+    WEBSOURCE_SEEDER_MS = 15000,
     WEBSOURCE_EPAUSED = -200, /* an error code in addition to those of err.h */
 };
 
@@ -84,10 +86,11 @@ void websource_seek(struct websource *s, size_t file, uint64_t offset,
  *    WEBSOURCE_EPAUSED  a pause here or at the seeders blocks the first byte */
 int websource_read(struct websource *s, void *data, size_t size);
 
-/* Check that the files below `path` are likely to be readable, judging by the
- * first byte and by whether their stamps (size and times) have changed. Use it
- * instead of seeking and reading. The set of files `left_out` (may be NULL) is
- * ignored. Returns 0, or an error as websource_read() does. */
+/* Check that the files below `path` are likely to be readable: connected peers
+ * have all missing pieces, one of those arrives, and no stamp (size and times)
+ * has changed. Use it instead of seeking and reading. The set of files
+ * `left_out` (may be NULL) is ignored. Returns 0, or an error as
+ * websource_read() does. */
 int websource_look(struct websource *s, const struct bitfield *left_out);
 
 #endif /* P2P_ENGINE_WEBSOURCE_H */

@@ -215,6 +215,11 @@ bool swarm_is_read(const struct swarm *s)
     return s->reader_count > 0;
 }
 
+bool swarm_is_available(const struct swarm *s, uint32_t piece)
+{
+    return s->picker != NULL && picker_availability(s->picker, piece) > 0;
+}
+
 uint32_t swarm_leaves(const struct swarm *s, uint32_t piece, uint32_t block,
                       uint8_t leaves[SWARM_LEAVES][32])
 {

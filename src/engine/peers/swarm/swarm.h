@@ -104,6 +104,9 @@ enum { SWARM_LEAVES = 16 };
 uint32_t swarm_leaves(const struct swarm *s, uint32_t piece, uint32_t block,
                       uint8_t leaves[SWARM_LEAVES][32]);
 
+/* Whether a connected peer has this piece. */
+bool swarm_is_available(const struct swarm *s, uint32_t piece);
+
 /* It waits for its turn: connections stay, but nothing is asked for. */
 void swarm_set_queued(struct swarm *s, bool is_queued);
 

@@ -232,6 +232,11 @@ uint32_t transfer_queue_leaves(const struct transfer *t, uint32_t piece,
     return t->swarm != NULL ? swarm_leaves(t->swarm, piece, block, leaves) : 0;
 }
 
+bool transfer_queue_is_available(const struct transfer *t, uint32_t piece)
+{
+    return t->swarm != NULL && swarm_is_available(t->swarm, piece);
+}
+
 struct transfer_watcher *transfer_queue_watch(struct core *c,
                                               struct timer *timer)
 {

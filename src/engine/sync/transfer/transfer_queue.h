@@ -46,6 +46,8 @@ void transfer_queue_read(struct transfer *t, const void *who, uint64_t from,
                          uint64_t end);
 uint32_t transfer_queue_leaves(const struct transfer *t, uint32_t piece,
                                uint32_t block, uint8_t (*leaves)[32]);
+/* As swarm_is_available(); false without a swarm. */
+bool transfer_queue_is_available(const struct transfer *t, uint32_t piece);
 
 /* `timer` fires whenever a transfer has moved, or a reader can get more. */
 struct timer;
