@@ -16,7 +16,7 @@
 
 enum { DIGITS_MAX = 18 };
 
-_Static_assert(UPLOADREQ_NAME_MAX == 230 && UPLOADREQ_GUEST_MAX == 64 &&
+_Static_assert(UPLOADREQ_NAME_MAX == 230 && UPLOADREQ_GUEST_MAX == 96 &&
                    HTTPREQ_METADATA_MAX == 2048,
                "the refusals name them");
 
@@ -96,7 +96,7 @@ static struct uploadreq_refusal set_names(struct uploadreq *u,
                                           const char *guest, const char *name)
 {
     if (!set_guest(u, guest)) {
-        return refusal(400, "A guest's name has at most 64 bytes, no leading "
+        return refusal(400, "A guest's name has at most 96 bytes, no leading "
                             "dot and no control character.");
     }
     if (!set_name(u->name, UPLOADREQ_NAME_MAX, name)) {

@@ -20,7 +20,7 @@ enum {
     UPLOADREQ_ID_BYTES = 16,
     UPLOADREQ_ID_SIZE = 2 * UPLOADREQ_ID_BYTES + 1,
     UPLOADREQ_NAME_MAX = 230, /* bytes; leaves room to number a duplicate */
-    UPLOADREQ_GUEST_MAX = 64,
+    UPLOADREQ_GUEST_MAX = 96,
 };
 
 struct uploadreq {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* No request leads out of what its link names, or to anything by a name that
- * no page shows; and all that a page shows can be asked for. */
+ * no page shows; and all that a page shows can be asked for. The same holds for
+ * the matches of a search, whose text adds no markup to its page. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -10,7 +11,9 @@
 #include "crypto/sha256.h"
 #include "engine/front/web/webpage.h"
 #include "engine/front/web/webpath.h"
+#include "engine/front/web/websearch.h"
 #include "tests/fuzz/fuzz.h"
+#include "util/buf.h"
 #include "util/err.h"
 #include "util/mem.h"
 #include "wire/httpreq.h"
@@ -21,6 +24,7 @@ static struct manifest *make_manifest(void)
     static const struct manifest_hasher hasher = {sha256_digest,
                                                   merkle_file_root};
     struct manifest_source_file files[] = {
+        {.path = ".p2pignore"},
         {.path = "a/b/c"},
         {.path = "a/b.txt"},
         {.path = "a/d%2E/e", .true_path = "a/d./e"},
@@ -49,6 +53,8 @@ static void check_entries(const struct manifest *m, const char *top,
     struct webpage_entry *entries = webpath_list(m, folder, NULL, &count);
     bool has_slash = *rest != '\0' && rest[strlen(rest) - 1] == '/';
 
+    files += folder->first == 0; /* .p2pignore */
+
     for (size_t i = 0; i < count; i++) {
         char *path =
             mem_printf("%s%s%s", rest, has_slash ? "" : "/", entries[i].name);
@@ -64,7 +70,55 @@ static void check_entries(const struct manifest *m, const char *top,
     webpath_free_list(entries, count);
 }
 
-static void check(const struct manifest *m, const char *top, const char *rest)
+static size_t count_markup(const struct webpage *page)
+{
+    struct buf html;
+    size_t count = 0;
+
+    buf_init(&html, WEBPAGE_MAX);
+    webpage_write(page, &html);
+    for (size_t i = 0; i < buf_length(&html); i++) {
+        count += strchr("<>\"'", ((const char *)buf_head(&html))[i]) != NULL;
+    }
+    buf_close(&html);
+    return count;
+}
+
+static void check_search(const struct manifest *m, const char *top,
+                         const char *rest, const struct webpath *folder,
+                         const char *query)
+{
+    const bool has_slash = *rest != '\0' && rest[strlen(rest) - 1] == '/';
+    struct webpage page = {.title = "item", .path = ""};
+    struct websearch *s;
+    size_t markup;
+
+    if (!websearch_parse(query, &s) || s == NULL) {
+        REQUIRE(s == NULL);
+        return;
+    }
+    websearch_add_folder(s, m, folder, NULL);
+    websearch_fill_page(s, &page);
+    REQUIRE(page.count == page.found);
+    REQUIRE(strlen(page.search) <= (size_t)4 * WEBPAGE_SEARCH_MAX);
+    for (size_t i = 0; i < page.count; i++) {
+        char *path = mem_printf("%s%s%s", rest, has_slash ? "" : "/",
+                                page.entries[i].name);
+        struct webpath p;
+
+        REQUIRE(webpath_find(m, top, path, &p));
+        REQUIRE(p.first >= folder->first);
+        REQUIRE(p.first + p.count <= folder->first + folder->count);
+        free(path);
+    }
+    markup = count_markup(&page);
+    page.search = "x";
+    REQUIRE(markup == count_markup(&page));
+    websearch_free(s);
+}
+
+static void check(const struct manifest *m, const char *top, const char *rest,
+                  const char *query)
 {
     size_t length = strlen(top);
     struct webpath p;
@@ -82,6 +136,7 @@ static void check(const struct manifest *m, const char *top, const char *rest)
     }
     if (p.is_folder) {
         check_entries(m, top, rest, &p);
+        check_search(m, top, rest, &p, query);
     } else {
         REQUIRE(p.count == 1 && p.length == strlen(m->files[p.first].path));
     }
@@ -106,7 +161,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         const char *after = r.path + 1 + strlen(token);
 
         REQUIRE(rest == after + (strncmp(after, "/./", 3) == 0 ? 2 : 0));
-        check(m, tops[i], rest);
+        check(m, tops[i], rest, r.query);
     }
     free(head);
     return 0;

@@ -97,15 +97,17 @@ static void webpage_write_names_stay_text(void **state)
 static void webpage_write_order(void **state)
 {
     struct webpage_entry entries[] = {
-        {.name = "b10"}, {.name = "B9"},  {.name = "z", .is_folder = true},
-        {.name = "b"},   {.name = "b09"}, {.name = "a"},
-        {.name = "C"}};
-    static const char *const sorted[] = {"z",   "a",   "b", "B9",
-                                         "b09", "b10", "C"};
+        {.name = "b10"}, {.name = "B9"},   {.name = "z", .is_folder = true},
+        {.name = "b"},   {.name = "b09"},  {.name = "a"},
+        {.name = "C"},   {.name = "Äb"},   {.name = "A\u0308a"},
+        {.name = "ac"},  {.name = "Łódź"}, {.name = "m"}};
+    static const char *const sorted[] = {"z",   "a", "A\u0308a", "Äb",
+                                         "ac",  "b", "B9",       "b09",
+                                         "b10", "C", "Łódź",     "m"};
 
     (void)state;
-    render((struct webpage){.entries = entries, .count = 7});
-    for (size_t i = 0; i < 7; i++) {
+    render((struct webpage){.entries = entries, .count = 12});
+    for (size_t i = 0; i < 12; i++) {
         assert_string_equal(entries[i].name, sorted[i]);
     }
 }
@@ -130,9 +132,9 @@ static void webpage_write_pages(void **state)
     } cases[] = {
         {NULL, "<bdi>499<", 500, 0},
         {"page=2", "<bdi>500<", 500, 0},
-        {"page=0", ">1 / 201<", 500, 0},
+        {"page=0", "<bdi>0<", 500, 0},
         {"page=99999999999999999999999", "<bdi>100000<", 1, 0},
-        {"other=7", ">1 / 201<", 500, 0},
+        {"other=7", "<bdi>0<", 500, 0},
         {"photos=2", "<bdi>502<", 250, 250},
     };
     struct webpage_entry *entries = mem_calloc(MANY, sizeof *entries);
@@ -151,6 +153,7 @@ static void webpage_write_pages(void **state)
         assert_int_equal(count("?view"), cases[i].photos);
         assert_int_equal(count("<img"), 0);
         assert_int_equal(count(cases[i].shows), 1);
+        assert_int_equal(count(" / 201<"), 2); /* above and below */
         assert_int_equal(count("100,001 files · 400&nbsp;GB"), 1);
     }
     free(names);
@@ -216,7 +219,10 @@ static void webpage_write_player_in_every_language(void **state)
 
         assert_non_null(webpage_words_of(webpage_languages[i])->cannot_play);
         buf_init(&out, WEBPAGE_MAX);
-        webpage_write_player(&film, webpage_languages[i], NOON, &out);
+        webpage_write_player(
+            &(struct webpage_player){
+                .file = &film, .language = webpage_languages[i], .until = NOON},
+            &out);
         keep(&out);
         assert_int_equal(count("<video "), 1);
         assert_int_equal(count("href=\"?download\""), 1);
@@ -228,8 +234,10 @@ static void webviewer_write_in_every_language(void **state)
 {
     struct webpage_entry photos[] = {{.name = "\"<b>1", .type = "image/jpeg"},
                                      {.name = "\"<b>2", .type = "image/jpeg"}};
-    const struct webviewer v = {photos[0].name, WEBVIEWER_SCALED, NOON,
-                                20190231};
+    const struct webviewer v = {.name = photos[0].name,
+                                .source = WEBVIEWER_SCALED,
+                                .mtime = NOON,
+                                .taken = 20190231};
 
     (void)state;
     for (size_t i = 0; i < WEBPAGE_LANGUAGES; i++) {
@@ -241,7 +249,7 @@ static void webviewer_write_in_every_language(void **state)
                                        .is_for_browser = true};
         struct buf out;
 
-        assert_non_null(webpage_words_of(folder.language)->keep);
+        assert_non_null(webpage_words_of(folder.language)->first_only);
         buf_init(&out, WEBPAGE_MAX);
         assert_true(webviewer_write(&folder, &v, &out));
         keep(&out);
@@ -275,12 +283,13 @@ static void webpage_write_languages(void **state)
         assert_int_equal(count(cases[i][1]), 1);
         assert_int_equal(count(cases[i][2]), 2);
         assert_int_equal(count(cases[i][3]), 1);
-        for (int problem = 0; problem <= WEBPAGE_TOO_MANY; problem++) {
+        for (int problem = 0; problem < WEBPAGE_PROBLEMS; problem++) {
             struct buf out;
 
             buf_init(&out, WEBPAGE_MAX);
-            webpage_write_problem(problem, cases[i][0], &out);
+            webpage_write_problem(problem, cases[i][0], 2, &out);
             keep(&out);
+            assert_int_equal(count("href=\"./../../\""), 1);
             assert_int_equal(count(cases[i][1]), 1);
         }
     }

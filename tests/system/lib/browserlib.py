@@ -176,6 +176,20 @@ class Browser:
         name, = set(os.listdir(self.downloads)) - before
         return os.path.join(self.downloads, name)
 
+    def choose_files(self, selector: str, files: List[str]) -> None:
+        """Click the element, and answer the file chooser that it opens."""
+        since = len(self.events)
+        self.call("Page.setInterceptFileChooserDialog", enabled=True)
+        self.value("document.querySelector(%s).click()" % json.dumps(selector))
+        self.call("DOM.setFileInputFiles", files=files, backendNodeId=self.wait(
+            "Page.fileChooserOpened", since)["backendNodeId"])
+
+    def look(self, name: str, width: int) -> None:
+        """The page must fit `width`. P2P_TEST_PICTURES names a directory for its screenshot."""
+        assert self.value("document.documentElement.scrollWidth") <= width, name + " is too wide"
+        if "P2P_TEST_PICTURES" in os.environ:
+            self.screenshot("%s/%d-%s.png" % (os.environ["P2P_TEST_PICTURES"], width, name))
+
     def screenshot(self, path: str) -> None:
         data = self.call("Page.captureScreenshot")["data"]
         with open(path, "wb") as out:

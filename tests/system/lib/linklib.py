@@ -1,13 +1,16 @@
 # SPDX-License-Identifier: MIT
 """A guest of a link, for tests and benchmarks."""
 import http.client
+import re
 import socket
 import ssl
 from pathlib import Path
 from typing import NamedTuple, Optional
-from urllib.parse import urlsplit
+from urllib.parse import unquote, urlsplit
 
 from clientlib import DEADLINE, Client
+
+BROWSER = {'Accept': 'text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8'}
 
 
 class Answer(NamedTuple):
@@ -41,6 +44,13 @@ def get(url: str, fields: Optional[dict[str, str]] = None, method: str = 'GET',
     with begin(url, fields, method, body, timeout) as r:
         return Answer(r.status, {name.lower(): value for name, value in r.getheaders()
                                  if name != 'Date'}, r.read())
+
+
+def rows(url: str) -> list[str]:
+    """The paths that a browser is shown on that page. Those of folders end with a slash."""
+    page = get(url, BROWSER)
+    assert page.status == 200, (url, page.status)
+    return list(map(unquote, re.findall('class="row" href="./([^"]*)"', page.body.decode())))
 
 
 def rest_of(response: http.client.HTTPResponse) -> bytes:

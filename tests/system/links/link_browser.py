@@ -62,20 +62,14 @@ def make_folder(top: str) -> None:
     FILES['tenor.wav'] = read(top + '/tenor.wav')
 
 
-def look(b: Browser, name: str, width: int) -> None:
-    check(b.value('document.documentElement.scrollWidth') <= width, name + ' fits the width')
-    if 'P2P_TEST_PICTURES' in os.environ:
-        b.screenshot('%s/%d-%s.png' % (os.environ['P2P_TEST_PICTURES'], width, name))
-
-
 def see_photos(b: Browser, width: int) -> None:
     b.follow('.row', 'Grüße 照片')
     wait_for(lambda: b.value('document.images[0].naturalWidth') == 720, 'a thumbnail')
-    look(b, 'photos', width)
+    b.look('photos', width)
     b.follow('.grid a', 'IMG_12')
     b.follow('a[rel=next]')
     check(b.value('document.images[0].naturalWidth') == 960, 'Next leads to the last photo')
-    look(b, 'last-photo', width)
+    b.look('last-photo', width)
     b.follow('nav a:not([rel])')
     check(b.value('[document.contentType, document.images[0].naturalWidth]')
           == ['image/png', 960], 'a photo opens in the browser')
@@ -94,10 +88,10 @@ def visit(b: Browser, url: str, width: int, words: str, is_dark: bool) -> None:
     check(words in b.value('document.body.innerText'), 'the page says ' + words)
     red = int(b.value('getComputedStyle(document.body).backgroundColor')[4:].split(',')[0])
     check((red < 128) == is_dark, 'it is as light or dark as the browser')
-    look(b, 'group', width)
+    b.look('group', width)
     b.follow('.row', 'Concert')
     folder = b.value('location.href')
-    look(b, 'folder', width)
+    b.look('folder', width)
     check(b.value('[...document.querySelectorAll("li bdi")].map(e => e.textContent).sort()')
           == sorted({name.split('/')[0] for name in FILES}), 'every name is shown as text')
     path = b.download('.get', ODD)
@@ -125,10 +119,10 @@ def open_others(b: Browser, folder: str) -> None:
     b.follow('.row', 'tenor.wav')
     wait_for(lambda: b.value('document.querySelector("audio").duration') == 3,
              'the recording to open in the player')
-    look(b, 'recording', browserlib.DESKTOP[0])
+    b.look('recording', browserlib.DESKTOP[0])
     b.open(folder)
     b.follow('.row', 'undecodable.mkv')
-    look(b, 'film', browserlib.DESKTOP[0])
+    b.look('film', browserlib.DESKTOP[0])
     check(read(b.download('.main')) == FILES['undecodable.mkv'],
           'a film that does not play can be downloaded')
 
@@ -204,7 +198,7 @@ def leaf_through(b: Browser, maria: clientlib.Client, count: int) -> None:
         wait_for(lambda: b.value('(i => (i.scrollIntoView(), i.complete && i.naturalWidth))'
                                  '(document.images[%d])' % n) == 378, 'a thumbnail')
     grid = received(b, since)
-    look(b, 'album-end', width)
+    b.look('album-end', width)
     b.follow('.grid a')
     widths = set()
     for _ in range(count):
@@ -220,11 +214,11 @@ def leaf_through(b: Browser, maria: clientlib.Client, count: int) -> None:
     for screen, scheme in (browserlib.PHONE, 'light'), (browserlib.PHONE[::-1], 'dark'):
         b.become(screen, scheme, 'en')
         b.open(url + 'IMG_0001.jpg?view')
-        look(b, 'photo', screen[0])
+        b.look('photo', screen[0])
         check(b.value('document.documentElement.scrollHeight') == screen[1], 'and the height')
         b.follow('header a')
         wait_for(lambda: b.value('document.images[5].complete'), 'the grid again')
-        look(b, 'album', screen[0])
+        b.look('album', screen[0])
 
 
 def resident(client: clientlib.Client) -> int:
@@ -273,7 +267,7 @@ def main() -> None:
                 b.open(site + 'wrong/')
                 check(b.value('document.title') == 'This link does not work',
                       'a wrong link says so')
-                look(b, 'wrong', browserlib.PHONE[0])
+                b.look('wrong', browserlib.PHONE[0])
                 leaf_through(b, maria, 200 if 'full' in sys.argv else 6)
 
 

@@ -46,7 +46,7 @@ def orientations(alice: Client) -> None:
     check(not resembles(get(url + '2.jpg?thumb').body, files['1.jpg']), 'a mirror image would show')
     view = page(url + '2.jpg?view')
     check(re.findall('(?:href|src)="./([^"]*)"', view)
-          == ['?photos=1#p1', '2.jpg?screen', '1.jpg?view', '2.jpg', '3.jpg?view']
+          == ['?photos=1#p1', '2.jpg?download', '2.jpg?screen', '1.jpg?view', '2.jpg', '3.jpg?view']
           and '14 Jul 2019' in view and '2 / 8' in view,
           'a photo has its neighbours, its original and the day when it was taken')
     check('class="grid"' in page(url) and 'Shared by <bdi>alice<' in page(url)

@@ -12,11 +12,10 @@ from pathlib import Path
 from urllib.parse import quote
 
 from clientlib import Client, Lab, check, make_file, run, skip_part, wait_for
-from linklib import begin, crowd, get, rest_of
+from linklib import BROWSER, begin, crowd, get, rest_of
 
 M = 1 << 20
 ODD = 'Grüße "<b>" 100%\\.txt'
-BROWSER = {'Accept': 'text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8'}
 TREE = {'top.txt': b'top', 'empty': b'', 'in/a.jpg': b'a' * 70000, 'in/' + ODD: b'odd',
         'in/deep/page.html': b'<script>1</script>', 'in/deep/logo.svg': b'<svg/>',
         'inner/secret': b'secret'}

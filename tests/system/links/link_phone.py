@@ -40,18 +40,11 @@ def make_photo(path: str, number: int) -> str:
 
 
 def look(b: Browser, name: str) -> None:
-    check(b.value('document.documentElement.scrollWidth') <= browserlib.PHONE[0],
-          name + ' fits the width')
-    if 'P2P_TEST_PICTURES' in os.environ:
-        b.screenshot('%s/phone-%s.png' % (os.environ['P2P_TEST_PICTURES'], name))
+    b.look('phone-' + name, browserlib.PHONE[0])
 
 
 def choose(b: Browser, files: list[str]) -> None:
-    since = len(b.events)
-    b.call('Page.setInterceptFileChooserDialog', enabled=True)
-    b.value('document.getElementById("add-choose").click()')
-    b.call('DOM.setFileInputFiles', files=files,
-           backendNodeId=b.wait('Page.fileChooserOpened', since)['backendNodeId'])
+    b.choose_files('#add-choose', files)
 
 
 def wait_text(b: Browser, text: str) -> None:

@@ -6,6 +6,7 @@ import glob
 import http.client
 import itertools
 import os
+import re
 import random
 import shutil
 import socket
@@ -18,7 +19,7 @@ from urllib.parse import quote, urljoin, urlsplit
 
 import clientlib
 from clientlib import DEADLINE, Client, Lab, check, wait_for
-from linklib import Answer, get
+from linklib import Answer, get, rows
 from samplelib import killat
 
 TUS = {'Tus-Resumable': '1.0.0'}
@@ -122,7 +123,7 @@ def names(alice: Client) -> None:
                  'a.tmp', 'a.part', 'a~', 'x.crdownload', '#a#', '\u200e.a', '.\u200d.', '\u200c']:
         check(put(url, name, b'odd').status == post(url, name, 3).status == 400,
               '%.20r is refused' % name)
-    for guest in '..', '../x', '.git', 'private', 'lost+found', '\x1b[2J', 'x' * 65, 'Mia.tmp', '~':
+    for guest in '..', '../x', '.git', 'private', 'lost+found', '\x1b[2J', 'x' * 97, 'Mia.tmp', '~':
         check(post(url, 'a', 3, guest).status == 400, 'so is the guest %.20r' % guest)
     check(ask('DELETE', url + 'Anna/own.txt', TUS).status == 405
           and sorted(top.rglob('*')) == before, 'none of that has changed the folder')
@@ -165,8 +166,10 @@ def subfolders(alice: Client) -> None:
             check(offset_of(upload) == 1 and (top / path).read_bytes() == bytes([n]),
                   '%a arrives %s' % (path, run))
     (top / 'unshared').mkdir()
-    for folder in 'unshared', 'missing', '%2E%2E', 'Anna/own.txt':
-        check(post(url + folder + '/?here', 'a', 0).status == 410, folder + ' takes nothing')
+    for n, folder in enumerate(['unshared', 'missing', '%2E%2E', 'Anna/own.txt']):
+        done = patch(create(url + folder + '/?here', 'x%d' % n, 2, 'Ben'), 0, b'x%d' % n)
+        check(done.fields['p2p-directory'] == 'Ben' and (top / ('Ben/x%d' % n)).exists(),
+              "the link's folder takes the files for " + folder)
     alice.do('upload_file %s club' % top)
     wait_for(lambda: post(url + 'Day%201/Mia%20(2)/?here', 'b', 0, 'Mia').status == 201,
              'the new version')
@@ -187,6 +190,31 @@ def unfit_subfolders(alice: Client) -> None:
     for name, upload in uploads.items():
         check(patch(upload, 0, name.encode()).status == 204 and (top / 'Mia' / name).exists(),
               "for a hidden or renamed subfolder, %s arrives in the link's folder" % name)
+
+
+def empty_subfolders(alice: Client) -> None:
+    top, _ = share(alice, 'prepared')
+    for folder in 'Party/Night', 'Anna/Later', 'Annapolis':
+        (top / folder).mkdir(parents=True)
+    alice.do('upload_file %s club' % top)
+    plain, url, inner = (alice.do('link club prepared%s --local' % words)['url']
+                         for words in ('', ' --upload', '/Anna --upload'))
+    check(rows(url) == ['Anna/', 'Annapolis/', 'Party/'] and rows(url + 'Party/') == ['Night/']
+          and rows(inner) == ['Later/', 'own.txt'], 'an upload link lists its empty folders')
+    check(rows(plain) == ['Anna/'] and get(plain + 'Party/').status == 404, 'another does not')
+    check(get(inner + 'Party/').status == get(url + 'Party/?zip').status == 404,
+          'there is none outside the link, and no ZIP of one')
+    page = get(url + 'Party/Night/').body.decode()
+    guest = '安' * int(re.findall(r'"add-guest" maxlength="(\d+)"', page)[0])
+    for at, folder in (url + 'Party/Night/', 'Party/Night'), (inner + 'Later/', 'Anna/Later'):
+        patch(create(at + '?here', 'a', 1, guest), 0, b'a')
+        check((top / folder / guest / 'a').exists(),
+              folder + ' takes a file, under the longest name that the field allows')
+    shutil.rmtree(top / 'Anna/Later')
+    (top / 'Anna/own.txt').unlink()
+    alice.do('upload_file %s club' % top)
+    check(rows(inner) == [] and re.search(b'<h1><bdi>Anna<.*add-form', get(inner).body, re.S),
+          "a link's emptied folder keeps its page and form")
 
 
 def renamed(alice: Client) -> None:
@@ -299,8 +327,8 @@ def kills(alice: Client) -> None:
 def main() -> None:
     with Lab() as lab:
         alice = lab.member('alice', 'club')
-        for part in (with_curl, names, subfolders, unfit_subfolders, renamed, refusals, protocol,
-                     kills):
+        for part in (with_curl, names, subfolders, unfit_subfolders, empty_subfolders, renamed,
+                     refusals, protocol, kills):
             part(alice)
 
 

@@ -7,18 +7,24 @@
 #include <string.h>
 
 #include "engine/front/web/thumbchild.h"
+#include "engine/front/web/webcontents.h"
+#include "engine/front/web/webempty.h"
+#include "engine/front/web/webfields.h"
 #include "engine/front/web/webform.h"
 #include "engine/front/web/webhtml.h"
-#include "engine/front/web/webinbox.h"
 #include "engine/front/web/webpage.h"
 #include "engine/front/web/webpath.h"
+#include "engine/front/web/webrefusal.h"
 #include "engine/front/web/webrenewal.h"
 #include "engine/front/web/webroute.h"
+#include "engine/front/web/websearch.h"
 #include "engine/front/web/websource.h"
 #include "engine/front/web/webthumb.h"
 #include "engine/front/web/web_ratelimit.h"
 #include "engine/front/web/webviewer.h"
+#include "engine/front/web/webwait.h"
 #include "engine/front/web/webzip.h"
+#include "engine/peers/policy/budget.h"
 #include "http/httpd.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -33,30 +39,13 @@
 
 enum {
     FIELDS_MAX = 32 * 1024,
-    LOOK_MS = 10000, /* then a ZIP begins without a look at further items */
+    /* After this, a ZIP begins without a look at further complete items. */
+    LOOK_MS = 10000,
+    /* A look may find changes that the route did not know. The copy is then
+     * checked, so the third route knows them all. */
+    ZIP_ATTEMPTS = 3,
 };
 _Static_assert(WEBROUTE_ITEMS_MAX == 10000, "webpage_words.c names it");
-
-/* no-cache: a browser asks again, so an ended link shows nothing more. */
-#define FIELDS                             \
-    "X-Content-Type-Options: nosniff\r\n"  \
-    "Referrer-Policy: no-referrer\r\n"     \
-    "X-Robots-Tag: noindex, nofollow\r\n"  \
-    "Cache-Control: private, no-cache\r\n" \
-    "Content-Security-Policy: "
-#define PAGE_VARY "\r\nVary: Accept, Accept-Language\r\n"
-#define PAGE_FIELDS FIELDS WEBPAGE_POLICY PAGE_VARY
-#define PAGE_TYPE "text/html; charset=utf-8"
-#define FILE_VARY "\r\nVary: Accept, User-Agent\r\n"
-#define ATTACHMENT_FIELDS FIELDS "sandbox; default-src 'none'" FILE_VARY
-/* A browser's viewer loads the file again, from the same origin. */
-#define INLINE_POLICY                                                      \
-    "; default-src 'none'; img-src 'self' data: blob:; media-src 'self'; " \
-    "style-src 'unsafe-inline'" FILE_VARY
-#define INLINE_FIELDS FIELDS "sandbox allow-same-origin" INLINE_POLICY
-/* WebKit's player is a script. default-src still forbids all others. */
-#define PLAYED_FIELDS \
-    FIELDS "sandbox allow-same-origin allow-scripts" INLINE_POLICY
 
 struct webbody {
     struct webbodies *all;
@@ -96,10 +85,14 @@ struct webbody {
     struct webzip *layout;
     size_t looked; /* items that were looked at before the head */
     int64_t look_until_ms;
+    unsigned attempt; /* from 1; see ZIP_ATTEMPTS */
 
-    struct webpage_stream *list;   /* of which `left` bytes are to come */
-    struct webpage_entry *entries; /* of a folder; a group's are the route's */
-    size_t entry_count;            /* of either */
+    struct websearch *search; /* NULL unless the request is a valid search */
+    bool is_bad_search;
+
+    struct webpage_stream *list;  /* of which `left` bytes are to come */
+    struct webcontents *contents; /* of a folder's page */
+    size_t entry_count;           /* of that page */
 };
 
 struct webbodies {
@@ -107,14 +100,34 @@ struct webbodies {
     struct webrenewal_host renewals;
     LIST_HEAD(, webbody) bodies;
     struct web_ratelimits *valves;
+    const struct budget *budget; /* borrowed from `valves`; or NULL */
 };
 
 static void pump(void *arg);
 static void pump_scaling(struct webbody *b);
+static void begin_request(struct webbodies *all, struct httpd_exchange *x,
+                          struct httpreq *r, unsigned attempt);
 
 static bool asks_for(const struct webbody *b, const char *query)
 {
     return strcmp(b->request->query, query) == 0;
+}
+
+/* Whether transfers of the route's item, or of its group, are paused. */
+static bool is_paused(const struct webbody *b, enum speed_direction d)
+{
+    const struct webroute *r = b->route;
+    const char *name =
+        r->outcome == WEBROUTE_ITEM ? r->items[0]->listing.name : NULL;
+
+    return budget_find_pause(b->all->budget, d, r->group, name, NULL);
+}
+
+/* Whether a pause stops anything that a folder's page offers. */
+static bool is_page_paused(const struct webbody *b)
+{
+    return is_paused(b, SPEED_UP) ||
+           (b->route->upload.inbox != NULL && is_paused(b, SPEED_DOWN));
 }
 
 /* ---- The end ------------------------------------------------------------ */
@@ -149,12 +162,11 @@ static void free_body(struct webbody *b)
     LIST_REMOVE(b, link);
     zip_free(b->zip);
     webpage_stream_free(b->list);
-    if (b->entries != NULL) {
-        webpath_free_list(b->entries, b->entry_count);
-    }
+    webcontents_free(b->contents);
     buf_close(&b->fields);
     buf_close(&b->scaled);
     webzip_free(b->layout);
+    websearch_free(b->search);
     free(b);
 }
 
@@ -176,35 +188,13 @@ static void finish(struct webbody *b)
     free_body(b);
 }
 
-static const char *language(const struct httpreq *r)
-{
-    return webpage_languages[httpfield_language(r, webpage_languages,
-                                                WEBPAGE_LANGUAGES)];
-}
-
-static void send_problem(struct httpd_exchange *x, const struct httpreq *r,
-                         enum webpage_problem problem)
-{
-    struct buf page;
-
-    buf_init(&page, WEBPAGE_MAX);
-    webpage_write_problem(problem, language(r), &page);
-    httpd_answer(x,
-                 problem == WEBPAGE_UNAVAILABLE || problem == WEBPAGE_PAUSED
-                     ? 503
-                 : problem == WEBPAGE_TOO_MANY ? 403
-                                               : 404,
-                 PAGE_TYPE, PAGE_FIELDS, buf_head(&page), buf_length(&page));
-    buf_close(&page);
-}
-
 /* Once the head has left, all that can be done is to break off. */
 static void fail(struct webbody *b, enum webpage_problem problem)
 {
     if (b->status == 0) {
         finish(b);
     } else {
-        send_problem(b->x, b->request, problem);
+        webrefusal_send(b->x, b->request, b->route, problem);
         free_body(b);
     }
 }
@@ -389,24 +379,53 @@ static bool send_records(struct webbody *b)
     return step != ZIP_END;
 }
 
+/* After websource_look() has returned `code`. */
+static void refuse_zip(struct webbody *b, int code)
+{
+    struct webbodies *all = b->all;
+    struct httpd_exchange *x = b->x;
+    struct httpreq *request = b->request;
+    const unsigned attempt = b->attempt;
+    const bool is_unfetchable =
+        code == P2P_ETIMEDOUT || code == P2P_EBUSY || code == P2P_ECANCELED;
+
+    if (code == WEBSOURCE_EPAUSED) {
+        fail(b, WEBPAGE_PAUSED);
+    } else if (is_unfetchable || attempt == ZIP_ATTEMPTS) {
+        fail(b, WEBPAGE_ZIP_LACKS);
+    } else if (!b->route->omits_changed) {
+        fail(b, WEBPAGE_ZIP_CHANGED);
+    } else {
+        free_body(b);
+        begin_request(all, x, request, attempt + 1);
+    }
+}
+
+static bool must_look(const struct webbody *b)
+{
+    return b->source != NULL ||
+           bitfield_test(b->route->incomplete, (uint32_t)b->looked) ||
+           loop_now_ms(b->all->setup.loop) < b->look_until_ms;
+}
+
 /* Send the head if it may become whole. False: not yet, or `b` is gone. */
 static bool begin_zip(struct webbody *b)
 {
-    while (b->looked < b->route->item_count &&
-           (b->source != NULL ||
-            loop_now_ms(b->all->setup.loop) < b->look_until_ms)) {
+    for (; b->looked < b->route->item_count; b->looked++) {
         int rv;
 
+        if (!must_look(b)) {
+            continue;
+        }
         open_item(b, b->looked, webzip_scope(b->layout, b->looked));
         rv = websource_look(b->source, b->route->changed[b->looked]);
         if (rv < 0) {
             if (rv != P2P_EAGAIN) {
-                fail_read(b, rv);
+                refuse_zip(b, rv);
             }
             return false;
         }
         close_item(b);
-        b->looked++;
     }
     return send_head(b);
 }
@@ -488,10 +507,11 @@ static void start(struct webbody *b, size_t count)
 }
 
 /* Of the whole group with NULL. */
-static void send_zip(struct webbody *b, const struct webpath *p,
-                     const char *title)
+static void send_zip(struct webbody *b, const struct webpath *p)
 {
     const struct webroute *r = b->route;
+    char *title = p != NULL ? webpath_name(r->items[0]->manifest, p)
+                            : mem_strdup(r->group);
     char *name = mem_printf("%s.zip", title);
 
     b->layout =
@@ -499,9 +519,10 @@ static void send_zip(struct webbody *b, const struct webpath *p,
     b->zip = webzip_start(b->layout);
     b->type = "application/zip";
     b->length = zip_size(b->zip);
-    (void)buf_append_text(&b->fields, ATTACHMENT_FIELDS);
+    (void)buf_append_text(&b->fields, WEBFIELDS_ATTACHMENT);
     (void)httpfield_add_disposition(&b->fields, b->request, false, name);
     free(name);
+    free(title);
     if (strcmp(b->request->method, "HEAD") != 0) {
         b->look_until_ms = loop_now_ms(b->all->setup.loop) + LOOK_MS;
         start(b, r->item_count);
@@ -513,22 +534,15 @@ static void send_zip(struct webbody *b, const struct webpath *p,
 
 /* ---- What was asked for ------------------------------------------------- */
 
-static char *form_of(const struct webbody *b)
-{
-    const struct webinbox *inbox = b->route->upload.inbox;
-
-    return webform_html(&(struct webform){
-        language(b->request), webinbox_owner(inbox),
-        webinbox_totals(inbox).quota, b->route->upload.is_watched});
-}
-
-/* As httpd_begin(). */
+/* As httpd_begin(). The page may run `script` (may be NULL), and that of
+ * webwait.h if it `waits`. */
 static bool begin_page(const struct webbody *b, uint64_t length,
-                       const char *script)
+                       const char *script, bool waits)
 {
-    char *more = webhtml_script_policy(script);
-    char *fields = mem_printf(FIELDS WEBPAGE_POLICY "%s" PAGE_VARY, more);
-    bool has_body = httpd_begin(b->x, 200, PAGE_TYPE, length, fields);
+    char *more = webhtml_script_policy(script, waits ? webwait_script : NULL);
+    char *fields = mem_printf(
+        WEBFIELDS_START WEBPAGE_POLICY "%s" WEBFIELDS_PAGE_VARY, more);
+    bool has_body = httpd_begin(b->x, 200, WEBFIELDS_PAGE_TYPE, length, fields);
 
     free(fields);
     free(more);
@@ -536,9 +550,10 @@ static bool begin_page(const struct webbody *b, uint64_t length,
 }
 
 /* Closes `page`. */
-static void send_html(struct webbody *b, struct buf *page, const char *script)
+static void send_html(struct webbody *b, struct buf *page, const char *script,
+                      bool waits)
 {
-    if (begin_page(b, buf_length(page), script)) {
+    if (begin_page(b, buf_length(page), script, waits)) {
         httpd_write(b->x, buf_head(page), buf_length(page));
         atomic_fetch_add(&b->route->sent, buf_length(page));
     }
@@ -556,11 +571,17 @@ static bool wants_player(const struct httpreq *r, const char *type)
 
 static void send_player(struct webbody *b, const struct webpage_entry *file)
 {
+    const struct webpage_player player = {
+        .file = file,
+        .language = webfields_language(b->request),
+        .until = b->route->until,
+        .has_folder = webroute_has_pages(b->route),
+        .is_paused = is_paused(b, SPEED_UP)};
     struct buf page;
 
     buf_init(&page, WEBPAGE_MAX);
-    webpage_write_player(file, language(b->request), b->route->until, &page);
-    send_html(b, &page, NULL);
+    webpage_write_player(&player, &page);
+    send_html(b, &page, NULL, true);
 }
 
 static void send_file(struct webbody *b, const struct webpath *p)
@@ -588,9 +609,10 @@ static void send_file(struct webbody *b, const struct webpath *p)
     b->status = range.status;
     b->type = type != NULL ? type : "application/octet-stream";
     b->length = b->left = range.length;
-    (void)buf_append_text(&b->fields, !is_inline ? ATTACHMENT_FIELDS
-                                      : webpage_can_play(type) ? PLAYED_FIELDS
-                                                               : INLINE_FIELDS);
+    (void)buf_append_text(&b->fields, !is_inline ? WEBFIELDS_ATTACHMENT
+                                      : webpage_can_play(type)
+                                          ? WEBFIELDS_PLAYED
+                                          : WEBFIELDS_INLINE);
     (void)httpfield_add_file(&b->fields, &range, etag, f->size, mtime);
     (void)httpfield_add_disposition(&b->fields, b->request, is_inline, name);
     free(name);
@@ -626,7 +648,8 @@ static void send_list(struct webbody *b, const struct webpage *page)
     b->list = webpage_stream_new(page);
     b->left = webpage_stream_size(b->list);
     b->status = 0;
-    if (begin_page(b, b->left, page->section != NULL ? webform_script : NULL)) {
+    if (begin_page(b, b->left, page->section != NULL ? webform_script : NULL,
+                   page->is_paused)) {
         cut_oldest(b);
         pump_list(b);
     } else {
@@ -635,41 +658,24 @@ static void send_list(struct webbody *b, const struct webpage *page)
 }
 
 /* A program that copies a folder does not look for a next page. */
-static void send_page(struct webbody *b, const char *title,
-                      struct webpage_entry *entries, size_t left_out)
+static void send_page(struct webbody *b, const struct webpath *folder)
 {
-    size_t length = strlen(b->route->path);
-    char *path = mem_strndup(b->route->path + 1, length > 1 ? length - 2 : 0);
-    char *form = b->route->upload.inbox != NULL ? form_of(b) : NULL;
-    const struct webpage page = {
-        .language = language(b->request),
-        .title = title,
-        .path = path,
-        .section = form,
-        .until = b->route->until,
-        .query = b->request->query,
-        .entries = entries,
-        .count = b->entry_count,
-        .left_out = left_out,
-        .sharer = b->route->item_count > 0 ? b->route->items[0]->publisher
-                                           : b->route->maker,
-        .holds_downloads = b->route->is_at_home &&
-                           strstr(b->request->user_agent, "Chrome/") != NULL,
-        .can_scale = thumbchild_works(),
-        .is_for_browser = httpfield_is_browser(b->request)};
+    const struct webpage *page;
+    struct buf html;
 
-    if (page.count > WEBPAGE_ROWS && !page.is_for_browser &&
-        !webpage_is_chosen(page.query)) {
-        send_list(b, &page);
-    } else {
-        struct buf html;
-
-        buf_init(&html, WEBPAGE_MAX);
-        webpage_write(&page, &html);
-        send_html(b, &html, form != NULL ? webform_script : NULL);
+    b->contents = webcontents_new(b->route, b->request, folder, b->search);
+    b->contents->page.is_paused = is_page_paused(b);
+    page = &b->contents->page;
+    b->entry_count = page->count;
+    if (page->count > WEBPAGE_ROWS && !page->is_for_browser &&
+        !webpage_is_chosen(page->query)) {
+        send_list(b, page);
+        return;
     }
-    free(form);
-    free(path);
+    buf_init(&html, WEBPAGE_MAX);
+    webpage_write(page, &html);
+    send_html(b, &html, page->section != NULL ? webform_script : NULL,
+              page->is_paused);
 }
 
 /* Relative, because a proxy may have put a prefix before the token. */
@@ -677,10 +683,10 @@ static void add_slash(struct webbody *b)
 {
     char *name = httpfield_encode(strrchr(b->request->path, '/') + 1);
 
-    (void)buf_printf(&b->fields, PAGE_FIELDS "Location: ./%s/\r\n", name);
+    (void)buf_printf(&b->fields, WEBFIELDS_PAGE "Location: ./%s/\r\n", name);
     free(name);
     b->status = 302;
-    b->type = PAGE_TYPE;
+    b->type = WEBFIELDS_PAGE_TYPE;
     (void)send_head(b);
     finish(b);
 }
@@ -688,63 +694,50 @@ static void add_slash(struct webbody *b)
 /* The group's top with NULL. */
 static void send_folder(struct webbody *b, const struct webpath *p)
 {
-    const struct webroute *r = b->route;
-    const struct manifest *m = p != NULL ? r->items[0]->manifest : NULL;
-    struct webpath top;
-    char *title;
-
-    if (!r->wants_zip && strrchr(b->request->path, '/')[1] != '\0') {
+    if (b->route->wants_zip) {
+        send_zip(b, p);
+    } else if (strrchr(b->request->path, '/')[1] != '\0') {
         add_slash(b);
-        return;
-    }
-    if (p != NULL && r->wants_zip) {
-        title = webpath_name(m, p);
-    } else if (!r->is_of_group && webpath_find(m, r->top, "", &top)) {
-        title = webpath_name(m, &top);
+    } else if (b->is_bad_search) {
+        fail(b, WEBPAGE_SEARCH_TOO_LONG);
     } else {
-        title = mem_strdup(r->group);
+        send_page(b, p);
     }
-    if (r->wants_zip) {
-        send_zip(b, p, title);
-    } else if (p == NULL) {
-        b->entry_count = r->entry_count;
-        send_page(b, title, r->entries, r->left_out);
+}
+
+/* For a path that has no file at or below it. */
+static void send_empty_folder(struct webbody *b)
+{
+    char *path = b->route->wants_zip ? NULL : webempty_find(b->route);
+
+    if (path != NULL) {
+        send_folder(b, &(struct webpath){.is_folder = true});
     } else {
-        b->entries = webpath_list(m, p, r->changed[0], &b->entry_count);
-        send_page(b, title, b->entries,
-                  r->changed[0] == NULL
-                      ? 0
-                      : bitfield_count_range(r->changed[0], (uint32_t)p->first,
-                                             (uint32_t)(p->first + p->count)));
+        fail(b, WEBPAGE_NO_FILE);
     }
-    free(title);
+    free(path);
+}
+
+/* The answer to WEBWAIT_QUERY. */
+static void send_readiness(struct webbody *b)
+{
+    if (is_page_paused(b)) {
+        fail(b, WEBPAGE_PAUSED);
+    } else {
+        httpd_answer(b->x, 204, WEBFIELDS_PAGE_TYPE, WEBFIELDS_PAGE, "", 0);
+        free_body(b);
+    }
 }
 
 /* ---- The gallery -------------------------------------------------------- */
 
-static void send_viewer(struct webbody *b, size_t file,
-                        enum webviewer_source source, uint32_t taken)
+static void send_viewer(struct webbody *b, size_t file, struct webviewer v)
 {
-    const struct webroute *r = b->route;
-    const struct manifest *m = r->items[0]->manifest;
-    const struct webviewer v = {
-        strrchr(b->request->path, '/') + 1, source,
-        m->files[file].has_mtime ? m->files[file].mtime : 0, taken};
-    struct webpage page = {.language = language(b->request),
-                           .entries = r->entries,
-                           .count = r->entry_count};
     struct buf html;
 
-    if (m->is_directory) {
-        const struct webpath folder = webpath_parent(m, file);
-
-        page.entries = b->entries =
-            webpath_list(m, &folder, r->changed[0], &b->entry_count);
-        page.count = b->entry_count;
-    }
     buf_init(&html, WEBPAGE_MAX);
-    if (webviewer_write(&page, &v, &html)) {
-        send_html(b, &html, webviewer_script);
+    if (webcontents_write_viewer(b->route, b->request, file, &v, &html)) {
+        send_html(b, &html, webviewer_script, webviewer_waits(&v));
     } else {
         fail(b, WEBPAGE_UNAVAILABLE);
     }
@@ -761,14 +754,9 @@ static void send_scaled(struct webbody *b)
     }
 }
 
-/* Browsers draw it whatever the status, so a tile shows its name and no sign of
- * a broken picture. */
-static void send_blank(struct webbody *b, int status)
+static void send_blank(struct webbody *b, enum webpage_problem problem)
 {
-    static const char blank[] = "<svg xmlns=\"http://www.w3.org/2000/svg\"/>";
-
-    httpd_answer(b->x, status, "image/svg+xml", ATTACHMENT_FIELDS, blank,
-                 sizeof blank - 1);
+    webrefusal_send_blank(b->x, b->request, problem);
     free_body(b);
 }
 
@@ -779,18 +767,26 @@ static void end_scaling(struct webbody *b, int code, uint32_t taken)
     b->thumb = NULL;
     b->is_scaling = false;
     if (b->route->wants_view) {
-        send_viewer(b, b->file,
-                    code == 0             ? WEBVIEWER_SCALED
-                    : code == P2P_ENOTSUP ? WEBVIEWER_ORIGINAL
-                                          : WEBVIEWER_NONE,
-                    taken);
+        struct webviewer v = {.source = WEBVIEWER_SCALED,
+                              .is_paused = code == WEBSOURCE_EPAUSED,
+                              .taken = taken};
+
+        if (code != 0) {
+            v.source =
+                code == P2P_ENOTSUP ? WEBVIEWER_ORIGINAL : WEBVIEWER_NONE;
+        }
+        send_viewer(b, b->file, v);
+    } else if (code == WEBSOURCE_EPAUSED) {
+        fail(b, WEBPAGE_PAUSED);
     } else if (code == 0) {
         send_scaled(b);
     } else if (code == P2P_ENOTSUP && b->left <= WEBPAGE_SMALL_PICTURE) {
         buf_clear(&b->fields); /* such as a PNG that is named .jpg */
         send_file(b, &b->scope);
     } else {
-        send_blank(b, code == P2P_EINVAL || code == P2P_ENOTSUP ? 404 : 503);
+        send_blank(b, code == P2P_EINVAL || code == P2P_ENOTSUP
+                          ? WEBPAGE_NO_FILE
+                          : WEBPAGE_UNAVAILABLE);
     }
 }
 
@@ -817,8 +813,6 @@ static void pump_scaling(struct webbody *b)
                           : P2P_EVERIFY;
     if (rv == P2P_ECANCELED || rv == P2P_EBUSY) { /* perhaps by a new version */
         renew(b, rv);
-    } else if (rv == WEBSOURCE_EPAUSED) {
-        fail_read(b, rv);
     } else if (rv != P2P_EAGAIN) {
         end_scaling(b, rv, taken);
     }
@@ -837,7 +831,7 @@ static void start_scaling(struct webbody *b, const struct webpath *p)
     is_known =
         httpfield_select(b->request, etag, f->size, item->time).status == 304;
     b->type = "image/jpeg";
-    (void)buf_printf(&b->fields, INLINE_FIELDS "ETag: %s\r\n", etag);
+    (void)buf_printf(&b->fields, WEBFIELDS_INLINE "ETag: %s\r\n", etag);
     free(etag);
     if (is_known && !b->route->wants_view) {
         b->status = 304;
@@ -857,7 +851,7 @@ static void send_cover(struct webbody *b, struct webpath *p)
                                                  b->route->changed[0], p)) {
         start_scaling(b, p);
     } else {
-        send_blank(b, 404);
+        send_blank(b, WEBPAGE_NO_FILE);
     }
 }
 
@@ -876,12 +870,15 @@ static bool send_for_gallery(struct webbody *b, const struct webpath *p)
                       : !asks_for(b, "thumb") && !asks_for(b, "screen")) {
         return false;
     }
-    if (webpage_kind(&e) == WEBPAGE_JPEG && thumbchild_works()) {
+    if (r->wants_view && is_paused(b, SPEED_UP)) {
+        send_viewer(b, p->first, (struct webviewer){.is_paused = true});
+    } else if (webpage_kind(&e) == WEBPAGE_JPEG && thumbchild_works()) {
         start_scaling(b, p);
     } else if (r->wants_view) {
-        send_viewer(b, p->first, WEBVIEWER_ORIGINAL, 0);
+        send_viewer(b, p->first,
+                    (struct webviewer){.source = WEBVIEWER_ORIGINAL});
     } else {
-        send_blank(b, 404);
+        send_blank(b, WEBPAGE_NO_FILE);
     }
     return true;
 }
@@ -907,12 +904,15 @@ void webbody_answer(struct webbodies *all, struct webroute *r)
     } else if (r->outcome == WEBROUTE_UNAVAILABLE) {
         fail(b, WEBPAGE_UNAVAILABLE);
     } else if (r->outcome == WEBROUTE_TOO_MANY) {
-        fail(b, WEBPAGE_TOO_MANY);
+        fail(b, r->wants_zip ? WEBPAGE_TOO_MANY : WEBPAGE_SEARCH_TOO_WIDE);
+    } else if (r->outcome == WEBROUTE_NO_FILE) {
+        fail(b, WEBPAGE_NO_FILE);
+    } else if (asks_for(b, WEBWAIT_QUERY)) {
+        send_readiness(b);
     } else if (r->outcome == WEBROUTE_GROUP) {
         send_folder(b, NULL);
-    } else if (r->outcome == WEBROUTE_NO_FILE ||
-               !webpath_find(r->items[0]->manifest, r->top, r->rest, &p)) {
-        fail(b, WEBPAGE_NO_FILE);
+    } else if (!webpath_find(r->items[0]->manifest, r->top, r->rest, &p)) {
+        send_empty_folder(b);
     } else if (p.is_folder && asks_for(b, "thumb")) {
         send_cover(b, &p);
     } else if (p.is_folder) {
@@ -939,16 +939,16 @@ static void read_wishes(const struct httpreq *r, struct webroute *route)
                                     strrchr(r->path, '/')[1] == '\0');
 }
 
-void webbody_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
+static void begin_request(struct webbodies *all, struct httpd_exchange *x,
+                          struct httpreq *r, unsigned attempt)
 {
     static const struct httpd_watch watch = {pump, on_gone};
-    struct webbodies *all = arg;
     struct webroute *route = mem_calloc(1, sizeof *route);
     const char *rest = webpath_split(r->path, route->token);
     struct webbody *b;
 
     if (rest == NULL) {
-        send_problem(x, r, WEBPAGE_NO_LINK);
+        webrefusal_send(x, r, NULL, WEBPAGE_NO_LINK);
         free(route);
         return;
     }
@@ -958,6 +958,7 @@ void webbody_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
                           .request = r,
                           .route = route,
                           .status = 200,
+                          .attempt = attempt,
                           .limit = {.on_turn = pump, .arg = b, .paced = x}};
     buf_init(&b->fields, FIELDS_MAX);
     LIST_INSERT_HEAD(&all->bodies, b, link);
@@ -965,8 +966,15 @@ void webbody_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
     route->path = mem_strdup(rest);
     route->address = mem_strdup(httpd_address(x));
     read_wishes(r, route);
+    b->is_bad_search = !websearch_parse(r->query, &b->search);
+    route->wants_search = b->search != NULL;
     route->response = b;
     all->setup.send(all->setup.arg, route);
+}
+
+void webbody_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
+{
+    begin_request(arg, x, r, 1);
 }
 
 static void check_body(struct webbody *b)
@@ -993,6 +1001,7 @@ void webbodies_check(struct webbodies *all, struct budget *budget)
             check_body(b);
         }
     }
+    all->budget = budget;
     web_ratelimits_set_budget(all->valves, budget);
 }
 

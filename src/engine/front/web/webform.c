@@ -11,13 +11,20 @@
 #include "util/buf.h"
 #include "util/mem.h"
 #include "util/text.h"
+#include "wire/uploadreq.h"
 
-enum { FORM_MAX = 32 * 1024, SCRIPT_WORDS = 11 };
+enum {
+    FORM_MAX = 64 * 1024,
+    SCRIPT_WORDS = 16,
+    /* A field's maxlength counts UTF-16 units, each up to 3 bytes of UTF-8. */
+    GUEST_LENGTH_MAX = UPLOADREQ_GUEST_MAX / 3,
+};
 
 /* The script finds its words in data attributes, so it has one hash. */
 static const char *const keys[SCRIPT_WORDS] = {
-    "sending", "waiting", "sent",       "equal",  "name",   "ended",
-    "quota",   "full",    "unreadable", "failed", "reading"};
+    "sending", "waiting", "sent",        "equal",  "name",    "ended",
+    "quota",   "full",    "unreadable",  "failed", "reading", "paused",
+    "busy",    "doubt",   "unreachable", "where"};
 
 /* HTML; '%' stands for a value. */
 static const struct webform_words {
@@ -39,7 +46,12 @@ static const struct webform_words {
       "This file name, or your name, is not allowed.", "The link has ended.",
       "It is more than this link still takes.", "The receiver’s disk is full.",
       "It cannot be read. Choose it again.", "The receiver could not save it.",
-      "Reading % – keep this page open"}},
+      "Reading % – keep this page open",
+      "Transfers are paused. Keep this page open, and it continues by itself.",
+      "The folder is not available now. Trying again…",
+      "The link may have ended, or the receiver’s computer is off.",
+      "It was not sent. Choose it again later to continue.",
+      "They are in the folder %."}},
     {"de",
      "Dateien hinzufügen",
      "Dein Name",
@@ -56,7 +68,12 @@ static const struct webform_words {
       "Die Festplatte des Empfängers ist voll.",
       "Nicht lesbar. Wähle die Datei noch einmal.",
       "Der Empfänger konnte sie nicht speichern.",
-      "Lese % – lass diese Seite offen"}},
+      "Lese % – lass diese Seite offen",
+      "Übertragungen sind pausiert. Es geht danach von selbst weiter.",
+      "Der Ordner ist gerade nicht verfügbar. Neuer Versuch …",
+      "Vielleicht ist der Link abgelaufen oder der Empfänger offline.",
+      "Nicht gesendet. Wähle die Datei später noch einmal, um fortzufahren.",
+      "Sie liegen im Ordner %."}},
     {"es",
      "Añadir archivos",
      "Tu nombre",
@@ -73,7 +90,12 @@ static const struct webform_words {
       "El disco del destinatario está lleno.",
       "No se puede leer. Elígelo de nuevo.",
       "El destinatario no pudo guardarlo.",
-      "Leyendo % – no cierres esta página"}},
+      "Leyendo % – no cierres esta página",
+      "Las transferencias están en pausa. Continuará por sí solo…",
+      "La carpeta no está disponible ahora. Continuará por sí solo…",
+      "Quizá el enlace ha caducado o el destinatario no está conectado.",
+      "No se envió. Elígelo de nuevo más tarde para continuar.",
+      "Están en la carpeta %."}},
     {"sr",
      "Додај датотеке",
      "Ваше име",
@@ -88,8 +110,12 @@ static const struct webform_words {
       "Ово име датотеке или ваше име није дозвољено.", "Линк је истекао.",
       "То је више него што овај линк још прима.", "Диск примаоца је пун.",
       "Не може да се прочита. Изаберите је поново.",
-      "Прималац није могао да је сачува.",
-      "Чита се % – не затварајте страницу"}},
+      "Прималац није могао да је сачува.", "Чита се % – не затварајте страницу",
+      "Преноси су паузирани. Не затварајте страницу, наставиће се само.",
+      "Фасцикла тренутно није доступна. Наставиће се само…",
+      "Можда је линк истекао или је рачунар примаоца искључен.",
+      "Није послата. Изаберите је поново касније да наставите.",
+      "Налазе се у фасцикли %."}},
     {"zh",
      "添加文件",
      "您的名字",
@@ -104,11 +130,15 @@ static const struct webform_words {
       "已存在：%", "不允许使用此文件名或您填写的名字。", "链接已过期。",
       "超出了此链接的剩余配额。", "接收者的磁盘已满。",
       "无法读取，请重新选择。", "接收者无法保存此文件。",
-      "正在读取 %，请保持此页面打开"}},
+      "正在读取 %，请保持此页面打开",
+      "传输已暂停。请保持此页面打开，之后将自动继续。",
+      "文件夹暂时不可用，将自动继续……",
+      "链接可能已过期，或接收者的电脑已关机。",
+      "未发送。请稍后重新选择以继续。", "它们位于文件夹 % 中。"}},
 };
 
 static const char style[] =
-    "#add-form{margin:0 0 1.25rem;padding:.8rem;border:1px solid var(--line);"
+    "#add-form{margin:1.25rem 0;padding:.8rem;border:1px solid var(--line);"
     "border-radius:1rem;background:var(--card)}"
     "#add-row{display:flex;flex-wrap:wrap;gap:.6rem}"
     "#add-row>*{min-height:3.1rem;padding:0 1rem;border-radius:.8rem;"
@@ -125,7 +155,7 @@ static const char style[] =
     "#add-bar::-webkit-progress-value{background:var(--accent)}"
     "#add-bar::-moz-progress-bar{background:var(--accent)}"
     "#add-form p:not(:empty){margin:.6rem .2rem 0;font-size:.95rem}"
-    "#add-state,#add-failed bdi{color:var(--text);font-weight:600}"
+    "#add-state,#add-form bdi{color:var(--text);font-weight:600}"
     "#add-failed{max-height:14rem;overflow:auto}"
     "#add-failed p{padding-left:.6rem;border-left:3px solid #d9534f}";
 
@@ -133,7 +163,8 @@ const char webform_script[] =
     "const $ = id => document.getElementById('add-' + id);"
     "const words = $('form').dataset, queue = [], memory = {};"
     "const given = $('guest').defaultValue;"
-    "let count, done, sent, equal, total, before;"
+    /* `fatal` is why no further file can be sent. */
+    "let count, done, sent, equal, total, before, fatal, places;"
     "function stored(key, value) {"
     " if (value !== undefined) memory[key] = value;"
     " try {"
@@ -148,19 +179,29 @@ const char webform_script[] =
     " $('bar').value = (before + offset) / (total || 1);"
     " say(phrase.replace('%', (done + 1) + ' / ' + count));"
     "}"
-    /* A connection that has died in silence is given up after a minute. */
+    "const isPaused = x => x.getResponseHeader('P2P-Paused');"
+    /* A connection that has died in silence is given up after a minute. A pause
+     * only holds a running request up, so a second one asks for the reason. */
     "const ask = (method, url, fields, body) => new Promise(resolve => {"
     " const x = new XMLHttpRequest();"
-    " let timer;"
+    " let timer, stall;"
+    " const stop = () => { clearTimeout(timer); clearTimeout(stall); };"
     " const alive = () => {"
-    "  clearTimeout(timer);"
+    "  stop();"
     "  timer = setTimeout(() => x.abort(), 60000);"
+    "  if (body) stall = setTimeout(why, 3000);"
     " };"
+    " async function why() {"
+    "  const asked = stall, answer = await ask('HEAD', url);"
+    "  if (asked !== stall || x.readyState === 4) return;"
+    "  if (isPaused(answer)) say(words.paused);"
+    "  stall = setTimeout(why, 3000);"
+    " }"
     " x.upload.onprogress = e => {"
     "  alive();"
     "  if (body) show(fields['Upload-Offset'] + e.loaded);"
     " };"
-    " x.onloadend = () => { clearTimeout(timer); resolve(x); };"
+    " x.onloadend = () => { stop(); resolve(x); };"
     " x.open(method, url);"
     " x.setRequestHeader('Tus-Resumable', '1.0.0');"
     " for (const name in fields) x.setRequestHeader(name, fields[name]);"
@@ -194,16 +235,24 @@ const char webform_script[] =
     " }"
     " return sum.join(':');"
     "}"
+    /* The port closes with the last link, so silence may mean that the link has
+     * ended. Attempts are counted, not time, since a phone may sleep. */
+    "function explain(x, silences) {"
+    " if (isPaused(x)) say(words.paused);"
+    " else if (x.status === 503) say(words.busy);"
+    " else say(words.waiting + (silences > 5 ? ' ' + words.doubt : ''));"
+    " if (silences > 64) fatal = words.unreachable;"
+    "}"
     /* Returns why it failed, or nothing. After a failure a PATCH is empty,
      * because a browser may miss a refusal while it sends. Pieces are sized
      * for seconds, since buffers hide the progress of a slow line. */
     "async function send(file, guest) {"
     " if (file.size > words.limit) return words.quota;"
-    " let key, offset = null, failures = 0, size = 1 << 18;"
+    " let key, offset = null, failures = 0, silences = 0, size = 1 << 18;"
     " try { key = [file.size, await checksum(file), file.name].join('/'); }"
     " catch (e) { return words.unreadable; }"
     " let url = stored(key), fresh = !url;"
-    " for (;;) {"
+    " while (!fatal) {"
     "  const start = Date.now();"
     "  let x, body;"
     "  if (!url) {"
@@ -218,11 +267,14 @@ const char webform_script[] =
     "   x = await ask('PATCH', url, {'Upload-Offset': offset,"
     "    'Content-Type': 'application/offset+octet-stream'}, body);"
     "  }"
+    "  silences = x.status || !navigator.onLine ? 0 : silences + 1;"
     "  if (x.status < 300 && x.getResponseHeader('Upload-Offset')) {"
     "   url = url || stored(key, x.getResponseHeader('Location'));"
     "   show(offset = +x.getResponseHeader('Upload-Offset'));"
     "   if (offset === file.size) {"
     "    if (!fresh || x.getResponseHeader('P2P-Skipped')) equal++;"
+    "    const place = x.getResponseHeader('P2P-Directory');"
+    "    if (place) places.add(decodeURIComponent(place));"
     "    return;"
     "   }"
     "   fresh = true;"
@@ -235,23 +287,39 @@ const char webform_script[] =
     "  } else if ([0, 408, 409, 429, 502, 503, 504].includes(x.status)) {"
     "   offset = null;"
     "   size = 1 << 16;"
-    "   say(words.waiting);"
+    "   if (x.status || !body) explain(x, silences);"
     "   await new Promise(go => setTimeout(go,"
     "    Math.min(500 * ++failures, 5000)));"
+    "  } else if (x.status === 404) {"
+    "   fatal = words.ended;"
     "  } else {"
-    "   return {400: words.name, 404: words.ended, 413: words.quota,"
-    "    507: words.full}[x.status] || words.failed;"
+    "   return {400: words.name, 413: words.quota, 507: words.full}[x.status]"
+    "    || words.failed;"
     "  }"
     " }"
+    " return fatal;"
+    "}"
+    /* Files for a folder that was renamed meanwhile arrive in the link's top
+     * folder, and this page is gone. */
+    "function showPlaces() {"
+    " const [start, end] = words.where.split('%');"
+    " const names = document.createElement('bdi');"
+    " names.textContent = [...places].join(', ');"
+    " $('where').textContent = '';"
+    " if (places.size) $('where').append(start, names, end + ' ');"
+    " if ([...places].some(place => !(place + '/').startsWith(words.path)))"
+    "  $('reload').href = words.path.replace(/[^/]+/g, '..');"
     "}"
     "async function run() {"
+    " fatal = null;"
+    " places = new Set();"
     " $('failed').textContent = '';"
     " $('bar').hidden = false;"
     " $('after').hidden = true;"
     " for (; queue.length; queue.shift(), done++) {"
     "  const [file, guest] = queue[0];"
     "  show(0);"
-    "  const why = await send(file, guest);"
+    "  const why = fatal || await send(file, guest);"
     "  before += file.size;"
     "  if (why) {"
     "   const line = document.createElement('p');"
@@ -261,7 +329,12 @@ const char webform_script[] =
     "  } else sent++;"
     " }"
     " $('bar').hidden = true;"
-    " $('after').hidden = !sent;"
+    " $('after').hidden = !sent || fatal === words.ended;"
+    " showPlaces();"
+    " if (fatal === words.unreachable) {"
+    "  $('failed').prepend(document.createElement('p'));"
+    "  $('failed').firstChild.textContent = words.doubt;"
+    " }"
     " say((sent === count ? '✓ ' : '') +"
     "  words.sent.replace('%', sent + ' / ' + count) +"
     "  (equal ? ' · ' + words.equal.replace('%', equal) : ''));"
@@ -306,11 +379,14 @@ char *webform_html(const struct webform *form)
     for (size_t i = 0; i < SCRIPT_WORDS; i++) {
         buf_printf(&out, " data-%s=\"%s\"", keys[i], w->of_script[i]);
     }
-    buf_printf(&out,
-               "><div id=\"add-row\"><input id=\"add-guest\" maxlength=\"32\" "
-               "autocomplete=\"given-name\" placeholder=\"%s\" "
-               "aria-label=\"%s\" value=\"",
-               w->guest, w->guest);
+    webhtml_put(&page, " data-path=\"");
+    webhtml_text(&page, form->path, strlen(form->path));
+    buf_printf(
+        &out,
+        "\"><div id=\"add-row\"><input id=\"add-guest\" maxlength=\"%d\" "
+        "autocomplete=\"given-name\" placeholder=\"%s\" "
+        "aria-label=\"%s\" value=\"",
+        GUEST_LENGTH_MAX, w->guest, w->guest);
     webhtml_text(&page, guest, strlen(guest));
     webhtml_put(&page, "\"><button id=\"add-choose\">");
     webhtml_icon(&page, "M12 5v14M5 12h14");
@@ -321,7 +397,8 @@ char *webform_html(const struct webform *form)
                "<progress id=\"add-bar\" hidden></progress>"
                "<p id=\"add-state\" role=\"status\"></p>"
                "<div id=\"add-failed\" role=\"alert\"></div>"
-               "<p id=\"add-after\" hidden>%s <a href=\"./\">%s</a></p>"
+               "<p id=\"add-after\" hidden><span id=\"add-where\"></span>"
+               "%s <a id=\"add-reload\" href=\"./\">%s</a></p>"
                "</section><noscript><p>%s</p><br></noscript>\n"
                "<script>%s</script>\n",
                w->add, w->iphone, form->is_watched ? w->at_once : w->later,

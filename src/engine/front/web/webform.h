@@ -13,6 +13,8 @@ struct webform {
     const char *guest;    /* default for the guest's name, or NULL */
     uint64_t quota;  /* bytes; a larger file is refused without being read */
     bool is_watched; /* the folder is watched, so uploads are shared at once */
+    /* Of the page's folder below the link's: "", or with a last slash. */
+    const char *path;
 };
 
 /* Returns the form's HTML, with its style and script. The caller frees it. */

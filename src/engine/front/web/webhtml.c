@@ -41,6 +41,19 @@ static const char style[] =
     "justify-content:center;min-height:3.1rem;padding:.5rem 1.25rem;"
     "border-radius:.8rem;background:var(--tint);font-weight:600}"
     ".do .main{background:var(--accent);color:var(--on)}"
+    "form{display:flex;margin:1.25rem 0;border:1px solid var(--line);"
+    "border-radius:.8rem;background:var(--card)}"
+    "form:focus-within{border-color:var(--accent)}"
+    "form>*{min-height:2.9rem;padding:0 1rem;border:0;background:none;"
+    "font:inherit}form input{flex:1;min-width:0;padding-right:0;outline:0;"
+    "color:inherit;appearance:none}form ::placeholder{color:var(--dim)}"
+    "form button{display:grid;place-items:center;color:var(--accent);"
+    "cursor:pointer}"
+    "#wait:not([hidden]){display:flex;gap:.8rem;align-items:center;"
+    "margin:1.25rem 0;padding:.8rem 1rem;border-radius:1rem;"
+    "background:#e9a82329;text-align:left}#wait svg{color:#bd7d08}"
+    "#wait strong{display:block;color:var(--text)}"
+    "#wait:not([hidden])~.format{display:none}"
     ".hint{margin:-.6rem 0 1.25rem;font-size:.9rem}"
     ".pages{display:grid;grid-template-columns:1fr auto 1fr}"
     ".pages a{padding:.5rem}.pages p{grid-area:1/2;padding:0 .4rem}"
@@ -50,6 +63,7 @@ static const char style[] =
     "li>a{display:flex;align-items:center}"
     ".row{flex:1;min-width:0;gap:.8rem;padding:.7rem 0 .7rem .8rem;"
     "color:inherit}.row>span{flex:1;min-width:0}.row small{display:block}"
+    ".row .in{display:block;color:var(--dim);font-size:.9rem}"
     "time{white-space:nowrap}"
     "i,.row img{flex:none;display:grid;place-items:center;width:2.9rem;"
     "height:2.9rem;border-radius:.7rem;background:var(--tint);"
@@ -74,6 +88,8 @@ static const char style[] =
     "video,audio{display:block;width:100%;margin-top:1.25rem}"
     "video{max-height:70vh;border-radius:1rem;background:#000}"
     ".none{padding:3rem 1.5rem;margin-top:1.25rem;text-align:center}"
+    ".none .do{justify-content:center;margin:1.5rem 0 0}"
+    ".do:empty{display:none}"
     ".none i{margin:0 auto 1rem}.none h1{font-size:1.5rem;margin-bottom:.6rem}"
     "footer{margin-top:1.5rem;text-align:center}footer p{margin:.3rem 0}"
     "footer p,.none *{text-wrap:balance}"
@@ -112,13 +128,20 @@ void webhtml_name(const struct webhtml *w, const char *name, size_t length)
     webhtml_put(w, "</bdi>");
 }
 
-void webhtml_url(const struct webhtml *w, const char *before, const char *name,
+void webhtml_url(const struct webhtml *w, const char *before, const char *path,
                  const char *after)
 {
-    char *encoded = httpfield_encode(name);
+    char *copy = mem_strdup(path);
 
-    buf_printf(w->out, "%s=\"./%s%s\"", before, encoded, after);
-    free(encoded);
+    buf_printf(w->out, "%s=\".", before);
+    for (char *rest = copy; rest != NULL;) {
+        char *encoded = httpfield_encode(strsep(&rest, "/"));
+
+        buf_printf(w->out, "/%s", encoded);
+        free(encoded);
+    }
+    buf_printf(w->out, "%s\"", after);
+    free(copy);
 }
 
 void webhtml_icon(const struct webhtml *w, const char *path)
@@ -137,9 +160,9 @@ const char *webhtml_before(const struct webhtml *w, const char *phrase)
     return phrase + length + (phrase[length] != '\0');
 }
 
-void webhtml_files(const struct webhtml *w, uint64_t count)
+void webhtml_count(const struct webhtml *w, const char *phrase, uint64_t count)
 {
-    const char *rest = webhtml_before(w, webpage_words_files(w->words, count));
+    const char *rest = webhtml_before(w, phrase);
     uint64_t unit = 1;
 
     while (count / unit >= 1000) {
@@ -150,7 +173,13 @@ void webhtml_files(const struct webhtml *w, uint64_t count)
         buf_printf(w->out, "%s%03" PRIu64, w->words->thousands,
                    count / unit % 1000);
     }
-    buf_printf(w->out, "%s · ", rest);
+    webhtml_put(w, rest);
+}
+
+void webhtml_files(const struct webhtml *w, uint64_t count)
+{
+    webhtml_count(w, webpage_words_files(w->words, count), count);
+    webhtml_put(w, " · ");
 }
 
 void webhtml_size(const struct webhtml *w, uint64_t bytes)
@@ -214,7 +243,7 @@ void webhtml_button(const struct webhtml *w, const char *attributes,
     buf_printf(w->out, "%s</a>", label);
 }
 
-char *webhtml_script_policy(const char *script)
+static char *script_source(const char *script)
 {
     char text[BASE64_LENGTH(SHA256_SIZE) + 1] = "";
     uint8_t hash[SHA256_SIZE];
@@ -224,7 +253,22 @@ char *webhtml_script_policy(const char *script)
     }
     sha256_digest(script, strlen(script), hash);
     (void)base64_write(hash, sizeof hash, text);
-    return mem_printf("; connect-src 'self'; script-src 'sha256-%s'", text);
+    return mem_printf(" 'sha256-%s'", text);
+}
+
+char *webhtml_script_policy(const char *first, const char *second)
+{
+    char *one, *other, *policy;
+
+    if (first == NULL && second == NULL) {
+        return mem_strdup("");
+    }
+    one = script_source(first);
+    other = script_source(second);
+    policy = mem_printf("; connect-src 'self'; script-src%s%s", one, other);
+    free(one);
+    free(other);
+    return policy;
 }
 
 void webhtml_footer(const struct webhtml *w, int64_t until)

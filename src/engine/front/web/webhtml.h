@@ -28,6 +28,7 @@ struct webpage_words;
 #define WEBHTML_DOWN "M12 4v11m-5-4 5 5 5-5M5 20h14"
 #define WEBHTML_LEFT "M15 6l-6 6 6 6"
 #define WEBHTML_RIGHT "M9 6l6 6-6 6"
+#define WEBHTML_SEARCH "M10.5 4a6.5 6.5 0 1 0 .01 0M15.3 15.3 20 20"
 #define WEBHTML_NOTICE "M12 3a9 9 0 1 0 .01 0M12 8v5m0 3v.1"
 
 /* The page that the functions below append to, and its language. */
@@ -44,15 +45,17 @@ void webhtml_text(const struct webhtml *w, const char *text, size_t length);
  * reorder the text around it. */
 void webhtml_name(const struct webhtml *w, const char *name, size_t length);
 
-/* Append a URL attribute: `before`, then ="./ with the percent-encoded `name`,
+/* Append a URL attribute: `before`, then ="./ with the percent-encoded `path`,
  * then `after` and the closing quote. `before` and `after` are not escaped. */
-void webhtml_url(const struct webhtml *w, const char *before, const char *name,
+void webhtml_url(const struct webhtml *w, const char *before, const char *path,
                  const char *after);
 void webhtml_icon(const struct webhtml *w, const char *path);
 
 /* Append `phrase` up to its placeholder '%'. Returns the rest of the phrase,
  * which the caller appends after the value. */
 const char *webhtml_before(const struct webhtml *w, const char *phrase);
+/* Append `phrase` with a number, such as "1,234", for its placeholder. */
+void webhtml_count(const struct webhtml *w, const char *phrase, uint64_t count);
 /* Append a count such as "1,234 files", followed by a separator dot. */
 void webhtml_files(const struct webhtml *w, uint64_t count);
 
@@ -67,8 +70,9 @@ void webhtml_button(const struct webhtml *w, const char *attributes,
                     const char *icon, const char *label);
 
 /* Returns the directives to append to a page's Content-Security-Policy so that
- * `script` may run, and no other script; "" for NULL. The caller frees it. */
-char *webhtml_script_policy(const char *script);
+ * these two scripts may run, and no other. Either may be NULL. The caller frees
+ * the result. */
+char *webhtml_script_policy(const char *first, const char *second);
 
 /* Close <main>, and end the page with its footer. That shows the link's expiry
  * date `until`, unless it is 0. */

@@ -686,6 +686,12 @@ static int run_step(struct webinbox *b, struct webinbox_call *call)
         u->offset = f->offset;
     }
     call->is_skipped = f->is_skipped;
+    if (f->stamp != 0 && !f->is_skipped && call->directory == NULL) {
+        const char *slash = strrchr(f->path, '/');
+
+        call->directory =
+            mem_strndup(f->path, slash != NULL ? (size_t)(slash - f->path) : 0);
+    }
     is_over = rv == P2P_ENOENT || rv == P2P_EINVAL || rv == P2P_ETOOBIG ||
               (!f->can_resume && (rv < 0 || call->step == WEBINBOX_END));
     if (is_over && (f->stamp == 0 || f->is_skipped)) {

@@ -96,6 +96,9 @@ struct webinbox_call {
     /* The file's path in the link's folder, if this request finished the
      * upload; else NULL. The caller frees it. */
     char *added;
+    /* The directory of that file, also if an earlier request finished it. NULL
+     * for an unfinished or skipped upload. The caller frees it. */
+    char *directory;
     bool is_skipped; /* not added, as this link already added an equal file */
 };
 /* Run one step of a request. Blocks; call it from a disk job whose lane is

@@ -8,8 +8,10 @@
 #include <strings.h>
 
 #include "engine/front/web/webhtml.h"
+#include "engine/front/web/webwait.h"
 #include "util/buf.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 
 enum { STREAM_ROWS = 64 /* of one part */ };
 
@@ -88,6 +90,22 @@ static void put_download(const struct webhtml *w, const char *name)
     webhtml_put(w, "</a>");
 }
 
+/* A match of a search has its folder below its name. */
+static void put_name(const struct webhtml *w, const char *path)
+{
+    const char *slash = strrchr(path, '/');
+
+    if (slash == NULL) {
+        webhtml_name(w, path, strlen(path));
+        return;
+    }
+    webhtml_put(w, "<div>");
+    webhtml_name(w, slash + 1, strlen(slash + 1));
+    webhtml_put(w, "<span class=\"in\">");
+    webhtml_name(w, path, (size_t)(slash - path));
+    webhtml_put(w, "</span></div>");
+}
+
 static void put_row(const struct webhtml *w, const struct webpage_entry *e,
                     bool can_scale)
 {
@@ -97,7 +115,8 @@ static void put_row(const struct webhtml *w, const struct webpage_entry *e,
     if (!put_thumbnail(w, e, can_scale)) {
         webhtml_put(w, e->is_folder ? "<i class=\"folder\">" : "<i>");
         webhtml_icon(w, icon_of(e));
-        if (e->is_folder && can_scale) { /* transparent if it has no picture */
+        /* The cover is transparent if the folder has no picture. */
+        if (e->file_count > 0 && e->is_folder && can_scale) {
             webhtml_url(w, "<img alt=\"\" loading=\"lazy\" src", e->name,
                         "/?thumb");
             webhtml_put(w, ">");
@@ -105,7 +124,7 @@ static void put_row(const struct webhtml *w, const struct webpage_entry *e,
         webhtml_put(w, "</i>");
     }
     webhtml_put(w, "<span>");
-    webhtml_name(w, e->name, strlen(e->name));
+    put_name(w, e->name);
     webhtml_put(w, "<small>");
     if (e->is_folder) {
         webhtml_files(w, e->file_count);
@@ -137,11 +156,17 @@ static void put_tile(const struct webhtml *w, const struct webpage *p, size_t i)
     webhtml_put(w, "</a>\n");
 }
 
-/* Folders first; "2" before "10"; capitals of ASCII count last. */
+struct sorted_entry {
+    char *key; /* the name without case and accents */
+    struct webpage_entry entry;
+};
+
+/* Folders first; "2" before "10"; case and accents count last. */
 static int compare_entries(const void *left, const void *right)
 {
-    const struct webpage_entry *a = left, *b = right;
-    const char *x = a->name, *y = b->name;
+    const struct sorted_entry *one = left, *other = right;
+    const struct webpage_entry *a = &one->entry, *b = &other->entry;
+    const char *x = one->key, *y = other->key;
     int order = b->is_folder - a->is_folder;
 
     while (order == 0 && *x != '\0' && *y != '\0') {
@@ -153,8 +178,8 @@ static int compare_entries(const void *left, const void *right)
             m = strspn(x, "0123456789");
             n = strspn(y, "0123456789");
             order = m != n ? (m < n ? -1 : 1) : memcmp(x, y, m);
-        } else if (*x++ != *y++) {
-            order = strncasecmp(x - 1, y - 1, 1);
+        } else {
+            order = (unsigned char)*x++ - (unsigned char)*y++;
         }
         x += m;
         y += n;
@@ -165,10 +190,22 @@ static int compare_entries(const void *left, const void *right)
 
 void webpage_sort(const struct webpage *page)
 {
-    if (page->count > 0) {
-        qsort(page->entries, page->count, sizeof *page->entries,
-              compare_entries);
+    struct sorted_entry *all;
+
+    if (page->count == 0) {
+        return;
     }
+    all = mem_calloc(page->count, sizeof *all);
+    for (size_t i = 0; i < page->count; i++) {
+        all[i].key = spelling_loose_key(page->entries[i].name);
+        all[i].entry = page->entries[i];
+    }
+    qsort(all, page->count, sizeof *all, compare_entries);
+    for (size_t i = 0; i < page->count; i++) {
+        page->entries[i] = all[i].entry;
+        free(all[i].key);
+    }
+    free(all);
 }
 
 /* The part of a folder that one page shows. */
@@ -235,13 +272,42 @@ static void put_parents(const struct webhtml *w, const struct webpage *p)
     webhtml_put(w, "</nav>");
 }
 
+static const char *folder_name(const struct webpage *p)
+{
+    const char *last = strrchr(p->path, '/');
+
+    if (last != NULL) {
+        return last + 1;
+    }
+    return *p->path != '\0' ? p->path : p->title;
+}
+
+static void put_search_field(const struct webhtml *w, const char *text)
+{
+    buf_printf(w->out,
+               "<form role=\"search\" action=\"./\"><input type=\"search\" "
+               "name=\"q\" maxlength=\"%d\" autocapitalize=\"none\" "
+               "placeholder=\"%s\" aria-label=\"%s\" value=\"",
+               WEBPAGE_SEARCH_MAX, w->words->search, w->words->search);
+    webhtml_text(w, text, strlen(text));
+    buf_printf(w->out, "\"><button aria-label=\"%s\">", w->words->search);
+    webhtml_icon(w, WEBHTML_SEARCH);
+    webhtml_put(w, "</button></form>\n");
+}
+
+static void end_header(const struct webhtml *w, const struct webpage *p)
+{
+    webhtml_put(w, "</header>\n");
+    if (p->is_paused) {
+        webwait_write(w, NULL, true);
+    }
+    webhtml_put(w, p->section != NULL ? p->section : "");
+}
+
 static void put_header(const struct webhtml *w, const struct webpage *p,
                        const struct view *v)
 {
-    const char *last = strrchr(p->path, '/');
-    const char *title = last != NULL       ? last + 1
-                        : *p->path != '\0' ? p->path
-                                           : p->title;
+    const char *title = folder_name(p);
 
     webhtml_head(w, title);
     webhtml_put(w, "<header>");
@@ -285,8 +351,10 @@ static void put_header(const struct webhtml *w, const struct webpage *p,
     if (p->holds_downloads && v->files > 0) {
         buf_printf(w->out, "<p class=\"hint\">%s</p>", w->words->keep);
     }
-    webhtml_put(w, "</header>\n");
-    webhtml_put(w, p->section != NULL ? p->section : "");
+    end_header(w, p);
+    if (v->files > 0) {
+        put_search_field(w, "");
+    }
 }
 
 /* A grid has the folders above it, and the other files below. */
@@ -343,17 +411,58 @@ static void put_pages(const struct webhtml *w, const struct view *v)
     webhtml_put(w, "</nav>");
 }
 
+/* A link to "./". */
+static void put_way_back(const struct webhtml *w, const char *name)
+{
+    webhtml_put(w, "<nav class=\"up\"><a href=\"./\">");
+    webhtml_icon(w, WEBHTML_LEFT);
+    webhtml_name(w, name, strlen(name));
+    webhtml_put(w, "</a></nav>");
+}
+
+static void put_matches(const struct webhtml *w, const struct webpage *p)
+{
+    const struct view all = {.page = 1};
+
+    webhtml_head(w, folder_name(p));
+    webhtml_put(w, "<header>");
+    put_way_back(w, folder_name(p));
+    webhtml_put(w, "<h1>");
+    webhtml_count(w, w->words->found, p->found);
+    webhtml_put(w, "</h1>");
+    if (p->count < p->found) {
+        webhtml_put(w, "<p>");
+        webhtml_count(w, w->words->first_only, p->count);
+        webhtml_put(w, "</p>");
+    }
+    end_header(w, p);
+    put_search_field(w, p->search);
+    webhtml_put(w, "<main>");
+    if (p->count == 0) {
+        buf_printf(w->out, "<p class=\"none\">%s</p>", w->words->not_found);
+    }
+    put_part(w, p, &all, PAGE_PART_ABOVE);
+    webhtml_footer(w, p->until);
+}
+
 void webpage_write(const struct webpage *page, struct buf *out)
 {
     const struct webhtml w = {out, webpage_words_of(page->language)};
     const struct view v = view_of(page);
 
+    if (page->search != NULL) {
+        put_matches(&w, page);
+        return;
+    }
     put_header(&w, page, &v);
     webhtml_put(&w, "<main>");
     if (page->count == 0) {
         buf_printf(out, "<p class=\"none\">%s</p>", w.words->empty);
     }
     webpage_sort(page);
+    if (v.pages > 1) {
+        put_pages(&w, &v);
+    }
     put_part(&w, page, &v, PAGE_PART_ABOVE);
     put_part(&w, page, &v, PAGE_PART_GRID);
     put_part(&w, page, &v, PAGE_PART_BELOW);
@@ -437,13 +546,25 @@ bool webpage_can_play(const char *type)
     return has_type(&e, "video/") || has_type(&e, "audio/");
 }
 
-void webpage_write_player(const struct webpage_entry *file,
-                          const char *language, int64_t until, struct buf *out)
+void webpage_write_format_hint(const struct webhtml *w, bool is_paused)
 {
-    const struct webhtml w = {out, webpage_words_of(language)};
+    if (!is_paused) {
+        buf_printf(w->out, "<p class=\"format\"><small>%s</small></p>",
+                   w->words->cannot_play);
+    }
+}
+
+void webpage_write_player(const struct webpage_player *player, struct buf *out)
+{
+    const struct webhtml w = {out, webpage_words_of(player->language)};
+    const struct webpage_entry *file = player->file;
 
     webhtml_head(&w, file->name);
-    webhtml_put(&w, "<header><h1>");
+    webhtml_put(&w, "<header>");
+    if (player->has_folder) {
+        put_way_back(&w, w.words->back);
+    }
+    webhtml_put(&w, "<h1>");
     webhtml_name(&w, file->name, strlen(file->name));
     webhtml_put(&w, "</h1><p>");
     webhtml_size(&w, file->size);
@@ -454,22 +575,52 @@ void webpage_write_player(const struct webpage_entry *file,
             ? "<video controls playsinline preload=\"metadata\" "
               "src=\"?play\"></video>"
             : "<audio controls preload=\"metadata\" src=\"?play\"></audio>");
+    webwait_write(&w, "", player->is_paused);
     webhtml_put(&w, "<nav class=\"do\">");
     webhtml_button(&w, "class=\"main\" href=\"?download\"", WEBHTML_DOWN,
                    w.words->download);
-    buf_printf(out, "</nav><p>%s</p>", w.words->cannot_play);
-    webhtml_footer(&w, until);
+    webhtml_put(&w, "</nav>");
+    webpage_write_format_hint(&w, player->is_paused);
+    webhtml_footer(&w, player->until);
+}
+
+/* The button for what may help against `problem`, if anything does. */
+static void put_remedy(const struct webhtml *w, enum webpage_problem problem)
+{
+    switch (problem) {
+    case WEBPAGE_ZIP_CHANGED:
+        buf_printf(w->out, "<a class=\"main\" href=\"?zip=available\">%s</a>",
+                   w->words->zip_others);
+        break;
+    case WEBPAGE_UNAVAILABLE:
+    case WEBPAGE_PAUSED:
+    case WEBPAGE_ZIP_LACKS:
+        buf_printf(w->out, "<a class=\"main\" href=\"\">%s</a>",
+                   w->words->retry);
+        break;
+    default:
+        break;
+    }
 }
 
 void webpage_write_problem(enum webpage_problem problem, const char *language,
-                           struct buf *out)
+                           int levels, struct buf *out)
 {
     const struct webhtml w = {out, webpage_words_of(language)};
 
     webhtml_head(&w, w.words->problems[problem].title);
     webhtml_put(&w, "<main class=\"none\"><i>");
     webhtml_icon(&w, WEBHTML_NOTICE);
-    buf_printf(out, "</i><h1>%s</h1><p>%s</p></main></html>\n",
+    buf_printf(out, "</i><h1>%s</h1><p>%s</p><nav class=\"do\">",
                w.words->problems[problem].title,
                w.words->problems[problem].text);
+    put_remedy(&w, problem);
+    if (levels >= 0) {
+        webhtml_put(&w, "<a href=\"./");
+        for (int i = 0; i < levels; i++) {
+            webhtml_put(&w, "../");
+        }
+        buf_printf(out, "\">%s</a>", w.words->back);
+    }
+    webhtml_put(&w, "</nav></main></html>\n");
 }

@@ -2,13 +2,14 @@
 /* webpage: writes the HTML that a browser gets for a folder, a group, a media
  * player or an error. No I/O.
  *
- * A page has no script, unless its `section` brings one. It loads only photos
- * below its folder, or the file that it plays. It uses these relative URLs, so
- * the URL of a folder must end in '/':
+ * A page has no script, except that of its `section`, and that of webwait.h in
+ * a player or during a pause. It loads only photos below its folder, or the
+ * file that it plays. It uses these relative URLs, so the URL of a folder must
+ * end in '/':
  *
  *    ./NAME  ./NAME?download  ./NAME/  ../  ./?zip  ./?page=N  ./?photos=N
  *    ./?zip=available  ?play  ?download  ./NAME?view  ./NAME?thumb
- *    ./NAME?screen  ./NAME/?thumb
+ *    ./NAME?screen  ./NAME/?thumb  ./?q=TEXT
  */
 #ifndef P2P_ENGINE_WEB_WEBPAGE_H
 #define P2P_ENGINE_WEB_WEBPAGE_H
@@ -20,11 +21,13 @@
 #include "engine/front/web/webpage_words.h"
 
 struct buf;
+struct webhtml;
 
 enum {
     WEBPAGE_ROWS = 500, /* entries on one page */
     /* A picture of up to this many bytes can serve as its own thumbnail. */
     WEBPAGE_SMALL_PICTURE = 1024 * 1024,
+    WEBPAGE_SEARCH_MAX = 255,       /* characters in the search field */
     WEBPAGE_NAME_MAX = 1024,        /* bytes */
     WEBPAGE_MAX = 12 * 1024 * 1024, /* bytes that `out` must be able to take */
 };
@@ -35,10 +38,12 @@ enum {
 #define WEBPAGE_POLICY                                                   \
     "default-src 'none'; img-src 'self' data: blob:; media-src 'self'; " \
     "style-src 'unsafe-inline'; "                                        \
-    "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+    "base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
 
 struct webpage_entry {
-    const char *name; /* any bytes; percent-encoded in URLs */
+    /* Any bytes; percent-encoded in URLs. For a match of a search, this is the
+     * path below the page's folder. */
+    const char *name;
     const char *type; /* media type if it opens in the browser, else NULL */
     uint64_t size;    /* bytes; for a folder, the total of all files below it */
     uint64_t file_count; /* for a folder: number of files below it */
@@ -62,7 +67,12 @@ struct webpage {
     /* Show a hint that Chrome blocks downloads over plain HTTP until they are
      * confirmed. */
     bool holds_downloads;
+    bool is_paused;      /* say that transfers are paused */
     const char *section; /* trusted HTML to put below the heading, or NULL */
+    /* The text of a search, or NULL. `entries` are then some of the `found`
+     * matches, in the order to show. */
+    const char *search;
+    size_t found;
 };
 
 /* Append one page of the folder to `out`: at most WEBPAGE_ROWS entries, as a
@@ -85,7 +95,8 @@ bool webpage_has_tile(const struct webpage_entry *e);
  * or a JPEG that can be scaled. */
 bool webpage_has_thumbnail(const struct webpage_entry *e, bool can_scale);
 
-/* Sort the entries: folders first, then by name, with "2" before "10". */
+/* Sort the entries: folders first, then by name, with "2" before "10", and
+ * accented letters with their plain ones. */
 void webpage_sort(const struct webpage *page);
 
 /* Whether the query selects a page, by "page=N" or "photos=N". */
@@ -110,22 +121,25 @@ bool webpage_stream_next(struct webpage_stream *s, struct buf *out);
 /* Whether `type` is a video or audio media type. False for NULL. */
 bool webpage_can_play(const char *type);
 
-/* Append a page that plays such a file. It must be served from the file's own
- * URL, as it refers to the file by "?play". */
-void webpage_write_player(const struct webpage_entry *file,
-                          const char *language, int64_t until, struct buf *out);
-
-enum webpage_problem {
-    WEBPAGE_NO_LINK,     /* the link is wrong or has ended */
-    WEBPAGE_NO_FILE,     /* the link is valid, but the path is not */
-    WEBPAGE_UNAVAILABLE, /* for now, e.g. no seeder is online */
-    WEBPAGE_PAUSED,      /* the sender or the seeders have paused transfers */
-    WEBPAGE_TOO_MANY,    /* too many items for one ZIP */
+struct webpage_player {
+    const struct webpage_entry *file;
+    const char *language;
+    int64_t until;
+    bool has_folder; /* the link has a page for the file's folder */
+    bool is_paused;
 };
 
+/* Append a page that plays such a file. It must be served from the file's own
+ * URL, as it refers to the file by "?play". */
+void webpage_write_player(const struct webpage_player *player, struct buf *out);
+
+/* Append the advice for a file that does not play, unless `is_paused`. */
+void webpage_write_format_hint(const struct webhtml *w, bool is_paused);
+
 /* Append an error page. Its bytes depend only on the arguments, so a wrong link
- * cannot be told from one that has ended. */
+ * cannot be told from one that has ended. Its way back leads `levels` folders
+ * up from "./"; there is none if that is negative. */
 void webpage_write_problem(enum webpage_problem problem, const char *language,
-                           struct buf *out);
+                           int levels, struct buf *out);
 
 #endif /* P2P_ENGINE_WEB_WEBPAGE_H */

@@ -166,24 +166,32 @@ char *webpath_for_windows(const char *path)
     return out;
 }
 
-char *webpath_name(const struct manifest *m, const struct webpath *p)
+char *webpath_component(const struct manifest *m, const struct manifest_file *f,
+                        size_t end)
 {
-    const struct manifest_file top = {.path = m->name,
-                                      .true_path = m->true_name};
-    const struct manifest_file *f = p->length > 0 ? &m->files[p->first] : &top;
-    size_t to = p->length > 0 ? p->length : strlen(m->name), from = to;
+    size_t from = end;
     char *name;
 
     while (from > 0 && f->path[from - 1] != '/') {
         from--;
     }
-    name = choice_shown(f, from, to);
+    name = f->true_path == f->path ? mem_strndup(f->path + from, end - from)
+                                   : choice_shown(f, from, end);
     if (strchr(name, '%') != NULL &&
-        strncmp(name, f->path + from, to - from) == 0) {
+        strncmp(name, f->path + from, end - from) == 0) {
         free(name);
-        name = webpath_readable(f != &top ? m : NULL, f->path, from, to);
+        name = webpath_readable(m, f->path, from, end);
     }
     return name;
+}
+
+char *webpath_name(const struct manifest *m, const struct webpath *p)
+{
+    const struct manifest_file top = {.path = m->name,
+                                      .true_path = m->true_name};
+
+    return p->length > 0 ? webpath_component(m, &m->files[p->first], p->length)
+                         : webpath_component(NULL, &top, strlen(m->name));
 }
 
 static bool is_called(const struct manifest *m, const struct webpath *p,
@@ -286,6 +294,18 @@ char *webpath_on_disk(const struct manifest_file *f, size_t length)
     return mem_strndup(whole, end);
 }
 
+char *webpath_on_disk_below(const struct manifest_file *f, size_t top,
+                            size_t length)
+{
+    char *above = webpath_on_disk(f, top), *whole = webpath_on_disk(f, length);
+    const char *rest = whole + strlen(above);
+    char *below = mem_strdup(rest + (*rest == '/'));
+
+    free(above);
+    free(whole);
+    return below;
+}
+
 bool webpath_find_same(const struct manifest *m, const struct manifest_file *f,
                        size_t *out)
 {
@@ -295,14 +315,10 @@ bool webpath_find_same(const struct manifest *m, const struct manifest_file *f,
            memcmp(m->files[*out].root, f->root, sizeof f->root) == 0;
 }
 
-struct webpage_entry *webpath_list(const struct manifest *m,
-                                   const struct webpath *folder,
-                                   const struct bitfield *left_out,
-                                   size_t *count)
+void webpath_visit(const struct manifest *m, const struct webpath *folder,
+                   const struct bitfield *left_out, webpath_visitor *visit,
+                   void *arg)
 {
-    struct webpage_entry *entries = mem_calloc(folder->count, sizeof *entries);
-
-    *count = 0;
     for (size_t i = folder->first; i < folder->first + folder->count;) {
         const struct webpath p = entry_at(m, folder, i);
         struct webpage_entry e = {.is_folder = p.is_folder};
@@ -319,12 +335,42 @@ struct webpage_entry *webpath_list(const struct manifest *m,
             }
         }
         if (e.file_count > 0) {
-            e.name = webpath_name(m, &p);
-            e.type = p.is_folder ? NULL : webpath_type(e.name);
-            entries[(*count)++] = e;
+            char *name = webpath_name(m, &p);
+
+            e.name = name;
+            e.type = p.is_folder ? NULL : webpath_type(name);
+            visit(arg, &e, &p);
+            free(name);
         }
     }
-    return entries;
+}
+
+struct entry_list {
+    struct webpage_entry *entries;
+    size_t count;
+};
+
+static void append_entry(void *arg, const struct webpage_entry *e,
+                         const struct webpath *p)
+{
+    struct entry_list *list = arg;
+
+    (void)p;
+    list->entries[list->count] = *e;
+    list->entries[list->count++].name = mem_strdup(e->name);
+}
+
+struct webpage_entry *webpath_list(const struct manifest *m,
+                                   const struct webpath *folder,
+                                   const struct bitfield *left_out,
+                                   size_t *count)
+{
+    struct entry_list list = {
+        .entries = mem_calloc(folder->count, sizeof *list.entries)};
+
+    webpath_visit(m, folder, left_out, append_entry, &list);
+    *count = list.count;
+    return list.entries;
 }
 
 void webpath_free_list(struct webpage_entry *entries, size_t count)

@@ -71,12 +71,28 @@ char *webpath_for_windows(const char *path);
  * in `rest`. The caller frees it. */
 char *webpath_name(const struct manifest *m, const struct webpath *p);
 
+/* The same for the component that ends at byte `end` of the path of `f`. */
+char *webpath_component(const struct manifest *m, const struct manifest_file *f,
+                        size_t end);
+
 /* Returns the components in the first `length` bytes of the path of `f`, as
  * they are spelled on the sharer's disk. The caller frees the result. */
 char *webpath_on_disk(const struct manifest_file *f, size_t length);
+/* The same, but relative to the folder in its first `top` bytes; "" if that
+ * is the same path. */
+char *webpath_on_disk_below(const struct manifest_file *f, size_t top,
+                            size_t length);
 
-/* Returns the `*count` entries directly in `folder`, ignoring the set of files
- * `left_out` (may be NULL). Free them with webpath_free_list(). */
+/* Call `visit` for each entry that guests see directly in `folder`, ignoring
+ * the set of files `left_out` (may be NULL). `e` is valid during the call. */
+typedef void webpath_visitor(void *arg, const struct webpage_entry *e,
+                             const struct webpath *p);
+void webpath_visit(const struct manifest *m, const struct webpath *folder,
+                   const struct bitfield *left_out, webpath_visitor *visit,
+                   void *arg);
+
+/* Returns the `*count` entries that webpath_visit() gives. Free them with
+ * webpath_free_list(). */
 struct webpage_entry *webpath_list(const struct manifest *m,
                                    const struct webpath *folder,
                                    const struct bitfield *left_out,

@@ -243,12 +243,14 @@ static void find_changed(struct webroute *r)
 
     r->changed = mem_calloc(r->item_count, sizeof(void *));
     r->excluded_extras = mem_calloc(r->item_count, sizeof(void *));
+    r->incomplete = bitfield_new((uint32_t)r->item_count);
     for (size_t i = 0; is_list && i < r->item_count; i++) {
         const struct index_row *row =
             index_get_hex(r->all->core->index, r->items[i]->listing.hash);
 
         r->changed[i] = websource_changes(r->omits_changed ? row : NULL).files;
         if (row == NULL || row->is_partial || row->state == INDEX_INCOMPLETE) {
+            (void)bitfield_set(r->incomplete, (uint32_t)i);
             add_excluded(r, i);
         }
     }
@@ -303,6 +305,18 @@ static void on_step(void *arg)
 bool webroute_is_spoiled(const struct index_row *row)
 {
     return row != NULL && (row->is_away || row->state == INDEX_DAMAGED);
+}
+
+bool webroute_has_pages(const struct webroute *r)
+{
+    struct webpath top;
+
+    if (r->is_of_group || r->upload.inbox != NULL) {
+        return true;
+    }
+    return r->outcome == WEBROUTE_ITEM &&
+           webpath_find(r->items[0]->manifest, r->top, "", &top) &&
+           top.is_folder;
 }
 
 struct label_search {
@@ -393,6 +407,13 @@ static const struct catalog_file *find_labelled(struct webroute *r,
     return n.file;
 }
 
+/* The date of a single file, from this computer's copy; 0 for other items. The
+ * catalog knows only when an item was shared. */
+static int64_t date_of(const struct index_row *row)
+{
+    return row != NULL ? row->stamp.mtime_ns / 1000000000 : 0;
+}
+
 /* False: all of the item is left out. */
 static bool add_entry(struct webroute *r, const struct catalog *k,
                       const struct catalog_file *f)
@@ -413,7 +434,7 @@ static bool add_entry(struct webroute *r, const struct catalog *k,
         .type = f->is_directory ? NULL : webpath_type(f->name),
         .size = f->size - changes.size,
         .file_count = f->files - changed,
-        .mtime = f->time,
+        .mtime = date_of(row),
         .is_folder = f->is_directory};
     bitfield_free(changes.files);
     return true;
@@ -424,20 +445,21 @@ static enum webroute_outcome list_group(struct webroute *r,
 {
     const struct catalog_file *f;
     size_t cursor = 0, most = catalog_totals(k)->files;
+    const bool needs_items = r->wants_zip || r->wants_search;
 
-    if (r->wants_zip && r->all->uses > ZIPPED_MAX) {
+    if (needs_items && r->all->uses > ZIPPED_MAX) {
         return WEBROUTE_UNAVAILABLE;
     }
     r->entries = mem_calloc(most, sizeof *r->entries);
-    r->items = mem_calloc(r->wants_zip ? most : 0, sizeof(void *));
+    r->items = mem_calloc(needs_items ? most : 0, sizeof(void *));
     while (r->entry_count < most && (f = catalog_next(k, &cursor)) != NULL) {
         if (!is_covered(r, f) || !add_entry(r, k, f)) {
             continue;
         }
-        if (r->wants_zip && r->item_count == WEBROUTE_ITEMS_MAX) {
-            return WEBROUTE_TOO_MANY;
-        }
-        if (r->wants_zip) {
+        if (r->wants_zip || (r->wants_search && f->is_directory)) {
+            if (r->item_count == WEBROUTE_ITEMS_MAX) {
+                return WEBROUTE_TOO_MANY;
+            }
             r->items[r->item_count++] = use(r->all, f);
         }
     }
@@ -668,6 +690,7 @@ void webroute_end(struct webroute *r)
     free(r->items);
     free(r->changed);
     free(r->excluded_extras);
+    bitfield_free(r->incomplete);
     free(r->path);
     free(r->address);
     free(r->group);

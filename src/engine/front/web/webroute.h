@@ -24,7 +24,7 @@ struct manifest;
 struct webpage_entry;
 struct webroutes;
 
-enum { WEBROUTE_ITEMS_MAX = 10000 /* most items in a group's ZIP */ };
+enum { WEBROUTE_ITEMS_MAX = 10000 /* of a group's ZIP or search */ };
 
 /* One version of an item. Routes share it, and it does not change once a route
  * that uses it is answered. */
@@ -40,8 +40,10 @@ enum webroute_outcome {
     WEBROUTE_NO_FILE,
     WEBROUTE_UNAVAILABLE,
     WEBROUTE_TOO_MANY,
-    WEBROUTE_GROUP, /* the group's top: `entries`, and for a ZIP also `items` */
-    WEBROUTE_ITEM,  /* the path `rest` below `top` in `items[0]` */
+    /* The group's top: `entries`. `items` has all of them for a ZIP, and the
+     * folders among them for a search, in the same order. */
+    WEBROUTE_GROUP,
+    WEBROUTE_ITEM, /* the path `rest` below `top` in `items[0]` */
 };
 
 /* p2p-web allocates a route and fills in the first group of fields. It may read
@@ -55,7 +57,7 @@ struct webroute {
      * `wants_folder`. */
     bool is_upload;
     bool wants_folder; /* `path` names the subfolder to upload into */
-    bool wants_zip;
+    bool wants_zip, wants_search;
     /* For the viewer page. An item of a group's link that is a single file then
      * also gets the group's `entries`. */
     bool wants_view;
@@ -77,6 +79,8 @@ struct webroute {
      * were changed on the disk or are excluded by the download's selection, and
      * `excluded_extras` the excluded empty directories. */
     struct bitfield **changed, **excluded_extras;
+    /* The items of which this computer lacks some data. */
+    struct bitfield *incomplete;
     size_t entry_count, item_count;
     /* Number of changed files and of damaged or unavailable items that
      * `entries` omits. */
@@ -125,6 +129,10 @@ void webroutes_check(struct webroutes *all);
 /* Whether the copy is known to be changed on the disk, or unavailable. False
  * for NULL. */
 bool webroute_is_spoiled(const struct index_row *row);
+
+/* Whether the link of an answered route is known to give a folder or a group,
+ * and not a single file. For p2p-web. */
+bool webroute_has_pages(const struct webroute *r);
 
 /* Begin to answer `r`. on_answer follows, possibly before this returns. */
 void webroute_start(struct webroutes *all, struct webroute *r);

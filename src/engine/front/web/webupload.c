@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/front/web/webempty.h"
+#include "engine/front/web/webfields.h"
 #include "engine/front/web/webinbox.h"
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/webroute.h"
@@ -17,10 +19,11 @@
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "wire/httpreq.h"
 #include "wire/manifest.h"
 
-enum { FIELDS_MAX = 2 * HTTPREQ_METADATA_MAX };
+enum { FIELDS_MAX = 2 * HTTPREQ_METADATA_MAX + 9 * MANIFEST_PATH_MAX };
 
 #define FIELDS                             \
     "Tus-Resumable: " UPLOADREQ_TUS "\r\n" \
@@ -65,6 +68,7 @@ static void free_upload(void *upload)
     free(u->call.data);
     free(u->call.metadata);
     free(u->call.added);
+    free(u->call.directory);
     free(u);
 }
 
@@ -98,19 +102,28 @@ static void on_gone(void *arg)
 
 /* ---- Answers ------------------------------------------------------------ */
 
-static void say(struct webupload *u, int status, const char *text)
+static void say_with(struct webupload *u, int status, const char *fields,
+                     const char *text)
 {
-    const char *fields = status == 503   ? FIELDS "Retry-After: 5\r\n"
-                         : status != 405 ? FIELDS
-                         : u->route->upload.inbox == NULL ? FIELDS
-                             "Allow: GET, HEAD\r\n"
-                                                          : FIELDS
-                             "Allow: GET, HEAD, OPTIONS, PUT, POST, PATCH\r\n";
     char *line = mem_printf("%s\n", text);
 
     httpd_answer(u->x, status, TEXT, fields, line, strlen(line));
     u->x = NULL;
     free(line);
+}
+
+static void say(struct webupload *u, int status, const char *text)
+{
+    const char *fields = FIELDS;
+
+    if (status == 503) {
+        fields = FIELDS WEBFIELDS_RETRY;
+    } else if (status == 405 && u->route->upload.inbox == NULL) {
+        fields = FIELDS "Allow: GET, HEAD\r\n";
+    } else if (status == 405) {
+        fields = FIELDS "Allow: GET, HEAD, OPTIONS, PUT, POST, PATCH\r\n";
+    }
+    say_with(u, status, fields, text);
 }
 
 static void say_quota(struct webupload *u)
@@ -183,6 +196,14 @@ static void say_tus(struct webupload *u)
                          "\r\n%s",
                          q->offset, q->length,
                          u->call.is_skipped ? "P2P-Skipped: equal\r\n" : "");
+    }
+    if (u->call.directory != NULL) {
+        char *readable = spelling_utf8(u->call.directory);
+        char *encoded = httpfield_encode(readable);
+
+        (void)buf_printf(&f, "P2P-Directory: %s\r\n", encoded);
+        free(readable);
+        free(encoded);
     }
     if (q->kind == UPLOADREQ_CREATE) {
         status = 201;
@@ -282,6 +303,28 @@ static void submit(struct webupload *u, enum webinbox_step step)
 
 /* ---- The head ----------------------------------------------------------- */
 
+/* Returns the subfolder that the route names, as it is spelled on the disk, or
+ * NULL for the link's own folder. That also takes the files for a path that is
+ * not shared, such as after a rename. The path is looked up in the manifest,
+ * never on the disk. */
+static char *find_folder(const struct webroute *r)
+{
+    const struct manifest *m = r->items[0]->manifest;
+    struct webpath p;
+    char *folder = NULL;
+
+    if (!webpath_find(m, r->top, r->rest, &p)) {
+        folder = webempty_find(r);
+    } else if (p.is_folder && p.length > 0) {
+        folder =
+            webpath_on_disk_below(&m->files[p.first], strlen(r->top), p.length);
+    }
+    if (folder != NULL && *folder == '\0') {
+        mem_set_string(&folder, NULL);
+    }
+    return folder;
+}
+
 static void admit(struct webupload *u)
 {
     enum uploadreq_kind kind = u->call.upload.kind;
@@ -289,6 +332,9 @@ static void admit(struct webupload *u)
     u->all->admitted++;
     u->inbox = webinbox_ref(u->route->upload.inbox);
     u->call.top = mem_strdup(u->route->upload.top);
+    if (u->route->wants_folder) {
+        u->call.folder = find_folder(u->route);
+    }
     if (kind == UPLOADREQ_PUT || kind == UPLOADREQ_PATCH) {
         u->call.data = mem_alloc(WEB_RATELIMIT_PORTION);
     } else if (*u->request->upload_metadata != '\0') {
@@ -300,27 +346,6 @@ static void admit(struct webupload *u)
     web_ratelimit_join(u->all->valves, &u->valve, u->route->group,
                        &u->route->upload.item);
     submit(u, WEBINBOX_BEGIN);
-}
-
-/* The path is looked up among what is shared, never on the disk. */
-static bool find_folder(struct webupload *u)
-{
-    const struct webroute *r = u->route;
-    const struct manifest *m = r->items[0]->manifest;
-    struct webpath p;
-
-    if (!webpath_find(m, r->top, r->rest, &p) || !p.is_folder) {
-        return false;
-    }
-    if (p.length > strlen(r->top)) {
-        char *top = webpath_on_disk(&m->files[p.first], strlen(r->top));
-        char *path = webpath_on_disk(&m->files[p.first], p.length);
-
-        u->call.folder = mem_strdup(path + strlen(top) + (*top != '\0'));
-        free(top);
-        free(path);
-    }
-    return true;
 }
 
 static void answer_or_admit(struct webupload *u)
@@ -342,11 +367,10 @@ static void answer_or_admit(struct webupload *u)
         say_tus(u);
     } else if (r->upload.top == NULL || r->outcome != WEBROUTE_ITEM) {
         say_failure(u, P2P_EBUSY);
-    } else if (r->wants_folder && !find_folder(u)) {
-        say(u, 410, "No such folder is shared.");
     } else if (web_ratelimits_is_paused(u->all->valves, r->group,
                                         r->upload.item.name)) {
-        say(u, 503, "Transfers are paused. Try again later.");
+        say_with(u, 503, FIELDS WEBFIELDS_RETRY "P2P-Paused: yes\r\n",
+                 "Transfers are paused. Try again later.");
     } else if (u->all->admitted == WEBUPLOAD_AT_ONCE) {
         _Static_assert(WEBUPLOAD_AT_ONCE == 64, "the text names it");
         say(u, 503, "At most 64 uploads run at once. Try again later.");

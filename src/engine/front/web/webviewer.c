@@ -8,26 +8,30 @@
 
 #include "engine/front/web/webhtml.h"
 #include "engine/front/web/webpage.h"
+#include "engine/front/web/webpath.h"
+#include "engine/front/web/webwait.h"
 #include "util/buf.h"
 
 static const char style[] =
     "<style>body{display:grid;grid-template:auto minmax(0,1fr) auto/100%;"
     "max-width:none;height:100vh;height:100dvh;padding:0}"
     "html,body{overflow-x:clip}"
-    "header{display:flex;align-items:center;padding:.4rem 1rem .4rem 0}"
+    "header{display:flex;align-items:center;padding:.4rem .2rem .4rem 0}"
     "header a{display:flex;padding:.8rem}header div{flex:1;min-width:0}"
     "h1{margin:0;font-size:1rem;overflow:hidden;text-overflow:ellipsis;"
     "white-space:nowrap}time{width:auto}"
-    "header p{padding-left:1rem;white-space:nowrap}"
+    "header p{padding:0 .2rem 0 .8rem;white-space:nowrap}"
     "main{display:flex;flex-direction:column;align-items:center;"
-    "justify-content:center;text-align:center}main p{padding:.6rem 1rem}"
+    "justify-content:center;text-align:center}main>p{padding:.6rem 1rem}"
+    "main #wait:not([hidden]){margin:.6rem .75rem}"
     "main img,video{flex:1;width:100%;min-height:0;max-height:none;margin:0;"
     "border-radius:0}main img{object-fit:scale-down}"
     ".do{display:grid;grid-template-columns:1fr auto 1fr;width:100%;"
     "max-width:32rem;margin:auto;padding:.75rem}"
     "@media(max-height:30rem){body{grid-template:auto minmax(0,1fr)/1fr 12rem}"
     "main{grid-area:1/1/3}header{flex-wrap:wrap}"
-    "header p{width:100%;padding-left:3.1rem}.do a{flex-wrap:wrap;gap:0 .5rem}"
+    "header div{flex-basis:7rem}header p{flex:1;padding-left:3.1rem}"
+    ".do a{flex-wrap:wrap;gap:0 .5rem}"
     ".do{grid-template-columns:1fr;margin-bottom:0}}</style>\n";
 
 /* A swipe or an arrow key follows the page's own links. It leaves a zoomed
@@ -117,18 +121,33 @@ static void put_header(const struct webhtml *w, const struct viewer_place *n,
     webhtml_name(w, n->shown->name, strlen(n->shown->name));
     webhtml_put(w, "</h1><small><time>");
     webhtml_date(w, date);
-    buf_printf(w->out, "</time></small></div><p>%zu / %zu</p></header>\n",
-               n->number, n->count);
+    buf_printf(w->out, "</time></small></div><p>%zu / %zu</p>", n->number,
+               n->count);
+    webhtml_url(w, "<a href", n->shown->name, "?download");
+    buf_printf(w->out, " title=\"%s\" aria-label=\"%s\">", w->words->download,
+               w->words->download);
+    webhtml_icon(w, WEBHTML_DOWN);
+    webhtml_put(w, "</a></header>\n");
+}
+
+bool webviewer_waits(const struct webviewer *v)
+{
+    return v->is_paused || webpage_can_play(webpath_type(v->name));
 }
 
 static void put_content(const struct webhtml *w, const struct webpage_entry *e,
-                        enum webviewer_source source)
+                        const struct webviewer *v)
 {
+    const enum webviewer_source source = v->source;
+
     if (webpage_kind(e) == WEBPAGE_FILM) {
         webhtml_url(w, "<video controls playsinline preload=\"metadata\" src",
                     e->name, "?play");
-        buf_printf(w->out, "></video><p><small>%s</small></p>",
-                   w->words->cannot_play);
+        webhtml_put(w, "></video>");
+        webwait_write(w, e->name, v->is_paused);
+        webpage_write_format_hint(w, v->is_paused);
+    } else if (v->is_paused) {
+        webwait_write(w, e->name, true);
     } else if (webpage_kind(e) == WEBPAGE_HEIC || source == WEBVIEWER_NONE) {
         webhtml_put(w, "<i>");
         webhtml_icon(w, WEBHTML_PHOTO);
@@ -185,7 +204,7 @@ bool webviewer_write(const struct webpage *folder, const struct webviewer *v,
     put_header(&w, &n, (size_t)(n.shown - folder->entries),
                time_of(v->taken, v->mtime));
     webhtml_put(&w, "<main>");
-    put_content(&w, n.shown, v->source);
+    put_content(&w, n.shown, v);
     webhtml_put(&w, "</main>\n<nav class=\"do\">");
     put_step(&w, n.previous, false);
     put_original(&w, n.shown);

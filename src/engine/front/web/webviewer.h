@@ -19,6 +19,7 @@ struct webviewer {
         WEBVIEWER_SCALED,
         WEBVIEWER_NONE
     } source;
+    bool is_paused; /* transfers are paused, so no picture can be shown */
     int64_t mtime;
     /* The photo's date as the number YYYYMMDD. If that is not a valid date,
      * `mtime` is shown instead. */
@@ -28,6 +29,9 @@ struct webviewer {
 /* The page's script, for swipes and arrow keys; the page also works without it.
  * The Content-Security-Policy must allow it; see webhtml_script_policy(). */
 extern const char webviewer_script[];
+
+/* Whether the page for `v` also has the script of webwait.h. */
+bool webviewer_waits(const struct webviewer *v);
 
 /* Sort the folder's entries, and append the page to `out`. Returns false, with
  * nothing written, if no picture or video has the name `v->name`. */
