@@ -328,6 +328,7 @@ static void on_unsigned(struct core *c, const char *group)
 static void on_group_joined(struct core *c, const char *group)
 {
     transfer_enter_group(c, group);
+    mirrors_group_joined(c->mirrors);
     oldversion_listen(c->oldversion);
     pending_retry(c);
     if (core_watches(c, group)) {

@@ -250,26 +250,12 @@ void diary_free(struct diary *d)
     free(d);
 }
 
-static bool is_leaving(const struct core *c, const char *group)
-{
-    const struct task *t = NULL;
-
-    while ((t = tasks_next(c, NULL, t)) != NULL) {
-        if (t->command != NULL && text_equal(t->command->group, group) &&
-            (t->command->kind == COMMAND_LEAVE_GROUP ||
-             t->command->kind == COMMAND_DELETE_GROUP)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 void diary_keep_note(struct diary *d, struct status_entry note)
 {
     struct row_status *queued;
     char *id;
 
-    if (d == NULL || is_leaving(d->core, note.group)) {
+    if (d == NULL || tasks_are_leaving(d->core, note.group)) {
         free(note.message);
         free(note.command);
         return;

@@ -579,3 +579,17 @@ void tasks_close(struct core *c)
     map_free(c->tasks->entries, drop_entry);
     free(c->tasks);
 }
+
+bool tasks_are_leaving(const struct core *c, const char *group)
+{
+    const struct task *t = NULL;
+
+    while ((t = tasks_next(c, NULL, t)) != NULL) {
+        if (t->command != NULL && text_equal(t->command->group, group) &&
+            (t->command->kind == COMMAND_LEAVE_GROUP ||
+             t->command->kind == COMMAND_DELETE_GROUP)) {
+            return true;
+        }
+    }
+    return false;
+}

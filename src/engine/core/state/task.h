@@ -190,4 +190,7 @@ bool tasks_end(struct core *c, struct task_scope gone);
  * and answer `request` after them, so that the front end gets their answers. */
 void tasks_leave(struct core *c, uint64_t request);
 
+/* Whether a command is leaving or deleting the group. */
+bool tasks_are_leaving(const struct core *c, const char *group);
+
 #endif /* P2P_ENGINE_TASK_H */

@@ -56,6 +56,8 @@ struct sharecheck {
     uint64_t id;      /* mounts_directory_id() */
     char *moved;      /* the item's true name; or NULL */
     const char *from; /* its old path */
+    bool is_linked;   /* `from` is now a symbolic link to the shared path */
+    bool is_known;    /* the command names the path of one of `folders` */
     unsigned tries;
 };
 
@@ -87,6 +89,16 @@ static size_t percent_found(int dir, const struct manifest *m)
     return tried > 0 ? 100 * found / tried : 0;
 }
 
+/* Whether `path` is a symbolic link to the directory `dir`. */
+static bool is_link_to(const char *path, int dir)
+{
+    struct stat link, target, wanted;
+
+    return lstat(path, &link) == 0 && S_ISLNK(link.st_mode) &&
+           stat(path, &target) == 0 && fstat(dir, &wanted) == 0 &&
+           target.st_dev == wanted.st_dev && target.st_ino == wanted.st_ino;
+}
+
 static void find_moved(void *check)
 {
     struct sharecheck *k = check;
@@ -94,13 +106,19 @@ static void find_moved(void *check)
         open(k->task.command->path, O_PATH | O_DIRECTORY | O_CLOEXEC);
     size_t best = 50;
 
-    for (size_t i = 0; dir >= 0 && i < k->count; i++) {
+    for (size_t i = 0; dir >= 0 && i < k->count && !k->is_linked; i++) {
         const struct own_folder *f = &k->folders[i];
         struct item_record *r;
         struct stat status;
+        bool is_linked, is_gone;
 
-        if (diskping_answers(f->path, DISKPING_BRIEF) &&
-            stat(f->path, &status) < 0 && errno == ENOENT &&
+        if ((k->is_known && strcmp(f->path, k->task.command->path) != 0) ||
+            !diskping_answers(f->path, DISKPING_BRIEF)) {
+            continue;
+        }
+        is_linked = is_link_to(f->path, dir);
+        is_gone = stat(f->path, &status) < 0 && errno == ENOENT;
+        if ((is_linked || is_gone) &&
             (f->is_updating
                  ? item_base_load(k->db, f->row.copy, &r)
                  : item_load(k->db, f->row, &r, &(struct err){0})) == 0) {
@@ -112,6 +130,7 @@ static void find_moved(void *check)
                 best = percent;
                 mem_set_string(&k->moved, r->manifest->true_name);
                 k->from = f->path;
+                k->is_linked = is_linked;
                 k->id = mounts_directory_id(dir, "");
             }
             item_record_free(r);
@@ -152,9 +171,10 @@ static bool replaces(const struct command *command)
  * computer could not take while the folder was missing. */
 static bool continues(const struct sharecheck *k)
 {
-    return k->moved != NULL && replaces(k->task.command) &&
-           (k->task.command->as != NULL ||
-            text_equal(k->moved, strrchr(k->task.command->path, '/') + 1));
+    return k->is_linked ||
+           (k->moved != NULL && replaces(k->task.command) &&
+            (k->task.command->as != NULL ||
+             text_equal(k->moved, strrchr(k->task.command->path, '/') + 1)));
 }
 
 static bool is_placed(const struct sharecheck *k)
@@ -251,8 +271,7 @@ static const struct index_row *find_copy(struct core *c,
     return row;
 }
 
-/* False when it is the place of one of them. */
-static bool list_folders(struct sharecheck *k)
+static void list_folders(struct sharecheck *k)
 {
     struct core *c = k->task.core;
     const struct index_row *row;
@@ -274,10 +293,9 @@ static bool list_folders(struct sharecheck *k)
         f->path = mem_join(row->directory, row->file_name);
         if (k->task.command->as == NULL &&
             strcmp(f->path, k->task.command->path) == 0) {
-            return false;
+            k->is_known = true;
         }
     }
-    return true;
 }
 
 /* False when the command is incomplete, or says itself what it wants. */
@@ -303,10 +321,13 @@ void sharecheck_run(struct core *c, const struct command *command)
 {
     struct sharecheck *k = task_new(c, command, &check_task);
     const struct index_row *copy;
-    bool is_new;
+    bool is_new = false;
 
     k->db = profile_db(c->profile);
-    is_new = normalize(c, k->task.command) && list_folders(k);
+    if (normalize(c, k->task.command)) {
+        list_folders(k);
+        is_new = !k->is_known;
+    }
     copy = is_new && command->as == NULL ? find_copy(c, k->task.command) : NULL;
     if (copy != NULL) {
         offer(c, k->task.command, "whole_copy", copy->name,
@@ -316,7 +337,7 @@ void sharecheck_run(struct core *c, const struct command *command)
         task_free(&k->task);
         return;
     }
-    if (!is_new || k->count == 0) {
+    if (k->count == 0) {
         watches_share(c, command);
         task_free(&k->task);
         return;

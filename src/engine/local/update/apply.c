@@ -458,15 +458,17 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
 }
 
 /* Create the item's folder if it is missing. A plan never does that, since a
- * missing folder may just have been renamed. */
+ * missing folder may just have been renamed. Nothing records who could read an
+ * original, so it comes back for its owner alone. */
 static int make_top(const struct planner *p)
 {
     const struct item_record *r = p->t->new;
+    const mode_t mode = r->is_original ? 0700 : 0777;
 
     if (!p->lacks_top || !r->manifest->is_directory) {
         return 0;
     }
-    return (mkdirat(p->home.fd, r->file_name, 0777) < 0 && errno != EEXIST) ||
+    return (mkdirat(p->home.fd, r->file_name, mode) < 0 && errno != EEXIST) ||
                    fd_sync_dir(r->directory) < 0
                ? err_set_errno(p->e, errno, _("cannot make %s/%s"),
                                r->directory, r->file_name)

@@ -372,6 +372,7 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
     (void)fstat(fd, &status);
     out->device = status.st_dev;
     out->inode = status.st_ino;
+    out->is_link = lstat(top, &status) == 0 && S_ISLNK(status.st_mode);
     rv = exclusion_check_place(top, e);
     rv = rv == 0 ? load_rules(&w) : rv;
     if (rv < 0) {

@@ -71,6 +71,7 @@ struct dirscan {
     const struct map *paths; /* of the request */
     bool has_directories;    /* one of them is or was a directory; or all */
     bool is_remounted;       /* mounts may have changed since the last scan */
+    bool is_link;            /* the top is a symbolic link */
     uint64_t top_id;         /* mounts_directory_id() */
     uint64_t device, inode;  /* of the top */
     struct dirscan_mount *mounts;

@@ -343,6 +343,11 @@ void mirrors_user_changed(struct mirrors *v)
     }
 }
 
+void mirrors_group_joined(struct mirrors *v)
+{
+    watches_wake(v->watches);
+}
+
 void mirrors_group_lost(struct mirrors *v, const char *group)
 {
     for (size_t i = v->count; i > 0; i--) {

@@ -36,6 +36,7 @@ void mirrors_setting(struct mirrors *v, const struct command *command);
 void mirrors_session_ready(struct mirrors *v);
 void mirrors_user_changed(struct mirrors *v);
 void mirrors_group_lost(struct mirrors *v, const char *group);
+void mirrors_group_joined(struct mirrors *v);
 
 /* An item was withdrawn. True when that was this computer, because the file
  * changed or is gone: then there is nothing to tell or to do. */

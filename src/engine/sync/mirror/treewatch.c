@@ -477,8 +477,9 @@ static void forget_closed(struct treewatch *w, const struct map *closed)
     }
 }
 
-/* A new set of the paths in the next scan that were written and not closed. */
-static struct map *list_written(const struct treewatch *w)
+/* A new set of the paths in the next scan that were written or created, and not
+ * closed. A hard link is created without being opened. */
+static struct map *list_unclosed(const struct treewatch *w)
 {
     const struct map *covered = w->needs_all ? w->open : w->paths;
     struct map *paths = map_new();
@@ -486,7 +487,7 @@ static struct map *list_written(const struct treewatch *w)
     const void *path;
 
     while (map_next(covered, &cursor, &path, &size) != NULL) {
-        if (map_get(w->open, path, size) == &written) {
+        if (map_get(w->open, path, size) != NULL) {
             (void)map_put(paths, path, size, paths);
         }
     }
@@ -611,7 +612,7 @@ static void fill_request(struct treewatch *w, struct treewatch_job *n)
 {
     n->top = mem_strdup(w->setup.top);
     n->group = mem_strdup(w->setup.group);
-    n->closed = list_written(w);
+    n->closed = list_unclosed(w);
     n->request = (struct dirscan_request){
         .top = n->top,
         .profile_mount = mounts_id(AT_FDCWD, w->setup.state_dir),

@@ -9,6 +9,7 @@
 #include "engine/core/diary/updatenews.h"
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
+#include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/mounts.h"
@@ -37,6 +38,7 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "net/loop.h"
 #include "util/err.h"
+#include "msgq/status.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -117,22 +119,42 @@ static struct item_watch *watch_of(const struct watches *all,
     return w;
 }
 
-/* Copy the watch's state to its row, and return the row; NULL if it has
- * none. */
+/* Whether the user is not in the watch's group. The watch then waits. */
+static bool is_outside(const struct item_watch *w)
+{
+    return group_find(w->core, w->group) == NULL;
+}
+
+static void mark(const struct item_watch *w, struct index_row *row,
+                 bool is_watched)
+{
+    char hex[2 * INDEX_HASH + 1];
+
+    row->is_watched = is_watched;
+    row->is_up_to_date = is_watched && w->problem == NULL;
+    index_changed(w->core->index, row);
+    hex_encode(row->hash, INDEX_HASH, hex);
+    core_touch_file(w->core, w->group, hex);
+}
+
+/* Copy the watch's state to its row, and return the row; NULL if it has none.
+ * While the user is not in the group, the row at its path is not watched. */
 static struct index_row *mark_row(const struct item_watch *w)
 {
     struct index_row *row =
         sharing_find_own(w->core, w->group, name_of(w), w->path);
-    char hex[2 * INDEX_HASH + 1];
 
     if (row != NULL) {
-        row->is_watched = !w->is_ended;
-        row->is_up_to_date = !w->is_ended && w->problem == NULL;
-        index_changed(w->core->index, row);
-        hex_encode(row->hash, INDEX_HASH, hex);
-        core_touch_file(w->core, w->group, hex);
+        mark(w, row, !w->is_ended);
+        return row;
     }
-    return row;
+    row = is_outside(w)
+              ? sharing_find_copy_at(w->core, w->group, name_of(w), w->path)
+              : NULL;
+    if (row != NULL && row->is_watched) {
+        mark(w, row, false);
+    }
+    return NULL;
 }
 
 static void watch_free(void *watch)
@@ -487,7 +509,7 @@ static int64_t settle(struct item_watch *w, int64_t now)
 static bool may_publish(const struct item_watch *w)
 {
     return !w->is_away && w->block == BLOCK_NONE && !w->core->is_stopping &&
-           find(w->all, w->group, name_of(w)) == w;
+           !is_outside(w) && find(w->all, w->group, name_of(w)) == w;
 }
 
 static void on_whole_scan(void *arg)
@@ -532,7 +554,7 @@ static void on_timer(void *arg)
             w->core, NOTICE_INFO, w->group, name_of(w),
             _("Auto-share is off for %s: it is not shared from here any more"),
             name_of(w));
-        if (row != NULL || group_find(w->core, w->group) == NULL) {
+        if (row != NULL) {
             updatenews_end_sharing(w->core, w->group, name_of(w),
                                    _("it is no longer in the group's list"));
         }
@@ -561,6 +583,20 @@ static void on_change(void *arg, const char *path)
     }
 }
 
+/* A share resolves a link, so the user has left this one after a move. */
+static void show_move(struct item_watch *w)
+{
+    char *command =
+        status_inline(status_command("share", w->path, w->group, NULL));
+    char *text = mem_printf(_("it has moved to another disk, and left a link; "
+                              "%s goes on from there"),
+                            command);
+
+    set_problem(w, "other_disk", text);
+    free(text);
+    free(command);
+}
+
 /* A full scan means that events may have been missed. The item is then shared
  * after a quiet period, since the changes may still be going on. */
 static void on_scan(void *arg, struct dirscan *found)
@@ -577,9 +613,12 @@ static void on_scan(void *arg, struct dirscan *found)
         w->disk = disk;
         watches_record_save(w);
     }
-    if (w->is_away) {
+    if (w->is_away && found->is_link) {
+        show_move(w);
+    } else if (w->is_away) {
         set_problem(w, "other_disk",
-                    _("its disk is not mounted, or it is another one; after a "
+                    _("its disk is not mounted, or it is another one; if you "
+                      "have moved it there, share it again; after a "
                       "restore, 'revert' to the newest of its 'versions', "
                       "which brings back what the backup lacks"));
     } else if (found->paths == NULL) {
@@ -1003,10 +1042,19 @@ void watches_group_lost(struct watches *all, const char *group)
     size_t cursor = 0;
 
     while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
-        if (find(all, group, name_of(w)) == w) {
-            updatenews_end_sharing(all->core, group, name_of(w),
-                                   _("you are not in its group"));
-            end(w);
+        if (find(all, group, name_of(w)) != w) {
+            continue;
         }
+        if (tasks_are_leaving(all->core, group)) {
+            end(w);
+            continue;
+        }
+        sharecmd_abandon(w->core, w->order);
+        w->order = 0;
+        look_in(w, 0);
+        (void)mark_row(w);
+        core_notice(w->core, NOTICE_WARNING, group, name_of(w),
+                    _("Changes to %s are not published: %s"), name_of(w),
+                    _("you are not in its group"));
     }
 }

@@ -64,7 +64,7 @@ bool watches_flush(struct watches *all, const struct index_row *row,
                    int64_t since_ms);
 
 /* Retry the watches that have unpublished changes. Call it when a tracker
- * session becomes ready. */
+ * session becomes ready, or the user has joined a group. */
 void watches_wake(struct watches *all);
 
 /* Like watches_share(), but share only the set of paths `only`, which this call
@@ -73,7 +73,9 @@ void watches_wake(struct watches *all);
 void watches_share_only(struct core *c, const struct command *command,
                         struct map *only);
 
-/* End the watches in a group of which the user is no longer a member. */
+/* The user is no longer a member of `group`. Its watches end if the user has
+ * left it. Otherwise they wait, as follow rules do, and watches_wake() resumes
+ * them when the user is back. */
 void watches_group_lost(struct watches *all, const char *group);
 
 #endif /* P2P_ENGINE_WATCHES_H */

@@ -325,7 +325,8 @@ static const struct index_key *find_base(void *arg, const char *path)
             s->item_name != NULL ? s->item_name : strrchr(path, '/') + 1;
 
         row = sharing_find_own(s->core, s->group, name, path);
-        s->had_copy_here |= sharing_has_copy_at(s->core, s->group, name, path);
+        s->had_copy_here |=
+            sharing_find_copy_at(s->core, s->group, name, path) != NULL;
         if (row == NULL && s->takes_over) {
             row = sharing_find_own(s->core, s->group, name, NULL);
         }

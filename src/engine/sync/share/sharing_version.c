@@ -143,18 +143,18 @@ const char *sharing_find_continued(const struct sharecmd *s)
     return row != NULL ? row->by : NULL;
 }
 
-bool sharing_has_copy_at(struct core *c, const char *group, const char *name,
-                         const char *path)
+struct index_row *sharing_find_copy_at(struct core *c, const char *group,
+                                       const char *name, const char *path)
 {
     char *listed = name_escape_name(name);
-    const struct index_row *row = NULL;
+    struct index_row *row = NULL;
 
     do {
         row = index_named_copy(c->index, listed, row);
     } while (row != NULL &&
              !(text_equal(row->group, group) && lies_at(row, path)));
     free(listed);
-    return row != NULL;
+    return row;
 }
 
 struct index_row *sharing_find_own(struct core *c, const char *group,

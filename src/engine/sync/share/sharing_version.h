@@ -102,9 +102,10 @@ void sharing_retire(const struct sharecmd *s);
  * the tracker request fails. */
 void sharing_sign_again(struct sharecmd *s, void (*then)(struct sharecmd *s));
 
-/* Whether `path` holds a copy of an item with the true name `name`. */
-bool sharing_has_copy_at(struct core *c, const char *group, const char *name,
-                         const char *path);
+/* The copy at `path`, in any state, of an item with the true name `name`; or
+ * NULL. */
+struct index_row *sharing_find_copy_at(struct core *c, const char *group,
+                                       const char *name, const char *path);
 
 /* Whether a running share is replacing the version `hash`. */
 bool sharing_is_replaced(const struct core *c, const uint8_t hash[32]);
