@@ -30,6 +30,7 @@
 #include "util/fd.h"
 #include "util/hex.h"
 #include "util/map.h"
+#include "engine/local/update/versionfiles.h"
 #include "util/mem.h"
 #include "util/units.h"
 #include "wire/manifest.h"
@@ -195,6 +196,25 @@ static void expire_by_the_clock_of_the_trash(void **state)
     start(60);
     start(60);
     assert_int_equal(listed(&v), 3);
+    manifest_free(v.manifest);
+}
+
+static void collect_contents_of_expired_versions(void **state)
+{
+    struct made first = make(1, 50, 1), v = make(1, 50, 1);
+    struct map *set = map_new();
+
+    (void)state;
+    start(0);
+    update(&v, make(2, 50, 1));
+    start(40);
+    start(40);
+    assert_int_equal(listed(&v), 2);
+    versions_collect_contents(db, &v.listing, v.manifest, set);
+    assert_non_null(
+        map_get(set, first.manifest->files[0].root, VERSIONFILES_SHORT_ROOT));
+    map_free(set, NULL);
+    manifest_free(first.manifest);
     manifest_free(v.manifest);
 }
 
@@ -420,6 +440,7 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         TEST(add_after_an_update_that_was_given_up),
         TEST(add_a_hash_that_comes_again),
+        TEST(collect_contents_of_expired_versions),
         TEST(expire_by_the_clock_of_the_trash),
         TEST(list_a_long_archive_for_its_author),
         TEST(add_many_versions_in_little_room),

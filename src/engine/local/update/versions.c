@@ -39,6 +39,8 @@
 enum {
     ENTRY = 'v',
     BODY = 'w',
+    /* Followed by the item and a short root; the value is the size. */
+    EXPIRED = 'e',
     PREFIX = 1 + XATTR_TAG_ITEM,
     KEY = PREFIX + MANIFEST_HASH,
     /* The history outlasts the trash by this long, so that it can name the
@@ -514,41 +516,69 @@ static uint32_t count_by_patch(struct profiledb *db, struct version *v,
     return u.has_failed ? 0 : here;
 }
 
-/* A patch lists the contents that its successor lacks, and a chain of patches
- * ends at a version that is held or stored whole. */
+typedef void (*content_cb)(void *arg, uint64_t size, const uint8_t *root);
+
+/* Visit the contents of `v`, or at least those that its successor lacks, which
+ * a patch lists. A chain of patches ends at a version that is held or stored
+ * whole. `near` may be NULL. */
+static void visit_contents(struct profiledb *db, const struct version *v,
+                           const struct manifest *near, content_cb visit,
+                           void *arg)
+{
+    struct manifest *m = NULL;
+    struct unpack u;
+    uint8_t *value = read_row(db, key_of(BODY, &v->listing, v->hash), &u);
+    size_t length;
+
+    if (v->form != VERSION_PATCH ||
+        (near != NULL && is_hash(v->hash, near->hash))) {
+        (void)versions_load(db, &v->listing, v->hash, near, &m, NULL);
+    }
+    for (size_t i = 0; m != NULL && i < m->file_count; i++) {
+        visit(arg, m->files[i].size, m->files[i].root);
+    }
+    (void)unpack_bytes(&u, &length);
+    while (v->form == VERSION_PATCH && u.left > 0 && !u.has_failed) {
+        const bool is_own = unpack_number(&u) != 0;
+        const uint64_t size = unpack_number(&u);
+        const uint8_t *root = unpack_bytes(&u, &length);
+
+        if (is_own && length == VERSIONFILES_SHORT_ROOT) {
+            visit(arg, size, root);
+        }
+    }
+    manifest_free(m);
+    free(value);
+}
+
+static void collect_content(void *set, uint64_t size, const uint8_t *root)
+{
+    (void)map_put(set, &size, sizeof size, set);
+    (void)map_put(set, root, VERSIONFILES_SHORT_ROOT, set);
+}
+
+static void collect_expired(void *set, const struct profiledb_row *row)
+{
+    struct unpack u = {row->value, row->size, false};
+
+    if (!row->is_damaged && row->key_size == PREFIX + VERSIONFILES_SHORT_ROOT) {
+        collect_content(set, unpack_number(&u), row->key + PREFIX);
+    }
+}
+
 void versions_collect_contents(struct profiledb *db, const struct listing *item,
                                const struct manifest *near, struct map *set)
 {
     const struct versions list = versions_list(db, item);
 
     for (const struct version *v = list.all; v < list.all + list.count; v++) {
-        struct manifest *m = NULL;
-        struct unpack u;
-        uint8_t *value = read_row(db, key_of(BODY, item, v->hash), &u);
-        size_t length;
-
-        if (v->form != VERSION_PATCH || is_hash(v->hash, near->hash)) {
-            (void)versions_load(db, item, v->hash, near, &m, NULL);
-        }
-        for (size_t i = 0; m != NULL && i < m->file_count; i++) {
-            (void)map_put(set, &m->files[i].size, sizeof(uint64_t), set);
-            (void)map_put(set, m->files[i].root, VERSIONFILES_SHORT_ROOT, set);
-        }
-        (void)unpack_bytes(&u, &length);
-        while (v->form == VERSION_PATCH && u.left > 0 && !u.has_failed) {
-            const bool is_own = unpack_number(&u) != 0;
-            const uint64_t size = unpack_number(&u);
-            const uint8_t *root = unpack_bytes(&u, &length);
-
-            if (is_own && length == VERSIONFILES_SHORT_ROOT) {
-                (void)map_put(set, &size, sizeof size, set);
-                (void)map_put(set, root, length, set);
-            }
-        }
-        manifest_free(m);
-        free(value);
+        visit_contents(db, v, near, collect_content, set);
     }
     free(list.all);
+    /* Last, since a version may expire meanwhile. */
+    (void)profiledb_each(db, PROFILEDB_COPIES,
+                         key_of(EXPIRED, item, near->hash).bytes, PREFIX,
+                         collect_expired, set);
 }
 
 static uint32_t count_by_manifest(struct profiledb *db, struct version *v,
@@ -607,18 +637,67 @@ static void drop(struct profiledb_batch *batch, struct version_key key)
     profiledb_batch_delete(batch, PROFILEDB_COPIES, key.bytes, KEY);
 }
 
+struct expired_contents {
+    struct profiledb_batch *batch;
+    struct version_key key; /* of the kind EXPIRED */
+};
+
+static void put_expired(void *contents, uint64_t size, const uint8_t *root)
+{
+    struct expired_contents *x = contents;
+    struct buf value;
+
+    buf_init(&value, PACK_MAX);
+    pack_number(&value, size);
+    memcpy(x->key.bytes + PREFIX, root, VERSIONFILES_SHORT_ROOT);
+    profiledb_batch_put(x->batch, PROFILEDB_COPIES, x->key.bytes,
+                        PREFIX + VERSIONFILES_SHORT_ROOT, buf_head(&value),
+                        buf_length(&value));
+    buf_close(&value);
+}
+
+/* Whether one of the versions is in a downloaded folder, to which the user can
+ * add files (additions.h). */
+static bool may_have_additions(struct profiledb *db, struct versions list)
+{
+    for (const struct version *v = list.all; v < list.all + list.count; v++) {
+        struct index_key key;
+        struct item_record *r = NULL;
+        bool is_own_or_file;
+
+        if (!is_held(db, &v->listing, v->hash)) {
+            continue;
+        }
+        is_own_or_file = find_row(db, &v->listing, v->hash, &key) &&
+                         item_load(db, key, &r, NULL) == 0 &&
+                         (r->is_original || !r->manifest->is_directory);
+        item_record_free(r);
+        return !is_own_or_file;
+    }
+    return false;
+}
+
 /* Expire from the oldest version on, since a patch needs its successor. A held
  * version keeps its entry, for the counts in it. An archive keeps its versions,
- * up to ARCHIVE_VERSIONS, until its last copy is removed. */
+ * up to ARCHIVE_VERSIONS, until its last copy is removed. The contents of a
+ * download's versions are remembered for as long. */
 static void expire_item(struct profiledb *db, const uint8_t prefix[PREFIX])
 {
     struct profiledb_batch *batch = profiledb_batch_new();
     struct map *needed = map_new();
     struct versions list = {0};
+    struct expired_contents expired = {batch, {{EXPIRED}}};
     size_t spared = 0;
+    bool keeps_contents;
 
     pthread_mutex_lock(&writing);
     read_entries(db, prefix, &list);
+    memcpy(expired.key.bytes + 1, prefix + 1, PREFIX - 1);
+    keeps_contents = may_have_additions(db, list);
+    if (!keeps_contents) {
+        profiledb_delete_prefix(db, PROFILEDB_COPIES, expired.key.bytes,
+                                PREFIX);
+    }
     if (!trash_is_expired(kept_archive_end_ms(db, prefix + 1))) {
         for (size_t i = 0; i < list.count && spared == 0; i++) {
             spared = is_held(db, &list.all[i].listing, list.all[i].hash)
@@ -635,6 +714,9 @@ static void expire_item(struct profiledb *db, const uint8_t prefix[PREFIX])
         if (i >= spared && versions_is_old(v) &&
             map_get(needed, v->hash, MANIFEST_HASH) == NULL &&
             !is_way_back(db, v)) {
+            if (keeps_contents) {
+                visit_contents(db, v, NULL, put_expired, &expired);
+            }
             drop(batch, key_of(ENTRY, &v->listing, v->hash));
             drop(batch, key_of(BODY, &v->listing, v->hash));
         } else {

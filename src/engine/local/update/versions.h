@@ -62,10 +62,10 @@ void versions_count_here(struct profiledb *db, struct versions list,
                          const struct manifest *near,
                          struct versionfiles *files);
 
-/* Add to `set` the size of each file that any version of `item` has, and the
- * first VERSIONFILES_SHORT_ROOT bytes of its root. This reads one manifest, and
- * then only the changes between the versions. `near` is the manifest of
- * `item`. */
+/* Add to `set` the size of each file that any version of `item` has, also an
+ * expired version of a downloaded folder, and the first VERSIONFILES_SHORT_ROOT
+ * bytes of its root. This reads one manifest, and then only the changes between
+ * the versions. `near` is the manifest of `item`. */
 void versions_collect_contents(struct profiledb *db, const struct listing *item,
                                const struct manifest *near, struct map *set);
 
