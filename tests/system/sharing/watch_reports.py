@@ -25,7 +25,7 @@ def is_counted(client: Client) -> bool:
 def moved_with_link(lab: Lab, anna: Client, bob: Client) -> None:
     top = write(Path(lab.path('films/1')), 'one').parent
     anna.do('upload_file %s club --watch' % top)
-    with plugged(lab, 'tmpfs', lab.path('big')):
+    with plugged(lab, 'ext4', lab.path('big')):
         top.symlink_to(shutil.move(top, lab.path('big/old films')))
         write(top / '2', 'two')
         stop, = wait_for(lambda: entries(anna, 'stalled', 'other_disk'), 'the watch to stop')
@@ -49,7 +49,7 @@ def rejoined(lab: Lab, anna: Client, bob: Client) -> None:
     restart(bob)
     join()
     wait_for(lambda: files(anna, 'notes') == 2, 'the watch to resume')
-    check(is_counted(bob), 'status counts it')
+    check(is_counted(bob) and not entries(bob, 'unpublished', 'ended'), 'status counts it')
     bob.do('leave_group club')
     join()
     check(not is_counted(bob), 'but not one that ended when he left by himself')

@@ -66,7 +66,7 @@ def present(lab: Lab, anna: Client, bob: Client) -> None:
 def in_the_way(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(anna, bob, 'directory', second=b'private\n/b/secret\n')
     fill(album.top, {'b/secret': 1})
-    album.revert('', '.p2pignore a b', 'not_reverted moved_private')
+    album.revert('', '.p2pignore a b', 'not_reverted')
     fill(lab.path('file'), {'notes/old': 1})
     album = Album(anna, bob, 'file', second=b'private\nnotes\n')
     shutil.rmtree(album.top + '/notes')
@@ -103,7 +103,7 @@ def doubtful(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(anna, bob, 'prose')
     album.patterns.write_bytes(b'private\nLetter to my lawyer.pdf')
     fill(album.top, {'Letter to my lawyer.pdf': 1, 'new': 2})
-    album.revert('', '.p2pignore a b new')
+    album.revert('', '.p2pignore a b', 'kept_private')
     album = Album(anna, bob, 'spread')
     shutil.rmtree(album.top + '/private')
     album.patterns.write_bytes(CIPHERTEXTS['note'])

@@ -139,11 +139,17 @@ static void publish(struct version_query *q)
                   _("Files that .p2pignore excludes stay as they are: %u"),
                   j->ignore.unreverted);
     }
-    if (j->publishable != NULL) {
+    if (j->may_expose) {
         core_warn(q->job.task.core, c->request, "kept_private", c->group, "%s",
                   _("Unpublished files stay so, since .p2pignore may no longer "
                     "exclude all that it did. Check it, then 'share' the "
                     "folder; a watch waits until then"));
+    } else if (j->strays > 0 && !j->is_stalled && !j->has_watch &&
+               !command_has(c, COMMAND_OPTION_WATCH)) {
+        core_warn(q->job.task.core, c->request, "kept_private", c->group,
+                  _("Files that this version lacks stay unpublished until you "
+                    "'share' the folder: %zu"),
+                  j->strays);
     }
     if (j->is_served) {
         task_end(&j->task, 0, text);
@@ -152,7 +158,7 @@ static void publish(struct version_query *q)
         task_end(&j->task, 0, text);
     } else {
         task_set_text(q->job.task.core, c->request, text);
-        watches_share_only(
+        watches_share_reverted(
             q->job.task.core,
             &(struct command){.kind = COMMAND_UPLOAD_FILE,
                               .request = c->request,
@@ -161,7 +167,7 @@ static void publish(struct version_query *q)
                               .as = is_renamed ? j->manifest->true_name : NULL,
                               .options = COMMAND_OPTION_REPLACE |
                                          (c->options & COMMAND_OPTION_WATCH)},
-            j->publishable);
+            j->publishable, j->may_expose);
         j->publishable = NULL;
         task_free(&j->task);
     }

@@ -46,6 +46,7 @@ struct strays {
     bool has_private;
     struct tree tree;
     struct buf steps;
+    bool has_any;
     size_t count; /* without directories, which litter may keep */
 };
 
@@ -86,6 +87,7 @@ static void add_step(struct strays *s, const char *path, struct planfile old)
         rules_ask_private(s->job->ignore.rules, path, old.is_directory,
                           false) != LEFTOUT_NONE;
     s->count += !old.is_directory;
+    s->has_any = true;
     free(full);
 }
 
@@ -119,9 +121,12 @@ static bool is_left_out(const struct strays *s, const char *path)
 static void add_steps(struct strays *s)
 {
     for (size_t i = 0; i < s->tree.count; i++) {
-        if (!is_wanted(s, s->tree.files[i].path) &&
-            !is_left_out(s, s->tree.files[i].path)) {
+        const char *path = s->tree.files[i].path;
+
+        if (!is_wanted(s, path) && !is_left_out(s, path)) {
             add_file(s, &s->tree.files[i]);
+        } else if (!rules_is_nested_file(path)) { /* as this disk spells it */
+            tree_collect_path(s->wanted, path);
         }
     }
     for (size_t i = 0; i < s->tree.extra_count; i++) {
@@ -190,7 +195,7 @@ static int scan(struct strays *s, const char *top)
             return rv;
         }
         s->count = 0;
-        s->has_private = false;
+        s->has_any = s->has_private = false;
         add_steps(s);
         tree_close(&s->tree);
         rv = run_steps(s);
@@ -242,11 +247,9 @@ int versionexact_run(struct versionjob *j, const struct item_record *r)
     buf_init(&s.steps, PACK_MAX);
     rv = j->ignore.is_lost ? replace_patterns(&s, top) : 0;
     s.moves = (j->command->options & COMMAND_OPTION_EXACT) != 0;
-    if (rv == 0 && (s.moves || j->is_stalled || j->ignore.is_unsure ||
-                    j->ignore.is_named)) {
-        rv = scan(&s, top);
-    }
-    if (j->strays > 0 && s.has_private) {
+    rv = rv < 0 ? rv : scan(&s, top);
+    j->may_expose = j->strays > 0 && s.has_private;
+    if (s.has_any) {
         j->publishable = s.wanted;
     } else {
         map_free(s.wanted, NULL);

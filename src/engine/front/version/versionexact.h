@@ -9,8 +9,8 @@ struct item_record;
 struct versionjob;
 
 /* Call this once the files of `r` are in place. It first restores a lost
- * .p2pignore, and then sets j->strays and j->publishable. Returns 0, or an
- * error code with j->err set. */
+ * .p2pignore, and then sets j->strays, j->publishable and j->may_expose.
+ * Returns 0, or an error code with j->err set. */
 int versionexact_run(struct versionjob *j, const struct item_record *r);
 
 #endif /* P2P_ENGINE_VERSIONEXACT_H */

@@ -66,10 +66,11 @@ struct versionjob {
     struct revert revert;
     char *downloads; /* as in struct tree_setup */
     struct revert_ignore ignore;
-    size_t strays; /* versionexact.h; not always counted */
-    /* If strays may be private, the set of paths that may be published;
-     * otherwise NULL. */
+    size_t strays; /* versionexact.h */
+    /* If there are strays, the set of paths that may be published; else NULL.
+     */
     struct map *publishable;
+    bool may_expose;      /* strays may be private, so a watch has to wait */
     struct map *left_out; /* stems (sidecar.h) that --partial leaves out */
     bool is_stalled;      /* the copy's watch was stalled at the last run */
     /* A watch is active, and may not have seen the damage yet. */

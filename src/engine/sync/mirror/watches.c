@@ -860,10 +860,7 @@ static void on_shared(const struct sharecmd *s)
 
 void watches_share(struct core *c, const struct command *command)
 {
-    bool replaces = (command->options & COMMAND_OPTION_REPLACE) != 0 &&
-                    command->path != NULL;
-
-    for (size_t i = 0; replaces && i < c->mirrors->count; i++) {
+    for (size_t i = 0; command->path != NULL && i < c->mirrors->count; i++) {
         if (mirror_accept(c->mirrors->all[i], command)) {
             return;
         }
@@ -878,18 +875,19 @@ static void on_part_shared(const struct sharecmd *s)
         find(s->core->mirrors->watches, s->group, sharing_name(s)));
 }
 
-void watches_share_only(struct core *c, const struct command *command,
-                        struct map *only)
+void watches_share_reverted(struct core *c, const struct command *command,
+                            struct map *only, bool may_expose)
 {
     const char *name =
         command->as != NULL ? command->as : strrchr(command->path, '/') + 1;
+    struct item_watch *w = find(c->mirrors->watches, command->group, name);
 
-    if (only == NULL) {
-        watches_share(c, command);
-        return;
+    if (may_expose || (w != NULL && w->block == BLOCK_UNKNOWN)) {
+        block_until_shared(w);
+        sharecmd_run(c, command, only, on_part_shared);
+    } else {
+        sharecmd_run(c, command, only, on_shared);
     }
-    block_until_shared(find(c->mirrors->watches, command->group, name));
-    sharecmd_run(c, command, only, on_part_shared);
 }
 
 void watches_move(struct watches *all, const char *group, const char *name,
@@ -1049,12 +1047,11 @@ void watches_group_lost(struct watches *all, const char *group)
             end(w);
             continue;
         }
+        updatenews_end_sharing(all->core, group, name_of(w),
+                               _("you are not in its group"));
         sharecmd_abandon(w->core, w->order);
         w->order = 0;
         look_in(w, 0);
         (void)mark_row(w);
-        core_notice(w->core, NOTICE_WARNING, group, name_of(w),
-                    _("Changes to %s are not published: %s"), name_of(w),
-                    _("you are not in its group"));
     }
 }

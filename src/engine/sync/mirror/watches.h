@@ -67,11 +67,12 @@ bool watches_flush(struct watches *all, const struct index_row *row,
  * session becomes ready, or the user has joined a group. */
 void watches_wake(struct watches *all);
 
-/* Like watches_share(), but share only the set of paths `only`, which this call
- * takes over; NULL means all. With a set, the item's watch is blocked until the
- * next "upload_file". */
-void watches_share_only(struct core *c, const struct command *command,
-                        struct map *only);
+/* Like watches_share(), but for `revert`: share only the set of paths `only`,
+ * which this call takes over; NULL means all. The item's watch is blocked until
+ * the next "upload_file" if other files may be private (`may_expose`), or if it
+ * was blocked for that reason before. */
+void watches_share_reverted(struct core *c, const struct command *command,
+                            struct map *only, bool may_expose);
 
 /* The user is no longer a member of `group`. Its watches end if the user has
  * left it. Otherwise they wait, as follow rules do, and watches_wake() resumes

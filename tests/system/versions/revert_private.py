@@ -1,0 +1,62 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A revert publishes only what it has restored, and exposes nothing on the disk."""
+import os
+import shutil
+from pathlib import Path
+
+from backloglib import run_parts
+from clientlib import Client, Lab, check, run
+from linklib import write
+from placelib import fill
+from publishlib import contents
+from statuslib import entries
+
+
+def lose_photo(lab: Lab, anna: Client, bob: Client, options: str = '') -> tuple[Path, str]:
+    """Returns the album, and the command that brings the photo `b` back."""
+    top = Path(fill(lab.path('album'), {'a': 1, 'b': 2}))
+    write(top / '.p2pignore', '*.xmp\n')
+    first = anna.do('upload_file %s club' % top)[0]['hash']
+    bob.do('download_file club album')
+    (top / 'b').unlink()
+    write(top / '.p2pignore', '*.xmp\nprivate/\n')
+    anna.do('upload_file %s club %s' % (top, options))
+    return top, 'revert club album ' + first
+
+
+def strays(lab: Lab, anna: Client, bob: Client) -> None:
+    top, revert = lose_photo(lab, anna, bob)
+    write(top / 'unsorted/c', 'never shared')
+    (top / 'divorce').mkdir()
+    for options in ' --only b', '':
+        check('kept_private' in anna.ask(revert + options)['warnings']
+              and set(contents(anna, 'album')) == {'.p2pignore', 'a', 'b'},
+              'revert%s leaves other files unpublished, and says so' % options)
+    anna.do('upload_file %s club' % top)
+    check('unsorted/c' in contents(anna, 'album'), 'share publishes them')
+
+
+def stopped_watch(lab: Lab, anna: Client, bob: Client) -> None:
+    top, revert = lose_photo(lab, anna, bob, '--watch')
+    write(top / 'private/x', 'private')
+    anna.do(revert + ' --only .p2pignore')
+    check(bool(entries(anna, 'stalled')), 'lost patterns stop the watch')
+    shutil.rmtree(top / 'private')
+    anna.do(revert)
+    check(bool(entries(anna, 'stalled')) and 'b' in contents(anna, 'album'),
+          'it stays stopped after another revert')
+    anna.do('upload_file %s club' % top)
+    check(not entries(anna, 'stalled'), 'until share')
+
+
+def deleted_folder(lab: Lab, anna: Client, bob: Client) -> None:
+    top, revert = lose_photo(lab, anna, bob)
+    shutil.rmtree(top)
+    anna.do(revert)
+    check((top / 'b').exists() and top.stat().st_mode & 0o077 == 0,
+          'a deleted folder comes back for its owner alone')
+
+
+os.umask(0o022)
+run(lambda: run_parts(strays, stopped_watch, deleted_folder))
