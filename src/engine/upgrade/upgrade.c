@@ -24,6 +24,7 @@
 #include "engine/upgrade/oldquotas.h"
 #include "engine/upgrade/oldrows.h"
 #include "engine/upgrade/oldrules.h"
+#include "engine/upgrade/oldserved.h"
 #include "engine/upgrade/oldtext.h"
 #include "engine/upgrade/oldupdates.h"
 #include "engine/upgrade/pre01_profile.h"
@@ -57,6 +58,7 @@ static const struct step steps[] = {
     {"links converted", oldlinks_convert},
     {"text converted", oldtext_convert_patterns},
     {"ignore files converted", oldpatterns_convert},
+    {"unpublished files stored", oldserved_convert},
 };
 
 static int run_once(struct profile *p, const struct step *step, struct err *e)

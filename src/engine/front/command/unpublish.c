@@ -71,7 +71,7 @@ static bool withdraw_here(struct core *c, const struct group *g,
     c->on_item(c, hash);
     row = index_listed(c->index, l);
     if (row != NULL && row->is_original && is_mine &&
-        !mirrors_unpublished(c->mirrors, hash)) {
+        !mirrors_unpublished(c->mirrors, hash, false)) {
         provenance_note_original(profile_db(c->profile), row);
         transfer_pool_forget(c, row, 0);
     }

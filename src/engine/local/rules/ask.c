@@ -11,6 +11,8 @@
 #include "engine/local/disk/staging.h"
 #include "engine/local/disk/treewalk.h"
 #include "engine/local/store/provenance.h"
+#include "engine/local/store/storage_stamp.h"
+#include "engine/local/store/unpublished.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/ignore.h"
@@ -195,6 +197,26 @@ static enum leftout_cause look_into(struct rules *r,
     return rules_judge(f);
 }
 
+/* A file that was unpublished from a served directory stays private when a
+ * folder that holds it is shared. */
+static bool is_unpublished(const struct rules *r,
+                           const struct treewalk_entry *x)
+{
+    struct storage_stamp stamp;
+    char *path;
+    bool is;
+
+    if (r->unpublished == NULL || !S_ISREG(x->status.st_mode) ||
+        unpublished_next(r->unpublished, &(size_t){0}) == NULL) {
+        return false;
+    }
+    path = mem_join(r->top, x->path);
+    storage_make_stamp(&x->status, &stamp);
+    is = unpublished_has(r->unpublished, path, &stamp);
+    free(path);
+    return is && !ask_is_published(r, x->path);
+}
+
 enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
 {
     const bool is_directory = S_ISDIR(x->status.st_mode);
@@ -203,6 +225,7 @@ enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
     enum leftout_cause cause;
 
     patterns_check_renamed(r, x->path);
+    f.is_unpublished = is_unpublished(r, x);
     f.is_kept =
         S_ISREG(x->status.st_mode) &&
         provenance_find_owner(kept_scan_find(&r->kept, x->path), x->parent->fd,

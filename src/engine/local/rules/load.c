@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <stdlib.h>
 
+#include "engine/local/store/unpublished.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -43,6 +44,14 @@ struct rules *rules_load(const char *top, const struct rules_setup *setup)
     if (setup->db != NULL) {
         enclosing_open(r);
     }
+    /* A served directory must see its unpublished files, to track them. */
+    if (setup->db != NULL && setup->group != NULL &&
+        setup->hidden != HIDDEN_NONE) {
+        r->unpublished = unpublished_load(setup->db, setup->group);
+        if (unpublished_check(r->unpublished) < 0) {
+            (void)err_set(&r->err, P2P_EIO, _("cannot read %s"), "profile.db");
+        }
+    }
     return r;
 }
 
@@ -52,6 +61,7 @@ void rules_free(struct rules *r)
         return;
     }
     enclosing_close(r);
+    unpublished_free(r->unpublished);
     kept_scan_close(&r->kept);
     downloads_close(&r->downloads);
     moved_close(r);

@@ -103,6 +103,7 @@ struct rules {
     struct map *doubts; /* set of the paths left out by a provisional walk */
     bool has_gaps;      /* the walk could not look at everything */
     struct rules_outer *outers;
+    struct unpublished *unpublished; /* or NULL */
     struct downloads downloads;
     struct kept_scan kept;
     struct err err;

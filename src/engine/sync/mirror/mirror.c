@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
+#include "engine/local/store/unpublished.h"
 #include "engine/sync/mirror/mirror.h"
 
 #include <limits.h>
@@ -24,10 +25,12 @@
 #include "engine/sync/mirror/mirror_work.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
+#include "engine/sync/mirror/serve_unpublished.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/location/location_row.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/filelist.h"
+#include "msgq/command.h"
 #include "msgq/rows.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -62,21 +65,26 @@ void mirror_each_item(struct mirror *s,
 }
 
 bool mirror_unpublished(struct mirror *s, const struct index_row *row,
-                        bool *by_us)
+                        bool is_replaced, bool *by_us)
 {
-    /* Somebody took it out of the group: it does not come back as long as it is
-     * the same file. */
     const struct mirror_refusal why = {.stamp = location_row_stamp(row),
                                        .cause = LEFTOUT_REFUSED,
-                                       .is_unpublished = true};
+                                       .is_replaced = true};
     char path[PATH_MAX];
 
     if (!mirror_work_path(s, row, path)) {
         return false;
     }
-    *by_us = mirror_work_is_running(s, path);
-    if (!*by_us) {
+    *by_us = is_replaced ? mirror_work_is_running(s, path)
+                         : mirror_work_is_withdrawing(s, path);
+    if (*by_us) {
+        return true;
+    }
+    if (is_replaced) {
         free(map_put_text(s->refused, path, mem_dup(&why, sizeof why)));
+    } else {
+        serve_unpublished_add(s, path, &why.stamp);
+        mirror_work_drop(s, path);
     }
     return true;
 }
@@ -154,7 +162,12 @@ bool mirror_accept(struct mirror *s, const struct command *command)
     }
     path = command->path + strlen(s->directory);
     path += *path == '/';
-    return strchr(path, '/') != NULL && mirror_work_accept(s, path, command);
+    if (serve_unpublished_take(s, path)) {
+        mirror_work_share(s, path, command);
+        return true;
+    }
+    return command_has(command, COMMAND_OPTION_REPLACE) &&
+           strchr(path, '/') != NULL && mirror_work_accept(s, path, command);
 }
 
 void mirror_stop(struct mirror *s, const char *why)
@@ -332,6 +345,8 @@ struct mirror *mirror_new(const struct mirror_setup *setup)
     s->disks = place_served_load(profile_db(s->core->profile), s->disks_prefix,
                                  s->directory);
     rules_note_folder(profile_db(s->core->profile), s->directory);
+    s->unpublished = unpublished_load(profile_db(s->core->profile), s->group);
+    s->missed = map_new();
     s->refused = map_new();
     s->held = map_new();
     s->steps = map_new();
@@ -367,6 +382,8 @@ void mirror_free(struct mirror *s)
     timer_free(s->plan.timer);
     map_free(s->disks, free);
     free(s->disks_prefix);
+    unpublished_free(s->unpublished);
+    map_free(s->missed, NULL);
     map_free(s->refused, free);
     map_free(s->held, free);
     map_free(s->steps, NULL);

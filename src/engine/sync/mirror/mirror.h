@@ -42,8 +42,9 @@ void mirror_stop(struct mirror *s, const char *why);
 /* Answer `request` when all that is there is shared, or cannot be. */
 void mirror_wait(struct mirror *s, uint64_t request);
 
-/* `upload_file --replace` of a decayed file in a subdirectory, which must keep
- * its served name. False for any other path. */
+/* `upload_file` of a file that must keep its served name: one that was
+ * unpublished, or with --replace a decayed one in a subdirectory. False for any
+ * other path. */
 bool mirror_accept(struct mirror *s, const struct command *command);
 
 /* As in watches.h. Without `row` the backlog is that of the whole directory;
@@ -57,8 +58,9 @@ void mirror_each_item(struct mirror *s,
                       void (*act)(struct core *c, struct index_row *row));
 
 /* An item was withdrawn from the group. False when it is none of ours. `by_us`:
- * because the file changed or is gone; else it does not come back. */
+ * because the file changed or is gone. Otherwise the file stays unpublished, or
+ * with `is_replaced` until it changes. */
 bool mirror_unpublished(struct mirror *s, const struct index_row *row,
-                        bool *by_us);
+                        bool is_replaced, bool *by_us);
 
 #endif /* P2P_ENGINE_MIRROR_H */

@@ -47,9 +47,9 @@ struct mirror_refusal {
     struct storage_stamp stamp;
     struct dirscan_rights rights;
     enum leftout_cause cause;
-    /* Somebody withdrew the file from the group, so a change of its permissions
-     * does not bring it back. */
-    bool is_unpublished;
+    /* Another computer has published a newer version, so a change of its
+     * permissions does not bring this one back. */
+    bool is_replaced;
 };
 
 /* The comparison of a scan with the index. It runs in slices, one per turn of
@@ -75,6 +75,9 @@ struct mirror {
     struct mirror_plan plan;
     struct err away;        /* why the directory is unavailable, or code 0 */
     const char *away_cause; /* that reason as a keyword for scripts */
+
+    struct unpublished *unpublished; /* of the group */
+    struct map *missed; /* set: their names and stamps, if a scan lacks them */
 
     struct map *refused; /* path -> struct mirror_refusal */
     struct map *held;    /* path -> struct mirror_hold */

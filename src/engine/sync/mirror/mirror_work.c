@@ -12,6 +12,7 @@
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
+#include "engine/sync/mirror/serve_unpublished.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/share/publication.h"
 #include "engine/sync/share/sharecmd.h"
@@ -19,6 +20,7 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
+#include "msgq/command.h"
 #include "net/loop.h"
 #include "trust/listing.h"
 #include "util/hex.h"
@@ -258,6 +260,13 @@ bool mirror_work_is_running(const struct mirror *s, const char *path)
     return w != NULL && w->is_running;
 }
 
+bool mirror_work_is_withdrawing(const struct mirror *s, const char *path)
+{
+    const struct mirror_step *w = map_get_text(s->steps, path);
+
+    return w != NULL && w->is_running && !w->has_file;
+}
+
 /* A share that is running may outlive the mirror. Its callback then finds
  * w->mirror NULL and only frees the step. */
 void mirror_work_end(struct mirror *s)
@@ -463,13 +472,15 @@ static void on_withdrawn(void *arg, int code, const char *text)
 
 /* ---- Beginning ----------------------------------------------------------- */
 
-/* The file may have been opened for writing since the plan was made. */
+/* The file may have been opened for writing, or unpublished, since the plan was
+ * made. */
 static bool is_wanted(void *arg)
 {
     struct mirror_step *w = arg;
 
     w->is_hashed = true;
     return w->mirror != NULL &&
+           !serve_unpublished_has(w->mirror, w->file.path) &&
            !treewatch_is_in_use(w->mirror->watch, w->file.path, 1);
 }
 
@@ -566,18 +577,13 @@ static void on_accepted(void *arg, int code, const char *text)
     task_free(r);
 }
 
-bool mirror_work_accept(struct mirror *s, const char *path,
-                        const struct command *command)
+void mirror_work_share(struct mirror *s, const char *path,
+                       const struct command *command)
 {
-    const struct mirror_refusal *refusal = map_get_text(s->refused, path);
     const struct index_row *old = row_at(s->core, s->group, command->path);
     struct task *r;
     char *name;
 
-    if (old != NULL ? old->state != INDEX_DAMAGED
-                    : refusal == NULL || refusal->cause != LEFTOUT_DECAYED) {
-        return false;
-    }
     r = task_new(s->core, command, &task_stateless);
     task_commit(r, _("the command may still be carried out"));
     mem_set_string(&r->command->group, s->group);
@@ -589,12 +595,26 @@ bool mirror_work_accept(struct mirror *s, const char *path,
                                     .top = s->directory,
                                     .name = name,
                                     .replaces = old != NULL ? old->hash : NULL,
-                                    .accepts_decay = true,
+                                    .accepts_decay = command_has(
+                                        command, COMMAND_OPTION_REPLACE),
                                     .on_end = on_accepted,
                                     .arg = r}) == 0) {
         on_accepted(r, P2P_EACCES, _("you are not in its group"));
     }
     free(name);
+}
+
+bool mirror_work_accept(struct mirror *s, const char *path,
+                        const struct command *command)
+{
+    const struct mirror_refusal *refusal = map_get_text(s->refused, path);
+    const struct index_row *old = row_at(s->core, s->group, command->path);
+
+    if (old != NULL ? old->state != INDEX_DAMAGED
+                    : refusal == NULL || refusal->cause != LEFTOUT_DECAYED) {
+        return false;
+    }
+    mirror_work_share(s, path, command);
     return true;
 }
 

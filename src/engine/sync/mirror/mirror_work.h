@@ -50,6 +50,7 @@ void mirror_work_drop_all(struct mirror *s);
 void mirror_work_end(struct mirror *s);
 
 bool mirror_work_is_running(const struct mirror *s, const char *path);
+bool mirror_work_is_withdrawing(const struct mirror *s, const char *path);
 
 /* Start as many queued steps as the limits allow. Answer the waiting `serve`
  * commands once the changes made before them are handled. */
@@ -59,6 +60,11 @@ void mirror_work_run(struct mirror *s);
  * relative path is stored in `path`, which has room for PATH_MAX bytes. */
 bool mirror_work_path(const struct mirror *s, const struct index_row *row,
                       char *path);
+
+/* For mirror_accept(): publish a file under its served name, and answer
+ * `command`. */
+void mirror_work_share(struct mirror *s, const char *path,
+                       const struct command *command);
 
 /* For mirror_accept(): publish the current content of a file that is damaged or
  * was refused for bit rot, and answer `command`. Returns false, without

@@ -365,13 +365,14 @@ void mirrors_group_lost(struct mirrors *v, const char *group)
     watches_group_lost(v->watches, group);
 }
 
-bool mirrors_unpublished(struct mirrors *v, const uint8_t hash[32])
+bool mirrors_unpublished(struct mirrors *v, const uint8_t hash[32],
+                         bool is_replaced)
 {
     const struct index_row *row = index_get(v->core->index, hash);
     bool by_us = false;
 
     for (size_t i = 0; row != NULL && i < v->count; i++) {
-        if (mirror_unpublished(v->all[i], row, &by_us)) {
+        if (mirror_unpublished(v->all[i], row, is_replaced, &by_us)) {
             return by_us;
         }
     }

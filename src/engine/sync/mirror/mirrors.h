@@ -40,7 +40,8 @@ void mirrors_group_joined(struct mirrors *v);
 
 /* An item was withdrawn. True when that was this computer, because the file
  * changed or is gone: then there is nothing to tell or to do. */
-bool mirrors_unpublished(struct mirrors *v, const uint8_t hash[32]);
+bool mirrors_unpublished(struct mirrors *v, const uint8_t hash[32],
+                         bool is_replaced);
 
 /* The engine ends. */
 void mirrors_stop(struct mirrors *v);

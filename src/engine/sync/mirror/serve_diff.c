@@ -16,6 +16,7 @@
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirror_work.h"
 #include "engine/sync/mirror/mirrorplan.h"
+#include "engine/sync/mirror/serve_unpublished.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/location/location_row.h"
 #include "engine/sync/share/sharing.h"
@@ -199,7 +200,7 @@ static void check_disk(struct mirror *s, struct place_mount *m,
     }
 }
 
-static bool is_away(const struct mirror *s, const char *path)
+bool serve_diff_is_away(const struct mirror *s, const char *path)
 {
     const struct place_mount *m;
     size_t cursor = 0;
@@ -260,7 +261,7 @@ static void check_disks(struct mirror *s)
         provenance_forget_reverts(db, s->directory);
     }
     map_free(reverts, NULL);
-    if (is_away(s, "")) {
+    if (serve_diff_is_away(s, "")) {
         set_away(
             s, P2P_ENOENT, "other_disk",
             _("its disk is not mounted, or is another one (after a restore, "
@@ -282,7 +283,7 @@ static bool is_as_refused(const struct mirror_refusal *before,
      * mtime must end the refusal. */
     stamp.ctime_ns = before->cause == LEFTOUT_DECAYED ? stamp.ctime_ns : 0;
     return storage_stamp_compare(&stamp, &now->stamp) != STAMP_CHANGED &&
-           (before->is_unpublished ||
+           (before->is_replaced ||
             dirscan_same_rights(&before->rights, &now->rights));
 }
 
@@ -322,7 +323,7 @@ static void share(struct mirror *s, const struct dirscan_file *file,
     const bool is_returned =
         download != NULL && strcmp(download->group, s->group) == 0;
     const enum leftout_cause cause = rules_judge(&(struct rules_facts){
-        .is_unpublished = is_refused && before->is_unpublished,
+        .is_unpublished = serve_unpublished_judge(s, file, row),
         .is_published = row != NULL && !is_returned,
         .is_download = download != NULL});
 
@@ -379,8 +380,9 @@ static void compare_row(struct mirror *s, struct index_row *row)
         return;
     }
     location_row_set_served(row, true);
+    serve_unpublished_note_row(s, path, row);
     file = found != NULL ? dirscan_find(found, path) : NULL;
-    if (found == NULL || is_away(s, path)) {
+    if (found == NULL || serve_diff_is_away(s, path)) {
         /* A file that was fetched to this place is still offered. */
         if (file == NULL || row->is_original) {
             (void)location_row_set_away(s->core, row, PLACE_UNMOUNTED, NULL);
@@ -453,7 +455,7 @@ static bool compare_files(struct mirror *s)
         const struct dirscan_file *file = &p->found->files[p->file_cursor];
 
         if (!bitfield_test(p->known, (uint32_t)p->file_cursor) &&
-            !is_away(s, file->path)) {
+            !serve_diff_is_away(s, file->path)) {
             share(s, file, NULL);
         }
     }
@@ -471,7 +473,7 @@ static void release_gone(struct mirror *s)
     size_t cursor = 0;
 
     while ((h = map_next(s->held, &cursor, NULL, NULL)) != NULL) {
-        if (found == NULL || is_away(s, h->path) ||
+        if (found == NULL || serve_diff_is_away(s, h->path) ||
             (dirscan_covers(found, h->path) &&
              dirscan_find(found, h->path) == NULL &&
              (h->is_new || !treewatch_is_in_use(s->watch, h->path, 1)))) {
@@ -491,6 +493,9 @@ void serve_diff_on_timer(void *mirror)
     release_gone(s);
     if (s->plan.found->paths == NULL) {
         s->planned_ms = loop_now_ms(s->core->loop);
+        if (serve_unpublished_end(s)) {
+            treewatch_scan(s->watch, NULL, TREEWATCH_GATHER_MS);
+        }
     }
     bitfield_free(s->plan.known);
     s->plan = (struct mirror_plan){.timer = s->plan.timer};
@@ -510,6 +515,7 @@ static void begin_whole(struct mirror *s, struct dirscan *found)
     s->problem.code = s->full.code = 0;
     s->is_count_stale = false;
     check_disks(s);
+    serve_unpublished_begin(s, found);
     mirroranswer_count(&s->answer, found);
 }
 
@@ -533,7 +539,8 @@ void serve_diff_on_scan(void *mirror, struct dirscan *found)
     for (size_t i = 0; i < found->mount_count; i++) {
         (void)place_served_get(s->disks, found->mounts[i].path);
     }
-    if (!is_whole && !disks_agree(s, found)) {
+    if (!is_whole &&
+        (!disks_agree(s, found) || serve_unpublished_is_missed(s, found))) {
         treewatch_scan(s->watch, NULL, 0);
         treewatch_go_on(s->watch);
         return;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
+#include "engine/local/store/unpublished.h"
 #include "engine/sync/mirror/watches.h"
 
 #include <stdlib.h>
@@ -864,6 +865,14 @@ void watches_share(struct core *c, const struct command *command)
         if (mirror_accept(c->mirrors->all[i], command)) {
             return;
         }
+    }
+    if (command->path != NULL && command->group != NULL) {
+        /* Its directory may no longer be served. */
+        struct unpublished *u =
+            unpublished_load(profile_db(c->profile), command->group);
+
+        unpublished_remove(u, command->path);
+        unpublished_free(u);
     }
     sharecmd_run(c, command, NULL, on_shared);
 }

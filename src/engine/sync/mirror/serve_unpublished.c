@@ -1,0 +1,162 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/mirror/serve_unpublished.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/local/store/unpublished.h"
+#include "engine/sync/location/location_row.h"
+#include "engine/sync/mirror/mirror_parts.h"
+#include "engine/sync/mirror/serve_diff.h"
+#include "engine/sync/pending/original.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+/* A directory that is renamed during a scan can escape that scan. */
+enum { MISSES_WHEN_GONE = 2 };
+
+void serve_unpublished_add(struct mirror *s, const char *path,
+                           const struct storage_stamp *stamp)
+{
+    char *absolute = mem_join(s->directory, path);
+
+    unpublished_put(s->unpublished, absolute, stamp);
+    free(absolute);
+}
+
+bool serve_unpublished_has(const struct mirror *s, const char *path)
+{
+    char *absolute = mem_join(s->directory, path);
+    const bool has = unpublished_has(s->unpublished, absolute, NULL);
+
+    free(absolute);
+    return has;
+}
+
+bool serve_unpublished_take(struct mirror *s, const char *path)
+{
+    char *absolute = mem_join(s->directory, path);
+    const bool has = unpublished_has(s->unpublished, absolute, NULL);
+
+    unpublished_remove(s->unpublished, absolute);
+    free(absolute);
+    return has;
+}
+
+static bool is_missed(const struct mirror *s, const struct dirscan *found,
+                      const struct unpublished_file *f)
+{
+    const char *path;
+
+    if (!mounts_is_below(f->path, s->directory)) {
+        return false;
+    }
+    path = f->path + strlen(s->directory);
+    path += *path == '/';
+    return dirscan_find(found, path) == NULL &&
+           !dirscan_may_hold(found, path) && !serve_diff_is_away(s, path);
+}
+
+bool serve_unpublished_is_missed(const struct mirror *s,
+                                 const struct dirscan *found)
+{
+    const struct unpublished_file *f;
+    size_t cursor = 0;
+
+    do {
+        f = unpublished_next(s->unpublished, &cursor);
+    } while (f != NULL && !is_missed(s, found, f));
+    return f != NULL;
+}
+
+/* Has a slash, so that it equals no file's name. */
+static char *stamp_key(uint64_t size, int64_t mtime_ns)
+{
+    return mem_printf("%" PRIu64 "/%" PRId64, size, mtime_ns);
+}
+
+void serve_unpublished_begin(struct mirror *s, const struct dirscan *found)
+{
+    struct unpublished_file *f;
+    size_t cursor = 0;
+
+    map_free(s->missed, NULL);
+    s->missed = map_new();
+    while ((f = unpublished_next(s->unpublished, &cursor)) != NULL) {
+        f->misses = is_missed(s, found, f) ? f->misses + 1 : 0;
+        if (f->misses > 0) {
+            char *key = stamp_key(f->size, f->mtime_ns);
+
+            (void)map_put_text(s->missed, key, s);
+            (void)map_put_text(s->missed, strrchr(f->path, '/') + 1, s);
+            free(key);
+        }
+    }
+}
+
+bool serve_unpublished_end(struct mirror *s)
+{
+    const struct unpublished_file *f;
+    size_t cursor = 0;
+    bool is_unsure = false;
+
+    while ((f = unpublished_next(s->unpublished, &cursor)) != NULL) {
+        if (f->misses >= MISSES_WHEN_GONE) {
+            unpublished_remove(s->unpublished, f->path);
+        } else {
+            is_unsure |= f->misses > 0;
+        }
+    }
+    if (!is_unsure) {
+        map_free(s->missed, NULL);
+        s->missed = map_new();
+    }
+    return is_unsure;
+}
+
+void serve_unpublished_note_row(struct mirror *s, const char *path,
+                                const struct index_row *row)
+{
+    if (!row->is_withdrawn) {
+        (void)serve_unpublished_take(s, path);
+    } else if (!row->is_retired && original_newer(s->core, row) == NULL &&
+               !serve_unpublished_has(s, path)) {
+        const struct storage_stamp stamp = location_row_stamp(row);
+
+        serve_unpublished_add(s, path, &stamp);
+    }
+}
+
+/* Whether `file` may be a missed one that was moved and edited, or renamed. */
+static bool resembles_missed(const struct mirror *s, const char *absolute,
+                             const struct dirscan_file *file)
+{
+    char *key = stamp_key(file->stamp.size, file->stamp.mtime_ns);
+    const bool does =
+        map_get_text(s->missed, key) != NULL ||
+        map_get_text(s->missed, strrchr(absolute, '/') + 1) != NULL;
+
+    free(key);
+    return does;
+}
+
+bool serve_unpublished_judge(struct mirror *s, const struct dirscan_file *file,
+                             const struct index_row *row)
+{
+    char *absolute = mem_join(s->directory, file->path);
+    const bool is_published = row != NULL && !row->is_withdrawn;
+    const bool is = !is_published &&
+                    (unpublished_has(s->unpublished, absolute, &file->stamp) ||
+                     resembles_missed(s, absolute, file));
+
+    if (is) {
+        unpublished_put(s->unpublished, absolute, &file->stamp);
+    }
+    free(absolute);
+    return is;
+}
