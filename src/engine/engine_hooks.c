@@ -533,6 +533,7 @@ void engine_set_hooks(struct core *c)
     c->on_files = on_files;
     c->on_item = on_item;
     c->on_published = webcover_published;
+    c->on_served_moved = webcover_moved;
     c->on_unsigned = on_unsigned;
     c->fill_backlog = backlog_fill_row;
 }

@@ -178,6 +178,8 @@ struct core {
     void (*on_unsigned)(struct core *c, const char *group);
     /* An item is in another stage, or has another signature. May be NULL. */
     void (*on_item)(struct core *c, const uint8_t hash[32]);
+    /* webcover_moved(); may be NULL. */
+    void (*on_served_moved)(struct core *c, const struct listing *v);
     /* webcover_published(); may be NULL. */
     void (*on_published)(struct core *c, const struct listing *l,
                          const struct manifest *m, uint64_t request);

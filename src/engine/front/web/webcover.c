@@ -48,6 +48,7 @@ struct fetch {
 };
 
 static const char was_withdrawn[] = N_("its item was withdrawn");
+static const char have_moved[] = N_("its files have moved to another path");
 
 /* ---- Pins --------------------------------------------------------------- */
 
@@ -252,7 +253,7 @@ static const char *judge_path(struct weblink *l, const struct manifest *m)
         return NULL;
     }
     return verdict == WEBRECORD_MOVED
-               ? N_("its files have moved to another path")
+               ? have_moved
                : N_("none of its files is there any more");
 }
 
@@ -354,6 +355,19 @@ void webcover_uploaded(struct core *c, const struct weblink *through,
         }
     }
     free(path);
+}
+
+void webcover_moved(struct core *c, const struct listing *v)
+{
+    struct weblink *l;
+    struct pin pin;
+
+    TAILQ_FOREACH(l, &c->web->list, entry)
+    {
+        if (l->name != NULL && get_pin(l, v, &pin)) {
+            leave(c, l, v, have_moved, true);
+        }
+    }
 }
 
 static void withdraw(struct core *c, const struct listing *v, bool needs_note,

@@ -73,8 +73,9 @@ struct mirror {
     char *disks_prefix;
     struct map *disks; /* path -> struct place_mount */
     struct mirror_plan plan;
-    struct err away;        /* why the directory is unavailable, or code 0 */
-    const char *away_cause; /* that reason as a keyword for scripts */
+    struct map *changed_rows; /* a set of hashes, for serve_renames.h */
+    struct err away;          /* why the directory is unavailable, or code 0 */
+    const char *away_cause;   /* that reason as a keyword for scripts */
 
     struct unpublished *unpublished; /* of the group */
     struct map *missed; /* set: their names and stamps, if a scan lacks them */

@@ -16,6 +16,7 @@
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirror_work.h"
 #include "engine/sync/mirror/mirrorplan.h"
+#include "engine/sync/mirror/serve_renames.h"
 #include "engine/sync/mirror/serve_unpublished.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/location/location_row.h"
@@ -366,6 +367,7 @@ static void compare_unseen(struct mirror *s, struct index_row *row,
         mirroranswer_count_unseen(&s->answer, row->size)) {
         treewatch_scan(s->watch, path, 0);
     } else if (!dirscan_may_hold(found, path)) {
+        serve_renames_note(s, row);
         mirror_work_add(s, path, NULL, row);
     }
 }
@@ -403,6 +405,7 @@ static void compare_row(struct mirror *s, struct index_row *row)
         }
         location_row_set_back(s->core, row);
     } else {
+        serve_renames_note(s, row);
         share(s, file, row);
     }
 }
@@ -490,6 +493,7 @@ void serve_diff_on_timer(void *mirror)
         timer_start(s->plan.timer, 1);
         return;
     }
+    serve_renames_report(s);
     release_gone(s);
     if (s->plan.found->paths == NULL) {
         s->planned_ms = loop_now_ms(s->core->loop);

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/mirror/serve_renames.h"
+
+#include <limits.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/mirror/mirror_parts.h"
+#include "engine/sync/mirror/mirror_work.h"
+#include "trust/listing.h"
+#include "util/map.h"
+
+struct rename_key {
+    uint64_t size;
+    int64_t mtime_ns;
+};
+
+void serve_renames_note(struct mirror *s, const struct index_row *row)
+{
+    if (row->size > 0) {
+        (void)map_put(s->changed_rows, row->hash, INDEX_HASH, s);
+    }
+}
+
+/* Returns the set of the keys of the scanned files that are new or changed. */
+static struct map *collect_arrivals(const struct mirror *s)
+{
+    const struct dirscan *found = s->plan.found;
+    struct map *keys = map_new();
+
+    for (size_t i = 0; i < found->file_count; i++) {
+        const struct dirscan_file *f = &found->files[i];
+        const struct rename_key key = {f->stamp.size, f->stamp.mtime_ns};
+
+        if (map_get_text(s->steps, f->path) != NULL ||
+            map_get_text(s->held, f->path) != NULL) {
+            (void)map_put(keys, &key, sizeof key, keys);
+        }
+    }
+    return keys;
+}
+
+static bool has_moved(const struct mirror *s, const struct index_row *row,
+                      const struct map *arrivals)
+{
+    const struct rename_key key = {row->size, row->stamp.mtime_ns};
+    const struct dirscan_file *now;
+    char path[PATH_MAX];
+
+    if (!mirror_work_path(s, row, path) ||
+        map_get(arrivals, &key, sizeof key) == NULL) {
+        return false;
+    }
+    /* An edit that kept size and mtime would match itself. */
+    now = dirscan_find(s->plan.found, path);
+    return now == NULL || now->stamp.size != key.size ||
+           now->stamp.mtime_ns != key.mtime_ns;
+}
+
+void serve_renames_report(struct mirror *s)
+{
+    struct core *c = s->core;
+    struct map *arrivals;
+    const void *hash;
+    size_t cursor = 0;
+
+    if (map_count(s->changed_rows) == 0) {
+        return;
+    }
+    arrivals = collect_arrivals(s);
+    while (map_next(s->changed_rows, &cursor, &hash, NULL) != NULL) {
+        const struct index_row *row = index_get(c->index, hash);
+        struct listing l;
+
+        if (row != NULL && c->on_served_moved != NULL &&
+            has_moved(s, row, arrivals)) {
+            indexrow_listing(row, &l);
+            c->on_served_moved(c, &l);
+        }
+    }
+    map_free(arrivals, NULL);
+    map_free(s->changed_rows, NULL);
+    s->changed_rows = map_new();
+}
