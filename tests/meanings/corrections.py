@@ -163,4 +163,14 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'A published file that only these rules make private stays published without its changes, '
     'and status has the problem still_published. Add one of the two lines that it gives.':
         'system/compat/private_release.py',
+    'revert publishes only what it has restored, and warns with kept_private of other files. '
+    'Run share to publish them, or to resume a watch that stopped for lost patterns.':
+        'system/versions/revert_private.py',
+    'revert rebuilds a deleted folder with mode 700. Use chmod if others need it.':
+        'system/versions/revert_private.py',
+    'A served file stays unpublished after a restart or an edit, until it leaves the '
+    "directory. Use 'share FILE' to bring it back.":
+        'system/sharing/serve_unpublished.py',
+    'A watch goes on when a removed member is let in again. Use unwatch to end it.':
+        'system/sharing/watch_reports.py',
 }
