@@ -135,6 +135,18 @@ bool unpublished_has(const struct unpublished *u, const char *path,
     return has;
 }
 
+const struct unpublished_file *
+unpublished_find_twin(const struct unpublished *u,
+                      const struct unpublished_file *f)
+{
+    char *identity = identity_of(f->path, f->size, f->mtime_ns);
+    const struct unpublished_file *last =
+        map_get_text(u->by_identity, identity);
+
+    free(identity);
+    return last != f ? last : NULL;
+}
+
 struct unpublished_file *unpublished_next(const struct unpublished *u,
                                           size_t *cursor)
 {

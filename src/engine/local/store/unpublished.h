@@ -39,6 +39,12 @@ void unpublished_remove(struct unpublished *u, const char *path);
 bool unpublished_has(const struct unpublished *u, const char *path,
                      const struct storage_stamp *stamp);
 
+/* The file that was stored later with the name, size and mtime of `f`, or NULL.
+ */
+const struct unpublished_file *
+unpublished_find_twin(const struct unpublished *u,
+                      const struct unpublished_file *f);
+
 /* Begin with *cursor = 0. Returns NULL at the end. The file that was returned
  * last may be removed. */
 struct unpublished_file *unpublished_next(const struct unpublished *u,

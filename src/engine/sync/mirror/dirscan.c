@@ -193,6 +193,8 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x)
     const mode_t mode = x->status.st_mode;
     const enum leftout_cause cause = rules_ask(w->rules, x);
 
+    w->d->has_skipped |=
+        S_ISLNK(mode) || (S_ISDIR(mode) && cause != LEFTOUT_NONE);
     /* A frozen directory is watched, to notice the repair of its .p2pignore. */
     w->is_frozen = cause == LEFTOUT_FROZEN && S_ISDIR(mode);
     if (cause != LEFTOUT_NONE && !w->is_frozen) {

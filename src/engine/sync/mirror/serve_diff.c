@@ -497,7 +497,7 @@ void serve_diff_on_timer(void *mirror)
     release_gone(s);
     if (s->plan.found->paths == NULL) {
         s->planned_ms = loop_now_ms(s->core->loop);
-        if (serve_unpublished_end(s)) {
+        if (serve_unpublished_end(s, s->plan.found)) {
             treewatch_scan(s->watch, NULL, TREEWATCH_GATHER_MS);
         }
     }

@@ -48,6 +48,14 @@ bool serve_unpublished_take(struct mirror *s, const char *path)
     return has;
 }
 
+static const char *relative(const struct mirror *s,
+                            const struct unpublished_file *f)
+{
+    const char *path = f->path + strlen(s->directory);
+
+    return path + (*path == '/');
+}
+
 static bool is_missed(const struct mirror *s, const struct dirscan *found,
                       const struct unpublished_file *f)
 {
@@ -56,8 +64,7 @@ static bool is_missed(const struct mirror *s, const struct dirscan *found,
     if (!mounts_is_below(f->path, s->directory)) {
         return false;
     }
-    path = f->path + strlen(s->directory);
-    path += *path == '/';
+    path = relative(s, f);
     return dirscan_find(found, path) == NULL &&
            !dirscan_may_hold(found, path) && !serve_diff_is_away(s, path);
 }
@@ -70,7 +77,7 @@ bool serve_unpublished_is_missed(const struct mirror *s,
 
     do {
         f = unpublished_next(s->unpublished, &cursor);
-    } while (f != NULL && !is_missed(s, found, f));
+    } while (f != NULL && (f->misses > 0 || !is_missed(s, found, f)));
     return f != NULL;
 }
 
@@ -80,41 +87,75 @@ static char *stamp_key(uint64_t size, int64_t mtime_ns)
     return mem_printf("%" PRIu64 "/%" PRId64, size, mtime_ns);
 }
 
+static void note_missed(struct mirror *s, const struct unpublished_file *f)
+{
+    char *key = stamp_key(f->size, f->mtime_ns);
+
+    (void)map_put_text(s->missed, key, s);
+    (void)map_put_text(s->missed, strrchr(f->path, '/') + 1, s);
+    free(key);
+}
+
 void serve_unpublished_begin(struct mirror *s, const struct dirscan *found)
 {
     struct unpublished_file *f;
     size_t cursor = 0;
 
-    map_free(s->missed, NULL);
-    s->missed = map_new();
     while ((f = unpublished_next(s->unpublished, &cursor)) != NULL) {
         f->misses = is_missed(s, found, f) ? f->misses + 1 : 0;
         if (f->misses > 0) {
-            char *key = stamp_key(f->size, f->mtime_ns);
-
-            (void)map_put_text(s->missed, key, s);
-            (void)map_put_text(s->missed, strrchr(f->path, '/') + 1, s);
-            free(key);
+            note_missed(s, f);
         }
     }
 }
 
-bool serve_unpublished_end(struct mirror *s)
+static bool has_directory(const struct mirror *s, const struct dirscan *found,
+                          const struct unpublished_file *f)
+{
+    const char *path = relative(s, f), *slash = strrchr(path, '/');
+    const size_t length = slash != NULL ? (size_t)(slash - path) : 0;
+    bool has = slash == NULL;
+
+    for (size_t i = 0; !has && i < found->dir_count; i++) {
+        has = strlen(found->dirs[i].path) == length &&
+              memcmp(found->dirs[i].path, path, length) == 0;
+    }
+    return has;
+}
+
+/* A file whose directory is missing too may lie where scans do not look: below
+ * a hidden or ignored name, or behind a link. */
+static bool has_left(const struct mirror *s, const struct dirscan *found,
+                     const struct unpublished_file *f)
+{
+    return f->misses >= MISSES_WHEN_GONE &&
+           (!found->has_skipped || has_directory(s, found, f));
+}
+
+/* Whether the file was found, and stored, under another path. */
+static bool has_moved(const struct mirror *s, const struct unpublished_file *f)
+{
+    const struct unpublished_file *twin =
+        unpublished_find_twin(s->unpublished, f);
+
+    return f->misses > 0 && twin != NULL && twin->misses == 0;
+}
+
+bool serve_unpublished_end(struct mirror *s, const struct dirscan *found)
 {
     const struct unpublished_file *f;
     size_t cursor = 0;
     bool is_unsure = false;
 
+    map_free(s->missed, NULL);
+    s->missed = map_new();
     while ((f = unpublished_next(s->unpublished, &cursor)) != NULL) {
-        if (f->misses >= MISSES_WHEN_GONE) {
+        if (has_left(s, found, f) || has_moved(s, f)) {
             unpublished_remove(s->unpublished, f->path);
-        } else {
-            is_unsure |= f->misses > 0;
+        } else if (f->misses > 0) {
+            note_missed(s, f);
+            is_unsure |= f->misses < MISSES_WHEN_GONE;
         }
-    }
-    if (!is_unsure) {
-        map_free(s->missed, NULL);
-        s->missed = map_new();
     }
     return is_unsure;
 }

@@ -21,15 +21,15 @@ bool serve_unpublished_has(const struct mirror *s, const char *path);
 /* Returns whether the file was unpublished. It no longer is. */
 bool serve_unpublished_take(struct mirror *s, const char *path);
 
-/* Whether the scan lacks an unpublished file. Only a full scan can tell where
- * that has gone. */
+/* Whether the scan is the first to lack an unpublished file. Only a full scan
+ * can tell where that has gone. */
 bool serve_unpublished_is_missed(const struct mirror *s,
                                  const struct dirscan *found);
 
 /* Call these before and after the files of a full scan are compared. The second
  * returns true if another full scan has to confirm that a file is gone. */
 void serve_unpublished_begin(struct mirror *s, const struct dirscan *found);
-bool serve_unpublished_end(struct mirror *s);
+bool serve_unpublished_end(struct mirror *s, const struct dirscan *found);
 
 /* Call this for the item of each served file. It may have been withdrawn while
  * this computer was off, or shared again. */
