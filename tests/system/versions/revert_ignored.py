@@ -136,12 +136,10 @@ def lost_for_good(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(anna, bob, 'watched', b'', is_fetched=False)
     album.publish(False, '--watch')
     album.patterns.write_bytes(CIPHERTEXTS['binary'])
-    album.revert('', 'a b', 'kept_private')
-    check('until you share' in listed(anna)['watched']['reason'], 'the watch waits')
-    album.patterns.write_bytes(PATTERNS)
-    album.publish()
+    album.revert('', 'a b', 'lost_patterns')
     fill(album.top, {'next': 1})
-    check('private/x' not in wait_listed(bob, 'watched', 'next'), 'and goes on as advised')
+    check('private/x' not in wait_listed(bob, 'watched', 'next'),
+          'the watch goes on with the last patterns')
 
 
 run(lambda: run_parts(present, in_the_way, lost, doubtful, interrupted, lost_for_good))
