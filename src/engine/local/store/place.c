@@ -270,6 +270,20 @@ char *place_served_prefix(const char *group, const char *top)
     return mem_printf("disk %s %s//", group, top);
 }
 
+bool place_served_is_away(const struct map *mounts, const char *path)
+{
+    const struct place_mount *m;
+    size_t cursor = 0;
+
+    while ((m = map_next(mounts, &cursor, NULL, NULL)) != NULL) {
+        if (m->is_away &&
+            (m->path[0] == '\0' || mounts_is_below(path, m->path))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 struct place_mount *place_served_get(struct map *mounts, const char *path)
 {
     struct place_mount *m = map_get_text(mounts, path);

@@ -102,6 +102,8 @@ struct map *place_served_load(struct profiledb *db, const char *prefix,
                               const char *top);
 /* Returns the entry for `path`, and adds one if the map has none. */
 struct place_mount *place_served_get(struct map *mounts, const char *path);
+/* Whether the disk that holds the relative `path` is missing. */
+bool place_served_is_away(const struct map *mounts, const char *path);
 /* Store the disk's identity for `path`; 0 deletes the entry. */
 void place_served_store(struct profiledb *db, const char *prefix,
                         const char *path, uint64_t identity);

@@ -201,20 +201,6 @@ static void check_disk(struct mirror *s, struct place_mount *m,
     }
 }
 
-bool serve_diff_is_away(const struct mirror *s, const char *path)
-{
-    const struct place_mount *m;
-    size_t cursor = 0;
-
-    while ((m = map_next(s->disks, &cursor, NULL, NULL)) != NULL) {
-        if (m->is_away &&
-            (m->path[0] == '\0' || mounts_is_below(path, m->path))) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Whether a partial scan has walked `directory`, or a path below it. */
 static bool was_met(const struct dirscan *found, const char *directory)
 {
@@ -262,7 +248,7 @@ static void check_disks(struct mirror *s)
         provenance_forget_reverts(db, s->directory);
     }
     map_free(reverts, NULL);
-    if (serve_diff_is_away(s, "")) {
+    if (place_served_is_away(s->disks, "")) {
         set_away(
             s, P2P_ENOENT, "other_disk",
             _("its disk is not mounted, or is another one (after a restore, "
@@ -384,7 +370,7 @@ static void compare_row(struct mirror *s, struct index_row *row)
     location_row_set_served(row, true);
     serve_unpublished_note_row(s, path, row);
     file = found != NULL ? dirscan_find(found, path) : NULL;
-    if (found == NULL || serve_diff_is_away(s, path)) {
+    if (found == NULL || place_served_is_away(s->disks, path)) {
         /* A file that was fetched to this place is still offered. */
         if (file == NULL || row->is_original) {
             (void)location_row_set_away(s->core, row, PLACE_UNMOUNTED, NULL);
@@ -458,7 +444,7 @@ static bool compare_files(struct mirror *s)
         const struct dirscan_file *file = &p->found->files[p->file_cursor];
 
         if (!bitfield_test(p->known, (uint32_t)p->file_cursor) &&
-            !serve_diff_is_away(s, file->path)) {
+            !place_served_is_away(s->disks, file->path)) {
             share(s, file, NULL);
         }
     }
@@ -476,7 +462,7 @@ static void release_gone(struct mirror *s)
     size_t cursor = 0;
 
     while ((h = map_next(s->held, &cursor, NULL, NULL)) != NULL) {
-        if (found == NULL || serve_diff_is_away(s, h->path) ||
+        if (found == NULL || place_served_is_away(s->disks, h->path) ||
             (dirscan_covers(found, h->path) &&
              dirscan_find(found, h->path) == NULL &&
              (h->is_new || !treewatch_is_in_use(s->watch, h->path, 1)))) {

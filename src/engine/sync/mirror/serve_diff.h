@@ -5,9 +5,6 @@
 #ifndef P2P_ENGINE_SERVE_DIFF_H
 #define P2P_ENGINE_SERVE_DIFF_H
 
-#include <stdbool.h>
-
-struct mirror;
 struct dirscan;
 struct err;
 
@@ -16,8 +13,5 @@ struct err;
 void serve_diff_on_scan(void *mirror, struct dirscan *found);
 void serve_diff_on_failure(void *mirror, const struct err *e);
 void serve_diff_on_timer(void *mirror);
-
-/* Whether the disk that holds the relative `path` is missing. */
-bool serve_diff_is_away(const struct mirror *s, const char *path);
 
 #endif /* P2P_ENGINE_SERVE_DIFF_H */

@@ -9,10 +9,10 @@
 
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/store/place.h"
 #include "engine/local/store/unpublished.h"
 #include "engine/sync/location/location_row.h"
 #include "engine/sync/mirror/mirror_parts.h"
-#include "engine/sync/mirror/serve_diff.h"
 #include "engine/sync/pending/original.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -66,7 +66,8 @@ static bool is_missed(const struct mirror *s, const struct dirscan *found,
     }
     path = relative(s, f);
     return dirscan_find(found, path) == NULL &&
-           !dirscan_may_hold(found, path) && !serve_diff_is_away(s, path);
+           !dirscan_may_hold(found, path) &&
+           !place_served_is_away(s->disks, path);
 }
 
 bool serve_unpublished_is_missed(const struct mirror *s,
