@@ -120,6 +120,15 @@ void unpublished_remove(struct unpublished *u, const char *path)
     }
 }
 
+void unpublished_forget(struct profiledb *db, const char *group,
+                        const char *path)
+{
+    struct unpublished *u = unpublished_load(db, group);
+
+    unpublished_remove(u, path);
+    unpublished_free(u);
+}
+
 bool unpublished_has(const struct unpublished *u, const char *path,
                      const struct storage_stamp *stamp)
 {

@@ -33,6 +33,10 @@ void unpublished_put(struct unpublished *u, const char *path,
                      const struct storage_stamp *stamp);
 void unpublished_remove(struct unpublished *u, const char *path);
 
+/* The same as unpublished_remove(), without an object. */
+void unpublished_forget(struct profiledb *db, const char *group,
+                        const char *path);
+
 /* Whether the file at `path` is one of them. A file with the name, size and
  * mtime of one counts too, since a directory above it may have been renamed.
  * `stamp` may be NULL, to ask for the path alone. */

@@ -27,6 +27,7 @@
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/mirror/watches_arrivals.h"
 #include "engine/sync/mirror/watches_record.h"
+#include "engine/sync/mirror/watches_row.h"
 #include "engine/sync/mirror/watches_strays.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/location/location_monitor.h"
@@ -120,44 +121,6 @@ static struct item_watch *watch_of(const struct watches *all,
     return w;
 }
 
-/* Whether the user is not in the watch's group. The watch then waits. */
-static bool is_outside(const struct item_watch *w)
-{
-    return group_find(w->core, w->group) == NULL;
-}
-
-static void mark(const struct item_watch *w, struct index_row *row,
-                 bool is_watched)
-{
-    char hex[2 * INDEX_HASH + 1];
-
-    row->is_watched = is_watched;
-    row->is_up_to_date = is_watched && w->problem == NULL;
-    index_changed(w->core->index, row);
-    hex_encode(row->hash, INDEX_HASH, hex);
-    core_touch_file(w->core, w->group, hex);
-}
-
-/* Copy the watch's state to its row, and return the row; NULL if it has none.
- * While the user is not in the group, the row at its path is not watched. */
-static struct index_row *mark_row(const struct item_watch *w)
-{
-    struct index_row *row =
-        sharing_find_own(w->core, w->group, name_of(w), w->path);
-
-    if (row != NULL) {
-        mark(w, row, !w->is_ended);
-        return row;
-    }
-    row = is_outside(w)
-              ? sharing_find_copy_at(w->core, w->group, name_of(w), w->path)
-              : NULL;
-    if (row != NULL && row->is_watched) {
-        mark(w, row, false);
-    }
-    return NULL;
-}
-
 static void watch_free(void *watch)
 {
     struct item_watch *w = watch;
@@ -184,7 +147,7 @@ static void watch_free(void *watch)
 static void end(struct item_watch *w)
 {
     w->is_ended = true;
-    (void)mark_row(w);
+    (void)watches_row_mark(w);
     (void)map_remove_text(w->all->by_key, w->key);
     profiledb_delete(profile_db(w->core->profile), PROFILEDB_WATCHED, w->key,
                      strlen(w->key));
@@ -202,7 +165,7 @@ static void set_problem(struct item_watch *w, const char *cause,
     }
     mem_set_string(&w->problem, text);
     w->cause = text != NULL ? cause : NULL;
-    (void)mark_row(w);
+    (void)watches_row_mark(w);
 }
 
 /* Set the problem from w->block, or clear it if the watch is not blocked.
@@ -240,7 +203,7 @@ static void name_busy(struct item_watch *w, const char *path)
     } else if (w->left_out.count == 0) {
         leftout_add(&w->left_out, path, LEFTOUT_BUSY);
         mirrornews_tell_of_watch(w, w->left_out.entries);
-        (void)mark_row(w);
+        (void)watches_row_mark(w);
     }
 }
 
@@ -326,7 +289,7 @@ static void on_end(void *arg, int code, const char *text)
         if (w->only_checks && !w->is_partial) {
             watches_record_forget_undone(w);
         }
-        row = mark_row(w);
+        row = watches_row_mark(w);
         if (row != NULL && w->is_empty) {
             w->is_empty = false;
             watches_record_save(w);
@@ -387,7 +350,7 @@ static int on_empty(void *arg)
 {
     static const struct publication_ops ops = {.on_done = on_withdrawn};
     struct item_watch *w = arg;
-    const struct index_row *row = mark_row(w);
+    const struct index_row *row = watches_row_mark(w);
     struct listing l;
 
     if (row == NULL) {
@@ -510,7 +473,8 @@ static int64_t settle(struct item_watch *w, int64_t now)
 static bool may_publish(const struct item_watch *w)
 {
     return !w->is_away && w->block == BLOCK_NONE && !w->core->is_stopping &&
-           !is_outside(w) && find(w->all, w->group, name_of(w)) == w;
+           !watches_row_is_outside(w) &&
+           find(w->all, w->group, name_of(w)) == w;
 }
 
 static void on_whole_scan(void *arg)
@@ -540,7 +504,7 @@ static void on_timer(void *arg)
     if (w->is_behind) {
         return;
     }
-    row = mark_row(w);
+    row = watches_row_mark(w);
     if (w->is_empty && row != NULL && row->is_withdrawn) {
         transfer_pool_forget(w->core, row, 0);
         retry(w);
@@ -645,7 +609,7 @@ static void show_absence(struct item_watch *w)
         mem_printf(_("cannot read %s; if you have moved it, share its new "
                      "path, with --as %s if you have also renamed it"),
                    w->path, name);
-    struct index_row *row = mark_row(w);
+    struct index_row *row = watches_row_mark(w);
 
     if (row != NULL && !row->is_away && !w->core->is_stopping) {
         location_look(w->core, row, on_looked, NULL);
@@ -868,11 +832,8 @@ void watches_share(struct core *c, const struct command *command)
     }
     if (command->path != NULL && command->group != NULL) {
         /* Its directory may no longer be served. */
-        struct unpublished *u =
-            unpublished_load(profile_db(c->profile), command->group);
-
-        unpublished_remove(u, command->path);
-        unpublished_free(u);
+        unpublished_forget(profile_db(c->profile), command->group,
+                           command->path);
     }
     sharecmd_run(c, command, NULL, on_shared);
 }
@@ -1035,7 +996,7 @@ void watches_wake(struct watches *all)
     size_t cursor = 0;
 
     while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
-        (void)mark_row(w);
+        (void)watches_row_mark(w);
         if (w->is_due && !w->is_away) {
             w->retry_ms = 0;
             look_in(w, SHARE_QUIET_MS);
@@ -1061,6 +1022,6 @@ void watches_group_lost(struct watches *all, const char *group)
         sharecmd_abandon(w->core, w->order);
         w->order = 0;
         look_in(w, 0);
-        (void)mark_row(w);
+        (void)watches_row_mark(w);
     }
 }
