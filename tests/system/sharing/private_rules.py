@@ -171,6 +171,16 @@ def renamed_unseen(lab: Lab, anna: Client, bob: Client) -> None:
     check(contents(anna, 'copy').keys() == contents(anna, 'top').keys(), 'a copy inherits it all')
 
 
+def reused(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a.tex a.pdf', '*.pdf')
+    folder.expect('a.tex', 'the first item')
+    for path in folder.top.iterdir():
+        path.unlink()
+    folder.add('invoice.pdf b')
+    anna.do(MODES[0] % folder.top + ' --as bills')
+    check(contents(anna, 'bills').keys() == {'invoice.pdf', 'b'}, 'an emptied folder is a new one')
+
+
 def other_group(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, mode, 'a')
     anna.do('create_group family')
@@ -215,7 +225,7 @@ def updated(lab: Lab, anna: Client, bob: Client) -> None:
 
 PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     **{part.__name__: [part]
-       for part in (secrets, swept, never_replaced, enclosing, renamed_unseen, updated)},
+       for part in (secrets, swept, never_replaced, enclosing, renamed_unseen, reused, updated)},
     **{part.__name__: [partial(part, mode) for mode in MODES]
        for part in (any_case, frozen, renamed, other_group, link_left)}}
 run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))

@@ -327,7 +327,11 @@ static void on_candidate(void *arg, const struct profiledb_row *row)
     const struct stored_patterns stored =
         decode(row->value, row->is_damaged ? 0 : row->size);
     const struct sample_match n = sample_compare(s->top, stored.sample);
-    const bool is_moved = s->top_id != 0 && s->top_id == stored.top_id;
+    /* A directory that is reused keeps its id, but not its patterns. */
+    const bool is_released =
+        strstr((const char *)row->key, "/" IGNORE_FILE "/") != NULL;
+    const bool is_moved =
+        !is_released && s->top_id != 0 && s->top_id == stored.top_id;
     const int64_t newest_ns = is_moved ? INT64_MAX : n.newest_ns;
 
     if ((is_moved || 2 * (n.same + n.copied) > n.all) &&
