@@ -50,7 +50,7 @@ def shared_around(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('upload_file %s club' % fill(lab.path('wedding'), {'a': 10}))
     bob.do('download_file club wedding %s/' % lab.path('pictures'))
     bob.do('create_group family')
-    bob.do('upload_file %s family' % lab.path('pictures'))
+    bob.do('upload_file %s family' % fill(lab.path('pictures'), {'own': 1}))
     bob.do('remove club wedding')
     check(os.path.exists(lab.path('pictures', 'wedding', 'a')), 'so does a part of a shared folder')
 

@@ -50,13 +50,13 @@ def busy_and_hidden(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def hidden_in_renamed_folder(lab: Lab, anna: Client, bob: Client) -> None:
-    top = watch(lab, anna, {'old/a': 1, 'old/.env': 2, 'old/.git/refs/x': 3, 'old/b~': 4,
+    top = watch(lab, anna, {'old/a': 1, 'old/.conf': 2, 'old/.git/refs/x': 3, 'old/b~': 4,
                             'open/c': 5})
     os.rename(top + '/open', top + '/.closed')
     os.rename(top + '/old', top + '/new')
     fill(top, {'new/.secret': 6})
     check(wait_listed(bob, 'top', 'new/a')
-          == {'new/a': 1, 'new/.env': 2, 'new/.git/refs/x': 3, 'new/b~': 4, 'open/c': 5},
+          == {'new/a': 1, 'new/.conf': 2, 'new/.git/refs/x': 3, 'new/b~': 4, 'open/c': 5},
           'hidden names move with their folder; what moves to a new one stays as it was')
     wait_for(lambda: listed(anna)['top']['held_back'] == ['open/c'], 'the row to hold it back')
     wait_for(lambda: anna.transfer('top')['state'] == 'sharing', 'its absence to be known')
