@@ -61,9 +61,12 @@ def originals(lab: Lab, anna: Client, bob: Client) -> None:
     for name in 'home', 'work':
         publish(lab, anna, bob, name, ALBUM)
     publish(lab, bob, anna, 'theirs', ALBUM)
-    for line, named in (('home --exclude day', ['home']), ("work --only '*.jpg'", ['work']),
-                        ('home --once --exclude day', ['home']),
-                        ('--exclude day', ['home', 'work']),
+    for line in ('home --exclude day', "work --only '*.jpg'", 'home --once --exclude day',
+                 'home --exclude day --into ' + lab.path('elsewhere')):
+        check(lab.path(line.split()[0]) in anna.refused('follow club ' + line, 'invalid'),
+              'the refusal names the original: ' + line)
+    check(not anna.do('follows'), 'a refused rule is not stored')
+    for line, named in (('--exclude day', ['home', 'work']),
                         ('theirs --exclude day', []), ("home --exclude ''", [])):
         text = said(anna, 'follow club ' + line)
         check(('deletes it for everybody' in text) == bool(named), '%s: %s' % (line, text))
@@ -71,7 +74,7 @@ def originals(lab: Lab, anna: Client, bob: Client) -> None:
         check('No file matches' not in text, 'the words do match: ' + text)
     check('original_not_selected' in anna.ask('follow club work')['warnings'],
           'a selection that the rule inherits')
-    for rule in '', 'home':
+    for rule in '', 'theirs':
         check("No file matches --exclude 'dya'" in said(anna, 'follow club --exclude dya ' + rule),
               'a mistyped word is named beside an original')
 

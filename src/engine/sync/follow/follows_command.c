@@ -247,6 +247,37 @@ static void on_continued(struct pending_follow *p, const struct listing *orphan)
     ask_first_list(p);
 }
 
+/* An empty word only clears the selection of an earlier rule. */
+static bool has_words(const char *lines)
+{
+    return lines != NULL && lines[strspn(lines, "\n")] != '\0';
+}
+
+/* An original has all files and keeps none. A user who believed otherwise would
+ * delete files from it, and so from every copy. */
+static int check_original(struct core *c, const struct command *command,
+                          const struct catalog_file *f, struct err *e)
+{
+    const struct index_row *own =
+        original_of(c, (struct listing[]){catalog_listing(f)});
+
+    if (own == NULL) {
+        return 0;
+    }
+    if (command_has(command, COMMAND_OPTION_KEEP)) {
+        return err_set(e, P2P_EINVAL,
+                       _("--keep is for downloads, and this is an original"));
+    }
+    if (has_words(command->only) || has_words(command->exclude)) {
+        return err_set(e, P2P_EINVAL,
+                       _("--only and --exclude are for downloads, and %s/%s is "
+                         "an original: deleting a file there deletes it for "
+                         "everybody"),
+                       own->directory, own->file_name);
+    }
+    return 0;
+}
+
 /* A whole group can be followed while its tracker is offline, except with
  * --once or --adopt. */
 static void on_first_list(void *arg, int code, const char *text,
@@ -268,10 +299,8 @@ static void on_first_list(void *arg, int code, const char *text,
     } else if (command->name != NULL &&
                (f = catalog_choose(k, command->name, &e)) == NULL) {
         core_reply(c, command->request, e.code, e.text);
-    } else if (f != NULL && command_has(command, COMMAND_OPTION_KEEP) &&
-               original_of(c, (struct listing[]){catalog_listing(f)}) != NULL) {
-        core_reply(c, command->request, P2P_EINVAL,
-                   _("--keep is for downloads, and this is an original"));
+    } else if (f != NULL && check_original(c, command, f, &e) < 0) {
+        core_reply(c, command->request, e.code, e.text);
     } else if (f != NULL && (command->options & COMMAND_OPTION_CONTINUE) != 0) {
         follow_continue(p, follows_of(c),
                         (struct listing[]){catalog_listing(f)}, on_continued);
