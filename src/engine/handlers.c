@@ -36,6 +36,7 @@
 #include "engine/front/copies/copylist.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/front/host/hostfiles.h"
+#include "engine/front/host/hostfiles.h"
 #include "engine/front/recovery/rescue.h"
 #include "engine/front/status/status.h"
 #include "engine/front/version/versioncmd.h"
@@ -288,10 +289,7 @@ static void run_respelled(struct core *c, const struct command *command)
 {
     if (has_trait(command, TRAIT_SWITCH) &&
         command_has(command, COMMAND_OPTION_ALL)) {
-        char *relay = hostcmd_describe_relay(c->host);
-
-        limitcmd_switch(c, command, relay);
-        free(relay);
+        limitcmd_switch(c, command, hostfiles_follow_pause);
         return;
     }
     if (has_trait(command, TRAIT_DOWNLOADS)) {

@@ -212,6 +212,8 @@ static void set_limits(struct tracker *t)
     t->rpc.relays_for_owner_only = t->setup.relay == 0;
     relay_set_rate(rendezvous_relay(t->rpc.rendezvous),
                    t->setup.relay > 0 ? t->setup.relay : t->setup.owner_relay);
+    relay_set_paused(rendezvous_relay(t->rpc.rendezvous),
+                     fd_exists_in(t->setup.data_dir, "relay-paused"));
     if (t->setup.relay == 0 && t->setup.owner_relay > 0) {
         relay_set_gate(rendezvous_relay(t->rpc.rendezvous),
                        t->setup.owner_gate);

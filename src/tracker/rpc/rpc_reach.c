@@ -410,7 +410,7 @@ static bool relays_for(const struct rpc *r, const char *group_id)
 int rpc_reach_relay(struct call *c, json_t **result)
 {
     struct relay *own = rendezvous_relay(c->rpc->rendezvous);
-    bool is_on = relay_stats(own).rate > 0 && relays_for(c->rpc, c->group->id);
+    bool is_on = relay_stats(own).share > 0 && relays_for(c->rpc, c->group->id);
     struct client_session *member;
     struct wish w;
 

@@ -74,6 +74,16 @@ def main():
         wait_for(lambda: alice.do('host') and "'host relay off'" in alice.log(), 'the notice')
         wait_for(lambda: "an open port at that member's router" in str(carol.transfer('ours.bin')),
                  'advice that helps behind carrier-grade NAT')
+        alice.do('pause --all')
+        wait_for(lambda: int(alice.do('host')['relay_links']) == 0, 'the pause to end the links')
+        alice.do('host stop')
+        check(int(alice.do('host start')['relay_rate']) == 10240, 'the pause keeps the cap')
+        carol.kill()
+        carol.start()
+        wait_for(lambda: 'is not reachable' in str(carol.transfer('ours.bin')),
+                 'the pause to outlast a restart of the tracker')
+        check(int(alice.do('host')['relay_links']) == 0, 'nothing is relayed during the pause')
+        alice.do('resume --all')
         alice.do('host relay 100M')
         carol.do('download_file lab ours.bin')
         check(sha256(os.path.join(carol.home, 'ours.bin')) == sha256(path), 'the file arrives')

@@ -82,8 +82,6 @@ def direct_routes() -> None:
         meetlib.found(ann)
         for friend in bob, cid:
             friend.do('join %s %s' % (meetlib.invite(ann), friend.name))
-        check('still_relays' in ann.ask('pause --all')['warnings'], 'her tracker goes on relaying')
-        ann.do('resume --all')
         download(ann, bob, UDP, {ann: homes['ann'], bob: homes['bob']})
         download(cid, ann, LAN, {ann: homes['ann'], cid: homes['cid']})
         guest(cid, homes['cid'], homes['ann'], 'cid-ann')

@@ -208,9 +208,10 @@ void limitcmd_set(struct core *c, const struct command *command)
 /* ---- Pauses ------------------------------------------------------------ */
 
 void limitcmd_switch(struct core *c, const struct command *command,
-                     const char *relay)
+                     limitcmd_relay_fn switch_relay)
 {
     const bool pauses = command->kind == COMMAND_PAUSE;
+    struct err e = {0};
 
     if (command->group != NULL || command->name != NULL) {
         core_reply(c, command->request, P2P_EUSAGE,
@@ -218,8 +219,9 @@ void limitcmd_switch(struct core *c, const struct command *command,
         return;
     }
     limits_set_paused(c->limits, pauses);
-    if (pauses && relay != NULL) {
-        core_warn(c, command->request, "still_relays", NULL, "%s", relay);
+    if (switch_relay(c, &e) < 0) {
+        core_reply(c, command->request, e.code, e.text);
+        return;
     }
     if (!pauses && !limitcmd_warn_of_pause(c, command, SPEED_DOWN)) {
         (void)limitcmd_warn_of_pause(c, command, SPEED_UP);

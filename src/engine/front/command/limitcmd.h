@@ -7,16 +7,18 @@
 
 struct command;
 struct core;
+struct err;
 
 void limitcmd_list(struct core *c, const struct command *command);
 void limitcmd_set(struct core *c, const struct command *command);
 void limitcmd_queue(struct core *c, const struct command *command);
 void limitcmd_why(struct core *c, const struct command *command);
 
-/* `pause --all` and `resume --all`. `relay` says that the hosted tracker
- * relays; or NULL. */
+/* `pause --all` and `resume --all`. `switch_relay` passes the new state on to
+ * the hosted tracker, and returns 0 or an error code. */
+typedef int (*limitcmd_relay_fn)(const struct core *c, struct err *e);
 void limitcmd_switch(struct core *c, const struct command *command,
-                     const char *relay);
+                     limitcmd_relay_fn switch_relay);
 
 /* Add a warning to the answer if transfers of the command's group or item are
  * paused in direction `d`. Returns whether they are. */

@@ -281,13 +281,6 @@ static void on_restarted(void *arg)
     look(arg);
 }
 
-char *hostcmd_describe_relay(const struct hostcmd *h)
-{
-    const struct hostnews *n = h != NULL ? hosting_news(h->hosting) : NULL;
-
-    return n != NULL && n->relay > 0 ? hostnews_relay(n) : NULL;
-}
-
 /* Once in a run: connections come and go. */
 static void tell_relay(struct hostcmd *h)
 {

@@ -29,9 +29,6 @@ bool hostcmd_is_cut_off(const struct hostcmd *h);
 /* A sentence if another computer runs a copy of our tracker; else NULL. */
 const char *hostcmd_duplicate(const struct hostcmd *h);
 
-/* A sentence if our tracker runs and relays; else NULL. free(). */
-char *hostcmd_describe_relay(const struct hostcmd *h);
-
 /* A tracker is connected anew: it may be ours, started by somebody else. */
 void hostcmd_session_ready(struct hostcmd *h);
 

@@ -12,6 +12,7 @@
 
 #include "crypto/cert.h"
 #include "engine/core/state/core.h"
+#include "engine/core/state/limits.h"
 #include "engine/front/host/hostport.h"
 #include "engine/local/profile/profile.h"
 #include "engine/peers/peer/upload_control_shared.h"
@@ -34,6 +35,7 @@
 
 /* Paths below the state directory. */
 static const char mark_file[] = "hosting";
+static const char pause_file[] = "tracker/relay-paused";
 static const char name_file[] = "tracker/dht-name";
 
 #define HOSTFILES_PROGRAM "p2p-tracker"
@@ -89,9 +91,11 @@ void hostfiles_read_pin(const struct core *c, char *pin)
     free(path);
 }
 
-int hostfiles_want(const struct core *c, bool is_wanted, struct err *e)
+/* Create or delete the empty file `name` below the state directory. */
+static int set_mark(const struct core *c, const char *name, bool is_wanted,
+                    struct err *e)
 {
-    char *path = mem_join(c->state_dir, mark_file);
+    char *path = mem_join(c->state_dir, name);
     int rv = 0;
 
     if (is_wanted) {
@@ -102,6 +106,11 @@ int hostfiles_want(const struct core *c, bool is_wanted, struct err *e)
     complain(rv, path, e);
     free(path);
     return rv;
+}
+
+int hostfiles_want(const struct core *c, bool is_wanted, struct err *e)
+{
+    return set_mark(c, mark_file, is_wanted, e);
 }
 
 /* ---- The configuration --------------------------------------------------- */
@@ -302,6 +311,19 @@ int hostfiles_set_relay(const struct core *c, const char *speed, uint64_t *rate,
     return rv < 0 ? rv : reconfigure(c, "relay", NULL, e);
 }
 
+int hostfiles_follow_pause(const struct core *c, struct err *e)
+{
+    const bool is_paused = limits_is_paused(c->limits);
+    int rv;
+
+    if (!fd_exists_in(c->state_dir, HOSTFILES_CONFIG) ||
+        fd_exists_in(c->state_dir, pause_file) == is_paused) {
+        return 0;
+    }
+    rv = set_mark(c, pause_file, is_paused, e);
+    return rv < 0 ? rv : reload(c, e);
+}
+
 bool hostfiles_has_name(const struct core *c)
 {
     return fd_exists_in(c->state_dir, name_file);
@@ -384,6 +406,9 @@ int hostfiles_start(const struct core *c, const struct hostfiles_wish *wish,
 
     if (rv == 0) {
         rv = configure(c, dir, config, wish, e);
+    }
+    if (rv >= 0 && hostfiles_follow_pause(c, e) < 0) {
+        rv = e->code;
     }
     free(dir);
     free(config);

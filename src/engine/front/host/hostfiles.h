@@ -4,6 +4,7 @@
  *   tracker/                  its data
  *   tracker/p2p-tracker.conf  made at the first start; the user may change it
  *   tracker/dht-name          its name in the DHT, once it has one
+ *   tracker/relay-paused      is there during 'pause --all'
  *   hosting                   is there from 'host start' until 'host stop'
  */
 #ifndef P2P_ENGINE_HOSTFILES_H
@@ -71,6 +72,10 @@ void hostfiles_setting(const struct core *c, const char *key,
  * `rate` gets. A tracker that runs follows soon. */
 int hostfiles_set_relay(const struct core *c, const char *speed, uint64_t *rate,
                         struct err *e);
+
+/* Pause or resume its relay, so that it agrees with 'pause --all'. Returns 0 or
+ * an error code. */
+int hostfiles_follow_pause(const struct core *c, struct err *e);
 
 /* Wait for what was begun; `e` gets its complaint. */
 int hostfiles_finish(struct child *child, struct err *e);
