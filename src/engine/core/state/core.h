@@ -84,6 +84,8 @@ struct core_pending {
      * and its command is not answered yet. */
     bool (*take_end)(struct pending_item *o, const struct index_row *row,
                      int code, const char *why);
+    /* The lines of its --only, or NULL. */
+    const char *(*get_only)(const struct pending_item *o);
     /* A copy is about to get this row. */
     void (*note_copy)(struct core *c, const struct index_row *row);
     /* newer_note() */

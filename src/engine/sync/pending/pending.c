@@ -292,12 +292,18 @@ static void note_file(struct core *c, const char *group,
     newer_note(pending_store_of(c)->newer, f, row);
 }
 
+static const char *get_only(const struct pending_item *o)
+{
+    return o->only;
+}
+
 void pending_open(struct core *c)
 {
     struct pending_set *all = mem_calloc(1, sizeof *all);
 
     all->hooks.fill = pending_store_fill;
     all->hooks.take_end = pending_run_take_end;
+    all->hooks.get_only = get_only;
     all->hooks.note_copy = pending_control_note_copy;
     all->hooks.note_file = note_file;
     all->core = c;

@@ -24,6 +24,7 @@
 #include "engine/local/update/storage_update.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_kept.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_names.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -111,16 +112,12 @@ static void fill_further(const struct transfer *t, uint64_t request,
 }
 
 /* Who waited for the files is told what is not as the sharer has it. */
-static void reply_row(struct transfer *t, uint64_t request,
-                      enum answer_kind kind)
+static struct event *make_reply(struct transfer *t, uint64_t request,
+                                enum answer_kind kind)
 {
-    struct event *e;
+    struct event *e = event_new(EVENT_REPLY);
     struct row_transfer *row;
 
-    if (request == 0) {
-        return;
-    }
-    e = event_new(EVENT_REPLY);
     e->request = request;
     rows_init(&e->rows, ROWS_TRANSFERS);
     row = rows_add(&e->rows);
@@ -153,12 +150,14 @@ static void reply_row(struct transfer *t, uint64_t request,
                       : mem_strdup(differs);
         free(differs);
     }
-    core_post(t->core, e);
+    return e;
 }
 
 void transfer_reply_row(struct transfer *t, uint64_t request)
 {
-    reply_row(t, request, ANSWER_AT_ONCE);
+    if (request != 0) {
+        core_post(t->core, make_reply(t, request, ANSWER_AT_ONCE));
+    }
 }
 
 static void arm_patience(const struct waiting *w)
@@ -373,6 +372,29 @@ void transfer_refuse_all(struct transfer *t, int code, const char *why)
     }
 }
 
+static void answer_waiter(struct waiting *w)
+{
+    struct transfer *t = w->transfer;
+    struct core *c = t->core;
+    const bool is_download = w->ask.order != NULL;
+    char *only = is_download && c->pending != NULL
+                     ? mem_strdup(c->pending->get_only(w->ask.order))
+                     : NULL;
+    const uint64_t request = transfer_waiter_end(w, 0, NULL);
+
+    if (request != 0) {
+        struct event *e = make_reply(
+            t, request, is_download ? ANSWER_DOWNLOAD : ANSWER_COMPLETE);
+
+        if (is_download && t->row->role == INDEX_FURTHER) {
+            transfer_kept_answer(t, only, e);
+        } else {
+            core_post(c, e);
+        }
+    }
+    free(only);
+}
+
 void transfer_answer_complete(struct transfer *t)
 {
     struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_COMPLETE]);
@@ -387,10 +409,7 @@ void transfer_answer_complete(struct transfer *t)
     } else if (w->ask.files != NULL && transfer_has_changed(t, w->ask.files)) {
         transfer_refuse_changed(w);
     } else {
-        const enum answer_kind kind =
-            w->ask.order != NULL ? ANSWER_DOWNLOAD : ANSWER_COMPLETE;
-
-        reply_row(t, transfer_waiter_end(w, 0, NULL), kind);
+        answer_waiter(w);
     }
 }
 
