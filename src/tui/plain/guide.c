@@ -530,8 +530,13 @@ static void count_shared(struct guide_talk *t, const struct row_transfer *item,
  * the path. */
 static bool share(struct guide_talk *t, struct command c)
 {
+    bool is_whole, has_row;
+
     c.options |= newcomer_share_options(c.path);
-    if (!call(t, &c)) {
+    is_whole = call(t, &c);
+    /* A failure has a row if only unreadable entries were left out. */
+    has_row = t->last->rows.kind == ROWS_TRANSFERS && t->last->rows.count > 0;
+    if (!is_whole && !has_row) {
         char *path = wording_path(c.path), *why = t->last->text;
 
         t->last->text =
@@ -541,11 +546,11 @@ static bool share(struct guide_talk *t, struct command c)
         free(path);
         return false;
     }
-    if (t->last->rows.kind == ROWS_TRANSFERS && t->last->rows.count > 0) {
+    if (has_row) {
         count_shared(t, t->last->rows.transfers,
                      command_has(&c, COMMAND_OPTION_WATCH));
     }
-    return true;
+    return is_whole;
 }
 
 /* What the friend runs after joining. */

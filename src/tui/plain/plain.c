@@ -171,7 +171,8 @@ static void guide_subcommand(struct plain *p, const struct subcommand *s)
     e = s->begins_profile ? guide_begin(&g, &s->line)
                           : guide_invite(&g, s->line.command);
     plainloop_end_questions(p);
-    if (e->code == 0 && s->line.command->kind == COMMAND_UPLOAD_FILE) {
+    if ((e->code == 0 || e->code == P2P_EIO) &&
+        s->line.command->kind == COMMAND_UPLOAD_FILE) {
         plainloop_warn_unserved(p);
     }
     plainloop_print(p, s->action->command, e);

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""When `wait` ends with 0, the holder has what was on the disk, but for what it named."""
+"""When `wait` ends with 0, the holder has what was on the disk. Otherwise it names the rest."""
 import os
 import shutil
 
@@ -22,8 +22,10 @@ def begin(lab: Lab, anna: Client, bob: Client, line: str, sizes: dict) -> tuple:
 def named(anna: Client, top: str, line: str = 'wait club top') -> dict:
     reply = anna.ask(line)
     causes = {os.path.relpath(x['path'], top): x['cause'] for x in reply.get('left_out', [])}
-    check(reply['ok'] and bool(causes) == ('not_published' in reply.get('warnings', [])),
+    check(reply['ok'] == (set(causes.values()) <= {'litter'})
+          and bool(causes) == ('not_published' in reply.get('warnings', [])),
           '%s: %s' % (line, reply.get('error', causes)))
+    anna.do('list')  # its last command gives the exit status
     return causes
 
 
@@ -42,11 +44,12 @@ def watched(lab: Lab, anna: Client, bob: Client) -> None:
 def never_rests(lab: Lab, anna: Client, bob: Client) -> None:
     top, copy = begin(lab, anna, bob, 'upload_file %s club --watch', {'a': 1, 'log': 2})
     with growing(top + '/log'):
-        fill(top, {'photo': 5, '.env': 1})
-        check(named(anna, top) == {'log': 'busy', '.env': 'hidden_or_temporary'} and
-              tree(top)['photo'] == tree(copy)['photo'], 'the rest is published')
+        fill(top, {'photo': 5, '.notes': 1})
+        check(named(anna, top) == {'log': 'busy', '.notes': 'hidden_or_temporary'},
+              'it fails for both')
+        wait_for(lambda: tree(top)['photo'] == tree(copy).get('photo'), 'the rest to be published')
         said = command(lab, anna, 'wait club top').stderr
-        check(top + '/log' in said and top + '/.env' in said, 'as text: ' + said)
+        check(top + '/log' in said and top + '/.notes' in said, 'as text: ' + said)
 
 
 def content_is_gone(lab: Lab, anna: Client, bob: Client) -> None:
@@ -88,8 +91,9 @@ def served(lab: Lab, anna: Client, bob: Client) -> None:
     check(not named(anna, top, 'wait club photo') and tree(top) == tree(copy), 'a served file')
     with growing(top + '/log'), growing(top + '/mail', stays_open=False):
         fill(top, {'a': 2})
-        check(named(anna, top, 'wait club a') == {'log': 'busy', 'mail': 'busy'} and
-              tree(top)['a'] == tree(copy)['a'], 'a changed one, beside two in use')
+        check(named(anna, top, 'wait club a') == {'log': 'busy', 'mail': 'busy'},
+              'two that are in use')
+        wait_for(lambda: tree(top)['a'] == tree(copy).get('a'), 'a changed one beside them')
         check('log' in named(anna, top, 'wait club log'), 'one that never rests')
     anna.stop()
     fill(top, {'c': 1})

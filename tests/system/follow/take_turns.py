@@ -15,7 +15,8 @@ def by_commands(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('follow club --into ' + lab.path('all'))
     newer = lap.publish(a='a1', b=None, c='c1', n='n1')[:8] + ', from laptop'
     wait_for(lambda: newer in (listed(anna)['docs']['reason'] or ''), 'the row to name it')
-    check('behind' in anna.ask('wait club docs --copies 1')['warnings'], 'wait says so')
+    check(is_behind(anna) and "'get club docs'" in anna.refused('wait club docs', 'invalid'),
+          'wait says so')
     anna.do('follow club --once')
     check(desk.read() == FIRST and not Path(lab.path('all', 'docs')).exists(),
           'a rule for the group neither writes into it nor downloads it again')
@@ -96,7 +97,9 @@ def apart(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def is_behind(client: Client) -> bool:
-    return 'behind' in client.ask('wait club docs --copies 1').get('warnings', [])
+    reply = client.ask('wait club docs --copies 1')
+    client.do('list')  # its last command gives the exit status
+    return not reply['ok'] and 'behind' in reply.get('warnings', [])
 
 
 def wait_listed(client: Client, version: str, name: str = 'docs') -> None:

@@ -89,8 +89,9 @@ def real_database(lab: Lab, anna: Client, bob: Client) -> None:
     check(rows_at_bob() == 1 and len(listed(bob)) == 3, 'it is whole by itself')
     with contextlib.closing(sqlite3.connect(top + '/db', isolation_level=None)) as db:
         db.execute('INSERT INTO t VALUES(2)')
-        check('not_published' in anna.ask('wait club db --copies 1').get('warnings', []),
+        check('db' in anna.refused('wait club db --copies 1', 'busy'),
               'wait names a database whose commit is only in its -wal')
+        anna.do('list')  # its last command gives the exit status
     wait_for(lambda: rows_at_bob() == 2, 'that commit')
 
 

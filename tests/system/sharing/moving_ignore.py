@@ -172,7 +172,7 @@ def never_quiet(lab: Lab, anna: Client, bob: Client) -> None:
     copy.switch_to([write(top / 'more/busy', '')])
     write(top / 'more/done', 'done')
     next_version(anna, top)
-    anna.do('wait club top --copies 1')
+    anna.refused('wait club top --copies 1', 'busy')
     check('more/done' in contents(anna, 'top'), 'wait does not wait for a quiet directory')
     url = urlsplit(anna.do('link club top --upload --local')['url'])
     with closing(HTTPConnection(url.netloc, timeout=DEADLINE)) as guest:

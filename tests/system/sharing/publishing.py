@@ -171,7 +171,7 @@ def rule_6_unreadable_and_ignored(lab: Lab, anna: Client, bob: Client) -> None:
         f.write('*.log\n')
     for path in 'secret', 'deep/closed':
         os.chmod(os.path.join(top, path), 0)
-    answer = str(anna.do('upload_file %s club' % top))
+    answer = anna.refused('upload_file %s club' % top, 'io')
     check('secret' in answer and 'deep/closed' in answer, 'both are reported')
     want = {'.p2pignore': 6, 'a': 1, 'secret': 2, 'deep/closed/b': 3}
     check(contents(bob, 'mixed') == want, 'they keep their entries; the ignored file leaves')

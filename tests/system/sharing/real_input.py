@@ -209,9 +209,10 @@ def named_by_wait(alice, top):
     left_out = reply.get('left_out', [])
     print('wait took %.1f s:' % (time.monotonic() - began),
           reply.get('error') or dict(collections.Counter(one['cause'] for one in left_out)))
-    if not reply['ok']:
-        return None
     named = {os.path.relpath(one['path'], top) for one in left_out}
+    if not reply['ok']:
+        check(named, 'a failure names files')
+        return None
     if bool(named) != ('not_published' in reply.get('warnings', [])):
         raise Failure('the warning and the list disagree: %s' % reply)
     return named
@@ -255,18 +256,17 @@ def steady_tree(top):
 
 
 def use(alice, follower, programs, user, jobs):
-    end, successes = time.monotonic() + SECONDS, 0
+    end = time.monotonic() + SECONDS
     while time.monotonic() < end or len(follower.seen) < 2:
         for _ in range(user.rng.randint(1, 4)):
             time.sleep(user.rng.uniform(0, 2))
             user.work()
-        successes += wait_and_compare(alice, follower, programs) is not None
+        wait_and_compare(alice, follower, programs)
         for job in jobs:
             if job.done():
                 job.result()
         if time.monotonic() > end + 120:
             raise Failure("bob's database never gets newer")
-    check(successes > 0, 'wait has succeeded %d times while the folder was in use' % successes)
 
 
 def work_on(one, name, rng):

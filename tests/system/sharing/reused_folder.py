@@ -65,7 +65,7 @@ def copied(anna: Client, bob: Client, top: Path, name: str) -> None:
         done = shell(anna, 'p2ptui -q share %s club --as %s' % (top, name))
         check(done.returncode == 0 and 'its own .p2pignore' in done.stderr, 'a warning despite -q')
     check('draft.pdf' not in share(anna, top, name), 'a copy inherits the patterns')
-    check('its own .p2pignore' in anna.refused('wait club ' + name, 'invalid'), 'wait fails')
+    check('An empty .p2pignore' in anna.refused('wait club ' + name, 'invalid'), 'wait fails')
     (top / '.p2pignore').touch()
     check('draft.pdf' in share(anna, top, name), 'the advice works')
     bob.do('download_file club ' + name)

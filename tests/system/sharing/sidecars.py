@@ -46,9 +46,10 @@ def unreadable_journal(lab: Lab, anna: Client) -> None:
     top = fill(lab.path('locked'), {'db': 100, 'db-journal': 100, 'other': 1})
     os.chmod(top + '/db-journal', 0)
     restart_without_privileges(anna)
-    row, = anna.do('upload_file %s club' % top)
-    check({(entry['path'], entry['cause']) for entry in row['left_out']}
-          == {('db-journal', 'no_permission'), ('db', 'unreadable')}, 'it is not called busy')
+    text = anna.refused('upload_file %s club' % top, 'io')
+    check('db-journal (no permission' in text and ' db (it cannot be read' in text,
+          'it is not called busy')
+    anna.do('list')  # its last command gives the exit status
 
 
 def beside_a_directory(lab: Lab, anna: Client, bob: Client) -> None:

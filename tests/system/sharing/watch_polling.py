@@ -79,7 +79,7 @@ def other_owner(lab: Lab, anna: Client, bob: Client) -> None:
             os.rename(lab.path(name), top + '/' + name)
         writer.write(b'more')
         subprocess.run(['touch', '-c', '-m', '-d', '@%d' % LONG_AGO[1], top + '/dated'], check=True)
-        anna.do('wait club first --copies 1')
+        anna.refused('wait club first --copies 1', 'busy')
         check('dated' in listed(anna), 'a file whose date was set is served')
         check(listed(anna).get('open', {}).get('size') != 14, 'one that is being written is not')
 

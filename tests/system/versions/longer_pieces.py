@@ -40,7 +40,8 @@ def main() -> None:
         anna.do('upload_file %s club 16K' % top)
         os.chmod(top + '/closed', 0)
         os.truncate(top + '/film', 129 << 20)
-        anna.do('upload_file %s club' % top)
+        anna.ask('upload_file %s club' % top)  # it fails if permissions hold for it
+        anna.do('list')
         row = listed(bob)['films']
         check((row['piece_length'], row['files']) == (128 << 10, 2),
               'past 8,192 pieces they get longer, and an unreadable file keeps its entry')

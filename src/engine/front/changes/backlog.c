@@ -5,35 +5,30 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "engine/core/state/task.h"
 #include "engine/front/changes/additionscmd.h"
+#include "engine/front/changes/unshared.h"
 #include "engine/front/copies/copywait.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
-#include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/scan/hash_reuse.h"
+#include "engine/local/scan/omission.h"
 #include "engine/local/scan/tree.h"
-#include "engine/local/store/itemrecord.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirror.h"
 #include "engine/sync/mirror/mirrors_parts.h"
-#include "engine/sync/mirror/stat_compare.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/pending/original.h"
-#include "engine/sync/share/sharing.h"
-#include "engine/sync/share/sharing_ignore.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "msgq/status.h"
 #include "net/loop.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/buf.h"
 #include "util/err.h"
-#include "util/fd.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -171,28 +166,20 @@ struct flush {
     struct task task;
     int64_t since_ms;
     bool has_told_absence;
-    struct leftout left_out; /* absolute paths */
-    struct map *named;       /* a set of the same */
-
-    /* The original that is compared with its version. */
-    struct profiledb *db;
-    struct index_key row;
-    char *place, *top; /* the latter holds its files */
-    char *downloads;
-    enum leftout_cause cause; /* of a difference that is not named yet */
-    char *refusal;            /* inherited patterns leave files out; or NULL */
+    struct unshared unshared;
+    /* When the folder is checked again: who has confirmed, and which version.
+     * Otherwise `hash` is NULL. */
+    struct rows copies;
+    char *hash;
 };
 
 static void flush_clear(void *flush)
 {
     struct flush *f = flush;
 
-    leftout_close(&f->left_out);
-    map_free(f->named, NULL);
-    free(f->place);
-    free(f->top);
-    free(f->downloads);
-    free(f->refusal);
+    unshared_close(&f->unshared);
+    rows_close(&f->copies);
+    free(f->hash);
 }
 
 static bool on_stop(void *task)
@@ -208,100 +195,6 @@ static bool on_stop(void *task)
 
 static const struct task_type flush_task = {
     .size = sizeof(struct flush), .clear = flush_clear, .on_stop = on_stop};
-
-/* Unless it, or a directory above it, is named already. */
-static void name_path(struct flush *f, const char *top, const char *path,
-                      enum leftout_cause cause)
-{
-    char *full = path != NULL ? mem_join(top, path) : mem_strdup(top);
-    char *printable = name_escape_printable(full, strlen(full));
-
-    if (!tree_is_below(f->named, printable)) {
-        leftout_add(&f->left_out, full, cause);
-        (void)map_put_text(f->named, printable, f);
-    }
-    free(printable);
-    free(full);
-}
-
-/* Closes `l`. */
-static void name_all(struct flush *f, const char *top, struct leftout *l,
-                     enum leftout_cause last)
-{
-    for (size_t i = 0; i < l->count; i++) {
-        if (l->entries[i].cause <= last) {
-            name_path(f, top, l->entries[i].path, l->entries[i].cause);
-        }
-    }
-    leftout_close(l);
-}
-
-static void check_inherited(struct flush *f, const struct item_record *r)
-{
-    if (!fd_exists_in(f->place, EXCLUSION_FILE)) {
-        f->refusal = sharing_ignore_describe_inherited(
-            f->db, r->group, r->manifest->true_name, f->place);
-    }
-}
-
-static void compare_work(void *flush)
-{
-    struct flush *f = flush;
-    struct hash_reuse *item = hash_reuse_load(f->db, f->row, NULL);
-    struct leftout skipped = {0};
-    struct rows rows;
-    struct stat_compare_job s = {.cancel = &f->task.is_stopped,
-                                 .downloads = f->downloads,
-                                 .rows = &rows,
-                                 .left_out = &skipped};
-
-    rows_init(&rows, ROWS_CHANGES);
-    if (item == NULL || stat_compare_run(&s, item, &(struct err){0}) < 0) {
-        name_path(f, f->place, NULL, LEFTOUT_UNREADABLE);
-    } else if (skipped.totals[LEFTOUT_IGNORED] > 0) {
-        check_inherited(f, item->record);
-    }
-    f->left_out.total += skipped.total - (uint32_t)skipped.count;
-    name_all(f, f->top, &skipped, LEFTOUT_CAUSES);
-    for (size_t i = 0; i < rows.count; i++) {
-        name_path(f, f->top, rows.changes[i].path, f->cause);
-        if (rows.changes[i].from != NULL) {
-            name_path(f, f->top, rows.changes[i].from, f->cause);
-        }
-    }
-    rows_close(&rows);
-    hash_reuse_free(item);
-}
-
-static void compare_done(void *flush)
-{
-    struct flush *f = flush;
-
-    core_warn_left_out(f->task.core, f->task.command->request,
-                       f->task.command->group, &f->left_out);
-    if (f->refusal != NULL) {
-        task_end(&f->task, P2P_EINVAL, f->refusal);
-        return;
-    }
-    copywait_run(f->task.core, f->task.command, is_ahead);
-    task_free(&f->task);
-}
-
-static void start_comparing(struct flush *f, const struct index_row *row)
-{
-    struct backlog_state b;
-    bool is_watched = get_backlog(f->task.core, row, &b);
-
-    f->row = row->key;
-    f->place = mem_join(row->directory, row->file_name);
-    f->top = mem_strdup(row->is_directory ? f->place : row->directory);
-    f->downloads = sharing_list_downloads(f->task.core, row->group);
-    f->cause = !is_watched                         ? LEFTOUT_UNWATCHED
-               : b.cause != NULL || row->is_paused ? LEFTOUT_STOPPED
-                                                   : LEFTOUT_BUSY;
-    name_all(f, f->top, &b.left_out, LEFTOUT_CAUSES);
-    task_read(&f->task, DISK_BULK, compare_work, compare_done);
-}
 
 /* A name that is not here may be that of a new file in any served directory. */
 static bool is_meant(const struct flush *f, const struct mirror *s,
@@ -337,40 +230,6 @@ static void warn_behind(const struct flush *f, const struct index_row *row,
               "%s: %s", row->name, shown.reason);
     free(shown.cause);
     free(shown.reason);
-}
-
-/* What a served directory leaves out on purpose is no matter of one file. */
-static void name_rest(struct flush *f, const struct index_row *row)
-{
-    const struct mirrors *v = f->task.core->mirrors;
-    const struct catalog_file *newer = original_newer(f->task.core, row);
-    const char *stopped = watches_get_stop(
-        v->watches, f->task.command->group,
-        listing_name_in(f->task.command->name), &(struct backlog_state){0});
-
-    for (size_t i = 0; i < v->count; i++) {
-        struct backlog_state b = {0};
-
-        if (is_meant(f, v->all[i], row)) {
-            (void)mirror_get_backlog(v->all[i], NULL, &b);
-        }
-        if (b.cause != NULL) {
-            name_path(f, mirror_directory(v->all[i]), NULL, LEFTOUT_STOPPED);
-        }
-        name_all(f, mirror_directory(v->all[i]), &b.left_out, LEFTOUT_DOWNLOAD);
-    }
-    if (row != NULL && (newer != NULL || is_updating(f->task.core, row))) {
-        warn_behind(f, row, newer);
-        name_path(f, row->directory, row->file_name, LEFTOUT_STOPPED);
-    } else if (row != NULL && row->is_original && !row->is_served &&
-               row->state >= INDEX_COMPLETE) {
-        start_comparing(f, row);
-        return;
-    }
-    if (stopped != NULL) {
-        name_path(f, stopped, NULL, LEFTOUT_STOPPED);
-    }
-    compare_done(f);
 }
 
 static bool flush_all(const struct flush *f, const struct index_row *row)
@@ -413,6 +272,181 @@ static const struct index_row *find_row(const struct flush *f)
     return own != NULL ? own : row;
 }
 
+static void on_confirmed(struct core *c, const struct command *command,
+                         const char *hash, struct rows *copies);
+
+/* Everything that counts is published. */
+static void await_copies(struct flush *f)
+{
+    struct core *c = f->task.core;
+    const struct index_row *row = find_row(f);
+    const bool has_new_version = f->hash != NULL && row != NULL &&
+                                 row->is_original &&
+                                 index_get_hex(c->index, f->hash) != row;
+
+    if (f->hash != NULL && !has_new_version) {
+        task_end_rows(&f->task, &f->copies);
+        return;
+    }
+    copywait_run(c, f->task.command, is_ahead, on_confirmed);
+    task_free(&f->task);
+}
+
+/* Takes `why`. */
+static void refuse(struct flush *f, int code, const char *path, char *why)
+{
+    char *text = mem_printf(_("not all of %s is published: %s"), path, why);
+
+    task_end(&f->task, code, text);
+    free(text);
+    free(why);
+}
+
+/* The other computers may no longer have the files of an older version. */
+static void refuse_behind(struct flush *f, const struct index_row *row,
+                          const struct catalog_file *newer)
+{
+    char *place = mem_join(row->directory, row->file_name);
+    char *get =
+        status_inline(status_command("get", row->group, row->name, NULL));
+    struct leftout whole = {0};
+
+    warn_behind(f, row, newer);
+    leftout_add(&whole, place, LEFTOUT_STOPPED);
+    core_warn_left_out(f->task.core, f->task.command->request, row->group,
+                       &whole);
+    leftout_close(&whole);
+    refuse(f, P2P_EINVAL, place,
+           mem_printf(_("it is not the newest version. To update it, run %s."),
+                      get));
+    free(get);
+    free(place);
+}
+
+static void refuse_unshared(struct flush *f)
+{
+    struct unshared *u = &f->unshared;
+    const uint32_t *n = u->counting.totals;
+    const bool is_busy =
+        n[LEFTOUT_BUSY] + n[LEFTOUT_ARRIVING] == u->counting.total;
+    const bool is_single = u->place != NULL && strcmp(u->place, u->top) != 0;
+    char *share =
+        u->place != NULL
+            ? status_command("share", u->place, f->task.command->group, NULL)
+            : NULL;
+    char *advice = omission_advise(
+        &u->counting,
+        (struct omission_place){is_single ? NULL : u->top, share});
+
+    free(share);
+    refuse(f, is_busy ? P2P_EBUSY : P2P_EINVAL, is_single ? u->place : u->top,
+           advice);
+}
+
+static void compare_work(void *flush)
+{
+    struct flush *f = flush;
+
+    unshared_scan(&f->unshared, &f->task.is_stopped);
+}
+
+static void compare_done(void *flush)
+{
+    struct flush *f = flush;
+    struct unshared *u = &f->unshared;
+
+    if (f->hash == NULL || u->counting.total > 0) {
+        core_warn_left_out(f->task.core, f->task.command->request,
+                           f->task.command->group, &u->all);
+    }
+    if (u->err.code != 0) {
+        refuse(f, P2P_EIO, u->place,
+               mem_printf(_("%s. If you have moved it, share its new path; if "
+                            "it is gone, 'forget' it."),
+                          u->err.text));
+    } else if (u->counting.total > 0) {
+        refuse_unshared(f);
+    } else {
+        await_copies(f);
+    }
+}
+
+static void check_copy(struct flush *f, const struct index_row *row)
+{
+    struct backlog_state b;
+    const bool is_watched = get_backlog(f->task.core, row, &b);
+
+    f->unshared.reported = b.left_out;
+    if (!is_watched) {
+        f->unshared.cause = LEFTOUT_UNWATCHED;
+    } else if (b.cause != NULL || row->is_paused) {
+        f->unshared.cause = LEFTOUT_STOPPED;
+    } else {
+        f->unshared.cause = LEFTOUT_BUSY;
+    }
+    unshared_open(&f->unshared, f->task.core, row);
+    task_read(&f->task, DISK_BULK, compare_work, compare_done);
+}
+
+static void check_served(struct flush *f, const struct mirror *s)
+{
+    struct backlog_state b = {0};
+
+    (void)mirror_get_backlog(s, NULL, &b);
+    f->unshared.reported = b.left_out;
+    if (b.cause != NULL) {
+        refuse(f, P2P_EINVAL, mirror_directory(s), mem_strdup(b.reason));
+        return;
+    }
+    unshared_open_served(&f->unshared, f->task.core, mirror_directory(s));
+    task_read(&f->task, DISK_BULK, compare_work, compare_done);
+}
+
+static const struct mirror *find_mirror(const struct flush *f,
+                                        const struct index_row *row)
+{
+    const struct mirrors *v = f->task.core->mirrors;
+
+    for (size_t i = 0; row != NULL && i < v->count; i++) {
+        if (is_meant(f, v->all[i], row)) {
+            return v->all[i];
+        }
+    }
+    return NULL;
+}
+
+/* Its author may also go on with a folder that she has downloaded. */
+static bool is_published_here(const struct core *c, const struct index_row *row)
+{
+    return row->is_original ||
+           (row->is_directory && !row->is_away &&
+            row->state >= INDEX_COMPLETE &&
+            text_equal(row->by, profile_user_id(c->profile)));
+}
+
+static void check_folder(struct flush *f, const struct index_row *row)
+{
+    struct core *c = f->task.core;
+    const struct catalog_file *newer = original_newer(c, row);
+    const struct mirror *served = find_mirror(f, row);
+    struct backlog_state b = {0};
+    const char *stopped =
+        watches_get_stop(c->mirrors->watches, f->task.command->group,
+                         listing_name_in(f->task.command->name), &b);
+
+    if (newer != NULL || is_updating(c, row)) {
+        refuse_behind(f, row, newer);
+    } else if (served != NULL) {
+        check_served(f, served);
+    } else if (row != NULL && is_published_here(c, row)) {
+        check_copy(f, row);
+    } else if (stopped != NULL) {
+        refuse(f, P2P_EINVAL, stopped, mem_strdup(b.reason));
+    } else {
+        await_copies(f);
+    }
+}
+
 static void on_round(void *flush)
 {
     struct flush *f = flush;
@@ -421,7 +455,7 @@ static void on_round(void *flush)
     const struct index_row *row = find_row(f);
 
     if (group_find(c, group) == NULL || flush_all(f, row)) {
-        name_rest(f, row);
+        check_folder(f, row);
         return;
     }
     if (!f->has_told_absence && !route_is_open(c, group) &&
@@ -434,10 +468,28 @@ static void on_round(void *flush)
     task_sleep(&f->task, ROUND_MS, on_round);
 }
 
+static struct flush *flush_new(struct core *c, const struct command *command)
+{
+    struct flush *f = task_new(c, command, &flush_task);
+
+    f->since_ms = loop_now_ms(c->loop);
+    return f;
+}
+
+/* The user may have saved more files while the others were downloading. */
+static void on_confirmed(struct core *c, const struct command *command,
+                         const char *hash, struct rows *copies)
+{
+    struct flush *f = flush_new(c, command);
+
+    f->hash = mem_strdup(hash);
+    f->copies = *copies;
+    rows_init(copies, ROWS_COPIES);
+    on_round(f);
+}
+
 void backlog_wait(struct core *c, const struct command *command)
 {
-    struct flush *f;
-
     if (command->group == NULL || command->name == NULL) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("name a group and a file"));
@@ -446,9 +498,5 @@ void backlog_wait(struct core *c, const struct command *command)
     if (core_refuse_without_tracker(c, command->request)) {
         return;
     }
-    f = task_new(c, command, &flush_task);
-    f->since_ms = loop_now_ms(c->loop);
-    f->named = map_new();
-    f->db = profile_db(c->profile);
-    on_round(f);
+    on_round(flush_new(c, command));
 }

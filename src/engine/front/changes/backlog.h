@@ -25,9 +25,9 @@ void backlog_fill_row(struct core *c, const struct catalog_file *f,
 void backlog_mark_changes(struct core *c, const struct index_row *row,
                           uint64_t request, struct rows *changes);
 
-/* The command `wait`. It flushes the watches and served directories, compares
- * the original with its published version and warns of what is still
- * unpublished. Then it waits for enough copies (copywait.h). */
+/* The command `wait`. It flushes the watches and served directories, and fails
+ * if the folder has unpublished entries that count (unshared.h). Then it waits
+ * for enough copies (copywait.h), and checks the folder once more. */
 void backlog_wait(struct core *c, const struct command *command);
 
 #endif /* P2P_ENGINE_BACKLOG_H */

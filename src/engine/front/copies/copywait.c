@@ -32,6 +32,7 @@ enum { TICKET_RANDOM = 8, TICKET_SIZE = 48 };
 struct copywait {
     struct task task;
     copywait_ahead_fn is_ahead;
+    copywait_done_fn on_done;
     char hash[CARD_HASH_SIZE]; /* of the newest version */
     char ticket[TICKET_SIZE];  /* the request and a secret; new with the hash */
     json_t *known;             /* keys: user id and computer; "" is this one */
@@ -135,7 +136,8 @@ static void add_copy(struct copywait *w, json_t *copy)
 static void end_if_enough(struct copywait *w)
 {
     if (w->rows.count >= goal_of(w)) {
-        task_end_rows(&w->task, &w->rows);
+        w->on_done(w->task.core, w->task.command, w->hash, &w->rows);
+        task_free(&w->task);
     }
 }
 
@@ -482,11 +484,12 @@ static void on_round(void *arg)
 }
 
 void copywait_run(struct core *c, const struct command *command,
-                  copywait_ahead_fn is_ahead)
+                  copywait_ahead_fn is_ahead, copywait_done_fn on_done)
 {
     struct copywait *w = task_new(c, command, &wait_task);
 
     w->is_ahead = is_ahead;
+    w->on_done = on_done;
     w->known = json_object();
     w->pause_ms = COPYWAIT_FIRST_MS;
     rows_init(&w->rows, ROWS_COPIES);

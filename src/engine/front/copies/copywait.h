@@ -19,6 +19,7 @@
 struct command;
 struct core;
 struct index_row;
+struct rows;
 
 enum {
     COPYWAIT_GOAL = 2,        /* copies required without --copies */
@@ -36,8 +37,12 @@ enum {
 /* Whether the original `row` differs from its published version only by newer
  * files whose publication is postponed. It then still counts as a copy. */
 typedef bool (*copywait_ahead_fn)(struct core *c, const struct index_row *row);
+/* Takes over the command when enough computers have confirmed the version
+ * `hash`. It may move the content of `copies`. */
+typedef void (*copywait_done_fn)(struct core *c, const struct command *command,
+                                 const char *hash, struct rows *copies);
 void copywait_run(struct core *c, const struct command *command,
-                  copywait_ahead_fn is_ahead);
+                  copywait_ahead_fn is_ahead, copywait_done_fn on_done);
 
 /* Also receive copy.asked and copy.confirmed directly from members
  * (trackerless_copy.h). */

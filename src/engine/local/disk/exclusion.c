@@ -125,7 +125,7 @@ static const char *const ignored[] = {
 };
 
 /* This avoids fnmatch(), which converts each name to wide characters. */
-bool exclusion_is_temporary(const char *name)
+bool exclusion_is_transient(const char *name)
 {
     const char *end = name + strlen(name), *extension = strrchr(name, '.');
 
@@ -134,6 +134,11 @@ bool exclusion_is_temporary(const char *name)
             return true;
         }
     }
-    return *name == '.' || (end > name && end[-1] == '~') ||
+    return (end > name && end[-1] == '~') ||
            (*name == '#' && end > name + 1 && end[-1] == '#');
+}
+
+bool exclusion_is_temporary(const char *name)
+{
+    return *name == '.' || exclusion_is_transient(name);
 }

@@ -28,6 +28,9 @@ bool exclusion_is_key_name(const char *name);
  * Otherwise returns 0, or an error code if it cannot be resolved. */
 int exclusion_check_place(const char *path, struct err *e);
 
+/* Whether the name looks like that of a temporary file or an editor's backup.
+ */
+bool exclusion_is_transient(const char *name);
 /* Whether the name is hidden or looks temporary. Such a name is published only
  * at the user's request. */
 bool exclusion_is_temporary(const char *name);

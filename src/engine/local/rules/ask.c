@@ -71,6 +71,7 @@ static struct rules_match match_entry(struct rules *r, const char *path,
         own = enclosing_match(r, path, is_directory);
         own.is_traversed = own.is_traversed && !ask_is_published(r, path);
     }
+    m.is_listed |= own.is_listed;
     m.is_included = own.is_included;
     m.is_traversed = own.is_traversed;
     if (own.ignored > m.ignored && own.by != NULL) {
@@ -297,4 +298,9 @@ enum leftout_cause rules_ask_private(struct rules *r, const char *path,
 
     f.is_published = is_published;
     return rules_judge(&f);
+}
+
+bool rules_is_listed(struct rules *r, const char *path, bool is_directory)
+{
+    return match(r, path, is_directory).is_listed;
 }

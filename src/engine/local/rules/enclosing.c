@@ -161,6 +161,7 @@ struct rules_match enclosing_match(const struct rules *r, const char *path,
         if (m.ignored != PRIVACY_NONE) {
             all.ignored = PRIVACY_IF_NEW;
         }
+        all.is_listed |= m.is_listed;
         all.is_traversed |= m.is_traversed;
         free(outer_path);
     }

@@ -367,6 +367,7 @@ struct rules_match patterns_match(struct rules *r, const char *path,
         if (privacy != PRIVACY_NONE && m.ignored == PRIVACY_NONE) {
             moved_remember(r, d, path, is_directory, &hit);
         }
+        m.is_listed |= privacy != PRIVACY_NONE && !d->is_remembered;
         if (privacy > m.ignored) {
             m.ignored = privacy;
             m.by = d;

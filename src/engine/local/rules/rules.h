@@ -165,6 +165,10 @@ int rules_check_swept(struct profiledb *db, const char *path, struct err *e);
  * inside it. rules_load() does so with `remembers`. Any thread. */
 void rules_note_folder(struct profiledb *db, const char *top);
 
+/* Whether a line of a .p2pignore that is still there ignores `path` or a
+ * directory above it. */
+bool rules_is_listed(struct rules *r, const char *path, bool is_directory);
+
 /* Report that a scan has left out an entry, for whatever cause. */
 void rules_note(struct rules *r, const char *path, enum leftout_cause cause);
 

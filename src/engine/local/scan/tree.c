@@ -53,6 +53,9 @@ void tree_leave_out(struct tree *t, const char *path, enum leftout_cause cause)
     if (t->rules != NULL) {
         rules_note(t->rules, path, cause);
     }
+    if (t->on_left_out != NULL) {
+        t->on_left_out(t->arg, t->rules, path, cause);
+    }
     if (rules_keeps_content(cause)) {
         tree_hold(t, path);
     }
@@ -801,6 +804,8 @@ int tree_scan(struct tree *t, const struct tree_setup *setup, struct err *e)
 
     memset(t, 0, sizeof *t);
     t->dir = -1;
+    t->on_left_out = setup->on_left_out;
+    t->arg = setup->arg;
     while (length > 1 && setup->path[length - 1] == '/') {
         length--;
     }

@@ -22,6 +22,11 @@ struct profiledb;
 struct rescan;
 struct stat;
 
+/* Hears of an entry that is left out, also past the limits of struct leftout.
+ */
+typedef void (*tree_left_out_cb)(void *arg, struct rules *rules,
+                                 const char *path, enum leftout_cause cause);
+
 struct tree_file {
     char *path;    /* relative to the top; the name itself for a single file */
     char *standin; /* the path in a manifest; NULL: the same */
@@ -61,7 +66,9 @@ struct tree {
     uint32_t hidden;       /* names below the top that begin with a dot */
     struct rules *rules;   /* of a directory; else NULL */
     struct map *required;  /* for `rules` */
-    bool is_whole;         /* every directory was read */
+    tree_left_out_cb on_left_out; /* as in struct tree_setup */
+    void *arg;
+    bool is_whole; /* every directory was read */
 };
 
 struct tree_setup {
@@ -87,6 +94,7 @@ struct tree_setup {
     enum leftout_cause (*explain)(struct rules *rules, const char *top,
                                   const char *path, enum leftout_cause cause);
     void (*on_mount)(void *arg, const char *point); /* or NULL */
+    tree_left_out_cb on_left_out;                   /* or NULL */
     void *arg;
     /* Or NULL. `skip` counts the files that `fill` will add for a directory; 0:
      * it is read. `fill` tells whether they need stand-ins. `recall` is as in

@@ -194,6 +194,8 @@ int stat_compare_run(struct stat_compare_job *s, const struct hash_reuse *item,
                       .arg = &item},
             .model = m,
             .only = only,
+            .on_left_out = s->on_left_out,
+            .arg = s->arg,
             .cancel = s->cancel},
         e);
 
@@ -214,10 +216,6 @@ int stat_compare_run(struct stat_compare_job *s, const struct hash_reuse *item,
         }
     }
     compare_extras(s, item, &t);
-    if (s->left_out != NULL) {
-        *s->left_out = t.left_out;
-        t.left_out = (struct leftout){0};
-    }
     bitfield_free(met);
     tree_close(&t);
     return 0;

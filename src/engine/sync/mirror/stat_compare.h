@@ -7,11 +7,11 @@
 #include <stdatomic.h>
 #include <stdint.h>
 
+#include "engine/local/scan/tree.h"
 #include "msgq/rows.h"
 
 struct hash_reuse;
 struct err;
-struct leftout;
 
 struct stat_compare_job {
     const atomic_bool *cancel;
@@ -19,7 +19,8 @@ struct stat_compare_job {
     /* If set, gets a row for each change, and a file that may have changed but
      * kept its size is hashed to be sure. If NULL, only stamps are compared. */
     struct rows *rows;
-    struct leftout *left_out; /* receives the scan's list; or NULL */
+    tree_left_out_cb on_left_out; /* or NULL */
+    void *arg;
     /* The result: the number of changes of each enum change_kind. */
     uint32_t counts[CHANGE_REMOVED + 1];
 };

@@ -18,6 +18,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/hidden_names.h"
+#include "engine/local/scan/omission.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/selection.h"
 #include "engine/local/store/storage.h"
@@ -111,6 +112,36 @@ static void fill_further(const struct transfer *t, uint64_t request,
     free(name);
 }
 
+/* `share` fails if it could not read something. The reply keeps its row, since
+ * the rest is published. */
+static void refuse_unread(const struct transfer *t, struct event *reply)
+{
+    const char *list = receipt_report(t->receipt)->left_out;
+    struct leftout unread = {0};
+    struct leftout_entry entry;
+
+    while (leftout_next(&list, &entry)) {
+        if (omission_is_unread(entry.cause)) {
+            leftout_add(&unread, entry.path, entry.cause);
+        }
+        free(entry.path);
+    }
+    if (unread.total > 0) {
+        char *top = mem_join(t->record->directory, t->record->file_name);
+        char *share = status_command("share", top, t->record->group, NULL);
+        char *advice =
+            omission_advise(&unread, (struct omission_place){top, share});
+
+        reply->code = P2P_EIO;
+        free(reply->text);
+        reply->text = mem_printf(_("%s is shared, except for %s"), top, advice);
+        free(advice);
+        free(share);
+        free(top);
+    }
+    leftout_close(&unread);
+}
+
 /* Who waited for the files is told what is not as the sharer has it. */
 static struct event *make_reply(struct transfer *t, uint64_t request,
                                 enum answer_kind kind)
@@ -149,6 +180,11 @@ static struct event *make_reply(struct transfer *t, uint64_t request,
                       ? mem_printf("%s; %s", first, differs)
                       : mem_strdup(differs);
         free(differs);
+    }
+    /* The TUI has its warning, and goes on with the dialog that it is in. */
+    if (request == receipt_report(t->receipt)->request &&
+        !core_is_of_screen(t->core, request)) {
+        refuse_unread(t, e);
     }
     return e;
 }

@@ -1,0 +1,384 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/changes/unshared.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/disk/exclusion.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/scan/hash_reuse.h"
+#include "engine/local/scan/omission.h"
+#include "engine/local/scan/tree.h"
+#include "engine/local/store/itemrecord.h"
+#include "engine/sync/mirror/stat_compare.h"
+#include "engine/sync/share/sharing.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/name_escape.h"
+
+/* A downloaded folder, which may lie inside the one that is scanned. */
+struct unshared_download {
+    struct index_key row;
+    char *path;
+};
+
+/* A scan of the folder, or of a download inside it. */
+struct unshared_pass {
+    struct unshared *u;
+    struct rules *outer; /* the folder's rules; NULL when it is the folder */
+    const char *prefix;  /* the download's path in the folder */
+};
+
+static void compare(struct unshared_pass *p, struct index_key row);
+
+static const char *last_name(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+
+    return slash != NULL ? slash + 1 : path;
+}
+
+static bool stat_entry(const struct unshared *u, const char *path,
+                       struct stat *status)
+{
+    char *full = mem_join(u->top, path);
+    const bool exists = lstat(full, status) == 0;
+
+    free(full);
+    return exists;
+}
+
+static bool is_directory(const struct unshared *u, const char *path)
+{
+    struct stat status;
+
+    return stat_entry(u, path, &status) && S_ISDIR(status.st_mode);
+}
+
+/* `rules` is NULL if no line may excuse the entry. */
+static struct omission_facts examine(const struct unshared *u,
+                                     struct rules *rules, const char *path)
+{
+    const bool is_folder = is_directory(u, path);
+
+    return (struct omission_facts){
+        .is_listed = rules != NULL && rules_is_listed(rules, path, is_folder),
+        .is_temporary = !is_folder && exclusion_is_transient(last_name(path)),
+        .is_served = u->place == NULL};
+}
+
+/* An entry is listed once, and not below a directory that counts. */
+static void add(struct unshared *u, const char *path, enum leftout_cause cause,
+                bool counts)
+{
+    char *printable = name_escape_printable(path, strlen(path));
+
+    if (!tree_is_below(u->named, printable)) {
+        /* What `serve` omits on purpose is no matter of one of its files. */
+        if (counts || u->place != NULL || cause < LEFTOUT_IGNORED) {
+            char *full = mem_join(u->top, path);
+
+            leftout_add(&u->all, full, cause);
+            free(full);
+        }
+        if (counts) {
+            leftout_add(&u->counting, path, cause);
+            (void)map_put_text(u->named, printable, u);
+        }
+    }
+    free(printable);
+}
+
+static void judge(struct unshared *u, struct rules *rules, const char *path,
+                  enum leftout_cause cause)
+{
+    /* Such a directory has only entries that have a cause of their own. */
+    const bool is_bare = cause == LEFTOUT_IGNORED && is_directory(u, path) &&
+                         rules_ask_empty(rules, path) != LEFTOUT_NONE;
+
+    add(u, path, cause,
+        !is_bare && omission_counts(cause, examine(u, rules, path)));
+}
+
+/* ---- Downloads inside the folder ------------------------------------------
+ */
+
+static const struct unshared_download *find_download(const struct unshared *u,
+                                                     const char *path)
+{
+    struct stat here, there;
+
+    for (size_t i = 0; i < u->inner_count; i++) {
+        const struct unshared_download *d = &u->inner[i];
+
+        if (strcmp(last_name(d->path), last_name(path)) == 0 &&
+            stat_entry(u, path, &here) && stat(d->path, &there) == 0 &&
+            here.st_dev == there.st_dev && here.st_ino == there.st_ino) {
+            return d;
+        }
+    }
+    return NULL;
+}
+
+/* The rules leave out a downloaded folder as a whole, with whatever the user
+ * has changed or added in it. */
+static void enter_download(struct unshared *u, struct rules *rules,
+                           const char *path)
+{
+    const struct unshared_download *d = find_download(u, path);
+
+    add(u, path, LEFTOUT_DOWNLOAD, false);
+    if (d != NULL) {
+        compare(&(struct unshared_pass){u, rules, path}, d->row);
+    }
+}
+
+/* `own` are the download's rules, and `path` is relative to it. */
+static void add_inner(const struct unshared_pass *p, struct rules *own,
+                      const char *path, enum leftout_cause cause)
+{
+    char *full = mem_join(p->prefix, path);
+    struct omission_facts facts = examine(p->u, p->outer, full);
+
+    facts.is_listed |= rules_is_listed(own, path, is_directory(p->u, full));
+    if (omission_counts(cause, facts)) {
+        add(p->u, full, LEFTOUT_DOWNLOAD, true);
+    }
+    free(full);
+}
+
+/* ---- Comparing ----------------------------------------------------------- */
+
+static void on_left_out(void *arg, struct rules *rules, const char *path,
+                        enum leftout_cause cause)
+{
+    const struct unshared_pass *p = arg;
+
+    if (p->outer != NULL) {
+        add_inner(p, rules, path, cause);
+    } else if (cause == LEFTOUT_DOWNLOAD) {
+        enter_download(p->u, rules, path);
+    } else {
+        judge(p->u, rules, path, cause);
+    }
+}
+
+/* The length of `path` up to the end of its first hidden or temporary name that
+ * is not published; or 0. */
+static size_t find_new_hidden(const struct hash_reuse *item, const char *path)
+{
+    size_t found = 0;
+
+    for (size_t end = 0; found == 0 && path[end] != '\0';) {
+        char *part;
+
+        end += 1 + strcspn(path + end + 1, "/");
+        part = mem_strndup(path, end);
+        if (exclusion_is_temporary(last_name(part)) &&
+            strcmp(last_name(part), EXCLUSION_FILE) != 0 &&
+            !hash_reuse_has(item, part)) {
+            found = end;
+        }
+        free(part);
+    }
+    return found;
+}
+
+/* The comparison opens no new file. */
+static bool is_forbidden(const struct unshared *u, const char *path)
+{
+    char *full = mem_join(u->top, path);
+    const bool is = access(full, R_OK) < 0 && errno == EACCES;
+
+    free(full);
+    return is;
+}
+
+/* The comparison takes every published path, so the rules are asked whether
+ * they would hold back its change. */
+static void add_own_change(struct unshared *u, struct rules *rules,
+                           const char *path, enum change_kind kind)
+{
+    const enum leftout_cause held =
+        rules != NULL && kind == CHANGE_CHANGED
+            ? rules_ask_private(rules, path, false, true)
+            : LEFTOUT_NONE;
+
+    if (held == LEFTOUT_STILL_PUBLISHED) {
+        judge(u, rules, path, held);
+    } else {
+        judge(u, NULL, path,
+              is_forbidden(u, path) ? LEFTOUT_PERMISSION : u->cause);
+    }
+}
+
+static void add_change(const struct unshared_pass *p,
+                       const struct hash_reuse *item, struct rules *rules,
+                       const struct row_change *x)
+{
+    const size_t hidden =
+        x->kind == CHANGE_NEW ? find_new_hidden(item, x->path) : 0;
+    char *path = mem_strndup(x->path, hidden > 0 ? hidden : strlen(x->path));
+
+    if (p->outer != NULL) {
+        if (x->kind == CHANGE_NEW || x->kind == CHANGE_CHANGED) {
+            add_inner(p, rules, path,
+                      hidden > 0 ? LEFTOUT_TEMPORARY : LEFTOUT_UNWATCHED);
+        }
+    } else if (hidden > 0) {
+        judge(p->u, NULL, path, LEFTOUT_TEMPORARY);
+    } else {
+        add_own_change(p->u, rules, path, x->kind);
+    }
+    if (p->outer == NULL && x->from != NULL) {
+        judge(p->u, NULL, x->from, p->u->cause);
+    }
+    free(path);
+}
+
+static void add_changes(const struct unshared_pass *p,
+                        const struct hash_reuse *item, const struct rows *rows)
+{
+    const struct item_record *r = item->record;
+    char *top = mem_join(r->directory, r->file_name);
+    struct rules *rules =
+        r->manifest->is_directory
+            ? rules_load(top, &(struct rules_setup){.db = item->db,
+                                                    .group = r->group,
+                                                    .previous = r->manifest})
+            : NULL;
+
+    for (size_t i = 0; i < rows->count; i++) {
+        add_change(p, item, rules, &rows->changes[i]);
+    }
+    rules_free(rules);
+    free(top);
+}
+
+/* The scan cannot see that a file is in use or has bit rot, so the watch's
+ * word on those comes first. All other entries are judged afresh. */
+static void add_reported(struct unshared *u)
+{
+    for (size_t i = 0; i < u->reported.count; i++) {
+        const struct leftout_entry *x = &u->reported.entries[i];
+
+        if (x->cause == LEFTOUT_BUSY || x->cause == LEFTOUT_MOVED ||
+            x->cause == LEFTOUT_ARRIVING || x->cause == LEFTOUT_DECAYED ||
+            x->cause == LEFTOUT_UNREADABLE) {
+            judge(u, NULL, x->path, x->cause);
+        }
+    }
+}
+
+static void compare(struct unshared_pass *p, struct index_key row)
+{
+    struct unshared *u = p->u;
+    struct hash_reuse *item = hash_reuse_load(u->db, row, NULL);
+    struct err e = {0};
+    struct rows rows;
+    struct stat_compare_job s = {.cancel = u->cancel,
+                                 .downloads =
+                                     p->outer == NULL ? u->downloads : NULL,
+                                 .rows = &rows,
+                                 .on_left_out = on_left_out,
+                                 .arg = p};
+
+    rows_init(&rows, ROWS_CHANGES);
+    if (item == NULL) {
+        (void)err_set(&e, P2P_EIO, _("cannot read %s"), "profile.db");
+    } else if (stat_compare_run(&s, item, &e) == 0 && rows.count > 0) {
+        add_changes(p, item, &rows);
+    }
+    if (e.code != 0 && p->outer != NULL) {
+        judge(u, p->outer, p->prefix, LEFTOUT_DOWNLOAD);
+    } else if (e.code != 0) {
+        u->err = e;
+    }
+    rows_close(&rows);
+    hash_reuse_free(item);
+}
+
+/* `serve` has just scanned the directory. */
+static void judge_served(struct unshared *u)
+{
+    struct rules *rules = rules_load(
+        u->top, &(struct rules_setup){.db = u->db, .hidden = HIDDEN_NONE});
+
+    for (size_t i = 0; i < u->reported.count; i++) {
+        judge(u, rules, u->reported.entries[i].path,
+              u->reported.entries[i].cause);
+    }
+    rules_free(rules);
+}
+
+void unshared_scan(struct unshared *u, const atomic_bool *cancel)
+{
+    u->cancel = cancel;
+    if (u->place == NULL) {
+        judge_served(u);
+        return;
+    }
+    add_reported(u);
+    compare(&(struct unshared_pass){.u = u}, u->row);
+}
+
+/* ---- On the loop --------------------------------------------------------- */
+
+void unshared_open_served(struct unshared *u, struct core *c, const char *top)
+{
+    u->db = profile_db(c->profile);
+    u->top = mem_strdup(top);
+    u->named = map_new();
+}
+
+static void list_downloads(struct unshared *u, const struct core *c)
+{
+    const struct index_row *row;
+    size_t cursor = 0, room = 0;
+
+    while ((row = index_next_copy(c->index, NULL, &cursor)) != NULL) {
+        if (!row->is_directory || !sharing_is_download(row)) {
+            continue;
+        }
+        if (u->inner_count == room) {
+            room = 2 * room + 8;
+            u->inner = mem_resize(u->inner, room, sizeof *u->inner);
+        }
+        u->inner[u->inner_count++] = (struct unshared_download){
+            row->key, mem_join(row->directory, row->file_name)};
+    }
+}
+
+void unshared_open(struct unshared *u, struct core *c,
+                   const struct index_row *row)
+{
+    u->place = mem_join(row->directory, row->file_name);
+    unshared_open_served(u, c, row->is_directory ? u->place : row->directory);
+    u->row = row->key;
+    u->downloads = sharing_list_downloads(c, row->group);
+    list_downloads(u, c);
+}
+
+void unshared_close(struct unshared *u)
+{
+    leftout_close(&u->reported);
+    leftout_close(&u->all);
+    leftout_close(&u->counting);
+    for (size_t i = 0; i < u->inner_count; i++) {
+        free(u->inner[i].path);
+    }
+    free(u->inner);
+    free(u->top);
+    free(u->place);
+    free(u->downloads);
+    map_free(u->named, NULL);
+    *u = (struct unshared){0};
+}
