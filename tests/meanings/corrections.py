@@ -55,7 +55,28 @@ def lacks_second_copy(s: Situation, fact: str, old: Any, new: Any) -> bool:
     return fact.startswith(('rows.', 'answer.output.'))
 
 
+def waits_for_unpublished(s: Situation) -> bool:
+    """The release has warned of what now makes it fail."""
+    old, new = (str(outcomes[-1]['answer']) for outcomes in (s.outcomes, s.tree_outcomes))
+    return 'wait' in s.step.words and 'not all of' in new and bool(re.search('ot.published', old))
+
+
+def is_failed_wait(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    if fact == 'answer.status':
+        return new == (6 if "'forget' it" in str(s.tree_outcomes[-1]['answer']) else 1)
+    return fact.startswith('answer.')
+
+
 CORRECTIONS: list[Correction] = [
+    Correction(
+        'wait fails if a folder that you publish has unpublished changes, unreadable or busy '
+        'files, kept files, new hidden files or secrets, or is behind. Run the command that it '
+        'names, or add the .p2pignore lines.',
+        waits_for_unpublished, is_failed_wait,
+        ['alice: write album/a', 'alice: upload_file album club',
+         'bob: download_file club album ~/',
+         'alice: write album/b', 'alice: wait club album'],
+        diverges=False),
     Correction(
         'get without a destination makes no second copy of an unchanged item that was withdrawn'
         ' and shared again. Name a destination to get one.',
@@ -173,4 +194,16 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'system/sharing/serve_unpublished.py',
     'A watch goes on when a removed member is let in again. Use unwatch to end it.':
         'system/sharing/watch_reports.py',
+    'share exits with 6 (io) if it could not read something, after publishing the rest. Make '
+    'it readable, or list it in .p2pignore.':
+        'system/copies/copies_unshared.py',
+    "get --keep to a second place also copies the main copy's kept files, so it may need more "
+    'space. Without --keep, the warning kept_not_copied counts them.':
+        'system/versions/keep_backup.py',
+    'follow refuses --only and --exclude if it names your original, to which they never '
+    'applied. Leave them out.':
+        'system/follow/follow_partial.py',
+    'pause --all also pauses the relay of a tracker that you host, and the warning '
+    'still_relays is gone. To keep relaying, use limit with paused instead.':
+        'system/hosting/home_relay.py',
 }

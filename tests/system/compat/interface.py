@@ -23,6 +23,7 @@ SOURCE = os.path.abspath(os.path.join(os.path.dirname(__file__), '../../..'))
 RELEASE = '0.9.0'
 # Names that this tree has dropped. Each must stand in NEWS, under "What changes for scripts".
 REMOVED = [
+    'still_relays',
     'nested_ignore',
     'link_changed',
     'no_dates', 'needs_upgrade', 'lan.ping', 'lan.pong',

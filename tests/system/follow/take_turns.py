@@ -192,6 +192,7 @@ def paused(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('pause club docs')
     lap.client.start()
     check(is_behind(anna), 'wait does not wait for a paused update')
+    lap.client.do('list')  # it must be up before it is stopped
 
 
 def guest(lab: Lab, anna: Client, bob: Client) -> None:
