@@ -112,9 +112,12 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'system/compat/upgrade_profile.py',
     'Settings files, trackers files, password files, scripts and .p2pignore must be UTF-8. '
     'Other text is refused with the line and the iconv command that converts it; run that '
-    'command. The first start converts your settings file. A password file in Latin-1 still '
-    'opens its account.':
+    'command. The first start converts your settings file. Do not convert a password file '
+    'that still logs in: its account may need those bytes.':
         'system/cli/text_encodings.py',
+    'A tracker refuses an empty data-dir in its settings file, also when --data-dir is given. '
+    'Delete that line.':
+        'system/cli/saved_text.py',
     "A command's name is never a tracker's host: 'p2ptui get 2026' downloads, and 'p2ptui "
     "search 2026' searches. For a host with such a name, use -t HOST:PORT.":
         'system/cli/subcommand_words.py',
