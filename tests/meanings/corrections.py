@@ -140,6 +140,14 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'system/links/link_paths.py',
     "A link's guests get no .p2pignore, in its pages, its ZIP or by URL.":
         'system/links/link_paths.py',
+    'A tus POST with ?here to a folder that is not shared, as after a rename, goes to the '
+    "link's top folder. It gave 410; read P2P-Directory for the result.":
+        'system/links/link_upload.py',
+    "A link's ZIP gets 503 before its first byte if nobody online has one of its files. Try "
+    'again later.':
+        'system/links/link_zip_refused.py',
+    'The pages of an upload link list empty subfolders, so rclone copies them too.':
+        'system/links/link_upload.py',
     "A tracker of 'host start' lists its groups only to their members. Tell others the "
     "group's name for join_group, or invite them. Restart the tracker after the upgrade.":
         'system/hosting/home_strangers.py',
