@@ -68,8 +68,9 @@ def main() -> None:
         (restored / '.p2pignore').write_text('*.mov\n')
         fill(str(restored), {'.env': 30})
         new = other_computer(lab, 'new')
-        check('.env is private' in new.refused('upload_file %s club --replace' % restored, 'invalid')
-              and contents(new, 'top')['.env'] == 20, 'a new disk cannot keep what it lacks')
+        refusal = new.refused('upload_file %s club --replace' % restored, 'invalid')
+        check('.env is private' in refusal and contents(new, 'top')['.env'] == 20,
+              'a new disk cannot keep what it lacks')
 
 
 run(main)
