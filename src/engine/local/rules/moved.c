@@ -35,7 +35,8 @@ struct hidden_entry {
     uint64_t parent_id, owner_id;
 
     bool is_examined, has_left, is_orphan; /* see examine() */
-    bool is_used; /* it has made an entry private in this walk */
+    bool is_used;   /* it has made an entry private in this walk */
+    bool was_filed; /* it has turned up in a published directory */
 };
 
 static const char *last_name(const char *path)
@@ -197,6 +198,26 @@ static bool is_at_path(const struct rules *r, const struct hidden_entry *h)
            (h->type != TYPE_DIRECTORY || S_ISDIR(status.st_mode));
 }
 
+/* Whether the directory that held `h` is gone, or another has its name. */
+static bool has_lost_parent(struct rules *r, const struct hidden_entry *h)
+{
+    struct rules_directory *parent = patterns_parent(r, h->path);
+
+    if (!is_directory_on_disk(r, parent->path)) {
+        return true;
+    }
+    return parent->parent != NULL && h->parent_id != id_of(r, parent) &&
+           !is_at_path(r, h);
+}
+
+/* Without ids, a file that has left its directory looks like one whose
+ * directory was renamed and made anew. */
+static bool is_in_doubt(struct rules *r, const struct hidden_entry *h)
+{
+    return h->parent_id == 0 && strchr(h->path, '/') != NULL &&
+           !is_at_path(r, h);
+}
+
 /* If a wildcard matched an entry, moving it out of its directory publishes it.
  * An orphan has lost its owner, whose patterns may have moved or be gone. */
 static void examine(struct rules *r, struct hidden_entry *h)
@@ -204,9 +225,7 @@ static void examine(struct rules *r, struct hidden_entry *h)
     if (!h->is_examined) {
         h->is_examined = true;
         h->has_left =
-            h->is_wildcard
-                ? !is_directory_on_disk(r, patterns_parent(r, h->path)->path)
-                : !is_at_path(r, h);
+            h->is_wildcard ? has_lost_parent(r, h) : !is_at_path(r, h);
         h->is_orphan = !is_directory_on_disk(r, owner_of(r, h)->path);
     }
 }
@@ -241,6 +260,14 @@ static bool may_be(struct rules *r, struct hidden_entry *h, const char *path,
     examine(r, h);
     if (h->has_left || strcmp(h->path, path) == 0) {
         return true;
+    }
+    if (is_in_doubt(r, h)) {
+        const struct rules_directory *parent = patterns_parent(r, path);
+        const bool is_filed =
+            parent->parent == NULL || ask_is_published(r, parent->path);
+
+        h->was_filed |= is_filed;
+        return !is_filed;
     }
     /* Its directory was renamed, and a new one has taken the name. */
     return h->parent_id != 0 &&
@@ -292,7 +319,8 @@ static bool has_ended(struct rules *r, struct hidden_entry *h)
     if (h->is_orphan) {
         return !h->is_used;
     }
-    if (h->is_wildcard && !h->has_left && !is_at_path(r, h)) {
+    if (h->is_wildcard && !h->has_left && !is_at_path(r, h) &&
+        (h->was_filed || h->is_used || !is_in_doubt(r, h))) {
         return true;
     }
     return !h->is_used &&
