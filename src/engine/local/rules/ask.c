@@ -235,6 +235,9 @@ enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
     if (cause == LEFTOUT_NONE && is_directory) {
         cause = look_into(r, x, &f);
     }
+    r->has_unentered |=
+        S_ISLNK(x->status.st_mode) ||
+        (is_directory && cause != LEFTOUT_NONE && cause != LEFTOUT_LITTER);
     if (f.is_published && f.ignored == PRIVACY_SPARING) {
         for (struct rules_directory *d = patterns_parent(r, x->path); d != NULL;
              d = d->parent) {

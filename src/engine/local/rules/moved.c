@@ -36,6 +36,7 @@ struct hidden_entry {
 
     bool is_examined, has_left, is_orphan; /* see examine() */
     bool is_used;   /* it has made an entry private in this walk */
+    bool was_found; /* a pattern has hidden its name in this walk */
     bool was_filed; /* it has turned up in a published directory */
 };
 
@@ -173,6 +174,12 @@ void moved_remember(struct rules *r, struct rules_directory *owner,
                              .owner_prefix = owner->prefix};
 
     if (r->setup.db != NULL && (owner->parent != NULL || hit->is_anchored)) {
+        struct hidden_entry *old =
+            map_get_text(r->hidden_names, last_name(path));
+
+        for (; old != NULL; old = old->next) {
+            old->was_found = true;
+        }
         h.origin = mem_strdup(path);
         h.parent_id = id_of(r, patterns_parent(r, path));
         h.owner_id = id_of(r, owner);
@@ -317,7 +324,7 @@ static bool has_ended(struct rules *r, struct hidden_entry *h)
 {
     examine(r, h);
     if (h->is_orphan) {
-        return !h->is_used;
+        return !h->is_used && (h->was_found || !r->has_unentered);
     }
     if (h->is_wildcard && !h->has_left && !is_at_path(r, h) &&
         (h->was_filed || h->is_used || !is_in_doubt(r, h))) {

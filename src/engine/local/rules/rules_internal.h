@@ -103,6 +103,8 @@ struct rules {
     unsigned finding_counts[FINDING_KINDS];
     struct map *doubts; /* set of the paths left out by a provisional walk */
     bool has_gaps;      /* the walk could not look at everything */
+    /* It met a link or left out a directory, where an entry may have gone. */
+    bool has_unentered;
     struct rules_outer *outers;
     struct unpublished *unpublished; /* or NULL */
     struct downloads downloads;
