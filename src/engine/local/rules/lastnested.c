@@ -14,11 +14,13 @@
 #include <unistd.h>
 
 #include "engine/local/disk/mounts.h"
+#include "engine/local/index/metarow.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/rules/sample.h"
 #include "util/buf.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 /* The rest of a key is a directory's id. The value is "PATH//TEXT", where PATH
  * is empty once the directory has left the folder. */
@@ -26,6 +28,8 @@
 /* The rest of a key is a top about which something is remembered. The value is
  * packed: its directory id, and a sample of its files. */
 #define SAMPLE_PREFIX "folder sample "
+/* The value is the top from which the item was last published. */
+#define ORIGINAL_KEY "published from %s/%s" /* group, name */
 
 /* The prefixes of the rows that follow a folder. */
 static char *prefix_of(size_t kind, const char *top)
@@ -136,6 +140,32 @@ static void inherit(const struct rules *r)
     }
     free(s.found);
     free(own);
+}
+
+void rules_note_original(struct profiledb *db, const char *group,
+                         const char *name, const char *top)
+{
+    char *last = metarow_get(db, mem_printf(ORIGINAL_KEY, group, name));
+
+    if (!text_equal(last, top)) {
+        metarow_set(db, mem_printf(ORIGINAL_KEY, group, name), top);
+    }
+    free(last);
+}
+
+/* A sample misses a move if directories were renamed too, on a disk without
+ * ids. */
+bool rules_follow_move(struct profiledb *db, const char *group,
+                       const char *name, const char *top)
+{
+    char *last = metarow_get(db, mem_printf(ORIGINAL_KEY, group, name));
+    const bool has_moved = last != NULL && strcmp(last, top) != 0;
+
+    if (has_moved) {
+        copy_rows(db, last, top);
+    }
+    free(last);
+    return has_moved;
 }
 
 bool rules_forget_if_reused(struct rules *r)

@@ -253,6 +253,15 @@ void rules_set_place(struct profiledb *db, const char *group, const char *name,
 bool rules_inherit(struct profiledb *db, const char *group, const char *name,
                    const char *top);
 
+/* Record that the user's item was published from `top`. Any thread. */
+void rules_note_original(struct profiledb *db, const char *group,
+                         const char *name, const char *top);
+
+/* If the item was last published from another path, give `top` what
+ * rules_store_patterns() has stored there. Returns whether it was. */
+bool rules_follow_move(struct profiledb *db, const char *group,
+                       const char *name, const char *top);
+
 /* If none of the folder's former files is left, forget what
  * rules_store_patterns() stored, so that a new item does not get it. Returns
  * whether it did. */

@@ -278,6 +278,7 @@ bool sharing_ignore_recover(const struct share_scan *scan)
     const struct manifest *last =
         scan->base != NULL ? scan->base->manifest : scan->parent;
     enum lastignore_state state;
+    bool has_moved;
 
     if (!t->is_directory) {
         return false;
@@ -295,10 +296,14 @@ bool sharing_ignore_recover(const struct share_scan *scan)
     if (state == LASTIGNORE_PRESENT || scan->base == NULL) {
         set_inherited(scan, false);
     }
+    has_moved = rules_follow_move(scan->db, scan->group, scan->name, t->path);
     if (state == LASTIGNORE_PRESENT) {
-        return false;
+        return has_moved;
     }
-    return rules_inherit(scan->db, scan->group, scan->name, t->path) ||
-           (state == LASTIGNORE_NONE && last->is_directory &&
-            derive(scan, last));
+    if (rules_inherit(scan->db, scan->group, scan->name, t->path)) {
+        return true;
+    }
+    return (state == LASTIGNORE_NONE && last->is_directory &&
+            derive(scan, last)) ||
+           has_moved;
 }
