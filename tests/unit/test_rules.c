@@ -24,7 +24,6 @@ static void rules_judge_takes_the_first_row(void **state)
         {{.ignored = PRIVACY_SPARING},
          LEFTOUT_IGNORED,
          LEFTOUT_STILL_PUBLISHED},
-        {{.ignored = PRIVACY_IF_NEW}, LEFTOUT_IGNORED, LEFTOUT_NONE},
         {{.is_secret = true, .is_hidden = true},
          LEFTOUT_SECRET,
          LEFTOUT_STILL_PUBLISHED},

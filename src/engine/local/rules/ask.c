@@ -74,7 +74,7 @@ static struct rules_match match_entry(struct rules *r, const char *path,
     m.is_listed |= own.is_listed;
     m.is_included = own.is_included;
     m.is_traversed = own.is_traversed;
-    if (own.ignored > m.ignored && own.by != NULL) {
+    if (own.ignored > m.ignored) {
         m.by = own.by;
         m.length = own.length;
     }
@@ -83,7 +83,7 @@ static struct rules_match match_entry(struct rules *r, const char *path,
         secrets_match(r, path, is_directory) &&
         !patterns_name(r, path, is_directory)) {
         m.is_secret = true;
-        m.length = m.by != NULL ? m.length : strlen(path);
+        m.length = m.ignored != PRIVACY_NONE ? m.length : strlen(path);
     }
     if (m.ignored == PRIVACY_NONE && !m.is_secret && !m.is_moved) {
         m.is_moved = is_moved(r, path, is_directory, &m);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* enclosing: the folders that lie around this one, and are or were shared or
- * served. Their patterns hold back its new files too. */
+ * served. Their patterns hold back its new files and its changes too. */
 #include "config.h"
 
 #include "engine/local/rules/rules_internal.h"
@@ -159,7 +159,8 @@ struct rules_match enclosing_match(const struct rules *r, const char *path,
             patterns_match(o->rules, outer_path, is_directory);
 
         if (m.ignored != PRIVACY_NONE) {
-            all.ignored = PRIVACY_IF_NEW;
+            all.ignored = PRIVACY_SPARING;
+            all.length = strlen(path);
         }
         all.is_listed |= m.is_listed;
         all.is_traversed |= m.is_traversed;

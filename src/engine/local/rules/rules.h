@@ -27,11 +27,8 @@ struct treewalk_entry;
 /* How patterns apply to an entry. If several do, the highest value wins. */
 enum rules_privacy {
     PRIVACY_NONE,
-    /* It is left out unless it is published already: a line of an enclosing
-     * folder matches. */
-    PRIVACY_IF_NEW,
-    /* Its published content stays, because the line that matches it was there
-     * when it was published. */
+    /* Its published content stays: the line that matches it was there when it
+     * was published, or is that of an enclosing folder. */
     PRIVACY_SPARING,
     PRIVACY_FIRM, /* it is left out, and withdrawn */
 };
