@@ -22,6 +22,8 @@
 #define FOLDER_KEY "shared folder %s" /* top */
 /* The same by mounts_directory_id(), for a folder that has been moved. */
 #define FOLDER_ID_KEY "shared folder %" PRIx64
+/* The value is the symbolic link through which this folder was shared. */
+#define LINK_KEY "shared through link %s" /* top */
 
 static void note(struct profiledb *db, char *key)
 {
@@ -34,6 +36,11 @@ static void note(struct profiledb *db, char *key)
 void rules_note_folder(struct profiledb *db, const char *top)
 {
     note(db, mem_printf(FOLDER_KEY, top));
+}
+
+void rules_note_link(struct profiledb *db, const char *link, const char *top)
+{
+    metarow_set(db, mem_printf(LINK_KEY, top), link);
 }
 
 /* Whether `top` is a folder that was shared from another path. If so, it gets
@@ -79,12 +86,18 @@ static void add_above(struct profiledb *db, const char *path,
     }
 }
 
-/* The folders around `path`, as it is written and with its links resolved. */
+/* The folders around `path`: as it is written, with its links resolved, and at
+ * the link through which it was shared. */
 static struct rules_outer *find_outers(struct profiledb *db, const char *path,
                                        const char *real)
 {
+    char *link = metarow_get(db, mem_printf(LINK_KEY, path));
     struct rules_outer *list = NULL;
 
+    if (link != NULL && *link == '/') {
+        add_above(db, link, &list);
+    }
+    free(link);
     add_above(db, path, &list);
     if (real != NULL && strcmp(real, path) != 0) {
         add_above(db, real, &list);

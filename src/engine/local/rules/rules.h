@@ -166,6 +166,10 @@ void rules_note_folder(struct profiledb *db, const char *top);
  * directory above it. */
 bool rules_is_listed(struct rules *r, const char *path, bool is_directory);
 
+/* Record that the folder `top` is shared through a symbolic link, so that the
+ * patterns around the link apply to it too. Any thread. */
+void rules_note_link(struct profiledb *db, const char *link, const char *top);
+
 /* Report that a scan has left out an entry, for whatever cause. */
 void rules_note(struct rules *r, const char *path, enum leftout_cause cause);
 

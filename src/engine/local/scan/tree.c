@@ -773,6 +773,21 @@ int tree_resolve(char **path, struct err *e)
     return 0;
 }
 
+/* A subfolder that has moved away and left a link still belongs to the folder
+ * around that link. */
+static int resolve_top(struct tree *t, const struct rules_setup *rules,
+                       struct err *e)
+{
+    char *named = mem_strdup(t->path);
+    const int rv = tree_resolve(&t->path, e);
+
+    if (rules->db != NULL && !has_dots(named) && strcmp(named, t->path) != 0) {
+        rules_note_link(rules->db, named, t->path);
+    }
+    free(named);
+    return rv;
+}
+
 /* Where the type does not tell, only files that differ show that the disk has
  * modes. */
 static bool has_modes(const struct tree *t)
@@ -813,7 +828,7 @@ int tree_scan(struct tree *t, const struct tree_setup *setup, struct err *e)
     if (t->path[0] != '/') {
         rv = err_set(e, P2P_EINVAL, _("%s is not an absolute path"), t->path);
     } else if (setup->top == NULL) { /* else the scan of `top` has checked */
-        rv = tree_resolve(&t->path, e);
+        rv = resolve_top(t, &setup->rules, e);
     }
     s.top = t->path;
     rv = rv == 0 ? open_top(&s, t->path, setup->top, e) : rv;
