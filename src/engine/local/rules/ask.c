@@ -215,18 +215,33 @@ static bool is_unpublished(const struct rules *r,
     storage_make_stamp(&x->status, &stamp);
     is = unpublished_has(r->unpublished, path, &stamp);
     free(path);
-    return is && !ask_is_published(r, x->path);
+    return is;
+}
+
+/* If the folder has published such a file already, only its changes are held
+ * back, unless a '!' line names it. */
+static void examine_unpublished(struct rules *r, const char *path,
+                                struct rules_facts *f, struct rules_match *m)
+{
+    if (!ask_is_published(r, path)) {
+        f->is_unpublished = true;
+    } else if (f->ignored == PRIVACY_NONE && !patterns_name(r, path, false)) {
+        f->ignored = PRIVACY_SPARING;
+        m->length = strlen(path);
+    }
 }
 
 enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
 {
     const bool is_directory = S_ISDIR(x->status.st_mode);
-    const struct rules_match m = match(r, x->path, is_directory);
+    struct rules_match m = match(r, x->path, is_directory);
     struct rules_facts f = examine(r, x->path, is_directory, &m);
     enum leftout_cause cause;
 
     patterns_check_renamed(r, x->path);
-    f.is_unpublished = is_unpublished(r, x);
+    if (is_unpublished(r, x)) {
+        examine_unpublished(r, x->path, &f, &m);
+    }
     f.is_kept =
         S_ISREG(x->status.st_mode) &&
         provenance_find_owner(kept_scan_find(&r->kept, x->path), x->parent->fd,
