@@ -11,12 +11,17 @@ struct gateway {
     uint8_t inside[4]; /* this computer, as the router sees it */
 };
 
-/* False when there is none. Nothing is sent. */
+/* The next hop of a packet to the internet. False when there is none, as in
+ * most VPNs. Nothing is sent. */
 bool gateway_find(struct gateway *out);
 
-/* The router of the local network. It differs while a VPN has the default
- * route. */
+/* The router of the local network. It differs while a VPN takes the traffic to
+ * the internet. */
 bool gateway_find_local(struct gateway *out);
+
+/* Let a socket send from the inside address, which also chooses the interface
+ * for multicast. False if this computer no longer has that address. */
+bool gateway_bind(const struct gateway *g, int fd);
 
 /* Let a UDP socket send to this port of the router, and hear nobody else. */
 bool gateway_connect(const struct gateway *g, int fd, uint16_t port);

@@ -132,6 +132,35 @@ bool interfaces_is_vpn(const char *name)
     return is_found;
 }
 
+bool interfaces_is_vpn_index(unsigned index)
+{
+    char name[IF_NAMESIZE];
+
+    return if_indextoname(index, name) != NULL && interfaces_is_vpn(name);
+}
+
+bool interfaces_owns(unsigned index, const char *host)
+{
+    char own[ADDRESS_TEXT_MAX];
+    struct ifaddrs *all;
+    bool is_found = false;
+
+    if (getifaddrs(&all) != 0) {
+        return false;
+    }
+    for (const struct ifaddrs *a = all; a != NULL; a = a->ifa_next) {
+        if (a->ifa_addr == NULL || (a->ifa_flags & IFF_RUNNING) == 0) {
+            continue;
+        }
+        address_host(a->ifa_addr, own);
+        if (strcmp(own, host) == 0) {
+            is_found |= index == 0 || if_nametoindex(a->ifa_name) == index;
+        }
+    }
+    freeifaddrs(all);
+    return is_found;
+}
+
 size_t interfaces_of_vpns(uint16_t port, char (*out)[ADDRESS_TEXT_MAX],
                           size_t max)
 {

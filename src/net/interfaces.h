@@ -26,6 +26,11 @@ size_t interfaces_of_lans(uint16_t port, char (*out)[ADDRESS_TEXT_MAX],
 
 /* Whether the interface of this name, such as "tun0", belongs to a VPN. */
 bool interfaces_is_vpn(const char *name);
+bool interfaces_is_vpn_index(unsigned index);
+
+/* Whether a connected interface has the IP address `host`. An `index` other
+ * than 0 says which interface. */
+bool interfaces_owns(unsigned index, const char *host);
 
 /* Has this computer a network that leads to "ip:port"? Nothing is sent. */
 bool interfaces_lead_to(const char *address);

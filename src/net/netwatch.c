@@ -14,6 +14,7 @@
 
 #include "net/interfaces.h"
 #include "net/loop.h"
+#include "net/netlink.h"
 #include "net/readable.h"
 #include "util/fd.h"
 #include "util/mem.h"
@@ -33,7 +34,31 @@ struct netwatch {
     void (*cb)(void *arg);
     void *arg;
     char known[NETWATCH_ADDRESSES][ADDRESS_TEXT_MAX];
+    struct netlink_route route; /* to the IPv4 internet */
+    unsigned deprecated;        /* IPv6 addresses, without privacy ones */
 };
+
+/* A VPN may change the route long after it got its address, and a provider's
+ * old prefix stays in the list for hours. */
+static bool look_at_routes(struct netwatch *w)
+{
+    struct netlink_address all[NETWATCH_ADDRESSES];
+    const size_t count = netlink_ipv6_addresses(all, NETWATCH_ADDRESSES);
+    struct netlink_route route;
+    unsigned deprecated = 0;
+    bool is_new;
+
+    for (size_t i = 0; i < count; i++) {
+        deprecated += !all[i].is_preferred && !all[i].is_temporary &&
+                      ipscope_v6(all[i].ip) == IPSCOPE_FAR;
+    }
+    (void)netlink_far_route(AF_INET, NULL, &route);
+    is_new = deprecated != w->deprecated ||
+             memcmp(&route, &w->route, sizeof route) != 0;
+    w->deprecated = deprecated;
+    w->route = route;
+    return is_new;
+}
 
 /* Are they others than before? IPv6 routers renew theirs all the time. */
 static bool look(struct netwatch *w)
@@ -50,7 +75,7 @@ static bool look(struct netwatch *w)
     }
     is_new = memcmp(now, w->known, sizeof now) != 0;
     memcpy(w->known, now, sizeof now);
-    return is_new;
+    return look_at_routes(w) || is_new;
 }
 
 static void on_calm(void *arg)
@@ -118,7 +143,8 @@ static int open_netlink(void)
 {
     struct sockaddr_nl groups = {
         .nl_family = AF_NETLINK,
-        .nl_groups = RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR,
+        .nl_groups = RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR |
+                     RTMGRP_IPV4_ROUTE | RTMGRP_IPV4_RULE,
     };
     int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE);
 

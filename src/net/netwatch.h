@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* netwatch: tells when this computer got or lost an address: another wireless
- * network, a cable pulled out, a VPN. Waking from sleep counts too: the
- * router's address may have changed meanwhile.
+/* netwatch: tells when this computer got or lost an address, or its route to
+ * the internet changed: another wireless network, a cable pulled out, a VPN.
+ * Waking from sleep counts too: the router's address may have changed
+ * meanwhile.
  */
 #ifndef P2P_NET_NETWATCH_H
 #define P2P_NET_NETWATCH_H

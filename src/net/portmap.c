@@ -34,6 +34,7 @@ struct portmap {
     char *host;
     char *state_dir;
     char port[sizeof "65535"];
+    uint16_t wanted;
     struct child child;
     struct readable *reports; /* while there is a child */
     struct timer *again;
@@ -111,11 +112,14 @@ static void on_report(void *arg)
 static void ask(void *arg)
 {
     struct portmap *m = arg;
-    const char *argv[] = {PORTMAP_PROGRAM, m->host, m->port, m->state_dir,
-                          NULL};
+    char wanted[sizeof m->port];
+    const char *argv[] = {PORTMAP_PROGRAM, m->host, m->port,
+                          m->state_dir,    wanted,  NULL};
 
+    snprintf(wanted, sizeof wanted, "%u", (unsigned)m->wanted);
     if (m->child.pid != 0) {
-        send(m->child.fd, "", 1, MSG_DONTWAIT | MSG_NOSIGNAL);
+        send(m->child.fd, &m->wanted, sizeof m->wanted,
+             MSG_DONTWAIT | MSG_NOSIGNAL);
     } else if (child_start(&m->child, CHILD_SELF, argv) < 0 ||
                readable_new(m->loop, m->child.fd, on_report, m, &m->reports) <
                    0) {
@@ -158,6 +162,17 @@ struct portmap *portmap_new(struct loop *l, const char *host, uint16_t port,
     m->again = timer_new(l, ask, m);
     timer_start(m->again, 0);
     return m;
+}
+
+void portmap_want(struct portmap *m, uint16_t outside)
+{
+    if (m == NULL || outside == m->wanted) {
+        return;
+    }
+    m->wanted = outside;
+    if (m->child.pid != 0) {
+        ask(m);
+    }
 }
 
 void portmap_free(struct portmap *m)

@@ -3,8 +3,8 @@
  *
  * The asking is done by a process of its own (router/router.h): this program
  * once more, under the name PORTMAP_PROGRAM. It sends a struct portmap_state
- * after each try, tries again when it gets a byte, and gives the port back when
- * its input ends, so also after kill -9.
+ * after each try, tries again when it gets the wanted port as a uint16_t, and
+ * gives the port back when its input ends, so also after kill -9.
  */
 #ifndef P2P_NET_PORTMAP_H
 #define P2P_NET_PORTMAP_H
@@ -41,6 +41,11 @@ struct portmap_state {
 struct portmap *portmap_new(struct loop *l, const char *host, uint16_t port,
                             const char *state_dir, void (*cb)(void *arg),
                             void *arg);
+
+/* Ask for this outside port at each renewal, because others were told of it.
+ * While the router gives it to somebody else, the state has a substitute. With
+ * 0, the default, any port is kept. NULL is allowed. */
+void portmap_want(struct portmap *m, uint16_t outside);
 
 /* Waits a moment for the router to take the port back. NULL is allowed. */
 void portmap_free(struct portmap *m);

@@ -4,16 +4,12 @@
 #include "router/natpmp.h"
 
 #include <poll.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 
-#include "crypto/random.h"
-#include "crypto/sha256.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
-#include "util/mem.h"
 
 enum {
     NATPMP_FIRST_MS = 250, /* doubled with each try (RFC 6886, 3.1) */
@@ -22,7 +18,6 @@ enum {
 };
 
 static bool speaks_pcp;
-static uint8_t secret[SHA256_SIZE];
 
 /* `rv` is returned when nothing comes. */
 static int hear(int fd, const struct pmp_request *r, int ms, int rv,
@@ -46,32 +41,13 @@ static int hear(int fd, const struct pmp_request *r, int ms, int rv,
     return rv;
 }
 
-/* Where it cannot be stored, it lasts as long as this process. */
-void natpmp_load_secret(const char *dir)
-{
-    char *path = mem_printf("%s/pcp-secret", dir);
-    uint8_t *data = NULL;
-    size_t size = 0;
-
-    if (fd_read_file(path, SHA256_SIZE, &data, &size) == 0 &&
-        size == SHA256_SIZE) {
-        memcpy(secret, data, size);
-    } else {
-        random_fill(secret, SHA256_SIZE);
-        (void)fd_replace_file(path, secret, SHA256_SIZE, 0600);
-    }
-    free(data);
-    free(path);
-}
-
 /* A router refuses another nonce while a mapping lives, also after a power cut
  * here; and each router gets a nonce of its own (RFC 6887, 11.2 and 11.3). */
 static void fill_nonce(const struct lease *l, uint8_t out[PMP_NONCE])
 {
-    uint8_t hash[SHA256_SIZE] = {0};
+    uint8_t hash[SHA256_SIZE];
 
-    memcpy(hash, l->gateway.address, sizeof l->gateway.address);
-    sha256_pair(secret, hash, hash);
+    lease_identity(l, hash);
     memcpy(out, hash, PMP_NONCE);
 }
 
@@ -88,7 +64,8 @@ static int ask(struct lease *l, enum pmp_kind kind, uint32_t seconds)
     if (kind == PMP_PCP_MAP) {
         fill_nonce(l, r.nonce);
     }
-    if (gateway_connect(&l->gateway, fd, PMP_PORT)) {
+    if (gateway_bind(&l->gateway, fd) &&
+        gateway_connect(&l->gateway, fd, PMP_PORT)) {
         for (int i = 0; i < tries && (rv == P2P_ETIMEDOUT || rv == P2P_EPROTO);
              i++) {
             send(fd, data, pmp_write(&r, data), 0);
@@ -117,14 +94,37 @@ static int map(struct lease *l, uint32_t seconds)
     return rv == P2P_ENOTSUP ? P2P_EPROTO : rv;
 }
 
-static int take(struct lease *l)
-{
-    return map(l, LEASE_SECONDS);
-}
-
 static int give_back(struct lease *l)
 {
     return map(l, 0);
+}
+
+/* A router answers with the mapping that our inside port has, whatever the wish
+ * (RFC 6886, 3.3). So that mapping is deleted first. */
+static int replace(struct lease *l, uint16_t outside)
+{
+    struct lease other = *l;
+    int rv;
+
+    other.wish = outside;
+    (void)give_back(&other);
+    rv = map(&other, LEASE_SECONDS);
+    l->got = other.got;
+    return rv;
+}
+
+static int take(struct lease *l)
+{
+    int rv;
+
+    if (l->held_port == 0 || l->held_port == l->wish) {
+        return map(l, LEASE_SECONDS);
+    }
+    rv = replace(l, l->wish);
+    if (rv == 0 && (l->got.port == l->wish || l->got.port == l->held_port)) {
+        return 0;
+    }
+    return rv == P2P_ETIMEDOUT ? rv : replace(l, l->held_port);
 }
 
 const struct lease_way natpmp_way = {find, take, give_back};

@@ -7,7 +7,4 @@
 
 extern const struct lease_way natpmp_way;
 
-/* Call it first: read or make DIR/pcp-secret, from which PCP nonces derive. */
-void natpmp_load_secret(const char *dir);
-
 #endif /* P2P_ROUTER_NATPMP_H */

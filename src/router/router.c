@@ -17,6 +17,7 @@
 #include <stdio.h>
 
 #include "confine/confine.h"
+#include "net/interfaces.h"
 #include "net/portmap.h"
 #include "router/natpmp.h"
 #include "router/upnp.h"
@@ -37,6 +38,7 @@ enum {
 struct router {
     const char *host; /* where the listener is */
     struct lease lease;
+    uint16_t wanted; /* outside port that others were told; 0: any */
     const struct lease_way *held; /* by which a port was got, or NULL */
     int news;                     /* socket, or -1 */
 };
@@ -86,6 +88,14 @@ static void trace_answer(const struct lease *l, const char *protocol,
     }
 }
 
+static uint16_t choose_wish(const struct router *r)
+{
+    if (r->wanted != 0) {
+        return r->wanted;
+    }
+    return r->lease.held_port != 0 ? r->lease.held_port : r->lease.port;
+}
+
 /* `best` keeps what says most. */
 static void try_way(struct router *r, const struct lease_way *way,
                     struct portmap_state *best)
@@ -95,6 +105,7 @@ static void try_way(struct router *r, const struct lease_way *way,
     int rv;
 
     memset(&l->got, 0, sizeof l->got);
+    l->wish = choose_wish(r);
     rv = way->find(l);
     if (rv == 0) {
         hold_on(true);
@@ -102,7 +113,8 @@ static void try_way(struct router *r, const struct lease_way *way,
     }
     if (rv == 0 && l->got.port != 0) {
         r->held = way;
-        l->wish = l->got.port;
+        l->held_port = l->got.port;
+        memcpy(l->last_inside, l->gateway.inside, sizeof l->last_inside);
     }
     hold_on(r->held != NULL);
     result = judge(rv, &l->got);
@@ -142,20 +154,37 @@ static bool listens_at(const char *host, const uint8_t ip[4])
            strcmp(host, "::") == 0 || host[0] == '\0';
 }
 
+/* A router takes a port back only from the address that got it. If this
+ * computer has lost that address, the mapping stays until its lease ends. */
+static void give_back(struct router *r)
+{
+    char inside[INET_ADDRSTRLEN];
+
+    inet_ntop(AF_INET, r->lease.gateway.inside, inside, sizeof inside);
+    if (r->held != NULL && interfaces_owns(0, inside)) {
+        alarm(ROUTER_TRY_S);
+        r->held->give_back(&r->lease);
+    }
+    r->held = NULL;
+    r->lease.held_port = 0;
+}
+
 /* PORTMAP_ASKING when there is a router to ask. */
 static enum portmap_result look_around(struct router *r)
 {
     struct gateway g;
+    const bool has_router = gateway_find(&g);
 
     fd_close(r->news);
     r->news = -1;
-    if (!gateway_find(&g)) {
-        return PORTMAP_SILENT;
-    }
     if (memcmp(&g, &r->lease.gateway, sizeof g) != 0) {
+        give_back(r);
+        hold_on(false);
         r->lease.gateway = g;
-        r->lease.wish = r->lease.port;
-        r->held = NULL; /* out of reach: it runs out by itself */
+        alarm(ROUTER_TRY_S);
+    }
+    if (!has_router) {
+        return PORTMAP_SILENT;
     }
     if (!listens_at(r->host, g.inside)) {
         return PORTMAP_OFF;
@@ -207,12 +236,11 @@ static bool has_new_address(const struct router *r)
 
 /* Until it is time, or there is a reason, to ask again. False: the input ended.
  */
-static bool rest(const struct router *r, uint32_t seconds)
+static bool rest(struct router *r, uint32_t seconds)
 {
     struct pollfd p[] = {{.fd = STDIN_FILENO, .events = POLLIN},
                          {.fd = r->news, .events = POLLIN}};
     int left = (int)MIN(seconds, ROUTER_LOOK_S) - ROUTER_REST_S;
-    char byte;
 
     if (poll(p, 1, ROUTER_REST_S * 1000) == 0) {
         while (left > 0 &&
@@ -221,7 +249,8 @@ static bool rest(const struct router *r, uint32_t seconds)
             left -= ROUTER_ADDRESS_S;
         }
     }
-    return p[0].revents == 0 || read(STDIN_FILENO, &byte, 1) == 1;
+    return p[0].revents == 0 ||
+           read(STDIN_FILENO, &r->wanted, sizeof r->wanted) == sizeof r->wanted;
 }
 
 static void keep_open(struct router *r)
@@ -236,12 +265,12 @@ static void keep_open(struct router *r)
         alarm(0);
         send(STDIN_FILENO, &s, sizeof s, MSG_NOSIGNAL);
         seconds = s.port != 0 ? r->lease.got.seconds / 2 : retry;
+        if (s.port != 0 && r->wanted != 0 && s.port != r->wanted) {
+            seconds = MIN(seconds, LEASE_CONTESTED_S);
+        }
         retry = s.port != 0 ? ROUTER_RETRY_S : MIN(2 * retry, ROUTER_LOOK_S);
     } while (rest(r, seconds));
-    if (r->held != NULL) {
-        alarm(ROUTER_TRY_S);
-        r->held->give_back(&r->lease);
-    }
+    give_back(r);
 }
 
 static void confine(void)
@@ -267,12 +296,13 @@ void router_take_over(int argc, char **argv)
 {
     struct router r = {.news = -1};
 
-    if (argc != 4 || strcmp(argv[0], PORTMAP_PROGRAM) != 0) {
+    if (argc != 5 || strcmp(argv[0], PORTMAP_PROGRAM) != 0) {
         return;
     }
     r.host = argv[1];
     r.lease.port = (uint16_t)strtoul(argv[2], NULL, 10);
-    natpmp_load_secret(argv[3]);
+    r.wanted = (uint16_t)strtoul(argv[4], NULL, 10);
+    lease_load_secret(argv[3]);
     confine();
     keep_open(&r);
     exit(EXIT_SUCCESS);

@@ -13,9 +13,11 @@
 #include <sys/param.h>
 #include <sys/socket.h>
 
+#include "net/interfaces.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
+#include "util/hex.h"
 #include "wire/ssdp.h"
 
 #define UPNP_GROUP "239.255.255.250"
@@ -26,7 +28,11 @@ enum {
     UPNP_ANSWERS = 256, /* that are read, however many devices send one */
     UPNP_PORTS = 8,     /* outside ones that are tried when others have ours */
     UPNP_TEXT = 64,
-    UPNP_ERROR_FAILED = 501, /* some routers' answer to a conflict */
+    UPNP_DESCRIPTION = 80,      /* bytes that the library writes */
+    UPNP_TAG = 4,               /* bytes of our identity in a description */
+    UPNP_ERROR_ARGUMENTS = 402, /* some routers' answer to a timed lease */
+    UPNP_ERROR_FAILED = 501,    /* some routers' answer to a conflict */
+    UPNP_ERROR_NO_SUCH = 714,
     UPNP_ERROR_TAKEN = 718,
     UPNP_ERROR_ONLY_PERMANENT = 725,
     UPNP_ERROR_TAKEN_OTHERWISE = 729, /* by a manual rule, NAT-PMP or PCP */
@@ -36,6 +42,9 @@ enum {
 static struct UPNPUrls urls;
 static struct IGDdatas device;
 static uint8_t last_outside[4]; /* or zeros */
+
+/* When the last mapping that was added ends, by clock_boot_ms(). */
+static int64_t mapped_until_ms;
 
 static int search = -1; /* the socket at which answers arrive */
 static int64_t search_end_ms;
@@ -109,7 +118,6 @@ static int read_device(struct lease *l, const char *url)
 /* Not upnpDiscover(), which waits out its time even when it has the answer. */
 void upnp_search(const struct lease *l)
 {
-    struct sockaddr_in own = {.sin_family = AF_INET};
     const struct sockaddr_in to = {.sin_family = AF_INET,
                                    .sin_port = htons(UPNP_SEARCH_PORT),
                                    .sin_addr.s_addr = inet_addr(UPNP_GROUP)};
@@ -118,9 +126,7 @@ void upnp_search(const struct lease *l)
     fd_close(search);
     search = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     search_end_ms = clock_now_ms() + UPNP_SEARCH_MS;
-    memcpy(&own.sin_addr, l->gateway.inside, sizeof own.sin_addr);
-    /* The source address also chooses the interface. */
-    if (bind(search, (struct sockaddr *)&own, sizeof own) != 0) {
+    if (!gateway_bind(&l->gateway, search)) {
         return;
     }
     for (int version = 1; version <= 2; version++) {
@@ -173,17 +179,89 @@ static int code_of(int status)
     return status > 0 ? P2P_EACCES : P2P_EPROTO;
 }
 
-static int add(const struct lease *l, int seconds)
+/* The tag tells our mappings from those of another p2ptui in the same home. */
+static void describe(const struct lease *l, char out[UPNP_DESCRIPTION])
+{
+    uint8_t identity[SHA256_SIZE];
+    char tag[2 * UPNP_TAG + 1];
+
+    lease_identity(l, identity);
+    hex_encode(identity + PMP_NONCE, UPNP_TAG, tag);
+    snprintf(out, UPNP_DESCRIPTION, PACKAGE " %s", tag);
+}
+
+static int add_for(const struct lease *l, int seconds)
 {
     char own[INET_ADDRSTRLEN], port[UPNP_TEXT], outside[UPNP_TEXT],
-        lasts[UPNP_TEXT];
+        lasts[UPNP_TEXT], description[UPNP_DESCRIPTION];
 
     inet_ntop(AF_INET, l->gateway.inside, own, sizeof own);
     snprintf(port, sizeof port, "%d", l->port);
     snprintf(outside, sizeof outside, "%d", l->got.port);
     snprintf(lasts, sizeof lasts, "%d", seconds);
+    describe(l, description);
     return UPNP_AddPortMapping(urls.controlURL, device.first.servicetype,
-                               outside, port, own, PACKAGE, "TCP", NULL, lasts);
+                               outside, port, own, description, "TCP", NULL,
+                               lasts);
+}
+
+static int add(const struct lease *l)
+{
+    int64_t until_ms = clock_boot_ms() + (int64_t)LEASE_SECONDS * 1000;
+    int status = add_for(l, LEASE_SECONDS);
+
+    if (status == UPNP_ERROR_ONLY_PERMANENT || status == UPNP_ERROR_ARGUMENTS) {
+        until_ms = INT64_MAX;
+        status = add_for(l, 0);
+    }
+    if (status == 0) {
+        mapped_until_ms = until_ms;
+    }
+    return status;
+}
+
+static int delete_port(uint16_t port)
+{
+    char outside[UPNP_TEXT];
+
+    snprintf(outside, sizeof outside, "%d", port);
+    return UPNP_DeletePortMapping(urls.controlURL, device.first.servicetype,
+                                  outside, "TCP", NULL);
+}
+
+enum mapping_owner {
+    OWNER_UNKNOWN, /* the router does not say */
+    OWNER_OTHER,   /* somebody else, or nobody */
+    OWNER_EARLIER, /* we, at an address that this computer no longer has */
+    OWNER_SELF,
+};
+
+static enum mapping_owner ask_owner(const struct lease *l, uint16_t port)
+{
+    char outside[UPNP_TEXT], host[UPNP_TEXT] = "", inside[UPNP_TEXT] = "",
+                             unused[UPNP_TEXT], last[INET_ADDRSTRLEN];
+    char description[UPNP_DESCRIPTION] = "", own[UPNP_DESCRIPTION];
+    int status;
+
+    snprintf(outside, sizeof outside, "%d", port);
+    status = UPNP_GetSpecificPortMappingEntry(
+        urls.controlURL, device.first.servicetype, outside, "TCP", NULL, host,
+        inside, description, unused, unused);
+    if (status != 0) {
+        return status == UPNP_ERROR_NO_SUCH ? OWNER_OTHER : OWNER_UNKNOWN;
+    }
+    if (strtoul(inside, NULL, 10) != l->port) {
+        return OWNER_OTHER;
+    }
+    if (interfaces_owns(0, host)) {
+        return OWNER_SELF;
+    }
+    describe(l, own);
+    if (description[0] != '\0') {
+        return strcmp(description, own) == 0 ? OWNER_EARLIER : OWNER_OTHER;
+    }
+    inet_ntop(AF_INET, l->last_inside, last, sizeof last);
+    return strcmp(host, last) == 0 ? OWNER_EARLIER : OWNER_OTHER;
 }
 
 static bool is_conflict(int status)
@@ -192,32 +270,80 @@ static bool is_conflict(int status)
            status == UPNP_ERROR_FAILED;
 }
 
-static int take(struct lease *l)
+/* Some routers report a conflict even to the owner of a mapping, so ours is
+ * deleted and added again. If that is refused too, it serves until it ends. */
+static int take_port(struct lease *l, uint16_t port)
 {
-    int step = l->wish > UINT16_MAX - UPNP_PORTS ? -1 : 1;
-    int status = UPNP_ERROR_TAKEN;
+    enum mapping_owner owner;
+    bool may_last;
+    int status;
 
+    l->got.port = port;
     l->got.seconds = LEASE_SECONDS;
-    for (int i = 0; i < UPNP_PORTS && is_conflict(status); i++) {
-        l->got.port = (uint16_t)(l->wish + i * step);
-        status = add(l, LEASE_SECONDS);
-        if (status == UPNP_ERROR_ONLY_PERMANENT) {
-            status = add(l, 0);
+    status = add(l);
+    if (!is_conflict(status)) {
+        return status;
+    }
+    owner = ask_owner(l, port);
+    if (owner >= OWNER_EARLIER && delete_port(port) == 0) {
+        return add(l);
+    }
+    may_last = port == l->held_port && clock_boot_ms() < mapped_until_ms;
+    if (owner == OWNER_SELF || (owner == OWNER_UNKNOWN && may_last)) {
+        l->got.seconds = 2 * LEASE_CONTESTED_S;
+        return 0;
+    }
+    return status;
+}
+
+static uint16_t substitute(const struct lease *l, int n)
+{
+    return (uint16_t)(l->wish > UINT16_MAX - UPNP_PORTS ? l->wish - n
+                                                        : l->wish + n);
+}
+
+/* A permanent substitute outlasts a power cut or a change of address. */
+static void delete_leftovers(const struct lease *l)
+{
+    for (int n = 1; n < UPNP_PORTS; n++) {
+        const uint16_t port = substitute(l, n);
+
+        if (port != l->got.port && ask_owner(l, port) >= OWNER_EARLIER) {
+            (void)delete_port(port);
         }
     }
-    return code_of(status);
 }
 
 static int give_back(struct lease *l)
 {
-    char outside[UPNP_TEXT];
-
     if (!is_at_router(l, urls.controlURL)) {
         return P2P_EPROTO;
     }
-    snprintf(outside, sizeof outside, "%d", l->wish);
-    return code_of(UPNP_DeletePortMapping(
-        urls.controlURL, device.first.servicetype, outside, "TCP", NULL));
+    if (ask_owner(l, l->held_port) == OWNER_OTHER) {
+        return 0;
+    }
+    return code_of(delete_port(l->held_port));
+}
+
+static int take(struct lease *l)
+{
+    int status = take_port(l, l->wish);
+
+    if (is_conflict(status) && l->held_port != 0 && l->held_port != l->wish) {
+        status = take_port(l, l->held_port);
+    }
+    for (int n = 1; n < UPNP_PORTS && is_conflict(status); n++) {
+        status = take_port(l, substitute(l, n));
+    }
+    if (status != 0) {
+        return code_of(status);
+    }
+    if (l->held_port == 0 && mapped_until_ms == INT64_MAX) {
+        delete_leftovers(l);
+    } else if (l->held_port != 0 && l->held_port != l->got.port) {
+        (void)give_back(l);
+    }
+    return 0;
 }
 
 const struct lease_way upnp_way = {find, take, give_back};

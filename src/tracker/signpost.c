@@ -3,17 +3,15 @@
 
 #include "tracker/signpost.h"
 
-#include <arpa/inet.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "confine/confine.h"
 #include "net/bulletin.h"
-#include "net/gateway.h"
-#include "net/interfaces.h"
 #include "net/loop.h"
 #include "net/netwatch.h"
+#include "net/ownaddress.h"
 #include "net/portmap.h"
 #include "net/relay.h"
 #include "tracker/cluster/replica.h"
@@ -21,16 +19,25 @@
 #include "trust/invitation.h"
 #include "tunnel/name.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/hex.h"
 #include "util/log.h"
 #include "util/mem.h"
 
-enum { SIGNPOST_INTERFACES = 32 };
+enum {
+    /* A port that is taken for longer than two leases is not held by our own
+     * earlier address, and will not come back. */
+    SIGNPOST_SUBSTITUTE_MS = 2 * 3600 * 1000,
+    SIGNPOST_PORTS_TEXT = sizeof "65535 65535\n",
+};
 
 struct signpost {
+    struct loop *loop;
     struct signpost_setup setup;
     struct bulletin *bulletin; /* NULL when it could not be made */
     struct portmap *portmap;
+    uint16_t outside_port;    /* that invitations name, or 0 */
+    int64_t substitute_until; /* when a substitute replaces it, or 0 */
     struct dhtname *name;
     struct netwatch *netwatch;
     struct timer *first;
@@ -40,86 +47,48 @@ struct signpost {
     char line[INVITATION_MAX];              /* that was logged last */
 };
 
-/* The best address of this computer in each family; host "": there is none. */
-struct signpost_own {
-    struct contact v4, v6;
-    struct contact routed; /* of the default route; a VPN's differs from v4 */
-    struct contact spare[INVITATION_HOSTS - 1]; /* only without a router */
-};
-
-/* Without a router nothing tells which network the friends are in. */
-static void find_without_router(uint16_t port, struct signpost_own *own)
+/* The file has the listener's port, and the outside port that it got. */
+static void load_outside_port(struct signpost *s)
 {
-    char all[INVITATION_HOSTS][ADDRESS_TEXT_MAX];
-    const size_t count = interfaces_of_lans(port, all, INVITATION_HOSTS);
+    char *path = mem_join(s->setup.data_dir, "outside-port"), *text = NULL, *at;
 
-    for (size_t i = 0; i < count; i++) {
-        (void)contact_parse(all[i], i == 0 ? &own->v4 : &own->spare[i - 1],
-                            NULL);
+    if (fd_read_file(path, SIGNPOST_PORTS_TEXT, (uint8_t **)&text, NULL) == 0 &&
+        strtoul(text, &at, 10) == s->setup.listen.port) {
+        s->outside_port = (uint16_t)strtoul(at, NULL, 10);
     }
+    free(text);
+    free(path);
 }
 
-/* Bridges of containers and the like have private addresses, too: of those only
- * the one counts that the local router sees. */
-static void find_own(const struct contact *listen, struct signpost_own *own)
+static void store_outside_port(const struct signpost *s)
 {
-    char all[SIGNPOST_INTERFACES][ADDRESS_TEXT_MAX],
-        inside[INET_ADDRSTRLEN] = "", routed[INET_ADDRSTRLEN] = "";
-    size_t count =
-        interfaces_list(listen->host, listen->port, all, SIGNPOST_INTERFACES);
-    struct gateway g;
-    struct contact c;
-    int best = -1;
+    char *path = mem_join(s->setup.data_dir, "outside-port");
+    char *text = mem_printf("%u %u\n", s->setup.listen.port, s->outside_port);
+    const int rv = fd_replace_file(path, text, strlen(text), 0600);
 
-    memset(own, 0, sizeof *own);
-    if (gateway_find_local(&g)) {
-        inet_ntop(AF_INET, g.inside, inside, sizeof inside);
+    if (rv < 0) {
+        log_warn("tracker", "cannot write %s: %s", path, err_text(rv));
     }
-    if (gateway_find(&g)) {
-        inet_ntop(AF_INET, g.inside, routed, sizeof routed);
-    }
-    for (size_t i = 0; i < count && contact_parse(all[i], &c, NULL) == 0; i++) {
-        bool is_far = ipscope_text(c.host) == IPSCOPE_FAR;
-        int rank = 2 * (strcmp(c.host, inside) == 0) + is_far;
-
-        if (strcmp(c.host, routed) == 0) {
-            own->routed = c;
-        }
-        if (all[i][0] == '[' && is_far) {
-            own->v6 = c; /* temporary ones come first */
-        } else if (all[i][0] != '[' && rank > best) {
-            own->v4 = c;
-            best = rank;
-        }
-    }
-    if (inside[0] == '\0' && routed[0] == '\0' &&
-        ipscope_text(listen->host) == IPSCOPE_NONE &&
-        ipscope_text(own->v4.host) != IPSCOPE_FAR) {
-        find_without_router(listen->port, own);
-    }
+    free(text);
+    free(path);
 }
 
-static struct contact local_of(const struct signpost *s)
+/* Invitations that were sent name the first port that the router gave. */
+static void keep_outside_port(struct signpost *s)
 {
-    struct contact c = s->setup.listen;
+    const uint16_t mapped = portmap_state(s->portmap)->port;
+    const int64_t now = loop_now_ms(s->loop);
 
-    if (ipscope_text(c.host) == IPSCOPE_NONE) {
-        snprintf(c.host, sizeof c.host, "127.0.0.1");
+    if (mapped == 0 || mapped == s->outside_port) {
+        s->substitute_until = 0;
+    } else if (s->outside_port != 0 && s->substitute_until == 0) {
+        s->substitute_until = now + SIGNPOST_SUBSTITUTE_MS;
+    } else if (now >= s->substitute_until) {
+        s->outside_port = mapped;
+        s->substitute_until = 0;
+        store_outside_port(s);
+        portmap_want(s->portmap, mapped);
     }
-    return c;
-}
-
-/* Also of a router that said no: the port may be opened by hand. */
-static struct contact outside_of(const struct signpost *s)
-{
-    const struct portmap_state *router = portmap_state(s->portmap);
-    struct contact c = s->setup.address;
-
-    if (c.host[0] == '\0' && ipscope_v4(router->outside) == IPSCOPE_FAR) {
-        inet_ntop(AF_INET, router->outside, c.host, sizeof c.host);
-        c.port = router->port != 0 ? router->port : s->setup.listen.port;
-    }
-    return c;
 }
 
 static void add(struct invitation *i, struct contact c)
@@ -137,34 +106,32 @@ static void add(struct invitation *i, struct contact c)
 /* Returns who can come. The address at home is named, too, since few routers
  * lead from the inside back in. */
 static const char *gather(const struct signpost *s,
-                          const struct signpost_own *own, struct invitation *i)
+                          const struct ownaddress *own, struct invitation *i)
 {
     bool is_named = s->setup.address.host[0] != '\0';
     bool is_named_far =
         is_named && invitation_scope(s->setup.address.host) == IPSCOPE_FAR;
-    bool is_public = ipscope_text(own->v4.host) == IPSCOPE_FAR;
+    bool is_lan_far = ipscope_text(own->lan.host) == IPSCOPE_FAR;
 
-    add(i, outside_of(s));
-    if (is_public ? !is_named_far
-                  : !contact_same_place(&own->v4, &s->setup.address)) {
-        add(i, own->v4);
+    add(i, is_named ? s->setup.address : own->outside);
+    if (!is_lan_far || !is_named_far) {
+        add(i, own->lan);
     }
     if (!is_named) {
         add(i, own->routed); /* for friends in the same VPN */
-        is_public |= ipscope_text(own->routed.host) == IPSCOPE_FAR;
     }
-    if (is_named_far || is_public ||
-        (!is_named && portmap_state(s->portmap)->port != 0)) {
+    if (is_named ? is_named_far || (is_lan_far && own->is_public)
+                 : own->is_public || own->is_mapped) {
         return "everywhere";
     }
-    add(i, own->v6); /* some routers let it through */
-    for (size_t n = 0; !is_named && n < INVITATION_HOSTS - 1; n++) {
-        add(i, own->spare[n]);
+    add(i, own->ipv6); /* some routers let it through */
+    for (size_t n = 0; !is_named && n < OWNADDRESS_SPARES; n++) {
+        add(i, own->spares[n]);
     }
     if (i->tracker_count > 0) {
         return "home";
     }
-    add(i, local_of(s));
+    add(i, own->local);
     return "computer";
 }
 
@@ -192,36 +159,37 @@ static void post(void *arg)
     struct signpost *s = arg;
     enum portmap_result router = portmap_state(s->portmap)->result;
     struct invitation i = {.is_tracker = true};
-    struct contact local = local_of(s);
-    struct signpost_own own;
+    struct ownaddress own;
     char line[INVITATION_MAX], address[CONTACT_HOST_MAX + 10],
         text[BULLETIN_MAX];
     const char *reach;
     bool is_direct = false;
 
-    find_own(&s->setup.listen, &own);
+    keep_outside_port(s);
+    ownaddress_find(&s->setup.listen, portmap_state(s->portmap), &own);
     reach = gather(s, &own, &i);
     for (size_t n = 0; n < REPLICA_MEMBERS; n++) {
         add(&i, s->others[n]);
     }
     if (s->setup.address.host[0] == '\0') {
-        add(&i, own.v6); /* for friends who have no IPv4 */
+        add(&i, own.ipv6); /* for friends who have no IPv4 */
         is_direct = strcmp(reach, "everywhere") == 0;
     }
     reach = add_name(s, reach, &i);
-    hex_decode(s->setup.pin, local.pin, sizeof local.pin);
-    memcpy(i.pin, local.pin, sizeof i.pin);
+    hex_decode(s->setup.pin, own.local.pin, sizeof own.local.pin);
+    memcpy(i.pin, own.local.pin, sizeof i.pin);
     invitation_write(&i, line);
     if (router != PORTMAP_ASKING && strcmp(line, s->line) != 0) {
         log_info("tracker", "its line is %s", line);
         memcpy(s->line, line, sizeof line);
     }
-    contact_format(&local, address, sizeof address);
+    contact_format(&own.local, address, sizeof address);
     snprintf(text, sizeof text,
              "line = %s\nlocal = %s,sha256:%s\nrouter = %s\nreach = %s\n"
-             "inside = %s\ndirect = %s\n",
+             "inside = %s\ndirect = %s\nvpn = %s\n",
              line, address, s->setup.pin, portmap_word(router), reach,
-             own.v4.host, is_direct ? "yes" : "no");
+             own.lan.host, is_direct ? "yes" : "no",
+             own.is_under_vpn ? "yes" : "no");
     snprintf(text + strlen(text), sizeof text - strlen(text),
              "relay = %llu\nrelay-links = %u\nrelay-for = %s\nconfined = %s\n",
              (unsigned long long)s->relay.rate, s->relay.links,
@@ -287,10 +255,13 @@ struct signpost *signpost_new(struct loop *l,
         log_warn("tracker", "'line' and 'stop' will not find it: %s",
                  err_text(rv));
     }
+    s->loop = l;
     s->setup = *setup;
     if (setup->asks_router) {
         s->portmap = portmap_new(l, setup->listen.host, setup->listen.port,
                                  setup->data_dir, post, s);
+        load_outside_port(s);
+        portmap_want(s->portmap, s->outside_port);
     }
     s->name = dhtname_new(l, &name, post, s);
     s->netwatch = netwatch_new(l, post, s);

@@ -9,6 +9,7 @@
  *   reach    who can come: everywhere, home or computer
  *   direct   yes: it has found a mapped port or a public address by itself
  *   inside   the address of this computer in the router's network
+ *   vpn      yes: a VPN takes the traffic to the internet
  *   relay, relay-links   bytes a second that it may relay; connections now
  *   relay-for            whose groups: owner or all
  *   dht      off, unused, trying, published, not_saved, or a failure of

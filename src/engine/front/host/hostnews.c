@@ -63,6 +63,7 @@ bool hostnews_read(const char *text, const char *dht, struct hostnews *out)
     }
     snprintf(out->inside, sizeof out->inside, "%s", get(c, "inside"));
     out->is_direct = strcmp(get(c, "direct"), "yes") == 0;
+    out->is_under_vpn = strcmp(get(c, "vpn"), "yes") == 0;
     out->dht = hostdht_read(c, dht);
     out->relay = strtoull(get(c, "relay"), NULL, 10);
     out->relay_links = (unsigned)strtoul(get(c, "relay-links"), NULL, 10);
@@ -161,6 +162,10 @@ static char *router_advice(const struct hostnews *n)
 {
     const char *first = n->line.trackers[0].host;
 
+    if (n->is_under_vpn) {
+        return mem_strdup(_("A VPN takes this computer's traffic, so your "
+                            "router cannot let friends in while it runs."));
+    }
     if (n->router == PORTMAP_HIDDEN || n->inside[0] == '\0') {
         return mem_strdup(_("Your router has no public IPv4 address of its "
                             "own. Your provider may give you one."));

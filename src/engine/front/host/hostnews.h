@@ -28,7 +28,8 @@ struct hostnews {
     struct contact local;   /* for us, with the whole pin */
     enum portmap_result router;
     enum hostnews_reach reach;
-    bool is_direct; /* by a mapped port or a public address that it found */
+    bool is_direct;    /* by a mapped port or a public address that it found */
+    bool is_under_vpn; /* as in net/ownaddress.h */
     struct hostdht dht;
     uint64_t relay; /* bytes a second at most; 0: it does not relay */
     unsigned relay_links;
