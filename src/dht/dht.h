@@ -127,6 +127,10 @@ struct dht_job *dht_lookup(struct dht *d,
                            dht_found_fn *found, dht_result_fn *done,
                            void *user);
 
+/* Let a running dht_lookup() ask no node twice to find further holders. `job`
+ * may be NULL. */
+void dht_lookup_narrow(struct dht_job *job);
+
 /* Get the result so far of a running dht_lookup(). If `job` is NULL, `out` is
  * unchanged. */
 void dht_lookup_peek(const struct dht_job *job, struct dht_result *out);

@@ -42,6 +42,7 @@ struct lookup_job {
 
     int64_t best_seq, last_query, wake;
     size_t queries, replies, answered;
+    bool is_narrow;
     int widened, depth; /* rounds; the nearest node's bits before the last */
     struct {
         int tries;
@@ -253,7 +254,8 @@ static int64_t step(struct dht_job *job, int64_t now)
     if (now >= j->last_query + soft) {
         ask_nearest(j, now, soft, true);
     }
-    if (now >= j->last_query + soft && j->widened < WIDEN_ROUNDS) {
+    if (now >= j->last_query + soft && j->widened < WIDEN_ROUNDS &&
+        !j->is_narrow) {
         widen(j, now);
     }
     if (now >= earliest_end(j, soft)) {
@@ -348,6 +350,13 @@ struct dht_job *dht_lookup(struct dht *d,
     memcpy(j->key, key, sizeof j->key);
     j->found = found;
     return &j->job;
+}
+
+void dht_lookup_narrow(struct dht_job *job)
+{
+    if (job != NULL) {
+        ((struct lookup_job *)job)->is_narrow = true;
+    }
 }
 
 void dht_lookup_peek(const struct dht_job *job, struct dht_result *out)

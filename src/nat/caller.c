@@ -8,6 +8,7 @@
 #include <sys/param.h>
 
 #include "crypto/random.h"
+#include "nat/neighbours.h"
 #include "util/mem.h"
 #include "util/log.h"
 
@@ -20,6 +21,19 @@ enum {
     REFUSED_MS = 10000,
     LAST_CHANCE_MS = 15000, /* for a record that is found late */
     SLOW_DHT_MS = 15000,    /* for two rounds of look-ups */
+    AFTER_LOSS_MS = 5000,   /* in which a new attempt counts as a redial */
+    REDIAL_SPREAD_MS = 3000,
+    BUSY_CALLS = 3,        /* recent ones, which use up a mailbox's budget */
+    BAN_WINDOW_MS = 10000, /* in which a node counts packets */
+    CENSUS_MS = 4000,      /* in which a redial's neighbours show up */
+    /* In a crowd, each wait has this much for each neighbour. */
+    START_SHARE_MS = 600,
+    POST_SHARE_MS = 150,
+    HOP_SHARE_MS = 300,
+    RECHECK_SHARE_MS = 250,
+    DEADLINE_SHARE_MS = 400,
+    WATCH_SHARE_MS = 250,
+    NEIGHBOURS_MAX = 48, /* that count; the waits must fit into an attempt */
     LOCATES_MAX = 3,
     DAYS = 3, /* today, yesterday, tomorrow */
 };
@@ -37,18 +51,26 @@ struct caller_mailbox {
     struct caller *caller;
     struct dht_job *job;
     int64_t due;
+    bool has_written; /* this job has tried to */
+    bool has_failed;
+    bool is_postponed; /* the mailbox was busy */
 };
 
 struct caller {
     struct dht *dht;
     uint8_t secret[TUNNEL_SECRET_SIZE];
     int64_t newer_than;
+    struct caller_history *history;
     const struct caller_hooks *hooks;
     void *arg;
 
     struct meet_now now; /* of the last run */
     bool has_run, has_news;
     int64_t started_at, deadline;
+    int64_t delay_ms;    /* before the first look-up */
+    bool has_begun;      /* the delay is over */
+    bool is_redial;      /* a path was just lost */
+    unsigned neighbours; /* an estimate; 0 unless they are a crowd */
     enum tunnel_step step;
 
     struct dht_job *locate;
@@ -65,8 +87,28 @@ struct caller {
     struct address_record record;
     struct record_call call;
     struct caller_mailbox mailboxes[RECORD_MAILBOXES];
+    size_t own_mailbox; /* the first to be used, and in a crowd the only one */
+    int64_t others_at;  /* when the other mailboxes may follow */
     enum tunnel_failure path_failure;
 };
+
+/* A random number below `limit`, or 0. */
+static int64_t spread(int64_t limit)
+{
+    return limit > 0 ? random_below((uint32_t)limit) : 0;
+}
+
+/* A wait that grows with the crowd. */
+static int64_t share(const struct caller *c, int64_t each_ms)
+{
+    return MIN(c->neighbours, NEIGHBOURS_MAX) * each_ms;
+}
+
+/* The time since the first look-up. */
+static int64_t age_of(const struct caller *c)
+{
+    return c->now.ms - c->started_at - c->delay_ms;
+}
 
 /* ---- Finding the record ---- */
 
@@ -152,8 +194,10 @@ static void try_other_days(struct caller *c)
     const struct caller_day *today = &c->days[0];
     const bool is_hopeful = today->has_record && is_fresh(c, &today->record);
 
-    if (c->tried_other_days || c->newer_than > 0 || !c->is_heard ||
-        (is_hopeful && c->now.ms < c->started_at + OTHER_DAYS_MS)) {
+    if (c->tried_other_days || c->newer_than > 0 || !c->is_heard) {
+        return;
+    }
+    if (is_hopeful && (age_of(c) < OTHER_DAYS_MS || c->neighbours > 0)) {
         return;
     }
     log_trace("meet", "also looking under yesterday's and tomorrow's keys");
@@ -166,13 +210,14 @@ static void try_other_days(struct caller *c)
 /* In a slow DHT, the record of a new tracker may arrive during our look-ups. */
 static void try_again(struct caller *c)
 {
-    const int64_t age = c->now.ms - c->started_at;
+    const int64_t age = age_of(c);
 
     if (c->newer_than > 0 || best_day(c) != NULL || age < SLOW_DHT_MS ||
         !c->now.knows_own) {
         return;
     }
-    c->deadline = c->started_at + TUNNEL_CALL_SEARCH_MS - LAST_CHANCE_MS;
+    c->deadline = MAX(c->deadline,
+                      c->started_at + TUNNEL_CALL_SEARCH_MS - LAST_CHANCE_MS);
     if (age < TUNNEL_CALL_MS) {
         look_up(c, &c->days[0]);
     }
@@ -182,9 +227,14 @@ static void on_watched(void *user, const struct dht_address *node,
                        enum dht_status status, const struct dht_item *item)
 {
     struct caller_day *d = user;
+    struct caller *c = d->caller;
 
-    (void)node, (void)status;
-    d->caller->watch = NULL;
+    (void)node;
+    c->watch = NULL;
+    /* A crowd polls rarely, so a node without the record does not count. */
+    if (c->neighbours > 0 && (status != DHT_OK || item != NULL)) {
+        c->watch_at = MIN(c->watch_at, c->now.ms + WATCH_MS);
+    }
     on_record(d, item);
 }
 
@@ -197,8 +247,16 @@ static void watch(struct caller *c)
     if (c->now.ms < c->watch_at) {
         return;
     }
+    /* A crowd's look-ups and first calls use up the budget of one window. */
+    if (c->neighbours > 0 && age_of(c) < BAN_WINDOW_MS) {
+        return;
+    }
     c->watch_at = c->now.ms + WATCH_MS;
     c->watched++;
+    if (c->neighbours > 0) {
+        c->watch_at += spread(share(c, WATCH_SHARE_MS));
+        c->watched += 2 * (size_t)random_below(DHT_REPLICAS);
+    }
     if (d->lookup == NULL && d->nodes.count > 0) {
         const size_t node =
             c->watched / 2 % MIN(d->nodes.count, DHT_REPLICAS / 2);
@@ -212,30 +270,101 @@ static void watch(struct caller *c)
 
 /* ---- The call ---- */
 
+/* Each caller of a crowd uses one mailbox, so this one shows a share of them.
+ */
+static void note_neighbours(struct caller *c, unsigned count)
+{
+    if (count >= (c->is_redial ? 1 : NEIGHBOURS_CROWD)) {
+        c->neighbours = MAX(c->neighbours, count * RECORD_MAILBOXES);
+        c->history->neighbours = c->neighbours;
+    }
+    if (!c->is_redial) {
+        c->others_at = 0;
+    }
+    c->has_news = true;
+}
+
+static bool is_used(const struct caller *c, const struct caller_mailbox *m)
+{
+    return m == &c->mailboxes[c->own_mailbox] ||
+           (c->neighbours == 0 && c->now.ms >= c->others_at);
+}
+
 static bool merge_call(void *user, const struct dht_item *stored,
                        struct dht_item *next)
 {
-    const struct caller_mailbox *m = user;
-    const struct caller *c = m->caller;
+    struct caller_mailbox *m = user;
+    struct caller *c = m->caller;
     struct call_record calls;
+    unsigned count;
 
     record_read_calls(&c->day->keys, stored, &calls);
-    if (!record_add_call(&calls, &c->call)) {
+    count = neighbours_count(&calls, &c->call, c->now.wall);
+    note_neighbours(c, count);
+    if (!is_used(c, m) || !record_add_call(&calls, &c->call)) {
         return false;
     }
+    /* Neighbours who repeat a lost write at once would collide again. */
+    m->is_postponed = (count > 0 && m->has_written) ||
+                      (count >= BUSY_CALLS && !m->is_postponed);
+    if (m->is_postponed) {
+        return false;
+    }
+    m->has_written = true;
     record_write_calls(&c->day->keys, &calls, next);
     return true;
+}
+
+/* The time until the next visit to a mailbox that has worked. */
+static int64_t recheck_delay(const struct caller_mailbox *m)
+{
+    const struct caller *c = m->caller;
+
+    if (c->neighbours == 0) {
+        return m->is_postponed ? TICK_MS : RECHECK_MS;
+    }
+    if (m->is_postponed && !c->is_redial) {
+        return TICK_MS + spread(share(c, POST_SHARE_MS));
+    }
+    return BAN_WINDOW_MS + spread(share(c, RECHECK_SHARE_MS));
+}
+
+/* Pick another mailbox at random, if possible one that has not failed. */
+static struct caller_mailbox *change_mailbox(struct caller *c)
+{
+    const size_t count = MAX(c->record.mailbox_count, 1);
+    size_t next = c->own_mailbox + 1 + (size_t)spread((int64_t)count - 1);
+
+    for (size_t i = 0; i < count && c->mailboxes[next % count].has_failed;
+         i++) {
+        next++;
+    }
+    c->own_mailbox = next % count;
+    return &c->mailboxes[c->own_mailbox];
 }
 
 static void on_posted(void *user, const struct dht_address *node,
                       enum dht_status status, const struct dht_item *item)
 {
-    struct caller_mailbox *m = user;
+    struct caller_mailbox *m = user, *next;
+    struct caller *c = m->caller;
+    const bool is_own = m == &c->mailboxes[c->own_mailbox];
 
     (void)node, (void)item;
+    c->has_news = true;
     m->job = NULL;
+    m->has_written = false;
+    m->has_failed = status == DHT_SILENT || status == DHT_REFUSED;
     m->due =
-        m->caller->now.ms + (status == DHT_REFUSED ? REFUSED_MS : RECHECK_MS);
+        c->now.ms + (status == DHT_REFUSED ? REFUSED_MS : recheck_delay(m));
+    if (is_own && m->has_failed) {
+        /* The other mailboxes have to take this one's share of a crowd. */
+        next = change_mailbox(c);
+        next->due = MAX(next->due, c->now.ms + spread(share(c, HOP_SHARE_MS)));
+    } else if (is_own && c->neighbours > 0 && !m->is_postponed) {
+        /* The peer may not be reading this one. */
+        change_mailbox(c)->due = m->due;
+    }
 }
 
 static void stop_posting(struct caller *c)
@@ -251,7 +380,7 @@ static void post(struct caller *c)
     for (size_t i = 0; i < c->record.mailbox_count; i++) {
         struct caller_mailbox *m = &c->mailboxes[i];
 
-        if (m->job == NULL && c->now.ms >= m->due) {
+        if (is_used(c, m) && m->job == NULL && c->now.ms >= m->due) {
             m->job = dht_update(c->dht, &c->record.mailboxes[i],
                                 &c->day->keys.calls, merge_call, on_posted, m);
         }
@@ -272,17 +401,34 @@ static void punch(struct caller *c, const struct path_addresses *other)
     const int64_t latest = c->started_at + TUNNEL_CALL_SEARCH_MS;
     struct path_plan plan;
 
-    c->deadline =
-        MAX(c->started_at + TUNNEL_CALL_MS, c->now.ms + LAST_CHANCE_MS);
+    c->deadline = MAX(c->started_at + c->delay_ms + TUNNEL_CALL_MS,
+                      c->now.ms + LAST_CHANCE_MS + share(c, DEADLINE_SHARE_MS));
     c->deadline = searches ? latest : MIN(c->deadline, latest);
     c->path_failure = TUNNEL_OK;
     c->call.addresses = c->now.own;
-    random_fill(c->call.nonce, sizeof c->call.nonce);
+    neighbours_make_nonce(c->now.wall, c->call.nonce);
     record_plan(c->secret, PATH_CALLER, c->call.nonce, &c->now.own, other,
                 &plan);
     c->hooks->punch(c->arg, &plan);
     mem_wipe(&plan, sizeof plan);
     set_step(c, searches ? TUNNEL_STEP_SEARCH : TUNNEL_STEP_PUNCH);
+}
+
+/* The other mailboxes wait for the first one's reply, which tells whether there
+ * is a crowd. A redial waits longer, since its neighbours start with it. It
+ * loses nothing: the first record is most likely from before the peer's stop.
+ */
+static void choose_mailbox(struct caller *c, const struct address_record *r)
+{
+    const bool is_first = c->day == NULL;
+    uint8_t *last_ip4 = c->history->ip4;
+    /* If our own address has changed, the peer and its record are fine. */
+    const bool has_same_ip = memcmp(last_ip4, c->now.own.ip4, 4) == 0;
+
+    memcpy(last_ip4, c->now.own.ip4, 4);
+    c->is_redial = c->is_redial && is_first && has_same_ip;
+    c->own_mailbox = (size_t)spread((int64_t)r->mailbox_count);
+    c->others_at = c->now.ms + (c->is_redial ? CENSUS_MS : TICK_MS);
 }
 
 /* A later record with the same addresses needs no new path. */
@@ -303,6 +449,7 @@ static void update_call(struct caller *c)
     }
     if (has_moved || d != c->day || d->record.time != c->record.time) {
         stop_posting(c);
+        choose_mailbox(c, &d->record);
         c->day = d;
         c->record = d->record;
         c->call.epoch = d->record.epoch;
@@ -311,19 +458,30 @@ static void update_call(struct caller *c)
 
 /* ---- The attempt ---- */
 
+static int64_t choose_delay(const struct caller *c)
+{
+    if (c->neighbours > 0) {
+        return spread(share(c, START_SHARE_MS));
+    }
+    return c->is_redial && c->history->was_closed ? spread(REDIAL_SPREAD_MS)
+                                                  : 0;
+}
+
 static void start(struct caller *c)
 {
     static const int offsets[DAYS] = {0, -1, 1};
 
     c->has_run = true;
     c->started_at = c->now.ms;
-    c->deadline = c->now.ms + TUNNEL_CALL_MS;
+    c->neighbours = c->history->neighbours;
+    c->is_redial = c->now.ms < c->history->redial_until_ms;
+    c->delay_ms = choose_delay(c);
+    c->deadline = c->now.ms + c->delay_ms + TUNNEL_CALL_MS;
     for (size_t i = 0; i < DAYS; i++) {
         c->days[i].caller = c;
         record_keys(c->secret, c->now.wall / RECORD_DAY_S + offsets[i],
                     &c->days[i].keys);
     }
-    look_up(c, &c->days[0]);
     c->hooks->on_step(c->arg, TUNNEL_STEP_DHT);
 }
 
@@ -334,7 +492,7 @@ static bool is_looking(const struct caller *c)
             return true;
         }
     }
-    return c->locate != NULL;
+    return c->locate != NULL || !c->has_begun;
 }
 
 /* While a look-up runs, a later record may still change the outcome. */
@@ -362,6 +520,13 @@ enum tunnel_failure caller_run(struct caller *c, const struct meet_now *now)
     if (!c->has_run) {
         start(c);
     }
+    if (age_of(c) < 0) {
+        return TUNNEL_OK;
+    }
+    if (!c->has_begun) {
+        c->has_begun = true;
+        look_up(c, &c->days[0]);
+    }
     if (!now->knows_own && c->locate == NULL && c->locates < LOCATES_MAX) {
         c->locates++;
         c->locate = dht_locate(c->dht, on_own_address, c);
@@ -380,12 +545,24 @@ enum tunnel_failure caller_run(struct caller *c, const struct meet_now *now)
         post(c);
         watch(c);
     }
+    if (c->day != NULL && c->neighbours > 0) {
+        dht_lookup_narrow(c->day->lookup); /* watch() finds a later record */
+    }
     return outcome(c);
 }
 
 int64_t caller_due(const struct caller *c)
 {
-    return c->has_news || !c->has_run ? 0 : c->now.ms + TICK_MS;
+    if (c->has_news || !c->has_run) {
+        return 0;
+    }
+    return c->now.ms + (c->has_begun ? TICK_MS : -age_of(c));
+}
+
+void caller_note_loss(struct caller_history *h, bool was_closed, int64_t now_ms)
+{
+    h->was_closed = was_closed;
+    h->redial_until_ms = now_ms + AFTER_LOSS_MS;
 }
 
 void caller_path_ended(struct caller *c, enum path_end why)
@@ -416,14 +593,15 @@ int64_t caller_last_seen(const struct caller *c)
 
 struct caller *caller_new(struct dht *d,
                           const uint8_t secret[TUNNEL_SECRET_SIZE],
-                          int64_t newer_than, const struct caller_hooks *hooks,
-                          void *arg)
+                          int64_t newer_than, struct caller_history *history,
+                          const struct caller_hooks *hooks, void *arg)
 {
     struct caller *c = mem_calloc(1, sizeof *c);
 
     c->dht = d;
     memcpy(c->secret, secret, sizeof c->secret);
     c->newer_than = newer_than;
+    c->history = history;
     c->hooks = hooks;
     c->arg = arg;
     return c;

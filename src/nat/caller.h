@@ -7,6 +7,10 @@
  * mailbox nodes until a probe arrives on that path. Meanwhile it polls for a
  * newer address record, since the peer may be waking up or changing address.
  *
+ * Callers behind one public address share a budget at each node (neighbours.h).
+ * In such a crowd a caller uses one mailbox, and waits in proportion to the
+ * number of its neighbours.
+ *
  * It does no I/O and reads no clock. Its owner calls caller_run() and then
  * dht_run() after any other function, after each packet, and at caller_due().
  * The owner frees it when the path opens, or when caller_run() returns a
@@ -29,11 +33,28 @@ struct caller_hooks {
     bool (*is_answered)(void *arg);
 };
 
-/* `newer_than` is as in tunnel_call(). `hooks` must outlive the object. */
+/* What a computer's earlier attempts tell the next one. It starts as zeros. */
+struct caller_history {
+    /* The crowd that an attempt has seen. Reset it when a path opens. */
+    unsigned neighbours;
+    uint8_t ip4[4];          /* our public address in the last call */
+    int64_t redial_until_ms; /* set by caller_note_loss(), as is the next */
+    bool was_closed;
+};
+
+/* Report that an open path has stalled, or that the peer has closed it. Our
+ * neighbours have then lost theirs too, so the next attempt looks for them
+ * first. A close reaches all at once, so it also delays that attempt a little.
+ */
+void caller_note_loss(struct caller_history *h, bool was_closed,
+                      int64_t now_ms);
+
+/* `newer_than` is as in tunnel_call(). `history` and `hooks` must outlive the
+ * object. */
 struct caller *caller_new(struct dht *d,
                           const uint8_t secret[TUNNEL_SECRET_SIZE],
-                          int64_t newer_than, const struct caller_hooks *hooks,
-                          void *arg);
+                          int64_t newer_than, struct caller_history *history,
+                          const struct caller_hooks *hooks, void *arg);
 void caller_free(struct caller *c); /* NULL is allowed */
 
 /* Advance the attempt. Returns TUNNEL_OK while it continues, else the reason

@@ -7,6 +7,7 @@
 
 #include <sys/queue.h>
 
+#include "nat/caller.h"
 #include "nat/path.h"
 #include "nat/record.h"
 #include "tunnel/message.h"
@@ -34,6 +35,7 @@ struct helper {
     LIST_HEAD(, peer_punch) meetings;
     LIST_HEAD(, helper_path) paths;
 
+    struct caller_history history;
     int64_t busy_until;
     bool told_idle;
 };

@@ -100,10 +100,18 @@ static void on_open(void *arg, struct helper_path *p)
 
     log_trace("meet", "rendezvous succeeded");
     helper_path_free(out->open);
+    out->helper->history.neighbours = 0;
     out->open = p;
     out->punching = NULL;
     end_attempt(out);
     open_streams(out);
+}
+
+static void note_loss(const struct outgoing *out, bool was_closed)
+{
+    struct helper *h = out->helper;
+
+    caller_note_loss(&h->history, was_closed, loop_now_ms(h->loop));
 }
 
 static void on_stall(void *arg, struct helper_path *p, bool is_stalled)
@@ -112,6 +120,7 @@ static void on_stall(void *arg, struct helper_path *p, bool is_stalled)
 
     (void)p;
     if (is_stalled) {
+        note_loss(out, false);
         begin_attempt(out, 0);
     } else {
         end_attempt(out);
@@ -124,6 +133,9 @@ static void on_end(void *arg, struct helper_path *p, enum path_end why)
     struct outgoing *out = arg;
 
     if (p == out->open) {
+        if (why == PATH_CLOSED) {
+            note_loss(out, true);
+        }
         out->open = NULL;
     } else {
         out->punching = NULL;
@@ -182,8 +194,8 @@ static void begin_attempt(struct outgoing *out, int64_t newer_than)
     }
     helper_hold_address(out->helper);
     out->step = TUNNEL_STEP_DHT;
-    out->caller =
-        caller_new(out->helper->dht, out->secret, newer_than, &hooks, out);
+    out->caller = caller_new(out->helper->dht, out->secret, newer_than,
+                             &out->helper->history, &hooks, out);
     helper_wake(out->helper);
 }
 
@@ -273,6 +285,7 @@ static void add_call(struct outgoing *out, uint32_t id, int64_t newer_than)
     struct waiting_call *call = mem_calloc(1, sizeof *call);
 
     if (out->open != NULL && is_closing(out->open)) {
+        note_loss(out, true);
         helper_path_release(out->open);
         out->open = NULL;
     }

@@ -27,6 +27,10 @@ enum {
     PACKETS_MAX = 4096,
     ITEMS_MAX = 256,
     LOGGED = 1024, /* queries of each client */
+    METERS = 1 << 14,
+    BAN_PACKETS = 50,
+    BAN_WINDOW_MS = 10000,
+    BAN_MS = 300000,
 };
 
 static const struct dht_address router = {{99, 0, 1, 1}, 6881};
@@ -37,6 +41,7 @@ struct sim_packet {
     bool is_reply;
     struct dhtsim_client *client;
     enum dht_socket socket;
+    uint16_t port; /* the client's, when it sent the query */
     struct dht_address node;
     struct buf data;
 };
@@ -47,7 +52,15 @@ struct sim_item {
     struct krpc_signed record;
 };
 
+/* The packets of one IP address at one node. */
+struct sim_meter {
+    uint8_t ips[8];
+    unsigned count;
+    int64_t until;
+};
+
 struct dhtsim_state {
+    struct sim_meter meters[METERS];
     uint64_t draws;
     uint32_t inverse[PREFIX_BITS]; /* the input that flips a bit of the id */
     size_t packet_count, item_count;
@@ -478,6 +491,42 @@ static void read_query(const struct sim_packet *p, struct sim_query *q)
     (void)copy_string(&q->arguments, "target", &q->target, NODEID_SIZE);
 }
 
+static struct sim_meter *meter_of(struct dhtsim *s, const struct sim_packet *p)
+{
+    struct sim_meter fresh = {.count = 0}, *idle = NULL;
+    uint64_t key;
+
+    memcpy(fresh.ips, p->node.ip, 4);
+    memcpy(fresh.ips + 4, p->client->outside.ip, 4);
+    memcpy(&key, fresh.ips, sizeof key);
+    for (uint64_t i = 0; i < BUCKET; i++) {
+        struct sim_meter *m = &s->state->meters[mix(s, key, i) % METERS];
+
+        if (memcmp(m->ips, fresh.ips, sizeof m->ips) == 0) {
+            return m;
+        }
+        idle = m->until <= s->now ? m : idle;
+    }
+    assert_non_null(idle);
+    *idle = fresh;
+    return idle;
+}
+
+static bool is_banned(struct dhtsim *s, const struct sim_packet *p)
+{
+    struct sim_meter *m = meter_of(s, p);
+
+    if (s->now >= m->until) {
+        m->count = 0;
+        m->until = s->now + BAN_WINDOW_MS;
+    }
+    if (++m->count == BAN_PACKETS) {
+        m->until = s->now + BAN_MS;
+        s->bans++;
+    }
+    return m->count >= BAN_PACKETS;
+}
+
 static void answer(struct dhtsim *s, const struct sim_packet *p)
 {
     struct sim_query q = {.packet = p, .kind = DHTSIM_NODES_ONLY};
@@ -491,11 +540,12 @@ static void answer(struct dhtsim *s, const struct sim_packet *p)
     }
     read_query(p, &q);
     if (q.kind == DHTSIM_SILENT || s->forced == DHTSIM_SILENT ||
+        (s->has_bans && is_banned(s, p)) ||
         (int)(draw(s) % 100) < s->shape.loss ||
         (q.kind == DHTSIM_NOTHING && !is_method(&q, "find_node"))) {
         return;
     }
-    q.token = mix(s, q.node, (uint64_t)p->client->outside.port + p->socket);
+    q.token = mix(s, q.node, (uint64_t)p->port + p->socket);
     if (q.kind == DHTSIM_ERROR && !is_method(&q, "find_node")) {
         error = 204;
     } else if (is_method(&q, "put")) {
@@ -536,7 +586,8 @@ static void on_send(void *user, enum dht_socket socket,
                     size_t size)
 {
     struct dhtsim_client *c = user;
-    struct sim_packet p = {.client = c, .socket = socket, .node = *to};
+    struct sim_packet p = {
+        .client = c, .socket = socket, .port = c->outside.port, .node = *to};
 
     count_flood(c, to);
     c->sent++;

@@ -8,7 +8,7 @@
 #include "dht/dht.h"
 #include "dht/nodeid.h"
 
-enum { DHTSIM_CLIENTS = 24 };
+enum { DHTSIM_CLIENTS = 32 };
 
 enum dhtsim_kind {
     DHTSIM_HONEST,
@@ -52,6 +52,10 @@ struct dhtsim {
     int churn;  /* percent of the nodes that are replaced; set it at any time */
     int forced; /* the kind of all nodes, or -1 */
     size_t floods; /* packets past libtorrent's 50 in 10 s */
+    /* Whether nodes then ignore the sender's IP address for five minutes, and
+     * how often one has begun to. */
+    bool has_bans;
+    size_t bans;
     size_t client_count;
     struct dhtsim_client clients[DHTSIM_CLIENTS];
     struct dhtsim_state *state;

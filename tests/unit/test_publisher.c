@@ -34,6 +34,7 @@ struct computer {
     struct dhtsim_client *client;
     int64_t clock_error; /* seconds */
     struct caller *caller;
+    struct caller_history history;
     struct path_plan plan;
     bool is_in;
     enum tunnel_step step;
@@ -250,7 +251,8 @@ static void begin_call(struct computer *c)
         c->client = dhtsim_client(town.sim);
     }
     c->is_in = false;
-    c->caller = caller_new(c->client->dht, secret, c->newer_than, &hooks, c);
+    c->caller = caller_new(c->client->dht, secret, c->newer_than, &c->history,
+                           &hooks, c);
 }
 
 /* How long all calls took to end. */

@@ -5,9 +5,10 @@
 
 #include <sys/param.h>
 
+#include "crypto/random.h"
 #include "tunnel/tunnel.h"
 
-enum { RECORD_TRIES = 2, OFFLINE_REST_MS = 45000 };
+enum { RECORD_TRIES = 2, OFFLINE_REST_MS = 45000, JITTER = 25 /* percent */ };
 
 void dht_redial_rest(struct dht_redial *r, const struct dht_redial_pace *pace,
                      unsigned others, int64_t now_ms)
@@ -18,8 +19,10 @@ void dht_redial_rest(struct dht_redial *r, const struct dht_redial_pace *pace,
         r->has_failed = true;
         r->failing_ms = now_ms;
     }
-    growth = MIN((now_ms - r->failing_ms) / pace->share,
-                 pace->max_ms - pace->min_ms);
+    growth = (now_ms - r->failing_ms) / pace->share;
+    /* Members who lost the tracker together must not stay in step. */
+    growth += growth * ((int64_t)random_below(2 * JITTER + 1) - JITTER) / 100;
+    growth = MIN(growth, pace->max_ms - pace->min_ms);
     r->rest_until_ms = now_ms + pace->min_ms + growth * (others + 1);
 }
 

@@ -8,7 +8,7 @@
  *
  * The backoff (a "rest") is a fraction of the time for which the name has been
  * failing. It is multiplied by the number of failing names, so that many names
- * cost as much as one. No I/O, no clock.
+ * cost as much as one, and it varies at random. No I/O, no clock.
  */
 #ifndef P2P_ENGINE_DHT_REDIAL_H
 #define P2P_ENGINE_DHT_REDIAL_H
