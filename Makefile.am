@@ -251,6 +251,7 @@ check-full-upgrades: $(long_needs)
 check-full-network: $(long_needs)
 	$(run_each) full away_hung away_silent away_many home_return home_tunnels reach_matrix \
 		rescue_admin rescue_founder rescue_release
+	@$(new_seed); export P2P_TEST_SEED=$$seed; $(run_each) full link_month
 check-full-links: $(long_needs)
 	$(run_each) full link_phone link_browser link_zip link_model
 	@$(new_seed); export P2P_TEST_SEED=$$seed; $(run_each) '' link_model

@@ -520,6 +520,7 @@ void engine_on_moved(void *arg)
     dialer_moved(c->dialer);
     transfer_moved_all(c);
     lan_moved(c->lan);
+    weblinks_recheck(c);
 }
 
 void engine_set_hooks(struct core *c)

@@ -580,6 +580,7 @@ static const char *const status_words[] = {
     [STATUS_LARGE_ARCHIVE] = "large_archive",
     [STATUS_PAUSED] = "paused",
     [STATUS_ARCHIVE_DELETED] = "archive_deleted",
+    [STATUS_LINK_BROKEN] = "link_broken",
 };
 
 /* status_json() writes these. */

@@ -163,7 +163,8 @@ bool status_can_dismiss(const struct row_status *entry)
            (!entry->is_problem || entry->kind == STATUS_DAMAGED ||
             entry->kind == STATUS_MASS_CHANGE ||
             entry->kind == STATUS_UNPUBLISHED || entry->kind == STATUS_BEHIND ||
-            entry->kind == STATUS_CONTINUED || entry->kind == STATUS_UNLISTED);
+            entry->kind == STATUS_CONTINUED || entry->kind == STATUS_UNLISTED ||
+            entry->kind == STATUS_LINK_BROKEN);
 }
 
 unsigned status_count_problems(const struct rows *list)

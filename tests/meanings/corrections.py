@@ -217,4 +217,13 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'pause --all also pauses the relay of a tracker that you host, and the warning '
     'still_relays is gone. To keep relaying, use limit with paused instead.':
         'system/hosting/home_relay.py',
+    "The curl command that link prints is always 'curl -fOJ', which overwrites no file. Delete "
+    'a file of that name before you run it again.':
+        'system/links/link_commands.py',
+    'A link whose URL no longer leads to this computer is the problem link_broken, so status '
+    "exits with 8, and links has the reason. Follow the entry's advice, or dismiss it.":
+        'system/links/link_addresses.py',
+    "Under a VPN that takes all traffic, links and invitations no longer name your home's "
+    'public address. Turn the VPN off to make them for people elsewhere.':
+        'system/links/link_addresses.py',
 }

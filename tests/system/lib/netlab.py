@@ -215,7 +215,7 @@ class Router(Host):
         self.run('nft', '-f', '-',
                  input=RULES % (pre % (self.block + '2') if pre else '', mode))
 
-    def open_ports(self, directory, pmp='yes', upnp='yes', rule='allow'):
+    def open_ports(self, directory, pmp='yes', upnp='yes', rule='allow', prefix=()):
         """Run miniupnpd, as many real routers do. Returns its process."""
         path = os.path.join(directory, self.name + '-miniupnpd')
         with open(path + '.conf', 'w') as f:
@@ -223,7 +223,7 @@ class Router(Host):
         self.run('nft', '-f', '-', input=MAPPER_RULES)
         with open(path + '.log', 'w') as log:
             process = subprocess.Popen(
-                self.prefix + [MINIUPNPD, '-d', '-f', path + '.conf', '-P', path + '.pid'],
+                [*self.prefix, *prefix, MINIUPNPD, '-d', '-f', path + '.conf', '-P', path + '.pid'],
                 stdout=log, stderr=log)
         port = ':5351 ' if pmp == 'yes' else ':1900 '
         wait_for(lambda: port in self.run('ss', '-uan'), 'miniupnpd')

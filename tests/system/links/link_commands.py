@@ -4,6 +4,7 @@
 certificate, and the recipe of docs/links.md against nginx."""
 import os
 import re
+import re
 import shlex
 import shutil
 import socket
@@ -101,8 +102,14 @@ def other_alphabets(lab, alice):
         words = shlex.split(alice.do('link lab "%s"' % name)['curl'])[1:]
         check(curl(*words, cwd=lab.dir).returncode == 0
               and sha256(lab.path(name)) == sha256(path), 'curl saves as ' + name)
-    share(alice, 'a”;b')
-    check(alice.do('link lab "a”;b"')['curl'].isascii(), "PowerShell's quotes are not written out")
+        os.truncate(lab.path(name), 7)
+        check(curl(*words, cwd=lab.dir).returncode != 0 and os.path.getsize(lab.path(name)) == 7,
+              'it does not overwrite a file of that name')
+        with open(MANUAL) as manual:
+            (old, new), = re.findall(r'replaces `(-\S+)` with\s+`(.*?)`', manual.read())
+        again = shlex.join(words).replace(old, new.replace('NAME', shlex.quote(name)))
+        check(curl(*shlex.split(again), cwd=lab.dir).returncode == 0
+              and sha256(lab.path(name)) == sha256(path), "the manual's command continues")
     alice.do('unlink lab')
 
 

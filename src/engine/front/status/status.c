@@ -26,6 +26,7 @@
 #include "engine/front/status/statuswithdrawal.h"
 #include "engine/front/web/webcover.h"
 #include "engine/front/web/weblink.h"
+#include "engine/front/web/weburl.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/disk.h"
@@ -248,6 +249,9 @@ static bool may_last(void *status, const struct row_status *entry)
     case STATUS_OTHER_TRACKER:
         return is_unseen && c->session != NULL &&
                session_logins(c->session) == 0;
+    case STATUS_LINK_BROKEN:
+        return is_unseen && entry->cause != NULL &&
+               weblisten_awaits_router(c->web->listen, WEBSERVER_PUBLIC);
     case STATUS_TWO_HISTORIES:
         return is_unseen && has_group;
     default:
@@ -457,6 +461,7 @@ static bool find_causes(struct status *s, struct rows *found)
     }
     statuscause_add(c, found);
     statusarchive_add(c, found);
+    weburl_add_status(c, found);
     add_pauses(c, found);
     statusalert_add(s->alert, found);
     download_hook_add_status(c, found);

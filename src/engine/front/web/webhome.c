@@ -14,6 +14,8 @@
 
 #include "net/address.h"
 #include "net/gateway.h"
+#include "net/ownaddress.h"
+#include "net/portmap.h"
 #include "util/fd.h"
 #include "util/hex.h"
 
@@ -64,26 +66,41 @@ static bool read_mac(const struct gateway *g, const char *device,
     return is_known;
 }
 
+/* A home link is for the LAN even if peers are accepted only on the loopback.
+ */
+static uint32_t find_lan_address(const char *host)
+{
+    struct contact listen = {.port = DISCARD_PORT};
+    struct ownaddress own;
+    uint32_t ip = 0;
+
+    if (ipscope_text(host) == IPSCOPE_HOME) {
+        snprintf(listen.host, sizeof listen.host, "%s", host);
+    }
+    ownaddress_find(&listen, portmap_state(NULL), &own);
+    (void)inet_pton(AF_INET, own.lan.host, &ip);
+    return ip;
+}
+
 struct webhome webhome_find(const char *preferred)
 {
     struct webhome h = {0};
     struct gateway g;
     struct ifaddrs *all;
     const struct ifaddrs *best = NULL;
-    uint32_t wanted = 0, router = 0, inside = 0;
+    const uint32_t wanted = find_lan_address(preferred);
+    uint32_t router = 0;
     char mac[2 * MAC_BYTES + 1] = "";
     int best_rank = 0;
 
     if (getifaddrs(&all) != 0) {
         return h;
     }
-    (void)inet_pton(AF_INET, preferred, &wanted);
     if (gateway_find_local(&g)) {
         memcpy(&router, g.address, sizeof router);
-        memcpy(&inside, g.inside, sizeof inside);
     }
     for (const struct ifaddrs *a = all; a != NULL; a = a->ifa_next) {
-        int rank = rank_of(a, wanted != 0 ? wanted : inside, router);
+        int rank = rank_of(a, wanted, router);
 
         if (rank > best_rank) {
             best_rank = rank;

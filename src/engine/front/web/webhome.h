@@ -18,9 +18,9 @@ struct webhome {
 };
 
 /* Find the current home network; all zero if there is none. Of several, this
- * picks the one in which this computer has the address `preferred`, else the
- * router's, else the first. If the router's MAC address is unknown, it sends
- * the router an empty datagram to make the kernel issue an ARP request. */
+ * picks the LAN that ownaddress.h gives a listener at `preferred`. If the
+ * router's MAC address is unknown, it sends the router an empty datagram to
+ * make the kernel issue an ARP request. */
 struct webhome webhome_find(const char *preferred);
 
 /* Whether `host` is an IPv4 address in the subnet of `h`. */

@@ -17,6 +17,7 @@
 #include "engine/front/web/webinbox.h"
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/webthumb.h"
+#include "engine/front/web/weburl.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
@@ -65,6 +66,8 @@ void weblink_free(struct weblink *l)
         json_decref(l->record);
         json_decref(l->uploads);
         json_decref(l->guests);
+        json_decref(l->url);
+        free(l->breakage.text);
         free(l);
     }
 }
@@ -129,12 +132,6 @@ const char *weblink_withholds(struct core *c, const struct weblink *l,
     }
     /* No guest of a group brings back what was removed from this disk. */
     return is_held || l->name != NULL ? NULL : _("it is not on this computer");
-}
-
-bool weblink_is_away(const struct weblinks *w, const struct weblink *l)
-{
-    return l->kind == WEBSERVER_HOME &&
-           !text_equal(l->network, weblisten_home(w->listen)->identity);
 }
 
 /* The newest version of its item that is shared from this computer. */
@@ -205,7 +202,7 @@ static bool resolve(void *arg, const char *token, enum webserver_kind kind,
     const struct weblink *l = weblinks_match(w, token);
     const struct group *g = l != NULL ? usable_group(w->core, l) : NULL;
 
-    if (g == NULL || l->kind != kind || weblink_is_away(w, l) ||
+    if (g == NULL || l->kind != kind || weburl_is_away(w, l) ||
         (kind == WEBSERVER_HOME && address != NULL &&
          !webhome_contains(weblisten_home(w->listen), address))) {
         return false;
@@ -395,13 +392,14 @@ static void save_link(struct weblinks *w, struct weblink *l)
     put(w, link_rows, l,
         json_pack(
             "{s:I,s:s,s:s,s:s*,s:s*,s:I,s:I,s:b,s:O,s:I,s:s*,s:I,s:s*,s:b,s:O,"
-            "s:O}",
+            "s:O,s:O*}",
             "id", (json_int_t)l->id, "hash", hash, "group", l->group_id, "name",
             l->name, "path", l->path, "made", (json_int_t)l->made, "until",
             (json_int_t)l->until, "local", l->kind == WEBSERVER_LOCAL, "items",
             l->items, "number", (json_int_t)l->number, "network", l->network,
             "quota", (json_int_t)l->quota, "inside", inside, "own_phone",
-            l->is_for_own_phone, "record", l->record, "uploads", l->uploads));
+            l->is_for_own_phone, "record", l->record, "uploads", l->uploads,
+            "url", l->url));
     l->has_new_pins = false;
     free(inside);
 }
@@ -496,6 +494,7 @@ static void on_row(void *arg, const struct profiledb_row *row)
     l->network = core_json_text(j, "network");
     l->quota = core_json_integer(j, "quota");
     l->inside = read_inside(j);
+    l->url = json_incref(json_object_get(j, "url"));
     l->is_for_own_phone = json_is_true(json_object_get(j, "own_phone"));
     l->kind = json_is_true(json_object_get(j, "local")) ? WEBSERVER_LOCAL
               : l->network != NULL                      ? WEBSERVER_HOME
@@ -572,7 +571,7 @@ void weblinks_settle(struct core *c)
         if (l->until <= now) {
             weblinks_end(w, l);
         } else {
-            has_links[l->kind] |= !weblink_is_away(w, l);
+            has_links[l->kind] |= !weburl_is_away(w, l);
             if (l->kind == WEBSERVER_HOME && wait_s > HOME_TICK_S) {
                 wait_s = HOME_TICK_S;
             }
@@ -588,6 +587,7 @@ void weblinks_settle(struct core *c)
                        has_links[k] || (!LIST_EMPTY(&w->commands) &&
                                         weblisten_awaits_router(w->listen, k)));
     }
+    weburl_review(c);
     if (w->has_stale_cache) { /* only now is no tile being made any more */
         w->has_stale_cache = false;
         webthumbs_clear_cache(c);

@@ -43,7 +43,7 @@ void weblinks_settle(struct core *c);
  * changes. */
 void weblinks_refresh(struct core *c);
 
-/* Apply new speed limits to the guests' transfers at once. */
+/* Run weblinks_settle() at once, after a change of speed limits or network. */
 void weblinks_recheck(struct core *c);
 
 /* End the links to groups that the user is no longer in, so that they do not
@@ -74,10 +74,6 @@ const char *weblink_id(const struct weblink *l, char out[WEBLINK_ID_SIZE]);
  * the group `g`, or NULL if it is allowed. `g` is NULL for a group that the
  * user is not in. */
 const char *weblink_refusal(const struct group *g, enum webserver_kind kind);
-
-/* Whether `l` is a `--home` link, and this computer is not at the address and
- * in the network where it was made. */
-bool weblink_is_away(const struct weblinks *w, const struct weblink *l);
 
 /* Returns the copy that the link's uploads would go into: the folder from which
  * the user currently shares the link's item on this computer. NULL if there is

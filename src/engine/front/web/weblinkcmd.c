@@ -19,6 +19,7 @@
 #include "engine/front/web/webrecord.h"
 #include "engine/front/web/webroute.h"
 #include "engine/front/web/webserver.h"
+#include "engine/front/web/weburl.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
@@ -155,6 +156,12 @@ static char *note_of(const struct weblinkcmd *m,
         return mem_strdup(_("This link works only on this computer, which "
                             "listens in no network."));
     }
+    if (p->own.is_under_vpn && p->base_ipv6 == NULL) {
+        return mem_strdup(
+            _("This link works only in your own network, because a VPN takes "
+              "this computer's traffic. For guests elsewhere, turn the VPN off "
+              "and make a new link."));
+    }
     if (p->base_ipv6 != NULL) {
         return mem_printf(
             _("This link works only in your own network: its IPv4 address is "
@@ -170,25 +177,12 @@ static char *note_of(const struct weblinkcmd *m,
         p->port);
 }
 
-/* curl -OJ overwrites nothing, but takes a name as bytes, which need not be
- * UTF-8 where it runs. So others than ASCII are written out, unless a shell
- * would read something into them: for PowerShell, curly quotes end a string,
- * too. */
+/* curl -J takes the name from the server, and unlike -o overwrites no file. */
 static char *curl_of(const struct weblinkcmd *m, const char *url,
                      const char *pin)
 {
-    const char *title = title_of(m), *c = title;
-    char *line;
+    char *line = mem_strdup("curl -fOJ");
 
-    while (*c != '\0' && (unsigned char)*c < 0x80) {
-        c++;
-    }
-    line = *c == '\0' || strpbrk(title, "\"$`!%#/\\") != NULL ||
-                   strstr(title, "“") != NULL || strstr(title, "”") != NULL ||
-                   strstr(title, "„") != NULL
-               ? mem_strdup("curl -fOJ")
-               : mem_printf("curl -fo \"./%s%s\"", title,
-                            m->is_file ? "" : ".zip");
     if (pin != NULL) { /* -k drops the check of the issuer, not of the pin */
         append(&line, " ", mem_printf("-k --pinnedpubkey %s", pin));
     }
@@ -219,27 +213,26 @@ static void add_upload(const struct weblinkcmd *m, const char *url,
             units_round(size), WEBINBOX_FILES));
 }
 
-static void answer(const struct weblinkcmd *m, const char *token)
+static void answer(const struct weblinkcmd *m, const char *token,
+                   const struct weblisten_place *p)
 {
     const struct weblink *l = m->link;
     char id[WEBLINK_ID_SIZE], *url, *ipv6_url;
-    struct weblisten_place p;
     struct rows rows;
 
-    weblisten_place(m->task.core->web->listen, l->kind, &p);
-    url = url_of(m, p.base, token);
-    ipv6_url = p.base_ipv6 != NULL ? url_of(m, p.base_ipv6, token) : NULL;
+    url = url_of(m, p->base, token);
+    ipv6_url = p->base_ipv6 != NULL ? url_of(m, p->base_ipv6, token) : NULL;
     rows_init(&rows, ROWS_FIELDS);
     core_add_field(&rows, "url", _("Link"), url);
     core_add_field(&rows, "id", _("Id"), weblink_id(l, id));
     core_add_number(&rows, "until", _("Until"), (uint64_t)l->until);
-    add(&rows, "curl", "curl", curl_of(m, url, p.pin));
+    add(&rows, "curl", "curl", curl_of(m, url, p->pin));
     core_add_field(&rows, "group", _("Group"), m->task.command->group);
     add(&rows, "name", _("Name"), name_of(l));
-    add(&rows, "message", _("Message"), message_of(m, url, ipv6_url, &p));
-    core_add_field(&rows, "reach", _("Reach"), p.reach);
-    core_add_field(&rows, "certificate", _("Certificate"), p.certificate);
-    add(&rows, "note", _("Limit"), note_of(m, &p));
+    add(&rows, "message", _("Message"), message_of(m, url, ipv6_url, p));
+    core_add_field(&rows, "reach", _("Reach"), p->reach);
+    core_add_field(&rows, "certificate", _("Certificate"), p->certificate);
+    add(&rows, "note", _("Limit"), note_of(m, p));
     add(&rows, "trouble", _("Reason"),
         why_not(m->task.core, l, group_find_id(m->task.core, l->group_id)));
     if (!m->is_file && !thumbchild_works()) {
@@ -248,14 +241,13 @@ static void answer(const struct weblinkcmd *m, const char *token)
                          "(seccomp) to decode them in."));
     }
     if (l->quota > 0) {
-        add_upload(m, url, p.pin, &rows);
+        add_upload(m, url, p->pin, &rows);
     }
-    if (p.base_at_home != NULL) {
-        add(&rows, "home_url", _("At home"), url_of(m, p.base_at_home, token));
+    if (p->base_at_home != NULL) {
+        add(&rows, "home_url", _("At home"), url_of(m, p->base_at_home, token));
     }
     add(&rows, "ipv6_url", "IPv6", ipv6_url);
     core_reply_rows(m->task.core, m->task.command->request, &rows);
-    weblisten_place_close(&p);
     mem_free_secret(url);
 }
 
@@ -304,6 +296,7 @@ static void make(struct weblinkcmd *m)
     struct weblinks *w = m->task.core->web;
     struct weblink *l = m->link;
     char token[WEBLINK_TOKEN_SIZE];
+    struct weblisten_place place;
     struct err e = {0};
     int rv = w->count < WEBLINK_MAX
                  ? weblisten_open(w->listen, l->kind, is_first(w, l->kind), &e)
@@ -328,9 +321,12 @@ static void make(struct weblinkcmd *m)
         if (l->kind == WEBSERVER_HOME) {
             l->network = mem_strdup(weblisten_home(w->listen)->identity);
         }
+        weblisten_place(w->listen, l->kind, NULL, &place);
+        weburl_remember(l, &place);
         weblinks_add(w, l, token);
         webcover_review_soon(m->task.core);
-        answer(m, token);
+        answer(m, token, &place);
+        weblisten_place_close(&place);
         if (!m->is_file && thumbchild_works()) {
             webserver_warm(weblisten_server(w->listen, l->kind), token);
         }
@@ -344,6 +340,7 @@ static void make(struct weblinkcmd *m)
 
 void weblinkcmd_resume(struct core *c)
 {
+    weblinks_recheck(c);
     for (struct weblinkcmd *m = LIST_FIRST(&c->web->commands), *next; m != NULL;
          m = next) {
         next = LIST_NEXT(m, entry);
@@ -638,9 +635,8 @@ static char *why_not(struct core *c, const struct weblink *l,
     const struct catalog *k = filelist_loaded(c->files, group_name(g));
     const char *why = weblink_refusal(g, l->kind);
 
-    why = why != NULL ? why : weblisten_trouble(c->web->listen, l->kind);
-    if (why == NULL && weblink_is_away(c->web, l)) {
-        why = _("it was made in another network, or at another address");
+    if (why == NULL && (l->breakage.is_problem || weburl_is_away(c->web, l))) {
+        why = l->breakage.text;
     }
     if (why == NULL && webrecord_is_empty(l->record)) {
         why = _("its folder has no shared files now");
@@ -728,6 +724,9 @@ static void fill_row(struct core *c, const struct weblink *l,
         if (row->reason == NULL) {
             row->reason = upload_trouble(c, l);
         }
+    }
+    if (row->reason == NULL) {
+        row->reason = mem_strdup(l->breakage.text);
     }
     json_array_foreach(l->guests, i, guest)
     {

@@ -10,6 +10,13 @@
 #include "crypto/sha256.h"
 #include "engine/front/web/webscope.h"
 
+/* Why a link's URL does not lead here (weburl.h). `text` is NULL if it does. */
+struct weblink_breakage {
+    const char *cause; /* a keyword for `status` */
+    char *text;        /* with the URL's new form, or the remedy */
+    bool is_problem;   /* false: a note, about a URL for the LAN */
+};
+
 struct weblink {
     TAILQ_ENTRY(weblink) entry;
     uint32_t id; /* shown to the user; not a secret */
@@ -22,6 +29,8 @@ struct weblink {
     json_t *record;  /* of the files that it gives (webrecord.h) */
     json_t *uploads; /* guests' files that no version has had yet (likewise) */
     json_t *guests;  /* [address, bytes, time] for each, most recent first */
+    json_t *url;     /* what its URLs name (weburl.c); may be NULL */
+    struct weblink_breakage breakage;
     /* Creation and expiry in seconds since 1970, and the bytes sent to
      * guests. */
     int64_t made, until, sent;

@@ -3,14 +3,12 @@
 
 #include "engine/front/web/weblisten.h"
 
-#include <arpa/inet.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "crypto/cert.h"
-#include "crypto/random.h"
 #include "crypto/tlsctx.h"
 #include "engine/core/state/core.h"
 #include "engine/front/web/webhome.h"
@@ -18,8 +16,6 @@
 #include "engine/local/index/jsonrow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/peers/server/server.h"
-#include "net/gateway.h"
-#include "net/interfaces.h"
 #include "net/loop.h"
 #include "net/portmap.h"
 #include "trust/invitation.h"
@@ -32,17 +28,12 @@
 #include "util/text.h"
 
 enum {
-    /* Above the ports that browsers refuse, and below those that the kernel
-     * gives to outgoing connections while p2ptui does not run. */
-    PORT_FIRST = 20000,
-    PORT_COUNT = 12000,
     PORT_TRIES = 20,
     ROUTER_MS = 15000,        /* that a new link waits for it */
     RENEW_S = 30 * 24 * 3600, /* before a self-signed certificate ends */
     ARP_MS = 1200,     /* that a new home link waits for an unknown router */
     HOME_MS = 100,     /* for which a look at the network holds */
     RECENT_MS = 10000, /* and may stand in while the router is asked */
-    INTERFACES = 64,
 };
 
 struct weblisten {
@@ -60,8 +51,8 @@ struct weblisten {
     struct contact bound;
     struct cert *self_signed; /* or NULL */
     uint64_t files_stamp;     /* of the user's certificate when it was read */
-    struct portmap *portmap;
-    struct timer *patience; /* runs while the router is waited for */
+    struct webports *ports;   /* NULL if the router is not asked */
+    struct timer *patience;   /* runs while the router is waited for */
     void (*on_router)(struct core *c);
 };
 
@@ -158,6 +149,7 @@ static void renew_tls(struct weblisten *l)
 
     if (is_due && load_tls(l, &tls, &e) == 0) {
         webserver_set_tls(l->servers[WEBSERVER_PUBLIC], tls);
+        webports_set_tls(l->ports, tls);
     } else if (is_due && l->self_signed == NULL) {
         core_notice(l->core, NOTICE_WARNING, NULL, NULL,
                     _("Links keep their old certificate: %s"), e.text);
@@ -171,7 +163,9 @@ static void on_router(void *arg)
 {
     struct weblisten *l = arg;
 
-    timer_stop(l->patience);
+    if (!webports_is_asking(l->ports)) {
+        timer_stop(l->patience);
+    }
     l->on_router(l->core);
 }
 
@@ -193,7 +187,7 @@ static int listen_at_last_port(struct weblisten *l, struct webserver_setup *s,
     rv = last != 0 ? webserver_new(s, out, e) : P2P_EBUSY;
     for (int i = 0;
          i < PORT_TRIES && rv == P2P_EBUSY && (may_move || last == 0); i++) {
-        s->port = (uint16_t)(PORT_FIRST + random_below(PORT_COUNT));
+        s->port = webports_random();
         rv = webserver_new(s, out, e);
     }
     if (rv == 0 && s->port != last) {
@@ -228,10 +222,9 @@ static int open_public(struct weblisten *l, struct webserver_setup *s,
     l->bound.port = s->port;
     /* The plain port behind a proxy is never opened to the world. */
     if (rv == 0 && c->asks_router && s->tls != NULL) {
-        l->portmap =
-            portmap_new(c->loop, s->host, s->port, c->state_dir, on_router, l);
+        l->ports = webports_new(s, on_router, l);
     }
-    if (portmap_state(l->portmap)->result == PORTMAP_ASKING) {
+    if (webports_is_asking(l->ports)) {
         timer_start(l->patience, ROUTER_MS);
     }
     tlsctx_unref(s->tls);
@@ -264,7 +257,7 @@ const struct webhome *weblisten_home(struct weblisten *l)
     return &l->home;
 }
 
-static void on_arp(void *arg)
+static void on_wait_over(void *arg)
 {
     const struct weblisten *l = arg;
 
@@ -307,6 +300,9 @@ int weblisten_open(struct weblisten *l, enum webserver_kind kind, bool may_move,
 
     close_if_moved(l);
     if (l->servers[kind] != NULL) {
+        if (kind == WEBSERVER_PUBLIC && webports_prepare(l->ports)) {
+            timer_start(l->patience, ROUTER_MS);
+        }
         return 0;
     }
     return kind == WEBSERVER_HOME    ? open_home(l, &s, may_move, e)
@@ -320,8 +316,8 @@ static void shut(struct weblisten *l, enum webserver_kind kind)
     l->servers[kind] = NULL;
     l->troubles[kind].code = 0;
     if (kind == WEBSERVER_PUBLIC) {
-        portmap_free(l->portmap);
-        l->portmap = NULL;
+        webports_free(l->ports);
+        l->ports = NULL;
         cert_free(l->self_signed);
         l->self_signed = NULL;
         if (timer_is_running(l->patience)) {
@@ -349,6 +345,7 @@ void weblisten_keep(struct weblisten *l, enum webserver_kind kind,
         trouble->code = 0;
         webserver_recheck(l->servers[kind]);
         if (kind == WEBSERVER_PUBLIC) {
+            webports_recheck(l->ports);
             renew_tls(l);
         }
     }
@@ -369,7 +366,7 @@ bool weblisten_awaits_router(const struct weblisten *l,
 
 /* ---- Addresses ---------------------------------------------------------- */
 
-static char *https_at(const struct contact *c)
+char *weblisten_base_of(const struct contact *c)
 {
     char text[CONTACT_HOST_MAX + 10];
 
@@ -379,73 +376,86 @@ static char *https_at(const struct contact *c)
         (int)(strlen(text) - (c->port == 443 ? strlen(":443") : 0)), text);
 }
 
-/* The address that the router sees, if it listens there; else the first. */
-static struct contact own_address(const struct weblisten *l)
+/* Read link.address into `out`. A port in it is forwarded by hand. */
+static bool read_named(const struct weblisten *l, struct weblisten_place *out)
 {
-    char all[INTERFACES][ADDRESS_TEXT_MAX], inside[INET_ADDRSTRLEN] = "";
-    size_t count =
-        interfaces_list(l->bound.host, l->bound.port, all, INTERFACES);
-    struct contact best = l->bound, c;
-    struct gateway g;
+    struct contact named;
 
-    if (ipscope_text(best.host) == IPSCOPE_NONE) {
-        snprintf(best.host, sizeof best.host, "127.0.0.1");
+    if (!is_set(l->set.address) ||
+        contact_parse_listen_or(l->set.address, 0, &named, NULL) < 0) {
+        return false;
     }
-    if (gateway_find_local(&g)) {
-        inet_ntop(AF_INET, g.inside, inside, sizeof inside);
+    out->is_by_hand = named.port != 0;
+    out->named = named;
+    if (!out->is_by_hand) {
+        out->named.port = out->own.outside.port;
     }
-    for (size_t i = 0; i < count && contact_parse(all[i], &c, NULL) == 0; i++) {
-        if (i == 0 || strcmp(c.host, inside) == 0) {
-            best = c;
-        }
-    }
-    return best;
+    return true;
 }
 
-/* The listener's first public IPv6 URL, or NULL. */
-static char *ipv6_base(const struct weblisten *l)
+static const char *reach_of(enum ipscope scope)
 {
-    char all[INTERFACES][ADDRESS_TEXT_MAX];
-    size_t count =
-        interfaces_list(l->bound.host, l->bound.port, all, INTERFACES);
-    struct contact c;
-
-    for (size_t i = 0; i < count && contact_parse(all[i], &c, NULL) == 0; i++) {
-        if (strchr(c.host, ':') != NULL &&
-            ipscope_text(c.host) == IPSCOPE_FAR) {
-            return https_at(&c);
-        }
+    if (scope == IPSCOPE_FAR) {
+        return "everywhere";
     }
-    return NULL;
+    return scope == IPSCOPE_SELF ? "computer" : "home";
+}
+
+static enum ipscope scope_of_best(const struct weblisten *l,
+                                  const struct ownaddress *own)
+{
+    const enum ipscope scope = ipscope_text(own->best.host);
+    /* A firewall stops calls to the peer port, or a VPN takes the answers. */
+    const bool is_blocked = l->core->callable > CALLABLE_OPEN ||
+                            (own->is_under_vpn && !own->is_public);
+
+    return scope == IPSCOPE_FAR && !own->is_mapped && is_blocked ? IPSCOPE_HOME
+                                                                 : scope;
 }
 
 static void find_public(const struct weblisten *l, struct weblisten_place *out)
 {
-    const struct portmap_state *router = portmap_state(l->portmap);
-    struct contact own = own_address(l), c = own;
-    enum ipscope scope = ipscope_text(own.host);
+    const struct portmap_state *router = webports_find(l->ports, &out->way);
+    const struct ownaddress *own = &out->own;
+    struct contact listen = l->bound;
+    enum ipscope scope;
 
-    if (is_set(l->set.address) &&
-        contact_parse_listen_or(l->set.address,
-                                router->port != 0 ? router->port : own.port, &c,
-                                NULL) == 0) {
-        scope = invitation_scope(c.host);
-    } else if (router->result == PORTMAP_OPEN) {
-        inet_ntop(AF_INET, router->outside, c.host, sizeof c.host);
-        c.port = router->port;
-        scope = ipscope_text(c.host);
-        out->base_at_home = https_at(&own); /* few routers lead back in */
-    } else if (scope == IPSCOPE_FAR && l->core->callable > CALLABLE_OPEN) {
-        scope = IPSCOPE_HOME; /* a firewall stops calls to the peer port */
+    if (out->way.is_extra) {
+        out->port = listen.port = out->way.inside;
     }
-    out->base = https_at(&c);
+    out->is_pending = router->result == PORTMAP_ASKING;
+    ownaddress_find(&listen, router, &out->own);
+    if (read_named(l, out)) {
+        scope = invitation_scope(out->named.host);
+    } else {
+        out->named = own->best;
+        scope = scope_of_best(l, own);
+        if (own->is_mapped && own->lan.host[0] != '\0') {
+            /* Few routers lead from the inside back in. */
+            out->base_at_home = weblisten_base_of(&own->lan);
+        }
+    }
+    out->base = weblisten_base_of(&out->named);
+    out->reach = reach_of(scope);
     if (scope != IPSCOPE_FAR && scope != IPSCOPE_SELF &&
-        strchr(c.host, ':') == NULL) {
-        out->base_ipv6 = ipv6_base(l);
+        strchr(out->named.host, ':') == NULL && own->ipv6.host[0] != '\0') {
+        out->base_ipv6 = weblisten_base_of(&own->ipv6);
     }
-    out->reach = scope == IPSCOPE_FAR    ? "everywhere"
-                 : scope == IPSCOPE_SELF ? "computer"
-                                         : "home";
+}
+
+uint16_t weblisten_port(const struct weblisten *l)
+{
+    return l->servers[WEBSERVER_PUBLIC] != NULL ? l->bound.port : 0;
+}
+
+struct webports *weblisten_ports(const struct weblisten *l)
+{
+    return l->ports;
+}
+
+bool weblisten_answers_at(const struct weblisten *l, const char *host)
+{
+    return ownaddress_answers_at(&l->bound, host);
 }
 
 struct webserver *weblisten_server(const struct weblisten *l,
@@ -455,7 +465,7 @@ struct webserver *weblisten_server(const struct weblisten *l,
 }
 
 void weblisten_place(const struct weblisten *l, enum webserver_kind kind,
-                     struct weblisten_place *out)
+                     const struct webport *named, struct weblisten_place *out)
 {
     *out = (struct weblisten_place){.port = webserver_port(l->servers[kind])};
     if (kind == WEBSERVER_HOME) {
@@ -473,7 +483,11 @@ void weblisten_place(const struct weblisten *l, enum webserver_kind kind,
             mem_strndup(l->set.url, length - (l->set.url[length - 1] == '/'));
         out->reach = "everywhere";
         out->certificate = "proxy";
+        out->is_proxied = out->is_by_hand = true;
     } else {
+        if (named != NULL) {
+            out->way = *named;
+        }
         find_public(l, out);
         out->pin = l->self_signed != NULL ? cert_key_pin(l->self_signed) : NULL;
         out->certificate = out->pin != NULL ? "self-signed" : "own";
@@ -535,8 +549,8 @@ struct weblisten *weblisten_new(struct core *c,
     l->ops = ops;
     l->arg = arg;
     l->on_router = cb;
-    l->arp = timer_new(c->loop, on_arp, l);
-    l->patience = timer_new(c->loop, on_router, l);
+    l->arp = timer_new(c->loop, on_wait_over, l);
+    l->patience = timer_new(c->loop, on_wait_over, l);
     copy_settings(&l->set, settings);
     return l;
 }

@@ -8,7 +8,9 @@
 
 #include <stdbool.h>
 
+#include "engine/front/web/webports.h"
 #include "engine/front/web/webscope.h"
+#include "net/ownaddress.h"
 
 struct core;
 struct err;
@@ -33,11 +35,19 @@ struct weblisten_place {
     const char *reach; /* "everywhere", "home" or "computer" */
     const char *certificate; /* "self-signed", "own", "proxy" or "none" */
     unsigned port;           /* the local port that is listened on */
+
+    /* The rest is set only for the public listener. */
+    struct contact named; /* in `base`; the host is "" behind a proxy */
+    struct ownaddress own;
+    struct webport way;
+    bool is_proxied;
+    bool is_by_hand; /* link.url or link.address gives the port */
+    bool is_pending; /* the router has yet to answer */
 };
 
 /* Opens no listener yet. The settings are copied, and `ops` and `arg` are
- * passed to each web server. `cb` is called whenever weblisten_awaits_router()
- * may have become false. */
+ * passed to each web server. `cb` is called whenever the router has answered,
+ * or weblisten_awaits_router() may have become false. */
 struct weblisten *weblisten_new(struct core *c,
                                 const struct weblisten_settings *settings,
                                 const struct webserver_ops *ops, void *arg,
@@ -77,10 +87,19 @@ const struct webhome *weblisten_home(struct weblisten *l);
 /* Returns the server of an open listener. */
 struct webserver *weblisten_server(const struct weblisten *l,
                                    enum webserver_kind kind);
-/* Fill in `out` for an open listener. Free its strings with
- * weblisten_place_close(). */
+/* Fill in `out` for an open listener. `named` is the way that an existing
+ * public link takes, or NULL. Free the strings with weblisten_place_close(). */
 void weblisten_place(const struct weblisten *l, enum webserver_kind kind,
-                     struct weblisten_place *out);
+                     const struct webport *named, struct weblisten_place *out);
 void weblisten_place_close(struct weblisten_place *p);
+
+/* Of the public listener: its port, or 0 while it is closed; its port mappings,
+ * or NULL; and whether it still answers at this IP address. */
+uint16_t weblisten_port(const struct weblisten *l);
+struct webports *weblisten_ports(const struct weblisten *l);
+bool weblisten_answers_at(const struct weblisten *l, const char *host);
+
+/* Returns "https://HOST:PORT"; free() it. */
+char *weblisten_base_of(const struct contact *c);
 
 #endif /* P2P_ENGINE_WEBLISTEN_H */

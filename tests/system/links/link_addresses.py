@@ -1,0 +1,125 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Which address and port links and invitations name, and what status says when that has changed."""
+import re
+from urllib.parse import urlsplit
+
+import clientlib
+import laptoplib
+import netlab
+from clientlib import Lab, check, wait_for
+from laptoplib import Laptop
+from samplelib import preload
+from statuslib import entries
+
+
+def port_of(link: dict) -> int:
+    return urlsplit(link['url']).port or 0
+
+
+def link_meanwhile(laptop: Laptop) -> None:
+    first = laptop.link()
+    laptop.host.move(9)
+    text = laptop.await_problem(first, 'port_taken')
+    base = re.findall(r'https://[\d.]+:\d+', text)[-1]
+    wait_for(lambda: laptop.works(base + urlsplit(first['url']).path), 'the substitute port')
+    second = laptop.link()
+    check(port_of(second) != port_of(first), 'a link gets another port while the first is taken')
+    laptop.await_health(second)
+    laptop.pass_lease(first)
+    for link in first, second:
+        laptop.await_health(link)
+    note, = entries(laptop.client, 'link_broken', 'lan_moved')
+    check(not note['problem'] and laptop.host.address in note['message'],
+          'both work after the lease, and the new URL for the LAN is a note')
+    laptop.client.stop()
+    laptop.client.start()
+    for link in first, second:
+        laptop.await_health(link)
+    laptop.client.do('unlink ' + second['id'])
+    wait_for(lambda: port_of(second) not in laptop.router.passed_on(), 'its port to close')
+
+
+def forward_by_hand(laptop: Laptop) -> None:
+    link = laptop.link()
+    laptop.stop_router()
+    text = laptop.await_problem(link, 'not_mapped')
+    (port, to, command), = re.findall(r"port (\d+) to (\S+) by hand, and run '(.*)'", text)
+    laptop.router.run('nft', 'add rule ip nat pre tcp dport %s dnat to %s' % (port, to))
+    laptop.client.do(command)
+    laptop.await_health(link)
+    check(port_of(link) == int(port), 'the advice for a port that is not mapped works')
+
+
+def invitation(laptop: Laptop) -> None:
+    def addresses() -> list[str]:
+        return laptop.client.do('host')['addresses'].split()
+
+    link = laptop.link()
+    laptop.client.do('host start')
+    outside = addresses()[0]
+    laptop.host.move(9)
+    wait_for(lambda: addresses()[0] not in (outside, laptop.host.address + ':16666'),
+             'a substitute')
+    laptop.pass_lease(link)
+    wait_for(lambda: addresses()[0] == outside, "the invitation's port to return")
+    for kind in laptoplib.VPNS:
+        laptop.start_vpn(kind)
+        wait_for(lambda: outside not in addresses(), "the home's public address to go")
+        check(addresses()[0] == laptop.host.address + ':16666'
+              and 'VPN takes' in laptop.client.do('host')['advice'], kind + ': host names the LAN')
+        laptop.await_problem(link, 'vpn')
+        made = wait_for(lambda: (new := laptop.link())['reach'] == 'home' and new, 'a LAN link')
+        check(urlsplit(made['url']).hostname == laptop.host.address and 'VPN' in made['note'],
+              'and so does a link')
+        laptop.end_vpn(kind)
+        wait_for(lambda: outside in addresses(), 'the public address after the VPN')
+    laptop.client.do('host stop')
+
+
+def ipv6(laptop: Laptop) -> None:
+    def set_address(address: str, preferred: str) -> None:
+        laptop.host.ip('addr', 'replace', address + '/64', 'dev', 'eth0', 'nodad', 'mngtmpaddr',
+                       'valid_lft', '86400', 'preferred_lft', preferred)
+
+    def named() -> list[str]:
+        return re.findall(r'\[(.*?)\]', laptop.client.do('host')['addresses'])
+
+    old, new = '2001:db8:aa::2', '2001:db8:bb::2'
+    laptop.stop_router()
+    laptop.host.run('sysctl', '-qw', 'net.ipv6.conf.eth0.use_tempaddr=2',
+                    'net.ipv6.conf.eth0.accept_dad=0')
+    set_address(old, '14400')
+    laptop.host.ip('-6', 'route', 'replace', 'default', 'dev', 'eth0')
+    wait_for(lambda: 'temporary' in laptop.host.run('ip', '-6', 'addr'), 'a privacy address')
+    laptop.client.do('host start')
+    link = laptop.link()
+    check(urlsplit(link['ipv6_url']).hostname == old and named() == [old], 'no privacy address')
+    set_address(new, '14400')
+    set_address(old, '0')
+    wait_for(lambda: named() == [new], 'the invitation to leave a deprecated prefix')
+    check(urlsplit(laptop.link()['ipv6_url']).hostname == new, 'a new link leaves it too')
+    laptop.host.ip('addr', 'del', old + '/64', 'dev', 'eth0')
+    laptop.await_problem(link, 'moved', '[%s]' % new)
+    laptop.client.do('dismiss ' + entries(laptop.client, 'link_broken')[0]['id'])
+    check(not laptop.problem(link), 'the entry can be dismissed')
+    laptop.start_vpn('metric')
+    laptop.host.ip('-6', 'route', 'add', 'default', 'dev', 'tun0', 'metric', '1')
+    wait_for(lambda: not named(), 'no IPv6 address whose answers a VPN takes')
+    check('ipv6_url' not in laptop.link(), 'nor in a link')
+    laptop.client.do('host stop')
+
+
+def main() -> None:
+    if netlab.MINIUPNPD is None:
+        netlab.skip('miniupnpd is not installed')
+    with netlab.Net() as net, Lab(host=net.host('tracker').without_ipv6()) as lab:
+        preloads = [preload(lab, name) for name in ('clockshift', 'quickrenew')]
+        # The last one changes a setting that all share.
+        for story in link_meanwhile, invitation, ipv6, forward_by_hand:
+            laptop = Laptop(net, lab, 'pmp', preloads)
+            story(laptop)
+            laptop.client.stop()
+
+
+clientlib.run(main)
