@@ -253,7 +253,7 @@ check-full-network: $(long_needs)
 		rescue_admin rescue_founder rescue_release
 	@$(new_seed); export P2P_TEST_SEED=$$seed; $(run_each) full link_month
 check-full-links: $(long_needs)
-	$(run_each) full link_phone link_browser link_zip link_model
+	$(run_each) full link_phone link_browser link_waiting link_zip link_model
 	@$(new_seed); export P2P_TEST_SEED=$$seed; $(run_each) '' link_model
 	$(run_each) release link_model
 

@@ -135,7 +135,7 @@ def uploads(b: Browser, maria: Client, top: Path, url: str) -> None:
     b.follow('a', 'Back')
     b.follow('.row', 'Party')
     start_upload(b, maria, top, 'late')
-    maria.do('unlink choir ' + url)
+    maria.do('unlink choir')
     wait_text(b, 'late 2: The link has ended.')
     look(b, 'revoked')
 

@@ -37,6 +37,7 @@ enum {
     TICK_S = 10,        /* between storing counts and looking at listeners */
     HOME_TICK_S = 2,    /* the same while a link depends on the network */
     REFRESH_MS = 10000, /* between two lists that guests make us ask for */
+    LINGER_MS = 30000,  /* several times the upload form's longest wait */
 };
 
 /* ---- One link ----------------------------------------------------------- */
@@ -334,6 +335,9 @@ static void on_upload(void *arg, uint64_t id, const char *added, int code)
     bool is_guests_own = code == P2P_ENOENT || code == P2P_EEXIST ||
                          code == P2P_ERANGE || code == P2P_EINVAL;
 
+    if (l != NULL) {
+        l->upload_ms = loop_now_ms(w->core->loop);
+    }
     if (g != NULL && added != NULL) {
         l->told = l->told == P2P_EBUSY ? 0 : l->told;
         webcover_uploaded(w->core, l, added);
@@ -537,10 +541,24 @@ static void drop(struct weblinks *w, struct weblink *l)
     weblink_free(l);
 }
 
+static bool is_uploading(const struct weblinks *w, const struct weblink *l)
+{
+    const int64_t now = loop_now_ms(w->core->loop);
+
+    if (l->inbox == NULL || weburl_is_away(w, l)) {
+        return false;
+    }
+    return webinbox_totals(l->inbox).reserved > 0 ||
+           (l->upload_ms != 0 && now - l->upload_ms < LINGER_MS);
+}
+
 void weblinks_end(struct weblinks *w, struct weblink *l)
 {
     put(w, link_rows, l, NULL);
     put(w, count_rows, l, NULL);
+    if (is_uploading(w, l)) {
+        w->linger_ms[l->kind] = loop_now_ms(w->core->loop) + LINGER_MS;
+    }
     if (l->inbox != NULL) {
         const struct index_row *row = find_original(w->core, l);
         char *top =
@@ -560,7 +578,7 @@ void weblinks_settle(struct core *c)
 {
     struct weblinks *w = c->web;
     int64_t now = clock_wall(), wait_s = TICK_S;
-    bool has_links[WEBSERVER_KINDS] = {false};
+    bool has_links[WEBSERVER_KINDS] = {false}, lingers = false;
     struct weblink *next;
 
     if (c->is_stopping) {
@@ -578,8 +596,13 @@ void weblinks_settle(struct core *c)
             wait_s = l->until - now < wait_s ? l->until - now : wait_s;
         }
     }
+    for (enum webserver_kind k = 0; k < WEBSERVER_KINDS; k++) {
+        if (loop_now_ms(c->loop) < w->linger_ms[k]) {
+            has_links[k] = lingers = true;
+        }
+    }
     save_changes(w);
-    if (w->count > 0) {
+    if (w->count > 0 || lingers) {
         timer_start(w->tick, wait_s * 1000);
     }
     for (enum webserver_kind k = 0; k < WEBSERVER_KINDS; k++) {

@@ -40,6 +40,7 @@ struct weblink {
     int64_t quota; /* bytes that guests may upload; 0: no uploads */
     char *inside;  /* with a quota: `path` as spelled on the disk */
     struct webinbox *inbox;
+    int64_t upload_ms;  /* when the last upload request ended, or 0 */
     int told;           /* code of the last upload error reported to the user */
     bool is_for_player; /* for a media player; neither stored nor listed */
     /* Uploads go into a directory with the user's name by default. */
@@ -59,6 +60,9 @@ struct weblinks {
     size_t pins;      /* number of pins at the last webcover_review() */
     json_t *fetching; /* hashes of the manifests that webcover.c is fetching */
     int64_t refreshed_ms;
+    /* Until when each listener stays open without a link, so that a guest who
+     * is uploading learns that the link has ended. */
+    int64_t linger_ms[WEBSERVER_KINDS];
     /* The last link has ended, so the thumbnail cache is to be cleared. */
     bool has_stale_cache;
 };
