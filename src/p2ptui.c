@@ -25,7 +25,7 @@
 #include "engine/core/session/localtracker.h"
 #include "engine/engine.h"
 #include "engine/group/list/storedlist.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "engine/upgrade/oldtext.h"
 #include "engine/upgrade/pre01_profile.h"
 #include "engine/upgrade/upgrade.h"

@@ -579,7 +579,6 @@ static const char *const status_words[] = {
     [STATUS_SLOW_DISK] = "slow_disk",
     [STATUS_LARGE_ARCHIVE] = "large_archive",
     [STATUS_PAUSED] = "paused",
-    [STATUS_ARCHIVE_DELETED] = "archive_deleted",
     [STATUS_LINK_BROKEN] = "link_broken",
 };
 
@@ -603,7 +602,8 @@ static const struct rowfield status_fields[] = {
     END,
 };
 
-static const char *const retentions[] = {"expires", "own_work", "archived"};
+static const char *const retentions[] = {"expires", "own_work", "archived",
+                                         "last_good", "last_copy"};
 
 static const struct rowfield trash_fields[] = {
     FIELD(TEXT, trash, group, "group"),

@@ -68,9 +68,14 @@ struct row_copy {
     bool is_online, is_own;
 };
 
-/* Why a file is still in the trash. A setting can give an archived file an
- * expiry date; the user's own work never has one. */
-enum trash_retention { TRASH_EXPIRES, TRASH_OWN_WORK, TRASH_ARCHIVED };
+/* Why a file is still in the trash. */
+enum trash_retention {
+    TRASH_EXPIRES,
+    TRASH_OWN_WORK,  /* it is not provably a published revision */
+    TRASH_ARCHIVED,  /* --keep holds it */
+    TRASH_LAST_GOOD, /* an open mass change holds it */
+    TRASH_LAST_COPY, /* it expires, but no setting makes that sooner */
+};
 
 struct row_trash {
     char *group, *name; /* of the item */

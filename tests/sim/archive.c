@@ -17,7 +17,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/update/apply.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "sim/sim.h"
 #include "wire/manifest.h"
 

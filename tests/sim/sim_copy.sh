@@ -44,7 +44,7 @@ done
 # 1050000098: follow --continue, after a kill has lost what the trash knew of an archived file.
 "$sim" --months --keep 2 1050000098 || exit
 # 1100000697: a share meets an update that a local revert has closed.
-"$sim" --months --all 2 1100000697 || exit
+"$sim" --months --all 3 1100000697 || exit
 # 1070000173: get --adopt meets an excluded file.
 "$sim" --months --keep 2 1070000173 || exit
 # 1070000925: two rules with different selections want one item.

@@ -3,6 +3,7 @@
  * that nobody else has it. */
 #include "config.h"
 
+#include "engine/front/command/othercopy.h"
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "engine/local/store/item.h"
@@ -11,6 +12,8 @@
 #include "engine/local/update/checkout.h"
 #include "engine/local/update/plan.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_view.h"
 #include "sim/sim.h"
 
 /* A job is a task's, or else a transfer's, which has what no task holds. */
@@ -56,20 +59,33 @@ int wrap_plan_run(struct profiledb *db, const struct item_record *old,
     return real_plan_run(db, old, steps, e);
 }
 
+/* No tracker answers here. The time decides whether a copy is the last one. */
+WRAP(othercopy_ask);
+void wrap_othercopy_ask(struct core *c, struct transfer *t)
+{
+    (void)c;
+    if (!transfer_is_going(t)) {
+        transfer_delay_removal(t);
+        transfer_continue_removal(t, world->now_ms % 2 == 0);
+    }
+}
+
 WRAP(removal_take);
 int wrap_removal_take(struct profiledb *db, const struct item_record *r,
-                      const struct bitfield *placed, struct err *e)
+                      const struct bitfield *placed,
+                      const struct removal_rescue *rescue, struct err *e)
 {
     check_writer("a removal", r);
     keeping_note_removal(r);
-    return real_removal_take(db, r, placed, e);
+    return real_removal_take(db, r, placed, rescue, e);
 }
 
 WRAP(removal_undo);
 int wrap_removal_undo(struct profiledb *db, const struct item_aside *removed,
-                      struct item_record **out, struct err *e)
+                      const char *rescued, struct item_record **out,
+                      struct err *e)
 {
-    const int rv = real_removal_undo(db, removed, out, e);
+    const int rv = real_removal_undo(db, removed, rescued, out, e);
 
     if (rv == 0) {
         check_writer("an undo", *out);

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""`set download.trash-days` asks before it deletes files, and the TUI counts archived ones."""
+"""`set download.trash-days` asks before it deletes files, and spares archived ones."""
 from screenlib import Stage, clientlib, require_tmux
 from clientlib import Client, Lab, check, wait_for
 from shelllib import Shell, converse
@@ -36,24 +36,20 @@ def main() -> None:
         check(status == 0 and '?' not in said and '"7"' in said and 'applies now' in said, said)
 
         shell.expect(0, 'unset', 'download.trash-days')
-        wait_for(lambda: 'warnings' not in bob.ask('get club album --keep'), 'the default period')
+        bob.do('get club album --keep')
         update(anna, bob, 5)
         screen = stage.screen('bob', options=['--state-dir', bob.state])
         screen.wait('album')
-        screen.keys(':set download.trash-yields on', 'Enter')
-        screen.wait('overrides --keep')
         screen.keys(':trash', 'Enter')
         screen.wait(r'0\.jpg.*archived')
         screen.keys('Tab', 'Tab', 'Enter')
-        screen.wait(r'archived files \(2\)')
+        screen.wait('archived files stay')
         screen.leave_dialog('Empty the trash')
-        screen.keys(':set download.trash-yields off', 'Enter')
-        screen.wait('overrides --keep', gone=True)
         screen.keys(':set download.trash-days 0', 'Enter')
-        print(screen.wait('deletes 2 archived files', 'overrides --keep'))
+        print(screen.wait('deletes 2 files'))
         check(len(bob.do('trash')) == 4, 'the TUI asks too')
         # A question ignores keys at first.
-        wait_for(lambda: screen.keys('y') or bob.do('trash') == [], 'the trash to be emptied')
+        wait_for(lambda: screen.keys('y') or len(bob.do('trash')) == 2, 'only archived files to stay')
 
 
 clientlib.run(main)

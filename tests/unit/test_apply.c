@@ -29,7 +29,7 @@
 #include "engine/local/update/apply.h"
 #include "engine/local/update/diff.h"
 #include "engine/local/update/plan.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "msgq/rows.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
@@ -370,9 +370,11 @@ static void rule_3_replaced_files_go_to_the_trash(void **unused)
     assert_int_equal(restore("top/d/", NULL), 0);
     assert_tree("a=66 b=22 d/e=333 d/f=4 was=5");
     assert_int_equal(update("a=7 b=22", 0), 0);
-    assert_int_equal(trash_make_room(db, NULL, home, 1), 3);
+    trash_make_room(db, NULL, home, 1);
+    assert_int_equal(trash_size(db, home), 3);
     trash_set_yielding(true);
-    assert_int_equal(trash_make_room(db, home, NULL, 1), 2);
+    trash_make_room(db, home, NULL, 1);
+    assert_int_equal(trash_size(db, home), 2);
     trash_set_yielding(false);
     set_day(39);
     assert_string_equal(trash_tree(), "/top/a");

@@ -22,7 +22,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/masschange.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "engine/sync/oldversion/oldversion_job.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
@@ -327,7 +327,6 @@ static bool stays_open(const struct made *old, const struct made *v,
     row.item.serial = v->listing.serial;
     row.is_open = row.may_be_work = true;
     row.since = NOON;
-    row.until = NOON + DAY;
     memcpy(row.held.hash, old->manifest->hash, MANIFEST_HASH);
     row.verdict.way_back = row.held;
     assert_true(masschange_store_save(db, &row, was_open));

@@ -87,7 +87,7 @@ static bool is_known(const struct fixture *f)
 
 static void take(struct fixture *f)
 {
-    assert_int_equal(removal_take(f->db, f->r, NULL, &f->e), 0);
+    assert_int_equal(removal_take(f->db, f->r, NULL, NULL, &f->e), 0);
     assert_false(is_known(f));
     assert_false(exists(f, "mine/a"));
     assert_false(exists(f, "mine/three"));
@@ -98,7 +98,7 @@ static int undo_last(struct fixture *f, struct item_record **back)
     struct item_aside last;
     const int rv = removal_find_last(f->db, INT64_MAX, &last, &f->e);
 
-    return rv < 0 ? rv : removal_undo(f->db, &last, back, &f->e);
+    return rv < 0 ? rv : removal_undo(f->db, &last, NULL, back, &f->e);
 }
 
 /* What was removed comes back as it was, and only once. */
@@ -125,7 +125,7 @@ static void removal_take_leaves_foreign_files(void **state)
     struct fixture *f = *state;
 
     sample_write(f->home, "mine/a/b/foreign", 3);
-    assert_int_equal(removal_take(f->db, f->r, NULL, &f->e), 0);
+    assert_int_equal(removal_take(f->db, f->r, NULL, NULL, &f->e), 0);
     assert_true(exists(f, "mine/a/b/foreign"));
     assert_false(exists(f, "mine/a/b/two"));
     assert_false(exists(f, "mine/a/one"));
@@ -142,7 +142,7 @@ static void removal_take_unfinished(void **state)
     f->r->staging = mem_strdup("mine.part");
     item_update(f->db, f->r);
     sample_write(f->home, "mine.part/a/b/two", 5);
-    assert_int_equal(removal_take(f->db, f->r, placed, &f->e), 0);
+    assert_int_equal(removal_take(f->db, f->r, placed, NULL, &f->e), 0);
     assert_false(exists(f, "mine.part"));
     assert_true(exists(f, "mine/a/one"));
     assert_int_equal(undo_last(f, &back), 0);

@@ -25,7 +25,7 @@
 #include "engine/local/store/storage_files.h"
 #include "engine/local/update/fill.h"
 #include "engine/local/update/storage_update.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "msgq/rows.h"
 #include "util/bitfield.h"
 #include "util/clock.h"

@@ -203,11 +203,12 @@ void filejob_verify_cancel(struct filejob_verify *v)
 
 void filejob_forget(struct disk_port *port, struct content *content,
                     const struct item_record *r, enum filejob_removal removal,
-                    filejob_done_cb cb, void *arg)
+                    struct filejob_taker taker, filejob_done_cb cb, void *arg)
 {
     (void)port;
     (void)content;
     (void)r;
+    (void)taker;
     f.removal = removal;
     f.on_forgotten = cb;
     f.forgotten_arg = arg;

@@ -11,28 +11,37 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/local/index/pack.h"
+#include "engine/local/index/bitrot.h"
+#include "engine/local/index/kept.h"
+#include "engine/local/index/masschange_store.h"
 #include "engine/local/index/profiledb.h"
+#include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrecord.h"
-#include "engine/local/update/planfile.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/store/leaves.h"
+#include "engine/local/store/storage_stamp.h"
+#include "engine/local/trash/trash.h"
 #include "msgq/rows.h"
-#include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
 enum { NOON = 1700049600, DAY = 24 * 60 /* minutes */, LARGE = (1 << 20) + 1 };
-enum content { REPLACED, REMOVED, SMALL, EDITED };
+enum content { REPLACED, REMOVED, SMALL, EDITED, DECAYED };
 
 static char *home;
 static struct profiledb *db;
 static int64_t newest_until;
+static char name[] = "log";
+static struct manifest_file file; /* the newest content that was trashed */
+static struct manifest manifest = {.name = name, .files = &file};
+static struct item_record record;
+static char *newest_place;
 
 static void set_minute(int minute)
 {
@@ -46,39 +55,45 @@ static void start(int minute)
     trash_expire(db);
 }
 
-/* An update moves a content of the file "log" to the trash. */
+/* An update moves a content of the file "log" to the trash. An EDITED or
+ * DECAYED one differs from its published root. */
 static void update(int minute, enum content content)
 {
-    char name[] = "log", *place, *path;
-    struct manifest manifest = {.name = name};
-    const struct item_record r = {.manifest = &manifest,
-                                  .group = name,
-                                  .name = name,
-                                  .directory = home,
-                                  .file_name = name};
-    struct plan_step s = {
-        .action = content == REMOVED ? PLAN_REMOVE : PLAN_PLACE,
-        .old = {.path = name, .size = LARGE - (content == SMALL), .root = {1}},
-        .new.root = {1},
-        .replaces_any = content == EDITED};
+    const bool differs = content == EDITED || content == DECAYED;
+    struct trash_arrivals *arrivals;
+    struct storage_stamp stamp;
     struct stat status;
-    struct buf steps;
+    uint8_t root[32];
+    char *place;
     int fd;
 
     set_minute(minute);
-    assert_int_equal(trash_make(db, &r, &place, NULL), 0);
-    path = mem_join(place, name);
-    fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-    assert_int_equal(ftruncate(fd, (off_t)s.old.size), 0);
+    assert_int_equal(trash_make(db, &record, &place, NULL), 0);
+    free(newest_place);
+    newest_place = mem_join(place, name);
+    fd = open(newest_place, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    file.size = content == SMALL ? LARGE - 1 : LARGE;
+    assert_int_equal(write(fd, &minute, sizeof minute), sizeof minute);
+    assert_int_equal(ftruncate(fd, (off_t)file.size), 0);
+    assert_true(leaves_hash_file(fd, file.size, root));
+    memcpy(file.root, root, sizeof root);
+    file.root[0] ^= differs;
+    if (content == DECAYED) {
+        bitrot_note_root(db, file.root, root);
+    }
     assert_int_equal(fstat(fd, &status), 0);
-    storage_make_stamp(&status, &s.old.stamp);
-    buf_init(&steps, PACK_MAX);
-    planfile_pack(&steps, &s);
-    trash_note_roots(db, &r, place, &steps);
+    storage_make_stamp(&status, &stamp);
+    arrivals = trash_arrivals_new(db, &record, place, 0);
+    trash_arrivals_add(
+        arrivals, &(struct trash_arrival){.path = name,
+                                          .size = file.size,
+                                          .root = file.root,
+                                          .stamp = differs ? NULL : &stamp,
+                                          .is_replaced = content != REMOVED});
+    trash_arrivals_save(arrivals);
+    trash_seal(db, place);
     trash_settle(db, place);
-    buf_close(&steps);
     close(fd);
-    free(path);
     free(place);
 }
 
@@ -172,10 +187,121 @@ static void expire_after_a_clock_that_was_behind(void **state)
     assert_int_equal(trash_size(db, ""), 2 * (LARGE - 1));
 }
 
+static void start_twice(int minute)
+{
+    start(minute);
+    start(minute);
+}
+
+/* Every cause but --all. */
+static void try_to_delete(int minute)
+{
+    struct rows spared;
+
+    trash_set_days(0, true);
+    trash_set_yielding(true);
+    start_twice(minute);
+    trash_make_room(db, NULL, home, UINT64_MAX);
+    trash_empty(db, &(struct trash_emptying){.path = "", .spared = &spared});
+    rows_close(&spared);
+    trash_set_days(30, false);
+    trash_set_yielding(false);
+}
+
+/* The newest content belongs to the last good version. */
+static void open_alarm(void)
+{
+    manifest.file_count = 1;
+    masschange_store_save_roots(db, &record.listing, &manifest);
+    assert_true(masschange_store_save(
+        db, &(struct masschange_row){.item = record.listing, .is_open = true},
+        false));
+}
+
+static void delete_needs_a_published_revision(void **state)
+{
+    (void)state;
+    update(0, SMALL);
+    update(20, EDITED);
+    update(40, DECAYED);
+    record.is_original = true;
+    update(60, DECAYED);
+    try_to_delete(400 * DAY);
+    assert_string_equal(minutes(), "20 60");
+}
+
+static void delete_finds_an_edit_that_keeps_size_and_date(void **state)
+{
+    struct stat before, after;
+    int fd;
+
+    (void)state;
+    update(0, SMALL);
+    fd = open(newest_place, O_WRONLY | O_CLOEXEC);
+    assert_int_equal(fstat(fd, &before), 0);
+    do { /* until the clock of the file system has ticked */
+        assert_int_equal(pwrite(fd, "edit", 4, 100), 4);
+        assert_int_equal(
+            futimens(fd, (struct timespec[]){before.st_atim, before.st_mtim}),
+            0);
+        assert_int_equal(fstat(fd, &after), 0);
+    } while (memcmp(&before.st_ctim, &after.st_ctim, sizeof after.st_ctim) ==
+             0);
+    close(fd);
+    try_to_delete(400 * DAY);
+    assert_string_equal(minutes(), "0");
+}
+
+static void alarm_holds_until_a_period_after_its_answer(void **state)
+{
+    (void)state;
+    update(0, SMALL);
+    update(20, SMALL);
+    open_alarm();
+    try_to_delete(400 * DAY);
+    assert_string_equal(minutes(), "20");
+    masschange_store_answer(db, &record.listing);
+    start_twice(429 * DAY);
+    assert_string_equal(minutes(), "20");
+    start_twice(430 * DAY);
+    assert_string_equal(minutes(), "");
+}
+
+static void alarm_holds_an_interim_revision(void **state)
+{
+    (void)state;
+    burst(0, 10, REPLACED);
+    open_alarm();
+    burst(15, 25, REPLACED);
+    assert_string_equal(minutes(), "0 5 10 25");
+}
+
+static void keep_holds_until_a_period_after_its_end(void **state)
+{
+    uint8_t copy[ITEM_COPY_KEY];
+
+    (void)state;
+    item_copy_key(&record, copy);
+    kept_set_choice(db, copy, KEEP_ON);
+    update(0, SMALL);
+    try_to_delete(400 * DAY);
+    kept_set_choice(db, copy, KEEP_OFF);
+    start_twice(429 * DAY);
+    assert_string_equal(minutes(), "0");
+    start_twice(430 * DAY);
+    assert_string_equal(minutes(), "");
+}
+
 static int set_up(void **state)
 {
     (void)state;
     home = sample_directory();
+    record = (struct item_record){.manifest = &manifest,
+                                  .group = name,
+                                  .name = name,
+                                  .directory = home,
+                                  .file_name = name,
+                                  .listing.name = "log"};
     assert_int_equal(profiledb_open(home, &db, NULL), 0);
     trash_set_days(30, false);
     start(0);
@@ -185,6 +311,7 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
     (void)state;
+    mem_set_string(&newest_place, NULL);
     clock_thaw();
     profiledb_close(db);
     sample_remove(home);
@@ -198,6 +325,11 @@ int main(void)
         TEST(thin_keeps_first_hourly_and_last),
         TEST(thin_spares_removed_own_and_small),
         TEST(thin_not_with_chosen_days),
+        TEST(delete_needs_a_published_revision),
+        TEST(delete_finds_an_edit_that_keeps_size_and_date),
+        TEST(alarm_holds_until_a_period_after_its_answer),
+        TEST(alarm_holds_an_interim_revision),
+        TEST(keep_holds_until_a_period_after_its_end),
         TEST(expire_needs_two_starts),
         TEST(expire_after_a_clock_that_was_behind),
     };

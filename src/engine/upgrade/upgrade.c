@@ -26,6 +26,7 @@
 #include "engine/upgrade/oldrules.h"
 #include "engine/upgrade/oldserved.h"
 #include "engine/upgrade/oldtext.h"
+#include "engine/upgrade/oldtrash.h"
 #include "engine/upgrade/oldupdates.h"
 #include "engine/upgrade/pre01_profile.h"
 #include "engine/upgrade/upgrade_step.h"
@@ -59,6 +60,7 @@ static const struct step steps[] = {
     {"text converted", oldtext_convert_patterns},
     {"ignore files converted", oldpatterns_convert},
     {"unpublished files stored", oldserved_convert},
+    {"trash proofs made", oldtrash_convert},
 };
 
 static int run_once(struct profile *p, const struct step *step, struct err *e)

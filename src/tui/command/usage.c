@@ -74,7 +74,7 @@ static const struct usage_row options[] = {
     {NULL, "--once", N_("sync once, without saving a rule")},
     {"wait", "--copies", N_("how many computers; by default 2")},
     {NULL, "--empty", N_("delete them, or those at or below PATH")},
-    {"trash", "--all", N_("with --empty: also files that may be your own work")},
+    {"trash", "--all", N_("with --empty: also your own work and archived files")},
     {NULL, "--role", N_("member (the default), or reader, who may not share")},
     {NULL, "--uses", N_("how many people it admits; by default 1")},
     {NULL, "--for", N_("how long it works, like 30m, 12h or 7d")},

@@ -11,7 +11,6 @@
 #include "tui/form/form_turn.h"
 #include "tui/setting/pathname.h"
 #include "tui/setting/setting.h"
-#include "tui/setting/trash_days.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/rowtext.h"
@@ -536,21 +535,15 @@ static const struct form restore_form = {
 
 enum { TRASH_EMPTY = FORM_BROWSE + 1 };
 
-static void ask_to_empty(struct ui *ui, const struct rows *trash)
+static void ask_to_empty(struct ui *ui)
 {
-    const size_t archived = trash_days_count_archived(trash);
     struct command *c = command_new(COMMAND_TRASH, 0);
 
     c->options = COMMAND_OPTION_EMPTY;
-    confirm(
-        ui, c,
-        mem_printf(archived == 0
-                       ? _("Empty the trash?")
-                       : _("Empty the trash, with its archived files (%zu)?"),
-                   archived),
-        mem_strdup(_("This computer can then give no old version back. "
-                     "Files that may be your own work stay.")),
-        _("Empty it"), _("Cancel"));
+    confirm(ui, c, mem_strdup(_("Empty the trash?")),
+            mem_strdup(_("This computer can then give no old version back. "
+                         "Your own work and archived files stay.")),
+            _("Empty it"), _("Cancel"));
 }
 
 static bool on_trash(struct ui *ui, struct dialog *d, int button)
@@ -567,7 +560,7 @@ static bool on_trash(struct ui *ui, struct dialog *d, int button)
         ui_open(ui, d);
         free(c.text);
     } else if (button == TRASH_EMPTY) {
-        ask_to_empty(ui, d->data);
+        ask_to_empty(ui);
     }
     return true;
 }

@@ -347,7 +347,7 @@ void answer_word_trash(struct answer *a)
         if (t->retention != TRASH_EXPIRES) {
             answer_add_detail(&details, mem_strdup(rowtext_retention(t)));
         }
-        if (t->until != 0 && t->retention != TRASH_OWN_WORK) {
+        if (t->until != 0) {
             answer_add_detail(
                 &details,
                 mem_printf(_("kept until %s"), units_date(t->until, until)));

@@ -73,11 +73,9 @@ static void warn(struct plain *p, const char *kind, char *text)
     event_free(e);
 }
 
-/* Before a setting of the trash changes, warn of the archived files at risk,
- * and ask if `asks`. Returns false if the command has failed or was canceled.
- */
-static bool check_trash(struct plain *p, const struct lineparse *line,
-                        enum setting_id id, bool asks)
+/* Ask before download.trash-days deletes files. Returns false if the command
+ * has failed or was canceled. */
+static bool check_trash(struct plain *p, const struct lineparse *line)
 {
     const char *value = line->command->text;
     struct event *trash =
@@ -85,12 +83,11 @@ static bool check_trash(struct plain *p, const struct lineparse *line,
     struct err e = {0};
     char *question;
 
-    if (trash->code != 0 && asks) {
+    if (trash->code != 0) {
         plainloop_print(p, line->action->command, trash);
         return false;
     }
-    warn(p, "keep_overridden", trash_days_warning(&trash->rows, id, value));
-    question = asks ? trash_days_question(&trash->rows, value) : NULL;
+    question = trash_days_question(&trash->rows, value);
     if (question != NULL) {
         char *prompt = prose_format(_("%s [y/N]: "), question);
 
@@ -113,7 +110,8 @@ static void say_saved(struct plain *p, enum setting_id id)
             : _("It applies after a restart: p2ptui quit; p2ptui --background");
 
     if (id == SETTING_TRASH_DAYS && text_equal(value, "0")) {
-        effect = _("From now on the trash keeps nothing.");
+        effect =
+            _("From now on the trash keeps only what may exist nowhere else.");
     }
     plainwrite_text(&p->out, 1,
                     prose_format(_("{Saved} %s = \"%s\". %s\n"),
@@ -131,9 +129,8 @@ static void do_set(struct plain *p, const struct lineparse *line)
     struct event *answer;
     struct buf b;
 
-    if ((id == SETTING_TRASH_DAYS || id == SETTING_TRASH_YIELDS) &&
-        (confirms || c->text != NULL) && !p->setup->has_no_engine &&
-        !check_trash(p, line, id, confirms && id == SETTING_TRASH_DAYS)) {
+    if (id == SETTING_TRASH_DAYS && confirms && !p->setup->has_no_engine &&
+        !check_trash(p, line)) {
         return;
     }
     buf_init(&b, PLAIN_OUTPUT_MAX);

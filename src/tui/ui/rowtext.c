@@ -370,7 +370,16 @@ char *rowtext_path(const char *path, int width)
 
 const char *rowtext_retention(const struct row_trash *file)
 {
-    return file->retention == TRASH_ARCHIVED ? _("archived") : _("own work");
+    switch (file->retention) {
+    case TRASH_ARCHIVED:
+        return _("archived");
+    case TRASH_LAST_GOOD:
+        return _("last good version");
+    case TRASH_LAST_COPY:
+        return _("last copy");
+    default:
+        return _("own work");
+    }
 }
 
 /* What a dialog writes otherwise than a narrow column, or NULL; for free(). */

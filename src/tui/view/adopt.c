@@ -143,19 +143,15 @@ static bool on_confirmed(struct ui *ui, struct dialog *d, int button)
     return true;
 }
 
-/* The request's `group` holds the setting's key, and `name` the new value. */
+/* The request's `name` holds the new value. */
 static void on_trash(struct ui *ui, struct ui_request *r, struct event *e)
 {
-    const enum setting_id id = setting_find(r->group);
-    char *warning = trash_days_warning(&e->rows, id, r->name);
-    char *question = id == SETTING_TRASH_DAYS
-                         ? trash_days_question(&e->rows, r->name)
-                         : NULL;
+    char *question = trash_days_question(&e->rows, r->name);
 
     if (e->code != 0) {
         ui_notice(ui, NOTICE_ERROR, "%s", ui_reply_text(e));
     } else if (question == NULL) {
-        (void)change(ui, id, r->name);
+        (void)change(ui, SETTING_TRASH_DAYS, r->name);
     } else {
         struct dialog *d = dialog_new(_("Trash"), NULL);
 
@@ -170,21 +166,16 @@ static void on_trash(struct ui *ui, struct ui_request *r, struct event *e)
         dialog_set_guard(d, ui->now_ms);
         ui_open(ui, d);
     }
-    if (warning != NULL) {
-        ui_notice(ui, NOTICE_WARNING, "%s", warning);
-    }
     free(question);
-    free(warning);
 }
 
 bool adopt_change(struct ui *ui, enum setting_id id, const char *text)
 {
-    if ((id == SETTING_TRASH_DAYS || id == SETTING_TRASH_YIELDS) &&
+    if (id == SETTING_TRASH_DAYS &&
         (text == NULL || setting_check(id, text, &(struct err){0}) == 0)) {
         struct ui_request *r =
             ui_send(ui, command_new(COMMAND_TRASH, 0), on_trash);
 
-        r->group = mem_strdup(setting_at(id)->key);
         r->name = mem_strdup(text);
         return true;
     }

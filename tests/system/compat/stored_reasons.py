@@ -27,9 +27,12 @@ def main():
         lab.server('tracker').start()
         xena, zeno = people = [lab.person(name) for name in ('xena', 'zeno')]
         for client in people:
-            for line in 'whoami', 'follows', 'trash', 'show_downloads':
+            for line in 'whoami', 'follows', 'show_downloads':
                 wait_for(lambda: stored(client, line) == facts[client.name][line],
                          '%s: %s' % (client.name, line))
+        check(stored(zeno, 'trash') == sorted(
+            (row if facts['retentions'][row['path']] == 'expires' else dict(row, until=0)
+             for row in facts['zeno']['trash']), key=json.dumps), 'only a proven revision expires')
         check({row['path']: row['retention'] for row in zeno.do('trash')} == facts['retentions'],
               'each file stays in the trash for the same reason')
         with open(xena.home + '/studio/rota', 'rb') as f:
@@ -40,6 +43,8 @@ def main():
         pass_hours(zeno, 73)
         check(wait_problem(zeno, 'stalled')['name'] == 'late',
               'the item without a seeder becomes a problem')
+        check({row['retention'] for row in zeno.do('trash --empty')} == {'own_work', 'archived'}
+              and len(zeno.do('trash')) == 2, 'and only that is emptied')
         for client in people:
             client.stop()
 

@@ -499,7 +499,7 @@ def homework(lab: Lab, anna: Client, bob: Client) -> None:
         wait_end(member, 'files_lost')
         check(not problems(member), 'work is no loss')
     wait_for(lambda: {round((row['until'] - row['time']) / 86400) for row in bob.do('trash')}
-             == {90}, 'the way back to be held')
+             == {30}, 'work to hold nothing in the trash')
     make_file(school + '/7.txt', 3000)
     publish()
     for member in anna, bob:

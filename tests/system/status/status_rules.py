@@ -231,8 +231,9 @@ def dismissed(lab: Lab, anna: Client, bob: Client) -> None:
         bob.do('download_file club album')
 
     def days() -> list:
-        return sorted(round((row['until'] - row['time']) / 86400) for row in bob.do('trash'))
-    check(days() == [30] + [90] * 8, 'only the way back stays in the trash for 90 days')
+        return sorted(row['until'] and round((row['until'] - row['time']) / 86400)
+                      for row in bob.do('trash'))
+    check(days() == [0] * 8 + [30], 'only the way back stays in the trash without a date')
     wait_for(lambda: any((row['hash'], row['here'], row['recoverable']) == (first, 'part', True)
                          for row in anna.do('versions club album')), 'it to be recoverable')
     anna.do('download_file club album --version ' + first)

@@ -88,16 +88,11 @@ def rapid_replacements(lab: Lab, anna: Client, bob: Client) -> None:
 def own_settings(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(lab, anna)
     get(bob, '--keep')
-    check('You have set' not in bob.log(), 'the default settings get no warning')
-    for setting, value in ('download.trash-yields', 'on'), ('download.trash-days', '30'):
-        restart(bob, '--set', '%s=%s' % (setting, value))
-        get(bob, '--keep')
-        bob.do('follow club album --keep')
-        check(bob.log().count('You have set ' + setting) == 2, 'get and follow name ' + setting)
+    restart(bob, '--set', 'download.trash-yields=on', '--set', 'download.trash-days=30')
+    bob.do('follow club album --keep')
     arrives(bob, album.change(add=['0.jpg']))
-    check(deadlines(bob)['0.jpg'], 'explicit days hold for a replaced file')
     later(lab, bob, 45)
-    check(not trashed(bob), 'which then expires')
+    check(deadlines(bob) == {'0.jpg': 0}, 'no setting lets a replaced file expire')
 
 
 def renumbered(lab: Lab, anna: Client, bob: Client) -> None:

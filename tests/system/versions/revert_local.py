@@ -62,7 +62,7 @@ def attack(encrypt: Callable, lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: tree(copy) == tree(album), 'resume to bring the newest version')
     mend(bob)
     check('still damaged' in str(bob.do('status')), 'a note stays')
-    bob.do('trash --empty')
+    bob.do('trash --empty --all')
     mend(anna)
     publish(anna, bob, write(album, range(12, 13), 1))
     check(good.items() < tree(copy).items() and tree(copy) == tree(album) and not problems(bob),
@@ -227,7 +227,7 @@ def refusals(lab: Lab, anna: Client, bob: Client) -> None:
     anna.refused('revert club album %s --local' % first, 'invalid')
     bob.refused('revert club album %s --local' % last, 'invalid')
     bob.refused('revert club album %s --local --exact' % first, 'usage')
-    bob.do('trash --empty')
+    bob.do('trash --empty --all')
     bob.refused('revert club album %s --local' % first, 'not_found')
     check(tree(copy) == tree(album) and row(bob)['state'] == 'sharing' and problems(bob)
           and problems(anna), 'a refusal changes nothing')

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The trash says why a file stays, and nothing deletes an archived one without saying so."""
+"""The trash says why a file stays, and only --all deletes one that it holds."""
 import os
 from pathlib import Path
 
@@ -11,7 +11,7 @@ from keeplib import Album, get
 from placelib import mounts, try_namespace
 from revertlib import write
 from shelllib import Shell, converse
-from statuslib import entries, pass_days, restart, shell
+from statuslib import pass_days, restart, shell
 
 KIB = 1024
 
@@ -48,46 +48,22 @@ def question(lab: Lab, anna: Client, bob: Client) -> None:
     said = on_terminal(lab, 'trash')[1]
     check(said.count('archived') == 2 and said.count('own work') == 1, said)
     status, said = on_terminal(lab, 'set', 'download.trash-days', '0')
-    check(status != 0 and '2 archived files' in said and 'and 1 more' in said, said)
+    check(status != 0 and 'deletes 1 file' in said, said)
+
+
+def settings_and_emptying(lab: Lab, anna: Client, bob: Client) -> None:
+    fill_trash(lab, anna, bob)
+    held = {'0.jpg': 'archived', 'cut.mp4': 'archived', '1.jpg': 'own_work'}
+    for setting in 'download.trash-yields on', 'download.trash-days 0':
+        check('warnings' not in bob.ask('set ' + setting), 'a setting needs no warning')
+    wait_for(lambda: retentions(bob) == held, 'the setting to apply')
+    bob.do('remove club album')
     pass_days(lab, bob, 100)
     bob.do('trash')
     restart(bob)
-    status, said = on_terminal(lab, 'unset', 'download.trash-days')
-    check(status == 0 and 'archived' not in said, 'the default protects them: ' + said)
-    status, said = on_terminal(lab, 'set', 'download.trash-days', '365')
-    check(status == 0 and '?' not in said and 'may now delete: 2' in said, said)
-    check(retentions(bob)['0.jpg'] == 'archived' and not entries(bob, 'archive_deleted'),
-          'a longer period deletes nothing yet')
-    shell(bob, 'p2ptui %s download.trash-days' % said.split("'")[1])
-    check(not any(row.get('until') for row in bob.do('trash') if row['retention'] == 'archived'),
-          'the command in the warning protects them again')
-
-
-def warning_and_note(lab: Lab, anna: Client, bob: Client) -> None:
-    album = fill_trash(lab, anna, bob)
-    check('warnings' not in bob.ask('set download.trash-yields off'), 'off is harmless')
-    check('warnings' not in bob.ask('set download.trash-days soon'), 'so is a refused value')
-    check(bob.ask('set download.trash-yields on')['warnings'] == ['keep_overridden'], 'on is not')
-    done = shell(bob, 'p2ptui set download.trash-days 0')
-    check(done.returncode == 0 and 'may now delete: 2' in done.stderr, done.stderr)
-    wait_for(lambda: retentions(bob) == {'1.jpg': 'own_work'}, 'the setting to apply')
-    restart(bob)
-    note, = entries(bob, 'archive_deleted')
-    check(not note['problem'] and '(2)' in note['message'], 'a note outlasts a restart: %s' % note)
-    bob.do('dismiss ' + note['id'])
-    check(not entries(bob, 'archive_deleted'), 'it can be dismissed')
-    album.change(add=['2.jpg'])
-    get(bob)
-    bob.do('trash')
-    check('(3)' in entries(bob, 'archive_deleted')[0]['message'], 'until the next deletion')
-    pass_days(lab, bob, 31)
-    check(not entries(bob, 'archive_deleted'), 'it ends after 30 days')
-
-
-def emptied(lab: Lab, anna: Client, bob: Client) -> None:
-    fill_trash(lab, anna, bob)
-    said = on_terminal(lab, 'trash', '--empty')[1]
-    check('Archived files deleted: 2' in said and not entries(bob, 'archive_deleted'), said)
+    check(len(bob.do('trash --empty')) == 3 and retentions(bob) == held,
+          'the rest outlasts the settings, remove, its period and --empty')
+    check(bob.do('trash --empty --all') == [] == bob.do('trash'), '--all deletes it')
 
 
 def wrong_line(lab: Lab, anna: Client, bob: Client) -> None:
@@ -122,29 +98,21 @@ def full_disk(lab: Lab, anna: Client, bob: Client) -> None:
                 bob.do('download_file club %s %s/ %s' % (name, small, option))
         publish('log', 2048, 'log3')
         said = reason('log')
-        check('beside the 1.5 MiB that it replaces' in said and 'trash-yields' not in said, said)
+        check('beside the 1.5 MiB that it replaces' in said and 'of log' in said, said)
         bob.do('set download.trash-yields on')
         wait_for(lambda: bob.transfer('log')['state'] == 'sharing', 'the update')
-        check(retentions(bob).get('photo') == 'archived' and not entries(bob, 'archive_deleted'),
-              'newer trash goes before an archived file')
-        publish('huge', 9000, 'huge')
-        reason('huge')
-        check(retentions(bob).get('photo') == 'archived' and not entries(bob, 'archive_deleted'),
-              'an archived file stays if its room would not be enough')
-        bob.do('unfollow club huge')
-        bob.do('remove club huge')
+        check(retentions(bob).get('photo') == 'archived', 'only other trash makes room')
         publish('film', 3584, 'film')
-        bob.do('download_file club film %s/' % small)
-        check(not retentions(bob) and entries(bob, 'archive_deleted'), 'which goes last')
-        publish('more', 2048, 'more')
-        check('an update needs' not in reason('more'), 'a new item replaces nothing')
+        check('of photo' in reason('film') and retentions(bob) == {'photo': 'archived'},
+              'an archived file stays, even if its room would be enough')
+        check('an update needs' not in reason('film'), 'a new item replaces nothing')
     finally:
         works('umount', '-l', small)
 
 
 def main() -> None:
     try_namespace()
-    run_parts(question, warning_and_note, emptied, wrong_line, full_disk)
+    run_parts(question, settings_and_emptying, wrong_line, full_disk)
 
 
 run(main)

@@ -16,7 +16,7 @@
 #include "engine/front/computer/logout.h"
 #include "engine/group/reach/reach.h"
 #include "engine/group/reach/reach_consent.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/transfer/announce.h"
 #include "net/dial.h"

@@ -12,6 +12,7 @@
 #include "engine/core/state/task.h"
 #include "engine/front/command/downloadcmd.h"
 #include "engine/front/command/fetches.h"
+#include "engine/front/command/othercopy.h"
 #include "engine/front/command/repair.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/route.h"
@@ -650,6 +651,7 @@ void itemcmd_remove(struct core *c, const struct command *command)
 
     if (t != NULL) {
         undo_soon(c->undo, transfer_row(t));
+        othercopy_ask(c, t);
         transfer_remove_data(
             t, command_has(command, COMMAND_OPTION_DELETE_ORIGINAL),
             command->request);

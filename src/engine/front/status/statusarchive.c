@@ -9,7 +9,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "msgq/status.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -55,7 +55,7 @@ static void add_note(struct rows *list, const struct archive_sum *sum)
     char *path = mem_join(row->directory, row->file_name), size[UNITS_TEXT];
     char *name = spelling_shown(row->name);
     char *remedy =
-        status_inline(status_command("trash", "--empty", path, NULL));
+        status_inline(status_command("trash", "--empty", path, "--all", NULL));
 
     status_add(list,
                (struct status_entry){
@@ -78,19 +78,7 @@ void statusarchive_add(struct core *c, struct rows *list)
     struct profiledb *db = profile_db(c->profile);
     struct archive_sums sums = {c->index, map_new()};
     const struct archive_sum *sum;
-    const unsigned lost = trash_count_lost(db);
 
-    if (lost > 0) {
-        char *text =
-            mem_printf(_("Your setting download.trash-days or "
-                         "download.trash-yields has deleted archived files "
-                         "from the trash (%u), in spite of --keep."),
-                       lost);
-
-        status_add(list, (struct status_entry){.kind = STATUS_ARCHIVE_DELETED,
-                                               .count = lost,
-                                               .message = text});
-    }
     trash_each_archive(db, add_bin, &sums);
     for (size_t at = 0;
          (sum = map_next(sums.by_copy, &at, NULL, NULL)) != NULL;) {

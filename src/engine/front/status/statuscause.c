@@ -27,7 +27,6 @@
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/update/masschange.h"
-#include "engine/local/update/trash.h"
 #include "engine/local/update/versions.h"
 #include "engine/sync/mirror/mirrorstatus.h"
 #include "engine/sync/pending/original.h"
@@ -424,8 +423,7 @@ static char *advise_on_note(struct core *c, const struct index_row *row,
     char date[UNITS_TEXT];
 
     /* A --keep that came after the loss has kept nothing. */
-    if (!row->is_original && trash_archive_override() == NULL &&
-        kept_choice(db, row->copy) == KEEP_ON &&
+    if (!row->is_original && kept_choice(db, row->copy) == KEEP_ON &&
         kept_totals(db, row->copy).files > 0) {
         return mem_strdup(_("With --keep, removed files stay in your copy, and "
                             "replaced ones are in its trash."));
@@ -436,7 +434,8 @@ static char *advise_on_note(struct core *c, const struct index_row *row,
                      _("If nobody meant that, restore the earlier version; the "
                        "trash of a computer that had it keeps it until about "
                        "%s."),
-                     units_date(mass->is_open ? mass->until : mass->noted_until,
+                     units_date(mass->is_open ? mass->since + MASSCHANGE_NOTE_S
+                                              : mass->noted_until,
                                 date));
 }
 

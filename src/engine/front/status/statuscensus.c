@@ -14,7 +14,8 @@
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/update/masschange_store.h"
+#include "engine/local/index/masschange_store.h"
+#include "engine/local/trash/trash.h"
 #include "engine/sync/follow/follow_status.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/oldversion/continuation.h"
@@ -88,6 +89,7 @@ struct census_pass {
     struct statuscensus *census;
     struct map *progress; /* of the census before */
     uint32_t asked;
+    const char *full_directory; /* the last one that was reported as full */
     struct counted_rows alone, silent, lags[LAGS + 1];
 };
 
@@ -160,6 +162,35 @@ static void add_damage(struct census_pass *p, const struct index_row *row,
     free(path);
 }
 
+static void add_full_disk(struct census_pass *p, const struct index_row *row,
+                          const char *cause)
+{
+    struct trash_advice advice;
+    char *message;
+
+    if (text_equal(p->full_directory, row->directory)) {
+        return;
+    }
+    p->full_directory = row->directory;
+    advice = trash_advise(profile_db(p->core->profile), row->directory);
+    message = advice.text != NULL
+                  ? mem_printf(_("There is no room for downloads in %s. They "
+                                 "continue when you have made some: %s."),
+                               row->directory, advice.text)
+                  : mem_printf(_("There is no room for downloads in %s. "
+                                 "They continue when you have made some."),
+                               row->directory);
+    status_add(p->list, (struct status_entry){.kind = STATUS_DISK_FULL,
+                                              .key = row->directory,
+                                              .group = row->group,
+                                              .name = row->name,
+                                              .cause = cause,
+                                              .is_problem = true,
+                                              .message = message,
+                                              .command = advice.command});
+    free(advice.text);
+}
+
 /* True if it has decayed. */
 static bool ask_transfer(struct census_pass *p, const struct index_row *row)
 {
@@ -178,17 +209,7 @@ static bool ask_transfer(struct census_pass *p, const struct index_row *row)
                               t->path));
     } else if (text_equal(t->cause, "disk_full") ||
                text_equal(t->cause, "quota")) {
-        status_add(p->list, (struct status_entry){
-                                .kind = STATUS_DISK_FULL,
-                                .key = row->directory,
-                                .group = row->group,
-                                .name = row->name,
-                                .cause = t->cause,
-                                .is_problem = true,
-                                .message = mem_printf(
-                                    _("There is no room for downloads in %s. "
-                                      "They continue when you have made some."),
-                                    row->directory)});
+        add_full_disk(p, row, t->cause);
     } else if (row->state == INDEX_INCOMPLETE &&
                !follow_status_covers(p->core, row) &&
                !transfer_is_going(row->transfer) && stands_still(p, row, t)) {

@@ -11,7 +11,7 @@
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/share/removedfiles.h"
 #include "engine/sync/transfer/filelist.h"

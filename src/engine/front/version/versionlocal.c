@@ -17,7 +17,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
-#include "engine/local/update/masschange_store.h"
+#include "engine/local/index/masschange_store.h"
 #include "engine/local/store/place.h"
 #include "engine/local/store/selection.h"
 #include "engine/local/update/checkout.h"

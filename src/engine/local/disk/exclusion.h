@@ -7,7 +7,7 @@
 #include <stdbool.h>
 
 #define EXCLUSION_FILE ".p2pignore"
-#define EXCLUSION_TRASH ".p2ptui-trash"    /* update/trash.h */
+#define EXCLUSION_TRASH ".p2ptui-trash"    /* trash/trash.h */
 #define EXCLUSION_MOVE ".p2ptui-move"      /* move.h */
 #define EXCLUSION_REPAIR ".p2ptui-repair-" /* command/repairjob.h */
 #define EXCLUSION_UPLOAD ".p2ptui-upload-" /* web/webfolder.h */

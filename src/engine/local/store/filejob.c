@@ -818,6 +818,7 @@ struct forgetting {
     struct content *content;
     const struct item_record *record; /* borrowed */
     enum filejob_removal removal;
+    struct filejob_taker taker;
     char *changed; /* what stays for that reason, or NULL */
     struct err err;
     filejob_done_cb cb;
@@ -882,7 +883,8 @@ static void forget_work(void *arg)
         struct bitfield *ours = find_ours(f, s);
 
         if (check_disk(f) == 0) { /* the search may have hashed for long */
-            f->err.code = removal_take(db, f->record, ours, &f->err);
+            f->err.code =
+                f->taker.take(f->taker.arg, db, f->record, ours, &f->err);
         }
         bitfield_free(ours);
     }
@@ -899,7 +901,7 @@ static void forget_done(void *arg)
 
 void filejob_forget(struct disk_port *port, struct content *content,
                     const struct item_record *r, enum filejob_removal removal,
-                    filejob_done_cb cb, void *arg)
+                    struct filejob_taker taker, filejob_done_cb cb, void *arg)
 {
     struct forgetting *f = mem_calloc(1, sizeof *f);
     struct disk_job job = {
@@ -915,6 +917,7 @@ void filejob_forget(struct disk_port *port, struct content *content,
     f->content = content_ref(content);
     f->record = r;
     f->removal = removal;
+    f->taker = taker;
     f->cb = cb;
     f->arg = arg;
     disk_submit(port, &job);

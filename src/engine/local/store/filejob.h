@@ -129,10 +129,17 @@ enum filejob_removal {
     FILEJOB_REMOVE_OURS, /* also the unchanged files that we have downloaded */
 };
 
-/* Forget the item, and take its data away when asked to (removal.h). `r` must
- * not be touched until `cb` runs. */
+/* On the worker, `take` removes the `placed` files, as removal_take() does. */
+struct filejob_taker {
+    int (*take)(void *arg, struct profiledb *db, const struct item_record *r,
+                const struct bitfield *placed, struct err *e);
+    void *arg;
+};
+
+/* Forget the item, and take its data away when asked to (removal.h). `r` and
+ * the taker's `arg` must not be touched until `cb` runs. */
 void filejob_forget(struct disk_port *port, struct content *content,
                     const struct item_record *r, enum filejob_removal removal,
-                    filejob_done_cb cb, void *arg);
+                    struct filejob_taker taker, filejob_done_cb cb, void *arg);
 
 #endif /* P2P_ENGINE_FILEJOB_H */

@@ -487,16 +487,22 @@ static bool cannot_be_kept(int number)
 /* The record first, since nothing would delete data that it does not know of.
  * 1 when the disk of both is full: only a deletion makes room for a commit. */
 static int put_aside(struct profiledb *db, struct index_key key, int home,
-                     struct err *e)
+                     const struct removal_rescue *rescue, struct err *e)
 {
     struct stat status;
     int rv;
 
-    item_put_aside(db, key, clock_wall_ms());
-    rv = profiledb_flush(db, e);
-    if (err_is_no_room(rv) && fstat(home, &status) == 0 &&
-        is_on(profiledb_dir(db), status.st_dev)) {
+    item_put_aside(db, key, rescue->since_ms);
+    if (rescue->deletes_at_once) {
         return 1;
+    }
+    rv = profiledb_flush(db, e);
+    if (err_is_no_room(rv) && rescue->move_out == NULL &&
+        fstat(home, &status) == 0 && is_on(profiledb_dir(db), status.st_dev)) {
+        return 1;
+    }
+    if (rv == 0 && rescue->move_out != NULL) {
+        rv = rescue->move_out(rescue->arg, e);
     }
     if (rv < 0) {
         (void)item_take_back(db, key, NULL);
@@ -530,7 +536,8 @@ static void retag(const struct item_record *r, int home, bool has_version)
 }
 
 static int take(struct profiledb *db, const struct item_record *r,
-                const struct bitfield *placed, struct err *e)
+                const struct bitfield *placed,
+                const struct removal_rescue *rescue, struct err *e)
 {
     const struct index_key key = item_key(r);
     int from = open_home(r);
@@ -540,7 +547,7 @@ static int take(struct profiledb *db, const struct item_record *r,
         return err_set_errno(e, errno, _("cannot open %s"), r->directory);
     }
     drop_earlier(db, key);
-    rv = put_aside(db, key, from, e);
+    rv = put_aside(db, key, from, rescue, e);
     if (rv < 0 || from < 0) {
         fd_close(from);
         return rv;
@@ -569,15 +576,23 @@ static int take(struct profiledb *db, const struct item_record *r,
 }
 
 int removal_take(struct profiledb *db, const struct item_record *r,
-                 const struct bitfield *placed, struct err *e)
+                 const struct bitfield *placed,
+                 const struct removal_rescue *rescue, struct err *e)
 {
+    const struct removal_rescue none = {.since_ms = clock_wall_ms()};
     const struct index_key key = item_key(r);
     struct keylock lock;
     int rv;
 
     assert(copyowner_may_write(key.copy));
     keylock_take(&lock, key.copy);
-    rv = take(db, r, placed, e);
+    rescue = rescue != NULL ? rescue : &none;
+    rv = take(db, r, placed, rescue, e);
+    if (rv < 0 && rescue->move_back != NULL) {
+        rescue->move_back(rescue->arg);
+    } else if (rv == 0 && rescue->deletes_at_once) {
+        item_drop_aside(db, key);
+    }
     keylock_release(&lock);
     return rv;
 }
@@ -631,15 +646,12 @@ static int bring_back_from(const struct item_record *r, const char *path,
         rv = err_set_errno(e, errno, _("cannot put %s/%s back"), r->directory,
                            r->file_name);
     }
-    if (dir >= 0) {
-        close(dir);
-        (void)rmdir(path);
-    }
+    fd_close(dir);
     return rv;
 }
 
 static int bring_back(struct profiledb *db, const struct item_record *r,
-                      struct err *e)
+                      const char *rescued, struct err *e)
 {
     int rv = fd_make_dirs(r->directory);
     int to = rv < 0 ? -1 : open_home(r);
@@ -650,10 +662,14 @@ static int bring_back(struct profiledb *db, const struct item_record *r,
         return err_set(e, rv < 0 ? rv : err_from_errno(errno),
                        _("cannot open %s"), r->directory);
     }
+    if (rescued != NULL) {
+        rv = bring_back_from(r, rescued, to, e);
+    }
     for (place = 0; place < PLACES && rv == 0; place++) {
         char *path = place_path(db, r, place);
 
         rv = bring_back_from(r, path, to, e);
+        (void)rmdir(path);
         free(path);
     }
     unchosen = item_unchosen_extras(r);
@@ -723,7 +739,7 @@ static int check_vacant(struct profiledb *db, const struct item_record *r,
                : 0;
 }
 
-static int undo(struct profiledb *db, struct index_key key,
+static int undo(struct profiledb *db, struct index_key key, const char *rescued,
                 struct item_record **out, struct err *e)
 {
     struct item_record *r = NULL, *there;
@@ -731,7 +747,7 @@ static int undo(struct profiledb *db, struct index_key key,
 
     there = rv == 0 ? item_load_at(db, r->copy, NULL) : NULL;
     rv = rv == 0 ? check_vacant(db, r, there, e) : rv;
-    rv = rv == 0 ? bring_back(db, r, e) : rv;
+    rv = rv == 0 ? bring_back(db, r, rescued, e) : rv;
     if (rv == 0 && there != NULL) {
         item_forget_row(db, item_key(there));
     }
@@ -750,16 +766,30 @@ static int undo(struct profiledb *db, struct index_key key,
 }
 
 int removal_undo(struct profiledb *db, const struct item_aside *removed,
-                 struct item_record **out, struct err *e)
+                 const char *rescued, struct item_record **out, struct err *e)
 {
     struct keylock lock;
     int rv;
 
     assert(copyowner_may_write(removed->key.copy));
     keylock_take(&lock, removed->key.copy);
-    rv = is_still_aside(db, *removed) ? undo(db, removed->key, out, e) : 1;
+    rv = is_still_aside(db, *removed) ? undo(db, removed->key, rescued, out, e)
+                                      : 1;
     keylock_release(&lock);
     return rv;
+}
+
+void removal_end_undo(struct profiledb *db, int64_t since_ms)
+{
+    struct item_aside *list;
+    const size_t count = item_list_aside(db, &list);
+
+    for (size_t i = 0; i < count; i++) {
+        if (list[i].since_ms == since_ms) {
+            drop_listed(db, &list[i], false);
+        }
+    }
+    free(list);
 }
 
 int64_t removal_clear(struct profiledb *db)

@@ -35,20 +35,35 @@ struct bitfield *removal_unchanged(const struct item_record *r,
                                    const struct bitfield *files,
                                    char **changed);
 
+/* Takes some of the files elsewhere (update/lastcopy.h). `move_out` runs once
+ * the removal is stored, and `move_back` if anything fails from then on. */
+struct removal_rescue {
+    int64_t since_ms; /* the time of the removal */
+    int (*move_out)(void *arg, struct err *e);
+    void (*move_back)(void *arg);
+    void *arg;
+    bool deletes_at_once; /* instead: there is no room, and the user insists */
+};
+
 /* Forget the item and put its data aside, with its staging. Where
  * there is no place for that it is deleted at once. On failure all is as it
- * was. From under its final name only the `placed` files go (NULL: all). */
+ * was. From under its final name only the `placed` files go (NULL: all).
+ * `rescue` may be NULL. */
 int removal_take(struct profiledb *db, const struct item_record *r,
-                 const struct bitfield *placed, struct err *e);
+                 const struct bitfield *placed,
+                 const struct removal_rescue *rescue, struct err *e);
 
 /* What was removed last, up to `until_ms`; or P2P_ENOENT. Any thread. */
 int removal_find_last(struct profiledb *db, int64_t until_ms,
                       struct item_aside *out, struct err *e);
 
 /* Bring that back, and give its record. 1 if it lies aside no longer. Needs the
- * copy's lock. */
+ * copy's lock. `rescued` is the directory that a rescue has filled, or NULL. */
 int removal_undo(struct profiledb *db, const struct item_aside *removed,
-                 struct item_record **out, struct err *e);
+                 const char *rescued, struct item_record **out, struct err *e);
+
+/* Delete at once what the removal at `since_ms` has put aside. */
+void removal_end_undo(struct profiledb *db, int64_t since_ms);
 
 /* Delete what was removed REMOVAL_KEEP_S ago. Seconds until there is something
  * to delete again, or -1. */

@@ -16,7 +16,7 @@
 #include "engine/local/store/provenance.h"
 #include "engine/local/update/apply_internal.h"
 #include "engine/local/update/plan.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "util/bitfield.h"
 #include "util/map.h"
 #include "util/mem.h"

@@ -17,7 +17,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/update/planfile.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/fd.h"

@@ -28,7 +28,6 @@ enum {
     LOST_MIN = 5,    /* files; fewer are ordinary work in any folder */
     OVERHEAD = 1024, /* bytes that encryption may add to a file */
     OLD_S = 7 * 86400,
-    HELD_S = 90 * 86400,
     /* Stop looking further back once the losses add up to this many times the
      * number of files. No older version would be a better way back then. */
     TURNS_MAX = 8,
@@ -285,7 +284,9 @@ static void judge_day(struct mass_judge *j, const struct mass_loss *told)
     if (row->is_open) {
         row->held = best.loss;
         row->since = clock_wall();
-        row->until = row->since + HELD_S;
+        row->released_before =
+            row->released != 0 ? row->released : row->released_before;
+        row->released = 0;
         row->slack = 0;
     }
 }
@@ -302,6 +303,7 @@ static bool judge_open(struct mass_judge *j)
     if (versions_load(j->db, j->new.listing, row->held.hash, j->old, &m, NULL) <
         0) {
         row->is_open = disk_is_ending();
+        row->released = clock_wall();
         return row->is_open;
     }
     look = compare(j, m);
@@ -314,7 +316,8 @@ static bool judge_open(struct mass_judge *j)
         row->verdict.is_repair = true;
         row->floor = j->new.listing->serial;
         row->is_open = false;
-        row->since = row->until = 0;
+        row->since = 0;
+        row->released = clock_wall();
     } else {
         row->verdict.is_mass =
             masschange_is_most(j->step) && !row->verdict.is_repair;
@@ -640,7 +643,8 @@ void masschange_review(struct profiledb *db, struct signed_manifest new,
         versions_load(db, new.listing, way_back, new.manifest, &old, NULL) ==
             0 &&
         is_work(old, new.manifest, top, layout, chosen)) {
-        row.is_open = false; /* `until` still holds the files in the trash */
+        row.released = was_open ? 0 : row.released; /* it was no alarm */
+        row.is_open = false;
         row.noted_until = 0;
     }
     (void)masschange_store_save(db, &row, was_open);

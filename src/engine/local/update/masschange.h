@@ -15,7 +15,7 @@
 #ifndef P2P_ENGINE_MASSCHANGE_H
 #define P2P_ENGINE_MASSCHANGE_H
 
-#include "engine/local/update/masschange_store.h"
+#include "engine/local/index/masschange_store.h"
 #include "engine/local/update/versions.h"
 
 /* Losses count together if they happen within this many seconds. */

@@ -31,7 +31,7 @@
 #include "engine/local/store/itemrow.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/planfile.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -774,9 +774,7 @@ static int carry_out(struct profiledb *db, const uint8_t *copy,
         save(db, copy, ITEM_PLAN_DONE, &r->done);
     }
     if (rv == 0) {
-        /* Decide now which files --keep archives, while they can still be
-         * compared with the files that replaced them. */
-        trash_count_place(db, trash);
+        trash_seal(db, trash);
         save(db, copy, ITEM_PLAN, NULL);
         /* Commit before trash_settle() deletes an empty trash directory, which
          * the stored plan would still name. */
@@ -789,6 +787,43 @@ static int carry_out(struct profiledb *db, const uint8_t *copy,
     buf_close(&r->steps);
     fd_close(r->trash);
     return rv;
+}
+
+/* Whether the file that a step may move to the trash is one of a version.
+ * `revert --exact` removes others, and the repair of an original gives no root,
+ * since it may be the published hash that is wrong. */
+static bool trashes_revision(const struct plan_step *s)
+{
+    static const uint8_t no_root[sizeof s->old.root];
+
+    if (s->old.path == NULL || s->old.is_directory ||
+        (s->replaces_any && s->action == PLAN_REMOVE)) {
+        return false;
+    }
+    return s->old.size == 0 ||
+           memcmp(s->old.root, no_root, sizeof no_root) != 0;
+}
+
+static void record_arrivals(struct profiledb *db, const struct item_record *old,
+                            const char *trash, const struct buf *steps)
+{
+    struct trash_arrivals *all = trash_arrivals_new(db, old, trash, 0);
+    struct unpack u = {buf_head(steps), buf_length(steps), false};
+    struct plan_step s;
+
+    while (planfile_unpack(&u, &s)) {
+        if (trashes_revision(&s)) {
+            trash_arrivals_add(
+                all, &(struct trash_arrival){
+                         .path = s.old.path,
+                         .link = s.old.link,
+                         .size = s.old.size,
+                         .root = s.old.root,
+                         .stamp = s.replaces_any ? NULL : &s.old.stamp,
+                         .is_replaced = s.action == PLAN_PLACE});
+        }
+    }
+    trash_arrivals_save(all);
 }
 
 int plan_run(struct profiledb *db, const struct item_record *old,
@@ -820,7 +855,7 @@ int plan_run(struct profiledb *db, const struct item_record *old,
     pack_text(&plan, date);
     rv = rv == 0 ? buf_append(&plan, buf_head(steps), buf_length(steps)) : rv;
     if (rv == 0) {
-        trash_note_roots(db, old, trash, steps);
+        record_arrivals(db, old, trash, steps);
         save(db, copy, ITEM_PLAN, &plan);
         rv = profiledb_flush(db, e);
     }

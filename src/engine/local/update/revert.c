@@ -27,7 +27,7 @@
 #include "engine/local/update/planfile.h"
 #include "engine/local/update/storage_update.h"
 #include "engine/local/update/storage_update_internal.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "engine/local/update/versionfiles.h"
 #include "util/bitfield.h"
 #include "util/err.h"

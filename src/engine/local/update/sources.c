@@ -15,7 +15,7 @@
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/store/storage_files.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"

@@ -14,7 +14,7 @@
 #include "engine/local/store/item_base.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "util/buf.h"
 #include "util/fd.h"
 #include "util/map.h"

@@ -23,9 +23,9 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
-#include "engine/local/update/masschange_store.h"
-#include "engine/local/update/trash.h"
-#include "engine/local/update/trash_internal.h"
+#include "engine/local/index/masschange_store.h"
+#include "engine/local/trash/trash.h"
+#include "engine/local/trash/trash_clock.h"
 #include "engine/local/update/versionfiles.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -629,7 +629,8 @@ static bool is_way_back(struct profiledb *db, const struct version *v)
     struct masschange_row row;
 
     masschange_store_load(db, &v->listing, &row);
-    return row.until > trash_clock_agreed() && is_hash(row.held.hash, v->hash);
+    return (row.is_open || !trash_is_expired(row.released * 1000)) &&
+           is_hash(row.held.hash, v->hash);
 }
 
 static void drop(struct profiledb_batch *batch, struct version_key key)
@@ -763,6 +764,7 @@ void versions_expire(struct profiledb *db)
         (void)trash_clock_stamp(db);
         (void)profiledb_each(db, PROFILEDB_COPIES, &kind, 1, expire_row, &x);
         map_free(x.done, NULL);
-        masschange_store_expire(db, trash_clock_agreed() - GRACE_MS / 1000);
+        masschange_store_expire(db, trash_clock_agreed() - GRACE_MS / 1000,
+                                trash_period());
     }
 }

@@ -12,7 +12,7 @@
 #include "engine/local/store/storage.h"
 #include "engine/local/store/storage_room.h"
 #include "engine/local/update/storage_update.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "engine/peers/policy/picker.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "net/loop.h"
@@ -32,7 +32,8 @@ struct look {
     struct swarm *swarm; /* NULL: stopped */
     struct content *content;
     uint64_t wanted, reserve; /* bytes */
-    uint64_t free, trash;
+    uint64_t free;
+    struct trash_advice advice; /* only if the room is not enough */
     uint64_t dropped; /* by an update; measured only if that does not fit */
     bool is_parked;
     bool holds_requests; /* only touched on the loop */
@@ -69,14 +70,18 @@ static void look_work(void *arg)
         measure(l);
     }
     if (l->free < l->wanted + l->reserve && content_db(l->content) != NULL) {
-        l->trash =
-            trash_make_room(content_db(l->content), NULL,
-                            storage_directory(content_storage(l->content)),
-                            l->wanted + l->reserve - l->free);
+        trash_make_room(content_db(l->content), NULL,
+                        storage_directory(content_storage(l->content)),
+                        l->wanted + l->reserve - l->free);
         measure(l);
     }
     if (l->free < l->wanted + l->reserve && !l->is_parked) {
         l->dropped = storage_update_dropped_bytes(content_storage(l->content));
+        if (content_db(l->content) != NULL) {
+            l->advice =
+                trash_advise(content_db(l->content),
+                             storage_directory(content_storage(l->content)));
+        }
     }
 }
 
@@ -86,6 +91,8 @@ static void look_drop(void *arg)
 
     if (atomic_fetch_sub(&l->refs, 1) == 1) {
         content_unref(l->content);
+        free(l->advice.text);
+        free(l->advice.command);
         free(l);
     }
 }
@@ -94,6 +101,7 @@ static void park(struct swarm *s, const struct look *l)
 {
     char wanted[UNITS_TEXT], left[UNITS_TEXT], kept[UNITS_TEXT];
     struct err e = {0};
+    char *text;
 
     if (l->wanted > 0) {
         (void)err_set(&e, P2P_ENOSPC,
@@ -110,13 +118,11 @@ static void park(struct swarm *s, const struct look *l)
                         "the %s that it replaces or removes"),
                       e.text, units_size(l->dropped, kept));
     }
-    if (l->trash > 0) {
-        (void)err_set(&e, P2P_ENOSPC,
-                      _("%s; the trash holds %s, which the setting "
-                        "download.trash-yields would free"),
-                      e.text, units_size(l->trash, kept));
-    }
-    s->above->park(s, P2P_ENOSPC, e.text);
+    /* An error's text is too short for the paths in the advice. */
+    text = l->advice.text != NULL ? mem_printf("%s; %s", e.text, l->advice.text)
+                                  : mem_strdup(e.text);
+    s->above->park(s, P2P_ENOSPC, text);
+    free(text);
 }
 
 static void look_done(void *arg)

@@ -4,7 +4,7 @@
  * If a copy is missing, and the rule's directory has an untracked file or
  * folder of the same name, the old row is forgotten and the rule downloads the
  * item there. That download verifies the existing content, and inherits --keep
- * and the selection (storage_update.c). trash_roots.c takes care of the trash.
+ * and the selection (storage_update.c). trash_moved.c takes care of the trash.
  */
 #ifndef P2P_ENGINE_FOLLOW_MOVED_H
 #define P2P_ENGINE_FOLLOW_MOVED_H

@@ -26,7 +26,7 @@
 #include "engine/local/store/place.h"
 #include "engine/local/store/provenance.h"
 #include "engine/local/update/plan.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "engine/sync/follow/follow_known.h"
 #include "util/clock.h"
 #include "util/fd.h"

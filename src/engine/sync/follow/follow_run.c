@@ -15,7 +15,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/selection.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/pending/original.h"
@@ -824,7 +824,7 @@ static void evict_work(void *arg)
 {
     const struct eviction *e = arg;
 
-    (void)trash_make_room(e->db, e->directory, NULL, e->bytes);
+    trash_make_room(e->db, e->directory, NULL, e->bytes);
 }
 
 /* Delete old files from the trash so that `cost` fits under --max, but only if

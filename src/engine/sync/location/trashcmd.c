@@ -10,7 +10,7 @@
 #include "engine/core/state/task.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "msgq/command.h"
 #include "msgq/event.h"
@@ -49,24 +49,17 @@ static void empty_work(void *arg)
     struct trash_job *j = arg;
     struct trash_emptying e = {
         .path = j->task.command->path != NULL ? j->task.command->path : "",
-        .takes_own = command_has(j->task.command, COMMAND_OPTION_ALL),
+        .takes_all = command_has(j->task.command, COMMAND_OPTION_ALL),
         .spared = &j->reply->rows,
         .err = &j->err};
     char size[UNITS_TEXT];
 
     trash_empty(j->db, &e);
-    j->reply->text = mem_printf(e.spared->count == 0
-                                    ? _("Freed %s")
-                                    : _("Freed %s; these files may be your own "
-                                        "work, and stay unless you add --all"),
-                                units_size(e.freed, size));
-    if (e.archived > 0) {
-        char *freed = j->reply->text;
-
-        j->reply->text =
-            mem_printf(_("Archived files deleted: %u. %s"), e.archived, freed);
-        free(freed);
-    }
+    j->reply->text = mem_printf(
+        e.spared->count == 0 ? _("Freed %s")
+                             : _("Freed %s; these files may exist nowhere "
+                                 "else, and stay unless you add --all"),
+        units_size(e.freed, size));
 }
 
 static void job_clear(void *arg)

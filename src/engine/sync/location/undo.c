@@ -14,8 +14,9 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/removal.h"
+#include "engine/local/update/lastcopy.h"
 #include "engine/local/update/plan.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "engine/local/update/versions.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -239,8 +240,9 @@ static void return_work(void *task)
 {
     struct returning *r = task;
     struct item_aside *list;
-    int rv =
-        r->aside != NULL ? removal_undo(r->db, &r->last, &r->back, &r->err) : 1;
+    int rv = r->aside != NULL
+                 ? lastcopy_undo(r->db, &r->last, r->aside, &r->back, &r->err)
+                 : 1;
 
     while (rv > 0) {
         rv = find_meant(r);

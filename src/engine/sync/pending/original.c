@@ -12,7 +12,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "engine/local/update/versions.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"

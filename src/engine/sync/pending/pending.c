@@ -12,7 +12,6 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/selection.h"
-#include "engine/local/update/trash.h"
 #include "engine/sync/pending/newer.h"
 #include "engine/sync/pending/pending_attempt.h"
 #include "engine/sync/pending/pending_control.h"
@@ -40,18 +39,6 @@ enum keep_choice pending_keep_choice(const struct command *command)
     return command_has(command, COMMAND_OPTION_NO_KEEP) ? KEEP_OFF : KEEP_UNSET;
 }
 
-static void warn_of_expiry(struct core *c, const struct command *command)
-{
-    const char *setting = trash_archive_override();
-
-    if (setting != NULL) {
-        core_warn(c, command->request, "keep_overridden", command->group,
-                  _("You have set %s, so the trash may delete a file that its "
-                    "author replaces with another of the same name."),
-                  setting);
-    }
-}
-
 bool pending_refuse_options(struct core *c, const struct command *command)
 {
     if (!command_has(command, COMMAND_OPTION_KEEP)) {
@@ -62,7 +49,6 @@ bool pending_refuse_options(struct core *c, const struct command *command)
                    _("give either --keep or --no-keep"));
         return true;
     }
-    warn_of_expiry(c, command);
     return false;
 }
 

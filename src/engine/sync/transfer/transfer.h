@@ -103,6 +103,11 @@ void transfer_pass_waiters(struct transfer *t, struct transfer *next);
 void transfer_remove_data(struct transfer *t, bool with_original,
                           uint64_t request);
 
+/* Let a removal wait until it is known whether another computer has the
+ * version. Otherwise the copy counts as the last one (lastcopy.h). */
+void transfer_delay_removal(struct transfer *t);
+void transfer_continue_removal(struct transfer *t, bool has_other_copy);
+
 /* True while the files of an item from the profile are being
  * opened: `cb` is called later, and may have to wait again. While the engine
  * stops it only cleans up. */

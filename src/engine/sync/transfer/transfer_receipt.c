@@ -18,7 +18,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/update/storage_update.h"
-#include "engine/local/update/trash.h"
+#include "engine/local/trash/trash.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_stage.h"

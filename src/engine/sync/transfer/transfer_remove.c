@@ -15,12 +15,14 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/selection.h"
+#include "engine/local/trash/trash.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_internal.h"
 #include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
+#include "msgq/status.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/intl.h"
@@ -77,6 +79,42 @@ void transfer_forget(struct transfer *t)
     transfer_unlist(c, row, was_update);
 }
 
+/* Say what became of files that may exist nowhere else; free(). */
+static char *describe_last_copy(const struct transfer *t, const char *name)
+{
+    const enum lastcopy_outcome outcome = t->last_copy.outcome;
+    char *path = mem_join(t->record->directory, t->record->file_name);
+    char *remedy = status_inline(
+        status_command("trash", "--empty", path,
+                       outcome == LASTCOPY_EDITS ? "--all" : "", NULL));
+    char *text;
+
+    switch (outcome) {
+    case LASTCOPY_EDITS:
+        text = mem_printf(_("%s is removed. Your unpublished edits stay in the "
+                            "trash; %s frees the space now"),
+                          name, remedy);
+        break;
+    case LASTCOPY_DELETED:
+        text = mem_printf(
+            _("%s is deleted for good, since the trash had no room"), name);
+        break;
+    case LASTCOPY_EDITS_STAY:
+        text = mem_printf(_("%s is deleted for good, since the trash had no "
+                            "room; your unpublished edits stay in %s"),
+                          name, path);
+        break;
+    default:
+        text = mem_printf(
+            _("%s is removed. No other computer is known to have it, so it "
+              "stays in the trash for %d days; %s frees the space now"),
+            name, TRASH_LAST_COPY_DAYS, remedy);
+    }
+    free(remedy);
+    free(path);
+    return text;
+}
+
 /* Answer the remove command with what became of the data. `changed` describes
  * locally changed files that were kept, or is NULL. */
 static void tell_removed(struct transfer *t, const char *changed)
@@ -92,6 +130,14 @@ static void tell_removed(struct transfer *t, const char *changed)
         text =
             mem_printf(_("the update of %s is ended; what is in %s/%s stays"),
                        name, r->directory, r->file_name);
+    } else if (t->last_copy.outcome != LASTCOPY_NONE) {
+        char *fate = describe_last_copy(t, name);
+
+        text = changed != NULL
+                   ? mem_printf(_("%s. What has changed on disk stays: %s"),
+                                fate, changed)
+                   : mem_strdup(fate);
+        free(fate);
     } else if (t->data == TRANSFER_DATA_GOES && changed != NULL) {
         text = mem_printf(
             _("%s is removed, but what has changed on disk stays: %s"), name,
@@ -140,6 +186,7 @@ static void on_forgotten(void *arg, int code, const char *why)
     refuse_removal(t, code, why);
     /* The item is still stored on disk, so it stays in the list. */
     t->remove_request = 0;
+    t->last_copy = (struct lastcopy_order){0};
     core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
                 "%s: %s", t->record->name, why);
     transfer_move(t, STAGE_FAILED, why);
@@ -172,6 +219,7 @@ void transfer_finish_removal(struct transfer *t)
                    : t->data != TRANSFER_DATA_GOES   ? FILEJOB_REMOVE_NOTHING
                    : t->is_update                    ? FILEJOB_REMOVE_STAGING
                                                      : FILEJOB_REMOVE_OURS,
+                   (struct filejob_taker){lastcopy_remove, &t->last_copy},
                    on_forgotten, t);
 }
 
@@ -263,5 +311,20 @@ void transfer_remove_data(struct transfer *t, bool with_original,
                   (t->record->is_adopted && t->record->complete) ||
                   is_used_by_other(t) || is_in_original(t));
 
+    if (!transfer_is_going(t)) {
+        t->last_copy.may_delete = with_original;
+    }
     remove_as(t, keeps ? TRANSFER_DATA_KEPT : TRANSFER_DATA_GOES, request);
+}
+
+void transfer_delay_removal(struct transfer *t)
+{
+    t->jobs++;
+}
+
+void transfer_continue_removal(struct transfer *t, bool has_other_copy)
+{
+    t->jobs--;
+    t->last_copy.has_other_copy = has_other_copy;
+    transfer_touch(t);
 }

@@ -16,6 +16,7 @@
 #include "engine/local/store/choice.h"
 #include "engine/local/store/filejob.h"
 #include "engine/local/store/itemrecord.h"
+#include "engine/local/update/lastcopy.h"
 #include "engine/peers/swarm/swarm.h"
 #include "engine/sync/transfer/transfer_ask.h"
 #include "msgq/event.h"
@@ -209,6 +210,7 @@ struct transfer {
     bool is_explained; /* who waits knows why nothing comes */
 
     enum transfer_data data;
+    struct lastcopy_order last_copy;
     uint64_t remove_request;
 };
 

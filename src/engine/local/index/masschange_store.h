@@ -39,11 +39,14 @@ struct masschange_row {
     uint64_t floor;
     uint32_t slack; /* files that may change before the next comparison */
 
-    /* The version from before the mass change, which is held in the trash from
-     * `since` to `until`. */
+    /* The version from before the mass change. The trash holds its files while
+     * the change is open. */
     struct mass_loss held;
-    int64_t since, until; /* seconds since 1970; 0: none is held */
-    bool is_open;         /* the user has not answered yet */
+    bool is_open; /* the user has not answered yet */
+    /* When the change was opened, when its hold has ended, and when that of the
+     * change before it has: in seconds since 1970, or 0. Release 0.9 stored a
+     * later time as `released`. */
+    int64_t since, released, released_before;
     /* Serial of the download whose files were reverted to the version in `held`
      * or `noted`; or 0. */
     uint64_t restored;
@@ -66,8 +69,8 @@ struct masschange_row {
 };
 
 /* Load the item's row. If it has no readable one, `out` is an empty row for
- * `item`. */
-void masschange_store_load(struct profiledb *db, const struct listing *item,
+ * `item`. Returns false if there may be a row that cannot be read. */
+bool masschange_store_load(struct profiledb *db, const struct listing *item,
                            struct masschange_row *out);
 
 /* Store `row`, unless the stored `is_open` differs from `was_open`, its value
@@ -85,8 +88,7 @@ void masschange_store_each_noted(struct profiledb *db,
                                  masschange_store_cb found, void *arg);
 
 /* Record that the user has acknowledged the mass change, so that later ones are
- * measured from the last judged version. A held version stays for one more
- * week. */
+ * measured from the last judged version. That releases the held version. */
 void masschange_store_answer(struct profiledb *db, const struct listing *item);
 
 /* Record that the download of the version `item` was reverted to the files of
@@ -96,8 +98,8 @@ void masschange_store_note_restored(struct profiledb *db,
                                     const uint8_t hash[32]);
 
 /* Save and load the Merkle roots of the held version's files, each cut to
- * MASSCHANGE_STORE_ROOT bytes. Loading returns them as a set, which may be
- * empty; map_free(set, NULL). */
+ * MASSCHANGE_STORE_ROOT bytes. Loading returns them as a set, or NULL if they
+ * cannot be read; map_free(set, NULL). */
 enum { MASSCHANGE_STORE_ROOT = 8 };
 void masschange_store_save_roots(struct profiledb *db,
                                  const struct listing *item,
@@ -105,8 +107,10 @@ void masschange_store_save_roots(struct profiledb *db,
 struct map *masschange_store_load_roots(struct profiledb *db,
                                         const struct listing *item);
 
-/* Delete the rows that are not open, and whose hold, note and last judged
- * version are all older than `before`, in seconds since 1970. */
-void masschange_store_expire(struct profiledb *db, int64_t before);
+/* Delete the rows that are not open, whose note and last judged version are
+ * older than `before`, and whose hold has ended `period_s` before that. Times
+ * are in seconds since 1970. */
+void masschange_store_expire(struct profiledb *db, int64_t before,
+                             int64_t period_s);
 
 #endif /* P2P_ENGINE_MASSCHANGE_STORE_H */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/local/update/masschange_store.h"
+#include "engine/local/index/masschange_store.h"
 
 #include <pthread.h>
 #include <stdlib.h>
@@ -12,13 +12,14 @@
 #include "engine/local/index/profiledb.h"
 #include "util/buf.h"
 #include "util/clock.h"
+#include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
 /* The first byte of this module's keys in the table `copies`. */
 enum { NOTED = 'l', ROW = 'm', OPEN = 'n', ROOTS = 'o' };
-enum { KEY = 1 + XATTR_TAG_ITEM, ANSWERED_S = 7 * 86400 };
+enum { KEY = 1 + XATTR_TAG_ITEM };
 
 static pthread_mutex_t writing = PTHREAD_MUTEX_INITIALIZER;
 
@@ -73,7 +74,7 @@ static struct masschange_row parse(struct unpack u)
     row.slack = (uint32_t)unpack_number(&u);
     unpack_loss(&u, &row.held);
     row.since = (int64_t)unpack_number(&u);
-    row.until = (int64_t)unpack_number(&u);
+    row.released = (int64_t)unpack_number(&u);
     row.is_open = unpack_number(&u) != 0;
     row.restored = unpack_number(&u);
     unpack_loss(&u, &row.noted);
@@ -85,23 +86,26 @@ static struct masschange_row parse(struct unpack u)
     unpack_loss(&u, &row.tally);
     row.tally_since = unpack_number(&u);
     row.verdict.way_back.added = (uint32_t)unpack_number(&u);
+    row.released_before = (int64_t)unpack_number(&u);
     return row;
 }
 
-void masschange_store_load(struct profiledb *db, const struct listing *item,
+bool masschange_store_load(struct profiledb *db, const struct listing *item,
                            struct masschange_row *out)
 {
     uint8_t *value = NULL;
-    size_t size;
+    size_t size = 0;
+    const int rv = profiledb_get(db, PROFILEDB_COPIES, key_of(ROW, item).bytes,
+                                 KEY, &value, &size);
 
-    if (profiledb_get(db, PROFILEDB_COPIES, key_of(ROW, item).bytes, KEY,
-                      &value, &size) == 0) {
+    if (rv == 0) {
         *out = parse((struct unpack){value, size, false});
     } else {
         *out = (struct masschange_row){.item = *item};
         out->item.serial = 0;
     }
     free(value);
+    return rv == 0 || rv == P2P_ENOENT;
 }
 
 /* A NULL `value` deletes the row. */
@@ -137,7 +141,7 @@ static void save(struct profiledb *db, const struct masschange_row *row)
     pack_number(&b, row->slack);
     pack_loss(&b, &row->held);
     pack_number(&b, (uint64_t)row->since);
-    pack_number(&b, (uint64_t)row->until);
+    pack_number(&b, (uint64_t)row->released);
     pack_number(&b, row->is_open);
     pack_number(&b, row->restored);
     pack_loss(&b, &row->noted);
@@ -149,6 +153,7 @@ static void save(struct profiledb *db, const struct masschange_row *row)
     pack_loss(&b, &row->tally);
     pack_number(&b, row->tally_since);
     pack_number(&b, row->verdict.way_back.added);
+    pack_number(&b, (uint64_t)row->released_before);
     put(batch, ROW, row, &b);
     put(batch, OPEN, row, row->is_open ? &b : NULL);
     put(batch, NOTED, row, row->noted_until != 0 ? &b : NULL);
@@ -211,7 +216,7 @@ void masschange_store_answer(struct profiledb *db, const struct listing *item)
     pthread_mutex_lock(&writing);
     masschange_store_load(db, item, &row);
     if (row.is_open || row.noted_until != 0) {
-        row.until = row.is_open ? clock_wall() + ANSWERED_S : row.until;
+        row.released = row.is_open ? clock_wall() : row.released;
         row.is_open = false;
         row.noted_until = 0;
         row.floor = row.item.serial;
@@ -257,13 +262,16 @@ void masschange_store_save_roots(struct profiledb *db,
 struct map *masschange_store_load_roots(struct profiledb *db,
                                         const struct listing *item)
 {
-    struct map *roots = map_new();
+    struct map *roots;
     uint8_t *value = NULL;
     size_t size = 0;
 
-    (void)profiledb_get(db, PROFILEDB_COPIES, key_of(ROOTS, item).bytes, KEY,
-                        &value, &size);
-    for (size_t at = 0; value != NULL && at + MASSCHANGE_STORE_ROOT <= size;
+    if (profiledb_get(db, PROFILEDB_COPIES, key_of(ROOTS, item).bytes, KEY,
+                      &value, &size) < 0) {
+        return NULL;
+    }
+    roots = map_new();
+    for (size_t at = 0; at + MASSCHANGE_STORE_ROOT <= size;
          at += MASSCHANGE_STORE_ROOT) {
         (void)map_put(roots, value + at, MASSCHANGE_STORE_ROOT, roots);
     }
@@ -273,14 +281,14 @@ struct map *masschange_store_load_roots(struct profiledb *db,
 
 struct mass_expiry {
     struct profiledb *db;
-    int64_t before;
+    int64_t before, period_s;
 };
 
 static void expire(void *expiry, const struct masschange_row *row)
 {
     const struct mass_expiry *x = expiry;
 
-    if (!row->is_open && row->until < x->before &&
+    if (!row->is_open && row->released + x->period_s < x->before &&
         row->noted_until < x->before && (int64_t)row->item.serial < x->before) {
         drop(x->db, NOTED, &row->item);
         drop(x->db, ROOTS, &row->item);
@@ -288,8 +296,10 @@ static void expire(void *expiry, const struct masschange_row *row)
     }
 }
 
-void masschange_store_expire(struct profiledb *db, int64_t before)
+void masschange_store_expire(struct profiledb *db, int64_t before,
+                             int64_t period_s)
 {
     each(db, ROW,
-         (struct mass_walk){expire, &(struct mass_expiry){db, before}});
+         (struct mass_walk){expire,
+                            &(struct mass_expiry){db, before, period_s}});
 }

@@ -3,7 +3,7 @@
  * last run's stored time plus the duration of this run. */
 #include "config.h"
 
-#include "engine/local/update/trash_clock.h"
+#include "engine/local/trash/trash_clock.h"
 
 #include <stdatomic.h>
 #include <stdlib.h>

@@ -1,18 +1,19 @@
 /* SPDX-License-Identifier: MIT */
-/* trash: keeps the files that updates have replaced or removed, until they
- * expire. Each update has its own directory, a "bin", with a row in the table
- * `trash`. The files have their old paths below it:
+/* trash: keeps the files that updates have replaced or removed, and the last
+ * copies that `remove` has taken.
+ *
+ * The rule: without --all, a file is deleted only if it is provably an
+ * unchanged published revision, and neither --keep nor an open mass change
+ * holds it. Age, space, thinning and --empty only choose among such files.
+ * trash_rule.c decides, and is the only place that deletes.
+ *
+ * Each update has its own directory, a "bin", with a row in the table `trash`
+ * and a proof (trash_proof.h). The files have their old paths below it:
  *
  *    STATE/trash/DATE-RANDOM/NAME/...           or, on another file system,
  *    DIRECTORY/.p2ptui-trash/DATE-RANDOM/NAME/...
  *
  * A folder that is a file system of its own has .p2ptui-trash inside.
- *
- * For each bin, a row in the table `copies` has the Merkle roots of its files.
- *
- * "Thinning" deletes the short-lived revisions of a large file early. In a copy
- * with --keep, only revisions of edited files expire; its other files in the
- * trash are "archived".
  *
  * The functions are for workers, unless they say otherwise.
  */
@@ -23,32 +24,28 @@
 #include <stddef.h>
 #include <stdint.h>
 
-struct buf;
 struct err;
 struct item_record;
 struct keylock;
 struct profiledb;
 struct rows;
+struct storage_stamp;
+
+/* How long the last copy of a version stays, whatever the settings say. */
+enum { TRASH_LAST_COPY_DAYS = 30 };
 
 /* The settings, for the whole process; any thread. If the user has set the days
- * (`is_explicit`), they hold for every file, and nothing is thinned. */
+ * (`is_explicit`), nothing is thinned. */
 void trash_set_days(unsigned days, bool is_explicit);
+int64_t trash_period(void);      /* in seconds */
 bool trash_keeps_nothing(void);  /* the period is 0 days */
 int64_t trash_next_expiry(void); /* for a file that is trashed now */
 /* Whether trash_make_room() may delete files before they expire. */
 void trash_set_yielding(bool lets_oldest_go);
 
-/* The name of the setting that lets archived files be deleted after all, or
- * NULL if none does. */
-const char *trash_archive_override(void);
-
-/* How many archived files those settings have deleted. The count returns to 0
- * after 30 days without a deletion. Any thread. */
-uint32_t trash_count_lost(struct profiledb *db);
-
-/* trash_each_archive() calls `found` for each bin with archived files, unless
- * the user has set the days. `home` is the copy's directory, and `disk_size`
- * the size of the bin's disk. Any thread. */
+/* trash_each_archive() calls `found` for each bin with files that --keep has
+ * archived. `home` is the copy's directory, and `disk_size` the size of the
+ * bin's disk. Any thread. */
 struct trash_archive {
     const char *home, *group, *name;
     uint64_t bytes, disk_size;
@@ -63,11 +60,21 @@ uint64_t trash_size(struct profiledb *db, const char *directory);
 
 /* If the setting allows it, delete the oldest files of the items at or below
  * `directory` until `bytes` are freed. If `directory` is NULL, take those of
- * all items on the same disk as the path `disk`. Archived files go last, and
- * only if that frees enough. Returns the bytes that these items still have in
- * the trash, or 0 if any of them are archived. */
-uint64_t trash_make_room(struct profiledb *db, const char *directory,
-                         const char *disk, uint64_t bytes);
+ * all items on the same disk as the path `disk`. */
+void trash_make_room(struct profiledb *db, const char *directory,
+                     const char *disk, uint64_t bytes);
+
+/* What to tell a user whose disk is full. The caller frees both texts. */
+struct trash_advice {
+    /* Which items hold space in the trash, and the commands that free it. NULL
+     * if the trash has nothing on that disk. */
+    char *text;
+    char *command; /* the one that needs no --all, or NULL */
+};
+
+/* The advice for the disk that has the path `disk`. It reads no directory, and
+ * skips disks that do not answer. Any thread. */
+struct trash_advice trash_advise(struct profiledb *db, const char *disk);
 
 /* Start the trash's clock: once at each start, before any other call; any
  * thread. `has_history`: a history (versions.h) exists, which expires by the
@@ -114,22 +121,19 @@ void trash_choice_close(struct trash_choice *c); /* any thread */
 int trash_restore(struct profiledb *db, const struct trash_return *files,
                   size_t count, struct err *e);
 
-/* The arguments and results of trash_empty(), which deletes files at once. */
+/* The arguments and results of trash_empty(), which deletes files at once. It
+ * works while the profile cannot be written. */
 struct trash_emptying {
     const char *path; /* as for trash_choose(); "": all */
-    /* Also delete files that belong to no version, and may be the user's
-     * own. */
-    bool takes_own;
+    bool takes_all;   /* --all: the rule does not apply */
     uint64_t freed;
-    unsigned archived;   /* archived files among the deleted ones */
-    struct rows *spared; /* gets the files that only `takes_own` deletes */
+    struct rows *spared; /* gets the files that only `takes_all` deletes */
     struct err *err; /* the last failure; the other files are still deleted */
 };
 void trash_empty(struct profiledb *db, struct trash_emptying *e);
 
-/* Call `found` for each non-empty file that an update of this item has put into
- * the trash, with its bin (`place`) and its path there. Some of the files may
- * be gone. */
+/* Call `found` for each non-empty published file of this item in the trash,
+ * with its bin (`place`) and its path there. Some of the files may be gone. */
 typedef void (*trash_root_cb)(void *arg, const uint8_t *root, const char *place,
                               const char *path);
 void trash_each_root(struct profiledb *db, const struct item_record *r,
@@ -155,20 +159,47 @@ void trash_today(char date[TRASH_DATE_MAX]); /* needs no lock */
 int trash_make(struct profiledb *db, const struct item_record *r, char **place,
                struct err *e);
 
-/* Store the Merkle roots of the files that these steps (planfile.h) may move to
- * the bin `place`. */
-void trash_note_roots(struct profiledb *db, const struct item_record *r,
-                      const char *place, const struct buf *steps);
+/* A published file or symbolic link that is about to move into a bin. */
+struct trash_arrival {
+    const char *path; /* "NAME/..." */
+    const char *link; /* the text of a symbolic link, or NULL */
+    uint64_t size;
+    const uint8_t *root;
+    /* The stamp with which the file has that root, or NULL if it may have been
+     * edited, so that only its hash can tell. */
+    const struct storage_stamp *stamp;
+    bool is_replaced; /* a newer revision takes its path */
+};
+
+/* Collects the proof of a bin. A file that is not added never expires.
+ * `removed_ms` is 0 for an update; for a last copy it is the time of the
+ * removal (removal.h). trash_arrivals_save() frees the collection. */
+struct trash_arrivals *trash_arrivals_new(struct profiledb *db,
+                                          const struct item_record *r,
+                                          const char *place,
+                                          int64_t removed_ms);
+void trash_arrivals_add(struct trash_arrivals *all,
+                        const struct trash_arrival *a);
+void trash_arrivals_save(struct trash_arrivals *all);
 
 /* Open the bin `place` of a copy in `home`. Returns an O_PATH descriptor, or -1
  * with errno, also while the disk of `home` is not mounted. */
 int trash_open(const char *place, const char *home);
 
+/* Complete the proof of a bin right after its files have arrived, while they
+ * can still be compared with the files that replaced them. */
+void trash_seal(struct profiledb *db, const char *place);
+
 /* Finish a bin that was just filled: thin the earlier bins, store its size, and
  * delete it if it is empty. */
 void trash_settle(struct profiledb *db, const char *place);
 
-/* Store the size of the bin `place`, and which of its files --keep archives. */
-void trash_count_place(struct profiledb *db, const char *place);
+/* Returns the bin into which the removal at `removed_ms` has put the copy `r`,
+ * for free(), or NULL. Needs no lock. */
+char *trash_find_removal(struct profiledb *db, const struct item_record *r,
+                         int64_t removed_ms);
+
+/* Tidy that bin after `undo` has taken the files back. */
+void trash_settle_undone(struct profiledb *db, const char *place);
 
 #endif /* P2P_ENGINE_TRASH_H */

@@ -14,8 +14,8 @@
 #include "engine/local/disk/move.h"
 #include "engine/local/store/place.h"
 #include "engine/local/store/provenance.h"
-#include "engine/local/update/trash.h"
-#include "engine/local/update/trash_internal.h"
+#include "engine/local/trash/trash.h"
+#include "engine/local/trash/trash_internal.h"
 #include "msgq/rows.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -103,7 +103,7 @@ int trash_restore(struct profiledb *db, const struct trash_return *files,
             rv = rv == 0 ? one : rv;
             free(top);
         }
-        trash_count_place(db, bin);
+        trash_measure_place(db, bin);
         keylock_release(&lock);
     }
     return rv;

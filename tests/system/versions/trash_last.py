@@ -1,0 +1,196 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""`remove` takes last copies through the trash, and on a full disk the advice frees space."""
+import contextlib
+import os
+import re
+from typing import Iterator
+
+from backloglib import run_parts
+from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
+from folderlib import works
+from keeplib import Album, get, trashed
+from placelib import mounts, tree, try_namespace
+from statuslib import entries, pass_days, restart, shell, wait_problem
+
+MIB = 1 << 20
+
+
+def later(lab: Lab, bob: Client, days: int) -> None:
+    """The trash believes a date after a second start."""
+    pass_days(lab, bob, days)
+    bob.do('trash')
+    restart(bob)
+
+
+def remove(member: Client, words: str = 'album') -> str:
+    done = shell(member, 'p2ptui remove club ' + words)
+    check(done.returncode == 0, done.stderr)
+    return done.stdout + done.stderr
+
+
+def follow_advice(member: Client, text: str) -> None:
+    commands = re.findall(r"'(trash --empty [^']*)'", text)
+    check(commands, 'it names a command: ' + text)
+    for command in commands:
+        done = shell(member, 'p2ptui ' + command)
+        check(done.returncode == 0, command + ': ' + done.stderr)
+
+
+def leave_alone(anna: Client, bob: Client, name: str = 'album') -> None:
+    anna.do('forget club ' + name)
+    wait_for(lambda: all(row['own'] for row in bob.do('copies club ' + name)), 'the last copy')
+
+
+def last_version(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(lab, anna, 'sub/a.jpg')
+    os.symlink('0.jpg', album.path + '/best')
+    album.change()
+    copy = get(bob)
+    whole = tree(copy)
+    check('undo' in remove(bob) and not trashed(bob), 'with another copy it needs no trash')
+    bob.do('undo')
+    leave_alone(anna, bob)
+    check('30 days' in remove(bob) and not os.path.exists(copy), 'the last copy is removed')
+    check({row['retention'] for row in bob.do('trash')} == {'last_copy'}, 'to the trash')
+    bob.do('undo')
+    check(tree(copy) == whole and not trashed(bob), 'undo takes it from there')
+    remove(bob)
+    bob.do('set download.trash-days 0')
+    bob.do('set download.trash-yields on')
+    later(lab, bob, 29)
+    bob.do('restore %s/sub' % copy)
+    check(tree(copy) == {'sub/a.jpg': whole['sub/a.jpg']} and 'best' in trashed(bob),
+          'it outlasts both settings')
+    later(lab, bob, 31)
+    check(not trashed(bob), 'and then expires')
+
+
+def freed_now(lab: Lab, anna: Client, bob: Client) -> None:
+    Album(lab, anna)
+    get(bob)
+    leave_alone(anna, bob)
+    follow_advice(bob, remove(bob))
+    check(not trashed(bob), 'the command in the answer frees the space')
+    bob.refused('undo', 'not_found')
+    bob.do('list')  # its last command gives the exit status
+
+
+def holder_long_gone(lab: Lab, anna: Client, bob: Client) -> None:
+    Album(lab, anna)
+    get(bob)
+    anna.stop()
+    remove(bob)
+    check(not trashed(bob), 'a computer that was just seen counts')
+    bob.do('undo')
+    pass_days(lab, bob, 8)
+    wait_for(lambda: bob.ask('copies club album')['ok'], 'the tracker')
+    remove(bob)
+    check(len(trashed(bob)) == 20, 'after a week it does not')
+
+
+def unpublished_edits(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(lab, anna)
+    get(bob)
+    edit = sha256(make_file(album.path + '/3.jpg', 700, 'edit'))
+    said = remove(anna, 'album --delete')
+    check(not os.path.exists(album.path), 'the original is gone')
+    later(lab, anna, 400)
+    check([sha256(row['place']) for row in anna.do('trash --empty')] == [edit],
+          'only its edit is in the trash, and stays')
+    follow_advice(anna, said)
+    check(not trashed(anna), 'until the command in the answer deletes it')
+
+
+@contextlib.contextmanager
+def small_disk(path: str, size: str) -> Iterator[str]:
+    os.makedirs(path, exist_ok=True)
+    check(works('mount', '-t', 'tmpfs', '-o', 'size=' + size, 'tmpfs', path), 'a small disk')
+    try:
+        yield path
+    finally:
+        works('umount', '-l', path)
+
+
+def fill(disk: str) -> None:
+    with contextlib.suppress(OSError), open(disk + '/fill', 'ab', 0) as f:
+        while True:
+            f.write(bytes(4096))
+
+
+def publish(anna: Client, name: str, seed: int) -> str:
+    path = make_file(anna.home + '/' + name, 3 * MIB, '%s %d' % (name, seed))
+    anna.do('upload_file %s club' % path)
+    return sha256(path)
+
+
+def arrives(path: str, digest: str) -> None:
+    wait_for(lambda: os.path.exists(path) and sha256(path) == digest, 'the update')
+
+
+def fill_with_profile(member: Client, disk: str) -> None:
+    """While it is stopped, since a WAL that has had a commit keeps its room."""
+    member.do('list')
+    member.stop()
+    fill(disk)
+    member.start()
+    member.do('show_downloads')
+
+
+@mounts
+def full_disk(lab: Lab, anna: Client, bob: Client) -> None:
+    with small_disk(lab.path('small'), '24m') as disk:
+        for name, option in ('photo', '--keep'), ('log', ''):
+            for seed in range(3):
+                publish(anna, name, seed)
+                bob.do('download_file club %s %s/ %s' % (name, disk, option))
+        bob.do('follow club log --into ' + disk)
+        fill(disk)
+        digest = publish(anna, 'log', 3)
+        entry = wait_problem(bob, 'disk_full')
+        check(' of log' in entry['message'] and '--all' not in entry['message'], entry['message'])
+        check(shell(bob, 'p2ptui ' + entry['command']).returncode == 0, 'its command works')
+        arrives(disk + '/log', digest)
+        bob.do('set download.trash-yields on')
+        wait_for(lambda: not entries(bob, 'disk_full'), 'the problem to end')
+        bob.do('trash --empty')
+        fill(disk)
+        digest = publish(anna, 'log', 4)
+        entry = wait_problem(bob, 'disk_full')
+        check(len(bob.do('trash')) == 2 and not entry['command'] and ' of photo' in entry['message'],
+              'archived files do not yield, and the status names their item: %s' % entry)
+        follow_advice(bob, entry['message'])
+        arrives(disk + '/log', digest)
+
+
+@mounts
+def full_profile(lab: Lab, anna: Client, _: Client) -> None:
+    with small_disk(lab.path('cora'), '32m') as disk:
+        cora = lab.member('cora', 'club', anna)
+        check(cora.state.startswith(disk), 'the profile is on the small disk')
+        into = disk + '/into'
+        for name, seed in ('last', 0), ('log', 0), ('log', 1), ('log', 2):
+            publish(anna, name, seed)
+            cora.do('download_file club %s %s/' % (name, into))
+        cora.do('follow club log --into ' + into)
+        leave_alone(anna, cora, 'last')
+        fill_with_profile(cora, disk)
+        done = shell(cora, 'p2ptui remove club last')
+        check(done.returncode != 0 and 'nothing else' in done.stderr and '--delete' in done.stderr
+              and os.path.exists(into + '/last'), 'remove refuses: ' + done.stderr)
+        digest = publish(anna, 'log', 3)
+        follow_advice(cora, wait_for(lambda: [entry['message'] for entry in cora.do('status')
+                                              if 'trash' in entry['message']], 'the advice')[0])
+        arrives(into + '/log', digest)
+        fill_with_profile(cora, disk)
+        check('for good' in remove(cora, 'last --delete') and not os.path.exists(into + '/last'),
+              'with --delete it deletes at once')
+        cora.stop()
+
+
+def main() -> None:
+    try_namespace()
+    run_parts(last_version, freed_now, holder_long_gone, unpublished_edits, full_disk, full_profile)
+
+
+run(main)
