@@ -18,7 +18,6 @@
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/rules/rules.h"
 #include "engine/sync/mirror/dirscan.h"
-#include "trust/listing.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/hex.h"
@@ -100,26 +99,48 @@ static bool is_too_deep(const char *path)
     return depth > MANIFEST_DEPTH_MAX;
 }
 
+/* Of the paths that lead to an upload, all but the guest's directory and the
+ * file are published. `upload` is the file's path. */
+static bool is_above_guest(void *upload, const char *path)
+{
+    const char *below = (const char *)upload + strlen(path);
+
+    return strchr(below, '/') != strrchr(below, '/');
+}
+
+/* Returns the code for what a watch would do with the new file `path`. */
+static int ask_rules(const char *top, struct profiledb *db, char *path)
+{
+    struct rules *rules =
+        rules_load(top, &(struct rules_setup){.db = db,
+                                              .hidden = HIDDEN_KNOWN,
+                                              .is_published = is_above_guest,
+                                              .arg = path});
+    const enum leftout_cause cause = rules_ask_path(rules, path);
+    const bool is_unsure =
+        cause == LEFTOUT_FROZEN || rules_check(rules, NULL) < 0;
+
+    rules_free(rules);
+    if (is_unsure) {
+        return P2P_EIO;
+    }
+    return cause == LEFTOUT_NONE ? 0 : P2P_EINVAL;
+}
+
 int webfolder_check_names(const struct webfolder *f, struct profiledb *db,
                           const char *directory, const char *name)
 {
     char *path = f->inside != NULL
                      ? mem_printf("%s/%s/%s", f->inside, directory, name)
                      : mem_join(directory, name);
-    struct rules *rules = rules_load(f->top, &(struct rules_setup){.db = db});
-    int rv = 0;
+    const bool fits = strlen(path) < MANIFEST_PATH_MAX && !is_too_deep(path);
+    int rv = P2P_EINVAL;
 
-    if (exclusion_is_key_name(name) ||
-        exclusion_is_temporary(listing_name_in(directory)) ||
-        exclusion_is_temporary(name) || strlen(path) >= MANIFEST_PATH_MAX ||
-        is_too_deep(path) || rules_ask_path(rules, path) != LEFTOUT_NONE) {
-        rv = P2P_EINVAL;
+    /* Two key names would make the guest's directory look like a profile, and
+     * every later share would fail. */
+    if (fits && !exclusion_is_key_name(name)) {
+        rv = ask_rules(f->top, db, path);
     }
-    if (rules_check(rules, NULL) < 0 ||
-        rules_ask_private(rules, path, false, false) == LEFTOUT_FROZEN) {
-        rv = P2P_EIO;
-    }
-    rules_free(rules);
     free(path);
     return rv;
 }
