@@ -5,7 +5,7 @@ import re
 import shutil
 from pathlib import Path
 
-from clientlib import Client, Lab, check, run
+from clientlib import Client, Lab, check, run, wait_for
 from placelib import fill
 from publishlib import contents, version
 from releaselib import release_build
@@ -51,6 +51,8 @@ def main() -> None:
         check(sizes(laptop, copy) == FILES, 'nor does a second computer')
         anna.build = None
         restart(anna)
+        wait_for(lambda: len(entries(anna, 'unpublished', 'still_published')) == 4,
+                 'status to name them from the first start on')
         check(sizes(anna, top) == FILES and version(anna, 'top') == first, 'nor the upgrade')
 
         fill(str(top), dict.fromkeys(['.env', '.ssh/new', 'IMG.MOV', 'album/private/new'], 20))

@@ -17,6 +17,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/local/index/metarow.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/leaves.h"
 #include "util/buf.h"
@@ -47,6 +48,12 @@ int oldlines_open(struct rules *r)
 bool rules_were_stored(const struct rules *r)
 {
     return map_get_text(r->old.values, SCANNED) != NULL;
+}
+
+bool rules_have_verdicts(struct profiledb *db, const char *group,
+                         const char *top)
+{
+    return metarow_has(db, mem_printf(OLD_PREFIX SCANNED, group, top));
 }
 
 static char *read_start(int fd, const struct manifest_file *published)

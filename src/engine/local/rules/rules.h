@@ -189,8 +189,12 @@ void rules_store_patterns(struct rules *r, bool is_whole);
  * files, and the findings. Returns whether the findings have changed. */
 bool rules_store_verdicts(struct rules *r, bool is_whole);
 
-/* Whether rules_store_verdicts() has ever run for this folder and group. */
+/* Whether rules_store_verdicts() had stored a whole walk of this folder for its
+ * group when the rules were loaded. */
 bool rules_were_stored(const struct rules *r);
+/* Whether it has by now. Any thread. */
+bool rules_have_verdicts(struct profiledb *db, const char *group,
+                         const char *top);
 
 /* A finding is a verdict that needs the user's attention until a later scan
  * ends it. */

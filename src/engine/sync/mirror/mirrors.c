@@ -15,6 +15,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/rules/rules.h"
+#include "engine/sync/mirror/first_scan.h"
 #include "engine/sync/mirror/mirror.h"
 #include "engine/sync/mirror/mirrorlist.h"
 #include "engine/sync/mirror/mirrorplan.h"
@@ -179,6 +180,7 @@ void mirrors_load(struct mirrors *v)
     share_resume_run(v);
     mirrors_load_new(v);
     watches_load(v->watches);
+    first_scan_start(v->core);
 }
 
 /* ---- Commands ---------------------------------------------------------- */
