@@ -17,6 +17,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/rules/sample.h"
 #include "util/buf.h"
+#include "util/fd.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/ignore.h"
@@ -283,9 +284,8 @@ void lastignore_release(struct profiledb *db, const char *top)
 {
     uint8_t *value;
     const struct stored_patterns s = load(db, top, &value);
-    const struct sample_match n = sample_compare(top, s.sample);
 
-    if (s.state != LASTIGNORE_NONE && n.same + n.copied == 0) {
+    if (s.state != LASTIGNORE_NONE && sample_is_gone(top, s.sample)) {
         char *aside =
             mem_printf("%s/" IGNORE_FILE "/%08x", top,
                        (unsigned)crc32c(0, s.patterns, strlen(s.patterns)));
@@ -307,11 +307,14 @@ bool lastignore_is_reused(struct profiledb *db, const char *top)
 {
     uint8_t *value;
     const struct stored_patterns s = load(db, top, &value);
-    const struct sample_match n = sample_compare(top, s.sample);
+    const bool is_same_directory =
+        s.top_id != 0 && s.top_id == mounts_directory_id(AT_FDCWD, top);
+    const bool is_reused = !is_same_directory &&
+                           !fd_exists_in(top, IGNORE_FILE) &&
+                           sample_is_gone(top, s.sample);
 
     free(value);
-    return n.all > 0 && n.same + n.copied == 0 &&
-           (s.top_id == 0 || s.top_id != mounts_directory_id(AT_FDCWD, top));
+    return is_reused;
 }
 
 struct closest_source {

@@ -22,13 +22,13 @@ enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
                                        bool stores, const char *text,
                                        char **remembered);
 
-/* If none of the sampled files is left in `top`, detach the patterns from that
- * path, so that they do not apply to unrelated content. The items that had them
- * get them back through rules_inherit(). */
+/* If none of the sampled files is left below `top`, detach the patterns from
+ * that path, so that they do not apply to unrelated content. The items that had
+ * them get them back through rules_inherit(). */
 void lastignore_release(struct profiledb *db, const char *top);
 
 /* Whether `top` is another directory than the one whose patterns are stored,
- * and has none of its sampled files. */
+ * and has neither a .p2pignore nor any of the sampled files. */
 bool lastignore_is_reused(struct profiledb *db, const char *top);
 
 #endif /* P2P_ENGINE_LASTIGNORE_H */

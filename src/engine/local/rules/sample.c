@@ -3,6 +3,7 @@
 
 #include "engine/local/rules/sample.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -13,6 +14,7 @@
 #include "engine/local/rules/rules.h"
 #include "engine/local/store/storage_stamp.h"
 #include "util/fd.h"
+#include "wire/manifest.h"
 
 enum {
     SAMPLE_FILES = 16,
@@ -137,25 +139,109 @@ static bool is_same_inode(int dir, const char *path, uint64_t inode,
     return birth_ns != 0 ? birth_ns <= ctime_ns : now.ctime_ns == ctime_ns;
 }
 
+struct sampled_file {
+    const char *path;
+    uint64_t inode, sum;
+    int64_t ctime_ns;
+};
+
+static bool unpack_file(struct unpack *sample, struct sampled_file *f)
+{
+    f->path = unpack_text(sample);
+    f->inode = unpack_number(sample);
+    f->ctime_ns = (int64_t)unpack_number(sample);
+    f->sum = unpack_number(sample);
+    return f->path != NULL;
+}
+
 struct sample_match sample_compare(const char *top, struct unpack sample)
 {
     const int dir = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
     struct sample_match n = {0};
-    const char *path;
+    struct sampled_file f;
 
-    while ((path = unpack_text(&sample)) != NULL) {
-        const uint64_t inode = unpack_number(&sample);
-        const int64_t ctime_ns = (int64_t)unpack_number(&sample);
-        const uint64_t sum = unpack_number(&sample);
-
+    while (unpack_file(&sample, &f)) {
         n.all++;
-        n.newest_ns = ctime_ns > n.newest_ns ? ctime_ns : n.newest_ns;
-        if (is_same_inode(dir, path, inode, ctime_ns)) {
+        n.newest_ns = f.ctime_ns > n.newest_ns ? f.ctime_ns : n.newest_ns;
+        if (is_same_inode(dir, f.path, f.inode, f.ctime_ns)) {
             n.same++;
-        } else if (sum != 0 && checksum(dir, path) == sum) {
+        } else if (f.sum != 0 && checksum(dir, f.path) == f.sum) {
             n.copied++;
         }
     }
     fd_close(dir);
     return n;
+}
+
+/* A walk that ends with 1 at the first sampled file, or at a read error. */
+struct sample_hunt {
+    struct treewalk walk;
+    struct unpack sample;
+};
+
+/* All empty files have the same checksum, so only their inodes count. */
+static bool is_file_of(const struct treewalk_entry *x,
+                       const struct sampled_file *f)
+{
+    const uint32_t size_bits = (uint32_t)x->status.st_size + 1;
+
+    if (x->status.st_ino == f->inode &&
+        is_same_inode(x->parent->fd, x->name, f->inode, f->ctime_ns)) {
+        return true;
+    }
+    return x->status.st_size > 0 && size_bits == f->sum >> 32 &&
+           checksum(x->parent->fd, x->name) == f->sum;
+}
+
+static int hunt_file(void *arg, const struct treewalk_entry *x)
+{
+    struct unpack sample = ((const struct sample_hunt *)arg)->sample;
+    struct sampled_file f;
+
+    while (S_ISREG(x->status.st_mode) && unpack_file(&sample, &f)) {
+        if (is_file_of(x, &f)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static int hunt_directory(void *arg, struct treewalk_dir *d)
+{
+    const struct sample_hunt *h = arg;
+
+    return d->depth <= MANIFEST_DEPTH_MAX ? treewalk_read(&h->walk, d) : 0;
+}
+
+static enum leftout_cause skip_junk(void *arg, const struct treewalk_entry *x)
+{
+    (void)arg;
+    return rules_ask_plain(x);
+}
+
+static int hunt_left_out(void *arg, const char *path, enum leftout_cause cause)
+{
+    (void)arg;
+    (void)path;
+    return cause == LEFTOUT_NONE && errno != ENOENT;
+}
+
+bool sample_is_gone(const char *top, struct unpack sample)
+{
+    static const atomic_bool never;
+    const struct sample_match n = sample_compare(top, sample);
+    struct sample_hunt h = {.walk = {.cancel = &never,
+                                     .judge = skip_junk,
+                                     .on_left_out = hunt_left_out,
+                                     .on_file = hunt_file,
+                                     .on_directory = hunt_directory,
+                                     .arg = &h},
+                            .sample = sample};
+    int fd;
+
+    if (n.all == 0 || n.same + n.copied > 0) {
+        return false;
+    }
+    fd = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    return fd >= 0 && treewalk_run(&h.walk, fd) == 0;
 }

@@ -4,6 +4,7 @@
 #ifndef P2P_ENGINE_RULES_SAMPLE_H
 #define P2P_ENGINE_RULES_SAMPLE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "engine/local/index/pack.h"
@@ -20,5 +21,9 @@ struct sample_match {
 
 /* Look for the sampled files in `top`. */
 struct sample_match sample_compare(const char *top, struct unpack sample);
+
+/* Whether it is certain that no sampled file is left below `top`, under any
+ * name. This may walk the whole folder. */
+bool sample_is_gone(const char *top, struct unpack sample);
 
 #endif /* P2P_ENGINE_RULES_SAMPLE_H */
