@@ -31,6 +31,29 @@ def is_without_expiry(s: Situation, fact: str, old: Any, new: Any) -> bool:
     return bool(re.fullmatch(r'answer\..*\.until', fact)) and new == 0
 
 
+def trash_rows(outcome: dict) -> list[dict]:
+    return [row for reply in outcome['answer']['output'] for row in reply.get('result') or []]
+
+
+def holds_more(s: Situation) -> bool:
+    if 'trash' not in s.step.words:
+        return False
+    old, new = ([row['retention'] for row in trash_rows(outcomes[-1]) if row['until'] == 0]
+                for outcomes in (s.outcomes, s.tree_outcomes))
+    if '--empty' in s.step.words:  # the release gave a date to what it spared
+        old = [row['retention'] for row in trash_rows(s.outcomes[-1])]
+    return sorted(old) != sorted(new) and len(new) >= len(old)
+
+
+def lists_last_copy(s: Situation) -> bool:
+    return 'trash' in s.step.words and any('remove' in step.words for step in s.steps) and (
+        len(trash_rows(s.tree_outcomes[-1])) > len(trash_rows(s.outcomes[-1])))
+
+
+def is_in_result(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    return bool(re.match(r'answer\.output\.\d+\.result', fact))
+
+
 def second_copies(s: Situation) -> set[tuple[str, str]]:
     """The computer and path of each file that only the release got by a download after an
     unpublish."""
@@ -98,6 +121,24 @@ CORRECTIONS: list[Correction] = [
         ['alice: write album/a album/b', 'alice: upload_file album club',
          'alice: write album/c', 'alice: upload_file album club', 'alice: write album/own',
          'alice: revert club album {album@2} --exact', 'alice: trash --empty'],
+        diverges=False),
+    Correction(
+        'Without --all, the trash deletes only unchanged published revisions that neither '
+        '--keep nor an open mass change holds. Other files have until 0, under both settings '
+        'too; use trash --empty --all. retention has the new values last_good and last_copy. '
+        'The warning keep_overridden and the note archive_deleted are gone.',
+        holds_more, is_in_result,
+        ['alice: write album/a album/b', 'alice: upload_file album club',
+         'bob: download_file club album ~/', 'bob: write album/a',
+         'bob: verify club album --repair', 'bob: trash'],
+        diverges=False),
+    Correction(
+        'remove puts a version that no other computer has into the trash for 30 days, and an '
+        "original's unpublished edits for good. To free the space, run trash --empty PATH "
+        '--all. If the disk is too full for that, remove fails; add --delete.',
+        lists_last_copy, is_in_result,
+        ['alice: write album/a album/b', 'alice: upload_file album club',
+         'alice: remove club album --delete', 'alice: trash'],
         diverges=False),
 ]
 
