@@ -112,6 +112,17 @@ def frozen(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect_no_advice('bad_patterns')
 
 
+def broken_link(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, mode, 'a b.raw', '*.raw')
+    folder.expect('a', 'the first version')
+    (folder.top / '.p2pignore').unlink()
+    (folder.top / '.p2pignore').symlink_to('../gone')
+    wait_for(lambda: 'broken link' in shell(anna, 'p2ptui status').stdout, 'the cause in status')
+    (folder.top / '.p2pignore').unlink()
+    folder.ignore('*.raw')
+    folder.expect('a', 'publishing goes on')
+
+
 def never_replaced(lab: Lab, anna: Client, bob: Client) -> None:
     desk, lap = computers(lab, anna, {'a': 'a', '.p2pignore': 'private\n'})
     first, text = version(anna, 'docs'), '\u0416/\r\n'.encode('cp1251')
@@ -228,6 +239,7 @@ def updated(lab: Lab, anna: Client, bob: Client) -> None:
 PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     **{part.__name__: [part]
        for part in (secrets, swept, never_replaced, enclosing, renamed_unseen, reused, updated)},
+    'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]
        for part in (any_case, frozen, renamed, other_group, link_left)}}
 run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))

@@ -61,7 +61,10 @@ static int read_file(const char *path, char **text, struct err *e)
         return 0;
     }
     if (stat(path, &status) < 0) {
-        return err_set_errno(e, errno, _("cannot read %s"), path);
+        /* Callers take P2P_ENOENT to mean that the folder is gone. */
+        return errno == ENOENT
+                   ? err_set(e, P2P_EINVAL, _("%s is a broken link"), path)
+                   : err_set_errno(e, errno, _("cannot read %s"), path);
     }
     if (!S_ISREG(status.st_mode)) { /* a pipe would block */
         return err_set(e, P2P_EINVAL, _("%s is not a regular file"), path);
