@@ -87,6 +87,7 @@ static struct rules_match match_entry(struct rules *r, const char *path,
     }
     if (m.ignored == PRIVACY_NONE && !m.is_secret && !m.is_moved) {
         m.is_moved = is_moved(r, path, is_directory, &m);
+        m.length = strlen(path);
     }
     return m;
 }

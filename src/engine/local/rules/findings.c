@@ -193,7 +193,7 @@ void findings_add(struct rules *r, const char *path, enum leftout_cause cause,
     } else if (cause == LEFTOUT_REPLACED_BY_LINK) {
         add(r, FINDING_REPLACED_BY_LINK, path, strlen(path), m);
     } else if (cause == LEFTOUT_MOVED_PRIVATE) {
-        add(r, FINDING_MOVED, path, strlen(path), m);
+        add(r, FINDING_MOVED, path, m->length, m);
     } else if (cause == LEFTOUT_IGNORED && m->by != NULL &&
                m->by->is_remembered) {
         add(r, FINDING_LOST_PATTERNS, m->by->path, strlen(m->by->path), m);
