@@ -140,8 +140,10 @@ def enclosing(lab: Lab, anna: Client, bob: Client) -> None:
         anna.do(MODES[0] % (folder.top / name))
         return contents(anna, Path(name).name).keys() - {'.p2pignore'}
 
-    folder = Folder(anna, MODES[0], 'a trip/b trip/old.raw private/c.raw', '*.raw\nprivate/')
-    check(share('trip') == {'b', 'old.raw'}, 'a directory that is not shared has no say')
+    folder = Folder(anna, MODES[0], 'a trip/b trip/old.raw trip/private/x private/c.raw',
+                    'private/')
+    check(share('trip') == {'b', 'old.raw'}, 'the patterns of a directory that is not shared')
+    folder.ignore('*.raw')
     folder.expect('a trip/b', 'the album')
     folder.add('trip/new.raw trip/private/x trip/mine.raw')
     folder.ignore('!mine.raw', 'trip')

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* enclosing: the folders that lie around this one, and are or were shared or
- * served. Their patterns hold back its new files and its changes too. */
+/* enclosing: the folders that lie around this one, and have a .p2pignore, or
+ * are or were shared or served. Their patterns hold back its new files and its
+ * changes too. */
 #include "config.h"
 
 #include "engine/local/rules/rules_internal.h"
@@ -16,6 +17,7 @@
 #include "engine/local/rules/lastignore.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "wire/ignore.h"
 
 /* A row with an empty value. It outlasts the share, so that ending a share
  * publishes nothing in a folder inside it. */
@@ -70,6 +72,19 @@ static void add_outer(struct profiledb *db, const char *top, const char *inside,
                     sizeof **list);
 }
 
+/* In a directory such as /tmp, any user could have put one there. */
+static bool has_patterns(const char *directory)
+{
+    char *path = mem_join(directory, IGNORE_FILE);
+    struct stat status;
+    const bool has = lstat(path, &status) == 0 &&
+                     stat(directory, &status) == 0 &&
+                     (status.st_mode & S_ISVTX) == 0;
+
+    free(path);
+    return has;
+}
+
 static void add_above(struct profiledb *db, const char *path,
                       struct rules_outer **list)
 {
@@ -81,6 +96,8 @@ static void add_above(struct profiledb *db, const char *path,
             add_outer(db, top, at + 1, false, list);
         } else if (adopt_if_moved(db, top)) {
             add_outer(db, top, at + 1, true, list);
+        } else if (has_patterns(top)) {
+            add_outer(db, top, at + 1, false, list);
         }
         free(top);
     }
