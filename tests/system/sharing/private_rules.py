@@ -186,6 +186,36 @@ def renamed_unseen(lab: Lab, anna: Client, bob: Client) -> None:
     check(contents(anna, 'copy').keys() == contents(anna, 'top').keys(), 'a copy inherits it all')
 
 
+def carried(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    old = Path(lab.path('old'))
+    fill(str(old), dict.fromkeys('a b c 2024/d 2024/taxes/x trip/day/e trip/day/f.raw'.split(), 9))
+    (old / '.p2pignore').write_text('2024/taxes/\n*.raw\n')
+    anna.do('create_group family')
+    anna.do('upload_file %s family' % old)
+    folder = Folder(anna, mode, 'a')
+    folder.expect('a', 'the first version')
+    (old / '2024').rename(folder.top / 'italy')
+    (old / 'trip').rename(folder.top / 'trip')
+    fill(str(old), {'2024/taxes/y': 9})
+    anna.do('upload_file %s family' % old)
+    folder.expect('a italy/d trip/day/e', 'directories from another folder')
+    folder.ignore('!*.raw')
+    folder.expect('a italy/d trip/day/e trip/day/f.raw', 'a ! line')
+    folder.ignore(*folder.advice('moved_private'))
+    folder.expect('a italy/d italy/taxes/x trip/day/e trip/day/f.raw', 'the advice')
+
+
+def carried_alone(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a b c 2024/d 2024/taxes/x', '2024/taxes/')
+    folder.expect('a b c 2024/d', 'the first version')
+    (folder.top / '2024').rename(lab.path('italy'))
+    anna.do(MODES[0] % lab.path('italy'))
+    check(contents(anna, 'italy').keys() == {'d'}, 'a directory that is shared by itself')
+    (folder.top / '.p2pignore').write_text('')
+    anna.do(MODES[0] % lab.path('italy'))
+    check(contents(anna, 'italy').keys() == {'d', 'taxes/x'}, 'its former pattern is removed')
+
+
 def reused(lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, MODES[0], 'a.tex a.pdf', '*.pdf')
     folder.expect('a.tex', 'the first item')
@@ -240,8 +270,9 @@ def updated(lab: Lab, anna: Client, bob: Client) -> None:
 
 PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     **{part.__name__: [part]
-       for part in (secrets, swept, never_replaced, enclosing, renamed_unseen, reused, updated)},
+       for part in (secrets, swept, never_replaced, enclosing, renamed_unseen, carried_alone,
+                    reused, updated)},
     'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]
-       for part in (any_case, frozen, renamed, other_group, link_left)}}
+       for part in (any_case, frozen, renamed, carried, other_group, link_left)}}
 run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))

@@ -86,7 +86,8 @@ static struct rules_match match_entry(struct rules *r, const char *path,
         m.length = m.ignored != PRIVACY_NONE ? m.length : strlen(path);
     }
     if (m.ignored == PRIVACY_NONE && !m.is_secret && !m.is_moved) {
-        m.is_moved = is_moved(r, path, is_directory, &m);
+        m.is_moved = is_moved(r, path, is_directory, &m) ||
+                     carried_match(r, path, is_directory, &m);
         m.length = strlen(path);
     }
     return m;

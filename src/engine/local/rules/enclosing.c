@@ -14,7 +14,6 @@
 
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/metarow.h"
-#include "engine/local/rules/lastignore.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/ignore.h"
@@ -61,13 +60,8 @@ static bool adopt_if_moved(struct profiledb *db, const char *top)
 static void add_outer(struct profiledb *db, const char *top, const char *inside,
                       bool is_moved, struct rules_outer **list)
 {
-    const struct rules_setup setup = {.db = db,
-                                      .remembers = is_moved,
-                                      .forgets_patterns =
-                                          lastignore_is_reused(db, top),
-                                      .keeps_kept = true};
-
-    *list = mem_dup(&(struct rules_outer){*list, load_own_rules(top, &setup),
+    *list = mem_dup(&(struct rules_outer){*list,
+                                          load_outer_rules(db, top, is_moved),
                                           mem_strdup(inside)},
                     sizeof **list);
 }

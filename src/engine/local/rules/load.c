@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <stdlib.h>
 
+#include "engine/local/rules/lastignore.h"
 #include "engine/local/store/unpublished.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -26,6 +27,7 @@ struct rules *load_own_rules(const char *top, const struct rules_setup *setup)
     r->kept = (struct kept_scan){.db = setup->keeps_kept ? NULL : setup->db,
                                  .top = r->top};
     patterns_open(r);
+    carried_open(r);
     rv = lastnested_open(r);
     rv = oldlines_open(r) < 0 ? P2P_EIO : rv;
     rv = moved_open(r) < 0 ? P2P_EIO : rv;
@@ -35,6 +37,18 @@ struct rules *load_own_rules(const char *top, const struct rules_setup *setup)
     downloads_open(&r->downloads, setup->db, top, setup->downloads,
                    setup->detects_edits);
     return r;
+}
+
+struct rules *load_outer_rules(struct profiledb *db, const char *top,
+                               bool remembers)
+{
+    const struct rules_setup setup = {.db = db,
+                                      .remembers = remembers,
+                                      .forgets_patterns =
+                                          lastignore_is_reused(db, top),
+                                      .keeps_kept = true};
+
+    return load_own_rules(top, &setup);
 }
 
 struct rules *rules_load(const char *top, const struct rules_setup *setup)
@@ -64,6 +78,7 @@ void rules_free(struct rules *r)
     unpublished_free(r->unpublished);
     kept_scan_close(&r->kept);
     downloads_close(&r->downloads);
+    carried_close(r);
     moved_close(r);
     rules_rows_close(&r->old);
     rules_rows_close(&r->nested);
@@ -100,10 +115,12 @@ void rules_store_patterns(struct rules *r, bool is_whole)
     }
     has_any = lastnested_store(r, is_whole);
     has_any |= moved_store(r, is_whole);
+    carried_store(r);
     if (has_any && is_whole) {
         lastnested_store_sample(r);
     }
     for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
         (void)moved_store(o->rules, false);
+        carried_store(o->rules);
     }
 }

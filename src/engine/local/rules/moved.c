@@ -14,7 +14,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "engine/local/disk/mounts.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/ignore.h"
@@ -156,15 +155,6 @@ void moved_close(struct rules *r)
     rules_rows_close(&r->hidden);
 }
 
-static uint64_t id_of(const struct rules *r, struct rules_directory *d)
-{
-    if (!d->has_id) {
-        d->id = mounts_directory_id(r->fd, d->path);
-        d->has_id = true;
-    }
-    return d->id;
-}
-
 void moved_remember(struct rules *r, struct rules_directory *owner,
                     const char *path, bool is_directory,
                     const struct ignore_hit *hit)
@@ -181,8 +171,8 @@ void moved_remember(struct rules *r, struct rules_directory *owner,
             old->was_found = true;
         }
         h.origin = mem_strdup(path);
-        h.parent_id = id_of(r, patterns_parent(r, path));
-        h.owner_id = id_of(r, owner);
+        h.parent_id = patterns_id(r, patterns_parent(r, path));
+        h.owner_id = patterns_id(r, owner);
         free(map_put_text(r->hidden_now, path, encode(&h)));
         free(h.origin);
     }
@@ -213,7 +203,7 @@ static bool has_lost_parent(struct rules *r, const struct hidden_entry *h)
     if (!is_directory_on_disk(r, parent->path)) {
         return true;
     }
-    return parent->parent != NULL && h->parent_id != id_of(r, parent) &&
+    return parent->parent != NULL && h->parent_id != patterns_id(r, parent) &&
            !is_at_path(r, h);
 }
 
@@ -252,7 +242,8 @@ find_owner(struct rules *r, const struct hidden_entry *h, const char *path)
 {
     struct rules_directory *d = patterns_parent(r, path);
 
-    while (d != NULL && (h->owner_id == 0 || id_of(r, d) != h->owner_id)) {
+    while (d != NULL &&
+           (h->owner_id == 0 || patterns_id(r, d) != h->owner_id)) {
         d = d->parent;
     }
     return d != NULL || h->is_orphan ? d : owner_of(r, h);
@@ -278,7 +269,7 @@ static bool may_be(struct rules *r, struct hidden_entry *h, const char *path,
     }
     /* Its directory was renamed, and a new one has taken the name. */
     return h->parent_id != 0 &&
-           h->parent_id == id_of(r, patterns_parent(r, path));
+           h->parent_id == patterns_id(r, patterns_parent(r, path));
 }
 
 bool moved_match(struct rules *r, const char *path, bool is_directory,
@@ -302,8 +293,9 @@ bool moved_match(struct rules *r, const char *path, bool is_directory,
         h->is_used = true;
         here = *h;
         here.type = is_directory ? TYPE_DIRECTORY : TYPE_FILE;
-        here.parent_id = id_of(r, patterns_parent(r, path));
+        here.parent_id = patterns_id(r, patterns_parent(r, path));
         free(map_put_text(r->hidden_now, path, encode(&here)));
+        carried_remember(r, r->root, path);
         m->origin = h->origin;
         m->line = hit.line;
         return true;

@@ -13,6 +13,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/local/disk/mounts.h"
 #include "engine/local/rules/lastignore.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -297,6 +298,15 @@ struct rules_directory *patterns_parent(struct rules *r, const char *path)
                               slash != NULL ? (size_t)(slash - path) : 0);
 }
 
+uint64_t patterns_id(const struct rules *r, struct rules_directory *d)
+{
+    if (!d->has_id) {
+        d->id = mounts_directory_id(r->fd, d->path);
+        d->has_id = true;
+    }
+    return d->id;
+}
+
 void patterns_open(struct rules *r)
 {
     r->obeys_nested = is_nested_on;
@@ -369,6 +379,7 @@ struct rules_match patterns_match(struct rules *r, const char *path,
 
         if (privacy != PRIVACY_NONE && m.ignored == PRIVACY_NONE) {
             moved_remember(r, d, path, is_directory, &hit);
+            carried_remember(r, d, path);
         }
         m.is_listed |= privacy != PRIVACY_NONE && !d->is_remembered;
         if (privacy > m.ignored) {

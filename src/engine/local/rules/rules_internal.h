@@ -37,7 +37,8 @@ struct rules_directory {
     bool has_match;
     struct rules_match match; /* of the directory itself */
     bool has_id;
-    uint64_t id; /* mounts_directory_id() */
+    uint64_t id;     /* see patterns_id() */
+    bool has_places; /* carried.c has looked for its former places */
 
     /* Its .p2pignore, set by patterns_load(). */
     bool is_loaded;
@@ -66,6 +67,13 @@ struct downloads {
     struct map *folders;    /* those of folders -> their contents */
     struct map *unresolved; /* on a disk that did not respond, by file name */
     char *real_top;
+};
+
+struct rules_carried {
+    struct map *rows;           /* key -> value, to be stored */
+    struct map *places;         /* directory -> where it used to be */
+    struct map *former_folders; /* top -> its rules */
+    struct map *origins;        /* set of the paths that matches point to */
 };
 
 struct rules_outer {
@@ -107,6 +115,7 @@ struct rules {
     bool has_unentered;
     struct rules_outer *outers;
     struct unpublished *unpublished; /* or NULL */
+    struct rules_carried carried;
     struct downloads downloads;
     struct kept_scan kept;
     struct err err;
@@ -116,6 +125,9 @@ struct rules {
 
 /* rules_load() without the enclosing folders. */
 struct rules *load_own_rules(const char *top, const struct rules_setup *setup);
+/* The same for another folder that has a say. */
+struct rules *load_outer_rules(struct profiledb *db, const char *top,
+                               bool remembers);
 
 /* ---- enclosing.c ---- */
 
@@ -154,6 +166,8 @@ struct rules_directory *patterns_directory(struct rules *r, const char *path,
                                            size_t length);
 /* The directory that holds `path`. */
 struct rules_directory *patterns_parent(struct rules *r, const char *path);
+/* mounts_directory_id() of `d`. */
+uint64_t patterns_id(const struct rules *r, struct rules_directory *d);
 /* Read the .p2pignore of `d`, unless that is done. Returns `d`. */
 struct rules_directory *patterns_load(struct rules *r,
                                       struct rules_directory *d);
@@ -212,6 +226,19 @@ bool moved_match(struct rules *r, const char *path, bool is_directory,
                  struct rules_match *m);
 /* Returns whether the walk has met a hidden entry. */
 bool moved_store(struct rules *r, bool is_whole);
+
+/* ---- carried.c: directories that have left their folder ---- */
+
+void carried_open(struct rules *r);
+void carried_close(struct rules *r);
+/* Note that a line of `owner` hides this entry. */
+void carried_remember(struct rules *r, struct rules_directory *owner,
+                      const char *path);
+void carried_store(const struct rules *r);
+/* Whether an unpublished entry is private where its directory used to be. If
+ * so, `m` gets its origin. */
+bool carried_match(struct rules *r, const char *path, bool is_directory,
+                   struct rules_match *m);
 
 /* ---- downloads.c ---- */
 
