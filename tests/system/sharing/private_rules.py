@@ -117,7 +117,8 @@ def broken_link(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a', 'the first version')
     (folder.top / '.p2pignore').unlink()
     (folder.top / '.p2pignore').symlink_to('../gone')
-    wait_for(lambda: 'broken link' in shell(anna, 'p2ptui status').stdout, 'the cause in status')
+    entry = wait_for(lambda: entries(anna, 'stalled', 'error'), 'an entry in status')[0]
+    check(entry['problem'] and 'broken link' in entry['message'], 'a problem that names the cause')
     (folder.top / '.p2pignore').unlink()
     folder.ignore('*.raw')
     folder.expect('a', 'publishing goes on')

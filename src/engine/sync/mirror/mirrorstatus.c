@@ -197,7 +197,7 @@ static void add_stall(const struct item_watch *w, const struct index_row *row,
     e.kind = STATUS_STALLED;
     e.cause = w->cause;
     e.is_problem = !is_emptied(w, row);
-    e.is_temporary = w->is_away;
+    e.is_temporary = w->is_away && !text_equal(w->cause, "error");
     if (text_equal(w->cause, "vanished") && row != NULL && !has_additions(w)) {
         advise_on_vanished(w, row, name, &e);
     } else if (w->block == BLOCK_UNDONE && row != NULL && !w->is_away) {
