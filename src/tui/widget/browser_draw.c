@@ -175,18 +175,27 @@ static void draw_find(struct browser *b, struct canvas *c, int x, int y,
     draw_right(c, x + width, y, end, ROLE_WARNING, none);
 }
 
+/* The longest help that fits into two lines. */
+static const char *help_text(const struct browser *b, int width)
+{
+    const char *full =
+        _("/ finds a name, Space marks, * marks all, Enter opens a "
+          "folder,\nLeft or Backspace goes up, . shows hidden files, "
+          "~ goes home.");
+
+    if (b->directories_only) {
+        return _("/ finds a name. Enter opens a folder, Left goes up.");
+    }
+    if (draw_wrapped_lines(width, full) <= 2) {
+        return full;
+    }
+    return _("/ finds a name. Space marks a file.\nEnter opens a folder, "
+             "Left goes up.");
+}
+
 static void draw_help(struct browser *b, struct canvas *c, int y, bool focused)
 {
-    bool wide = c->width >= BROWSER_WIDE;
-    const char *state = state_text(b);
-    const char *help =
-        b->directories_only
-            ? _("/ finds a name. Enter opens a folder, Left goes up.")
-        : wide ? _("/ finds a name, Space marks, * marks all, Enter opens a "
-                   "folder,\nLeft or Backspace goes up, . shows hidden files, "
-                   "~ goes home.")
-               : _("/ finds a name. Space marks a file.\nEnter opens a folder, "
-                   "Left goes up.");
+    const char *state = state_text(b), *help = help_text(b, c->width - 2);
 
     if (b->finding) {
         draw_find(b, c, 1, y, c->width - 2, focused);
