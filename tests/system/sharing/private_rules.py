@@ -173,6 +173,17 @@ def renamed(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect(public + ' italy/taxes/x day/h.raw', 'the remedies')
 
 
+def one_note(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[1], 'a b c 2024/d 2024/taxes/x', '2024/taxes/')
+    folder.expect('a b c 2024/d', 'the first version')
+    (folder.top / 'old').mkdir()
+    folder.move('2024', 'old/2024')
+    folder.add('old/2024/taxes/y')
+    folder.expect('a b c old/2024/d', 'a move into a new directory')
+    folder.advice('moved_private')
+    check(len(entries(anna, 'unpublished', 'moved_private')) == 1, 'no note for a file inside')
+
+
 def renamed_unseen(lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, MODES[0], 'a b c d 2024/e album/f.raw')
     folder.ignore('*.raw', 'album')
@@ -272,7 +283,7 @@ def updated(lab: Lab, anna: Client, bob: Client) -> None:
 PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     **{part.__name__: [part]
        for part in (secrets, swept, never_replaced, enclosing, renamed_unseen, carried_alone,
-                    reused, updated)},
+                    one_note, reused, updated)},
     'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]
        for part in (any_case, frozen, renamed, carried, other_group, link_left)}}
