@@ -35,6 +35,12 @@ def trash_rows(outcome: dict) -> list[dict]:
     return [row for reply in outcome['answer']['output'] for row in reply.get('result') or []]
 
 
+def stays_longer(s: Situation) -> bool:
+    """The period of a file that a mass change has held begins when the hold ends."""
+    return any(new['until'] - new['time'] > old['until'] - old['time'] > 0
+               for old, new in zip(trash_rows(s.outcomes[-1]), trash_rows(s.tree_outcomes[-1])))
+
+
 def holds_more(s: Situation) -> bool:
     if 'trash' not in s.step.words:
         return False
@@ -42,7 +48,7 @@ def holds_more(s: Situation) -> bool:
                 for outcomes in (s.outcomes, s.tree_outcomes))
     if '--empty' in s.step.words:  # the release gave a date to what it spared
         old = [row['retention'] for row in trash_rows(s.outcomes[-1])]
-    return sorted(old) != sorted(new) and len(new) >= len(old)
+    return (sorted(old) != sorted(new) and len(new) >= len(old)) or stays_longer(s)
 
 
 def lists_last_copy(s: Situation) -> bool:
