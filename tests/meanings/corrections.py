@@ -220,8 +220,8 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'no longer fails a share: it freezes its directory, with the warning and problem '
     'bad_patterns.':
         'system/sharing/nested_ignore.py',
-    'A folder inside a shared or served one obeys its patterns for new and changed files. Add a '
-    "! line to the inner folder's .p2pignore to publish them.":
+    'A folder obeys the .p2pignore files above it for new and changed files. Add a ! line to '
+    "the folder's own .p2pignore to publish them.":
         'system/sharing/private_rules.py',
     'Patterns of .p2pignore that exclude ignore ASCII case. Add a ! line for the spelling that '
     'you want published.':
