@@ -223,10 +223,23 @@ void status_json(struct jsonout *j, const struct row_status *entry)
     jsonout_end_object(j);
 }
 
+char *status_file_of(const char *tape)
+{
+    return mem_printf("%" PRIx64 "\n%s", checksum(tape), tape);
+}
+
+const char *status_tape_of(const char *text)
+{
+    char *end;
+    const uint64_t sum = strtoull(text, &end, 16);
+
+    return *end == '\n' && sum == checksum(end + 1) ? end + 1 : NULL;
+}
+
 char *status_encode(const struct event *list)
 {
     char *tape = tape_of_event(list);
-    char *text = mem_printf("%" PRIx64 "\n%s", checksum(tape), tape);
+    char *text = status_file_of(tape);
 
     free(tape);
     return text;
@@ -234,14 +247,13 @@ char *status_encode(const struct event *list)
 
 static struct event *decode(const char *text)
 {
+    const char *tape = status_tape_of(text);
     struct event *e = NULL;
-    char *end;
-    const uint64_t sum = strtoull(text, &end, 16);
 
-    return *end == '\n' && sum == checksum(end + 1) &&
-                   tape_to_event(end + 1, &e, &(struct err){0}) == 0
-               ? e
-               : NULL;
+    if (tape == NULL || tape_to_event(tape, &e, &(struct err){0}) < 0) {
+        return NULL;
+    }
+    return e;
 }
 
 bool status_load(const char *state_dir, struct rows *list)

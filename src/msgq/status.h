@@ -78,6 +78,11 @@ unsigned status_count_problems(const struct rows *list);
 
 void status_json(struct jsonout *j, const struct row_status *entry);
 
+/* Put the checksum line before `tape`; free() the result. */
+char *status_file_of(const char *tape);
+/* The tape inside the file's `text`, or NULL if its checksum is wrong. */
+const char *status_tape_of(const char *text);
+
 /* The contents of STATUS_FILE for `list`, an EVENT_ROWS; free() them. */
 char *status_encode(const struct event *list);
 

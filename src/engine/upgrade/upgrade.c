@@ -25,6 +25,7 @@
 #include "engine/upgrade/oldrows.h"
 #include "engine/upgrade/oldrules.h"
 #include "engine/upgrade/oldserved.h"
+#include "engine/upgrade/oldstatus.h"
 #include "engine/upgrade/oldtext.h"
 #include "engine/upgrade/oldtrash.h"
 #include "engine/upgrade/oldupdates.h"
@@ -61,6 +62,7 @@ static const struct step steps[] = {
     {"ignore files converted", oldpatterns_convert},
     {"unpublished files stored", oldserved_convert},
     {"trash proofs made", oldtrash_convert},
+    {"old notes dropped", oldstatus_drop_notes},
 };
 
 static int run_once(struct profile *p, const struct step *step, struct err *e)

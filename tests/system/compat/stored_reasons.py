@@ -3,6 +3,7 @@
 """The reasons in the trash, the clock of a rule and the selections in the sample of 0.9 keep
 working."""
 import json
+import time
 
 from clientlib import check, make_file, run, wait_for
 from clocklib import pass_hours, wait_behind
@@ -24,12 +25,16 @@ def main():
     with DiskLab(DISK_SAMPLES['0.9']) as lab:
         with open(lab.path('facts.json')) as f:
             facts = json.load(f)
+        started = time.time()
         lab.server('tracker').start()
         xena, zeno = people = [lab.person(name) for name in ('xena', 'zeno')]
         for client in people:
             for line in 'whoami', 'follows', 'show_downloads':
                 wait_for(lambda: stored(client, line) == facts[client.name][line],
                          '%s: %s' % (client.name, line))
+        check('was damaged' not in xena.log() and
+              any(row['since'] < started - 1 for row in xena.do('status')),
+              'a stored status with a note that is gone keeps its other entries')
         check(stored(zeno, 'trash') == sorted(
             (row if facts['retentions'][row['path']] == 'expires' else dict(row, until=0)
              for row in facts['zeno']['trash']), key=json.dumps), 'only a proven revision expires')
