@@ -157,7 +157,8 @@ def full_disk(lab: Lab, anna: Client, bob: Client) -> None:
         fill(disk)
         digest = publish(anna, 'log', 4)
         entry = wait_problem(bob, 'disk_full')
-        check(len(bob.do('trash')) == 2 and not entry['command'] and ' of photo' in entry['message'],
+        check(len(bob.do('trash')) == 2 and not entry['command']
+              and ' of photo' in entry['message'],
               'archived files do not yield, and the status names their item: %s' % entry)
         follow_advice(bob, entry['message'])
         arrives(disk + '/log', digest)
