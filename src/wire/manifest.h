@@ -13,6 +13,7 @@
  * "p2p ancestors" has the first bytes of the hashes before the base, newest
  * first, and "p2p computer" names the author's computer that made the version.
  * "p2p continues" has the ids of the former authors, the last one first.
+ * "p2p related" counts the versions since unrelated files took the item's name.
  *
  * Links (BEP 47) name a place below the item's own directory, so they cannot
  * lead out of it. An empty directory is an empty dictionary in the file tree.
@@ -109,6 +110,8 @@ struct manifest {
     uint8_t base[MANIFEST_HASH];
     uint8_t *ancestors; /* "p2p ancestors" or NULL */
     size_t ancestors_size;
+    bool has_related;
+    size_t related;    /* "p2p related" */
     char *computer;    /* "p2p computer" or NULL */
     char *continues;   /* "p2p continues" or NULL */
     char *served_path; /* "p2p path" or NULL: true names joined with '/', none
@@ -193,6 +196,11 @@ enum {
 size_t manifest_distance(const struct manifest *m,
                          const uint8_t hash[MANIFEST_HASH]);
 
+/* Whether `m` names that version as an ancestor, but unrelated files have
+ * replaced the item's content since. */
+bool manifest_is_unrelated(const struct manifest *m,
+                           const uint8_t hash[MANIFEST_HASH]);
+
 /* The true name of the item for a served file: "--" stands for each '/'. Two
  * paths may lead to one name; the second gets a hash. New memory. */
 char *manifest_served_name(const char *path, bool is_second);
@@ -222,6 +230,9 @@ struct manifest_source {
     const struct manifest *parent; /* of `base`, for its ancestors; or NULL */
     const char *computer;          /* or NULL; only written with `parent` */
     const char *continues;         /* an id before those of `parent`; or NULL */
+    /* These are other files than those of `parent`, not edits of them. They are
+     * unrelated to it, unless some content is the same. */
+    bool is_substitute;
     struct manifest_source_file {
         const char *path; /* relative, '/'-joined; ignored for a single file */
         const char *link; /* target of a symbolic link, in the item; or NULL */

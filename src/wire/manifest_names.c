@@ -13,6 +13,7 @@
 #include "util/mem.h"
 #include "util/name_escape.h"
 #include "wire/bencode.h"
+#include "wire/ignore.h"
 #include "wire/manifest.h"
 
 #define ANCESTORS_KEY "p2p ancestors"
@@ -21,6 +22,7 @@
 #define CONTINUES_KEY "p2p continues"
 #define NAMES_KEY "p2p names"
 #define PATH_KEY "p2p path"
+#define RELATED_KEY "p2p related"
 
 /* A string of at most a path's length and without NUL, or NULL; free(). */
 static char *copy_text(const struct bencode *value)
@@ -153,6 +155,7 @@ static bool is_served_path(const char *path, const char *true_name)
 static void read_lineage(struct manifest *m, const struct bencode *info)
 {
     struct bencode value;
+    int64_t related;
 
     if (bencode_find(info, ANCESTORS_KEY, &value) &&
         value.type == BENCODE_STRING && value.length % MANIFEST_ANCESTOR == 0 &&
@@ -165,6 +168,11 @@ static void read_lineage(struct manifest *m, const struct bencode *info)
     }
     if (m->computer != NULL && !text_is_name(m->computer)) {
         mem_set_string(&m->computer, NULL);
+    }
+    if (bencode_find_integer(info, RELATED_KEY, &related) && related >= 0 &&
+        related <= MANIFEST_ANCESTORS_MAX) {
+        m->has_related = true;
+        m->related = (size_t)related;
     }
 }
 
@@ -198,6 +206,14 @@ size_t manifest_distance(const struct manifest *m,
         }
     }
     return SIZE_MAX;
+}
+
+bool manifest_is_unrelated(const struct manifest *m,
+                           const uint8_t hash[MANIFEST_HASH])
+{
+    const size_t distance = manifest_distance(m, hash);
+
+    return m->has_related && distance != SIZE_MAX && distance > m->related;
 }
 
 int manifest_names_read_origin(struct manifest *m, const struct bencode *info,
@@ -290,6 +306,39 @@ static void put_authors(struct buf *b, const struct manifest_source *s)
     free(all);
 }
 
+/* Empty files and patterns are the same in many unrelated folders. */
+static bool has_common_content(const struct manifest_source *s)
+{
+    struct map *roots = map_new();
+    bool has_any = false;
+
+    for (size_t i = 0; i < s->parent->file_count; i++) {
+        const struct manifest_file *f = &s->parent->files[i];
+        const char *slash = strrchr(f->path, '/');
+
+        if (f->size > 0 &&
+            strcmp(slash != NULL ? slash + 1 : f->path, IGNORE_FILE) != 0) {
+            (void)map_put(roots, f->root, sizeof f->root, roots);
+        }
+    }
+    for (size_t i = 0; !has_any && i < s->file_count; i++) {
+        has_any = map_get(roots, s->files[i].root, MANIFEST_HASH) != NULL;
+    }
+    map_free(roots, NULL);
+    return has_any;
+}
+
+/* The count ends when the ancestors no longer reach the replaced version. */
+static void put_related(struct buf *b, const struct manifest_source *s)
+{
+    if (s->is_substitute && !has_common_content(s)) {
+        bencode_put_number(b, RELATED_KEY, 0);
+    } else if (s->parent->has_related &&
+               s->parent->related < MANIFEST_ANCESTORS_MAX) {
+        bencode_put_number(b, RELATED_KEY, (int64_t)s->parent->related + 1);
+    }
+}
+
 void manifest_names_write(struct buf *b, const struct manifest_source *s)
 {
     struct map *names = map_new();
@@ -319,6 +368,9 @@ void manifest_names_write(struct buf *b, const struct manifest_source *s)
     if (s->served_path != NULL) {
         bencode_put_text(b, PATH_KEY);
         bencode_put_text(b, s->served_path);
+    }
+    if (s->parent != NULL) {
+        put_related(b, s);
     }
     map_free(names, free);
 }

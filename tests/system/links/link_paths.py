@@ -9,6 +9,7 @@ from pathlib import Path
 from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
 from linklib import ended, get, gives, is_refused, write
+from placelib import listed
 from statuslib import restart
 
 Link = dict[str, str]
@@ -138,8 +139,54 @@ def ignore_files(lab: Lab, anna: Client, bob: Client) -> None:
               and b'p2pignore' not in page and is_refused(made, start + 'b/.p2pignore'),
               'no .p2pignore in the ZIP, the page or at its URL')
     check(is_refused(item, '.p2pignore') and b'bare' not in get(item['url']).body, 'nor at the top')
+    page = get(group['url']).body.decode()
+    check(page.count('2 files · 6') == 2 and '5 files' not in page,
+          "nor in the totals of a group's page")
     anna.refused('link club family/.p2pignore --local', 'invalid')
     anna.do('links')  # her last command gives the exit status
 
 
-run(lambda: run_parts(missed_versions, next_version, whole_item, upload_folder, ignore_files))
+def replaced_by_author(lab: Lab, anna: Client, bob: Client) -> None:
+    """Bob has only the manifests to tell an edit from other files of the same names."""
+    def replace(place: str, *names: str) -> None:
+        top = fill(Path(lab.path(place)), {'scan': place, 'deck/text': place, 'memo': place})
+        for name in names:
+            anna.do('upload_file %s club --replace' % (top / name))
+    replace('one', 'scan', 'deck', 'memo')
+    scan, deck, memo = (link(bob, name) for name in ('scan', 'deck', 'memo'))
+    replace('two', 'scan', 'deck')
+    wait_for(lambda: ended(bob, scan) and ended(bob, deck), 'the end of both links')
+    scan = link(bob, 'scan')
+    bob.do('links')  # his last command gives the exit status
+    bob.stop()
+    replace('two', 'memo')
+    for text in 'edited', 'edited again':
+        for name in 'scan', 'memo':
+            anna.do('upload_file %s club --replace' % write(Path(lab.path('two', name)), text))
+    bob.start()
+    wait_for(lambda: ended(bob, memo), 'the end of a link that missed the replacement')
+    wait_for(lambda: gives(scan, '', 'edited again'), 'a link that was made after it')
+
+
+def served_name_reused(lab: Lab, anna: Client, bob: Client) -> None:
+    top = fill(Path(lab.path('tray')), {'scan': 'bill', 'fax': 'offer', 'log': 'monday'})
+    anna.do('serve %s club' % top)
+    scan, fax, log = (link(bob, name) for name in ('scan', 'fax', 'log'))
+    group = link(anna, '')
+    (top / 'scan').rename(top / 'for plumber')
+    with open(top / 'scan', 'w', encoding='ascii') as scanner:
+        scanner.write('passport')
+        scanner.flush()
+        wait_for(lambda: 'for plumber' in listed(anna), 'the new name')
+        anna.stop()
+    (top / 'fax').rename(top / 'sent')
+    fill(top, {'fax': 'contract', '.saving': 'tuesday'})
+    (top / '.saving').replace(top / 'log')
+    anna.start()
+    wait_for(lambda: ended(bob, scan) and ended(bob, fax), 'the end of the links to renamed files')
+    wait_for(lambda: gives(log, '', 'tuesday') and gives(group, 'log', 'tuesday'), 'an edited file')
+    check(is_refused(group, 'scan') and is_refused(group, 'fax'), "they leave a group's link too")
+
+
+run(lambda: run_parts(missed_versions, next_version, whole_item, upload_folder, ignore_files,
+                      replaced_by_author, served_name_reused))

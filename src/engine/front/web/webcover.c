@@ -257,13 +257,14 @@ static const char *judge_path(struct weblink *l, const struct manifest *m)
                : N_("none of its files is there any more");
 }
 
-/* Returns why the version `v` ends the link, or NULL. */
-static const char *judge_version(struct core *c, struct weblink *l,
-                                 const struct pin *pin, const struct listing *v,
+/* Returns why the version `m` ends the link, or NULL. */
+static const char *judge_version(struct weblink *l, const struct pin *pin,
                                  const struct manifest *m)
 {
-    if (!text_equal(pin->hash, v->hash) &&
-        sharing_is_unrelated(c, v->hash, m)) {
+    uint8_t hash[MANIFEST_HASH];
+
+    if (hex_decode(pin->hash, hash, sizeof hash) == 0 &&
+        manifest_is_unrelated(m, hash)) {
         return N_("its item was replaced by unrelated files");
     }
     return l->name != NULL ? judge_path(l, m) : NULL;
@@ -295,7 +296,7 @@ bool webcover_admit(struct core *c, struct weblink *l, const struct listing *v,
         }
         return false;
     }
-    why = judge_version(c, l, &pin, v, m);
+    why = judge_version(l, &pin, m);
     if (why != NULL) {
         leave(c, l, v, why, true);
         return false;
@@ -364,7 +365,7 @@ void webcover_moved(struct core *c, const struct listing *v)
 
     TAILQ_FOREACH(l, &c->web->list, entry)
     {
-        if (l->name != NULL && get_pin(l, v, &pin)) {
+        if (get_pin(l, v, &pin)) {
             leave(c, l, v, have_moved, true);
         }
     }

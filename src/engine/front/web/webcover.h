@@ -54,8 +54,8 @@ void webcover_published(struct core *c, const struct listing *v,
  * `through`. A version with that file keeps the folder's upload links. */
 void webcover_uploaded(struct core *c, const struct weblink *through,
                        const char *added);
-/* End the links to a served file, whose version is `v`, since it has moved to
- * another path. A group's link keeps the item. */
+/* Remove a served file, whose version is `v`, from its links, since it has
+ * moved to another path. */
 void webcover_moved(struct core *c, const struct listing *v);
 /* Remove the item from its links after the user's `unpublish` has withdrawn
  * `v`. Links that are pinned to a newer version keep it. */

@@ -85,6 +85,7 @@ struct share {
     struct manifest *parent;
     struct map *parent_paths; /* set, if there is a parent directory */
     char *computer, *continues;
+    bool is_substitute;
     struct watch_filter watch;
     struct rescan *rescan;
 
@@ -717,6 +718,7 @@ static void build_manifest(struct share *s, struct err *e)
         .parent = parent,
         .computer = s->computer,
         .continues = s->continues,
+        .is_substitute = s->is_substitute,
         .file_count = s->tree.count + s->tree.extra_count,
     };
 
@@ -957,6 +959,8 @@ static void find_base(struct share *s, const char *path)
     set_known(s, s->ops->find_base != NULL ? s->ops->find_base(s->arg, path)
                                            : NULL);
     s->is_base = s->has_known;
+    s->is_substitute =
+        s->ops->is_substitute != NULL && s->ops->is_substitute(s->arg);
 }
 
 static void scan_done(void *arg)

@@ -68,6 +68,8 @@ struct share_ops {
     const struct index_key *(*find_base)(void *arg, const char *path);
     /* Right before it, in place of `name`; may be NULL. */
     const char *(*find_name)(void *arg, const char *path);
+    /* Right after it, for struct manifest_source; may be NULL. */
+    bool (*is_substitute)(void *arg);
     void (*on_base)(void *arg, const struct manifest *base,
                     struct item_layout *layout);
     /* Then too, if decayed files keep their old entries: the pieces that fit,

@@ -12,6 +12,7 @@
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
+#include "engine/sync/mirror/serve_renames.h"
 #include "engine/sync/mirror/serve_unpublished.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/share/publication.h"
@@ -372,6 +373,9 @@ static void note_shared(struct mirror *s, struct mirror_step *w, int code,
                         const char *text)
 {
     if (code == 0) {
+        if (w->has_old) {
+            serve_renames_forget(s, w->hash);
+        }
         if (s->is_settled) {
             mirrornews_add(&s->shared, w->file.path);
         }
@@ -457,6 +461,7 @@ static void on_withdrawn(void *arg, int code, const char *text)
         note_problem(s, code, text);
     } else if (row != NULL) {
         transfer_pool_forget(s->core, row, 0);
+        serve_renames_forget(s, w->hash);
         s->is_count_stale = true;
         if (code == 0 || w->is_unlisted) {
             mirrornews_add(&s->withdrawn, w->file.path);
@@ -531,6 +536,7 @@ static bool start_sharing(struct mirror *s, struct mirror_step *w,
         .top = s->directory,
         .name = name,
         .replaces = old != NULL ? w->hash : NULL,
+        .is_substitute = old != NULL && serve_renames_has(s, w->hash),
         .on_left_out = on_left_out,
         .is_wanted = is_wanted,
         .on_end = on_shared,

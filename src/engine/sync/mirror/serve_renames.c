@@ -7,15 +7,39 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/metarow.h"
+#include "engine/local/profile/profile.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirror_work.h"
 #include "trust/listing.h"
+#include "util/hex.h"
 #include "util/map.h"
+#include "util/mem.h"
 
 struct rename_key {
     uint64_t size;
     int64_t mtime_ns;
 };
+
+static char *moved_key(const uint8_t hash[INDEX_HASH])
+{
+    char hex[2 * INDEX_HASH + 1];
+
+    hex_encode(hash, INDEX_HASH, hex);
+    return mem_printf("served file moved %s", hex);
+}
+
+bool serve_renames_has(const struct mirror *s, const uint8_t hash[32])
+{
+    return metarow_has(profile_db(s->core->profile), moved_key(hash));
+}
+
+void serve_renames_forget(const struct mirror *s, const uint8_t hash[32])
+{
+    if (serve_renames_has(s, hash)) {
+        metarow_set(profile_db(s->core->profile), moved_key(hash), NULL);
+    }
+}
 
 void serve_renames_note(struct mirror *s, const struct index_row *row)
 {
@@ -74,8 +98,11 @@ void serve_renames_report(struct mirror *s)
         const struct index_row *row = index_get(c->index, hash);
         struct listing l;
 
-        if (row != NULL && c->on_served_moved != NULL &&
-            has_moved(s, row, arrivals)) {
+        if (row == NULL || !has_moved(s, row, arrivals)) {
+            continue;
+        }
+        metarow_set(profile_db(c->profile), moved_key(row->hash), "1");
+        if (c->on_served_moved != NULL) {
             indexrow_listing(row, &l);
             c->on_served_moved(c, &l);
         }

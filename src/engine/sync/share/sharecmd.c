@@ -353,6 +353,13 @@ static const struct index_key *find_base(void *arg, const char *path)
     return row != NULL ? &row->key : NULL;
 }
 
+static bool is_substitute(void *arg)
+{
+    const struct sharecmd *s = arg;
+
+    return s->is_substitute || (s->takes_over && !s->had_copy_here);
+}
+
 static void on_base(void *arg, const struct manifest *base,
                     struct item_layout *layout)
 {
@@ -386,6 +393,7 @@ static const struct share_ops sharing_ops = {
     .on_all_known = on_all_known,
     .find_base = find_base,
     .find_name = find_name,
+    .is_substitute = is_substitute,
     .on_base = on_base,
     .on_decay = on_decay,
     .on_report = on_report,
@@ -616,6 +624,7 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     s->on_empty = order->on_empty;
     s->on_end = order->on_end;
     s->arg = order->arg;
+    s->is_substitute = order->is_substitute;
     s->has_old = order->replaces != NULL;
     if (s->has_old) {
         memcpy(s->replaces, order->replaces, sizeof s->replaces);

@@ -39,6 +39,7 @@ struct sharecmd_order {
     /* 32 bytes: the item that this file was before, or NULL. When the content
      * is the same nothing is published; otherwise its next version is. */
     const uint8_t *replaces;
+    bool is_substitute; /* that item's file has moved; this is another one */
     /* Of mine and listed, or NULL: only this version is taken, and nothing is
      * published. */
     const struct manifest *model;

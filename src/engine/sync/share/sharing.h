@@ -91,6 +91,7 @@ struct sharecmd {
     bool has_old;
     bool was_shared;          /* an original was here, perhaps being updated */
     bool had_copy_here;       /* a copy of the item, in any state, lay here */
+    bool is_substitute;       /* as in struct sharecmd_order */
     struct manifest *base;    /* of `replaces`, if it could be read */
     struct manifest *parent;  /* listed version to build on instead of `base` */
     bool takes_over, watches; /* --replace, --watch */

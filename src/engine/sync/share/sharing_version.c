@@ -37,7 +37,6 @@
 #include "util/mem.h"
 #include "util/name_escape.h"
 #include "util/text.h"
-#include "wire/ignore.h"
 
 enum { SERIAL_AHEAD_S = 86400 };
 
@@ -637,8 +636,7 @@ bool sharing_settle_note(struct core *c, const struct listing *l,
     return true;
 }
 
-static const struct sharecmd *find_publishing(const struct core *c,
-                                              const char *hash)
+bool sharing_is_publishing(const struct core *c, const char *hash)
 {
     const struct sharecmd *s;
     size_t cursor = 0;
@@ -646,45 +644,7 @@ static const struct sharecmd *find_publishing(const struct core *c,
     do {
         s = map_next(c->shares, &cursor, NULL, NULL);
     } while (s != NULL && !text_equal(s->listing.hash, hash));
-    return s;
-}
-
-bool sharing_is_publishing(const struct core *c, const char *hash)
-{
-    return find_publishing(c, hash) != NULL;
-}
-
-static bool has_common_content(const struct manifest *a,
-                               const struct manifest *b)
-{
-    struct map *roots = map_new();
-    bool has_any = false;
-
-    for (size_t i = 0; i < a->file_count; i++) {
-        const struct manifest_file *f = &a->files[i];
-
-        if (f->size > 0 && !text_equal(listing_name_in(f->path), IGNORE_FILE)) {
-            (void)map_put(roots, f->root, sizeof f->root, roots);
-        }
-    }
-    for (size_t i = 0; !has_any && i < b->file_count; i++) {
-        const struct manifest_file *f = &b->files[i];
-
-        has_any = map_get(roots, f->root, sizeof f->root) != NULL;
-    }
-    map_free(roots, NULL);
-    return has_any;
-}
-
-bool sharing_is_unrelated(const struct core *c, const char *hash,
-                          const struct manifest *m)
-{
-    const struct sharecmd *s = find_publishing(c, hash);
-
-    if (s == NULL || !s->takes_over || s->had_copy_here) {
-        return false;
-    }
-    return sharing_base(s) == NULL || !has_common_content(sharing_base(s), m);
+    return s != NULL;
 }
 
 bool sharing_is_replaced(const struct core *c, const uint8_t hash[32])

@@ -113,11 +113,6 @@ bool sharing_is_replaced(const struct core *c, const uint8_t hash[32]);
 /* Whether a running share is publishing the version `hash` (hex, or NULL). */
 bool sharing_is_publishing(const struct core *c, const char *hash);
 
-/* Whether a running `share --replace` takes that version, whose manifest is
- * `m`, from another path, with no content in common with the one before. */
-bool sharing_is_unrelated(const struct core *c, const char *hash,
-                          const struct manifest *m);
-
 /* On a worker, add the replaced version to the history (update/versions.h), and
  * then call `then`. Returns false, without calling it, if that is already done
  * or there is no earlier version. */
