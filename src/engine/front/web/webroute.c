@@ -35,6 +35,7 @@ enum {
     LOADS_AT_ONCE = 16, /* then the loop does other things */
     REST_FACTOR = 4,    /* after a request, in times of what it took */
     ZIPPED_MAX = 4 * WEBROUTE_ITEMS_MAX, /* items of all that are being sent */
+    TOTALS_MAX = 4 * WEBROUTE_ITEMS_MAX, /* then they are read again */
 };
 
 struct kept {
@@ -45,14 +46,20 @@ struct kept {
     bool is_loading;
 };
 
+/* The files of a folder that guests get. */
+struct folder_total {
+    uint64_t files, size;
+};
+
 struct webroutes {
     struct webserver_setup setup;
     struct core *core;
     const struct webroute_ops *ops;
     void *arg;
     TAILQ_HEAD(, webroute) routes;
-    struct map *kept; /* by hash and signature */
-    size_t uses;      /* of those */
+    struct map *kept;   /* by hash and signature */
+    size_t uses;        /* of those */
+    struct map *totals; /* hash of a folder -> struct folder_total */
     struct timer *tick, *step;
     struct timer *rest; /* guests must not keep p2p-dl from members */
 };
@@ -248,7 +255,7 @@ static void find_changed(struct webroute *r)
         const struct index_row *row =
             index_get_hex(r->all->core->index, r->items[i]->listing.hash);
 
-        r->changed[i] = websource_changes(r->omits_changed ? row : NULL).files;
+        r->changed[i] = websource_changes(r->omits_changed ? row : NULL);
         if (row == NULL || row->is_partial || row->state == INDEX_INCOMPLETE) {
             (void)bitfield_set(r->incomplete, (uint32_t)i);
             add_excluded(r, i);
@@ -414,29 +421,78 @@ static int64_t date_of(const struct index_row *row)
     return row != NULL ? row->stamp.mtime_ns / 1000000000 : 0;
 }
 
+static struct folder_total sum_files(const struct manifest *m,
+                                     const struct bitfield *left_out)
+{
+    struct folder_total total = {0};
+
+    for (uint32_t i = 0; i < m->file_count; i++) {
+        if (!webpath_is_hidden(m->files[i].path) &&
+            (left_out == NULL || !bitfield_test(left_out, i))) {
+            total.files++;
+            total.size += m->files[i].size;
+        }
+    }
+    return total;
+}
+
+/* A listing also counts the files that links hide, so ask the manifest if this
+ * computer has it. That is read once for each version. */
+static struct folder_total total_of(struct webroutes *all,
+                                    const struct catalog_file *f,
+                                    const struct index_row *row,
+                                    const struct bitfield *left_out)
+{
+    const struct folder_total *known = map_get_text(all->totals, f->hash);
+    struct folder_total total = {f->files, f->size};
+    struct manifest *m;
+
+    if (known != NULL && left_out == NULL) {
+        return *known;
+    }
+    if (!f->is_directory || row == NULL || row->order != NULL) {
+        return total;
+    }
+    m = transfer_read_manifest(all->core, row);
+    if (m == NULL) {
+        return total;
+    }
+    total = sum_files(m, left_out);
+    manifest_free(m);
+    if (map_count(all->totals) == TOTALS_MAX) {
+        map_free(all->totals, free);
+        all->totals = map_new();
+    }
+    if (left_out == NULL) {
+        (void)map_put_text(all->totals, f->hash, mem_dup(&total, sizeof total));
+    }
+    return total;
+}
+
 /* False: all of the item is left out. */
 static bool add_entry(struct webroute *r, const struct catalog *k,
                       const struct catalog_file *f)
 {
     const struct index_row *row = index_get_hex(r->all->core->index, f->hash);
-    const struct websource_changes changes =
-        websource_changes(r->omits_changed ? row : NULL);
-    size_t changed = changes.files != NULL ? bitfield_count(changes.files) : 0;
+    struct bitfield *changes = websource_changes(r->omits_changed ? row : NULL);
+    size_t changed = changes != NULL ? bitfield_count(changes) : 0;
+    struct folder_total total;
 
     if ((r->omits_changed || r->wants_zip) && webroute_is_spoiled(row) &&
-        changes.files == NULL) {
+        changes == NULL) {
         r->left_out++;
         return false;
     }
     r->left_out += changed;
+    total = total_of(r->all, f, row, changes);
     r->entries[r->entry_count++] = (struct webpage_entry){
         .name = label(r, k, f),
         .type = f->is_directory ? NULL : webpath_type(f->name),
-        .size = f->size - changes.size,
-        .file_count = f->files - changed,
+        .size = total.size,
+        .file_count = total.files,
         .mtime = date_of(row),
         .is_folder = f->is_directory};
-    bitfield_free(changes.files);
+    bitfield_free(changes);
     return true;
 }
 
@@ -713,6 +769,7 @@ struct webroutes *webroutes_new(const struct webserver_setup *setup,
         .ops = ops,
         .arg = arg,
         .kept = map_new(),
+        .totals = map_new(),
         .tick = timer_new(setup->core->loop, on_tick, all),
         .step = timer_new(setup->core->loop, on_step, all),
         .rest = timer_new(setup->core->loop, on_rested, all)};
@@ -728,6 +785,7 @@ void webroutes_free(struct webroutes *all)
         webroute_end(r);
     }
     map_free(all->kept, free_kept);
+    map_free(all->totals, free);
     timer_free(all->tick);
     timer_free(all->step);
     timer_free(all->rest);

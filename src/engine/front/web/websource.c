@@ -145,27 +145,26 @@ static bool is_looked_at(const struct websource *s, size_t file)
 
 /* ---- On p2p-dl ---------------------------------------------------------- */
 
-struct websource_changes websource_changes(const struct index_row *row)
+struct bitfield *websource_changes(const struct index_row *row)
 {
     const struct transfer *t =
         row != NULL && row->state == INDEX_DAMAGED && !row->is_away
             ? row->transfer
             : NULL;
     const struct content *content = t != NULL ? transfer_content(t) : NULL;
-    struct websource_changes changes = {0};
+    struct bitfield *changes;
     const struct manifest *m;
 
     if (content == NULL || !row->is_directory ||
         bitfield_count(content_offered(content)) == 0) {
-        return changes;
+        return NULL;
     }
     m = content_manifest(content);
-    changes.files = bitfield_new((uint32_t)m->file_count);
+    changes = bitfield_new((uint32_t)m->file_count);
     for (uint32_t i = 0; i < m->file_count; i++) {
         if (choice_has(transfer_chosen(t), i) &&
             !choice_is_whole(&m->files[i], content_offered(content))) {
-            (void)bitfield_set(changes.files, i);
-            changes.size += m->files[i].size;
+            (void)bitfield_set(changes, i);
         }
     }
     return changes;

@@ -38,14 +38,9 @@ struct websources *websources_new(struct core *c, struct loop *web);
 void websources_free(struct websources *all); /* NULL is allowed. */
 
 /* The files of a folder item that are known to be edited or missing, while
- * others are still intact. websource_changes() returns all zero for any other
- * item, and for NULL. Call it on p2p-dl. */
-struct websource_changes {
-    struct bitfield *files; /* by file index; the caller frees it */
-    /* The total bytes of those files. */
-    uint64_t size;
-};
-struct websource_changes websource_changes(const struct index_row *row);
+ * others are still intact. Returns a set of file indexes, which the caller
+ * frees; NULL for any other item, and for NULL. Call it on p2p-dl. */
+struct bitfield *websource_changes(const struct index_row *row);
 
 /* The rest of this header is for p2p-web. websource_open() copies or references
  * the data that the setup points to. */
