@@ -58,5 +58,25 @@ def deleted_folder(lab: Lab, anna: Client, bob: Client) -> None:
           'a deleted folder comes back for its owner alone')
 
 
+def deleted_subfolder(lab: Lab, anna: Client, bob: Client) -> None:
+    def modes(*names: str) -> list[int]:
+        return [(top / name).stat().st_mode & 0o777 for name in names]
+    top = Path(lab.path('papers'))
+    for name in 'open/a', 'open/b', 'open/tax/2024/c', 'will/d', 'trip/e':
+        write(top / name, name)
+    first = anna.do('upload_file %s club' % top)[0]['hash']
+    bob.do('download_file club papers')
+    (top / 'open/b').unlink()
+    for name in 'open/tax', 'will':
+        shutil.rmtree(top / name)
+    write(top / 'will', 'now a file')
+    (top / 'trip').rename(top / 'italy')
+    anna.do('upload_file %s club' % top)
+    anna.do('revert club papers ' + first)
+    check((top / 'open/tax/2024/c').exists() and modes('open/tax', 'will') == [0o700] * 2,
+          'a deleted subfolder comes back for its owner alone')
+    check(modes('.', 'open', 'trip') == [0o755] * 3, 'one that stayed or was renamed keeps its mode')
+
+
 os.umask(0o022)
-run(lambda: run_parts(strays, stopped_watch, deleted_folder))
+run(lambda: run_parts(strays, stopped_watch, deleted_folder, deleted_subfolder))

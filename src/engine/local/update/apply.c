@@ -516,7 +516,10 @@ static int run_plan(struct planner *p)
         rv = make_top(p);
     }
     if (rv == 0 && buf_length(&all) > 0) {
+        struct map *restored = apply_make_private(p);
+
         rv = plan_run(p->t->db, p->t->old, &all, p->e);
+        apply_end_private(p, restored);
     } else if (rv == 0 && map_count(p->kept) > 0) {
         /* No plan commits the list of kept files, so do it here. The list must
          * be on disk before the folder gets its new mark. */

@@ -141,6 +141,12 @@ void apply_keep_databases(struct planner *p, struct buf *steps);
 
 bool apply_is_revert(const struct planner *p);
 
+/* Nothing records who could read a deleted directory of an original, so a
+ * revert brings it back for its owner alone. Call apply_make_private() before
+ * the plan runs, and give its result to apply_end_private() afterwards. */
+struct map *apply_make_private(const struct planner *p);
+void apply_end_private(const struct planner *p, struct map *directories);
+
 /* If the new version needs the name of `path`, or of a directory above it, for
  * something else, returns the length of that prefix of `path`. Otherwise 0. */
 size_t apply_find_conflict(const struct planner *p, const char *path);
