@@ -43,13 +43,14 @@ static void drop(struct unpublished *u, const char *path)
 }
 
 static void add(struct unpublished *u, const char *path, uint64_t size,
-                int64_t mtime_ns)
+                int64_t mtime_ns, uint64_t directory)
 {
     struct unpublished_file *f = mem_calloc(1, sizeof *f + strlen(path) + 1);
     char *identity = identity_of(path, size, mtime_ns);
 
     f->size = size;
     f->mtime_ns = mtime_ns;
+    f->directory = directory;
     memcpy(f->path, path, strlen(path));
     drop(u, f->path);
     (void)map_put_text(u->by_path, f->path, f);
@@ -65,9 +66,10 @@ static void on_row(void *unpublished, const struct profiledb_row *row)
     char *rest;
     const uint64_t size =
         strtoull(row->is_damaged ? "" : (const char *)row->value, &rest, 10);
+    const int64_t mtime_ns = strtoll(rest, &rest, 10);
 
     if (*path == '/') {
-        add(u, path, size, strtoll(rest, NULL, 10));
+        add(u, path, size, mtime_ns, strtoull(rest, NULL, 10));
     }
 }
 
@@ -98,17 +100,19 @@ int unpublished_check(const struct unpublished *u)
 }
 
 void unpublished_put(struct unpublished *u, const char *path,
-                     const struct storage_stamp *stamp)
+                     const struct storage_stamp *stamp, uint64_t directory)
 {
     const struct unpublished_file *f = map_get_text(u->by_path, path);
     char *value;
 
-    if (f != NULL && f->size == stamp->size && f->mtime_ns == stamp->mtime_ns) {
+    if (f != NULL && f->size == stamp->size && f->mtime_ns == stamp->mtime_ns &&
+        f->directory == directory) {
         return;
     }
-    value = mem_printf("%" PRIu64 " %" PRId64, stamp->size, stamp->mtime_ns);
+    value = mem_printf("%" PRIu64 " %" PRId64 " %" PRIu64, stamp->size,
+                       stamp->mtime_ns, directory);
     metarow_set(u->db, mem_printf("%s%s", u->prefix, path), value);
-    add(u, path, stamp->size, stamp->mtime_ns);
+    add(u, path, stamp->size, stamp->mtime_ns, directory);
     free(value);
 }
 
@@ -142,6 +146,12 @@ bool unpublished_has(const struct unpublished *u, const char *path,
     has = map_get_text(u->by_identity, identity) != NULL;
     free(identity);
     return has;
+}
+
+struct unpublished_file *unpublished_find(const struct unpublished *u,
+                                          const char *path)
+{
+    return map_get_text(u->by_path, path);
 }
 
 const struct unpublished_file *

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* unpublished: the served files that somebody has taken off a group's list.
  * They stay private until they leave their directory, or the user shares them.
- * Each has a row in the table meta: "unpublished GROUP/PATH" -> "SIZE MTIME".
+ * Each has a row in the table meta:
+ * "unpublished GROUP/PATH" -> "SIZE MTIME DIRECTORY".
  * Paths are absolute. One object is for one thread. */
 #ifndef P2P_ENGINE_UNPUBLISHED_H
 #define P2P_ENGINE_UNPUBLISHED_H
@@ -17,6 +18,7 @@ struct unpublished;
 struct unpublished_file {
     uint64_t size;
     int64_t mtime_ns;
+    uint64_t directory; /* the inode of its parent; 0 if unknown */
     unsigned misses; /* for the caller: scans in a row that did not find it */
     char path[];
 };
@@ -30,7 +32,7 @@ int unpublished_check(const struct unpublished *u);
 
 /* Add or update a file, or remove it. Both also change the stored rows. */
 void unpublished_put(struct unpublished *u, const char *path,
-                     const struct storage_stamp *stamp);
+                     const struct storage_stamp *stamp, uint64_t directory);
 void unpublished_remove(struct unpublished *u, const char *path);
 
 /* The same as unpublished_remove(), without an object. */
@@ -42,6 +44,10 @@ void unpublished_forget(struct profiledb *db, const char *group,
  * `stamp` may be NULL, to ask for the path alone. */
 bool unpublished_has(const struct unpublished *u, const char *path,
                      const struct storage_stamp *stamp);
+
+/* The file with exactly this path, or NULL. */
+struct unpublished_file *unpublished_find(const struct unpublished *u,
+                                          const char *path);
 
 /* The file that was stored later with the name, size and mtime of `f`, or NULL.
  */

@@ -75,6 +75,7 @@ static void watch_directory(struct dirscan *d, int notify, int fd,
                             const char *path)
 {
     int watch = dirwatch_add(notify, fd);
+    struct stat status;
 
     if (watch < 0 && errno == ENOSPC && copywatch_yield()) {
         watch = dirwatch_add(notify, fd);
@@ -91,7 +92,8 @@ static void watch_directory(struct dirscan *d, int notify, int fd,
         d->dir_room = d->dir_room * 2 + 16;
         d->dirs = mem_resize(d->dirs, d->dir_room, sizeof *d->dirs);
     }
-    d->dirs[d->dir_count++] = (struct dirscan_dir){mem_strdup(path), watch};
+    d->dirs[d->dir_count++] = (struct dirscan_dir){
+        mem_strdup(path), watch, fstat(fd, &status) == 0 ? status.st_ino : 0};
 }
 
 static void add_mount(struct dirscan *d, const char *path, uint64_t identity)

@@ -41,6 +41,7 @@ struct dirscan_file {
 struct dirscan_dir {
     char *path; /* relative; "" for the top */
     int watch;  /* dirwatch_add() */
+    uint64_t inode;
 };
 
 /* The top, and each mount point below it. */

@@ -347,6 +347,7 @@ struct mirror *mirror_new(const struct mirror_setup *setup)
     rules_note_folder(profile_db(s->core->profile), s->directory);
     s->unpublished = unpublished_load(profile_db(s->core->profile), s->group);
     s->missed = map_new();
+    s->inodes = map_new();
     s->changed_rows = map_new();
     s->refused = map_new();
     s->held = map_new();
@@ -385,6 +386,7 @@ void mirror_free(struct mirror *s)
     free(s->disks_prefix);
     unpublished_free(s->unpublished);
     map_free(s->missed, NULL);
+    map_free(s->inodes, free);
     map_free(s->changed_rows, NULL);
     map_free(s->refused, free);
     map_free(s->held, free);

@@ -79,6 +79,7 @@ struct mirror {
 
     struct unpublished *unpublished; /* of the group */
     struct map *missed; /* set: their names and stamps, if a scan lacks them */
+    struct map *inodes; /* path of a directory -> uint64_t, as last scanned */
 
     struct map *refused; /* path -> struct mirror_refusal */
     struct map *held;    /* path -> struct mirror_hold */

@@ -538,6 +538,7 @@ void serve_diff_on_scan(void *mirror, struct dirscan *found)
     if (found->has_new_findings) {
         core_touch_status(s->core);
     }
+    serve_unpublished_note_scan(s, found);
     s->plan.found = found;
     s->plan.known = bitfield_new((uint32_t)found->file_count);
     dirscan_forget_gone(found, s->refused, free);

@@ -20,12 +20,36 @@
 /* A directory that is renamed during a scan can escape that scan. */
 enum { MISSES_WHEN_GONE = 2 };
 
+void serve_unpublished_note_scan(struct mirror *s, const struct dirscan *found)
+{
+    if (found->paths == NULL) {
+        map_free(s->inodes, free);
+        s->inodes = map_new();
+    }
+    for (size_t i = 0; i < found->dir_count; i++) {
+        const struct dirscan_dir *d = &found->dirs[i];
+
+        free(map_put_text(s->inodes, d->path,
+                          mem_dup(&d->inode, sizeof d->inode)));
+    }
+}
+
+/* The inode of the parent of `path`; 0 if the scans did not find that. */
+static uint64_t directory_of(const struct mirror *s, const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    const uint64_t *inode =
+        map_get(s->inodes, path, slash != NULL ? (size_t)(slash - path) : 0);
+
+    return inode != NULL ? *inode : 0;
+}
+
 void serve_unpublished_add(struct mirror *s, const char *path,
                            const struct storage_stamp *stamp)
 {
     char *absolute = mem_join(s->directory, path);
 
-    unpublished_put(s->unpublished, absolute, stamp);
+    unpublished_put(s->unpublished, absolute, stamp, directory_of(s, path));
     free(absolute);
 }
 
@@ -110,18 +134,18 @@ void serve_unpublished_begin(struct mirror *s, const struct dirscan *found)
     }
 }
 
-static bool has_directory(const struct mirror *s, const struct dirscan *found,
+/* Whether the file's directory is still at its path. Another directory of that
+ * name does not count. */
+static bool has_directory(const struct mirror *s,
                           const struct unpublished_file *f)
 {
-    const char *path = relative(s, f), *slash = strrchr(path, '/');
-    const size_t length = slash != NULL ? (size_t)(slash - path) : 0;
-    bool has = slash == NULL;
+    const char *path = relative(s, f);
+    const uint64_t now = directory_of(s, path);
 
-    for (size_t i = 0; !has && i < found->dir_count; i++) {
-        has = strlen(found->dirs[i].path) == length &&
-              memcmp(found->dirs[i].path, path, length) == 0;
+    if (strchr(path, '/') == NULL) {
+        return true;
     }
-    return has;
+    return now != 0 && (f->directory == 0 || f->directory == now);
 }
 
 /* A file whose directory is missing too may lie where scans do not look: below
@@ -130,7 +154,7 @@ static bool has_left(const struct mirror *s, const struct dirscan *found,
                      const struct unpublished_file *f)
 {
     return f->misses >= MISSES_WHEN_GONE &&
-           (!found->has_skipped || has_directory(s, found, f));
+           (!found->has_skipped || has_directory(s, f));
 }
 
 /* Whether the file was found, and stored, under another path. */
@@ -187,6 +211,29 @@ static bool resembles_missed(const struct mirror *s, const char *absolute,
     return does;
 }
 
+/* If a new directory has taken the name of the parent of `f`, `file` is
+ * probably another file than `f`. Before it takes the row, keep `f` as a missed
+ * file, under a hidden path that no scan finds. */
+static void keep_displaced(struct mirror *s, const struct unpublished_file *f,
+                           const struct dirscan_file *file)
+{
+    const struct storage_stamp stamp = {.size = f->size,
+                                        .mtime_ns = f->mtime_ns};
+    char *hidden;
+
+    if (has_directory(s, f) ||
+        unpublished_find_twin(s->unpublished, f) != NULL ||
+        (f->size == file->stamp.size && f->mtime_ns == file->stamp.mtime_ns)) {
+        return;
+    }
+    hidden = mem_printf("%s/.%" PRIu64 "/%s", s->directory, f->directory,
+                        file->path);
+    unpublished_put(s->unpublished, hidden, &stamp, f->directory);
+    unpublished_find(s->unpublished, hidden)->misses = 1;
+    note_missed(s, f);
+    free(hidden);
+}
+
 bool serve_unpublished_judge(struct mirror *s, const struct dirscan_file *file,
                              const struct index_row *row)
 {
@@ -195,9 +242,14 @@ bool serve_unpublished_judge(struct mirror *s, const struct dirscan_file *file,
     const bool is = !is_published &&
                     (unpublished_has(s->unpublished, absolute, &file->stamp) ||
                      resembles_missed(s, absolute, file));
+    const struct unpublished_file *before =
+        unpublished_find(s->unpublished, absolute);
 
+    if (is && before != NULL) {
+        keep_displaced(s, before, file);
+    }
     if (is) {
-        unpublished_put(s->unpublished, absolute, &file->stamp);
+        serve_unpublished_add(s, file->path, &file->stamp);
     }
     free(absolute);
     return is;

@@ -26,6 +26,9 @@ bool serve_unpublished_take(struct mirror *s, const char *path);
 bool serve_unpublished_is_missed(const struct mirror *s,
                                  const struct dirscan *found);
 
+/* Call this for each scan that is compared, before the functions below. */
+void serve_unpublished_note_scan(struct mirror *s, const struct dirscan *found);
+
 /* Call these before and after the files of a full scan are compared. The second
  * returns true if another full scan has to confirm that a file is gone. */
 void serve_unpublished_begin(struct mirror *s, const struct dirscan *found);
