@@ -9,7 +9,7 @@ from clientlib import Client, Lab, check, run, wait_for
 from linklib import write
 from placelib import listed
 from publishlib import contents
-from statuslib import restart
+from statuslib import restart, shell
 
 NUMBERS = itertools.count()
 
@@ -59,11 +59,33 @@ def stays(lab: Lab, anna: Client, bob: Client) -> None:
 
 def leaves(lab: Lab, anna: Client, bob: Client) -> None:
     top = serve(lab, anna)
+    (top / '.hidden').mkdir()
     anna.do('unpublish club office--pay')
     away = (top / 'office/pay').rename(lab.path('pay'))
     check(not has_pay(top, anna), 'it has left')
     away.rename(top / 'office/pay')
     check(has_pay(top, anna), 'and is served when it comes back')
+
+
+def parent_replaced(lab: Lab, anna: Client, bob: Client) -> None:
+    top = serve(lab, anna)
+    anna.do('unpublish club office--pay')
+    (top / 'office').rename(top / '.office')
+    write(top / 'office/rota', 'new rota')
+    check(not has_pay(top, anna) and not has_pay(top, anna), "a new directory has its parent's name")
+    write(top / 'office/pay', 'another pay')
+    has_pay(top, anna)
+    (top / '.office').rename(top / 'old')
+    has_pay(top, anna)
+    check('old--rota' in listed(anna) and 'old--pay' not in listed(anna), 'it is not forgotten')
+
+
+def swept(lab: Lab, anna: Client, bob: Client) -> None:
+    top = serve(lab, anna)
+    anna.do('unpublish club office--pay')
+    done = shell(anna, 'p2ptui share %s/office/* club' % top)
+    check('it was unpublished' in done.stderr and not has_pay(top, anna),
+          'a wildcard does not bring it back')
 
 
 def by_admin(lab: Lab, anna: Client, bob: Client) -> None:
@@ -80,4 +102,4 @@ def by_admin(lab: Lab, anna: Client, bob: Client) -> None:
     check('menu' in listed(bob), 'until he shares it')
 
 
-run(lambda: run_parts(leaves, by_admin, stays))
+run(lambda: run_parts(leaves, parent_replaced, swept, by_admin, stays))

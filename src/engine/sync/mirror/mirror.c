@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/local/store/unpublished.h"
 #include "engine/sync/mirror/mirror.h"
 
 #include <limits.h>
@@ -20,6 +19,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/place.h"
+#include "engine/local/store/unpublished.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/serve_diff.h"
 #include "engine/sync/mirror/mirror_work.h"
@@ -162,7 +162,8 @@ bool mirror_accept(struct mirror *s, const struct command *command)
     }
     path = command->path + strlen(s->directory);
     path += *path == '/';
-    if (serve_unpublished_take(s, path)) {
+    if (!command_has(command, COMMAND_OPTION_SWEPT) &&
+        serve_unpublished_take(s, path)) {
         mirror_work_share(s, path, command);
         return true;
     }

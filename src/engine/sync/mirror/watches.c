@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/local/store/unpublished.h"
 #include "engine/sync/mirror/watches.h"
 
 #include <stdlib.h>
@@ -47,6 +46,7 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "engine/local/scan/rescan.h"
+#include "engine/local/store/unpublished.h"
 #include "engine/sync/mirror/watches_parts.h"
 #include "util/text.h"
 
@@ -830,7 +830,8 @@ void watches_share(struct core *c, const struct command *command)
             return;
         }
     }
-    if (command->path != NULL && command->group != NULL) {
+    if (command->path != NULL && command->group != NULL &&
+        !command_has(command, COMMAND_OPTION_SWEPT)) {
         /* Its directory may no longer be served. */
         unpublished_forget(profile_db(c->profile), command->group,
                            command->path);
