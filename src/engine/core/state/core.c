@@ -158,7 +158,8 @@ const char *core_next_watched(const struct core *c, size_t *cursor)
 static const struct saying {
     const char *said, *means;
 } sayings[] = {
-    {"no such group", N_("there is no such group; 'groups' shows all")},
+    {"no such group",
+     N_("there is no such group; check the name, or see 'groups'")},
     {"no such item", N_("there is no such file; 'ls GROUP' shows all")},
     {"no such member",
      N_("the group has no member of this name; 'members GROUP' shows all")},
