@@ -168,6 +168,22 @@ def replaced_by_author(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: gives(scan, '', 'edited again'), 'a link that was made after it')
 
 
+def item_renamed(lab: Lab, anna: Client, bob: Client) -> None:
+    top = fill(Path(lab.path('desk')), {'scan': 'bill', 'card/IMG_1': 'party', 'plan': 'monday'})
+    names = 'scan', 'card', 'plan'
+    for name in names:
+        share(anna, top / name)
+    links = {maker: [link(maker, name) for name in names] for maker in (anna, bob)}
+    for name, new in zip(names, ('for plumber', 'party', 'plan.bak')):
+        (top / name).rename(top / new)
+    fill(top, {'scan': 'passport', 'card/IMG_1': 'rash', 'plan': 'tuesday'})
+    check([share(anna, top / name) for name in names] == [True, True, False],
+          'a renamed item ends its link, but a backup does not')
+    for maker, (scan, card, plan) in links.items():
+        wait_for(lambda m=maker, a=scan, b=card: ended(m, a) and ended(m, b), 'the end of both')
+        wait_for(lambda one=plan: gives(one, '', 'tuesday'), 'the edit')
+
+
 def served_name_reused(lab: Lab, anna: Client, bob: Client) -> None:
     top = fill(Path(lab.path('tray')), {'scan': 'bill', 'fax': 'offer', 'log': 'monday'})
     anna.do('serve %s club' % top)
@@ -189,4 +205,4 @@ def served_name_reused(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(missed_versions, next_version, whole_item, upload_folder, ignore_files,
-                      replaced_by_author, served_name_reused))
+                      replaced_by_author, item_renamed, served_name_reused))

@@ -32,6 +32,7 @@
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/sidecar_set.h"
 #include "engine/local/scan/published.h"
+#include "engine/local/scan/renamed_item.h"
 #include "engine/local/scan/spared.h"
 #include "engine/local/scan/watch_filter.h"
 #include "engine/local/scan/tree.h"
@@ -723,6 +724,16 @@ static const char *served_path(const struct share *s)
     return strchr(path, '/') != NULL ? path : NULL;
 }
 
+/* A served directory finds its renamed files itself. */
+static bool is_substitute(const struct share *s)
+{
+    if (s->is_substitute) {
+        return true;
+    }
+    return s->top == NULL && has_base(s) &&
+           renamed_item_is_found(s->known->record);
+}
+
 static void build_manifest(struct share *s, struct err *e)
 {
     char *name = name_escape_name(item_name(s));
@@ -741,7 +752,7 @@ static void build_manifest(struct share *s, struct err *e)
         .parent = parent,
         .computer = s->computer,
         .continues = s->continues,
-        .is_substitute = s->is_substitute,
+        .is_substitute = is_substitute(s),
         .file_count = s->tree.count + s->tree.extra_count,
     };
 

@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/scan/renamed_item.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "engine/local/disk/exclusion.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/storage_stamp.h"
+#include "util/mem.h"
+#include "wire/ignore.h"
+#include "wire/manifest.h"
+
+/* Some programs save a file by renaming the old one to such a name. */
+static bool is_backup(const char *name)
+{
+    const char *extension = strrchr(name, '.');
+
+    if (exclusion_is_temporary(name) || ignore_is_litter(name)) {
+        return true;
+    }
+    return extension != NULL && (strcasecmp(extension, ".bak") == 0 ||
+                                 strcasecmp(extension, ".orig") == 0);
+}
+
+/* Whether the entry `name` of `dir` has the very file that was hashed as number
+ * `file` of the item. */
+static bool has_file(int dir, const char *name, const struct item_record *r,
+                     size_t file)
+{
+    const struct manifest *m = r->manifest;
+    const struct storage_stamp *hashed = &r->stamps[file];
+    char *path = m->is_directory ? mem_join(name, m->files[file].true_path)
+                                 : mem_strdup(name);
+    struct storage_stamp now = {0};
+    struct stat status;
+
+    if (fstatat(dir, path, &status, AT_SYMLINK_NOFOLLOW) == 0) {
+        storage_make_stamp(&status, &now);
+    }
+    free(path);
+    return now.inode != 0 && now.inode == hashed->inode &&
+           now.size == hashed->size && now.mtime_ns == hashed->mtime_ns;
+}
+
+/* One file stands for the item. The largest is the least likely to have been
+ * edited along with the rename. */
+static size_t find_largest(const struct manifest *m)
+{
+    size_t largest = 0;
+
+    for (size_t i = 1; i < m->file_count; i++) {
+        if (m->files[i].size > m->files[largest].size) {
+            largest = i;
+        }
+    }
+    return largest;
+}
+
+bool renamed_item_is_found(const struct item_record *r)
+{
+    const size_t file = find_largest(r->manifest);
+    DIR *dir = r->stamps != NULL ? opendir(r->directory) : NULL;
+    const struct dirent *entry;
+    bool is_found = false;
+
+    if (dir == NULL) {
+        return false;
+    }
+    if (!has_file(dirfd(dir), r->file_name, r, file)) {
+        while (!is_found && (entry = readdir(dir)) != NULL) {
+            is_found = !is_backup(entry->d_name) &&
+                       has_file(dirfd(dir), entry->d_name, r, file);
+        }
+    }
+    closedir(dir);
+    return is_found;
+}
