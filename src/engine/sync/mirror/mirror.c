@@ -388,7 +388,7 @@ void mirror_free(struct mirror *s)
     unpublished_free(s->unpublished);
     map_free(s->missed, NULL);
     map_free(s->inodes, free);
-    map_free(s->changed_rows, NULL);
+    map_free(s->changed_rows, free);
     map_free(s->refused, free);
     map_free(s->held, free);
     map_free(s->steps, NULL);

@@ -73,7 +73,7 @@ struct mirror {
     char *disks_prefix;
     struct map *disks; /* path -> struct place_mount */
     struct mirror_plan plan;
-    struct map *changed_rows; /* a set of hashes, for serve_renames.h */
+    struct map *changed_rows; /* hash -> path, for serve_renames.h */
     struct err away;          /* why the directory is unavailable, or code 0 */
     const char *away_cause;   /* that reason as a keyword for scripts */
 

@@ -353,7 +353,7 @@ static void compare_unseen(struct mirror *s, struct index_row *row,
         mirroranswer_count_unseen(&s->answer, row->size)) {
         treewatch_scan(s->watch, path, 0);
     } else if (!dirscan_may_hold(found, path)) {
-        serve_renames_note(s, row);
+        serve_renames_note(s, row, path);
         mirror_work_add(s, path, NULL, row);
     }
 }
@@ -391,7 +391,7 @@ static void compare_row(struct mirror *s, struct index_row *row)
         }
         location_row_set_back(s->core, row);
     } else {
-        serve_renames_note(s, row);
+        serve_renames_note(s, row, path);
         share(s, file, row);
     }
 }

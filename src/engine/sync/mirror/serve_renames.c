@@ -3,14 +3,13 @@
 
 #include "engine/sync/mirror/serve_renames.h"
 
-#include <limits.h>
+#include <stdlib.h>
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/mirror/mirror_parts.h"
-#include "engine/sync/mirror/mirror_work.h"
 #include "trust/listing.h"
 #include "util/hex.h"
 #include "util/map.h"
@@ -41,10 +40,11 @@ void serve_renames_forget(const struct mirror *s, const uint8_t hash[32])
     }
 }
 
-void serve_renames_note(struct mirror *s, const struct index_row *row)
+void serve_renames_note(struct mirror *s, const struct index_row *row,
+                        const char *path)
 {
     if (row->size > 0) {
-        (void)map_put(s->changed_rows, row->hash, INDEX_HASH, s);
+        free(map_put(s->changed_rows, row->hash, INDEX_HASH, mem_strdup(path)));
     }
 }
 
@@ -67,14 +67,12 @@ static struct map *collect_arrivals(const struct mirror *s)
 }
 
 static bool has_moved(const struct mirror *s, const struct index_row *row,
-                      const struct map *arrivals)
+                      const char *path, const struct map *arrivals)
 {
     const struct rename_key key = {row->size, row->stamp.mtime_ns};
     const struct dirscan_file *now;
-    char path[PATH_MAX];
 
-    if (!mirror_work_path(s, row, path) ||
-        map_get(arrivals, &key, sizeof key) == NULL) {
+    if (map_get(arrivals, &key, sizeof key) == NULL) {
         return false;
     }
     /* An edit that kept size and mtime would match itself. */
@@ -88,17 +86,18 @@ void serve_renames_report(struct mirror *s)
     struct core *c = s->core;
     struct map *arrivals;
     const void *hash;
+    const char *path;
     size_t cursor = 0;
 
     if (map_count(s->changed_rows) == 0) {
         return;
     }
     arrivals = collect_arrivals(s);
-    while (map_next(s->changed_rows, &cursor, &hash, NULL) != NULL) {
+    while ((path = map_next(s->changed_rows, &cursor, &hash, NULL)) != NULL) {
         const struct index_row *row = index_get(c->index, hash);
         struct listing l;
 
-        if (row == NULL || !has_moved(s, row, arrivals)) {
+        if (row == NULL || !has_moved(s, row, path, arrivals)) {
             continue;
         }
         metarow_set(profile_db(c->profile), moved_key(row->hash), "1");
@@ -108,6 +107,6 @@ void serve_renames_report(struct mirror *s)
         }
     }
     map_free(arrivals, NULL);
-    map_free(s->changed_rows, NULL);
+    map_free(s->changed_rows, free);
     s->changed_rows = map_new();
 }

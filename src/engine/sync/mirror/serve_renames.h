@@ -11,8 +11,10 @@
 struct index_row;
 struct mirror;
 
-/* The present scan has found the file of `row` changed, or not at all. */
-void serve_renames_note(struct mirror *s, const struct index_row *row);
+/* The present scan has found the file of `row` at `path` changed, or not at
+ * all. */
+void serve_renames_note(struct mirror *s, const struct index_row *row,
+                        const char *path);
 
 /* Report those that have moved. Call it when the whole scan is compared, before
  * any of its changes is published. */
