@@ -41,7 +41,6 @@
 #include "engine/local/store/leaves.h"
 #include "engine/local/store/place.h"
 #include "engine/local/store/zeros.h"
-#include "engine/local/store/unpublished.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -51,6 +50,7 @@
 #include "util/piece.h"
 #include "util/name_escape.h"
 #include "engine/local/scan/rescan.h"
+#include "engine/local/scan/swept.h"
 #include "wire/manifest.h"
 
 enum {
@@ -303,29 +303,6 @@ static struct rules_setup choose_rules(struct share *s)
         .arg = s};
 }
 
-/* rules_check_swept(), and the same for a served file that was unpublished. */
-static int check_swept(const struct share *s, struct err *e)
-{
-    struct unpublished *u = unpublished_load(s->db, s->group);
-    char *real = realpath(s->path, NULL);
-    int rv;
-
-    if (unpublished_check(u) < 0) {
-        rv = err_set(e, P2P_EIO, _("cannot read %s"), "profile.db");
-    } else if (unpublished_has(u, s->path, NULL) ||
-               (real != NULL && unpublished_has(u, real, NULL))) {
-        rv = err_set(
-            e, RULES_EPRIVATE,
-            _("Left out: %s (%s). It is shared only if you name it alone."),
-            s->path, _("it was unpublished"));
-    } else {
-        rv = rules_check_swept(s->db, s->path, e);
-    }
-    free(real);
-    unpublished_free(u);
-    return rv;
-}
-
 static void scan_work(void *arg)
 {
     struct chunk *c = arg;
@@ -354,7 +331,8 @@ static void scan_work(void *arg)
                       _("its last version is not stored; share it again"));
         return;
     }
-    if (s->is_swept && !s->has_scanned && check_swept(s, &c->err) < 0) {
+    if (s->is_swept && !s->has_scanned &&
+        swept_check(s->db, s->group, s->path, &c->err) < 0) {
         return;
     }
     setup.rules = choose_rules(s);

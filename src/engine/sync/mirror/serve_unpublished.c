@@ -7,13 +7,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/state/core.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
 #include "engine/local/store/unpublished.h"
 #include "engine/sync/location/location_row.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/pending/original.h"
+#include "msgq/command.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -70,6 +73,15 @@ bool serve_unpublished_take(struct mirror *s, const char *path)
     unpublished_remove(s->unpublished, absolute);
     free(absolute);
     return has;
+}
+
+void serve_unpublished_forget(struct core *c, const struct command *command)
+{
+    if (command->path != NULL && command->group != NULL &&
+        !command_has(command, COMMAND_OPTION_SWEPT)) {
+        unpublished_forget(profile_db(c->profile), command->group,
+                           command->path);
+    }
 }
 
 static const char *relative(const struct mirror *s,

@@ -8,6 +8,8 @@
 
 #include <stdbool.h>
 
+struct command;
+struct core;
 struct dirscan;
 struct dirscan_file;
 struct index_row;
@@ -20,6 +22,10 @@ bool serve_unpublished_has(const struct mirror *s, const char *path);
 
 /* Returns whether the file was unpublished. It no longer is. */
 bool serve_unpublished_take(struct mirror *s, const char *path);
+
+/* Forget the file that a `share` names alone. Its directory need no longer be
+ * served. */
+void serve_unpublished_forget(struct core *c, const struct command *command);
 
 /* Whether the scan is the first to lack an unpublished file. Only a full scan
  * can tell where that has gone. */

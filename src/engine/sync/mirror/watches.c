@@ -23,6 +23,7 @@
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/relocate.h"
+#include "engine/sync/mirror/serve_unpublished.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/mirror/watches_arrivals.h"
 #include "engine/sync/mirror/watches_record.h"
@@ -46,7 +47,6 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "engine/local/scan/rescan.h"
-#include "engine/local/store/unpublished.h"
 #include "engine/sync/mirror/watches_parts.h"
 #include "util/text.h"
 
@@ -830,12 +830,7 @@ void watches_share(struct core *c, const struct command *command)
             return;
         }
     }
-    if (command->path != NULL && command->group != NULL &&
-        !command_has(command, COMMAND_OPTION_SWEPT)) {
-        /* Its directory may no longer be served. */
-        unpublished_forget(profile_db(c->profile), command->group,
-                           command->path);
-    }
+    serve_unpublished_forget(c, command);
     sharecmd_run(c, command, NULL, on_shared);
 }
 
