@@ -29,6 +29,7 @@
 #include "crypto/sha256.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/bitrot.h"
+#include "engine/local/scan/extent.h"
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/sidecar_set.h"
 #include "engine/local/scan/published.h"
@@ -58,9 +59,6 @@ enum {
                                       hand over, short enough to stop soon */
     CHUNK_PIECES = 64,             /* of small files, each opened */
     PROGRESS_MS = 250,
-    INFO_FILE = 68, /* "1:", "d0:d6:lengthi1e11:pieces root32:...ee" */
-    INFO_EMPTY = 19,
-    INFO_DATE = 19, /* "5:mtimei1700000000e" */
 };
 
 struct share {
@@ -169,40 +167,6 @@ static void submit(struct share *s, struct chunk *c, void (*work)(void *),
 
 /* ---- On workers: scanning ----------------------------------------------- */
 
-/* Bytes that a file takes in the info dictionary, at least. */
-static size_t info_bytes(const struct tree_file *f)
-{
-    const char *slash = strrchr(f->path, '/');
-    size_t name = strlen(slash != NULL ? slash + 1 : f->path);
-    size_t digits = (size_t)(name > 9) + (name > 99); /* beyond the first */
-
-    for (uint64_t rest = f->stamp.size / 10; rest > 0; rest /= 10) {
-        digits++;
-    }
-    return name + digits + (f->stamp.size > 0 ? INFO_FILE : INFO_EMPTY);
-}
-
-/* Said now, not after hours of hashing. */
-static int check_extent(const struct share *s, struct err *e)
-{
-    const struct manifest_extent *x = &s->tree.extent;
-    size_t info = x->info + s->tree.count * INFO_DATE;
-    /* Directories and extras take info too, which is not in x->info. */
-    size_t paths = manifest_paths_limit(
-        info + (x->directories + s->tree.extra_count) * NAME_MAX);
-
-    if (info > MANIFEST_INFO_MAX) {
-        return err_set(e, P2P_ETOOBIG,
-                       _("%s has too many files: their names take more than "
-                         "the limit of %d MiB; share it in parts"),
-                       s->path, MANIFEST_INFO_MAX >> 20);
-    }
-    if (x->paths > paths) {
-        return tree_refuse_paths(&s->tree, paths, e);
-    }
-    return 0;
-}
-
 static int number_pieces(struct share *s, struct err *e)
 {
     uint64_t pieces = 0, all = 0; /* to hash; with those that are known */
@@ -222,10 +186,10 @@ static int number_pieces(struct share *s, struct err *e)
         f->piece_count = f->source == 0 ? (uint32_t)count : 0;
         pieces += f->piece_count;
         all += count;
-        s->tree.extent.info += info_bytes(f);
+        s->tree.extent.info += extent_info_bytes(f);
     }
     s->piece_count = (uint32_t)pieces;
-    return check_extent(s, e);
+    return extent_check(&s->tree, s->path, e);
 }
 
 static bool is_piece_length(uint32_t length)
