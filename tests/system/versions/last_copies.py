@@ -1,0 +1,496 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Nothing irreplaceable is deleted, all else expires, and `wait` succeeds only when that is true.
+
+Each seed has a folder that Alice publishes and Bob downloads. The test knows every content by its
+hash. After each step, a computer must still have whatever was written there and never published,
+and whatever --keep or an open alarm holds. Once they are released and the period has passed,
+the trash must have no published content left.
+
+The seeds of a batch share their programs, settings and clock. The settings depend on the seed, and
+the clock jumps in fixed rounds, so a seed plays the same steps alone.
+
+Usage: last_copies.py [FIRST_SEED COUNT [JOBS]]
+Without seeds it plays a few, and checks that release 0.9 fails.
+
+About one seed in 25 finds a file that never expires, for one of three known faults:
+- After `revert --local`, a mass change is only a note, but still holds files (seed 1170114).
+- A repeated `revert --local` trashes the failed one's staged files without proof (seed 1170122).
+- A new download after `--no-keep` and `remove` archives the released files again (seed 1170049).
+"""
+import collections
+import errno
+import hashlib
+import os
+import random
+import struct
+import subprocess
+import sys
+from concurrent.futures import ProcessPoolExecutor
+from pathlib import Path
+from typing import Callable, Iterable, Optional
+
+from clientlib import BUILD, NO_TIMEOUTS, Client, Failure, Lab, check, make_file, run, wait_for
+from releaselib import release_build
+from samplelib import preload
+from statuslib import LONG_AGO
+
+SEEDS = range(1, 9)
+RELEASE_SEEDS = range(4, 28, 4)
+BATCH = 12
+SETTINGS = ([], ['--set', 'download.trash-days=3'], ['--set', 'download.trash-days=0'],
+            ['--set', 'download.trash-yields=on'])
+DAYS_AFTER_ROUND = 2, 40, 100
+STEPS = 6  # in each round
+DAY, PERIOD = 86400, 30  # seconds; days
+PATIENCE = int(os.environ.get('P2P_TEST_PATIENCE', 120))  # seconds
+DISK_PLAN = struct.Struct('4q24s24s256s')  # of tests/lib/lossydisk.c
+LOST, UNEXPIRED, UNSAFE, STUCK = 'loss', 'file that never expires', 'false wait', 'other failure'
+
+Files = dict[str, str]  # path -> hash
+
+
+def digest(data: bytes) -> str:
+    return hashlib.sha256(data).hexdigest()
+
+
+def read_files(top: Path) -> Files:
+    files = {}
+    for directory, _, names in os.walk(top):
+        for name in names:
+            path = Path(directory, name)
+            try:
+                files[str(path.relative_to(top))] = digest(path.read_bytes())
+            except FileNotFoundError:  # it has just expired
+                pass
+    return files
+
+
+def is_private(path: str) -> bool:
+    return path.startswith('private') or path in ('.env', 'Thumbs.db')
+
+
+def is_excused(path: str) -> bool:
+    return path.startswith('private') or path.endswith('.tmp') or path == 'Thumbs.db'
+
+
+class Computer:
+    """What one computer has of a seed's folder, and what it must not lose."""
+
+    def __init__(self, client: Client, item: str) -> None:
+        self.client, self.item = client, item
+        self.top = Path(client.home, item)
+        self.version: Files = {}  # the one that its copy has
+        self.unpublished: set[str] = set()
+        self.kept: set[str] = set()
+        self.last_good: set[str] = set()
+        self.last_copy: set[str] = set()
+        self.alarm = ''  # the id of the oldest open one
+
+    def holds(self) -> dict[str, set[str]]:
+        return {'unpublished': self.unpublished, 'kept': self.kept, 'last good': self.last_good,
+                'last copy': self.last_copy}
+
+    def trash(self) -> set[str]:
+        return {content for top in Path(self.client.state).glob('trash/*/%s*' % self.item)
+                for content in read_files(top).values()}
+
+    def contents(self) -> set[str]:
+        """An update may move a file either way meanwhile, so the folder is read twice."""
+        return {*read_files(self.top).values(), *self.trash(), *read_files(self.top).values()}
+
+    def is_intact(self, version: Files) -> bool:
+        return self.version == version and version.items() <= read_files(self.top).items()
+
+    def delete(self, name: str) -> None:
+        path = self.top / name
+        if path.exists():
+            for contents in self.holds().values():
+                contents.discard(digest(path.read_bytes()))
+            path.unlink()
+
+    def write(self, name: str, data: bytes) -> None:
+        self.delete(name)
+        path = self.top / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(data)
+        self.unpublished.add(digest(data))
+
+    def alarms(self) -> list[dict]:
+        return [row for row in self.client.do('status')
+                if row['kind'] == 'mass_change' and row['name'] == self.item]
+
+    def plan_fault(self, turn: int = 0, kind: str = '', error: int = 0) -> bool:
+        """Let one call on this folder fail. Returns whether the plan before has struck."""
+        with open(self.client.state + '.disk', 'r+b') as f:
+            has_struck = DISK_PLAN.unpack(f.read())[3] > 0
+            f.seek(0)
+            f.write(DISK_PLAN.pack(turn, error, 0, 0, kind.encode(), b'', self.item.encode()))
+        return has_struck
+
+
+class Play:
+    def __init__(self, seed: int, alice: Client, bob: Client) -> None:
+        self.seed, self.random, self.item = seed, random.Random(seed), 'seed%dalbum' % seed
+        self.alice, self.bob = Computer(alice, self.item), Computer(bob, self.item)
+        self.versions: dict[str, Files] = {}  # by hash, in their order
+        self.published: set[str] = set()
+        self.origins: dict[str, str] = collections.defaultdict(lambda: '.p2pignore')
+        self.keeps = False
+        self.steps: list[str] = []
+        self.findings: dict[str, str] = {}
+        self.counts: collections.Counter = collections.Counter()
+
+    # ---- Commands ----
+
+    def ask(self, computer: Computer, line: str) -> dict:
+        reply = computer.client.ask(line.replace('ITEM', 'club ' + self.item), PATIENCE)
+        self.steps.append('%s$ %s%s' % (computer.client.name, line,
+                                        '' if reply['ok'] else ': %s' % reply['error']['message']))
+        return reply
+
+    def change_copy(self, computer: Computer, line: str, may_break: bool = True) -> dict:
+        """Run a command, sometimes on a failing disk first, and note what an alarm now holds."""
+        before = computer.contents()
+        reply = None
+        if may_break and self.random.random() < 0.25:
+            fault = (self.random.randint(1, 6), self.random.choice(['rename', 'write', 'sync', '']),
+                     self.random.choice([errno.EIO, errno.ENOSPC]))
+            computer.plan_fault(*fault)
+            reply = self.ask(computer, line)
+            if computer.plan_fault():
+                self.steps.append('  call %d of kind "%s" failed with errno %d' % fault)
+                self.counts['disk errors'] += 1
+        if reply is None or not reply['ok']:
+            reply = self.ask(computer, line)
+        self.note_alarm(computer, before)
+        return reply
+
+    def note_alarm(self, computer: Computer, before: set[str]) -> None:
+        problems = [row for row in computer.alarms() if row['problem']]
+        if not problems or problems[0]['id'] != computer.alarm:
+            computer.last_good = set()
+        computer.alarm = problems[0]['id'] if problems else ''
+        for word in (problems[0]['argv'] or []) if problems else []:
+            for name, files in self.versions.items():
+                if len(word) >= 8 and name.startswith(word):
+                    computer.last_good |= before & set(files.values())
+        computer.last_good -= set(read_files(computer.top).values())
+
+    def note_version(self, files: Files, reply: dict) -> None:
+        self.versions.pop(reply['result'][0]['hash'], None)
+        self.versions[reply['result'][0]['hash']] = self.alice.version = files
+        self.published.update(files.values())
+        self.alice.unpublished -= self.published
+
+    # ---- Steps ----
+
+    def save(self, computer: Computer, names: Iterable[str]) -> None:
+        for name in names:
+            self.steps.append('%s writes %s' % (computer.client.name, name))
+            data = self.random.randbytes(self.random.randint(200, 3000))
+            self.origins[digest(data)] = '%s of step %d' % (name, len(self.steps))
+            computer.write(name, data)
+
+    def photos(self, computer: Computer) -> list[str]:
+        return sorted(path for path in read_files(computer.top) if path.endswith('.jpg'))
+
+    def edit(self, computer: Computer) -> None:
+        photos, choice = self.photos(computer), self.random.random()
+        if choice < 0.45 and photos:
+            self.save(computer, [self.random.choice(photos)])
+        elif choice < 0.65 and len(photos) > 6:
+            name = self.random.choice(photos)
+            self.steps.append('%s deletes %s' % (computer.client.name, name))
+            computer.delete(name)
+        elif choice < 0.85:
+            self.save(computer, [self.random.choice(['%d.jpg', 'trip/%d.jpg'])
+                                 % self.random.randrange(14)])
+        else:
+            self.save(computer, [self.random.choice(['private.txt', '.notes', 'draft.tmp',
+                                                     'Thumbs.db', '.env'])])
+
+    def alice_edits(self) -> None:
+        self.edit(self.alice)
+
+    def bob_edits(self) -> None:
+        if self.bob.version:
+            self.edit(self.bob)
+
+    def share(self) -> None:
+        files = {path: content for path, content in read_files(self.alice.top).items()
+                 if not is_private(path)}
+        reply = self.change_copy(self.alice, 'share %s club' % self.alice.top, may_break=False)
+        if not reply['ok']:
+            raise Failure('share fails')
+        self.note_version(files, reply)
+
+    def get(self, option: str = '') -> None:
+        bob = self.bob
+        if not self.alice.is_intact(self.alice.version):
+            self.share()
+        had = bob.version.items() & read_files(bob.top).items()
+        reply = self.change_copy(bob, 'get ITEM %s/ %s' % (bob.client.home, option))
+        self.keeps = {'--keep': True, '--no-keep': False}.get(option, self.keeps)
+        if not reply['ok'] and reply['error']['code'] not in ('verify', 'exists'):  # his edits
+            raise Failure('get fails')
+        bob.version = self.alice.version
+        bob.kept = bob.kept | {content for _, content in had} if self.keeps else set()
+        bob.kept -= set(bob.version.values())
+        self.counts['updates'] += 1
+
+    def update(self) -> None:
+        self.alice_edits()
+        self.share()
+        self.get()
+
+    def switch_keep(self) -> None:
+        self.get('--no-keep' if self.keeps else '--keep')
+
+    def mass_change(self) -> None:
+        self.get()
+        self.save(self.alice, self.photos(self.alice)[1:])
+        self.share()
+        self.get()
+
+    def dismiss(self) -> None:
+        for computer in self.alice, self.bob:
+            for row in computer.alarms():
+                self.ask(computer, 'dismiss ' + row['id'])
+            computer.last_good, computer.alarm = set(), ''
+
+    def repair(self) -> None:
+        self.get()
+        self.bob_edits()
+        self.counts['repairs'] += self.change_copy(self.bob, 'verify ITEM --repair')['ok']
+
+    def choose_version(self, computer: Computer) -> Optional[str]:
+        """One that needs no download."""
+        here = computer.contents()
+        names = [name for name, files in self.versions.items()
+                 if files != computer.version and set(files.values()) <= here]
+        choice = self.random.random()
+        return names[int(choice * len(names))] if names and computer.version else None
+
+    def revert(self) -> None:
+        """With --exact, the folder and the new version have just the files of the old one."""
+        name = self.choose_version(self.alice)
+        if name is not None:
+            reply = self.change_copy(self.alice, 'revert ITEM %s --exact' % name)
+            if reply['ok']:
+                self.note_version(self.versions[name], reply)
+                self.counts['reverts'] += 1
+
+    def revert_locally(self) -> None:
+        name = self.choose_version(self.bob)
+        if name and self.change_copy(self.bob, 'revert ITEM %s --local' % name)['ok']:
+            self.bob.version = self.versions[name]
+            self.bob.kept -= set(self.bob.version.values())
+            self.counts['reverts'] += 1
+
+    def remove(self) -> None:
+        if self.bob.version:
+            self.ask(self.bob, 'remove ITEM')
+            self.bob.version = {}
+            self.note_alarm(self.bob, set())
+            self.counts['removals'] += 1
+            # The files that stay there would make the next download choose another name.
+            self.get('--adopt' + ' --keep' * self.keeps)
+
+    def empty(self) -> None:
+        for computer in self.alice, self.bob:
+            self.ask(computer, 'trash --empty %s' % computer.top)
+
+    def wait(self) -> None:
+        """It gets little time where it could only wait in vain."""
+        version, client = self.alice.version, self.alice.client
+        if self.random.random() < 0.7:
+            self.get()
+        if self.random.random() < 0.5:
+            self.alice_edits()
+        seconds = 10 if self.alice.is_intact(version) and self.bob.is_intact(version) else 1
+        status = subprocess.run(
+            [os.path.join(client.build or BUILD, 'p2ptui'), '--config', client.lab.config,
+             '--state-dir', client.state, 'wait', 'club', self.item, '--timeout', str(seconds)],
+            capture_output=True, timeout=PATIENCE).returncode
+        self.steps.append('alice$ wait: status %d' % status)
+        self.counts['waits that succeed' if status == 0 else 'waits that fail'] += 1
+        missing = [path for path, _ in read_files(self.alice.top).items()
+                   - read_files(self.bob.top).items() if not is_excused(path)]
+        if status == 0 and missing:
+            self.find(UNSAFE, 'Bob lacks %s' % sorted(missing))
+
+    # ---- The course of a seed ----
+
+    def start(self) -> None:
+        self.save(self.alice, ['%d.jpg' % n for n in range(8)])
+        self.alice.write('.p2pignore', b'private*\n# %d\n' % self.seed)
+        for path in self.alice.top.iterdir():
+            os.utime(path, LONG_AGO)
+        self.share()
+        self.get(self.random.choice(['', '--keep']))
+
+    def step(self) -> None:
+        steps = {self.alice_edits: 3, self.bob_edits: 3, self.update: 5, self.share: 1,
+                 self.switch_keep: 1, self.mass_change: 1.5, self.dismiss: 0.5, self.repair: 3,
+                 self.revert: 3, self.revert_locally: 1.5, self.remove: 1, self.empty: 2,
+                 self.wait: 3}
+        self.random.choices(list(steps), list(steps.values()))[0]()
+
+    def release(self) -> None:
+        """End every hold. Then Alice may delete a version that only she has."""
+        self.get('--no-keep')
+        if self.random.random() < 0.5:
+            self.save(self.alice, ['last.jpg'])
+            self.share()
+            self.alice_edits()
+            self.dismiss()
+            self.alice.last_copy = (set(self.alice.version.values())
+                                    & set(read_files(self.alice.top).values()))
+            self.ask(self.alice, 'remove ITEM --delete')
+        self.dismiss()
+
+    def find(self, kind: str, text: str) -> None:
+        if kind not in self.findings:
+            self.findings[kind] = '%s, after step %d' % (text, len(self.steps))
+
+    def find_files(self, kind: str, computer: Computer, what: str, contents: set[str]) -> None:
+        self.find(kind, '%s, %s: %s' % (computer.client.name, what,
+                                        sorted(self.origins[content] for content in contents)))
+        self.steps += ['trash: %s' % row for row in computer.client.do('trash')
+                       if self.item in row['path']]
+        self.steps += ['status: %s' % row for row in computer.alarms()]
+
+    def check_holds(self) -> None:
+        for computer in self.alice, self.bob:
+            here = computer.contents()
+            for kind, contents in computer.holds().items():
+                self.counts['checks of files: ' + kind] += len(contents)
+                if contents - here:
+                    self.find_files(LOST, computer, kind, contents - here)
+
+    def check_expiry(self) -> None:
+        """For a computer on which nothing holds published files any more."""
+        for computer in self.alice, self.bob:
+            if computer.alarm or (computer is self.bob and self.keeps):
+                continue
+            self.counts['checks of expiry'] += 1
+            if left := computer.trash() & self.published:
+                self.find_files(UNEXPIRED, computer, 'in the trash', left)
+
+    def attempt(self, action: Callable[['Play'], None]) -> None:
+        if STUCK in self.findings or (self.findings and not self.alice.client.build):
+            return
+        try:
+            action(self)
+            self.check_holds()
+        except Failure as failure:
+            self.find(STUCK, str(failure)[:300])
+            if 'does not answer' in str(failure) or ' ended (' in str(failure):
+                print(self.report(), flush=True)
+                raise
+
+    def report(self) -> str:
+        return 'seed %d: %s\n%s' % (self.seed, self.findings, ''.join(
+            '  %3d %s\n' % pair for pair in enumerate(self.steps, 1)))
+
+
+def start_programs(lab: Lab, settings: list[str]) -> list[Client]:
+    """With one clock that can jump, and disks that can fail."""
+    def prefix(*libraries: str) -> list[str]:
+        return ['env', 'CLOCKSLEEP=' + lab.path('clock'),
+                'ASAN_OPTIONS=%s:verify_asan_link_order=0' % os.environ.get('ASAN_OPTIONS', ''),
+                'LD_PRELOAD=' + ' '.join([*libraries, os.environ.get('LD_PRELOAD', '')])]
+
+    make_file(lab.path('clock'), 0)
+    clock, disk = preload(lab, 'clockshift'), preload(lab, 'lossydisk')
+    lab.tracker.stop()
+    lab.tracker.prefix = prefix(clock)
+    lab.tracker.start()
+    alice = lab.member('alice', 'club', None, NO_TIMEOUTS + settings, build=lab.build)
+    clients = [alice, lab.member('bob', 'club', alice, NO_TIMEOUTS + settings, build=lab.build)]
+    for client in clients:
+        Path(client.state + '.disk').write_bytes(bytes(DISK_PLAN.size))
+        client.prefix = [*prefix(clock, disk), 'LOSSYDISK=%s.disk' % client.state]
+    restart(clients)
+    return clients
+
+
+def restart(clients: list[Client]) -> None:
+    for client in clients:
+        client.do('list')  # its last command gives the exit status
+        client.stop()
+        client.start()
+    for client in clients:
+        wait_for(lambda client=client: client.fresh('list_files club')['ok'], 'the tracker')
+
+
+def pass_days(lab: Lab, clients: list[Client], days: int) -> None:
+    os.truncate(lab.path('clock'), os.path.getsize(lab.path('clock')) + days * DAY)
+    for client in clients:
+        client.do('trash')  # it deletes what has expired
+    restart(clients)  # for new certificates
+
+
+def play_batch(seeds: list[int], build: Optional[str] = None) -> collections.Counter:
+    """Counts what was played and found. A seed on this tree ends at its first finding."""
+    def each(action: Callable[[Play], None]) -> None:
+        for play in plays:
+            play.attempt(action)
+
+    def later(days: int) -> None:
+        pass_days(lab, clients, days)
+        for play in plays:
+            play.steps.append('-- %d days pass' % days)
+        each(Play.check_holds)
+
+    with Lab(build=build) as lab:
+        clients = start_programs(lab, SETTINGS[seeds[0] % len(SETTINGS)])
+        plays = [Play(seed, *clients) for seed in seeds]
+        each(Play.start)
+        for days in DAYS_AFTER_ROUND:
+            for _ in range(STEPS):
+                each(Play.step)
+            later(days)
+            if days > PERIOD:
+                each(Play.check_expiry)
+        each(Play.release)
+        later(PERIOD - 1)
+        for play in plays:
+            play.alice.last_copy = set()
+        later(2)
+        each(Play.check_expiry)
+        for client in clients:
+            client.do('list')
+    counts = collections.Counter(seeds=len(seeds))
+    for play in plays:
+        counts.update(play.counts)
+        counts.update(list(play.findings))
+        if play.findings and not build:
+            print(play.report(), flush=True)
+    return counts
+
+
+def describe(counts: collections.Counter) -> str:
+    return ', '.join('%s: %d' % pair for pair in sorted(counts.items()))
+
+
+def main() -> None:
+    numbers = [*map(int, sys.argv[1:])]
+    first, count, jobs = numbers + [SEEDS.start, len(SEEDS), 5][len(numbers):]
+    alike = [list(range(first + n, first + count, len(SETTINGS))) for n in range(len(SETTINGS))]
+    batches = sorted(seeds[i:i + BATCH] for seeds in alike for i in range(0, len(seeds), BATCH))
+    with ProcessPoolExecutor(jobs) as pool:
+        old = None if numbers else pool.submit(play_batch, list(RELEASE_SEEDS), release_build())
+        counts = sum(pool.map(play_batch, batches), collections.Counter())
+    check(not counts.keys() & {LOST, UNEXPIRED, UNSAFE, STUCK}, 'no finding; ' + describe(counts))
+    if old:
+        check(all(counts[key] for key in ('waits that succeed', 'waits that fail', 'disk errors',
+                                          'checks of files: kept', 'checks of files: last good',
+                                          'checks of files: last copy')), 'each rule was tried')
+        check(old.result().keys() >= {LOST, UNSAFE},
+              'release 0.9 loses files, and its wait is false; ' + describe(old.result()))
+
+
+if __name__ == '__main__':
+    run(main)
