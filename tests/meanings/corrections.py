@@ -180,6 +180,9 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'settle is refused after a fork that a move of the group has decided, since nothing is '
     'left to settle.':
         'system/hosting/home_return.py',
+    "A link to a renamed item ends when other files take its name, and the item leaves a group's "
+    'link. Make a new link, or overwrite the file instead.':
+        'system/links/link_paths.py',
     "A link ends when most of its files have moved to other paths, when none of a folder's "
     'files remains, and when --replace takes unrelated files from another path. The warning '
     'and the note link_changed are gone, and the upgrade ends links that had it. Watch for '
@@ -245,7 +248,7 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'revert publishes only what it has restored, and warns with kept_private of other files. '
     'Run share to publish them, or to resume a watch that stopped for lost patterns.':
         'system/versions/revert_private.py',
-    'revert rebuilds a deleted folder with mode 700. Use chmod if others need it.':
+    'revert rebuilds a deleted folder or subfolder with mode 700. Use chmod if others need it.':
         'system/versions/revert_private.py',
     'A served file stays unpublished after a restart or an edit, until it leaves the '
     "directory. Use 'share FILE' to bring it back.":
