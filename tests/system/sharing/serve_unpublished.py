@@ -72,7 +72,7 @@ def parent_replaced(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('unpublish club office--pay')
     (top / 'office').rename(top / '.office')
     write(top / 'office/rota', 'new rota')
-    check(not has_pay(top, anna) and not has_pay(top, anna), "a new directory has its parent's name")
+    check(not has_pay(top, anna) and not has_pay(top, anna), 'a new directory has the old name')
     write(top / 'office/pay', 'another pay')
     has_pay(top, anna)
     (top / '.office').rename(top / 'old')

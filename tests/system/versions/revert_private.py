@@ -75,7 +75,7 @@ def deleted_subfolder(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('revert club papers ' + first)
     check((top / 'open/tax/2024/c').exists() and modes('open/tax', 'will') == [0o700] * 2,
           'a deleted subfolder comes back for its owner alone')
-    check(modes('.', 'open', 'trip') == [0o755] * 3, 'one that stayed or was renamed keeps its mode')
+    check(modes('.', 'open', 'trip') == [0o755] * 3, 'a kept or renamed one keeps its mode')
 
 
 os.umask(0o022)
