@@ -6,6 +6,7 @@ from pathlib import Path
 from backloglib import run_parts
 from clientlib import Client, Lab, check, run
 from placelib import fill
+from profilelib import change
 from publishlib import contents
 
 
@@ -30,4 +31,33 @@ def rearranged(lab: Lab, anna: Client, bob: Client) -> None:
     check(contents(anna, 'again').keys() == {'italy/a'}, 'no former path is left, but the files')
 
 
-run(lambda: run_parts(rearranged))
+def damage(client: Client, *prefixes: str) -> None:
+    client.stop()
+    for prefix in prefixes:
+        check(change(client, 'UPDATE meta SET checksum = checksum + 1 WHERE substr(key, 1, ?) = ?',
+                     len(prefix), prefix.encode()) > 0, 'a row ' + prefix)
+    client.start()
+
+
+def refuses(client: Client, top: Path) -> bool:
+    reply = client.ask('upload_file %s club' % top)
+    return not reply['ok'] and not any(path.endswith('.raw') for path in contents(client, 'top'))
+
+
+def damaged(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make(lab, 'a b.raw 2024/c 2024/taxes/x album/d album/e.raw',
+               {'': '/b.raw\n2024/taxes/', 'album': '*.raw'})
+    share(anna, top)
+    damage(anna, 'patterns /', 'nested patterns ', 'ignored entry ')
+    (top / '2024').rename(top / 'italy')
+    for file in top.rglob('.p2pignore'):
+        file.unlink()
+    check(refuses(anna, top), "the top's last patterns are unknown")
+    (top / '.p2pignore').write_text('/b.raw\n2024/taxes/\n')
+    check(refuses(anna, top), "a subfolder's last patterns are unknown")
+    (top / 'album/.p2pignore').touch()
+    check(share(anna, top) == {'a', 'italy/c', 'album/d', 'album/e.raw'},
+          'new files end the refusal, and the moved entry stays private')
+
+
+run(lambda: run_parts(rearranged, damaged))

@@ -34,6 +34,16 @@ static void note(struct profiledb *db, char *key)
     free(key);
 }
 
+/* A row that cannot be read counts too. Takes `key`. */
+static bool may_be_noted(struct profiledb *db, char *key)
+{
+    const int rv =
+        profiledb_get(db, PROFILEDB_META, key, strlen(key), NULL, NULL);
+
+    free(key);
+    return rv != P2P_ENOENT;
+}
+
 void rules_note_folder(struct profiledb *db, const char *top)
 {
     note(db, mem_printf(FOLDER_KEY, top));
@@ -50,7 +60,7 @@ static bool adopt_if_moved(struct profiledb *db, const char *top)
 {
     const uint64_t id = mounts_directory_id(AT_FDCWD, top);
 
-    if (id == 0 || !metarow_has(db, mem_printf(FOLDER_ID_KEY, id))) {
+    if (id == 0 || !may_be_noted(db, mem_printf(FOLDER_ID_KEY, id))) {
         return false;
     }
     (void)rules_inherit_from_source(db, top);
@@ -86,7 +96,7 @@ static void add_above(struct profiledb *db, const char *path,
          (at = strchr(at + 1, '/')) != NULL && at[1] != '\0';) {
         char *top = mem_strndup(path, (size_t)(at - path));
 
-        if (metarow_has(db, mem_printf(FOLDER_KEY, top))) {
+        if (may_be_noted(db, mem_printf(FOLDER_KEY, top))) {
             add_outer(db, top, at + 1, false, list);
         } else if (adopt_if_moved(db, top)) {
             add_outer(db, top, at + 1, true, list);

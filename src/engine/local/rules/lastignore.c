@@ -17,7 +17,9 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/rules/sample.h"
 #include "util/buf.h"
+#include "util/err.h"
 #include "util/fd.h"
+#include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/ignore.h"
@@ -40,6 +42,7 @@ struct stored_patterns {
     const char *patterns;
     uint64_t top_id; /* mounts_directory_id(); 0: unknown */
     struct unpack sample;
+    bool is_unreadable; /* there may be a row, but its content is unknown */
 };
 
 static struct stored_patterns decode(const uint8_t *value, size_t size)
@@ -52,8 +55,8 @@ static struct stored_patterns decode(const uint8_t *value, size_t size)
     return s.patterns != NULL ? s : (struct stored_patterns){0};
 }
 
-/* Returns the row of `top`, or all zeros. The result points into `*value`,
- * which the caller frees. */
+/* Returns the row of `top`, whose state is LASTIGNORE_NONE if there is none.
+ * The result points into `*value`, which the caller frees. */
 static struct stored_patterns load(struct profiledb *db, const char *top,
                                    uint8_t **value)
 {
@@ -64,7 +67,10 @@ static struct stored_patterns load(struct profiledb *db, const char *top,
     *value = NULL;
     rv = profiledb_get(db, PROFILEDB_META, key, strlen(key), value, &size);
     free(key);
-    return rv == 0 ? decode(*value, size) : (struct stored_patterns){0};
+    if (rv < 0) {
+        return (struct stored_patterns){.is_unreadable = rv != P2P_ENOENT};
+    }
+    return decode(*value, size);
 }
 
 /* Returns the item's stored place, or NULL; free() it. */
@@ -130,7 +136,7 @@ static void store_anew(struct profiledb *db, const char *top,
         (sample.left > 0 &&
          memcmp(old.sample.at, sample.at, sample.left) != 0)) {
         store(db, top,
-              (struct stored_patterns){state, patterns, top_id, sample});
+              (struct stored_patterns){state, patterns, top_id, sample, false});
     }
     buf_close(&packed);
     free(value);
@@ -138,9 +144,17 @@ static void store_anew(struct profiledb *db, const char *top,
 
 /* ---- One place ----------------------------------------------------------- */
 
+int lastignore_refuse(const char *directory, struct err *e)
+{
+    return err_set(e, P2P_EIO,
+                   _("%s has no .p2pignore, and its last patterns cannot be "
+                     "read from profile.db; give it one, which may be empty"),
+                   directory);
+}
+
 enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
                                        bool stores, const char *text,
-                                       char **remembered)
+                                       char **remembered, struct err *e)
 {
     enum lastignore_state state = LASTIGNORE_NONE;
     struct stored_patterns s;
@@ -153,6 +167,9 @@ enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
         return text != NULL ? LASTIGNORE_PRESENT : LASTIGNORE_NONE;
     }
     s = load(db, top, &value);
+    if (s.is_unreadable && e->code == 0) {
+        (void)lastignore_refuse(top, e);
+    }
     if (s.state != LASTIGNORE_NONE) {
         state = *s.patterns != '\0' ? LASTIGNORE_LOST : LASTIGNORE_CLEARED;
     }

@@ -17,10 +17,15 @@
 
 /* `text` is the content of the .p2pignore of `top`. If that is NULL, set
  * `*remembered` to the earlier patterns if they still apply; free() it. Returns
- * the resulting state. Does nothing if `db` is NULL. */
+ * the resulting state, and sets `e` if the earlier patterns are needed but
+ * cannot be read. Does nothing if `db` is NULL. */
 enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
                                        bool stores, const char *text,
-                                       char **remembered);
+                                       char **remembered, struct err *e);
+
+/* Report that the last patterns of `directory` are needed, but cannot be read.
+ * Returns P2P_EIO. */
+int lastignore_refuse(const char *directory, struct err *e);
 
 /* If none of the sampled files is left below `top`, detach the patterns from
  * that path, so that they do not apply to unrelated content. The items that had

@@ -66,10 +66,11 @@ static void on_sample(void *arg, const struct profiledb_row *row)
 }
 
 /* Copy the rows of the folder `from` to `to`, or delete them if `to` is
- * NULL. */
-static void copy_rows(struct profiledb *db, const char *from, const char *to)
+ * NULL. Returns 0, or P2P_EIO if some may have been missed. */
+static int copy_rows(struct profiledb *db, const char *from, const char *to)
 {
     char *prefix;
+    int rv = 0;
 
     for (size_t kind = 0; (prefix = prefix_of(kind, from)) != NULL; kind++) {
         struct rules_rows source, target;
@@ -77,7 +78,9 @@ static void copy_rows(struct profiledb *db, const char *from, const char *to)
         size_t cursor = 0;
         char *key = NULL;
 
-        (void)rules_rows_load(&source, db, prefix);
+        if (rules_rows_load(&source, db, prefix) < 0) {
+            rv = P2P_EIO;
+        }
         (void)rules_rows_load(&target, db,
                               prefix_of(kind, to != NULL ? to : from));
         while ((value = rules_rows_next(source.values, &cursor, &key)) !=
@@ -87,6 +90,7 @@ static void copy_rows(struct profiledb *db, const char *from, const char *to)
         rules_rows_close(&target);
         rules_rows_close(&source);
     }
+    return rv;
 }
 
 /* Returns the row of the folder, or NULL; free(). */
@@ -124,22 +128,27 @@ void lastnested_store_sample(const struct rules *r)
     free(key);
 }
 
-static void inherit(const struct rules *r)
+/* Returns 0 or P2P_EIO. Until the sample is stored, each scan tries again. */
+static int inherit(const struct rules *r)
 {
     uint8_t *own = load_sample(r, &(size_t){0});
     struct sample_search s = {.top = r->top};
+    int rv = 0;
 
     if (own == NULL) {
         s.id = mounts_directory_id(r->fd, "");
-        (void)profiledb_each(r->setup.db, PROFILEDB_META, SAMPLE_PREFIX,
-                             strlen(SAMPLE_PREFIX), on_sample, &s);
+        rv = profiledb_each(r->setup.db, PROFILEDB_META, SAMPLE_PREFIX,
+                            strlen(SAMPLE_PREFIX), on_sample, &s);
     }
-    if (s.found != NULL) {
-        copy_rows(r->setup.db, s.found, r->top);
+    if (rv == 0 && s.found != NULL) {
+        rv = copy_rows(r->setup.db, s.found, r->top);
+    }
+    if (rv == 0 && s.found != NULL) {
         lastnested_store_sample(r);
     }
     free(s.found);
     free(own);
+    return rv;
 }
 
 void rules_note_original(struct profiledb *db, const char *group,
@@ -162,7 +171,7 @@ bool rules_follow_move(struct profiledb *db, const char *group,
     const bool has_moved = last != NULL && strcmp(last, top) != 0;
 
     if (has_moved) {
-        copy_rows(db, last, top);
+        (void)copy_rows(db, last, top);
     }
     free(last);
     return has_moved;
@@ -180,7 +189,7 @@ bool rules_forget_if_reused(struct rules *r)
                            id != mounts_directory_id(r->fd, "");
 
     if (is_reused) {
-        copy_rows(r->setup.db, r->top, NULL);
+        (void)copy_rows(r->setup.db, r->top, NULL);
     }
     free(value);
     return is_reused;
@@ -192,12 +201,14 @@ int lastnested_open(struct rules *r)
 {
     const char *value;
     size_t cursor = 0;
-    int rv;
+    int rv = 0;
 
     if (r->setup.db != NULL && r->setup.remembers) {
-        inherit(r);
+        rv = inherit(r);
     }
-    rv = rules_rows_load(&r->nested, r->setup.db, prefix_of(0, r->top));
+    if (rules_rows_load(&r->nested, r->setup.db, prefix_of(0, r->top)) < 0) {
+        rv = P2P_EIO;
+    }
     r->nested_paths = map_new();
     while ((value = map_next(r->nested.values, &cursor, NULL, NULL)) != NULL) {
         char *end = strstr(value, "//");
@@ -232,6 +243,9 @@ const char *lastnested_recall(const struct rules *r,
     value = map_get_text(r->nested.values, id);
     end = value != NULL ? strstr(value, "//") : NULL;
     free(id);
+    if (text_equal(value, ROW_UNKNOWN)) {
+        return value;
+    }
     return end != NULL ? end + 2 : map_get_text(r->nested_paths, d->path);
 }
 

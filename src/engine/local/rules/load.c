@@ -4,6 +4,7 @@
 
 #include "engine/local/rules/rules_internal.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
 
@@ -22,6 +23,10 @@ struct rules *load_own_rules(const char *top, const struct rules_setup *setup)
     r->setup = *setup;
     r->top = mem_strdup(top);
     r->fd = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    /* Nested files are found through `fd`. A folder that is gone has none. */
+    if (r->fd < 0 && errno != ENOENT && errno != ENOTDIR) {
+        (void)err_set_errno(&r->err, errno, _("cannot read %s"), top);
+    }
     r->findings = map_new();
     r->doubts = map_new();
     r->kept = (struct kept_scan){.db = setup->keeps_kept ? NULL : setup->db,

@@ -101,13 +101,14 @@ static char *find_old_text(const struct rules *r,
 {
     const char *scanned = map_get_text(r->old.values, SCANNED);
     const char *stored = map_get_text(r->old.values, d->path);
+    const bool was_applied =
+        d->parent == NULL ? scanned != NULL : text_equal(scanned, WITH_NESTED);
     char *published = d->is_remembered ? NULL : find_published_text(r, d);
 
     if (published != NULL) {
         return published;
     }
-    if (d->is_remembered || scanned == NULL ||
-        (d->parent != NULL && strcmp(scanned, WITH_NESTED) != 0)) {
+    if (d->is_remembered || !was_applied || text_equal(stored, ROW_UNKNOWN)) {
         return mem_strdup(d->text);
     }
     return mem_strdup(stored != NULL ? stored : "");

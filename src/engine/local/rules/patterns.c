@@ -19,6 +19,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "util/textfile.h"
 #include "wire/ignore.h"
 
@@ -199,9 +200,9 @@ static void load_top(struct rules *r, struct rules_directory *d)
     if (r->err.code == 0 && d->text == NULL && s->may_be_reused) {
         lastignore_release(s->db, r->top);
     }
-    r->state =
-        lastignore_apply(s->forgets_patterns ? NULL : s->db, r->top,
-                         s->remembers && r->err.code == 0, d->text, &last);
+    r->state = lastignore_apply(s->forgets_patterns ? NULL : s->db, r->top,
+                                s->remembers && r->err.code == 0, d->text,
+                                &last, &r->err);
     if (last != NULL) {
         d->text = last;
         d->is_remembered = true;
@@ -219,6 +220,23 @@ static bool may_exist(const struct rules *r, const char *inside)
     return fstatat(r->fd, inside, &status, AT_SYMLINK_NOFOLLOW) == 0 ||
            (errno != ENOENT && errno != ENOTDIR && errno != ELOOP &&
             errno != EACCES);
+}
+
+static void recall_nested(const struct rules *r, struct rules_directory *d)
+{
+    const char *last = lastnested_recall(r, d);
+
+    if (!text_equal(last, ROW_UNKNOWN)) {
+        d->text = mem_strdup(last);
+        d->is_remembered = last != NULL;
+    } else if (d->problem == NULL) {
+        struct err e = {0};
+        char *path = mem_join(r->top, d->path);
+
+        (void)lastignore_refuse(path, &e);
+        d->problem = mem_strdup(e.text);
+        free(path);
+    }
 }
 
 static void load_nested(struct rules *r, struct rules_directory *d)
@@ -243,8 +261,7 @@ static void load_nested(struct rules *r, struct rules_directory *d)
                       r->top, IGNORE_FILES_TOTAL_MAX >> 20);
     }
     if (d->text == NULL) {
-        d->text = mem_strdup(lastnested_recall(r, d));
-        d->is_remembered = d->text != NULL;
+        recall_nested(r, d);
     }
     free(inside);
 }

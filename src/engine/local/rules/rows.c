@@ -15,11 +15,13 @@
 static void on_row(void *arg, const struct profiledb_row *row)
 {
     const struct rules_rows *rows = arg;
+    const char *value =
+        row->is_damaged ? ROW_UNKNOWN : (const char *)row->value;
 
-    if (!row->is_damaged) {
+    if (row->key_size >= strlen(rows->prefix)) {
         free(map_put_text(rows->values,
                           (const char *)row->key + strlen(rows->prefix),
-                          mem_strdup((const char *)row->value)));
+                          mem_strdup(value)));
     }
 }
 

@@ -142,6 +142,10 @@ bool enclosing_match_moved(const struct rules *r, const char *path,
 
 /* ---- rows.c ---- */
 
+/* The value of a row that is damaged, or whose content nobody knows. No other
+ * value has this control character. */
+#define ROW_UNKNOWN "\1"
+
 /* Load the rows; takes `prefix`. Returns 0 or P2P_EIO. */
 int rules_rows_load(struct rules_rows *rows, struct profiledb *db,
                     char *prefix);
@@ -195,7 +199,8 @@ int lastnested_open(struct rules *r);
 bool lastnested_store(struct rules *r, bool is_whole);
 /* Store what recognizes the folder after a move or in a copy. */
 void lastnested_store_sample(const struct rules *r);
-/* The text for a directory that has no usable file, or NULL. */
+/* The text for a directory that has no usable file: NULL if there is none,
+ * or ROW_UNKNOWN. */
 const char *lastnested_recall(const struct rules *r,
                               const struct rules_directory *d);
 
