@@ -43,6 +43,9 @@ def main() -> None:
         (top / 'album/.p2pignore').write_text('private/\n')
         check(sizes(anna, top) == FILES, '0.9 publishes them all')
         first = version(anna, 'top')
+        latin = Path(fill(lab.path('latin'), {'a': 9, 'sub/\u00e9t\u00e9': 9}))
+        anna.do('upload_file %s club' % latin)
+        (latin / 'sub/.p2pignore').write_text('\u00e9t\u00e9\n', 'latin-1')
 
         restored = Path(shutil.copytree(top, lab.path('restored', 'top')))
         check(sizes(other_computer(lab, 'disk'), restored) == FILES, 'a restore withdraws nothing')
@@ -64,7 +67,7 @@ def main() -> None:
             found = advice(anna, path)
             found[2].write_text('%s%s\n' % (found[2].read_text(), found[line]))
         check(sizes(anna, top) == {'a': 9, '.env': 20, 'IMG.MOV': 20}
-              and not entries(anna, 'unpublished'), 'the advice works either way')
+              and not entries(anna, 'unpublished', 'still_published'), 'the advice works either way')
 
         restored = Path(shutil.copytree(top, lab.path('again', 'top')))
         (restored / '.p2pignore').write_text('*.mov\n')
@@ -73,6 +76,10 @@ def main() -> None:
         refusal = new.refused('upload_file %s club --replace' % restored, 'invalid')
         check('.env is private' in refusal and contents(new, 'top')['.env'] == 20,
               'a new disk cannot keep what it lacks')
+
+        (latin / 'sub/.p2pignore').write_text('\u00e9t\u00e9\n', 'utf-8')
+        anna.do('upload_file %s club' % latin)
+        check('sub/\u00e9t\u00e9' in contents(anna, 'latin'), 'converting a file withdraws nothing')
 
 
 run(main)

@@ -194,6 +194,9 @@ void oldlines_store(struct rules *r, bool is_whole)
             (void)rules_rows_set(&r->old, d->path, d->old_lines);
         } else if (d->text != NULL) {
             (void)rules_rows_set(&r->old, d->path, NULL);
+        } else if (d->problem != NULL && !rules_were_stored(r)) {
+            /* The lines that it has after its repair are not new. */
+            (void)rules_rows_set(&r->old, d->path, ROW_UNKNOWN);
         }
     }
     if (is_whole) {
