@@ -8,6 +8,7 @@ from clientlib import Client, Lab, check, run
 from placelib import fill
 from profilelib import change
 from publishlib import contents
+from turnlib import computers
 
 
 def make(lab: Lab, paths: str, patterns: dict[str, str]) -> Path:
@@ -60,4 +61,14 @@ def damaged(lab: Lab, anna: Client, bob: Client) -> None:
           'new files end the refusal, and the moved entry stays private')
 
 
-run(lambda: run_parts(rearranged, damaged))
+def frozen_update(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna, {'a': 'a', 'sub/b': 'b', 'sub/.p2pignore': '.p2pignore\nx\n',
+                                      'sub/x': 'private'})
+    (desk.top / 'sub/.p2pignore').write_bytes(b'\0\1')
+    lap.publish(**{'sub/x': 'of the laptop'})
+    check('conflicts' in anna.refused('download_file club docs', 'invalid')
+          and (desk.top / 'sub/x').read_text() == 'private',
+          'an update does not rename a private file in a frozen directory')
+
+
+run(lambda: run_parts(rearranged, damaged, frozen_update))

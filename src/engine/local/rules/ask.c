@@ -121,7 +121,7 @@ static struct rules_facts examine_privacy(struct rules *r, const char *path,
                             .ignored = m->ignored,
                             .is_moved = m->is_moved};
 
-    if (parent->match.ignored != PRIVACY_FIRM &&
+    if (!r->setup.never_freezes && parent->match.ignored != PRIVACY_FIRM &&
         patterns_are_frozen(r, parent)) {
         return (struct rules_facts){.is_frozen = true};
     }

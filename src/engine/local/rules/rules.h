@@ -109,6 +109,8 @@ struct rules_setup {
     /* Nobody has asked for this scan, so a .p2pignore that looks encrypted by
      * ransomware is an error. */
     bool is_automatic;
+    /* An unusable nested .p2pignore freezes nothing: its last text applies. */
+    bool never_freezes;
     bool keeps_litter, keeps_kept;
     enum rules_hidden hidden;
     const char *downloads; /* a list from rules_list_download() */

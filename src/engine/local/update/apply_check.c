@@ -242,6 +242,7 @@ static struct rules *load_rules(const struct planner *p, const char *top)
                                             .forgets_patterns =
                                                 has_ignore_file(p->t->new) &&
                                                 !fd_exists_in(top, IGNORE_FILE),
+                                            .never_freezes = true,
                                             .group = p->t->old->group,
                                             .previous = p->t->old->manifest});
 }
