@@ -8,6 +8,7 @@ from clientlib import Client, Lab, check, run
 from placelib import fill
 from profilelib import change
 from publishlib import contents
+from statuslib import entries
 from turnlib import computers
 
 
@@ -71,4 +72,14 @@ def frozen_update(lab: Lab, anna: Client, bob: Client) -> None:
           'an update does not rename a private file in a frozen directory')
 
 
-run(lambda: run_parts(rearranged, damaged, frozen_update))
+def lost_advice(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make(lab, 'a 2024/b 2024/taxes/x', {'': '2024/taxes/'})
+    share(anna, top)
+    (top / '.p2pignore').unlink()
+    (top / '2024').rename(top / 'italy')
+    share(anna, top)
+    check('former patterns' in entries(anna, 'unpublished', 'moved_private')[0]['message'],
+          'the advised line alone would end the last patterns')
+
+
+run(lambda: run_parts(rearranged, damaged, frozen_update, lost_advice))

@@ -153,6 +153,18 @@ static char *describe(enum finding_kind kind, const struct finding_words *w,
     }
 }
 
+/* A new .p2pignore with only the advised line would end the last patterns.
+ * Takes `message`. */
+static char *warn_of_lost_file(char *message)
+{
+    char *longer = mem_printf(
+        _("%s That file is missing, so write its former patterns into it too."),
+        message);
+
+    free(message);
+    return longer;
+}
+
 /* The finding is about the first `length` bytes of `path`. */
 static void add(struct rules *r, enum finding_kind kind, const char *path,
                 size_t length, const struct rules_match *m)
@@ -166,11 +178,18 @@ static void add(struct rules *r, enum finding_kind kind, const char *path,
     if (map_get_text(r->findings, key) == NULL) {
         const bool is_about_line =
             kind == FINDING_STILL_PUBLISHED && m->by != NULL;
+        const bool gives_line =
+            kind != FINDING_FROZEN && kind != FINDING_LOST_PATTERNS;
+        const struct rules_directory *to_edit = is_about_line ? m->by : r->root;
         const struct finding_words w =
-            words_of(r, strchr(key, ' ') + 1, is_about_line ? m->by : r->root);
+            words_of(r, strchr(key, ' ') + 1, to_edit);
+        char *message = describe(kind, &w, m);
 
+        if (gives_line && to_edit->is_remembered) {
+            message = warn_of_lost_file(message);
+        }
         r->finding_counts[kind]++;
-        (void)map_put_text(r->findings, key, describe(kind, &w, m));
+        (void)map_put_text(r->findings, key, message);
         free(w.line);
         free(w.file);
         free(w.path);
