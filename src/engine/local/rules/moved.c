@@ -53,24 +53,36 @@ static char *encode(const struct hidden_entry *h)
                       h->owner_prefix, h->origin);
 }
 
-static void add_stored(struct rules *r, const char *path, const char *value)
+/* Returns the origin in `value`, or NULL if that is malformed. */
+static const char *decode(const char *value, struct hidden_entry *h)
 {
-    struct hidden_entry h = {0};
     char *rest;
 
     if (strlen(value) < 2) {
-        return;
+        return NULL;
     }
-    h.type = (enum entry_type)value[0];
-    h.is_wildcard = value[1] == 'w';
-    h.parent_id = strtoull(value + 2, &rest, 16);
-    h.owner_id = strtoull(rest, &rest, 16);
-    h.owner_prefix = strtoul(rest, &rest, 10);
-    if (*rest != ' ' || h.owner_prefix >= strlen(rest + 1)) {
-        return;
+    h->type = (enum entry_type)value[0];
+    h->is_wildcard = value[1] == 'w';
+    h->parent_id = strtoull(value + 2, &rest, 16);
+    h->owner_id = strtoull(rest, &rest, 16);
+    h->owner_prefix = strtoul(rest, &rest, 10);
+    return *rest == ' ' && h->owner_prefix < strlen(rest + 1) ? rest + 1 : NULL;
+}
+
+static void add_stored(struct rules *r, const char *path, const char *value)
+{
+    struct hidden_entry h = {0};
+    const char *origin = decode(value, &h);
+
+    /* The entry of a damaged row counts as hidden by its own directory, so it
+     * stays private wherever that goes. */
+    if (origin == NULL) {
+        h = (struct hidden_entry){
+            .type = TYPE_ANY, .owner_prefix = (size_t)(last_name(path) - path)};
+        origin = path;
     }
     h.path = mem_strdup(path);
-    h.origin = mem_strdup(rest + 1);
+    h.origin = mem_strdup(origin);
     h.next = map_get_text(r->hidden_names, last_name(path));
     (void)map_put_text(r->hidden_names, last_name(path), mem_dup(&h, sizeof h));
 }
