@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """What the profile remembers about private files outlasts renames and damage."""
+import shutil
 from pathlib import Path
 
 from backloglib import run_parts
@@ -82,4 +83,18 @@ def lost_advice(lab: Lab, anna: Client, bob: Client) -> None:
           'the advised line alone would end the last patterns')
 
 
-run(lambda: run_parts(rearranged, damaged, frozen_update, lost_advice))
+def replaced(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make(lab, 'a draft/text final/text final/notes', {'': '/draft/notes'})
+    (top / 'draft/notes').write_text('private, and longer')
+    share(anna, top)
+    shutil.rmtree(top / 'final')
+    (top / 'draft').rename(top / 'final')
+    for _ in range(2):
+        share(anna, top)
+        check(contents(anna, 'top')['final/notes'] == 9, 'a private file at a published path')
+    (top / '.p2pignore').write_text('/draft/notes\n!/final/notes\n')
+    share(anna, top)
+    check(contents(anna, 'top')['final/notes'] == 19, 'a line that names it')
+
+
+run(lambda: run_parts(rearranged, damaged, frozen_update, lost_advice, replaced))

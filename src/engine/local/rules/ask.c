@@ -54,6 +54,19 @@ static bool is_moved(struct rules *r, const char *path, bool is_directory,
            enclosing_match_moved(r, path, is_directory, m);
 }
 
+/* Whether a hidden entry has come to a published path, because its directory
+ * has replaced a published one. */
+static bool replaces_published(struct rules *r, const char *path,
+                               bool is_directory)
+{
+    if (!moved_knows_name(r, path) || !ask_is_published(r, path)) {
+        return false;
+    }
+    return moved_knows_place(r, path) &&
+           !patterns_name(r, path, is_directory) &&
+           moved_match(r, path, is_directory, &(struct rules_match){0});
+}
+
 static struct rules_match match_directory(struct rules *r,
                                           struct rules_directory *d);
 
@@ -89,6 +102,9 @@ static struct rules_match match_entry(struct rules *r, const char *path,
         m.is_moved = is_moved(r, path, is_directory, &m) ||
                      carried_match(r, path, is_directory, &m);
         m.length = strlen(path);
+        if (replaces_published(r, path, is_directory)) {
+            m.ignored = PRIVACY_SPARING;
+        }
     }
     return m;
 }

@@ -53,6 +53,12 @@ static char *encode(const struct hidden_entry *h)
                       h->owner_prefix, h->origin);
 }
 
+/* Returns a key of `hidden_places`; free(). */
+static char *place_key(uint64_t directory_id, const char *path)
+{
+    return mem_printf("%" PRIx64 "/%s", directory_id, last_name(path));
+}
+
 /* Returns the origin in `value`, or NULL if that is malformed. */
 static const char *decode(const char *value, struct hidden_entry *h)
 {
@@ -85,6 +91,12 @@ static void add_stored(struct rules *r, const char *path, const char *value)
     h.origin = mem_strdup(origin);
     h.next = map_get_text(r->hidden_names, last_name(path));
     (void)map_put_text(r->hidden_names, last_name(path), mem_dup(&h, sizeof h));
+    if (h.parent_id != 0) {
+        char *place = place_key(h.parent_id, path);
+
+        (void)map_put_text(r->hidden_places, place, r);
+        free(place);
+    }
 }
 
 static bool is_directory_on_disk(const struct rules *r, const char *path)
@@ -139,6 +151,7 @@ int moved_open(struct rules *r)
     size_t cursor = 0;
 
     r->hidden_names = map_new();
+    r->hidden_places = map_new();
     r->hidden_now = map_new();
     while ((value = rules_rows_next(r->hidden.values, &cursor, &key)) != NULL) {
         add_stored(r, key, value);
@@ -163,6 +176,7 @@ static void free_entries(void *first)
 void moved_close(struct rules *r)
 {
     map_free(r->hidden_names, free_entries);
+    map_free(r->hidden_places, NULL);
     map_free(r->hidden_now, free);
     rules_rows_close(&r->hidden);
 }
@@ -313,6 +327,15 @@ bool moved_match(struct rules *r, const char *path, bool is_directory,
         return true;
     }
     return false;
+}
+
+bool moved_knows_place(struct rules *r, const char *path)
+{
+    char *place = place_key(patterns_id(r, patterns_parent(r, path)), path);
+    const bool knows = map_get_text(r->hidden_places, place) != NULL;
+
+    free(place);
+    return knows;
 }
 
 bool moved_knows_name(const struct rules *r, const char *path)

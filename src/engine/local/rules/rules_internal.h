@@ -101,11 +101,12 @@ struct rules {
     struct map *directories; /* path -> struct rules_directory */
     struct rules_directory *root, *last_used;
     size_t nested_bytes;
-    struct rules_rows nested; /* lastnested.c */
-    struct map *nested_paths; /* directory -> a value of `nested` */
-    struct rules_rows old;    /* oldlines.c */
-    struct rules_rows hidden; /* moved.c */
-    struct map *hidden_names; /* name -> the stored entries that have it */
+    struct rules_rows nested;  /* lastnested.c */
+    struct map *nested_paths;  /* directory -> a value of `nested` */
+    struct rules_rows old;     /* oldlines.c */
+    struct rules_rows hidden;  /* moved.c */
+    struct map *hidden_names;  /* name -> the stored entries that have it */
+    struct map *hidden_places; /* set of their directory ids with names */
     struct map *hidden_now; /* path -> the value that this walk gives its row */
     struct map *findings;   /* "WORD PATH" -> message */
     unsigned finding_counts[FINDING_KINDS];
@@ -225,7 +226,9 @@ void moved_remember(struct rules *r, struct rules_directory *owner,
                     const struct ignore_hit *hit);
 /* A quick test that comes before moved_match(). */
 bool moved_knows_name(const struct rules *r, const char *path);
-/* Whether an unpublished entry may be one that was hidden elsewhere. If so, it
+/* Whether this name was hidden in this very directory, wherever that was. */
+bool moved_knows_place(struct rules *r, const char *path);
+/* Whether an entry may be one that was hidden elsewhere. If so, it
  * is remembered at this path too, and `m` gets its origin. */
 bool moved_match(struct rules *r, const char *path, bool is_directory,
                  struct rules_match *m);
