@@ -37,6 +37,8 @@ struct hidden_entry {
     bool is_used;   /* it has made an entry private in this walk */
     bool was_found; /* a pattern has hidden its name in this walk */
     bool was_filed; /* it has turned up in a published directory */
+    /* Only in the first entry of a name: see has_strays(). */
+    bool has_checked_all, has_strays;
 };
 
 static const char *last_name(const char *path)
@@ -193,7 +195,7 @@ void moved_remember(struct rules *r, struct rules_directory *owner,
         struct hidden_entry *old =
             map_get_text(r->hidden_names, last_name(path));
 
-        for (; old != NULL; old = old->next) {
+        for (; old != NULL && !old->was_found; old = old->next) {
             old->was_found = true;
         }
         h.origin = mem_strdup(path);
@@ -298,11 +300,32 @@ static bool may_be(struct rules *r, struct hidden_entry *h, const char *path,
            h->parent_id == patterns_id(r, patterns_parent(r, path));
 }
 
+/* Whether any entry of this name may have left its path. The answer is kept, so
+ * that many namesakes are not each compared with many entries. */
+static bool has_strays(struct rules *r, struct hidden_entry *first)
+{
+    if (first->has_checked_all) {
+        return first->has_strays;
+    }
+    first->has_checked_all = true;
+    for (struct hidden_entry *h = first; h != NULL && !first->has_strays;
+         h = h->next) {
+        examine(r, h);
+        first->has_strays = h->has_left || is_in_doubt(r, h);
+    }
+    return first->has_strays;
+}
+
 bool moved_match(struct rules *r, const char *path, bool is_directory,
                  struct rules_match *m)
 {
     struct hidden_entry *h = map_get_text(r->hidden_names, last_name(path));
+    const bool has_row = map_get_text(r->hidden.values, path) != NULL;
 
+    if (h == NULL ||
+        !(has_row || has_strays(r, h) || moved_knows_place(r, path))) {
+        return false;
+    }
     for (; h != NULL; h = h->next) {
         struct rules_directory *owner;
         struct ignore_hit hit = {.verdict = IGNORE_EXCLUDED};
