@@ -5,10 +5,10 @@ import shutil
 from pathlib import Path
 
 from backloglib import run_parts
-from clientlib import Client, Lab, check, run
+from clientlib import Client, Lab, check, run, wait_for
 from placelib import fill
 from profilelib import change
-from publishlib import contents
+from publishlib import contents, version
 from statuslib import entries
 from turnlib import computers
 
@@ -67,10 +67,13 @@ def frozen_update(lab: Lab, anna: Client, bob: Client) -> None:
     desk, lap = computers(lab, anna, {'a': 'a', 'sub/b': 'b', 'sub/.p2pignore': '.p2pignore\nx\n',
                                       'sub/x': 'private'})
     (desk.top / 'sub/.p2pignore').write_bytes(b'\0\1')
-    lap.publish(**{'sub/x': 'of the laptop'})
+    newest = lap.publish(**{'sub/x': 'of the laptop'})
+    wait_for(lambda: version(anna, 'docs') == newest, 'the version')
     check('conflicts' in anna.refused('download_file club docs', 'invalid')
           and (desk.top / 'sub/x').read_text() == 'private',
           'an update does not rename a private file in a frozen directory')
+    desk.write(**{'sub/.p2pignore': '', 'sub/x': None})
+    desk.take()
 
 
 def lost_advice(lab: Lab, anna: Client, bob: Client) -> None:
