@@ -106,7 +106,7 @@ struct rules {
     struct rules_rows old;     /* oldlines.c */
     struct rules_rows hidden;  /* moved.c */
     struct map *hidden_names;  /* name -> the stored entries that have it */
-    struct map *hidden_places; /* set of their directory ids with names */
+    struct map *hidden_places; /* set of "DIRECTORY_ID/NAME" of those */
     struct map *hidden_now; /* path -> the value that this walk gives its row */
     struct map *findings;   /* "WORD PATH" -> message */
     unsigned finding_counts[FINDING_KINDS];
