@@ -54,7 +54,8 @@ def matching(lab: Lab, anna: Client, bob: Client) -> None:
                         ('2018/budget', ['2018/budget/']),
                         ('cafe', ['Grüße/café.txt']), (ODD, ['x\\y./' + ODD]),
                         ('salary', []), ('twin', []), ('../top', []), ('public', []),
-                        ('secret', []), ('p2pignore', []), ('*', [])]:
+                        ('secret', []), ('p2pignore', []), ('*salary*', []),
+                        ('*.raw', ['2018/draft.raw']), ('über*24', ['Übergabe 2024.txt'])]:
         check(found(url, text) == paths, '%a finds %a' % (text, paths))
         check(all(get(url + quote(path)).status == 200 for path in paths), 'and that opens')
     check(found(url + '2018/', 'plan') == ['budget/plan.txt'], 'a subfolder searches below itself')

@@ -77,11 +77,12 @@ static size_t count_characters(const char *utf8)
     return count;
 }
 
-/* Returns false if there are too many words. */
+/* A word matches anywhere in a name, so "*.pdf" means the same as ".pdf".
+ * Returns false if there are too many words. */
 static bool split_words(struct websearch *s)
 {
     for (char *rest = s->split; rest != NULL;) {
-        const char *word = strsep(&rest, " /");
+        const char *word = strsep(&rest, " /*");
 
         if (*word == '\0') {
             continue;
