@@ -39,10 +39,10 @@ def sender_paused(lab: Lab, anna: Client, bob: Client) -> None:
         wait_for(lambda: is_told(album + 'a.jpg'), 'the reason after ' + pause)
         check(all(map(is_told, (album + '?zip', album + 'a.jpg?thumb', group + '?zip'))),
               'ZIPs and thumbnails are refused too')
-        check(all(map(names_pause, pages)) and names_pause(group) != ('album' in pause),
-              'each page gives the reason')
+        check(all(map(names_pause, pages + [group])), 'each page gives the reason')
         check(get(local + 'a.jpg').body == b'album' and not names_pause(local), 'local links go on')
-        check(is_told(group + 'other/a.jpg') != ('album' in pause), 'a limit keeps to its scope')
+        check(is_told(group + 'other/a.jpg') == names_pause(group + 'other/') != ('album' in pause),
+              'a limit keeps to its scope')
         anna.do(resume)
         wait_for(lambda: get(album + 'a.jpg').body == b'album', 'the file after ' + resume)
         check(not any(map(names_pause, pages + [group])), 'then no page speaks of a pause')
@@ -61,8 +61,10 @@ def fetch_paused(lab: Lab, anna: Client, bob: Client) -> None:
         url = wait_for(lambda: bob.ask('link club %s --local' % name).get('result'), name)['url']
         client.do('pause --all')
         check(is_told(url + 'a.jpg') and is_told(url + '?zip'), 'a pause at ' + client.name)
+        check(names_pause(url) and is_told(url + '?ready'), "the folder's page gives the reason")
         client.do('resume --all')
         wait_for(lambda: get(url + 'a.jpg').body == name.encode(), 'the file after the pause')
+        wait_for(lambda: not names_pause(url), 'the notice to go')
 
 
 run(lambda: run_parts(sender_paused, fetch_paused))

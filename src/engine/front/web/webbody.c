@@ -126,7 +126,7 @@ static bool is_paused(const struct webbody *b, enum speed_direction d)
 /* Whether a pause stops anything that a folder's page offers. */
 static bool is_page_paused(const struct webbody *b)
 {
-    return is_paused(b, SPEED_UP) ||
+    return b->route->has_paused_item ||
            (b->route->upload.inbox != NULL && is_paused(b, SPEED_DOWN));
 }
 

@@ -11,6 +11,7 @@
 #include "engine/front/web/webinbox.h"
 #include "engine/front/web/webpage.h"
 #include "engine/front/web/webpath.h"
+#include "engine/front/web/webpause.h"
 #include "engine/front/web/websource.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
@@ -496,6 +497,16 @@ static bool add_entry(struct webroute *r, const struct catalog *k,
     return true;
 }
 
+static void note_pause(struct webroute *r, const struct catalog_file *f)
+{
+    const bool is_local = r->all->setup.kind == WEBSERVER_LOCAL;
+
+    if (!r->has_paused_item) {
+        r->has_paused_item =
+            webpause_stops_item(r->all->core, r->group, f, is_local);
+    }
+}
+
 static enum webroute_outcome list_group(struct webroute *r,
                                         const struct catalog *k)
 {
@@ -512,6 +523,7 @@ static enum webroute_outcome list_group(struct webroute *r,
         if (!is_covered(r, f) || !add_entry(r, k, f)) {
             continue;
         }
+        note_pause(r, f);
         if (r->wants_zip || (r->wants_search && f->is_directory)) {
             if (r->item_count == WEBROUTE_ITEMS_MAX) {
                 return WEBROUTE_TOO_MANY;
@@ -549,6 +561,7 @@ static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
         (void)list_group(r, k);
         free(r->items);
     }
+    note_pause(r, f);
     r->items = mem_alloc(sizeof(void *));
     r->items[r->item_count++] = use(r->all, f);
     return WEBROUTE_ITEM;

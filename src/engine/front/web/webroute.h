@@ -85,6 +85,7 @@ struct webroute {
     /* Number of changed files and of damaged or unavailable items that
      * `entries` omits. */
     size_t left_out;
+    bool has_paused_item; /* see webpause_stops_item() */
 
     struct {
         struct webinbox *inbox; /* the link's; NULL if it allows no uploads */

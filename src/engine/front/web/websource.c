@@ -17,6 +17,7 @@
 #include "crypto/sha256.h"
 #include "engine/core/state/core.h"
 #include "engine/front/web/webpath.h"
+#include "engine/front/web/webpause.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
@@ -390,9 +391,7 @@ static int judge_wait(const struct websource *s, int64_t waited_ms)
     rows_init(&rows, ROWS_TRANSFERS);
     row = rows_add(&rows);
     transfer_row_fill(c, held, row);
-    if (row->state != TRANSFER_SHARING &&
-        (text_equal(row->cause, "own_pause") ||
-         text_equal(row->cause, "their_pause"))) {
+    if (webpause_stops_download(row)) {
         rv = WEBSOURCE_EPAUSED;
     } else if (text_equal(row->cause, "waiting") ||
                text_equal(row->cause, "damaged") ||
