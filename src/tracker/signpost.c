@@ -103,6 +103,19 @@ static void add(struct invitation *i, struct contact c)
     }
 }
 
+/* A substitute port is given back once the router frees the usual one. So an
+ * invitation that is made meanwhile names both. */
+static void add_usual_port(const struct signpost *s,
+                           const struct ownaddress *own, struct invitation *i)
+{
+    struct contact usual = own->outside;
+
+    if (own->is_mapped && s->outside_port != 0) {
+        usual.port = s->outside_port;
+        add(i, usual);
+    }
+}
+
 /* Returns who can come. The address at home is named, too, since few routers
  * lead from the inside back in. */
 static const char *gather(const struct signpost *s,
@@ -118,6 +131,7 @@ static const char *gather(const struct signpost *s,
         add(i, own->lan);
     }
     if (!is_named) {
+        add_usual_port(s, own, i);
         add(i, own->routed); /* for friends in the same VPN */
     }
     if (is_named ? is_named_far || (is_lan_far && own->is_public)

@@ -61,8 +61,10 @@ def invitation(laptop: Laptop) -> None:
     laptop.host.move(9)
     wait_for(lambda: addresses()[0] not in (outside, laptop.host.address + ':16666'),
              'a substitute')
+    meanwhile = addresses()
     laptop.pass_lease(link)
     wait_for(lambda: addresses()[0] == outside, "the invitation's port to return")
+    check(outside in meanwhile, 'invitations of that hour name it too')
     for kind in laptoplib.VPNS:
         laptop.start_vpn(kind)
         wait_for(lambda: outside not in addresses(), "the home's public address to go")
