@@ -105,6 +105,10 @@ def ipv6(laptop: Laptop) -> None:
     laptop.await_problem(link, 'moved', '[%s]' % new)
     laptop.client.do('dismiss ' + entries(laptop.client, 'link_broken')[0]['id'])
     check(not laptop.problem(link), 'the entry can be dismissed')
+    laptop.client.do('stop_share %s film' % laptop.client.name)
+    check(all(words in laptop.client.do('links')[0]['reason'] for words in (new, 'stopped')),
+          'the moved URL hides no other reason')
+    laptop.client.do('resume %s film' % laptop.client.name)
     laptop.start_vpn('metric')
     laptop.host.ip('-6', 'route', 'add', 'default', 'dev', 'tun0', 'metric', '1')
     wait_for(lambda: not named(), 'no IPv6 address whose answers a VPN takes')

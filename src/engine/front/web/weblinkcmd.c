@@ -635,9 +635,6 @@ static char *why_not(struct core *c, const struct weblink *l,
     const struct catalog *k = filelist_loaded(c->files, group_name(g));
     const char *why = weblink_refusal(g, l->kind);
 
-    if (why == NULL && (l->breakage.is_problem || weburl_is_away(c->web, l))) {
-        why = l->breakage.text;
-    }
     if (why == NULL && webrecord_is_empty(l->record)) {
         why = _("its folder has no shared files now");
     }
@@ -699,6 +696,20 @@ static char *upload_trouble(struct core *c, const struct weblink *l)
     return NULL;
 }
 
+/* A URL that has moved stays so for good, and must not hide other reasons. */
+static void add_breakage(const struct weblink *l, char **reason)
+{
+    char *other = *reason;
+
+    if (l->breakage.text == NULL) {
+        return;
+    }
+    *reason = other != NULL
+                  ? mem_printf(_("%s (Also: %s)"), l->breakage.text, other)
+                  : mem_strdup(l->breakage.text);
+    free(other);
+}
+
 static void fill_row(struct core *c, const struct weblink *l,
                      const struct group *g, struct row_link *row)
 {
@@ -725,9 +736,7 @@ static void fill_row(struct core *c, const struct weblink *l,
             row->reason = upload_trouble(c, l);
         }
     }
-    if (row->reason == NULL) {
-        row->reason = mem_strdup(l->breakage.text);
-    }
+    add_breakage(l, &row->reason);
     json_array_foreach(l->guests, i, guest)
     {
         const char *address;
