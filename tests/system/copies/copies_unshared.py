@@ -37,7 +37,7 @@ def fails(client: Client, *names: str, line: str = 'wait club album') -> str:
 
 def add_lines(advice: str, prefix: str = '') -> None:
     found = re.findall(r'add ("/.*?") to (/\S+/\.p2pignore)', advice)
-    check(found, 'it gives lines: ' + advice)
+    check(found and 'without quotes' in advice, 'it gives lines: ' + advice)
     for lines, path in found:
         with open(path, 'a') as f:
             f.writelines(prefix + line + '\n' for line in re.findall(r'"(.*?)"', lines))

@@ -221,12 +221,12 @@ static char *word_ignoring(const struct leftout *l, enum leftout_cause cause,
     lines = list_entries(l, cause, true);
     if (share != NULL) {
         text = mem_printf(_("If it needs no copy, add %s to %s/.p2pignore, one "
-                            "per line, and run %s."),
+                            "per line without quotes, and run %s."),
                           lines, top, share);
     } else {
-        text = mem_printf(
-            _("If it needs no copy, add %s to %s/.p2pignore, one per line."),
-            lines, top);
+        text = mem_printf(_("If it needs no copy, add %s to %s/.p2pignore, one "
+                            "per line without quotes."),
+                          lines, top);
     }
     free(lines);
     return text;
