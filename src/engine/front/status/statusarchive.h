@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* statusarchive: the status notes about files that --keep has archived in the
- * trash: that they use a lot of disk space, or that a trash setting has deleted
- * some of them. */
+/* statusarchive: the status note that the files which --keep has archived in
+ * the trash use a lot of disk space. */
 #ifndef P2P_ENGINE_STATUSARCHIVE_H
 #define P2P_ENGINE_STATUSARCHIVE_H
 
