@@ -43,7 +43,7 @@ def main() -> None:
         screen.keys(':trash', 'Enter')
         screen.wait(r'0\.jpg.*archived')
         screen.keys('Tab', 'Tab', 'Enter')
-        screen.wait('archived files stay')
+        screen.wait('last copies')
         screen.leave_dialog('Empty the trash')
         screen.keys(':set download.trash-days 0', 'Enter')
         print(screen.wait('deletes 2 files'))

@@ -583,6 +583,33 @@ static void the_last_copy_asks_despite_the_setting(void **state)
     settings_close(&settings);
 }
 
+/* On a full disk, --delete would take it past the trash. */
+static void the_last_download_gets_no_delete_option(void **state)
+{
+    struct event *here = event_new(EVENT_ROWS);
+    struct command *c;
+    struct rows files;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    rows_init(&files, ROWS_FILES);
+    rows_init(&here->rows, ROWS_TRANSFERS);
+    add_item(2, &files, &here->rows);
+    here->rows.transfers[0].is_only_here = true;
+    stage_post(&s, here);
+    stage_type(&s, ":remove songs\r");
+    assert_true(stage_shows(&s, "stays in the trash"));
+    stage_key(&s, KEY_ARROW_DOWN);
+    stage_type(&s, "y");
+    c = stage_take(&s, COMMAND_REMOVE);
+    assert_non_null(c);
+    assert_false(command_has(c, COMMAND_OPTION_DELETE_ORIGINAL));
+    command_free(c);
+    rows_close(&files);
+    stage_close(&s);
+}
+
 static void leaving_a_group_names_what_is_only_here(void **state)
 {
     struct event *e = fixture_groups();
@@ -871,6 +898,7 @@ int main(void)
         cmocka_unit_test(following_is_offered_after_joining),
         cmocka_unit_test(the_last_copy_asks_despite_the_setting),
         cmocka_unit_test(an_update_has_the_same_counts_in_row_and_pane),
+        cmocka_unit_test(the_last_download_gets_no_delete_option),
         cmocka_unit_test(leaving_a_group_names_what_is_only_here),
         cmocka_unit_test(a_mass_change_is_shown_while_the_engine_lists_it),
         cmocka_unit_test(a_note_is_not_called_well),

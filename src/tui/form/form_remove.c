@@ -121,6 +121,19 @@ static void on_change(struct dialog *d)
     dialog_set_label(dialog_button(d, CONFIRM_YES), _(chosen(d)->button));
 }
 
+/* On a full disk --delete takes a last copy past the trash. A plain download
+ * is deleted without that option too, so there the user must have typed it. */
+static bool needs_delete_option(const struct ui *ui,
+                                const struct command *about)
+{
+    const struct row_transfer *t = transfer_of(ui, about);
+
+    if (t == NULL || !t->is_only_here || t->is_original || t->is_adopted) {
+        return true;
+    }
+    return command_has(about, COMMAND_OPTION_DELETE_ORIGINAL);
+}
+
 static struct command *command_as(const struct ui *ui, enum command_kind kind,
                                   const struct command *about)
 {
@@ -131,7 +144,9 @@ static struct command *command_as(const struct ui *ui, enum command_kind kind,
         c->path = mem_strdup(transfer_of(ui, about)->path);
     }
     c->name = mem_strdup(about->name);
-    c->options = kind == COMMAND_REMOVE ? COMMAND_OPTION_DELETE_ORIGINAL : 0;
+    if (kind == COMMAND_REMOVE && needs_delete_option(ui, about)) {
+        c->options = COMMAND_OPTION_DELETE_ORIGINAL;
+    }
     return c;
 }
 
@@ -218,10 +233,11 @@ static const char *effect_of(const struct ui *ui, const struct choice *choice,
     if (choice->kind != COMMAND_REMOVE || !form_is_only_here(ui, c, count)) {
         return _(choice->effect);
     }
-    return count > 1 ? _("! For some, no other computer confirms a copy. u "
-                         "restores within 10 minutes.")
-                     : _("! No other computer confirms a copy. u restores it "
-                         "within 10 minutes.");
+    return count > 1
+               ? _("! For some, no other computer confirms a copy. A last copy "
+                   "stays in the trash for 30 days, unless the disk is full.")
+               : _("! No other computer confirms a copy. A last copy stays in "
+                   "the trash for 30 days, unless the disk is full.");
 }
 
 static bool is_author(const struct ui *ui, struct command *const *c,

@@ -540,10 +540,12 @@ static void ask_to_empty(struct ui *ui)
     struct command *c = command_new(COMMAND_TRASH, 0);
 
     c->options = COMMAND_OPTION_EMPTY;
-    confirm(ui, c, mem_strdup(_("Empty the trash?")),
-            mem_strdup(_("This computer can then give no old version back. "
-                         "Your own work and archived files stay.")),
-            _("Empty it"), _("Cancel"));
+    confirm(
+        ui, c, mem_strdup(_("Empty the trash?")),
+        mem_strdup(_("This computer can then give no old version back, and the "
+                     "last copies that you have removed are deleted for good. "
+                     "Your own work and archived files stay.")),
+        _("Empty it"), _("Cancel"));
 }
 
 static bool on_trash(struct ui *ui, struct dialog *d, int button)
