@@ -100,6 +100,16 @@ def unpublished_edits(lab: Lab, anna: Client, bob: Client) -> None:
           'only its edit is in the trash, and stays')
     follow_advice(anna, said)
     check(not trashed(anna), 'until the command in the answer deletes it')
+    check('for good' in said and 'No other computer' not in said, said)
+
+
+def edited_last_copy(lab: Lab, anna: Client, _: Client) -> None:
+    make_file(Album(lab, anna).path + '/3.jpg', 700, 'edit')
+    said = remove(anna, 'album --delete')
+    check(all(words in said for words in ('No other computer', 'edits', 'for good')),
+          'the answer says all that its command deletes: ' + said)
+    follow_advice(anna, said)
+    check(not trashed(anna), 'and the command frees the space')
 
 
 @contextlib.contextmanager
@@ -135,6 +145,18 @@ def fill_with_profile(member: Client, disk: str) -> None:
     fill(disk)
     member.start()
     member.do('show_downloads')
+
+
+def over_max(lab: Lab, anna: Client, bob: Client) -> None:
+    into = lab.path('limited')
+    bob.do('follow club --max 7M --into ' + into)
+    for seed in range(2):
+        arrives(into + '/log', publish(anna, 'log', seed))
+    digest = publish(anna, 'log', 2)
+    wait_for(lambda: 'the trash takes' in (bob.do('follows')[0]['reason'] or ''), 'the advice')
+    follow_advice(bob, bob.do('follows')[0]['reason'])
+    arrives(into + '/log', digest)
+    bob.do('unfollow club')
 
 
 @mounts
@@ -191,7 +213,8 @@ def full_profile(lab: Lab, anna: Client, _: Client) -> None:
 
 def main() -> None:
     try_namespace()
-    run_parts(last_version, freed_now, holder_long_gone, unpublished_edits, full_disk, full_profile)
+    run_parts(last_version, freed_now, holder_long_gone, unpublished_edits, edited_last_copy,
+              over_max, full_disk, full_profile)
 
 
 run(main)

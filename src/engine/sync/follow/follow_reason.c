@@ -77,11 +77,33 @@ static char *why_removed(const struct follow_item *i)
     return why;
 }
 
+/* The trash counts towards --max, so emptying it may be enough. */
+static char *why_no_room(const struct follow_item *i)
+{
+    const struct follow_rule *r = i->rule;
+    char size[UNITS_TEXT], max[UNITS_TEXT], trash[UNITS_TEXT];
+    char *command, *text;
+    char *why = mem_printf(_("its %s would pass --max %s"),
+                           units_size(i->cost, size), units_size(r->max, max));
+
+    if (r->trash == 0 || r->used + i->cost > r->max + r->trash) {
+        return why;
+    }
+    command =
+        status_inline(status_command("trash", "--empty", r->directory, NULL));
+    text = mem_printf(_("%s, of which the trash takes %s; %s frees that, "
+                        "except for your own work and held files"),
+                      why, units_size(r->trash, trash), command);
+    free(command);
+    free(why);
+    return text;
+}
+
 char *follow_reason_of_item(const struct follow_item *i)
 {
     struct core *c = i->rule->all->core;
     const struct index_row *row = index_wanted(c->index, i->hash);
-    char size[UNITS_TEXT], max[UNITS_TEXT], *why = NULL;
+    char *why = NULL;
 
     switch (i->state) {
     case FOLLOW_REMOVED:
@@ -89,9 +111,7 @@ char *follow_reason_of_item(const struct follow_item *i)
     case FOLLOW_AWAY:
         return mem_strdup(_("its disk is not mounted"));
     case FOLLOW_NO_ROOM:
-        return mem_printf(_("its %s would pass --max %s"),
-                          units_size(i->cost, size),
-                          units_size(i->rule->max, max));
+        return why_no_room(i);
     case FOLLOW_ORIGINAL:
         return mem_strdup(_("your copy is an original, and is never updated; "
                             "download the new version to another path"));

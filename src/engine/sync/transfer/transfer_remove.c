@@ -91,9 +91,17 @@ static char *describe_last_copy(const struct transfer *t, const char *name)
 
     switch (outcome) {
     case LASTCOPY_EDITS:
-        text = mem_printf(_("%s is removed. Your unpublished edits stay in the "
-                            "trash; %s frees the space now"),
-                          name, remedy);
+        text = t->last_copy.has_other_copy
+                   ? mem_printf(
+                         _("%s is removed. Your unpublished edits stay in the "
+                           "trash; %s deletes them for good"),
+                         name, remedy)
+                   : mem_printf(_("%s is removed. No other computer is known "
+                                  "to have it, so it "
+                                  "stays in the trash for %d days, and your "
+                                  "unpublished edits stay there without a "
+                                  "limit; %s deletes both for good"),
+                                name, TRASH_LAST_COPY_DAYS, remedy);
         break;
     case LASTCOPY_DELETED:
         text = mem_printf(
