@@ -79,7 +79,8 @@ def main() -> None:
 
         (latin / 'sub/.p2pignore').write_text('\u00e9t\u00e9\n', 'utf-8')
         anna.do('upload_file %s club' % latin)
-        check('sub/\u00e9t\u00e9' in contents(anna, 'latin'), 'converting a file withdraws nothing')
+        check('sub/\u00e9t\u00e9' in contents(anna, 'latin'),
+              'converting a file withdraws nothing')
 
 
 run(main)
