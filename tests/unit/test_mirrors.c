@@ -22,6 +22,7 @@
 #include "engine/sync/mirror/share_resume.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/location/location_row.h"
+#include "engine/sync/pending/original.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/share/publication.h"
@@ -232,6 +233,14 @@ bool transfer_is_going(const struct transfer *t)
     return false;
 }
 
+const struct catalog_file *original_newer(struct core *c,
+                                          const struct index_row *row)
+{
+    (void)c;
+    (void)row;
+    return NULL;
+}
+
 struct storage_stamp location_row_stamp(const struct index_row *row)
 {
     return (struct storage_stamp){row->size, row->stamp.mtime_ns,
@@ -397,7 +406,7 @@ static void mirror_leaves_out_unpublished(void **state)
 
     (void)state;
     serve_one();
-    assert_false(mirrors_unpublished(lab.core.mirrors, hash));
+    assert_false(mirrors_unpublished(lab.core.mirrors, hash, false));
     index_remove(lab.core.index, index_get(lab.core.index, hash));
     write_file("b", 20);
     run();
