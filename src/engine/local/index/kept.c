@@ -60,6 +60,8 @@ static void put(struct profiledb *db, const uint8_t *copy, enum record record,
     free(old);
 }
 
+/* The record of KEEP_OFF also has its time, and whether the choice was unset
+ * since. */
 enum keep_choice kept_choice(struct profiledb *db, const uint8_t *copy)
 {
     enum keep_choice choice = KEEP_UNSET;
@@ -69,6 +71,10 @@ enum keep_choice kept_choice(struct profiledb *db, const uint8_t *copy)
     if (get(db, copy, CHOICE, &value, &u) != P2P_ENOENT) {
         choice = unpack_number(&u) == KEEP_OFF ? KEEP_OFF : KEEP_ON;
     }
+    if (choice == KEEP_OFF) {
+        (void)unpack_number(&u);
+        choice = unpack_number(&u) != 0 ? KEEP_UNSET : KEEP_OFF;
+    }
     free(value);
     return choice;
 }
@@ -76,17 +82,16 @@ enum keep_choice kept_choice(struct profiledb *db, const uint8_t *copy)
 void kept_set_choice(struct profiledb *db, const uint8_t *copy,
                      enum keep_choice choice)
 {
+    const int64_t ended = kept_end_time(db, copy);
     struct buf value;
 
-    if (choice == KEEP_OFF && kept_choice(db, copy) == KEEP_OFF) {
-        return; /* keep the time of the first --no-keep */
-    }
     buf_init(&value, PACK_MAX);
-    if (choice != KEEP_UNSET) {
-        pack_number(&value, choice);
-    }
-    if (choice == KEEP_OFF) {
-        pack_number(&value, (uint64_t)clock_wall());
+    if (choice == KEEP_ON) {
+        pack_number(&value, KEEP_ON);
+    } else if (choice == KEEP_OFF || ended != 0) {
+        pack_number(&value, KEEP_OFF);
+        pack_number(&value, (uint64_t)(ended != 0 ? ended : clock_wall()));
+        pack_number(&value, choice == KEEP_UNSET);
     }
     put(db, copy, CHOICE, buf_head(&value), buf_length(&value));
     buf_close(&value);
@@ -221,17 +226,18 @@ struct kept_totals kept_totals(struct profiledb *db, const uint8_t *copy)
 void kept_move(struct profiledb *db, const uint8_t *from, const uint8_t *to)
 {
     for (enum record record = CHOICE; record <= LIST; record++) {
-        uint8_t *value, *own = NULL;
-        struct unpack u, unused;
+        uint8_t *value;
+        struct unpack u;
 
         if (get(db, from, record, &value, &u) == 0 &&
-            (record != CHOICE || get(db, to, record, &own, &unused) != 0)) {
+            (record != CHOICE || kept_choice(db, to) == KEEP_UNSET)) {
             put(db, to, record, value, u.left);
         }
-        if (value != NULL) {
+        if (value != NULL && record == CHOICE) {
+            kept_set_choice(db, from, KEEP_UNSET);
+        } else if (value != NULL) {
             put(db, from, record, NULL, 0);
         }
-        free(own);
         free(value);
     }
 }

@@ -49,8 +49,9 @@ enum keep_choice kept_choice(struct profiledb *db, const uint8_t *copy);
 void kept_set_choice(struct profiledb *db, const uint8_t *copy,
                      enum keep_choice choice);
 
-/* Returns when --no-keep was given, in seconds since 1970, or 0 if the choice
- * is not KEEP_OFF. */
+/* Returns when --no-keep was first given, in seconds since 1970, or 0. Only
+ * KEEP_ON erases that time, since it releases files that outlast the copy in
+ * the trash. */
 int64_t kept_end_time(struct profiledb *db, const uint8_t *copy);
 
 /* Add the copy's stored entries to `list`, which maps paths to struct kept_file
