@@ -484,6 +484,24 @@ static int copy_pending(const struct checkout *k, struct storage *s,
     return rv == 0 ? refuse_changed(s, e) : rv;
 }
 
+/* Fill the staging and apply it. After a failure the staging is cleared now:
+ * the update that uses it next would take the files for the user's. */
+static int restore_pending(const struct checkout *k, struct storage *s,
+                           struct err *e)
+{
+    int rv = copy_pending(k, s, e);
+
+    rv = rv < 0 ? rv : apply_staged(s, e);
+    filecache_forget(s);
+    if (rv < 0 && plan_resume(k->db, k->record, NULL) == 0) {
+        const int dir = storage_open_directory(s, NULL);
+
+        (void)leftovers_clear(k->db, k->record, dir, NULL, NULL);
+        fd_close(dir);
+    }
+    return rv;
+}
+
 int revert_download(struct checkout *k, const struct item_record *update,
                     const struct item_record *base, char **notice,
                     struct err *e)
@@ -505,9 +523,7 @@ int revert_download(struct checkout *k, const struct item_record *update,
     spare_room(k, s, survey.missing);
     apply_result_free(&survey);
     rv = storage_begin(s, update->staging != NULL ? update : NULL, e);
-    rv = rv < 0 ? rv : copy_pending(k, s, e);
-    rv = rv < 0 ? rv : apply_staged(s, e);
-    filecache_forget(s);
+    rv = rv < 0 ? rv : restore_pending(k, s, e);
     *notice = storage_update_take_notice(s, NULL);
     release(s);
     return rv;
