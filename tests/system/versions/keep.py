@@ -202,6 +202,9 @@ def shared_elsewhere(lab: Lab, anna: Client, bob: Client) -> None:
     write(copy, 'trip/c.jpg', 99)
     wait_for(lambda: 'c.jpg' in str(bob.do('contents other trip')), 'the watch')
     check('a.jpg' not in str(bob.do('contents other trip')), 'a subfolder omits its kept files')
+    bob.do('serve %s other --all' % lab.path('box'))
+    check('album--' not in str(bob.do('list_files other')), 'a download is not served')
+    bob.do('forget club album')
     for options in '', '--all':
         bob.do('serve %s other %s' % (lab.path('box'), options))
         names = [row['name'] for row in bob.do('list_files other')]
