@@ -12,11 +12,6 @@ the clock jumps in fixed rounds, so a seed plays the same steps alone.
 
 Usage: last_copies.py [FIRST_SEED COUNT [JOBS]]
 Without seeds it plays a few, and checks that release 0.9 fails.
-
-About one seed in 25 finds a file that never expires, for one of three known faults:
-- After `revert --local`, a mass change is only a note, but still holds files (seed 1170114).
-- A repeated `revert --local` trashes the failed one's staged files without proof (seed 1170122).
-- A new download after `--no-keep` and `remove` archives the released files again (seed 1170049).
 """
 import collections
 import errno

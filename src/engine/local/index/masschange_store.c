@@ -87,6 +87,7 @@ static struct masschange_row parse(struct unpack u)
     row.tally_since = unpack_number(&u);
     row.verdict.way_back.added = (uint32_t)unpack_number(&u);
     row.released_before = (int64_t)unpack_number(&u);
+    row.is_still_restored = unpack_number(&u) != 0;
     return row;
 }
 
@@ -154,6 +155,7 @@ static void save(struct profiledb *db, const struct masschange_row *row)
     pack_number(&b, row->tally_since);
     pack_number(&b, row->verdict.way_back.added);
     pack_number(&b, (uint64_t)row->released_before);
+    pack_number(&b, row->is_still_restored);
     put(batch, ROW, row, &b);
     put(batch, OPEN, row, row->is_open ? &b : NULL);
     put(batch, NOTED, row, row->noted_until != 0 ? &b : NULL);
@@ -239,9 +241,35 @@ void masschange_store_note_restored(struct profiledb *db,
 
         row.restored =
             memcmp(hash, loss->hash, sizeof loss->hash) == 0 ? item->serial : 0;
+        row.is_still_restored = row.is_open && row.restored != 0;
+        if (row.is_still_restored) {
+            row.released = clock_wall();
+        }
         save(db, &row);
     }
     pthread_mutex_unlock(&writing);
+}
+
+void masschange_store_end_restored(struct profiledb *db,
+                                   const struct listing *item)
+{
+    struct masschange_row row;
+
+    pthread_mutex_lock(&writing);
+    masschange_store_load(db, item, &row);
+    if (row.is_still_restored) {
+        row.is_still_restored = false;
+        save(db, &row);
+    }
+    pthread_mutex_unlock(&writing);
+}
+
+bool masschange_store_holds(const struct masschange_row *row)
+{
+    const bool is_back =
+        row->is_still_restored && row->restored >= row->item.serial;
+
+    return row->is_open && !is_back;
 }
 
 void masschange_store_save_roots(struct profiledb *db,

@@ -40,7 +40,7 @@ struct masschange_row {
     uint32_t slack; /* files that may change before the next comparison */
 
     /* The version from before the mass change. The trash holds its files while
-     * the change is open. */
+     * masschange_store_holds(). */
     struct mass_loss held;
     bool is_open; /* the user has not answered yet */
     /* When the change was opened, when its hold has ended, and when that of the
@@ -50,6 +50,8 @@ struct masschange_row {
     /* Serial of the download whose files were reverted to the version in `held`
      * or `noted`; or 0. */
     uint64_t restored;
+    /* No update has touched that download since. */
+    bool is_still_restored;
 
     /* A lesser mass change, such as one of recent files. It is only reported,
      * and holds nothing in the trash. */
@@ -96,6 +98,14 @@ void masschange_store_answer(struct profiledb *db, const struct listing *item);
 void masschange_store_note_restored(struct profiledb *db,
                                     const struct listing *item,
                                     const uint8_t hash[32]);
+
+/* Call before an update changes the files of the item's main copy. */
+void masschange_store_end_restored(struct profiledb *db,
+                                   const struct listing *item);
+
+/* Whether the trash holds the files of `held`. While the download has them
+ * back, an open mass change is only a note, and holds nothing. */
+bool masschange_store_holds(const struct masschange_row *row);
 
 /* Save and load the Merkle roots of the held version's files, each cut to
  * MASSCHANGE_STORE_ROOT bytes. Loading returns them as a set, or NULL if they

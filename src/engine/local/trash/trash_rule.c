@@ -28,7 +28,7 @@ enum { LAST_COPY_S = TRASH_LAST_COPY_DAYS * 86400 };
 
 /* An item's latest mass change. The fields are as in struct masschange_row. */
 struct trash_alarm {
-    bool is_open;
+    bool is_open; /* and it holds files */
     int64_t released, released_before;
     /* The roots of the last good version. NULL if they cannot be read: then any
      * file may be among them. */
@@ -45,7 +45,7 @@ static struct trash_alarm *load_alarm(struct profiledb *db,
         alarm->is_open = true;
         return alarm;
     }
-    alarm->is_open = row.is_open;
+    alarm->is_open = masschange_store_holds(&row);
     alarm->released = row.released;
     alarm->released_before = row.released_before;
     if (row.is_open || row.released != 0) {

@@ -149,6 +149,9 @@ static int apply(struct storage *s, struct err *e)
     struct storage_update *u = s->update;
     struct stat status;
 
+    if (u->wanted->role == INDEX_MAIN) {
+        masschange_store_end_restored(u->db, &u->wanted->listing);
+    }
     if (u->base == NULL && bitfield_is_full(s->chosen) &&
         item_is_whole(u->wanted)) {
         /* Commit the row before the rename, or after a kill the download would
