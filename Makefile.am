@@ -304,6 +304,14 @@ check-status: $(long_needs)
 	@$(new_seed); $(AM_TESTS_ENVIRONMENT) $(run_python) \
 		$(srcdir)/tests/system/follow/sixty_days.py $$seed 3
 
+# No private file reaches a member or a link, and no follower loses another file.
+PRIVATE_SEEDS = 200
+private_model = $(AM_TESTS_ENVIRONMENT) TMPDIR=/dev/shm $(run_python) \
+	$(srcdir)/tests/system/sharing/private_model.py
+check-private: $(long_needs)
+	$(private_model) 1 $(PRIVATE_SEEDS) 5
+	@$(new_seed); $(private_model) $$seed $$((($(PRIVATE_SEEDS) + 3) / 4)) 5
+
 # Random scripts, on the last release and on this tree.
 MEANING_SEEDS = 60
 meanings = $(AM_TESTS_ENVIRONMENT) $(run_python) $(srcdir)/tests/meanings/meanings.py --jobs 6
@@ -324,7 +332,7 @@ compiling_parts = check-clang check-dist check-portable check-box check-debs \
 	check-quickstart
 waiting_parts = check-sim check-meanings check-turns check-status check-full-files \
 	check-full-crashes check-full-upgrades check-full-links check-guests check-tasks \
-	check-asan check-tsan check-disks
+	check-private check-asan check-tsan check-disks
 timed_parts = check-full-network check-timing check-chaos
 long_parts = $(compiling_parts) $(waiting_parts) $(timed_parts)
 PARTS = $(long_parts)
