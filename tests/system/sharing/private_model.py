@@ -31,8 +31,9 @@ from releaselib import release_build
 
 SEEDS = range(1, 13)
 # A rotated directory on exFAT; an unpublished file in a shared subfolder; a hidden entry behind a
-# link; a moved folder on exFAT; an enclosing pattern for a published file; a link that is watched.
-RARE_SEEDS = 20, 53, 58, 100, 109, 151
+# link; a moved folder on exFAT; an enclosing pattern for a published file; a link that is watched;
+# a new directory on exFAT with the name of one that had patterns.
+RARE_SEEDS = 20, 53, 58, 100, 109, 151, 700410
 RELEASE_SEEDS = range(1, 7)
 BATCH = 20
 ROUNDS, STOPPED_ROUND, KILLED_ROUND = 7, 3, 5

@@ -243,6 +243,18 @@ static bool is_in_doubt(struct rules *r, const struct hidden_entry *h)
            !is_at_path(r, h);
 }
 
+/* A directory that never had patterns only bears the owner's name. */
+static bool has_lost_owner(struct rules *r, const struct hidden_entry *h)
+{
+    struct rules_directory *owner = owner_of(r, h);
+
+    if (!is_directory_on_disk(r, owner->path)) {
+        return true;
+    }
+    return owner->parent != NULL && r->obeys_nested &&
+           patterns_load(r, owner)->text == NULL;
+}
+
 /* If a wildcard matched an entry, moving it out of its directory publishes it.
  * An orphan has lost its owner, whose patterns may have moved or be gone. */
 static void examine(struct rules *r, struct hidden_entry *h)
@@ -251,7 +263,7 @@ static void examine(struct rules *r, struct hidden_entry *h)
         h->is_examined = true;
         h->has_left =
             h->is_wildcard ? has_lost_parent(r, h) : !is_at_path(r, h);
-        h->is_orphan = !is_directory_on_disk(r, owner_of(r, h)->path);
+        h->is_orphan = has_lost_owner(r, h);
     }
 }
 
