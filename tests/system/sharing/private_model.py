@@ -32,8 +32,9 @@ from releaselib import release_build
 SEEDS = range(1, 13)
 # A rotated directory on exFAT; an unpublished file in a shared subfolder; a hidden entry behind a
 # link; a moved folder on exFAT; an enclosing pattern for a published file; a link that is watched;
-# a new directory on exFAT with the name of one that had patterns.
-RARE_SEEDS = 20, 53, 58, 100, 109, 151, 700410
+# a new directory on exFAT with the name of one that had patterns; an unpublished file whose
+# directory is rotated to a hidden name.
+RARE_SEEDS = 20, 53, 58, 100, 109, 151, 700410, 700337
 RELEASE_SEEDS = range(1, 7)
 BATCH = 20
 ROUNDS, STOPPED_ROUND, KILLED_ROUND = 7, 3, 5
@@ -113,13 +114,15 @@ class Play:
         if self.main.mode == 'serve':
             actions[self.unpublish] = 4
         else:
-            actions.update({self.move_folder: 1, self.revert: 2 * bool(self.revertible())})
+            actions.update({self.share_moved: 1, self.revert: 2 * bool(self.revertible())})
         self.action, = self.random.choices(list(actions), list(actions.values()))
         for item in self.items:
             item.is_published = item.mode != 'share'
         if self.action != self.revert:
             folder.change()
             folder.create(folder.root)  # when Bob has this file, he has a version of this round
+        if self.action == self.share_moved:
+            self.move_folder()
         self.forget_moved_items()
 
     def forget_moved_items(self) -> None:
@@ -131,7 +134,7 @@ class Play:
         with contextlib.suppress(Impossible):
             self.action()
             self.counts[self.action.__name__] += 1
-        if self.action not in (self.revert, self.move_folder):
+        if self.action not in (self.revert, self.share_moved):
             self.publish_main()
 
     def publish_main(self) -> None:
@@ -167,7 +170,8 @@ class Play:
         if folder.has_links and self.random.random() < 0.5:
             before.symlink_to(folder.top)
         folder.steps.append('move the folder' + ', and leave a link' * before.is_symlink())
-        self.forget_moved_items()
+
+    def share_moved(self) -> None:
         self.share(self.main, ' --replace')
 
     def unpublish(self) -> None:
