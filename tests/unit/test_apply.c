@@ -28,6 +28,7 @@
 #include "engine/local/store/removal.h"
 #include "engine/local/update/apply.h"
 #include "engine/local/update/diff.h"
+#include "engine/local/update/leftovers.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/trash/trash.h"
 #include "msgq/rows.h"
@@ -467,6 +468,23 @@ static void rule_5_edit_returns_when_the_trash_is_full(void **unused)
     assert_string_equal(tree_at(home), STAGING "/a=1 top/a=mine");
 }
 
+/* The download rescues any staged file that it has not written. */
+static void old_file_keeps_its_proof_after_a_failed_undo(void **unused)
+{
+    (void)unused;
+    set_day(0);
+    download("a=1 b=2");
+    renames_left = 1;
+    assert_true(update("a=3 b=2", FOLLOWS) < 0);
+    renames_left = -1;
+    assert_int_equal(leftovers_rescue(db, held, STAGING "/a"), 0);
+    write_file(STAGING "/a", "3");
+    assert_int_equal(update("a=3 b=2", FOLLOWS), 0);
+    assert_tree("a=3 b=2");
+    assert_int_equal(restore("top/a", "was"), 0);
+    assert_string_equal(tree_at(home), "top/a=3 top/b=2 was=1");
+}
+
 static void failed_plan_does_not_grow(void **unused)
 {
     struct buf done;
@@ -690,6 +708,7 @@ int main(void)
         TEST(rule_5_changed_files_stay),
         TEST(rule_5_two_edits_around_a_cut_repair),
         TEST(rule_5_edit_returns_when_the_trash_is_full),
+        TEST(old_file_keeps_its_proof_after_a_failed_undo),
         TEST(failed_plan_does_not_grow),
         TEST(move_and_swap_take_one_rename),
         TEST(rule_8_nothing_through_a_link),

@@ -16,6 +16,7 @@
 #include "engine/local/disk/move.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/itemrecord.h"
+#include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
 #include "engine/local/trash/trash.h"
 #include "util/bitfield.h"
@@ -201,8 +202,8 @@ unsigned leftovers_clear(struct profiledb *db, const struct item_record *r,
     return l.trashed;
 }
 
-int leftovers_rescue(struct profiledb *db, const struct item_record *r,
-                     const char *path)
+static int copy_to_new_bin(struct profiledb *db, const struct item_record *r,
+                           const char *path)
 {
     struct leftovers l = {
         .db = db,
@@ -218,4 +219,11 @@ int leftovers_rescue(struct profiledb *db, const struct item_record *r,
     fd_close(l.dir);
     errno = number;
     return rv;
+}
+
+int leftovers_rescue(struct profiledb *db, const struct item_record *r,
+                     const char *path)
+{
+    return plan_rescue_exchanged(db, r, path) ? 0
+                                              : copy_to_new_bin(db, r, path);
 }

@@ -954,3 +954,52 @@ void plan_resume_all(struct profiledb *db)
 {
     (void)profiledb_each(db, PROFILEDB_PLANS, "", 0, resume_row, db);
 }
+
+static bool copy_exchanged(struct profiledb *db, const char *home,
+                           const char *trash, const struct plan_step *s)
+{
+    const int dir = open(home, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    struct storage_stamp now;
+    struct keylock lock;
+    bool is_copied;
+    int bin;
+
+    trash_lock_place(&lock, db, trash);
+    bin = trash_open(trash, home);
+    is_copied =
+        dir >= 0 && bin >= 0 &&
+        planfile_examine(&(struct plan_top){dir, false, NULL}, s->from, &s->old,
+                         STAMP_PROVEN, &now) == PLANFILE_FITS &&
+        move_copy((struct move_path){dir, s->from},
+                  (struct move_path){bin, s->old.path}) == 0;
+    keylock_release(&lock);
+    fd_close(bin);
+    fd_close(dir);
+    return is_copied;
+}
+
+bool plan_rescue_exchanged(struct profiledb *db, const struct item_record *r,
+                           const char *path)
+{
+    uint8_t copy[ITEM_COPY_KEY];
+    bool is_copied = false;
+    struct buf plan;
+
+    item_copy_key(r, copy);
+    buf_init(&plan, PACK_MAX);
+    if (load(db, copy, ITEM_PLAN, &plan, NULL) == 0 && buf_length(&plan) > 0) {
+        struct unpack u = {buf_head(&plan), buf_length(&plan), false};
+        const char *home = unpack_text(&u), *trash = unpack_text(&u);
+        struct plan_step s;
+
+        (void)unpack_text(&u);
+        while (!is_copied && planfile_unpack(&u, &s)) {
+            if (s.action == PLAN_PLACE && trashes_revision(&s) &&
+                strcmp(s.from, path) == 0) {
+                is_copied = copy_exchanged(db, home, trash, &s);
+            }
+        }
+    }
+    buf_close(&plan);
+    return is_copied;
+}

@@ -32,6 +32,12 @@ int plan_resume(struct profiledb *db, const struct item_record *old,
                 struct err *e);
 void plan_resume_all(struct profiledb *db);
 
+/* If an exchange could not be undone, the staged file at `path` is the old one.
+ * Copy it to the stored plan's trash directory, which has its proof. Returns
+ * false if it is any other file, or cannot be copied. */
+bool plan_rescue_exchanged(struct profiledb *db, const struct item_record *r,
+                           const char *path);
+
 /* Whether any plan has run since `old` was complete. */
 bool plan_was_begun(struct profiledb *db, const struct item_record *old);
 
