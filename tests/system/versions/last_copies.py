@@ -30,7 +30,10 @@ from releaselib import release_build
 from samplelib import preload
 from statuslib import LONG_AGO
 
-SEEDS = range(1, 9)
+SEEDS = [*range(1, 9),
+         1170049,  # a new download after `--no-keep` and `remove`
+         1170114,  # days pass after `revert --local`
+         1170122]  # `revert --local` meets a disk error
 RELEASE_SEEDS = range(4, 28, 4)
 BATCH = 12
 SETTINGS = ([], ['--set', 'download.trash-days=3'], ['--set', 'download.trash-days=0'],
@@ -303,7 +306,8 @@ class Play:
             self.get()
         if self.random.random() < 0.5:
             self.alice_edits()
-        seconds = 10 if self.alice.is_intact(version) and self.bob.is_intact(version) else 1
+        can_succeed = self.alice.is_intact(version) and self.bob.is_intact(version)
+        seconds = PATIENCE // 2 if can_succeed else 1
         status = subprocess.run(
             [os.path.join(client.build or BUILD, 'p2ptui'), '--config', client.lab.config,
              '--state-dir', client.state, 'wait', 'club', self.item, '--timeout', str(seconds)],
@@ -472,8 +476,9 @@ def describe(counts: collections.Counter) -> str:
 
 def main() -> None:
     numbers = [*map(int, sys.argv[1:])]
-    first, count, jobs = numbers + [SEEDS.start, len(SEEDS), 5][len(numbers):]
-    alike = [list(range(first + n, first + count, len(SETTINGS))) for n in range(len(SETTINGS))]
+    chosen = range(numbers[0], numbers[0] + numbers[1]) if numbers else SEEDS
+    jobs = numbers[2] if len(numbers) > 2 else 5
+    alike = [[seed for seed in chosen if seed % len(SETTINGS) == n] for n in range(len(SETTINGS))]
     batches = sorted(seeds[i:i + BATCH] for seeds in alike for i in range(0, len(seeds), BATCH))
     with ProcessPoolExecutor(jobs) as pool:
         old = None if numbers else pool.submit(play_batch, list(RELEASE_SEEDS), release_build())

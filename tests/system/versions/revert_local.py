@@ -48,6 +48,10 @@ def mend(member: Client) -> None:
     member.do(wait_problem(member, 'mass_change')['command'])
 
 
+def has_last_good(member: Client) -> bool:
+    return any(file['retention'] == 'last_good' for file in member.do('trash'))
+
+
 def attack(encrypt: Callable, lab: Lab, anna: Client, bob: Client) -> None:
     album, copy, _ = begin(lab, anna, bob)
     good = tree(album)
@@ -58,8 +62,10 @@ def attack(encrypt: Callable, lab: Lab, anna: Client, bob: Client) -> None:
         restart(bob)
         wait_for(lambda: row(bob)['state'] == 'paused', 'the pause')
         check(tree(copy) == good and not problems(bob), 'after each wave his folder is as it was')
+    check(not has_last_good(bob), 'a note holds no files')
     bob.do('resume club album')
     wait_for(lambda: tree(copy) == tree(album), 'resume to bring the newest version')
+    check(has_last_good(bob), 'the good files are held again')
     mend(bob)
     check('still damaged' in str(bob.do('status')), 'a note stays')
     bob.do('trash --empty --all')
