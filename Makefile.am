@@ -312,6 +312,14 @@ check-private: $(long_needs)
 	$(private_model) 1 $(PRIVATE_SEEDS) 5
 	@$(new_seed); $(private_model) $$seed $$((($(PRIVATE_SEEDS) + 3) / 4)) 5
 
+# The trash loses nothing irreplaceable, all else expires, and `wait` is true.
+TRASH_SEEDS = 200
+last_copies = $(AM_TESTS_ENVIRONMENT) TMPDIR=/dev/shm $(run_python) \
+	$(srcdir)/tests/system/versions/last_copies.py
+check-trash: $(long_needs)
+	$(last_copies) 1 $(TRASH_SEEDS) 5
+	@$(new_seed); $(last_copies) $$seed $$((($(TRASH_SEEDS) + 3) / 4)) 5
+
 # Random scripts, on the last release and on this tree.
 MEANING_SEEDS = 60
 meanings = $(AM_TESTS_ENVIRONMENT) $(run_python) $(srcdir)/tests/meanings/meanings.py --jobs 6
@@ -332,7 +340,7 @@ compiling_parts = check-clang check-dist check-portable check-box check-debs \
 	check-quickstart
 waiting_parts = check-sim check-meanings check-turns check-status check-full-files \
 	check-full-crashes check-full-upgrades check-full-links check-guests check-tasks \
-	check-private check-asan check-tsan check-disks
+	check-private check-trash check-asan check-tsan check-disks
 timed_parts = check-full-network check-timing check-chaos
 long_parts = $(compiling_parts) $(waiting_parts) $(timed_parts)
 PARTS = $(long_parts)
