@@ -33,10 +33,10 @@ SEEDS = range(1, 13)
 # A rotated directory on exFAT; an unpublished file in a shared subfolder; a hidden entry behind a
 # link; a moved folder on exFAT; an enclosing pattern for a published file; a link that is watched;
 # a new directory on exFAT with the name of one that had patterns; an unpublished file whose
-# directory is rotated to a hidden name.
-RARE_SEEDS = 20, 53, 58, 100, 109, 151, 700410, 700337
+# directory is rotated to a hidden name; a revert that finds only an older .p2pignore.
+RARE_SEEDS = 20, 53, 58, 100, 109, 151, 700410, 700337, 700750
 RELEASE_SEEDS = range(1, 7)
-BATCH = 20
+BATCH = 25
 ROUNDS, STOPPED_ROUND, KILLED_ROUND = 7, 3, 5
 MODES = 'share', 'watch', 'serve'
 PATIENCE = int(os.environ.get('P2P_TEST_PATIENCE', 120))  # seconds

@@ -128,7 +128,9 @@ def interrupted(lab: Lab, anna: Client, bob: Client) -> None:
 def lost_for_good(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(anna, bob, 'older', is_fetched=False)
     album.patterns.unlink()
-    album.revert('', '.p2pignore a b', 'kept_private')
+    album.revert('', '.p2pignore a b')
+    album.publish(False)
+    check('private/x' not in contents(anna, 'older'), 'the last patterns are back, not older ones')
     album = Album(anna, bob, 'unlisted', b'', b'private\n.p2pignore\n')
     album.patterns.unlink()
     album.revert('', 'a b', 'lost_patterns')

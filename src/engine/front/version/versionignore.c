@@ -25,6 +25,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "util/textfile.h"
 #include "wire/ignore.h"
 #include "wire/manifest.h"
@@ -336,6 +337,22 @@ static void load_rules(struct versionjob *j, const char *top)
                  .patterns = g->patterns});
 }
 
+/* The newest file that can be fetched may lack lines of the deleted one, and
+ * patterns end only by an edit. */
+static void prefer_last_text(struct versionjob *j, const char *top)
+{
+    struct revert_ignore *g = &j->ignore;
+    char *last = rules_recall_patterns(j->db, top);
+
+    if (last != NULL && !is_suspect(last) && !text_equal(last, g->patterns)) {
+        mem_set_string(&g->patterns, last);
+        free(g->data);
+        g->size = strlen(last);
+        g->data = mem_dup(last, g->size);
+    }
+    free(last);
+}
+
 bool versionignore_open(struct versionjob *j, const struct item_record *r)
 {
     struct revert_ignore *g = &j->ignore;
@@ -371,6 +388,9 @@ bool versionignore_open(struct versionjob *j, const struct item_record *r)
     } else if (rv < 0 && own != NULL && g->is_named) {
         /* It may be older than the lost one. */
         g->is_unsure |= !has_root(find_published(j), own->root);
+    }
+    if (is_ready && g->data != NULL && !fd_exists_in(path, IGNORE_FILE)) {
+        prefer_last_text(j, path);
     }
     load_rules(j, path);
     free(path);

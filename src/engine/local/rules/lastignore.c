@@ -197,6 +197,17 @@ enum lastignore_state rules_get_patterns_state(struct profiledb *db,
     return state;
 }
 
+char *rules_recall_patterns(struct profiledb *db, const char *top)
+{
+    uint8_t *value;
+    const struct stored_patterns s = load(db, top, &value);
+    const bool has = s.state != LASTIGNORE_NONE && *s.patterns != '\0';
+    char *text = has ? mem_strdup(s.patterns) : NULL;
+
+    free(value);
+    return text;
+}
+
 void rules_remember_patterns(struct profiledb *db, const char *top,
                              const char *patterns)
 {

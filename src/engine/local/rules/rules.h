@@ -243,6 +243,9 @@ bool rules_is_nested_file(const char *path);
 enum lastignore_state rules_get_patterns_state(struct profiledb *db,
                                                const char *top);
 
+/* Returns the last text of the .p2pignore of `top`, or NULL; free(). */
+char *rules_recall_patterns(struct profiledb *db, const char *top);
+
 /* Store patterns for `top` that did not come from a scan of it. */
 void rules_remember_patterns(struct profiledb *db, const char *top,
                              const char *patterns);
