@@ -21,7 +21,9 @@ struct ignore_pattern {
     char *text; /* holds the parts */
     struct ignore_parts parts;
     char *line;   /* as it was written */
-    char *folded; /* `text` in lower case */
+    char *folded; /* holds the parts as spelling_key() has them */
+    struct ignore_parts folded_parts;
+    bool is_tidied; /* it comes from tidy(), so only ignore_find() uses it */
     bool has_upper_case, has_wildcard_name;
     bool is_negated, is_for_directories, has_wildcard;
     bool is_anchored; /* else it is one part, for a name at any depth */
@@ -40,17 +42,6 @@ static bool is_ascii(const char *text)
         text++;
     }
     return *text == '\0';
-}
-
-/* Returns a copy of `size` bytes in lower case, whatever the locale; free(). */
-static char *fold(const char *text, size_t size)
-{
-    char *folded = mem_dup(text, size);
-
-    for (char *c = folded; c < folded + size; c++) {
-        *c = *c >= 'A' && *c <= 'Z' ? (char)(*c - 'A' + 'a') : *c;
-    }
-    return folded;
 }
 
 static bool has_wildcard_name(const char *pattern)
@@ -116,20 +107,21 @@ static bool parse_line(char *line, struct ignore_pattern *p)
     p->has_wildcard = strpbrk(line, "*?[") != NULL;
     p->has_wildcard_name = has_wildcard_name(line);
     p->is_anchored = strchr(line, '/') != NULL;
-    p->parts = split(line + (*line == '/'));
+    line += *line == '/';
+    p->folded = spelling_key(line);
+    p->has_upper_case = strcmp(p->folded, line) != 0;
+    p->folded_parts = split(p->folded);
+    p->parts = split(line);
     return true;
 }
 
-static void add_pattern(struct ignore *g, const char *line)
+static void add_pattern(struct ignore *g, const char *line, bool is_tidied)
 {
-    struct ignore_pattern p = {.text = mem_strdup(line)};
+    struct ignore_pattern p = {.text = mem_strdup(line),
+                               .is_tidied = is_tidied};
 
     if (parse_line(p.text, &p)) {
-        const size_t size = (size_t)(p.parts.end - p.text);
-
         p.line = mem_strdup(line);
-        p.folded = fold(p.text, size);
-        p.has_upper_case = memcmp(p.folded, p.text, size) != 0;
         g->patterns[g->count++] = p;
     } else {
         free(p.text);
@@ -164,8 +156,75 @@ static char *from_windows(const char *line)
     return text;
 }
 
-static struct ignore *parse_lines(const char *text)
+static size_t blank_length(const char *text)
 {
+    return *text == '\t' ? 1 : spelling_blank(text);
+}
+
+/* A number, as in "track #1", is part of a name. */
+static bool is_comment(const char *text)
+{
+    return text[0] == '#' && (text[1] < '0' || text[1] > '9');
+}
+
+/* The rest of a line behind "." or one of `places`, if a slash follows. */
+static const char *skip_place(const char *line, const char *const *places)
+{
+    for (; *places != NULL; places++) {
+        const size_t length = strlen(*places);
+
+        if (strncmp(line, *places, length) == 0 && line[length] == '/') {
+            return line + length;
+        }
+    }
+    return line + (strncmp(line, "./", 2) == 0);
+}
+
+/* The line without the blanks around it and a comment behind it, and with an
+ * absolute path made relative. free(). */
+static char *tidy(const char *line, const char *const *places)
+{
+    const char *end;
+
+    while (blank_length(line) > 0) {
+        line += blank_length(line);
+    }
+    end = line = skip_place(line, places);
+    for (const char *at = line; *at != '\0';) {
+        const size_t blank = blank_length(at);
+
+        if (blank > 0 && is_comment(at + blank)) {
+            break;
+        }
+        if (blank > 0) {
+            at += blank;
+            continue;
+        }
+        at += at[0] == '\\' && at[1] != '\0';
+        do {
+            end = ++at;
+        } while (((uint8_t)*at & 0xc0) == 0x80); /* the rest of a character */
+    }
+    return mem_strndup(line, (size_t)(end - line));
+}
+
+/* A guess may keep a file private, but must never expose one. */
+static void add_line(struct ignore *g, const char *line, bool is_tidied)
+{
+    char *windows = from_windows(line);
+
+    if (*line != '!' || !is_tidied) {
+        add_pattern(g, line, is_tidied);
+    }
+    if (*line != '!' && strcmp(windows, line) != 0) {
+        add_pattern(g, windows, is_tidied);
+    }
+    free(windows);
+}
+
+static struct ignore *parse_lines(const char *text, const char *const *places)
+{
+    enum { FORMS = 4 }; /* as written and tidied, each also from Windows */
     struct ignore *g = mem_calloc(1, sizeof *g);
     size_t lines = 1;
     char *copy = mem_strdup(text), *rest = copy;
@@ -174,16 +233,16 @@ static struct ignore *parse_lines(const char *text)
     for (const char *at = text; *at != '\0'; at++) {
         lines += *at == '\n';
     }
-    g->patterns = mem_calloc(2 * lines, sizeof *g->patterns);
+    g->patterns = mem_calloc(FORMS * lines, sizeof *g->patterns);
     while ((line = strsep(&rest, "\n")) != NULL) {
-        char *windows = from_windows(line);
+        char *tidied = tidy(line, places);
 
-        add_pattern(g, line);
-        /* A guess may keep a file private, but must never expose one. */
-        if (*line != '!' && strcmp(windows, line) != 0) {
-            add_pattern(g, windows);
+        /* The line as written comes last, so that it is the one reported. */
+        if (strcmp(tidied, line) != 0) {
+            add_line(g, tidied, true);
         }
-        free(windows);
+        add_line(g, line, false);
+        free(tidied);
     }
     free(copy);
     return g;
@@ -213,12 +272,17 @@ static char *normalize(const char *text)
 
 struct ignore *ignore_parse(const char *text)
 {
-    struct ignore *g = parse_lines(text);
+    return ignore_parse_at(text, (const char *const[]){NULL});
+}
+
+struct ignore *ignore_parse_at(const char *text, const char *const *places)
+{
+    struct ignore *g = parse_lines(text, places);
     char *normalized = normalize(text);
 
     g->is_ascii = is_ascii(text);
     if (strcmp(normalized, text) != 0) {
-        g->normalized = parse_lines(normalized);
+        g->normalized = parse_lines(normalized, places);
     }
     free(normalized);
     return g;
@@ -309,26 +373,25 @@ static struct ignore_path split_path(char *text)
     return (struct ignore_path){text, split(text), last};
 }
 
-/* `text` is p->text or p->folded. */
-static bool pattern_matches(const struct ignore_pattern *p, const char *text,
+/* `parts` is p->parts or p->folded_parts. */
+static bool pattern_matches(const struct ignore_pattern *p,
+                            struct ignore_parts parts,
                             const struct ignore_path *path)
 {
-    const struct ignore_parts parts = {text + (p->parts.first - p->text),
-                                       text + (p->parts.end - p->text)};
-
     return p->is_anchored ? path_matches(parts, path->names)
                           : name_matches(parts.first, path->last);
 }
 
 /* What is asked about each spelling of a path. */
 struct ignore_query {
-    bool is_directory, folds_case;
+    bool is_directory;
+    bool is_tolerant; /* of other case, and of untidy lines */
 };
 
 static struct ignore_hit match_bytes(const struct ignore *g, const char *path,
                                      struct ignore_query q)
 {
-    char *lower = fold(path, strlen(path) + 1);
+    char *lower = q.is_tolerant ? spelling_key(path) : mem_strdup(path);
     const bool has_upper_case = strcmp(lower, path) != 0;
     const struct ignore_path exact = split_path(mem_strdup(path));
     const struct ignore_path folded = split_path(lower);
@@ -337,14 +400,15 @@ static struct ignore_hit match_bytes(const struct ignore *g, const char *path,
 
     for (size_t i = g->count; i > 0 && hit.verdict == IGNORE_NO_MATCH; i--) {
         const struct ignore_pattern *p = &g->patterns[i - 1];
-        const bool folds = q.folds_case && !p->is_negated &&
+        const bool folds = q.is_tolerant && !p->is_negated &&
                            (has_upper_case || p->has_upper_case);
 
-        if (p->is_for_directories && !q.is_directory) {
+        if ((p->is_for_directories && !q.is_directory) ||
+            (p->is_tidied && !q.is_tolerant)) {
             continue;
         }
-        if (!pattern_matches(p, p->text, &exact) &&
-            !(folds && pattern_matches(p, p->folded, &folded))) {
+        if (!pattern_matches(p, p->parts, &exact) &&
+            !(folds && pattern_matches(p, p->folded_parts, &folded))) {
             continue;
         }
         if (q.is_directory && p->is_negated && p->has_wildcard) {
@@ -449,7 +513,7 @@ bool ignore_names(const struct ignore *g, const char *path, bool is_directory)
 
         names = p->is_negated && !p->has_wildcard_name &&
                 (is_directory || !p->is_for_directories) &&
-                pattern_matches(p, p->text, &exact);
+                pattern_matches(p, p->parts, &exact);
     }
     free(exact.text);
     return names;
@@ -462,7 +526,8 @@ char *ignore_line_for(const char *path)
 
     *to++ = '/';
     for (const char *c = path; *c != '\0'; c++) {
-        if (strchr("*?[\\", *c) != NULL || (*c == ' ' && c[1] == '\0')) {
+        if (strchr("*?[\\", *c) != NULL ||
+            (*c == ' ' && (c[1] == '\0' || is_comment(c + 1)))) {
             *to++ = '\\';
         }
         if ((uint8_t)*c < ' ' || ((uint8_t)*c >= 0x80 && !is_utf8)) {

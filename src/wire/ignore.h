@@ -26,6 +26,9 @@ enum ignore_verdict {
  * separators, in NFC, and with "/" for a leading "./". It also matches a name
  * that is spelled in an older encoding. */
 struct ignore *ignore_parse(const char *text);
+/* The same for the patterns of a directory. `places` lists its absolute paths,
+ * and ends with NULL. */
+struct ignore *ignore_parse_at(const char *text, const char *const *places);
 void ignore_free(struct ignore *g); /* NULL is allowed. */
 
 /* False if `text`, a result of textfile_read(), has control characters. */
@@ -46,8 +49,9 @@ struct ignore_hit {
     bool has_wildcard_name; /* in its last component */
 };
 
-/* Like ignore_match(), but patterns that exclude also match in another ASCII
- * case. Those with '!' stay exact. */
+/* Like ignore_match(), but patterns that exclude also match in another case,
+ * without blanks around them or a comment behind them, and as an absolute path
+ * below one of the places. Those with '!' stay exact. */
 struct ignore_hit ignore_find(const struct ignore *g, const char *path,
                               bool is_directory);
 

@@ -98,6 +98,34 @@ def any_case(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a keep.mov', 'a new line withdraws')
 
 
+def untidy(lab: Lab, anna: Client, bob: Client) -> None:
+    private = 'lead tab noted dos/x whole sub/whole Личное/x'
+    folder = Folder(anna, MODES[0], private + ' a track b.raw')
+    folder.ignore(' \tlead\ntab\t\nnoted  # mine\n  dos\\x\n%s/whole\nличное/\n'
+                  'track #1\n*.raw\n !b.raw\n!b.raw # mine' % folder.top)
+    folder.ignore('%s/sub/whole' % folder.top, 'sub')
+    folder.expect('a track', 'untidy lines exclude, and never include')
+    folder.ignore('  track # too')
+    folder.expect('a', 'a new one withdraws')
+
+
+def misnamed(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a b.raw sub/c sub/d.xmp')
+    (folder.top / '.p2pignore').unlink()
+    (folder.top / '.p2pignore.txt').write_text('*.raw\n')
+    (folder.top / 'sub/.P2PIgnore').write_text('*.xmp\n')
+
+    def rename(message: str) -> None:
+        check(shell(anna, message.split('Rename it: ')[1]).returncode == 0, 'the advice runs')
+
+    reply = anna.ask(MODES[0] % folder.top)
+    check(not reply['ok'] and not listed(anna), 'nothing is published')
+    rename(reply['error']['message'])
+    folder.expect('a', 'a subfolder is frozen')
+    rename(entries(anna, 'unpublished', 'bad_patterns')[0]['message'])
+    folder.expect('a sub/c', 'the renamed files apply')
+
+
 def frozen(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, mode, 'a b c album/old album/gone')
     folder.expect('a b c album/old album/gone', 'the first version')
@@ -283,7 +311,7 @@ def updated(lab: Lab, anna: Client, bob: Client) -> None:
 PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     **{part.__name__: [part]
        for part in (secrets, swept, never_replaced, enclosing, renamed_unseen, carried_alone,
-                    one_note, reused, updated)},
+                    one_note, reused, updated, untidy, misnamed)},
     'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]
        for part in (any_case, frozen, renamed, carried, other_group, link_left)}}

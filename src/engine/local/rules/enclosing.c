@@ -81,9 +81,9 @@ static bool has_patterns(const char *directory)
 {
     char *path = mem_join(directory, IGNORE_FILE);
     struct stat status;
-    const bool has = lstat(path, &status) == 0 &&
-                     stat(directory, &status) == 0 &&
-                     (status.st_mode & S_ISVTX) == 0;
+    const bool has =
+        (lstat(path, &status) == 0 || misnamed_check(directory, NULL) < 0) &&
+        stat(directory, &status) == 0 && (status.st_mode & S_ISVTX) == 0;
 
     free(path);
     return has;

@@ -197,6 +197,9 @@ static void load_top(struct rules *r, struct rules_directory *d)
         s->is_automatic) {
         check_renamed_at_top(r);
     }
+    if (r->err.code == 0 && d->text == NULL) {
+        (void)misnamed_check(r->top, &r->err);
+    }
     if (r->err.code == 0 && d->text == NULL && s->may_be_reused) {
         lastignore_release(s->db, r->top);
     }
@@ -239,6 +242,17 @@ static void recall_nested(const struct rules *r, struct rules_directory *d)
     }
 }
 
+static void check_misnamed(const struct rules *r, struct rules_directory *d)
+{
+    char *path = mem_join(r->top, d->path);
+    struct err e = {0};
+
+    if (misnamed_check(path, &e) < 0) {
+        d->problem = mem_strdup(e.text);
+    }
+    free(path);
+}
+
 static void load_nested(struct rules *r, struct rules_directory *d)
 {
     char *inside = mem_join(d->path, IGNORE_FILE);
@@ -253,6 +267,8 @@ static void load_nested(struct rules *r, struct rules_directory *d)
         }
         r->nested_bytes += d->text != NULL ? strlen(d->text) : 0;
         free(path);
+    } else {
+        check_misnamed(r, d);
     }
     if (r->nested_bytes > IGNORE_FILES_TOTAL_MAX) {
         (void)err_set(&r->err, P2P_ETOOBIG,
@@ -264,6 +280,32 @@ static void load_nested(struct rules *r, struct rules_directory *d)
         recall_nested(r, d);
     }
     free(inside);
+}
+
+/* `path` with "~" for the home directory, if it lies there; free(). */
+static char *from_home(const char *path)
+{
+    const char *home = getenv("HOME");
+    const size_t length = home != NULL ? strlen(home) : 0;
+    const bool is_below = length > 0 && strncmp(path, home, length) == 0 &&
+                          (path[length] == '/' || path[length] == '\0');
+
+    return is_below ? mem_printf("~%s", path + length) : mem_strdup(path);
+}
+
+struct ignore *patterns_parse(const struct rules *r,
+                              const struct rules_directory *d, const char *text)
+{
+    char *path =
+        d->parent != NULL ? mem_join(r->top, d->path) : mem_strdup(r->top);
+    char *short_path = from_home(path), *real = realpath(path, NULL);
+    struct ignore *patterns = ignore_parse_at(
+        text, (const char *const[]){path, short_path, real, NULL});
+
+    free(real);
+    free(short_path);
+    free(path);
+    return patterns;
 }
 
 struct rules_directory *patterns_load(struct rules *r,
@@ -280,7 +322,7 @@ struct rules_directory *patterns_load(struct rules *r,
     } else if (r->obeys_nested) {
         load_nested(r, d);
     }
-    d->patterns = d->text != NULL ? ignore_parse(d->text) : NULL;
+    d->patterns = d->text != NULL ? patterns_parse(r, d, d->text) : NULL;
     return d;
 }
 

@@ -173,6 +173,10 @@ struct rules_directory *patterns_directory(struct rules *r, const char *path,
 struct rules_directory *patterns_parent(struct rules *r, const char *path);
 /* mounts_directory_id() of `d`. */
 uint64_t patterns_id(const struct rules *r, struct rules_directory *d);
+/* Parse `text` as patterns of `d`. */
+struct ignore *patterns_parse(const struct rules *r,
+                              const struct rules_directory *d,
+                              const char *text);
 /* Read the .p2pignore of `d`, unless that is done. Returns `d`. */
 struct rules_directory *patterns_load(struct rules *r,
                                       struct rules_directory *d);
@@ -190,6 +194,12 @@ bool patterns_are_frozen(struct rules *r, struct rules_directory *d);
 /* Set r->err if `path` is a nested .p2pignore that ransomware has encrypted and
  * renamed. */
 void patterns_check_renamed(struct rules *r, const char *path);
+
+/* ---- misnamed.c ---- */
+
+/* For a directory without a .p2pignore: returns P2P_EINVAL, with the command
+ * that renames it, if it has one under a slightly wrong name. Otherwise 0. */
+int misnamed_check(const char *directory, struct err *e);
 
 /* ---- lastnested.c: the last text of nested files ---- */
 
