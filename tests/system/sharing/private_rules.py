@@ -126,6 +126,25 @@ def misnamed(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a sub/c', 'the renamed files apply')
 
 
+def withdrawn(lab: Lab, anna: Client, bob: Client) -> None:
+    raw, jpg = (' '.join('%d.%s' % (n, kind) for n in range(count))
+                for kind, count in (('raw', 14), ('jpg', 6)))
+    folder = Folder(anna, MODES[0], raw + ' ' + jpg)
+    folder.expect(raw + ' ' + jpg, 'the first version')
+
+    def warns() -> bool:
+        done = shell(anna, 'p2ptui share %s club' % folder.top)
+        done.check_returncode()
+        return 'most of its files' in done.stderr
+
+    folder.ignore('*.raw')
+    check(not warns() and not entries(anna, 'files_lost'), 'withdrawn files are not lost')
+    check(folder.paths() == {*jpg.split(), 'step1'}, 'they are withdrawn')
+    for name in jpg.split():
+        (folder.top / name).write_bytes(b'\0' + name.encode())
+    check(warns() and bool(entries(anna, 'files_lost')), 'damage to the rest is still reported')
+
+
 def frozen(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, mode, 'a b c album/old album/gone')
     folder.expect('a b c album/old album/gone', 'the first version')
@@ -311,7 +330,7 @@ def updated(lab: Lab, anna: Client, bob: Client) -> None:
 PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     **{part.__name__: [part]
        for part in (secrets, swept, never_replaced, enclosing, renamed_unseen, carried_alone,
-                    one_note, reused, updated, untidy, misnamed)},
+                    one_note, reused, updated, untidy, misnamed, withdrawn)},
     'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]
        for part in (any_case, frozen, renamed, carried, other_group, link_left)}}

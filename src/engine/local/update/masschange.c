@@ -16,6 +16,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/store/leaves.h"
+#include "engine/local/store/place.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/fd.h"
@@ -41,6 +42,7 @@ struct mass_judge {
     struct mass_loss step; /* the loss from `old` to `new` */
     uint32_t same;         /* files of `new` that `old` has */
     enum mass_source source;
+    const char *top; /* of the folder that was published here; or NULL */
     bool is_harmful; /* the change would damage even a copy with --keep */
     bool was_open;
     bool loses_old; /* most files that the step loses are old */
@@ -79,6 +81,41 @@ bool masschange_is_old(int64_t mtime, int64_t when)
 static bool is_old(const struct manifest_file *f, const struct listing *now)
 {
     return f->has_mtime && masschange_is_old(f->mtime, (int64_t)now->serial);
+}
+
+/* The diff from `old` to `m` without the withdrawn files: those that the author
+ * still has at `top`, and has only made private. They are in no count. */
+static struct diff *diff_without_withdrawn(const struct manifest *old,
+                                           const struct manifest *m,
+                                           const char *top)
+{
+    struct diff *d = diff_new(old, m);
+
+    for (size_t i = 0; top != NULL && i < old->file_count; i++) {
+        if (d->old_files[i].kind == DIFF_REMOVED &&
+            place_exists(top, old->files[i].true_path)) {
+            d->old_files[i].kind = DIFF_SAME;
+            d->files[DIFF_REMOVED]--;
+        }
+    }
+    return d;
+}
+
+static struct diff *diff_to_new(const struct mass_judge *j,
+                                const struct manifest *m)
+{
+    return diff_without_withdrawn(m, j->new.manifest, j->top);
+}
+
+struct diff_counts masschange_count_published(const struct manifest *old,
+                                              const struct manifest *m,
+                                              const char *top)
+{
+    struct diff *d = diff_without_withdrawn(old, m, top);
+    const struct diff_counts counts = diff_count(d);
+
+    diff_free(d);
+    return counts;
 }
 
 /* Count the old files of `m` that have this kind in `d`, the diff from `m` to
@@ -155,7 +192,7 @@ static bool harms_archive(const struct manifest *old, const struct manifest *m,
  * only removes recent files that `m` lacks. */
 static struct mass_look compare(struct mass_judge *j, const struct manifest *m)
 {
-    struct diff *d = diff_new(m, j->new.manifest);
+    struct diff *d = diff_to_new(j, m);
     const struct diff_counts counts = diff_count(d);
     struct mass_look look = {masschange_loss(&counts), 0,
                              counts.of[DIFF_REMOVED]};
@@ -349,7 +386,7 @@ static bool is_note_repaired(struct mass_judge *j, uint32_t come)
                       NULL) < 0) {
         return false;
     }
-    d = diff_new(m, j->new.manifest);
+    d = diff_to_new(j, m);
     counts = diff_count(d);
     lost = masschange_loss(&counts).lost;
     row->noted.added = counts.of[DIFF_NEW];
@@ -441,7 +478,7 @@ static bool judge(struct mass_judge *j)
         (is_known && known.listing.serial >= j->new.listing->serial)) {
         return false;
     }
-    d = diff_new(j->old, j->new.manifest);
+    d = diff_to_new(j, j->old);
     counts = diff_count(d);
     old_lost = count_old(j, j->old, d, DIFF_CHANGED);
     /* The publisher has another note for many removals; see removedfiles.h. */
@@ -484,14 +521,15 @@ struct mass_verdict masschange_preview(struct profiledb *db,
 }
 
 void masschange_judge(struct profiledb *db, const struct manifest *old,
-                      struct signed_manifest new, enum mass_source source)
+                      struct signed_manifest new, enum mass_source source,
+                      const char *top)
 {
     bool is_done = false;
 
     /* Start again if the user has answered meanwhile, which fails the save. */
     while (!is_done) {
         struct mass_judge j = {
-            .db = db, .old = old, .new = new, .source = source};
+            .db = db, .old = old, .new = new, .source = source, .top = top};
 
         is_done = !judge(&j);
         if (j.row.is_open && j.way_back != NULL) {

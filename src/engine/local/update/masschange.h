@@ -55,12 +55,21 @@ enum mass_source { MASS_PUBLISHED, MASS_RECEIVED, MASS_ARCHIVED };
 
 /* Judge the step from `old` to `new`; call these before versions_add() of the
  * same pair. masschange_preview() only returns the verdict, and
- * masschange_judge() stores it. */
+ * masschange_judge() stores it. `top` is the folder for MASS_PUBLISHED, else
+ * NULL. A removed file that is still there was withdrawn by a pattern, and is
+ * not lost. */
 struct mass_verdict masschange_preview(struct profiledb *db,
                                        const struct manifest *old,
                                        struct signed_manifest new);
 void masschange_judge(struct profiledb *db, const struct manifest *old,
-                      struct signed_manifest new, enum mass_source source);
+                      struct signed_manifest new, enum mass_source source,
+                      const char *top);
+
+/* The changes from `old` to `m`, which was published from `top`, without the
+ * files that were only withdrawn. */
+struct diff_counts masschange_count_published(const struct manifest *old,
+                                              const struct manifest *m,
+                                              const char *top);
 
 /* Call it once the files of `new` are on disk at `top`. A mass change of a few
  * files is closed if their contents show that they were only edited. `layout`

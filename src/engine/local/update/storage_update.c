@@ -737,7 +737,7 @@ static void keep_version(const struct opener *o, const struct item_record *old)
                            kept_choice(o->db, o->r->copy) == KEEP_ON;
 
         masschange_judge(o->db, old->manifest, new,
-                         keeps ? MASS_ARCHIVED : MASS_RECEIVED);
+                         keeps ? MASS_ARCHIVED : MASS_RECEIVED, NULL);
         masschange_count_file(o->db, old->manifest, new);
         versions_add(
             o->db, (struct signed_manifest){&old->listing, old->manifest}, new);

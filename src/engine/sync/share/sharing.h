@@ -17,6 +17,7 @@
 #include "engine/core/diary/receipt.h"
 #include "engine/core/state/copylock.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/update/diff.h"
 #include "msgq/rows.h"
 #include "trust/listing.h"
 #include "wire/manifest.h"
@@ -126,6 +127,7 @@ struct sharecmd {
     int (*on_empty)(void *arg);
     void (*on_end)(void *arg, int code, const char *text);
     void *arg;
+    struct diff_counts judged; /* from masschange_count_published() */
 };
 
 const char *sharing_name(const struct sharecmd *s); /* the item's true name */

@@ -405,7 +405,7 @@ static void note_damage(struct profiledb *db, const struct listing *l)
 
 static void history_work(void *arg)
 {
-    const struct sharecmd *s = arg;
+    struct sharecmd *s = arg;
     const struct signed_manifest new = {&s->listing, s->manifest};
     const struct signed_manifest undone = {&s->in_the_way, s->parent};
     const bool undoes = s->takes_over && s->parent != NULL &&
@@ -413,7 +413,9 @@ static void history_work(void *arg)
 
     if (is_next_version(s)) {
         masschange_judge(profile_db(s->core->profile), sharing_base(s), new,
-                         MASS_PUBLISHED);
+                         MASS_PUBLISHED, s->path);
+        s->judged =
+            masschange_count_published(sharing_base(s), s->manifest, s->path);
         removedfiles_record(profile_db(s->core->profile), s->path,
                             sharing_base(s), new);
         note_damage(profile_db(s->core->profile), &s->listing);
@@ -451,7 +453,7 @@ static void history_done(void *arg)
         struct updatenews n = {.stage = UPDATE_PUBLISHED,
                                .group = s->group,
                                .listing = &s->listing,
-                               .changes = sharing_count_changes(s)};
+                               .changes = s->judged};
 
         memcpy(n.before, sharing_base(s)->hash, sizeof n.before);
         updatenews_tell(s->core, &n);
