@@ -226,8 +226,13 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'A folder obeys the .p2pignore files above it for new and changed files. Add a ! line to '
     "the folder's own .p2pignore to publish them.":
         'system/sharing/private_rules.py',
-    'Patterns of .p2pignore that exclude ignore ASCII case. Add a ! line for the spelling that '
-    'you want published.':
+    'Patterns of .p2pignore that exclude ignore case, blanks around them and a # comment behind '
+    'them, and may be absolute paths. Add a ! line for the spelling that you want published.':
+        'system/sharing/private_rules.py',
+    'A .p2pignore.txt, or a .p2pignore in other case, counts as an unusable .p2pignore unless a '
+    'real one lies beside it. Rename it.':
+        'system/sharing/private_rules.py',
+    'Files that a new pattern withdraws no longer give their author the warning most_changed.':
         'system/sharing/private_rules.py',
     'A deleted .p2pignore keeps its last text. Empty it to end its patterns. The status causes '
     'deleted_patterns and vanished_patterns are now lost_patterns.':
