@@ -167,29 +167,26 @@ static bool is_comment(const char *text)
     return text[0] == '#' && (text[1] < '0' || text[1] > '9');
 }
 
-/* The rest of a line behind "." or one of `places`, if a slash follows. */
-static const char *skip_place(const char *line, const char *const *places)
+/* The rest of a line behind "." or the absolute path of its directory. */
+static const char *skip_place(const char *line,
+                              const struct ignore_place *place)
 {
-    for (; *places != NULL; places++) {
-        const size_t length = strlen(*places);
-
-        if (strncmp(line, *places, length) == 0 && line[length] == '/') {
-            return line + length;
-        }
+    if (place != NULL && (*line == '/' || *line == '~')) {
+        return line + place->measure(place, line);
     }
     return line + (strncmp(line, "./", 2) == 0);
 }
 
 /* The line without the blanks around it and a comment behind it, and with an
  * absolute path made relative. free(). */
-static char *tidy(const char *line, const char *const *places)
+static char *tidy(const char *line, const struct ignore_place *place)
 {
     const char *end;
 
     while (blank_length(line) > 0) {
         line += blank_length(line);
     }
-    end = line = skip_place(line, places);
+    end = line = skip_place(line, place);
     for (const char *at = line; *at != '\0';) {
         const size_t blank = blank_length(at);
 
@@ -222,7 +219,8 @@ static void add_line(struct ignore *g, const char *line, bool is_tidied)
     free(windows);
 }
 
-static struct ignore *parse_lines(const char *text, const char *const *places)
+static struct ignore *parse_lines(const char *text,
+                                  const struct ignore_place *place)
 {
     enum { FORMS = 4 }; /* as written and tidied, each also from Windows */
     struct ignore *g = mem_calloc(1, sizeof *g);
@@ -235,7 +233,7 @@ static struct ignore *parse_lines(const char *text, const char *const *places)
     }
     g->patterns = mem_calloc(FORMS * lines, sizeof *g->patterns);
     while ((line = strsep(&rest, "\n")) != NULL) {
-        char *tidied = tidy(line, places);
+        char *tidied = tidy(line, place);
 
         /* The line as written comes last, so that it is the one reported. */
         if (strcmp(tidied, line) != 0) {
@@ -272,17 +270,18 @@ static char *normalize(const char *text)
 
 struct ignore *ignore_parse(const char *text)
 {
-    return ignore_parse_at(text, (const char *const[]){NULL});
+    return ignore_parse_at(text, NULL);
 }
 
-struct ignore *ignore_parse_at(const char *text, const char *const *places)
+struct ignore *ignore_parse_at(const char *text,
+                               const struct ignore_place *place)
 {
-    struct ignore *g = parse_lines(text, places);
+    struct ignore *g = parse_lines(text, place);
     char *normalized = normalize(text);
 
     g->is_ascii = is_ascii(text);
     if (strcmp(normalized, text) != 0) {
-        g->normalized = parse_lines(normalized, places);
+        g->normalized = parse_lines(normalized, place);
     }
     free(normalized);
     return g;

@@ -5,6 +5,7 @@
 #define P2P_WIRE_IGNORE_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 #define IGNORE_FILE ".p2pignore"
 
@@ -26,9 +27,18 @@ enum ignore_verdict {
  * separators, in NFC, and with "/" for a leading "./". It also matches a name
  * that is spelled in an older encoding. */
 struct ignore *ignore_parse(const char *text);
-/* The same for the patterns of a directory. `places` lists its absolute paths,
- * and ends with NULL. */
-struct ignore *ignore_parse_at(const char *text, const char *const *places);
+
+/* Where the directory of a .p2pignore lies. */
+struct ignore_place {
+    /* The length of the directory's absolute path if the line begins with it
+     * and a slash; else 0. */
+    size_t (*measure)(const struct ignore_place *place, const char *line);
+};
+
+/* The same for the patterns of a directory. `place` is used only during the
+ * call. */
+struct ignore *ignore_parse_at(const char *text,
+                               const struct ignore_place *place);
 void ignore_free(struct ignore *g); /* NULL is allowed. */
 
 /* False if `text`, a result of textfile_read(), has control characters. */
@@ -51,7 +61,7 @@ struct ignore_hit {
 
 /* Like ignore_match(), but patterns that exclude also match in another case,
  * without blanks around them or a comment behind them, and as an absolute path
- * below one of the places. Those with '!' stay exact. */
+ * below the place. Those with '!' stay exact. */
 struct ignore_hit ignore_find(const struct ignore *g, const char *path,
                               bool is_directory);
 

@@ -194,7 +194,7 @@ static void ignore_find_folds_only_exclusions(void **state)
     assert_string_equal(ignore_find(g, "tRIP/Bills", true).line,
                         "/Trip/[a-c]*/");
     assert_int_equal(ignore_find(g, "\xc3\x84", false).verdict,
-                     IGNORE_NO_MATCH);
+                     IGNORE_EXCLUDED);
     ignore_free(g);
 }
 

@@ -43,6 +43,9 @@ def main() -> None:
         (top / 'album/.p2pignore').write_text('private/\n')
         check(sizes(anna, top) == FILES, '0.9 publishes them all')
         first = version(anna, 'top')
+        untidy = Path(fill(lab.path('untidy'), dict.fromkeys(['a', 'b', 'c', '\u0416'], 9)))
+        (untidy / '.p2pignore').write_text(' a\nb # mine\n%s/c\n\u0436\n' % untidy, 'utf-8')
+        anna.do('upload_file %s club' % untidy)
         latin = Path(fill(lab.path('latin'), {'a': 9, 'sub/\u00e9t\u00e9': 9}))
         anna.do('upload_file %s club' % latin)
         (latin / 'sub/.p2pignore').write_text('\u00e9t\u00e9\n', 'latin-1')
@@ -54,9 +57,13 @@ def main() -> None:
         check(sizes(laptop, copy) == FILES, 'nor does a second computer')
         anna.build = None
         restart(anna)
-        wait_for(lambda: len(entries(anna, 'unpublished', 'still_published')) == 4,
+        wait_for(lambda: len(entries(anna, 'unpublished', 'still_published')) == 8,
                  'status to name them from the first start on')
         check(sizes(anna, top) == FILES and version(anna, 'top') == first, 'nor the upgrade')
+        anna.do('upload_file %s club' % untidy)
+        check(len(contents(anna, 'untidy')) == 5, 'nor do untidy lines')
+        (untidy / '.p2pignore').write_text('')
+        anna.do('upload_file %s club' % untidy)
 
         fill(str(top), dict.fromkeys(['.env', '.ssh/new', 'IMG.MOV', 'album/private/new'], 20))
         for file in top / '.p2pignore', top / 'album/.p2pignore':

@@ -107,6 +107,9 @@ def untidy(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('a track', 'untidy lines exclude, and never include')
     folder.ignore('  track # too')
     folder.expect('a', 'a new one withdraws')
+    anna.do(MODES[0] % folder.top.rename(lab.path('moved')))
+    check(not any('whole' in path for path in contents(anna, 'moved')),
+          'an absolute path still applies after a move')
 
 
 def misnamed(lab: Lab, anna: Client, bob: Client) -> None:

@@ -49,6 +49,11 @@ void rules_note_folder(struct profiledb *db, const char *top)
     note(db, mem_printf(FOLDER_KEY, top));
 }
 
+bool enclosing_was_shared(struct profiledb *db, const char *top)
+{
+    return may_be_noted(db, mem_printf(FOLDER_KEY, top));
+}
+
 void rules_note_link(struct profiledb *db, const char *link, const char *top)
 {
     metarow_set(db, mem_printf(LINK_KEY, top), link);
@@ -96,7 +101,7 @@ static void add_above(struct profiledb *db, const char *path,
          (at = strchr(at + 1, '/')) != NULL && at[1] != '\0';) {
         char *top = mem_strndup(path, (size_t)(at - path));
 
-        if (may_be_noted(db, mem_printf(FOLDER_KEY, top))) {
+        if (enclosing_was_shared(db, top)) {
             add_outer(db, top, at + 1, false, list);
         } else if (adopt_if_moved(db, top)) {
             add_outer(db, top, at + 1, true, list);

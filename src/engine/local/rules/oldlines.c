@@ -157,7 +157,7 @@ static void split_lines(const struct rules *r, struct rules_directory *d)
     (void)buf_append(&old, "", 1);
     (void)buf_append(&new, "", 1);
     d->old_lines = mem_strdup((const char *)buf_head(&old));
-    d->new_patterns = patterns_parse(r, d, (const char *)buf_head(&new));
+    d->new_patterns = absolute_parse(r, d, (const char *)buf_head(&new));
     buf_close(&new);
     buf_close(&old);
     map_free(counts, free);

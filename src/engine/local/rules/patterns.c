@@ -282,32 +282,6 @@ static void load_nested(struct rules *r, struct rules_directory *d)
     free(inside);
 }
 
-/* `path` with "~" for the home directory, if it lies there; free(). */
-static char *from_home(const char *path)
-{
-    const char *home = getenv("HOME");
-    const size_t length = home != NULL ? strlen(home) : 0;
-    const bool is_below = length > 0 && strncmp(path, home, length) == 0 &&
-                          (path[length] == '/' || path[length] == '\0');
-
-    return is_below ? mem_printf("~%s", path + length) : mem_strdup(path);
-}
-
-struct ignore *patterns_parse(const struct rules *r,
-                              const struct rules_directory *d, const char *text)
-{
-    char *path =
-        d->parent != NULL ? mem_join(r->top, d->path) : mem_strdup(r->top);
-    char *short_path = from_home(path), *real = realpath(path, NULL);
-    struct ignore *patterns = ignore_parse_at(
-        text, (const char *const[]){path, short_path, real, NULL});
-
-    free(real);
-    free(short_path);
-    free(path);
-    return patterns;
-}
-
 struct rules_directory *patterns_load(struct rules *r,
                                       struct rules_directory *d)
 {
@@ -322,7 +296,7 @@ struct rules_directory *patterns_load(struct rules *r,
     } else if (r->obeys_nested) {
         load_nested(r, d);
     }
-    d->patterns = d->text != NULL ? patterns_parse(r, d, d->text) : NULL;
+    d->patterns = d->text != NULL ? absolute_parse(r, d, d->text) : NULL;
     return d;
 }
 

@@ -132,6 +132,8 @@ struct rules *load_outer_rules(struct profiledb *db, const char *top,
 
 /* ---- enclosing.c ---- */
 
+/* Whether this profile has ever shared or served a folder at `top`. */
+bool enclosing_was_shared(struct profiledb *db, const char *top);
 void enclosing_open(struct rules *r);
 void enclosing_close(struct rules *r);
 /* What the enclosing folders say about this very entry. */
@@ -173,10 +175,6 @@ struct rules_directory *patterns_directory(struct rules *r, const char *path,
 struct rules_directory *patterns_parent(struct rules *r, const char *path);
 /* mounts_directory_id() of `d`. */
 uint64_t patterns_id(const struct rules *r, struct rules_directory *d);
-/* Parse `text` as patterns of `d`. */
-struct ignore *patterns_parse(const struct rules *r,
-                              const struct rules_directory *d,
-                              const char *text);
 /* Read the .p2pignore of `d`, unless that is done. Returns `d`. */
 struct rules_directory *patterns_load(struct rules *r,
                                       struct rules_directory *d);
@@ -194,6 +192,13 @@ bool patterns_are_frozen(struct rules *r, struct rules_directory *d);
 /* Set r->err if `path` is a nested .p2pignore that ransomware has encrypted and
  * renamed. */
 void patterns_check_renamed(struct rules *r, const char *path);
+
+/* ---- absolute.c ---- */
+
+/* Parse `text` as patterns of `d`, which may be absolute paths. */
+struct ignore *absolute_parse(const struct rules *r,
+                              const struct rules_directory *d,
+                              const char *text);
 
 /* ---- misnamed.c ---- */
 
