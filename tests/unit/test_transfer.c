@@ -572,6 +572,13 @@ const uint8_t *swarm_next_seeder(const struct swarm *s, size_t *cursor)
     return NULL;
 }
 
+bool swarm_is_available(const struct swarm *s, uint32_t piece)
+{
+    (void)s;
+    (void)piece;
+    return false;
+}
+
 bool swarm_awaits_blocks(const struct swarm *s, uint32_t *rtt_ms)
 {
     (void)s;
