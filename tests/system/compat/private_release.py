@@ -74,7 +74,8 @@ def main() -> None:
             found = advice(anna, path)
             found[2].write_text('%s%s\n' % (found[2].read_text(), found[line]))
         check(sizes(anna, top) == {'a': 9, '.env': 20, 'IMG.MOV': 20}
-              and not entries(anna, 'unpublished', 'still_published'), 'the advice works either way')
+              and not entries(anna, 'unpublished', 'still_published'),
+              'the advice works either way')
 
         restored = Path(shutil.copytree(top, lab.path('again', 'top')))
         (restored / '.p2pignore').write_text('*.mov\n')
