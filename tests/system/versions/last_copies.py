@@ -33,7 +33,8 @@ from statuslib import LONG_AGO
 SEEDS = [*range(1, 9),
          1170049,  # a new download after `--no-keep` and `remove`
          1170114,  # days pass after `revert --local`
-         1170122]  # `revert --local` meets a disk error
+         1170122,  # `revert --local` meets a disk error
+         2170531]  # as 1170049, where kept files have stayed
 RELEASE_SEEDS = range(4, 28, 4)
 BATCH = 12
 SETTINGS = ([], ['--set', 'download.trash-days=3'], ['--set', 'download.trash-days=0'],

@@ -440,6 +440,11 @@ static void take_over_kept(struct opener *o, struct map *kept)
     for (size_t at = 0; (f = map_next(kept, &at, NULL, NULL)) != NULL;) {
         is_archive |= !f->leftover.is_set;
     }
+    /* The files that stayed here after --no-keep do not bring --keep back. */
+    if (kept_end_time(o->db, o->r->copy) != 0 &&
+        kept_totals(o->db, o->r->copy).files > 0) {
+        is_archive = false;
+    }
     if (map_count(kept) > 0 && kept_load(o->db, o->r->copy, kept) == 0) {
         kept_save(o->db, o->r->copy, kept);
         if (is_archive && kept_choice(o->db, o->r->copy) == KEEP_UNSET) {
