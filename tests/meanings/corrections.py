@@ -220,8 +220,7 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'system/sharing/private_rules.py',
     'share.nested-ignore is on by default, and the warning nested_ignore is gone. A new line '
     'withdraws published files; saving the file again does not. An unusable nested .p2pignore '
-    'no longer fails a share: it freezes its directory, with the warning and problem '
-    'bad_patterns.':
+    'freezes its directory, with the problem bad_patterns; share publishes the rest, and fails.':
         'system/sharing/nested_ignore.py',
     'A folder obeys the .p2pignore files above it for new and changed files. Add a ! line to '
     "the folder's own .p2pignore to publish them.":
