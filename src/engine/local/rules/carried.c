@@ -27,7 +27,7 @@
 /* Where a directory used to be. */
 struct former_place {
     struct former_place *next;
-    struct rules *rules; /* borrowed from `former_folders` */
+    struct rules *rules; /* borrowed from `former_folders`; NULL: unknown */
     char *path;
 };
 
@@ -133,6 +133,22 @@ static bool is_under_owner(const struct rules *r,
     return is_under;
 }
 
+/* Whether the owner is any directory above `d`. */
+static bool is_anywhere_under(const struct rules *r,
+                              const struct rules_directory *d,
+                              uint64_t owner_id)
+{
+    char *full = d != r->root ? mem_join(r->top, d->path) : mem_strdup(r->top);
+    bool is_under = false;
+
+    for (char *slash; !is_under && (slash = strrchr(full, '/')) != NULL;) {
+        *slash = '\0';
+        is_under = mounts_directory_id(AT_FDCWD, full) == owner_id;
+    }
+    free(full);
+    return is_under;
+}
+
 static struct rules *load_former_folder(struct rules *r, const char *top)
 {
     struct rules *former = map_get_text(r->carried.former_folders, top);
@@ -144,6 +160,16 @@ static struct rules *load_former_folder(struct rules *r, const char *top)
     return former;
 }
 
+static void push_place(struct rules *r, const struct rules_directory *d,
+                       struct rules *former, const char *path)
+{
+    const struct former_place place = {map_get_text(r->carried.places, d->path),
+                                       former, mem_strdup(path)};
+
+    (void)map_put_text(r->carried.places, d->path,
+                       mem_dup(&place, sizeof place));
+}
+
 static void add_place(struct rules *r, const struct rules_directory *d,
                       const char *owner_id, const char *value)
 {
@@ -151,20 +177,21 @@ static void add_place(struct rules *r, const struct rules_directory *d,
     const uint64_t top_id = strtoull(value, &rest, 16);
     const size_t owner_prefix = strtoul(rest, &rest, 10);
     const char *end = *rest == ' ' ? strstr(rest, "//") : NULL;
-    struct former_place place;
 
-    if (end == NULL || owner_prefix >= strlen(end + 2) ||
-        is_own_folder(r, top_id) ||
+    /* The key of a damaged row still tells whether `d` has left its owner. */
+    if (end == NULL || owner_prefix >= strlen(end + 2)) {
+        if (!is_anywhere_under(r, d, strtoull(owner_id, NULL, 16))) {
+            push_place(r, d, NULL, NULL);
+        }
+        return;
+    }
+    if (is_own_folder(r, top_id) ||
         is_under_owner(r, d, strtoull(owner_id, NULL, 16),
                        end + 2 + owner_prefix)) {
         return;
     }
     top = mem_strndup(rest + 1, (size_t)(end - rest - 1));
-    place =
-        (struct former_place){map_get_text(r->carried.places, d->path),
-                              load_former_folder(r, top), mem_strdup(end + 2)};
-    (void)map_put_text(r->carried.places, d->path,
-                       mem_dup(&place, sizeof place));
+    push_place(r, d, load_former_folder(r, top), end + 2);
     free(top);
 }
 
@@ -192,6 +219,19 @@ static bool was_private(struct rules *former, const char *path,
 {
     return patterns_match(former, path, is_directory).ignored != PRIVACY_NONE ||
            moved_match(former, path, is_directory, &(struct rules_match){0});
+}
+
+/* Whether all patterns that applied at this place can be read. */
+static bool is_known(const struct former_place *p)
+{
+    struct rules_directory *d;
+
+    if (p->rules == NULL) {
+        return false;
+    }
+    d = patterns_directory(p->rules, p->path, strlen(p->path));
+    return !patterns_are_frozen(p->rules, d->parent) &&
+           rules_check(p->rules, NULL) == 0;
 }
 
 /* Returns the entry's former path, which lasts as long as the rules. */
@@ -228,8 +268,13 @@ bool carried_match(struct rules *r, const char *path, bool is_directory,
         return false;
     }
     for (; p != NULL && !is_private; p = p->next) {
-        char *former_path = mem_join(p->path, path + d->prefix);
+        char *former_path;
 
+        if (!is_known(p)) {
+            m->origin = NULL;
+            return true;
+        }
+        former_path = mem_join(p->path, path + d->prefix);
         is_private = was_private(p->rules, former_path, is_directory);
         if (is_private) {
             m->origin = keep_origin(r, p->rules, former_path);

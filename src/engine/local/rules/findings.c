@@ -136,6 +136,12 @@ static char *describe(enum finding_kind kind, const struct finding_words *w,
                             "line '%s' to %s and share again."),
                           w->path, w->line, w->file);
     case FINDING_MOVED:
+        if (m->origin == NULL) {
+            return mem_printf(_("%s stays private, since the patterns of its "
+                                "directory's former place cannot be read. To "
+                                "publish it, add the line '!%s' to %s."),
+                              w->path, w->line, w->file);
+        }
         return describe_moved(w, m);
     case FINDING_LOST_PATTERNS:
         return mem_printf(
