@@ -76,6 +76,30 @@ def frozen_update(lab: Lab, anna: Client, bob: Client) -> None:
     desk.take()
 
 
+def damaged_update(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna, {'a': 'a', 'sub/b': 'b', 'sub/.p2pignore': '.p2pignore\nx\n',
+                                      'sub/x': 'private'})
+    damage(anna, 'nested patterns ')
+    (desk.top / 'sub/.p2pignore').unlink()
+    newest = lap.publish(**{'sub/x': 'of the laptop'})
+    wait_for(lambda: version(anna, 'docs') == newest, 'the version')
+    reply = anna.ask('download_file club docs')
+    check(not reply['ok'] and 'last patterns cannot be read' in str(reply)
+          and (desk.top / 'sub/x').read_text() == 'private', 'unknown patterns stop an update')
+    desk.write(**{'sub/.p2pignore': '', 'sub/x': None})
+    desk.take()
+
+
+def damaged_carried(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make(lab, 'a 2024/b 2024/c.raw', {'': '*.raw'})
+    share(anna, top)
+    damage(anna, 'ignoring directory ')
+    italy = (top / '2024').rename(lab.path('italy'))
+    (italy / '.p2pignore').write_text('!/.p2pignore\n!/b\n')
+    check(share(anna, italy) == {'b'}, 'only what a line names leaves an unknown place')
+    check("'!/c.raw'" in entries(anna, 'unpublished', 'moved_private')[0]['message'], 'the advice')
+
+
 def lost_advice(lab: Lab, anna: Client, bob: Client) -> None:
     top = make(lab, 'a 2024/b 2024/taxes/x', {'': '2024/taxes/'})
     share(anna, top)
@@ -100,4 +124,5 @@ def replaced(lab: Lab, anna: Client, bob: Client) -> None:
     check(contents(anna, 'top')['final/notes'] == 19, 'a line that names it')
 
 
-run(lambda: run_parts(rearranged, damaged, frozen_update, lost_advice, replaced))
+run(lambda: run_parts(rearranged, damaged, frozen_update, damaged_update, damaged_carried,
+                      lost_advice, replaced))

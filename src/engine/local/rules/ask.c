@@ -15,6 +15,7 @@
 #include "engine/local/store/unpublished.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/ignore.h"
 
 static const char *last_name(const char *path)
@@ -127,6 +128,18 @@ static struct rules_match match(struct rules *r, const char *path,
                : match_entry(r, path, false);
 }
 
+/* Set r->err if a last text must stand in for the .p2pignore of `d` or of a
+ * directory above it, but is unknown. */
+static void check_last_texts(struct rules *r, const struct rules_directory *d)
+{
+    for (; d != NULL; d = d->parent) {
+        if (d->problem != NULL &&
+            text_equal(lastnested_recall(r, d), ROW_UNKNOWN)) {
+            (void)err_set(&r->err, P2P_EIO, "%s", d->problem);
+        }
+    }
+}
+
 static struct rules_facts examine_privacy(struct rules *r, const char *path,
                                           bool is_directory,
                                           const struct rules_match *m)
@@ -137,6 +150,9 @@ static struct rules_facts examine_privacy(struct rules *r, const char *path,
                             .ignored = m->ignored,
                             .is_moved = m->is_moved};
 
+    if (r->setup.never_freezes) {
+        check_last_texts(r, parent);
+    }
     if (!r->setup.never_freezes && parent->match.ignored != PRIVACY_FIRM &&
         patterns_are_frozen(r, parent)) {
         return (struct rules_facts){.is_frozen = true};

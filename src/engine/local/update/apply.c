@@ -300,7 +300,7 @@ static int survey(struct planner *p)
         rv = find_content(p, i);
     }
     if (rv == 0 && apply_updates_original(p)) {
-        apply_keep_private(p);
+        rv = apply_keep_private(p);
     }
     return rv;
 }

@@ -247,6 +247,13 @@ static struct rules *load_rules(const struct planner *p, const char *top)
                                             .previous = p->t->old->manifest});
 }
 
+/* Call after the last question. An update stops if a failed read or damage has
+ * left it unknown what is private. */
+static int check_rules(const struct planner *p, const struct rules *rules)
+{
+    return rules_check(rules, NULL) == P2P_EIO ? rules_check(rules, p->e) : 0;
+}
+
 /* There are two kinds of conflict. If a new file is ignored here, the next scan
  * would publish it as removed. And if the update renames a private file or a
  * .p2pignore to "my changes", the private file is no longer excluded. */
@@ -276,6 +283,7 @@ int apply_check_ignored(struct planner *p)
             rv = refuse_conflict(p, rules, top, inside);
         }
     }
+    rv = rv == 0 ? check_rules(p, rules) : rv;
     rules_free(rules);
     free(top);
     return rv;
@@ -416,12 +424,13 @@ void apply_keep_nested_patterns(struct planner *p)
     map_free(leaving, NULL);
 }
 
-static void keep_private_by(const struct planner *p, const struct map *leaving,
-                            const char *name)
+static int keep_private_by(const struct planner *p, const struct map *leaving,
+                           const char *name)
 {
     char *top = mem_join(p->t->new->directory, name);
     struct rules *rules = load_rules(p, top);
     struct node *h;
+    int rv;
 
     for (size_t at = 0; (h = map_next(leaving, &at, NULL, NULL)) != NULL;) {
         const char *inside = strchr(h->f.path, '/') + 1;
@@ -432,19 +441,23 @@ static void keep_private_by(const struct planner *p, const struct map *leaving,
             h->fate = FATE_STAYS;
         }
     }
+    rv = check_rules(p, rules);
     rules_free(rules);
     free(top);
+    return rv;
 }
 
-void apply_keep_private(struct planner *p)
+int apply_keep_private(struct planner *p)
 {
     struct map *leaving = find_leaving(p);
+    int rv = 0;
 
     if (map_count(leaving) > 0) {
-        keep_private_by(p, leaving, p->t->new->file_name);
+        rv = keep_private_by(p, leaving, p->t->new->file_name);
     }
-    if (map_count(leaving) > 0 && p->t->new->staging != NULL) {
-        keep_private_by(p, leaving, p->t->new->staging);
+    if (rv == 0 && map_count(leaving) > 0 && p->t->new->staging != NULL) {
+        rv = keep_private_by(p, leaving, p->t->new->staging);
     }
     map_free(leaving, NULL);
+    return rv;
 }

@@ -117,8 +117,9 @@ void apply_keep_nested_patterns(struct planner *p);
 
 /* An entry that the new version of an original lacks stays if it is private,
  * by the present rules or by those that the version brings. The other computer
- * has then withdrawn it, and not deleted it. */
-void apply_keep_private(struct planner *p);
+ * has then withdrawn it, and not deleted it. Returns 0, or P2P_EIO if the rules
+ * cannot be read. */
+int apply_keep_private(struct planner *p);
 
 /* ---- apply_database.c: a database and its journals change together ---- */
 
