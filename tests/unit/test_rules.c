@@ -7,7 +7,14 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include <stdlib.h>
+
+#include "../lib/faultyread.h"
+#include "../lib/sample.h"
+#include "engine/local/index/profiledb.h"
 #include "engine/local/rules/rules.h"
+#include "util/err.h"
+#include "util/mem.h"
 
 static void rules_judge_takes_the_first_row(void **state)
 {
@@ -85,11 +92,59 @@ static void rules_lies_in_secret_by_name(void **state)
     }
 }
 
+typedef int recover_fn(struct profiledb *db, const char *group,
+                       const char *name, const char *top, struct err *e);
+
+static int inherit_by_sample(struct profiledb *db, const char *group,
+                             const char *name, const char *top, struct err *e)
+{
+    (void)group;
+    (void)name;
+    return rules_inherit_from_source(db, top, e);
+}
+
+/* Let each read fail in turn, until `recover` needs no more. */
+static void check_failed_reads(recover_fn *recover)
+{
+    char *home = sample_directory();
+    char *old = mem_join(home, "old"), *copy = mem_join(home, "copy");
+    struct profiledb *db;
+    int rv, failures = 0;
+
+    sample_write(old, "a", 9);
+    sample_write(copy, "a", 9);
+    assert_int_equal(profiledb_open(home, &db, NULL), 0);
+    rules_remember_patterns(db, old, "*.raw\n");
+    rules_set_place(db, "club", "top", old);
+    rules_note_original(db, "club", "top", old);
+    do {
+        profiledb_close(db);
+        assert_int_equal(profiledb_open(home, &db, NULL), 0);
+        faultyread_all_after(failures);
+        rv = recover(db, "club", "top", copy, NULL);
+    } while (faultyread_stop() && rv == P2P_EIO && ++failures > 0);
+    assert_int_equal(rv, 1);
+    assert_true(failures > 0);
+    profiledb_close(db);
+    free(copy);
+    free(old);
+    sample_remove(home);
+}
+
+static void failed_read_is_not_a_missing_row(void **state)
+{
+    (void)state;
+    check_failed_reads(inherit_by_sample);
+    check_failed_reads(rules_inherit);
+    check_failed_reads(rules_follow_move);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(rules_judge_takes_the_first_row),
         cmocka_unit_test(rules_lies_in_secret_by_name),
+        cmocka_unit_test(failed_read_is_not_a_missing_row),
     };
 
     return cmocka_run_group_tests_name("engine/rules", tests, NULL, NULL);

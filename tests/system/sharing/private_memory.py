@@ -100,6 +100,27 @@ def damaged_carried(lab: Lab, anna: Client, bob: Client) -> None:
     check("'!/c.raw'" in entries(anna, 'unpublished', 'moved_private')[0]['message'], 'the advice')
 
 
+def damaged_source(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make(lab, 'a b.raw', {'': '*.raw'})
+    share(anna, top)
+    damage(anna, 'patterns /', 'patterns-at ', 'published from ')
+    other = Path(fill(lab.path('other'), {'c.raw': 5}))
+    check(share(anna, other) == {'c.raw'}, 'an unrelated folder')
+    copy = Path(shutil.copytree(top, lab.path('copy'), ignore=lambda *_: ['.p2pignore']))
+    check(share(anna, copy) == {'a'}, 'a copy is recognized by the present files')
+    shutil.rmtree(copy)
+    (top / '.p2pignore').unlink()
+    (top / 'a').write_text('edited')
+    (top / 'b.raw').write_text('edited too')
+    moved = top.rename(lab.path('moved'))
+    for name in 'top', 'again':
+        reply = anna.ask('upload_file %s club --as %s' % (moved, name))
+        check(not reply['ok'] and 'last patterns cannot be read' in str(reply), 'moved, as ' + name)
+    (moved / '.p2pignore').write_text('*.raw\n')
+    anna.do('upload_file %s club --as top --replace' % moved)
+    check(contents(anna, 'top').keys() == {'a', '.p2pignore'}, 'a new file ends the refusal')
+
+
 def lost_advice(lab: Lab, anna: Client, bob: Client) -> None:
     top = make(lab, 'a 2024/b 2024/taxes/x', {'': '2024/taxes/'})
     share(anna, top)
@@ -125,4 +146,4 @@ def replaced(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(rearranged, damaged, frozen_update, damaged_update, damaged_carried,
-                      lost_advice, replaced))
+                      damaged_source, lost_advice, replaced))

@@ -15,7 +15,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/index/profiledb.h"
-#include "util/intl.h"
+#include "engine/local/rules/lastignore.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -204,7 +204,7 @@ static void find_places(struct rules *r, struct rules_directory *d)
 
     if (rules_rows_load(&rows, r->setup.db,
                         mem_printf(CARRIED_PREFIX, patterns_id(r, d))) < 0) {
-        (void)err_set(&r->err, P2P_EIO, _("cannot read %s"), "profile.db");
+        (void)lastignore_fail_read(&r->err);
     }
     while ((value = rules_rows_next(rows.values, &cursor, &key)) != NULL) {
         add_place(r, d, key, value);

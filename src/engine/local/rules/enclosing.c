@@ -59,17 +59,12 @@ void rules_note_link(struct profiledb *db, const char *link, const char *top)
     metarow_set(db, mem_printf(LINK_KEY, top), link);
 }
 
-/* Whether `top` is a folder that was shared from another path. If so, it gets
- * its last patterns. */
-static bool adopt_if_moved(struct profiledb *db, const char *top)
+/* Whether `top` is a folder that was shared from another path. */
+static bool has_moved(struct profiledb *db, const char *top)
 {
     const uint64_t id = mounts_directory_id(AT_FDCWD, top);
 
-    if (id == 0 || !may_be_noted(db, mem_printf(FOLDER_ID_KEY, id))) {
-        return false;
-    }
-    (void)rules_inherit_from_source(db, top);
-    return true;
+    return id != 0 && may_be_noted(db, mem_printf(FOLDER_ID_KEY, id));
 }
 
 static void add_outer(struct profiledb *db, const char *top, const char *inside,
@@ -103,7 +98,7 @@ static void add_above(struct profiledb *db, const char *path,
 
         if (enclosing_was_shared(db, top)) {
             add_outer(db, top, at + 1, false, list);
-        } else if (adopt_if_moved(db, top)) {
+        } else if (has_moved(db, top)) {
             add_outer(db, top, at + 1, true, list);
         } else if (has_patterns(top)) {
             add_outer(db, top, at + 1, false, list);

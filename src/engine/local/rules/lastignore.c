@@ -42,7 +42,7 @@ struct stored_patterns {
     const char *patterns;
     uint64_t top_id; /* mounts_directory_id(); 0: unknown */
     struct unpack sample;
-    bool is_unreadable; /* there may be a row, but its content is unknown */
+    int error; /* P2P_EIO or P2P_EVERIFY: the row's content is unknown */
 };
 
 static struct stored_patterns decode(const uint8_t *value, size_t size)
@@ -68,12 +68,27 @@ static struct stored_patterns load(struct profiledb *db, const char *top,
     rv = profiledb_get(db, PROFILEDB_META, key, strlen(key), value, &size);
     free(key);
     if (rv < 0) {
-        return (struct stored_patterns){.is_unreadable = rv != P2P_ENOENT};
+        return (struct stored_patterns){.error = rv != P2P_ENOENT ? rv : 0};
     }
     return decode(*value, size);
 }
 
-/* Returns the item's stored place, or NULL; free() it. */
+/* Get the item's stored place, or NULL; free() it. Returns 0, also if there is
+ * none, P2P_EIO or P2P_EVERIFY. */
+static int read_place(struct profiledb *db, const char *group, const char *name,
+                      char **place)
+{
+    char *key = mem_printf(PLACE_KEY, group, name);
+    uint8_t *value = NULL;
+    const int rv =
+        profiledb_get(db, PROFILEDB_META, key, strlen(key), &value, NULL);
+
+    free(key);
+    *place = (char *)value;
+    return rv != P2P_ENOENT ? rv : 0;
+}
+
+/* Returns that place, or NULL if it is missing or unreadable; free() it. */
 static char *load_place(struct profiledb *db, const char *group,
                         const char *name)
 {
@@ -136,7 +151,7 @@ static void store_anew(struct profiledb *db, const char *top,
         (sample.left > 0 &&
          memcmp(old.sample.at, sample.at, sample.left) != 0)) {
         store(db, top,
-              (struct stored_patterns){state, patterns, top_id, sample, false});
+              (struct stored_patterns){state, patterns, top_id, sample, 0});
     }
     buf_close(&packed);
     free(value);
@@ -150,6 +165,19 @@ int lastignore_refuse(const char *directory, struct err *e)
                    _("%s has no .p2pignore, and its last patterns cannot be "
                      "read from profile.db; give it one, which may be empty"),
                    directory);
+}
+
+int lastignore_fail_read(struct err *e)
+{
+    return err_set(e, P2P_EIO, _("cannot read %s"), "profile.db");
+}
+
+/* Report the `error` of a row that the patterns of `top` depend on. Only damage
+ * lasts, and so needs a remedy. */
+static int refuse_row(int error, const char *top, struct err *e)
+{
+    return error == P2P_EVERIFY ? lastignore_refuse(top, e)
+                                : lastignore_fail_read(e);
 }
 
 enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
@@ -167,8 +195,10 @@ enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
         return text != NULL ? LASTIGNORE_PRESENT : LASTIGNORE_NONE;
     }
     s = load(db, top, &value);
-    if (s.is_unreadable && e->code == 0) {
-        (void)lastignore_refuse(top, e);
+    if (s.error < 0 && e->code == 0) {
+        (void)refuse_row(s.error, top, e);
+    } else if (s.error < 0) {
+        e->code = P2P_EIO; /* no last text can stand in for the unusable file */
     }
     if (s.state != LASTIGNORE_NONE) {
         state = *s.patterns != '\0' ? LASTIGNORE_LOST : LASTIGNORE_CLEARED;
@@ -231,63 +261,93 @@ static char *place_without_patterns(struct profiledb *db, const char *top)
 void rules_set_place(struct profiledb *db, const char *group, const char *name,
                      const char *top)
 {
-    char *place = rules_get_patterns_state(db, top) != LASTIGNORE_NONE
+    uint8_t *value;
+    const struct stored_patterns s = load(db, top, &value);
+    char *place = s.state != LASTIGNORE_NONE || s.error < 0
                       ? mem_strdup(top)
                       : place_without_patterns(db, top);
 
     store_place(db, group, name, place);
     free(place);
+    free(value);
 }
 
-/* Give `top` the patterns stored for `from`; returns false if there are none. A
+/* Give `top` the patterns stored for `from`; returns as rules_inherit(). A
  * readable .p2pignore at `from` takes precedence, since it may have been edited
  * after its last scan. */
-static bool copy_patterns(struct profiledb *db, const char *from,
-                          const char *top)
+static int copy_patterns(struct profiledb *db, const char *from,
+                         const char *top, struct err *e)
 {
     uint8_t *value;
     const struct stored_patterns s = load(db, from, &value);
+    const bool has_row = s.state != LASTIGNORE_NONE || s.error == P2P_EVERIFY;
+    char *text = has_row ? rules_read_patterns(from) : NULL;
+    int rv = 0;
 
-    if (s.state != LASTIGNORE_NONE) {
-        char *text = rules_read_patterns(from);
-
+    if (text != NULL || s.state != LASTIGNORE_NONE) {
         rules_remember_patterns(db, top, text != NULL ? text : s.patterns);
-        free(text);
+        rv = 1;
+    } else if (s.error < 0) {
+        rv = refuse_row(s.error, top, e);
     }
+    free(text);
     free(value);
-    return s.state != LASTIGNORE_NONE;
+    return rv;
+}
+
+/* Returns 1 if `top` has no stored patterns, 0 if it has, or P2P_EIO. */
+static int lacks_patterns(struct profiledb *db, const char *top, struct err *e)
+{
+    uint8_t *value;
+    const struct stored_patterns s = load(db, top, &value);
+
+    free(value);
+    return s.error < 0 ? refuse_row(s.error, top, e)
+                       : s.state == LASTIGNORE_NONE;
 }
 
 /* Restore the patterns that were released at `top`. This covers an item that
  * has no stored place, because the patterns were stored for another group or
  * for a download. An item that was shared after their release does not get
  * them. */
-static bool inherit_released(struct profiledb *db, const char *place,
-                             const char *top)
+static int inherit_released(struct profiledb *db, const char *place,
+                            const char *top, struct err *e)
 {
-    char *released = load_place(db, RELEASED, top);
-    char *unused = place_without_patterns(db, top);
-    const bool has = released != NULL && !text_equal(place, unused) &&
-                     rules_get_patterns_state(db, top) == LASTIGNORE_NONE &&
-                     copy_patterns(db, released, top);
+    char *released, *unused;
+    int rv = read_place(db, RELEASED, top, &released);
 
+    if (released == NULL) {
+        return rv < 0 ? refuse_row(rv, top, e) : 0;
+    }
+    unused = mem_printf("%s" UNUSED_SUFFIX, released);
+    if (!text_equal(place, unused)) {
+        rv = lacks_patterns(db, top, e);
+    }
+    if (rv == 1) {
+        rv = copy_patterns(db, released, top, e);
+    }
     free(unused);
     free(released);
-    return has;
+    return rv;
 }
 
-bool rules_inherit(struct profiledb *db, const char *group, const char *name,
-                   const char *top)
+int rules_inherit(struct profiledb *db, const char *group, const char *name,
+                  const char *top, struct err *e)
 {
-    char *place = load_place(db, group, name);
-    bool has = place != NULL && strcmp(place, top) != 0 &&
-               copy_patterns(db, place, top);
+    char *place;
+    int rv = read_place(db, group, name, &place);
 
-    if (!has && strcmp(group, RULES_SERVED) != 0) {
-        has = inherit_released(db, place, top);
+    if (rv < 0) {
+        return refuse_row(rv, top, e);
+    }
+    if (place != NULL && strcmp(place, top) != 0) {
+        rv = copy_patterns(db, place, top, e);
+    }
+    if (rv == 0 && strcmp(group, RULES_SERVED) != 0) {
+        rv = inherit_released(db, place, top, e);
     }
     free(place);
-    return has;
+    return rv;
 }
 
 struct place_change {
@@ -350,40 +410,78 @@ struct closest_source {
     uint64_t top_id;
     char *found;
     int64_t newest_ns;
+    char *doubted; /* a directory that can be neither matched nor ruled out */
 };
 
-static void on_candidate(void *arg, const struct profiledb_row *row)
+static void compare_source(struct closest_source *s, const char *from,
+                           struct stored_patterns stored)
 {
-    struct closest_source *s = arg;
-    const struct stored_patterns stored =
-        decode(row->value, row->is_damaged ? 0 : row->size);
     const struct sample_match n = sample_compare(s->top, stored.sample);
     /* A directory that is reused keeps its id, but not its patterns. */
-    const bool is_released =
-        strstr((const char *)row->key, "/" IGNORE_FILE "/") != NULL;
+    const bool is_released = strstr(from, "/" IGNORE_FILE "/") != NULL;
     const bool is_moved =
         !is_released && s->top_id != 0 && s->top_id == stored.top_id;
     const int64_t newest_ns = is_moved ? INT64_MAX : n.newest_ns;
 
     if ((is_moved || 2 * (n.same + n.copied) > n.all) &&
         newest_ns >= s->newest_ns) {
-        mem_set_string(&s->found,
-                       (const char *)row->key + strlen(PATTERNS_KEY));
+        mem_set_string(&s->found, from);
         s->newest_ns = newest_ns;
     }
 }
 
-bool rules_inherit_from_source(struct profiledb *db, const char *top)
+/* In place of a damaged sample, the directory's present files are compared. */
+static void compare_damaged(struct closest_source *s, const char *from)
 {
-    struct closest_source s = {top, mounts_directory_id(AT_FDCWD, top), NULL,
-                               0};
-    bool has;
+    struct buf packed;
 
-    if (rules_get_patterns_state(db, top) == LASTIGNORE_NONE) {
-        (void)profiledb_each(db, PROFILEDB_META, PATTERNS_KEY,
-                             strlen(PATTERNS_KEY), on_candidate, &s);
+    buf_init(&packed, PACK_MAX);
+    sample_take(from, &packed);
+    if (buf_length(&packed) == 0) {
+        mem_set_string(&s->doubted, from);
     }
-    has = s.found != NULL && copy_patterns(db, s.found, top);
+    compare_source(
+        s, from,
+        (struct stored_patterns){
+            .sample = {buf_head(&packed), buf_length(&packed), false}});
+    buf_close(&packed);
+}
+
+static void on_candidate(void *arg, const struct profiledb_row *row)
+{
+    const char *from = (const char *)row->key + strlen(PATTERNS_KEY);
+
+    if (row->is_damaged) {
+        compare_damaged(arg, from);
+    } else {
+        compare_source(arg, from, decode(row->value, row->size));
+    }
+}
+
+int rules_inherit_from_source(struct profiledb *db, const char *top,
+                              struct err *e)
+{
+    struct closest_source s = {.top = top,
+                               .top_id = mounts_directory_id(AT_FDCWD, top)};
+    int rv = lacks_patterns(db, top, e);
+
+    if (rv != 1) {
+        return rv;
+    }
+    rv = profiledb_each(db, PROFILEDB_META, PATTERNS_KEY, strlen(PATTERNS_KEY),
+                        on_candidate, &s);
+    if (rv < 0) {
+        rv = lastignore_fail_read(e);
+    } else if (s.found != NULL) {
+        rv = copy_patterns(db, s.found, top, e);
+    } else if (s.doubted != NULL) {
+        rv = err_set(
+            e, P2P_EIO,
+            _("%s may have been %s, whose last patterns cannot be read "
+              "from profile.db; give it a .p2pignore, which may be empty"),
+            top, s.doubted);
+    }
+    free(s.doubted);
     free(s.found);
-    return has;
+    return rv;
 }

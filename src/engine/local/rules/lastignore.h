@@ -27,6 +27,9 @@ enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
  * Returns P2P_EIO. */
 int lastignore_refuse(const char *directory, struct err *e);
 
+/* Report a failed read of profile.db. Returns P2P_EIO. */
+int lastignore_fail_read(struct err *e);
+
 /* If none of the sampled files is left below `top`, detach the patterns from
  * that path, so that they do not apply to unrelated content. The items that had
  * them get them back through rules_inherit(). */

@@ -16,6 +16,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/index/profiledb.h"
+#include "engine/local/rules/lastignore.h"
 #include "engine/local/rules/sample.h"
 #include "util/buf.h"
 #include "util/map.h"
@@ -31,13 +32,13 @@
 /* The value is the top from which the item was last published. */
 #define ORIGINAL_KEY "published from %s/%s" /* group, name */
 
-/* The prefixes of the rows that follow a folder. */
-static char *prefix_of(size_t kind, const char *top)
+/* The rows that follow a folder. */
+enum row_kind { ROWS_NESTED, ROWS_HIDDEN };
+
+static char *prefix_of(enum row_kind kind, const char *top)
 {
-    if (kind == 0) {
-        return mem_printf(NESTED_PREFIX, top);
-    }
-    return kind == 1 ? mem_printf(MOVED_PREFIX, top) : NULL;
+    return kind == ROWS_NESTED ? mem_printf(NESTED_PREFIX, top)
+                               : mem_printf(MOVED_PREFIX, top);
 }
 
 /* ---- Moved, copied and reused folders ------------------------------------ */
@@ -65,32 +66,32 @@ static void on_sample(void *arg, const struct profiledb_row *row)
     }
 }
 
-/* Copy the rows of the folder `from` to `to`, or delete them if `to` is
+/* Copy one kind of rows of the folder `from` to `to`, or delete them if `to` is
  * NULL. Returns 0, or P2P_EIO if some may have been missed. */
+static int copy_kind(struct profiledb *db, enum row_kind kind, const char *from,
+                     const char *to)
+{
+    struct rules_rows source, target;
+    const int rv = rules_rows_load(&source, db, prefix_of(kind, from));
+    const char *value;
+    size_t cursor = 0;
+    char *key = NULL;
+
+    (void)rules_rows_load(&target, db, prefix_of(kind, to != NULL ? to : from));
+    while ((value = rules_rows_next(source.values, &cursor, &key)) != NULL) {
+        (void)rules_rows_set(&target, key, to != NULL ? value : NULL);
+    }
+    rules_rows_close(&target);
+    rules_rows_close(&source);
+    return rv;
+}
+
+/* The same for both kinds. */
 static int copy_rows(struct profiledb *db, const char *from, const char *to)
 {
-    char *prefix;
-    int rv = 0;
+    const int rv = copy_kind(db, ROWS_NESTED, from, to);
 
-    for (size_t kind = 0; (prefix = prefix_of(kind, from)) != NULL; kind++) {
-        struct rules_rows source, target;
-        const char *value;
-        size_t cursor = 0;
-        char *key = NULL;
-
-        if (rules_rows_load(&source, db, prefix) < 0) {
-            rv = P2P_EIO;
-        }
-        (void)rules_rows_load(&target, db,
-                              prefix_of(kind, to != NULL ? to : from));
-        while ((value = rules_rows_next(source.values, &cursor, &key)) !=
-               NULL) {
-            (void)rules_rows_set(&target, key, to != NULL ? value : NULL);
-        }
-        rules_rows_close(&target);
-        rules_rows_close(&source);
-    }
-    return rv;
+    return rv < 0 ? rv : copy_kind(db, ROWS_HIDDEN, from, to);
 }
 
 /* Returns the row of the folder, or NULL; free(). */
@@ -162,19 +163,45 @@ void rules_note_original(struct profiledb *db, const char *group,
     free(last);
 }
 
+/* A folder whose former path is unknown may be any that is gone, so it gets the
+ * hidden entries of them all. Unlike their patterns, those withdraw nothing.
+ * Returns 0 or P2P_EIO. */
+static int follow_any_move(struct profiledb *db, const char *top)
+{
+    struct rules_rows samples;
+    int rv = rules_rows_load(&samples, db, mem_strdup(SAMPLE_PREFIX));
+    size_t cursor = 0;
+    char *from = NULL;
+
+    while (rv == 0 && rules_rows_next(samples.values, &cursor, &from) != NULL) {
+        if (access(from, F_OK) < 0) {
+            rv = copy_kind(db, ROWS_HIDDEN, from, top);
+        }
+    }
+    free(from);
+    rules_rows_close(&samples);
+    return rv;
+}
+
 /* A sample misses a move if directories were renamed too, on a disk without
  * ids. */
-bool rules_follow_move(struct profiledb *db, const char *group,
-                       const char *name, const char *top)
+int rules_follow_move(struct profiledb *db, const char *group, const char *name,
+                      const char *top, struct err *e)
 {
-    char *last = metarow_get(db, mem_printf(ORIGINAL_KEY, group, name));
-    const bool has_moved = last != NULL && strcmp(last, top) != 0;
+    char *key = mem_printf(ORIGINAL_KEY, group, name);
+    uint8_t *value = NULL;
+    int rv = profiledb_get(db, PROFILEDB_META, key, strlen(key), &value, NULL);
+    const char *last = (const char *)value;
+    const bool has_moved = rv != P2P_ENOENT && !text_equal(last, top);
 
-    if (has_moved) {
-        (void)copy_rows(db, last, top);
+    if (rv == P2P_EVERIFY) {
+        rv = follow_any_move(db, top);
+    } else if (rv == 0 && has_moved) {
+        rv = copy_rows(db, last, top);
     }
-    free(last);
-    return has_moved;
+    free(value);
+    free(key);
+    return rv == P2P_EIO ? lastignore_fail_read(e) : has_moved;
 }
 
 bool rules_forget_if_reused(struct rules *r)
@@ -206,7 +233,8 @@ int lastnested_open(struct rules *r)
     if (r->setup.db != NULL && r->setup.remembers) {
         rv = inherit(r);
     }
-    if (rules_rows_load(&r->nested, r->setup.db, prefix_of(0, r->top)) < 0) {
+    if (rules_rows_load(&r->nested, r->setup.db,
+                        prefix_of(ROWS_NESTED, r->top)) < 0) {
         rv = P2P_EIO;
     }
     r->nested_paths = map_new();

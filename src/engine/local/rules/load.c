@@ -14,6 +14,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "wire/ignore.h"
 
 struct rules *load_own_rules(const char *top, const struct rules_setup *setup)
 {
@@ -37,23 +38,32 @@ struct rules *load_own_rules(const char *top, const struct rules_setup *setup)
     rv = oldlines_open(r) < 0 ? P2P_EIO : rv;
     rv = moved_open(r) < 0 ? P2P_EIO : rv;
     if (rv < 0) {
-        (void)err_set(&r->err, rv, _("cannot read %s"), "profile.db");
+        (void)lastignore_fail_read(&r->err);
     }
     downloads_open(&r->downloads, setup->db, top, setup->downloads,
                    setup->detects_edits);
     return r;
 }
 
+/* `remembers` is set for a folder that has moved, which gets its last patterns.
+ */
 struct rules *load_outer_rules(struct profiledb *db, const char *top,
                                bool remembers)
 {
+    struct err e = {0};
+    const bool is_unknown = remembers && !fd_exists_in(top, IGNORE_FILE) &&
+                            rules_inherit_from_source(db, top, &e) < 0;
     const struct rules_setup setup = {.db = db,
                                       .remembers = remembers,
                                       .forgets_patterns =
                                           lastignore_is_reused(db, top),
                                       .keeps_kept = true};
+    struct rules *r = load_own_rules(top, &setup);
 
-    return load_own_rules(top, &setup);
+    if (is_unknown) {
+        r->err = e;
+    }
+    return r;
 }
 
 struct rules *rules_load(const char *top, const struct rules_setup *setup)
@@ -68,7 +78,7 @@ struct rules *rules_load(const char *top, const struct rules_setup *setup)
         setup->hidden != HIDDEN_NONE) {
         r->unpublished = unpublished_load(setup->db, setup->group);
         if (unpublished_check(r->unpublished) < 0) {
-            (void)err_set(&r->err, P2P_EIO, _("cannot read %s"), "profile.db");
+            (void)lastignore_fail_read(&r->err);
         }
     }
     return r;

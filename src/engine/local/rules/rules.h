@@ -259,18 +259,20 @@ void rules_set_place(struct profiledb *db, const char *group, const char *name,
                      const char *top);
 
 /* If the item was last at another path, give `top` the patterns of that path.
- * Returns whether `top` got any. */
-bool rules_inherit(struct profiledb *db, const char *group, const char *name,
-                   const char *top);
+ * Returns 1 if `top` got any, 0 if there are none, or P2P_EIO if that is
+ * unknown. */
+int rules_inherit(struct profiledb *db, const char *group, const char *name,
+                  const char *top, struct err *e);
 
 /* Record that the user's item was published from `top`. Any thread. */
 void rules_note_original(struct profiledb *db, const char *group,
                          const char *name, const char *top);
 
 /* If the item was last published from another path, give `top` what
- * rules_store_patterns() has stored there. Returns whether it was. */
-bool rules_follow_move(struct profiledb *db, const char *group,
-                       const char *name, const char *top);
+ * rules_store_patterns() has stored there. Returns 1 if it was or may have
+ * been, 0, or P2P_EIO. */
+int rules_follow_move(struct profiledb *db, const char *group, const char *name,
+                      const char *top, struct err *e);
 
 /* If none of the folder's former files is left, forget what
  * rules_store_patterns() stored, so that a new item does not get it. Returns
@@ -278,7 +280,8 @@ bool rules_follow_move(struct profiledb *db, const char *group,
 bool rules_forget_if_reused(struct rules *r);
 
 /* If `top` has no stored patterns, give it those of a directory from which it
- * was copied or moved, judging by the samples. Returns whether it got any. */
-bool rules_inherit_from_source(struct profiledb *db, const char *top);
+ * was copied or moved, judging by the samples. Returns as rules_inherit(). */
+int rules_inherit_from_source(struct profiledb *db, const char *top,
+                              struct err *e);
 
 #endif /* P2P_ENGINE_RULES_H */

@@ -358,10 +358,20 @@ static void plan_work(void *arg)
         is_stale = has_base(s) && s->tree.is_directory &&
                    (s->parent != NULL || rules_need_previous(s->tree.rules));
     }
-    is_stale |=
-        s->remembers && s->ops->recover_patterns(&(struct share_scan){
-                            s->db, &s->tree, s->group, item_name(s),
-                            has_base(s) ? s->known->record : NULL, s->parent});
+    if (s->remembers) {
+        const struct share_scan scan = {s->db,
+                                        &s->tree,
+                                        s->group,
+                                        item_name(s),
+                                        has_base(s) ? s->known->record : NULL,
+                                        s->parent};
+        const int rv = s->ops->recover_patterns(&scan, &c->err);
+
+        if (rv < 0) {
+            return;
+        }
+        is_stale |= rv == 1;
+    }
     if (is_stale) { /* the first scan lacked the base, or the patterns */
         tree_close(&s->tree);
         scan_work(c);

@@ -39,9 +39,10 @@ struct share_scan {
 };
 
 struct share_ops {
-    /* On a worker, if `remembers` is set: true if it has
-     * found lost patterns, so that the scan is repeated. */
-    bool (*recover_patterns)(const struct share_scan *scan);
+    /* On a worker, if `remembers` is set: 1 if it has
+     * found lost patterns, so that the scan is repeated; 0; or a negative error
+     * code. */
+    int (*recover_patterns)(const struct share_scan *scan, struct err *e);
     /* At most 4 times a second. */
     void (*on_progress)(void *arg, uint64_t done, uint64_t total);
     /* Right before a successful on_done: the real path (no "." or link), what

@@ -294,17 +294,15 @@ bool dirscan_same_rights(const struct dirscan_rights *a,
     return a->mode == b->mode && a->user == b->user && a->group == b->group;
 }
 
-/* A served directory that has no .p2pignore may be a copy of one that had. */
-static void inherit_patterns(const struct dirscan_request *r)
+/* A served directory that has no .p2pignore may be a copy of one that had.
+ * Returns as rules_inherit(). */
+static int inherit_patterns(const struct dirscan_request *r, struct err *e)
 {
     if (fd_exists_in(r->top, EXCLUSION_FILE)) {
-        return;
+        return 0;
     }
-    if (r->is_new) {
-        (void)rules_inherit_from_source(r->db, r->top);
-    } else {
-        (void)rules_inherit(r->db, RULES_SERVED, r->top, r->top);
-    }
+    return r->is_new ? rules_inherit_from_source(r->db, r->top, e)
+                     : rules_inherit(r->db, RULES_SERVED, r->top, r->top, e);
 }
 
 static int load_rules(struct dir_walk *w)
@@ -312,8 +310,8 @@ static int load_rules(struct dir_walk *w)
     const struct dirscan_request *r = w->request;
     const bool is_served = !r->only_directories;
 
-    if (is_served && r->db != NULL) {
-        inherit_patterns(r);
+    if (is_served && r->db != NULL && inherit_patterns(r, w->err) < 0) {
+        return P2P_EIO;
     }
     w->rules = rules_load(
         r->top,

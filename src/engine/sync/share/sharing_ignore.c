@@ -272,38 +272,51 @@ char *sharing_ignore_describe_inherited(struct profiledb *db, const char *group,
     return text;
 }
 
-bool sharing_ignore_recover(const struct share_scan *scan)
+/* For a new item, an equal name proves nothing. */
+static int recover_new(const struct share_scan *scan,
+                       enum lastignore_state state, struct err *e)
+{
+    const struct tree *t = scan->tree;
+    const int inherited = state == LASTIGNORE_NONE
+                              ? rules_inherit_from_source(scan->db, t->path, e)
+                              : 0;
+
+    if (inherited < 0) {
+        return inherited;
+    }
+    set_inherited(scan, inherited == 1 || state == LASTIGNORE_LOST);
+    return rules_forget_if_reused(t->rules) || inherited == 1;
+}
+
+int sharing_ignore_recover(const struct share_scan *scan, struct err *e)
 {
     const struct tree *t = scan->tree;
     const struct manifest *last =
         scan->base != NULL ? scan->base->manifest : scan->parent;
     enum lastignore_state state;
-    bool has_moved;
+    int moved, inherited;
 
     if (!t->is_directory) {
-        return false;
+        return 0;
     }
     state = rules_patterns_state(t->rules);
-    if (last == NULL) { /* a new item: an equal name proves nothing */
-        const bool is_copy = state == LASTIGNORE_NONE &&
-                             rules_inherit_from_source(scan->db, t->path);
-
-        set_inherited(scan, is_copy || state == LASTIGNORE_LOST);
-        return rules_forget_if_reused(t->rules) || is_copy;
+    if (last == NULL) {
+        return recover_new(scan, state, e);
     }
     /* With a parent but no local base, the first scan mistook the folder for a
      * new item. */
     if (state == LASTIGNORE_PRESENT || scan->base == NULL) {
         set_inherited(scan, false);
     }
-    has_moved = rules_follow_move(scan->db, scan->group, scan->name, t->path);
-    if (state == LASTIGNORE_PRESENT) {
-        return has_moved;
+    moved = rules_follow_move(scan->db, scan->group, scan->name, t->path, e);
+    if (moved < 0 || state == LASTIGNORE_PRESENT) {
+        return moved;
     }
-    if (rules_inherit(scan->db, scan->group, scan->name, t->path)) {
-        return true;
+    inherited = rules_inherit(scan->db, scan->group, scan->name, t->path, e);
+    if (inherited != 0) {
+        return inherited;
     }
     return (state == LASTIGNORE_NONE && last->is_directory &&
             derive(scan, last)) ||
-           has_moved;
+           moved == 1;
 }

@@ -9,13 +9,14 @@
 
 #include <stdbool.h>
 
+struct err;
 struct item_record;
 struct profiledb;
 struct share_scan;
 
-/* Recover and store lost patterns. Returns true if the scan did not apply them,
- * and so has to be repeated. */
-bool sharing_ignore_recover(const struct share_scan *scan);
+/* Recover and store lost patterns. Returns 1 if the scan did not apply them,
+ * and so has to be repeated; 0; or P2P_EIO if they cannot be read. */
+int sharing_ignore_recover(const struct share_scan *scan, struct err *e);
 
 /* Returns a warning if the item's only patterns were inherited from another
  * item, of which it seems to be a copy; free(). Otherwise NULL. Any thread. */
