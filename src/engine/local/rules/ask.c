@@ -68,6 +68,19 @@ static bool replaces_published(struct rules *r, const char *path,
            moved_match(r, path, is_directory, &(struct rules_match){0});
 }
 
+/* Whether a published entry is one that has escaped a pattern by a move. */
+static bool holds_back_changes(struct rules *r, const char *path,
+                               bool is_directory, const struct rules_match *m)
+{
+    if (m->is_moved) {
+        return ask_is_published(r, path);
+    }
+    if (!m->is_included && enclosing_hid_published(r, path, is_directory)) {
+        return true;
+    }
+    return replaces_published(r, path, is_directory);
+}
+
 static struct rules_match match_directory(struct rules *r,
                                           struct rules_directory *d);
 
@@ -103,7 +116,8 @@ static struct rules_match match_entry(struct rules *r, const char *path,
         m.is_moved = is_moved(r, path, is_directory, &m) ||
                      carried_match(r, path, is_directory, &m);
         m.length = strlen(path);
-        if (replaces_published(r, path, is_directory)) {
+        if (holds_back_changes(r, path, is_directory, &m)) {
+            m.is_moved = false;
             m.ignored = PRIVACY_SPARING;
         }
     }

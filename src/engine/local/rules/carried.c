@@ -2,7 +2,7 @@
 /* carried: keeps an ignored entry private when its directory is moved out of
  * the folder, and then published by itself or with another one. Each directory
  * in which a pattern from above hides something is remembered by its id. If it
- * turns up elsewhere, its former folder is asked about its new entries. */
+ * turns up elsewhere, its former folder is asked about its entries. */
 #include "config.h"
 
 #include "engine/local/rules/rules_internal.h"
@@ -214,10 +214,14 @@ static void find_places(struct rules *r, struct rules_directory *d)
 
 /* ---- Matching ------------------------------------------------------------ */
 
+/* A published entry is not held back for a mere namesake. */
 static bool was_private(struct rules *former, const char *path,
-                        bool is_directory)
+                        bool is_directory, bool is_published)
 {
-    return patterns_match(former, path, is_directory).ignored != PRIVACY_NONE ||
+    if (patterns_match(former, path, is_directory).ignored != PRIVACY_NONE) {
+        return true;
+    }
+    return (!is_published || moved_knows_place(former, path)) &&
            moved_match(former, path, is_directory, &(struct rules_match){0});
 }
 
@@ -264,7 +268,7 @@ bool carried_match(struct rules *r, const char *path, bool is_directory,
             ? map_get_text(r->carried.places, d->path)
             : NULL;
     if (p == NULL || (m->is_included && !m->is_traversed) ||
-        ask_is_published(r, path) || patterns_name(r, path, is_directory)) {
+        patterns_name(r, path, is_directory)) {
         return false;
     }
     for (; p != NULL && !is_private; p = p->next) {
@@ -275,7 +279,8 @@ bool carried_match(struct rules *r, const char *path, bool is_directory,
             return true;
         }
         former_path = mem_join(p->path, path + d->prefix);
-        is_private = was_private(p->rules, former_path, is_directory);
+        is_private = was_private(p->rules, former_path, is_directory,
+                                 ask_is_published(r, path));
         if (is_private) {
             m->origin = keep_origin(r, p->rules, former_path);
         }

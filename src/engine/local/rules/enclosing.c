@@ -218,6 +218,34 @@ bool enclosing_match_moved(const struct rules *r, const char *path,
     return is_moved;
 }
 
+/* Without directory ids, only the name tells after this folder has moved. */
+static bool may_have_moved(struct rules *r)
+{
+    return patterns_id(r, r->root) == 0 && !rules_were_stored(r);
+}
+
+bool enclosing_hid_published(struct rules *r, const char *path,
+                             bool is_directory)
+{
+    bool is_hidden = false;
+
+    for (const struct rules_outer *o = r->outers; o != NULL && !is_hidden;
+         o = o->next) {
+        char *outer_path;
+
+        if (!moved_knows_name(o->rules, path) || !ask_is_published(r, path)) {
+            continue;
+        }
+        outer_path = mem_join(o->inside, path);
+        is_hidden =
+            (moved_knows_place(o->rules, outer_path) || may_have_moved(r)) &&
+            moved_match(o->rules, outer_path, is_directory,
+                        &(struct rules_match){0});
+        free(outer_path);
+    }
+    return is_hidden;
+}
+
 int rules_check_swept(struct profiledb *db, const char *path, struct err *e)
 {
     char *parent = mem_strndup(path, (size_t)(strrchr(path, '/') - path));

@@ -367,7 +367,8 @@ bool moved_match(struct rules *r, const char *path, bool is_directory,
 bool moved_knows_place(struct rules *r, const char *path)
 {
     char *place = place_key(patterns_id(r, patterns_parent(r, path)), path);
-    const bool knows = map_get_text(r->hidden_places, place) != NULL;
+    const bool knows = map_get_text(r->hidden_places, place) != NULL ||
+                       map_get_text(r->hidden.values, path) != NULL;
 
     free(place);
     return knows;

@@ -142,6 +142,9 @@ struct rules_match enclosing_match(const struct rules *r, const char *path,
 /* moved_match() in the enclosing folders. */
 bool enclosing_match_moved(const struct rules *r, const char *path,
                            bool is_directory, struct rules_match *m);
+/* The same for a published entry, which a mere namesake must not hold back. */
+bool enclosing_hid_published(struct rules *r, const char *path,
+                             bool is_directory);
 
 /* ---- rows.c ---- */
 
@@ -241,7 +244,8 @@ void moved_remember(struct rules *r, struct rules_directory *owner,
                     const struct ignore_hit *hit);
 /* A quick test that comes before moved_match(). */
 bool moved_knows_name(const struct rules *r, const char *path);
-/* Whether this name was hidden in this very directory, wherever that was. */
+/* Whether this name was hidden at this path, or in this very directory wherever
+ * that was. */
 bool moved_knows_place(struct rules *r, const char *path);
 /* Whether an entry may be one that was hidden elsewhere. If so, it
  * is remembered at this path too, and `m` gets its origin. */
@@ -258,8 +262,8 @@ void carried_close(struct rules *r);
 void carried_remember(struct rules *r, struct rules_directory *owner,
                       const char *path);
 void carried_store(const struct rules *r);
-/* Whether an unpublished entry is private where its directory used to be. If
- * so, `m` gets its origin. */
+/* Whether an entry is private where its directory used to be. If so, `m` gets
+ * its origin. */
 bool carried_match(struct rules *r, const char *path, bool is_directory,
                    struct rules_match *m);
 
