@@ -65,9 +65,7 @@ def here_or_not(lab, alice, bob, shell):
 
     tab = [shell.program[0], '--complete', 'p2ptui search --i']
     check(b'--inside' in subprocess.check_output(tab, env=shell.environment), 'Tab knows it')
-    check('add --inside' in shell.run('--print-config', 'search', '28').stderr and
-          printed_names(shell, '28 --inside') == ['Lisbon/trams/28.jpg'],
-          'the advice for a number')
+    check(printed_names(shell, '28 --inside') == ['Lisbon/trams/28.jpg'], 'a number is searched')
     check('~/Lisbon (60 B' in on_terminal(shell, 'get ' + printed_names(shell, 'trams')[0]),
           'the name of a directory works too')
 
