@@ -48,7 +48,8 @@ def deletions(lab: Lab, anna: Client, bob: Client) -> None:
         os.remove(top + '/3/IMG_000300.JPG')
         files = wait_gone(bob, '3/IMG_000300.JPG')
     seen = {name for call in calls for name in re.findall(r'IMG_\d+', call)}
-    check(calls and seen <= {'IMG_000300'}, 'no other file is examined: %s' % sorted(seen))
+    # One file tells whether the folder is still the same one (renamed_item.c).
+    check(calls and len(seen - {'IMG_000300'}) <= 1, 'no whole scan: %s' % sorted(seen))
     check(sum('IMG_' in path for path in files) == FILES - 1, 'the others stay')
 
     for number in range(7):
