@@ -3,10 +3,8 @@
 
 #include "engine/local/trash/trash.h"
 
-#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "engine/local/disk/disk.h"
@@ -30,40 +28,6 @@ enum {
     AWAY_S = 30 * DAY_S,
 };
 
-static atomic_uint keep_days = 30;
-static atomic_bool is_yielding, has_explicit_days;
-
-void trash_set_days(unsigned days, bool is_explicit)
-{
-    atomic_store(&keep_days, days);
-    atomic_store(&has_explicit_days, is_explicit);
-}
-
-int64_t trash_period(void)
-{
-    return (int64_t)atomic_load(&keep_days) * DAY_S;
-}
-
-bool trash_keeps_nothing(void)
-{
-    return trash_period() == 0;
-}
-
-bool trash_thins(void)
-{
-    return !atomic_load(&has_explicit_days);
-}
-
-void trash_set_yielding(bool lets_oldest_go)
-{
-    atomic_store(&is_yielding, lets_oldest_go);
-}
-
-bool trash_yields(void)
-{
-    return atomic_load(&is_yielding);
-}
-
 void trash_start(struct profiledb *db, bool has_history)
 {
     struct bins list = trash_load(db, "");
@@ -84,59 +48,6 @@ bool trash_is_expired(int64_t since_ms)
 }
 
 /* ---- Measuring ---------------------------------------------------------- */
-
-struct bin_sizes {
-    struct open_bin *open;
-    uint64_t bytes, archived, spared;
-    char *top;
-};
-
-static void count_file(void *sizes, const char *path, uint64_t size)
-{
-    struct bin_sizes *s = sizes;
-    const struct trash_verdict verdict =
-        trash_judge(s->open, path, PROOF_BY_MTIME);
-
-    s->bytes += size;
-    s->spared += verdict.may_delete ? 0 : size;
-    s->archived += verdict.retention == TRASH_ARCHIVED ? size : 0;
-    if (s->top == NULL) {
-        s->top = mem_strndup(path, strcspn(path, "/"));
-    }
-}
-
-static bool is_as_stored(const struct bin_sizes *s, const struct bin *b)
-{
-    return s->bytes == b->bytes && s->archived == b->archived &&
-           s->spared == b->spared &&
-           (s->top == NULL || text_equal(s->top, b->top));
-}
-
-void trash_measure(struct open_bin *o)
-{
-    struct bin *b = o->bin;
-    struct bin_sizes s = {.open = o};
-    struct statvfs disk;
-
-    trash_walk(b, count_file, &s);
-    if (o->fd < 0) { /* what it spares is needed to tell when to forget it */
-        s.spared = b->spared;
-    }
-    if (!is_as_stored(&s, b)) {
-        b->bytes = s.bytes;
-        b->archived = s.archived;
-        b->spared = s.spared;
-        b->disk_size = s.archived > 0 && statvfs(b->place, &disk) == 0
-                           ? (uint64_t)disk.f_blocks * disk.f_frsize
-                           : 0;
-        mem_set_string(&b->top, s.top);
-        trash_save_bin(o->db, b);
-    }
-    free(s.top);
-    if (o->has_deleted) {
-        trash_prune(o->db, b);
-    }
-}
 
 typedef void (*bin_work)(struct open_bin *o, struct map *alarms);
 

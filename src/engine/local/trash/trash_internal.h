@@ -111,14 +111,19 @@ enum trash_cause {
 int trash_delete(struct open_bin *o, const char *path, enum trash_cause cause,
                  struct err *e);
 
-/* ---- trash.c ------------------------------------------------------------- */
+/* ---- trash_settings.c ---------------------------------------------------- */
 
 bool trash_thins(void);  /* the user has not set the days */
 bool trash_yields(void); /* see trash_set_yielding() */
 
+/* ---- trash_measure.c ----------------------------------------------------- */
+
 /* Store the bin's sizes. If files were deleted, prune it too. */
 void trash_measure(struct open_bin *o);
-/* The same for the bin `place`, which is locked. */
+
+/* ---- trash.c ------------------------------------------------------------- */
+
+/* Measure the bin `place`, which is locked. */
 void trash_measure_place(struct profiledb *db, const char *place);
 
 /* Lock the bin, delete the files that `cause` allows, and measure it. */
