@@ -100,8 +100,7 @@ def misspelt(bob: Shell) -> None:
     wait_for(lambda: bob.do('Ls', 'club') == bob.do('ls', 'club')
              == bob.do('-c', 'LIST_FILES club'), 'the same list in any case of letters')
     check(bob.do('Tracker', 'CERT') == bob.do('tracker', 'cert'), 'commands ignore case')
-    shown = bob.expect(0, '--print-config', 'Get', '2026')
-    check('Get:2026' in shown.stdout and not shown.stderr, 'but HOST PORT stays that')
+    check('2026' in bob.expect(5, 'Get', '2026').stderr, 'also before a number')
     for words in [], ['get']:
         check(bob.expect(0, *words, '-h').stdout == bob.expect(0, *words, '--help').stdout, '-h')
 

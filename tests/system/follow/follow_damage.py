@@ -92,7 +92,7 @@ def row_of_a_rule(lab: Lab, anna: Client, bob: Client, into: str) -> None:
 
 def hidden_beside_a_rule(lab: Lab, anna: Client, bob: Client, into: str) -> None:
     bob.do('follow club --into ' + into)
-    anna.do('upload_file %s club' % fill(lab.path('project'), {'.env': 10}))
+    anna.do('upload_file %s club' % fill(lab.path('project'), {'.profile': 10}))
     check('project' in bob.refused(ONCE, 'io'), '--once ends beside a rule that also leaves it')
     bob.do('unfollow club')
     anna.do('unpublish club project')

@@ -179,7 +179,7 @@ def hidden_rename(lab: Lab, anna: Client, bob: Client) -> None:
     publish(anna, bob, top, TRIPS)
     bob.do('follow club --only misc --into ' + bob.home)
     wait_has(bob, {'misc/1.jpg'})
-    (top / 'misc').rename(top / '.ssh')
+    (top / 'misc').rename(top / '.config')
     publish(anna, bob, top, {})
     wait_for(lambda: '--hidden' in (bob.do('follows')[0].get('reason') or ''), 'the question')
     check(has(bob, 'album') == {'misc/1.jpg'}, 'a rename brings no hidden name without consent')
