@@ -4,12 +4,13 @@
  * publishes nothing. */
 #include "config.h"
 
-#include "engine/local/rules/rules_internal.h"
+#include "engine/local/rules/absolute.h"
 
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/local/rules/noted.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/ignore.h"
@@ -59,7 +60,7 @@ static size_t measure(const struct ignore_place *place, const char *line)
         top = expand(line, (size_t)(at - line));
         is_present =
             text_equal(top, p->rules->top) || text_equal(top, p->real_top);
-        if (is_present || (db != NULL && enclosing_was_shared(db, top))) {
+        if (is_present || (db != NULL && noted_was_shared(db, top))) {
             length = (size_t)(at - line) + p->directory->prefix;
         }
         free(top);

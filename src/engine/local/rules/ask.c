@@ -6,35 +6,34 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "engine/local/disk/exclusion.h"
-#include "engine/local/disk/staging.h"
 #include "engine/local/disk/treewalk.h"
+#include "engine/local/rules/directories.h"
+#include "engine/local/rules/downloads.h"
+#include "engine/local/rules/findings.h"
+#include "engine/local/rules/former.h"
+#include "engine/local/rules/lastnested.h"
+#include "engine/local/rules/lines.h"
+#include "engine/local/rules/moved.h"
+#include "engine/local/rules/outers.h"
+#include "engine/local/rules/patterns.h"
+#include "engine/local/rules/plain.h"
+#include "engine/local/rules/rows.h"
+#include "engine/local/rules/secrets.h"
+#include "engine/local/rules/state.h"
 #include "engine/local/store/provenance.h"
 #include "engine/local/store/storage_stamp.h"
 #include "engine/local/store/unpublished.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
-#include "wire/ignore.h"
-
-static const char *last_name(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-
-    return slash != NULL ? slash + 1 : path;
-}
 
 static bool is_required(const struct rules *r, const char *path)
 {
     return r->setup.required != NULL &&
            map_get_text(r->setup.required, path) != NULL;
-}
-
-bool ask_is_published(const struct rules *r, const char *path)
-{
-    return r->setup.is_published != NULL &&
-           r->setup.is_published(r->setup.arg, path);
 }
 
 /* ---- Privacy ------------------------------------------------------------- */
@@ -47,12 +46,12 @@ static bool is_moved(struct rules *r, const char *path, bool is_directory,
     for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
         is_known |= moved_knows_name(o->rules, path);
     }
-    if (!is_known || ask_is_published(r, path) ||
+    if (!is_known || state_is_published(r, path) ||
         patterns_name(r, path, is_directory)) {
         return false;
     }
     return moved_match(r, path, is_directory, m) ||
-           enclosing_match_moved(r, path, is_directory, m);
+           outers_match_moved(r, path, is_directory, m);
 }
 
 /* Whether a hidden entry has come to a published path, because its directory
@@ -60,7 +59,7 @@ static bool is_moved(struct rules *r, const char *path, bool is_directory,
 static bool replaces_published(struct rules *r, const char *path,
                                bool is_directory)
 {
-    if (!moved_knows_name(r, path) || !ask_is_published(r, path)) {
+    if (!moved_knows_name(r, path) || !state_is_published(r, path)) {
         return false;
     }
     return moved_knows_place(r, path) &&
@@ -73,9 +72,9 @@ static bool holds_back_changes(struct rules *r, const char *path,
                                bool is_directory, const struct rules_match *m)
 {
     if (m->is_moved) {
-        return ask_is_published(r, path);
+        return state_is_published(r, path);
     }
-    if (!m->is_included && enclosing_hid_published(r, path, is_directory)) {
+    if (!m->is_included && outers_hid_published(r, path, is_directory)) {
         return true;
     }
     return replaces_published(r, path, is_directory);
@@ -87,16 +86,16 @@ static struct rules_match match_directory(struct rules *r,
 static struct rules_match match_entry(struct rules *r, const char *path,
                                       bool is_directory)
 {
-    struct rules_match m = match_directory(r, patterns_parent(r, path));
+    struct rules_match m = match_directory(r, directories_parent(r, path));
     struct rules_match own = {0};
 
     /* No file is read below a directory that is withdrawn. */
     if (m.ignored != PRIVACY_FIRM) {
-        own = patterns_match(r, path, is_directory);
+        own = lines_match(r, path, is_directory);
     }
     if (r->outers != NULL && own.ignored == PRIVACY_NONE && !own.is_included) {
-        own = enclosing_match(r, path, is_directory);
-        own.is_traversed = own.is_traversed && !ask_is_published(r, path);
+        own = outers_match(r, path, is_directory);
+        own.is_traversed = own.is_traversed && !state_is_published(r, path);
     }
     m.is_listed |= own.is_listed;
     m.is_included = own.is_included;
@@ -114,7 +113,7 @@ static struct rules_match match_entry(struct rules *r, const char *path,
     }
     if (m.ignored == PRIVACY_NONE && !m.is_secret && !m.is_moved) {
         m.is_moved = is_moved(r, path, is_directory, &m) ||
-                     carried_match(r, path, is_directory, &m);
+                     former_match(r, path, is_directory, &m);
         m.length = strlen(path);
         if (holds_back_changes(r, path, is_directory, &m)) {
             m.is_moved = false;
@@ -138,7 +137,7 @@ static struct rules_match match(struct rules *r, const char *path,
                                 bool is_directory)
 {
     return is_directory
-               ? match_directory(r, patterns_directory(r, path, strlen(path)))
+               ? match_directory(r, directories_get(r, path, strlen(path)))
                : match_entry(r, path, false);
 }
 
@@ -158,7 +157,7 @@ static struct rules_facts examine_privacy(struct rules *r, const char *path,
                                           bool is_directory,
                                           const struct rules_match *m)
 {
-    struct rules_directory *parent = patterns_parent(r, path);
+    struct rules_directory *parent = directories_parent(r, path);
     struct rules_facts f = {.is_directory = is_directory,
                             .is_secret = m->is_secret,
                             .ignored = m->ignored,
@@ -176,25 +175,18 @@ static struct rules_facts examine_privacy(struct rules *r, const char *path,
 
 /* ---- All facts ----------------------------------------------------------- */
 
-static void examine_name(const char *path, struct rules_facts *f)
-{
-    f->is_scratch = exclusion_is_scratch(last_name(path));
-    f->is_staging = staging_is_name(last_name(path));
-    f->is_junk = ignore_is_litter_path(path);
-}
-
 static struct rules_facts examine(struct rules *r, const char *path,
                                   bool is_directory,
                                   const struct rules_match *m)
 {
     struct rules_facts f = examine_privacy(r, path, is_directory, m);
 
-    examine_name(path, &f);
+    plain_examine_name(path, &f);
     f.is_junk &= !r->setup.keeps_litter && !m->is_included;
     f.is_required = is_required(r, path);
-    f.is_download = downloads_has(&r->downloads, path, last_name(path));
+    f.is_download = downloads_has(&r->downloads, path, plain_last_name(path));
     f.is_hidden = r->setup.hidden != HIDDEN_ALL &&
-                  exclusion_is_temporary(last_name(path));
+                  exclusion_is_temporary(plain_last_name(path));
     return f;
 }
 
@@ -214,7 +206,7 @@ static enum leftout_cause decide(const struct rules *r, const char *path,
     if (s->is_provisional) {
         (void)map_put_text(r->doubts, path, r->doubts);
     }
-    f->is_published = ask_is_published(r, path);
+    f->is_published = state_is_published(r, path);
     if (if_new == LEFTOUT_TEMPORARY && !f->is_published &&
         s->has_moved != NULL) {
         f->is_hidden = !s->has_moved(s->arg, path);
@@ -229,7 +221,7 @@ bool rules_need_previous(const struct rules *r)
     char *path = NULL;
 
     while (!needs && rules_rows_next(r->doubts, &cursor, &path) != NULL) {
-        needs = ask_is_published(r, path);
+        needs = state_is_published(r, path);
     }
     free(path);
     return needs;
@@ -242,7 +234,7 @@ static enum leftout_cause look_into(struct rules *r,
 {
     f->holds_keys = exclusion_holds_keys(x->parent->fd, x->name);
     f->is_frozen |=
-        patterns_are_frozen(r, patterns_directory(r, x->path, strlen(x->path)));
+        patterns_are_frozen(r, directories_get(r, x->path, strlen(x->path)));
     return rules_judge(f);
 }
 
@@ -271,7 +263,7 @@ static bool is_unpublished(const struct rules *r,
 static void examine_unpublished(struct rules *r, const char *path,
                                 struct rules_facts *f, struct rules_match *m)
 {
-    if (!ask_is_published(r, path)) {
+    if (!state_is_published(r, path)) {
         f->is_unpublished = true;
     } else if (f->ignored == PRIVACY_NONE && !patterns_name(r, path, false)) {
         f->ignored = PRIVACY_SPARING;
@@ -302,23 +294,13 @@ enum leftout_cause rules_ask(struct rules *r, const struct treewalk_entry *x)
         S_ISLNK(x->status.st_mode) ||
         (is_directory && cause != LEFTOUT_NONE && cause != LEFTOUT_LITTER);
     if (f.is_published && f.ignored == PRIVACY_SPARING) {
-        for (struct rules_directory *d = patterns_parent(r, x->path); d != NULL;
-             d = d->parent) {
+        for (struct rules_directory *d = directories_parent(r, x->path);
+             d != NULL; d = d->parent) {
             d->may_spare = true;
         }
     }
     findings_add(r, x->path, cause, &m);
     return cause;
-}
-
-enum leftout_cause rules_ask_plain(const struct treewalk_entry *x)
-{
-    struct rules_facts f = {.holds_keys =
-                                S_ISDIR(x->status.st_mode) &&
-                                exclusion_holds_keys(x->parent->fd, x->name)};
-
-    examine_name(x->path, &f);
-    return rules_judge(&f);
 }
 
 enum leftout_cause rules_ask_empty(struct rules *r, const char *directory)

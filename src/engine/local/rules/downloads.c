@@ -6,7 +6,7 @@
  * FOLDER_MARK and "KEY ". */
 #include "config.h"
 
-#include "engine/local/rules/rules_internal.h"
+#include "engine/local/rules/downloads.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -4,74 +4,26 @@
  * changes too. */
 #include "config.h"
 
-#include "engine/local/rules/rules_internal.h"
+#include "engine/local/rules/enclosing.h"
 
-#include <fcntl.h>
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "engine/local/disk/mounts.h"
-#include "engine/local/index/metarow.h"
+#include "engine/local/rules/directories.h"
+#include "engine/local/rules/misnamed.h"
+#include "engine/local/rules/noted.h"
+#include "engine/local/rules/ruleset.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/ignore.h"
-
-/* A row with an empty value. It outlasts the share, so that ending a share
- * publishes nothing in a folder inside it. */
-#define FOLDER_KEY "shared folder %s" /* top */
-/* The same by mounts_directory_id(), for a folder that has been moved. */
-#define FOLDER_ID_KEY "shared folder %" PRIx64
-/* The value is the symbolic link through which this folder was shared. */
-#define LINK_KEY "shared through link %s" /* top */
-
-static void note(struct profiledb *db, char *key)
-{
-    if (!metarow_has(db, mem_strdup(key))) {
-        metarow_set(db, mem_strdup(key), "");
-    }
-    free(key);
-}
-
-/* A row that cannot be read counts too. Takes `key`. */
-static bool may_be_noted(struct profiledb *db, char *key)
-{
-    const int rv =
-        profiledb_get(db, PROFILEDB_META, key, strlen(key), NULL, NULL);
-
-    free(key);
-    return rv != P2P_ENOENT;
-}
-
-void rules_note_folder(struct profiledb *db, const char *top)
-{
-    note(db, mem_printf(FOLDER_KEY, top));
-}
-
-bool enclosing_was_shared(struct profiledb *db, const char *top)
-{
-    return may_be_noted(db, mem_printf(FOLDER_KEY, top));
-}
-
-void rules_note_link(struct profiledb *db, const char *link, const char *top)
-{
-    metarow_set(db, mem_printf(LINK_KEY, top), link);
-}
-
-/* Whether `top` is a folder that was shared from another path. */
-static bool has_moved(struct profiledb *db, const char *top)
-{
-    const uint64_t id = mounts_directory_id(AT_FDCWD, top);
-
-    return id != 0 && may_be_noted(db, mem_printf(FOLDER_ID_KEY, id));
-}
 
 static void add_outer(struct profiledb *db, const char *top, const char *inside,
                       bool is_moved, struct rules_outer **list)
 {
     *list = mem_dup(&(struct rules_outer){*list,
-                                          load_outer_rules(db, top, is_moved),
+                                          ruleset_load_outer(db, top, is_moved),
                                           mem_strdup(inside)},
                     sizeof **list);
 }
@@ -96,9 +48,9 @@ static void add_above(struct profiledb *db, const char *path,
          (at = strchr(at + 1, '/')) != NULL && at[1] != '\0';) {
         char *top = mem_strndup(path, (size_t)(at - path));
 
-        if (enclosing_was_shared(db, top)) {
+        if (noted_was_shared(db, top)) {
             add_outer(db, top, at + 1, false, list);
-        } else if (has_moved(db, top)) {
+        } else if (noted_has_moved(db, top)) {
             add_outer(db, top, at + 1, true, list);
         } else if (has_patterns(top)) {
             add_outer(db, top, at + 1, false, list);
@@ -112,7 +64,7 @@ static void add_above(struct profiledb *db, const char *path,
 static struct rules_outer *find_outers(struct profiledb *db, const char *path,
                                        const char *real)
 {
-    char *link = metarow_get(db, mem_printf(LINK_KEY, path));
+    char *link = noted_link(db, path);
     struct rules_outer *list = NULL;
 
     if (link != NULL && *link == '/') {
@@ -126,21 +78,10 @@ static struct rules_outer *find_outers(struct profiledb *db, const char *path,
     return list;
 }
 
-/* Frees the first of the list, and returns the rest. */
-static struct rules_outer *drop(struct rules_outer *o)
-{
-    struct rules_outer *next = o->next;
-
-    rules_free(o->rules);
-    free(o->inside);
-    free(o);
-    return next;
-}
-
 /* An unusable .p2pignore freezes the folders below it too. */
 static int check(const struct rules_outer *o, struct err *e)
 {
-    const struct rules_directory *d = patterns_parent(o->rules, o->inside);
+    const struct rules_directory *d = directories_parent(o->rules, o->inside);
 
     while (d != NULL && d->problem == NULL) {
         d = d->parent;
@@ -156,15 +97,14 @@ void enclosing_open(struct rules *r)
     if (r->setup.remembers) {
         rules_note_folder(r->setup.db, r->top);
         rules_note_folder(r->setup.db, real != NULL ? real : r->top);
-        note(r->setup.db,
-             mem_printf(FOLDER_ID_KEY, mounts_directory_id(r->fd, "")));
+        noted_add_id(r->setup.db, mounts_directory_id(r->fd, ""));
     }
     r->outers = find_outers(r->setup.db, r->top, real);
     for (struct rules_outer **o = &r->outers; *o != NULL;) {
         /* The user has named a directory that these patterns ignore. */
         if (rules_ask_private((*o)->rules, (*o)->inside, true, false) ==
             LEFTOUT_IGNORED) {
-            *o = drop(*o);
+            *o = ruleset_drop_outer(*o);
             continue;
         }
         if (r->err.code == 0) {
@@ -173,77 +113,6 @@ void enclosing_open(struct rules *r)
         o = &(*o)->next;
     }
     free(real);
-}
-
-void enclosing_close(struct rules *r)
-{
-    while (r->outers != NULL) {
-        r->outers = drop(r->outers);
-    }
-}
-
-struct rules_match enclosing_match(const struct rules *r, const char *path,
-                                   bool is_directory)
-{
-    struct rules_match all = {0};
-
-    for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
-        char *outer_path = mem_join(o->inside, path);
-        const struct rules_match m =
-            patterns_match(o->rules, outer_path, is_directory);
-
-        if (m.ignored != PRIVACY_NONE) {
-            all.ignored = PRIVACY_SPARING;
-            all.length = strlen(path);
-        }
-        all.is_listed |= m.is_listed;
-        all.is_traversed |= m.is_traversed;
-        free(outer_path);
-    }
-    return all;
-}
-
-bool enclosing_match_moved(const struct rules *r, const char *path,
-                           bool is_directory, struct rules_match *m)
-{
-    bool is_moved = false;
-
-    for (const struct rules_outer *o = r->outers; o != NULL && !is_moved;
-         o = o->next) {
-        char *outer_path = mem_join(o->inside, path);
-
-        is_moved = moved_match(o->rules, outer_path, is_directory, m);
-        free(outer_path);
-    }
-    return is_moved;
-}
-
-/* Without directory ids, only the name tells after this folder has moved. */
-static bool may_have_moved(struct rules *r)
-{
-    return patterns_id(r, r->root) == 0 && !rules_were_stored(r);
-}
-
-bool enclosing_hid_published(struct rules *r, const char *path,
-                             bool is_directory)
-{
-    bool is_hidden = false;
-
-    for (const struct rules_outer *o = r->outers; o != NULL && !is_hidden;
-         o = o->next) {
-        char *outer_path;
-
-        if (!moved_knows_name(o->rules, path) || !ask_is_published(r, path)) {
-            continue;
-        }
-        outer_path = mem_join(o->inside, path);
-        is_hidden =
-            (moved_knows_place(o->rules, outer_path) || may_have_moved(r)) &&
-            moved_match(o->rules, outer_path, is_directory,
-                        &(struct rules_match){0});
-        free(outer_path);
-    }
-    return is_hidden;
 }
 
 int rules_check_swept(struct profiledb *db, const char *path, struct err *e)
@@ -261,7 +130,7 @@ int rules_check_swept(struct profiledb *db, const char *path, struct err *e)
     rules_note_folder(db, parent);
     cause = rules_lies_in_secret(parent) ? LEFTOUT_SECRET : LEFTOUT_NONE;
     for (struct rules_outer *o = find_outers(db, path, real); o != NULL;
-         o = drop(o)) {
+         o = ruleset_drop_outer(o)) {
         if (cause == LEFTOUT_NONE && rv == 0) {
             cause = rules_ask_private(o->rules, o->inside, is_directory, false);
             rv = rules_is_private(cause) ? 0 : check(o, e);

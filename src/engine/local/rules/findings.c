@@ -3,7 +3,7 @@
  * for `status`. */
 #include "config.h"
 
-#include "engine/local/rules/rules_internal.h"
+#include "engine/local/rules/findings.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -12,6 +12,9 @@
 #include <unistd.h>
 
 #include "engine/local/index/profiledb.h"
+#include "engine/local/rules/oldlines.h"
+#include "engine/local/rules/rows.h"
+#include "engine/local/rules/state.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -233,7 +236,7 @@ void rules_note(struct rules *r, const char *path, enum leftout_cause cause)
 
     r->has_gaps |=
         is_unreadable || cause == LEFTOUT_FROZEN || cause == LEFTOUT_ARRIVING;
-    if (is_unreadable && ask_is_published(r, path)) {
+    if (is_unreadable && state_is_published(r, path)) {
         add(r, FINDING_NOT_SEEDED, path, strlen(path),
             &(struct rules_match){0});
     }

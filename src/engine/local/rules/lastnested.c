@@ -5,7 +5,7 @@
  * what is remembered about it. */
 #include "config.h"
 
-#include "engine/local/rules/rules_internal.h"
+#include "engine/local/rules/lastnested.h"
 
 #include <fcntl.h>
 #include <inttypes.h>
@@ -17,6 +17,7 @@
 #include "engine/local/index/metarow.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/rules/lastignore.h"
+#include "engine/local/rules/rows.h"
 #include "engine/local/rules/sample.h"
 #include "util/buf.h"
 #include "util/map.h"

@@ -3,7 +3,7 @@
  * that Notepad appends. Disregarding it would publish what it lists. */
 #include "config.h"
 
-#include "engine/local/rules/rules_internal.h"
+#include "engine/local/rules/misnamed.h"
 
 #include <dirent.h>
 #include <stdlib.h>

@@ -6,7 +6,7 @@
  * Names are compared because inodes do not survive FAT or a restore. */
 #include "config.h"
 
-#include "engine/local/rules/rules_internal.h"
+#include "engine/local/rules/moved.h"
 
 #include <fcntl.h>
 #include <inttypes.h>
@@ -14,6 +14,13 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/local/rules/carried.h"
+#include "engine/local/rules/directories.h"
+#include "engine/local/rules/oldlines.h"
+#include "engine/local/rules/patterns.h"
+#include "engine/local/rules/plain.h"
+#include "engine/local/rules/rows.h"
+#include "engine/local/rules/state.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/ignore.h"
@@ -41,13 +48,6 @@ struct hidden_entry {
     bool has_checked_all, has_strays;
 };
 
-static const char *last_name(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-
-    return slash != NULL ? slash + 1 : path;
-}
-
 static char *encode(const struct hidden_entry *h)
 {
     return mem_printf("%c%c %" PRIx64 " %" PRIx64 " %zu %s", h->type,
@@ -58,7 +58,7 @@ static char *encode(const struct hidden_entry *h)
 /* Returns a key of `hidden_places`; free(). */
 static char *place_key(uint64_t directory_id, const char *path)
 {
-    return mem_printf("%" PRIx64 "/%s", directory_id, last_name(path));
+    return mem_printf("%" PRIx64 "/%s", directory_id, plain_last_name(path));
 }
 
 /* Returns the origin in `value`, or NULL if that is malformed. */
@@ -85,14 +85,16 @@ static void add_stored(struct rules *r, const char *path, const char *value)
     /* The entry of a damaged row counts as hidden by its own directory, so it
      * stays private wherever that goes. */
     if (origin == NULL) {
-        h = (struct hidden_entry){
-            .type = TYPE_ANY, .owner_prefix = (size_t)(last_name(path) - path)};
+        h = (struct hidden_entry){.type = TYPE_ANY,
+                                  .owner_prefix =
+                                      (size_t)(plain_last_name(path) - path)};
         origin = path;
     }
     h.path = mem_strdup(path);
     h.origin = mem_strdup(origin);
-    h.next = map_get_text(r->hidden_names, last_name(path));
-    (void)map_put_text(r->hidden_names, last_name(path), mem_dup(&h, sizeof h));
+    h.next = map_get_text(r->hidden_names, plain_last_name(path));
+    (void)map_put_text(r->hidden_names, plain_last_name(path),
+                       mem_dup(&h, sizeof h));
     if (h.parent_id != 0) {
         char *place = place_key(h.parent_id, path);
 
@@ -128,12 +130,12 @@ static void assume_hidden(struct rules *r, char *line)
         map_get_text(r->hidden.values, path) != NULL) {
         return;
     }
-    parent = patterns_parent(r, path)->path;
+    parent = directories_parent(r, path)->path;
     if (is_directory_on_disk(r, parent)) {
         return;
     }
     (void)map_put_text(r->doubts, parent, r->doubts);
-    if (!ask_is_published(r, parent) ||
+    if (!state_is_published(r, parent) ||
         (rules_were_stored(r) && ignore_match(oldlines_new_patterns(r, r->root),
                                               path, true) != IGNORE_EXCLUDED)) {
         return;
@@ -193,14 +195,14 @@ void moved_remember(struct rules *r, struct rules_directory *owner,
 
     if (r->setup.db != NULL && (owner->parent != NULL || hit->is_anchored)) {
         struct hidden_entry *old =
-            map_get_text(r->hidden_names, last_name(path));
+            map_get_text(r->hidden_names, plain_last_name(path));
 
         for (; old != NULL && !old->was_found; old = old->next) {
             old->was_found = true;
         }
         h.origin = mem_strdup(path);
-        h.parent_id = patterns_id(r, patterns_parent(r, path));
-        h.owner_id = patterns_id(r, owner);
+        h.parent_id = directories_id(r, directories_parent(r, path));
+        h.owner_id = directories_id(r, owner);
         free(map_put_text(r->hidden_now, path, encode(&h)));
         free(h.origin);
     }
@@ -211,8 +213,8 @@ void moved_remember(struct rules *r, struct rules_directory *owner,
 static struct rules_directory *owner_of(struct rules *r,
                                         const struct hidden_entry *h)
 {
-    return patterns_directory(r, h->origin,
-                              h->owner_prefix > 0 ? h->owner_prefix - 1 : 0);
+    return directories_get(r, h->origin,
+                           h->owner_prefix > 0 ? h->owner_prefix - 1 : 0);
 }
 
 static bool is_at_path(const struct rules *r, const struct hidden_entry *h)
@@ -226,13 +228,13 @@ static bool is_at_path(const struct rules *r, const struct hidden_entry *h)
 /* Whether the directory that held `h` is gone, or another has its name. */
 static bool has_lost_parent(struct rules *r, const struct hidden_entry *h)
 {
-    struct rules_directory *parent = patterns_parent(r, h->path);
+    struct rules_directory *parent = directories_parent(r, h->path);
 
     if (!is_directory_on_disk(r, parent->path)) {
         return true;
     }
-    return parent->parent != NULL && h->parent_id != patterns_id(r, parent) &&
-           !is_at_path(r, h);
+    return parent->parent != NULL &&
+           h->parent_id != directories_id(r, parent) && !is_at_path(r, h);
 }
 
 /* Without ids, a file that has left its directory looks like one whose
@@ -280,10 +282,10 @@ static struct ignore_hit find_pattern(struct rules *r,
 static struct rules_directory *
 find_owner(struct rules *r, const struct hidden_entry *h, const char *path)
 {
-    struct rules_directory *d = patterns_parent(r, path);
+    struct rules_directory *d = directories_parent(r, path);
 
     while (d != NULL &&
-           (h->owner_id == 0 || patterns_id(r, d) != h->owner_id)) {
+           (h->owner_id == 0 || directories_id(r, d) != h->owner_id)) {
         d = d->parent;
     }
     return d != NULL || h->is_orphan ? d : owner_of(r, h);
@@ -300,16 +302,16 @@ static bool may_be(struct rules *r, struct hidden_entry *h, const char *path,
         return true;
     }
     if (is_in_doubt(r, h)) {
-        const struct rules_directory *parent = patterns_parent(r, path);
+        const struct rules_directory *parent = directories_parent(r, path);
         const bool is_filed =
-            parent->parent == NULL || ask_is_published(r, parent->path);
+            parent->parent == NULL || state_is_published(r, parent->path);
 
         h->was_filed |= is_filed;
         return !is_filed;
     }
     /* Its directory was renamed, and a new one has taken the name. */
     return h->parent_id != 0 &&
-           h->parent_id == patterns_id(r, patterns_parent(r, path));
+           h->parent_id == directories_id(r, directories_parent(r, path));
 }
 
 /* Whether any entry of this name may have left its path. The answer is kept, so
@@ -331,7 +333,8 @@ static bool has_strays(struct rules *r, struct hidden_entry *first)
 bool moved_match(struct rules *r, const char *path, bool is_directory,
                  struct rules_match *m)
 {
-    struct hidden_entry *h = map_get_text(r->hidden_names, last_name(path));
+    struct hidden_entry *h =
+        map_get_text(r->hidden_names, plain_last_name(path));
     const bool has_row = map_get_text(r->hidden.values, path) != NULL;
 
     if (h == NULL ||
@@ -354,7 +357,7 @@ bool moved_match(struct rules *r, const char *path, bool is_directory,
         h->is_used = true;
         here = *h;
         here.type = is_directory ? TYPE_DIRECTORY : TYPE_FILE;
-        here.parent_id = patterns_id(r, patterns_parent(r, path));
+        here.parent_id = directories_id(r, directories_parent(r, path));
         free(map_put_text(r->hidden_now, path, encode(&here)));
         carried_remember(r, r->root, path);
         m->origin = h->origin;
@@ -366,7 +369,8 @@ bool moved_match(struct rules *r, const char *path, bool is_directory,
 
 bool moved_knows_place(struct rules *r, const char *path)
 {
-    char *place = place_key(patterns_id(r, patterns_parent(r, path)), path);
+    char *place =
+        place_key(directories_id(r, directories_parent(r, path)), path);
     const bool knows = map_get_text(r->hidden_places, place) != NULL ||
                        map_get_text(r->hidden.values, path) != NULL;
 
@@ -377,7 +381,7 @@ bool moved_knows_place(struct rules *r, const char *path)
 bool moved_knows_name(const struct rules *r, const char *path)
 {
     return map_count(r->hidden_names) > 0 &&
-           map_get_text(r->hidden_names, last_name(path)) != NULL;
+           map_get_text(r->hidden_names, plain_last_name(path)) != NULL;
 }
 
 /* ---- Storing ------------------------------------------------------------- */

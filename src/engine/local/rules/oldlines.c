@@ -10,7 +10,7 @@
  * neither is known, all lines count as old. */
 #include "config.h"
 
-#include "engine/local/rules/rules_internal.h"
+#include "engine/local/rules/oldlines.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -18,6 +18,8 @@
 #include <sys/stat.h>
 
 #include "engine/local/index/metarow.h"
+#include "engine/local/rules/absolute.h"
+#include "engine/local/rules/rows.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/leaves.h"
 #include "util/buf.h"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* patterns: reads the .p2pignore files of a folder, and matches paths against
- * them. A nested file is read when a path below it is first matched. */
+/* patterns: reads the .p2pignore files of a folder. A nested file is read when
+ * a path below it is first matched. */
 #include "config.h"
 
-#include "engine/local/rules/rules_internal.h"
+#include "engine/local/rules/patterns.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -13,14 +13,16 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "engine/local/disk/mounts.h"
+#include "engine/local/rules/absolute.h"
+#include "engine/local/rules/directories.h"
+#include "engine/local/rules/ignorefile.h"
 #include "engine/local/rules/lastignore.h"
-#include "util/fd.h"
+#include "engine/local/rules/lastnested.h"
+#include "engine/local/rules/misnamed.h"
+#include "engine/local/rules/rows.h"
 #include "util/intl.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
-#include "util/textfile.h"
 #include "wire/ignore.h"
 
 static atomic_bool is_nested_on = true;
@@ -42,91 +44,6 @@ bool rules_is_nested_file(const char *path)
     return is_nested_on && slash != NULL && strcmp(slash + 1, IGNORE_FILE) == 0;
 }
 
-/* ---- One file ------------------------------------------------------------ */
-
-static int refuse_binary(const char *name, struct err *e)
-{
-    return err_set(e, P2P_EINVAL,
-                   _("%s is not text, so private files could be published; "
-                     "restore .p2pignore, or write it again in UTF-8"),
-                   name);
-}
-
-/* Returns 0 or a negative error code. `*text` stays NULL unless there is a
- * usable file; free() it. A missing file is no error, but a broken link is. */
-static int read_file(const char *path, char **text, struct err *e)
-{
-    struct stat status;
-    int rv;
-
-    if (lstat(path, &status) < 0 && errno == ENOENT) {
-        return 0;
-    }
-    if (stat(path, &status) < 0) {
-        /* Callers take P2P_ENOENT to mean that the folder is gone. */
-        return errno == ENOENT
-                   ? err_set(e, P2P_EINVAL, _("%s is a broken link"), path)
-                   : err_set_errno(e, errno, _("cannot read %s"), path);
-    }
-    if (!S_ISREG(status.st_mode)) { /* a pipe would block */
-        return err_set(e, P2P_EINVAL, _("%s is not a regular file"), path);
-    }
-    if (status.st_size > IGNORE_TEXT_MAX) {
-        return err_set(e, P2P_ETOOBIG, _("%s is larger than %d bytes"), path,
-                       IGNORE_TEXT_MAX);
-    }
-    rv = textfile_read(path, IGNORE_TEXT_MAX, text, NULL, e);
-    if (rv == 0 && !ignore_is_text(*text)) {
-        mem_set_string(text, NULL);
-        return refuse_binary(path, e);
-    }
-    return rv;
-}
-
-char *rules_read_patterns(const char *directory)
-{
-    char *path = mem_join(directory, IGNORE_FILE), *text = NULL;
-
-    (void)read_file(path, &text, NULL);
-    free(path);
-    return text;
-}
-
-/* Ciphertext has control characters, and no byte-order mark of UTF-16. */
-static bool is_encoded_text(const char *path)
-{
-    uint8_t *data = NULL;
-    char *text = NULL;
-    size_t size = 0;
-    bool is_text =
-        textfile_read_bytes(path, IGNORE_TEXT_MAX, &text, NULL, NULL) == 0 &&
-        ignore_is_text(text);
-
-    if (!is_text && fd_read_file(path, IGNORE_TEXT_MAX, &data, &size) == 0 &&
-        size >= 2) {
-        is_text = memcmp(data, "\xff\xfe", 2) == 0 ||
-                  memcmp(data, "\xfe\xff", 2) == 0;
-    }
-    free(data);
-    free(text);
-    return is_text;
-}
-
-int rules_check_encoding(const char *directory, struct err *e)
-{
-    char *path = mem_join(directory, IGNORE_FILE), *text = NULL;
-    struct stat status;
-    int rv = 0;
-
-    if (stat(path, &status) == 0 && S_ISREG(status.st_mode) &&
-        is_encoded_text(path)) {
-        rv = textfile_read(path, IGNORE_TEXT_MAX, &text, NULL, e);
-    }
-    free(text);
-    free(path);
-    return rv;
-}
-
 /* ---- Ransomware ---------------------------------------------------------- */
 
 /* Ransomware appends a suffix to the files that it encrypts. Editors also do so
@@ -145,10 +62,10 @@ static void check_ciphertext(struct rules *r, const char *inside)
     if (r->err.code == 0 && stat(path, &status) == 0 &&
         S_ISREG(status.st_mode)) {
         char *text = NULL;
-        const int rv = read_file(path, &text, NULL);
+        const int rv = ignorefile_read(path, &text, NULL);
 
         if (rv == P2P_EINVAL || rv == P2P_ETOOBIG) {
-            (void)refuse_binary(inside, &r->err);
+            (void)ignorefile_refuse_binary(inside, &r->err);
         }
         free(text);
     }
@@ -178,7 +95,7 @@ void patterns_check_renamed(struct rules *r, const char *path)
 
     if (r->obeys_nested && slash != NULL && is_renamed(slash + 1)) {
         const struct rules_directory *d =
-            patterns_load(r, patterns_parent(r, path));
+            patterns_load(r, directories_parent(r, path));
 
         if (d->text == NULL || d->is_remembered) {
             check_ciphertext(r, path);
@@ -193,7 +110,7 @@ static void load_top(struct rules *r, struct rules_directory *d)
     const struct rules_setup *s = &r->setup;
     char *path = mem_join(r->top, IGNORE_FILE), *last = NULL;
 
-    if (read_file(path, &d->text, &r->err) == 0 && d->text == NULL &&
+    if (ignorefile_read(path, &d->text, &r->err) == 0 && d->text == NULL &&
         s->is_automatic) {
         check_renamed_at_top(r);
     }
@@ -262,7 +179,7 @@ static void load_nested(struct rules *r, struct rules_directory *d)
         char *path = mem_join(r->top, inside);
         struct err e = {0};
 
-        if (read_file(path, &d->text, &e) < 0) {
+        if (ignorefile_read(path, &d->text, &e) < 0) {
             d->problem = mem_strdup(e.text);
         }
         r->nested_bytes += d->text != NULL ? strlen(d->text) : 0;
@@ -300,73 +217,10 @@ struct rules_directory *patterns_load(struct rules *r,
     return d;
 }
 
-struct rules_directory *patterns_directory(struct rules *r, const char *path,
-                                           size_t length)
-{
-    struct rules_directory *d = r->last_used;
-
-    if (length == 0) {
-        return r->root;
-    }
-    if (d->prefix == length + 1 && memcmp(d->path, path, length) == 0) {
-        return d;
-    }
-    d = map_get(r->directories, path, length);
-    if (d == NULL) {
-        d = mem_calloc(1, sizeof *d);
-        d->path = mem_strndup(path, length);
-        d->prefix = length + 1;
-        d->parent = patterns_parent(r, d->path);
-        (void)map_put_text(r->directories, d->path, d);
-    }
-    r->last_used = d;
-    return d;
-}
-
-struct rules_directory *patterns_parent(struct rules *r, const char *path)
-{
-    const char *slash = strrchr(path, '/');
-
-    return patterns_directory(r, path,
-                              slash != NULL ? (size_t)(slash - path) : 0);
-}
-
-uint64_t patterns_id(const struct rules *r, struct rules_directory *d)
-{
-    if (!d->has_id) {
-        d->id = mounts_directory_id(r->fd, d->path);
-        d->has_id = true;
-    }
-    return d->id;
-}
-
 void patterns_open(struct rules *r)
 {
     r->obeys_nested = is_nested_on;
-    r->directories = map_new();
-    r->root = r->last_used = mem_calloc(1, sizeof *r->root);
-    r->root->path = mem_strdup("");
-    r->root->has_match = true;
-    (void)map_put_text(r->directories, "", r->root);
     (void)patterns_load(r, r->root);
-}
-
-static void directory_free(void *directory)
-{
-    struct rules_directory *d = directory;
-
-    ignore_free(d->new_patterns);
-    ignore_free(d->patterns);
-    free(d->old_lines);
-    free(d->problem);
-    free(d->text);
-    free(d->path);
-    free(d);
-}
-
-void patterns_close(struct rules *r)
-{
-    map_free(r->directories, directory_free);
 }
 
 bool patterns_are_frozen(struct rules *r, struct rules_directory *d)
@@ -377,59 +231,9 @@ bool patterns_are_frozen(struct rules *r, struct rules_directory *d)
     return d != NULL;
 }
 
-/* ---- Matching ------------------------------------------------------------ */
-
-/* How firmly the patterns of `d` exclude the entry at `inside` below it. No
- * release has published a file that the top's patterns match exactly, so such
- * a line is new if the file is published. */
-static enum rules_privacy weigh(struct rules *r, struct rules_directory *d,
-                                const char *inside, bool is_directory)
-{
-    if (d->parent == NULL &&
-        ignore_match(d->patterns, inside, is_directory) == IGNORE_EXCLUDED) {
-        return PRIVACY_FIRM;
-    }
-    return ignore_find(oldlines_new_patterns(r, d), inside, is_directory)
-                       .verdict == IGNORE_EXCLUDED
-               ? PRIVACY_FIRM
-               : PRIVACY_SPARING;
-}
-
-/* A '!' never undoes the exclusion of another file. */
-struct rules_match patterns_match(struct rules *r, const char *path,
-                                  bool is_directory)
-{
-    struct rules_match m = {0};
-
-    for (struct rules_directory *d = patterns_parent(r, path); d != NULL;
-         d = d->parent) {
-        const char *inside = path + d->prefix;
-        const struct ignore_hit hit =
-            ignore_find(patterns_load(r, d)->patterns, inside, is_directory);
-        const enum rules_privacy privacy =
-            hit.verdict == IGNORE_EXCLUDED ? weigh(r, d, inside, is_directory)
-                                           : PRIVACY_NONE;
-
-        if (privacy != PRIVACY_NONE && m.ignored == PRIVACY_NONE) {
-            moved_remember(r, d, path, is_directory, &hit);
-            carried_remember(r, d, path);
-        }
-        m.is_listed |= privacy != PRIVACY_NONE && !d->is_remembered;
-        if (privacy > m.ignored) {
-            m.ignored = privacy;
-            m.by = d;
-            m.length = strlen(path);
-        }
-        m.is_included |=
-            hit.verdict == IGNORE_INCLUDED || hit.verdict == IGNORE_TRAVERSED;
-        m.is_traversed |= hit.verdict == IGNORE_TRAVERSED;
-    }
-    return m;
-}
-
 bool patterns_name(struct rules *r, const char *path, bool is_directory)
 {
-    struct rules_directory *d = patterns_parent(r, path);
+    struct rules_directory *d = directories_parent(r, path);
 
     while (d != NULL && !ignore_names(patterns_load(r, d)->patterns,
                                       path + d->prefix, is_directory)) {

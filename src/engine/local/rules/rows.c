@@ -2,7 +2,7 @@
 /* rows: the rows in which the rules of a folder remember things. */
 #include "config.h"
 
-#include "engine/local/rules/rules_internal.h"
+#include "engine/local/rules/rows.h"
 
 #include <stdlib.h>
 #include <string.h>

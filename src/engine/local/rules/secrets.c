@@ -2,7 +2,7 @@
 /* secrets: recognizes the usual places of keys and passwords. */
 #include "config.h"
 
-#include "engine/local/rules/rules_internal.h"
+#include "engine/local/rules/secrets.h"
 
 #include <fcntl.h>
 #include <stdlib.h>

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: MIT */
+/* lines: matches a path against the lines of the .p2pignore files above it, and
+ * remembers what they hide. */
+#include "config.h"
+
+#include "engine/local/rules/lines.h"
+
+#include <string.h>
+
+#include "engine/local/rules/carried.h"
+#include "engine/local/rules/directories.h"
+#include "engine/local/rules/moved.h"
+#include "engine/local/rules/oldlines.h"
+#include "engine/local/rules/patterns.h"
+#include "wire/ignore.h"
+
+/* How firmly the patterns of `d` exclude the entry at `inside` below it. No
+ * release has published a file that the top's patterns match exactly, so such
+ * a line is new if the file is published. */
+static enum rules_privacy weigh(struct rules *r, struct rules_directory *d,
+                                const char *inside, bool is_directory)
+{
+    if (d->parent == NULL &&
+        ignore_match(d->patterns, inside, is_directory) == IGNORE_EXCLUDED) {
+        return PRIVACY_FIRM;
+    }
+    return ignore_find(oldlines_new_patterns(r, d), inside, is_directory)
+                       .verdict == IGNORE_EXCLUDED
+               ? PRIVACY_FIRM
+               : PRIVACY_SPARING;
+}
+
+/* A '!' never undoes the exclusion of another file. */
+struct rules_match lines_match(struct rules *r, const char *path,
+                               bool is_directory)
+{
+    struct rules_match m = {0};
+
+    for (struct rules_directory *d = directories_parent(r, path); d != NULL;
+         d = d->parent) {
+        const char *inside = path + d->prefix;
+        const struct ignore_hit hit =
+            ignore_find(patterns_load(r, d)->patterns, inside, is_directory);
+        const enum rules_privacy privacy =
+            hit.verdict == IGNORE_EXCLUDED ? weigh(r, d, inside, is_directory)
+                                           : PRIVACY_NONE;
+
+        if (privacy != PRIVACY_NONE && m.ignored == PRIVACY_NONE) {
+            moved_remember(r, d, path, is_directory, &hit);
+            carried_remember(r, d, path);
+        }
+        m.is_listed |= privacy != PRIVACY_NONE && !d->is_remembered;
+        if (privacy > m.ignored) {
+            m.ignored = privacy;
+            m.by = d;
+            m.length = strlen(path);
+        }
+        m.is_included |=
+            hit.verdict == IGNORE_INCLUDED || hit.verdict == IGNORE_TRAVERSED;
+        m.is_traversed |= hit.verdict == IGNORE_TRAVERSED;
+    }
+    return m;
+}

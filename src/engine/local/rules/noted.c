@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: MIT */
+/* noted: the record of the folders that this profile has shared or served. */
+#include "config.h"
+
+#include "engine/local/rules/noted.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/metarow.h"
+#include "engine/local/index/profiledb.h"
+#include "util/mem.h"
+
+/* A row with an empty value. It outlasts the share, so that ending a share
+ * publishes nothing in a folder inside it. */
+#define FOLDER_KEY "shared folder %s" /* top */
+/* The same by mounts_directory_id(), for a folder that has been moved. */
+#define FOLDER_ID_KEY "shared folder %" PRIx64
+/* The value is the symbolic link through which this folder was shared. */
+#define LINK_KEY "shared through link %s" /* top */
+
+static void note(struct profiledb *db, char *key)
+{
+    if (!metarow_has(db, mem_strdup(key))) {
+        metarow_set(db, mem_strdup(key), "");
+    }
+    free(key);
+}
+
+/* A row that cannot be read counts too. Takes `key`. */
+static bool may_be_noted(struct profiledb *db, char *key)
+{
+    const int rv =
+        profiledb_get(db, PROFILEDB_META, key, strlen(key), NULL, NULL);
+
+    free(key);
+    return rv != P2P_ENOENT;
+}
+
+void rules_note_folder(struct profiledb *db, const char *top)
+{
+    note(db, mem_printf(FOLDER_KEY, top));
+}
+
+bool noted_was_shared(struct profiledb *db, const char *top)
+{
+    return may_be_noted(db, mem_printf(FOLDER_KEY, top));
+}
+
+void rules_note_link(struct profiledb *db, const char *link, const char *top)
+{
+    metarow_set(db, mem_printf(LINK_KEY, top), link);
+}
+
+bool noted_has_moved(struct profiledb *db, const char *top)
+{
+    const uint64_t id = mounts_directory_id(AT_FDCWD, top);
+
+    return id != 0 && may_be_noted(db, mem_printf(FOLDER_ID_KEY, id));
+}
+
+void noted_add_id(struct profiledb *db, uint64_t id)
+{
+    note(db, mem_printf(FOLDER_ID_KEY, id));
+}
+
+char *noted_link(struct profiledb *db, const char *top)
+{
+    return metarow_get(db, mem_printf(LINK_KEY, top));
+}

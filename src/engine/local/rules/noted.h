@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: MIT */
+/* noted: the record of the folders that this profile has shared or served. */
+#ifndef P2P_ENGINE_RULES_NOTED_H
+#define P2P_ENGINE_RULES_NOTED_H
+
+#include "engine/local/rules/rules_internal.h"
+
+/* Whether this profile has ever shared or served a folder at `top`. */
+bool noted_was_shared(struct profiledb *db, const char *top);
+/* Whether `top` is a folder that was shared from another path. */
+bool noted_has_moved(struct profiledb *db, const char *top);
+/* Record a shared folder by its mounts_directory_id(). */
+void noted_add_id(struct profiledb *db, uint64_t id);
+/* The link through which `top` was shared, or NULL; free(). */
+char *noted_link(struct profiledb *db, const char *top);
+
+#endif /* P2P_ENGINE_RULES_NOTED_H */
