@@ -102,7 +102,8 @@ def unreadable(lab, ann, ben):
     top = make_tree(lab.path('locked'), 'a', 'b', 'c', 'dir/d')
     os.chmod(top + '/b', 0)
     os.chmod(top + '/dir', 0)
-    check(causes(share(ann, top)) == {'b': 'no_permission', 'dir': 'no_permission'},
+    check('except for b, dir' in ann.refused('upload_file %s club' % top, 'io') and
+          causes(ann.do('info club locked')) == {'b': 'no_permission', 'dir': 'no_permission'},
           'what cannot be read is named')
     ben.do('download_file club locked')
     check(contents(ben.home + '/locked') == sorted(sha256(top + '/' + n) for n in 'ac'),
