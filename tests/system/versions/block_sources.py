@@ -54,7 +54,7 @@ def roots_in_trash(client):
     keys = [bytes(row[0]) for row in db.execute('SELECT * FROM copies')]
     db.close()
     restart(client)
-    return sum(key.startswith(b't') for key in keys)
+    return sum(key.startswith(b'u') for key in keys)
 
 
 def one_item(anna, bob):
