@@ -13,6 +13,7 @@ NAMES = 'abcd'
 
 def is_whole(alice: Client, bob: Client, what: str) -> None:
     alice.ask('wait club a --copies 1')  # publishes what is pending
+    alice.do('list')  # her exit status is that of the last command
     check(set(listed(bob)) == set(NAMES), what + ': all files are listed')
 
 
@@ -56,7 +57,6 @@ def restore(kind: str, way: str) -> None:
         check(tree(top) == tree(saved), 'all files are back')
         os.remove(top + '/a')
         wait_for(lambda: set(listed(bob)) == set(NAMES[1:]), 'the directory to be served again')
-        alice.do('list')
 
 
 def main() -> None:
