@@ -66,6 +66,8 @@ def use_main_copy(lab: Lab, anna: Client, bob: Client) -> None:
     check(len(versions['result']) == 3 and 'silent_disk' in versions['warnings'],
           'so are its versions')
     bob.do('upload_file %s club' % write(lab.path('own'), range(2), 9))
+    for seed in 30, 31:
+        anna.do('upload_file %s club' % write(lab.path('mnt', 'beside'), range(2), seed))
 
 
 def hidden_download(lab: Lab, anna: Client, bob: Client, nas: str,

@@ -28,6 +28,19 @@ static bool is_backup(const char *name)
                                  strcasecmp(extension, ".orig") == 0);
 }
 
+/* Whether the entry `name` of `dir` is a link or a mount point. A rename gives
+ * neither, and the disk behind one may not answer, so it is not asked. */
+static bool leads_elsewhere(int dir, const char *name)
+{
+    const int flags =
+        AT_SYMLINK_NOFOLLOW | AT_NO_AUTOMOUNT | AT_STATX_DONT_SYNC;
+    const uint64_t mounts = STATX_ATTR_MOUNT_ROOT | STATX_ATTR_AUTOMOUNT;
+    struct statx entry;
+
+    return statx(dir, name, flags, STATX_TYPE, &entry) == 0 &&
+           (S_ISLNK(entry.stx_mode) || (entry.stx_attributes & mounts) != 0);
+}
+
 /* Whether the entry `name` of `dir` has the very file that was hashed as number
  * `file` of the item. */
 static bool has_file(int dir, const char *name, const struct item_record *r,
@@ -75,6 +88,7 @@ bool renamed_item_is_found(const struct item_record *r)
     if (!has_file(dirfd(dir), r->file_name, r, file)) {
         while (!is_found && (entry = readdir(dir)) != NULL) {
             is_found = !is_backup(entry->d_name) &&
+                       !leads_elsewhere(dirfd(dir), entry->d_name) &&
                        has_file(dirfd(dir), entry->d_name, r, file);
         }
     }
