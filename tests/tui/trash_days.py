@@ -49,7 +49,8 @@ def main() -> None:
         print(screen.wait('deletes 2 files'))
         check(len(bob.do('trash')) == 4, 'the TUI asks too')
         # A question ignores keys at first.
-        wait_for(lambda: screen.keys('y') or len(bob.do('trash')) == 2, 'only archived files to stay')
+        wait_for(lambda: screen.keys('y') or len(bob.do('trash')) == 2,
+                 'only archived files to stay')
 
 
 clientlib.run(main)

@@ -4,7 +4,6 @@
 certificate, and the recipe of docs/links.md against nginx."""
 import os
 import re
-import re
 import shlex
 import shutil
 import socket

@@ -86,7 +86,8 @@ def restart_and_unwatch(lab: Lab, anna: Client, bob: Client) -> None:
     for size in 20, 30:
         make_file(song, size)
         wait_for(lambda: listed(bob)['song']['size'] == size, 'the watched file')
-    anna.refused('wait club top --copies 1', 'invalid')  # a watch would publish now, however slow it is
+    # A watch would publish now, however slow it is.
+    anna.refused('wait club top --copies 1', 'invalid')
     wait_for(lambda: listed(anna)['top']['files_new'] == 1, 'the row to count the file')
     check('unasked' not in contents(bob, 'top') and not listed(anna)['top']['watched'],
           'no longer watched')
@@ -107,7 +108,8 @@ def rule_6_away_is_not_deleted(lab: Lab, anna: Client, bob: Client) -> None:
         outer.unplug()
         fill(top, {'beneath': 1})
         wait_told(anna, 'its disk is not mounted')
-        check(not anna.ask('wait club top --copies 1')['ok'], 'wait fails, and publishes what is due')
+        check(not anna.ask('wait club top --copies 1')['ok'],
+              'wait fails, and publishes what is due')
         shutil.rmtree(top)
         wait_told(anna, 'cannot read')
         check(version(bob, 'top') == before, 'nothing was published')
