@@ -42,12 +42,18 @@ def leave_alone(anna: Client, bob: Client, name: str = 'album') -> None:
     wait_for(lambda: all(row['own'] for row in bob.do('copies club ' + name)), 'the last copy')
 
 
+def wait_other_copy(member: Client) -> None:
+    """Until the tracker has heard of it, `remove` takes the member's copy for the last."""
+    wait_for(lambda: not all(row['own'] for row in member.do('copies club album')), 'another copy')
+
+
 def last_version(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(lab, anna, 'sub/a.jpg')
     os.symlink('0.jpg', album.path + '/best')
     album.change()
     copy = get(bob)
     whole = tree(copy)
+    wait_other_copy(bob)
     check('undo' in remove(bob) and not trashed(bob), 'with another copy it needs no trash')
     bob.do('undo')
     leave_alone(anna, bob)
@@ -79,6 +85,7 @@ def freed_now(lab: Lab, anna: Client, bob: Client) -> None:
 def holder_long_gone(lab: Lab, anna: Client, bob: Client) -> None:
     Album(lab, anna)
     get(bob)
+    wait_other_copy(bob)
     anna.stop()
     remove(bob)
     check(not trashed(bob), 'a computer that was just seen counts')
@@ -92,6 +99,7 @@ def holder_long_gone(lab: Lab, anna: Client, bob: Client) -> None:
 def unpublished_edits(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(lab, anna)
     get(bob)
+    wait_other_copy(anna)
     edit = sha256(make_file(album.path + '/3.jpg', 700, 'edit'))
     said = remove(anna, 'album --delete')
     check(not os.path.exists(album.path), 'the original is gone')
