@@ -658,6 +658,12 @@ static void on_published(void *arg, int code, const char *text)
         sharing_end(s, P2P_ECANCELED, NULL);
         return;
     }
+    /* An abandoned order must not try again: a scan would use its watch, which
+     * may have been freed. */
+    if (s->is_canceled && code != 0) {
+        sharing_end(s, P2P_ECANCELED, NULL);
+        return;
+    }
     if (code == 0 && !s->is_served) {
         tell_published(s);
     }
