@@ -140,9 +140,10 @@ static bool may_write(const struct conn *c)
                               is_in(c, CONN_FLUSHING));
 }
 
+/* A closed conn may be freed, which would leave its task in the loop. */
 static void defer(struct conn *c)
 {
-    if (c->loop != NULL) {
+    if (c->loop != NULL && !is_in(c, CONN_CLOSED)) {
         loop_defer(c->loop, &c->task);
     }
 }

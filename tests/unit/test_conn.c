@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include <fcntl.h>
+#include <poll.h>
 #include <pthread.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -27,6 +28,7 @@
 #include "net/conn.h"
 #include "net/loop_internal.h"
 #include "net/conn_internal.h"
+#include "net/conn_parts.h"
 #include "net/loop.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -1235,6 +1237,45 @@ static void conn_detach_then_free(void **state)
 }
 
 /* A conn that has just failed tells its new owner. */
+static void free_and_stop(void *arg)
+{
+    struct side *s = arg;
+
+    free_conn(s);
+    loop_stop(s->f->loop);
+}
+
+/* One event brings both the end of the stream and room to write. loop_free()
+ * asserts that no task is left. */
+static void conn_free_at_end_while_blocked(void **state)
+{
+    static const struct conn_ops ending = {on_open, on_readable, NULL, on_close,
+                                           free_and_stop};
+    static uint8_t bytes[65536];
+    struct fixture *f = *state;
+    struct side *s = &f->server;
+    struct pollfd p;
+
+    open_half(f, NULL);
+    while (s->opened == 0) {
+        run_for(f, 1);
+    }
+    conn_set_ops(s->conn, &ending, s);
+    conn_pause(s->conn);
+    while (!s->conn->write_blocked) {
+        send_copy(s, TURN_BYTES);
+        run_for(f, 1);
+    }
+    shutdown(f->client.fd, SHUT_WR);
+    p = (struct pollfd){.fd = s->conn->stream.fd,
+                        .events = POLLOUT | POLLRDHUP};
+    while (poll(&p, 1, 0) < 1 || p.revents != p.events) {
+        (void)recv(f->client.fd, bytes, sizeof bytes, 0);
+    }
+    run(f);
+    assert_null(s->conn);
+}
+
 static void conn_detach_after_end(void **state)
 {
     struct fixture *f = *state;
@@ -1304,6 +1345,7 @@ int main(void)
         TEST(conn_finish_times_out),
         TEST(conn_write_take_after_close),
         TEST(conn_free_inside_callbacks),
+        TEST(conn_free_at_end_while_blocked),
         TEST(conn_detach_then_free),
         TEST(conn_detach_after_end),
     };
