@@ -16,6 +16,10 @@ def blocks(page: str, language: str = '') -> list[str]:
             if kind == language]
 
 
+def example(name: str) -> str:
+    return (TOP / 'data/examples' / name).read_text(encoding='utf-8')
+
+
 def prompts(block: str) -> list[tuple[str, str]]:
     """Who types each line, and what."""
     return [(who, line) for who, line in (one.split('$ ', 1) for one in block.splitlines())]
