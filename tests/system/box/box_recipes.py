@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The recipes of docs/links.md and docs/backups.md, with Caddy, HAProxy and restic."""
+"""The examples for Caddy and HAProxy, and the recipe for restic in docs/backups.md."""
 import contextlib
+import re
 import shutil
 import subprocess
 from pathlib import Path
 from typing import Iterator
 
 import netlab
-from boxlib import blocks, prompts
+from boxlib import blocks, example, prompts
 from clientlib import Failure, HomeLab, check, make_file, run, sha256, wait_for
 from pagelib import Computer
 from placelib import enter_namespace
@@ -65,7 +66,7 @@ def try_link(server: Computer, guest: Computer) -> None:
 
 def caddy(net: netlab.Net, lab: HomeLab) -> None:
     server = make_server(net, lab)
-    (server.home / 'Caddyfile').write_text(blocks('links.md', 'caddyfile')[0].replace(
+    (server.home / 'Caddyfile').write_text(example('Caddyfile').replace(
         NAME + ' {', NAME + ' {\ntls cert key'))  # in place of Let's Encrypt
     with proxy(server, 'caddy run'):
         try_link(server, Computer(lab, net.host('guest')))
@@ -79,11 +80,11 @@ def haproxy(net: netlab.Net, lab: HomeLab) -> None:
     server.host.run('nft', '-f', '-', input='table inet wall { chain input {\n'
                     'type filter hook input priority 0\n'
                     'iifname "eth0" tcp dport != 443 ct state new reject with tcp reset\n}\n}\n')
-    (server.home / 'haproxy.cfg').write_text(
-        blocks('links.md', 'haproxy')[0].replace('/etc/ssl/files', str(server.home)))
+    config = example('haproxy.cfg')
+    (server.home / 'haproxy.cfg').write_text(config.replace('/etc/ssl/files', str(server.home)))
     with proxy(server, 'haproxy -f haproxy.cfg'):
         try_link(server, Computer(lab, net.host('guest')))
-        server.run(blocks('links.md')[0])
+        server.run(re.search('p2ptui host start .*', config)[0])
         for member in bob, carol:
             member.begin('join %s %s' % (server.result('p2ptui invite lab')['line'],
                                          member.host.name))

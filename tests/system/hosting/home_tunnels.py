@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The recipes for ssh -R and WireGuard, read from docs/network.md, between closed homes."""
+"""The examples for ssh -R and WireGuard, between closed homes."""
 import os
 import re
 import shutil
@@ -11,17 +11,15 @@ from typing import Dict, List
 import clientlib
 import netlab
 from awaylib import within
+from boxlib import example
 from clientlib import Client, HomeLab, check, make_file, sha256, wait_for
 
-PAGE = os.path.join(os.environ.get('srcdir', '.'), 'docs/network.md')
 
-
-def blocks(heading: str, values: Dict[str, str]) -> List[str]:
-    with open(PAGE) as f:
-        text = f.read().split('\n### %s\n' % heading)[1].split('\n##')[0]
-    for name, value in values.items():
-        text = text.replace(name, value)
-    return re.findall(r'(?s)```\n(.*?)```', text)
+def filled(name: str, values: Dict[str, str]) -> str:
+    text = example(name)
+    for placeholder, value in values.items():
+        text = text.replace(placeholder, value)
+    return text
 
 
 def write(path: str, text: str) -> str:
@@ -36,8 +34,9 @@ def with_own_run(host: netlab.Host, command: str) -> List[str]:
 
 
 def ssh(lab: HomeLab, server: netlab.Host, homes: List[netlab.Host]) -> str:
-    setting, commands = blocks('ssh -R', {'server.example.org': server.address})
-    tunnel, start = commands.replace('\\\n', '').splitlines()
+    setting = example('ssh-tunnel-sshd.conf')
+    script = filled('ssh-tunnel.sh', {'server.example.org': server.address, '\\\n': ''})
+    tunnel, start = script.split('set -e\n')[1].splitlines()
     key = lab.path('key')
     netlab.run('ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', key)
     config = write(lab.path('sshd_config'), setting + 'HostKey %s\nAuthorizedKeysFile %s.pub\n'
@@ -56,8 +55,8 @@ def ssh(lab: HomeLab, server: netlab.Host, homes: List[netlab.Host]) -> str:
 
 def wireguard(lab: HomeLab, server: netlab.Host, homes: List[netlab.Host]) -> str:
     values = {'server.example.org': server.address}
-    with open(PAGE) as f:
-        [make_keys] = re.findall(r'`([^`]*wg genkey[^`]*)`', f.read())
+    make_keys, start = re.findall(r'^# {4}((?:umask|p2ptui) .*)',
+                                  example('wireguard-server.conf'), re.M)
     for name in 'SERVER', 'ALICE', 'BOB':
         folder = lab.path(name)
         os.mkdir(folder)
@@ -65,7 +64,7 @@ def wireguard(lab: HomeLab, server: netlab.Host, homes: List[netlab.Host]) -> st
         with open(folder + '/private') as f:
             values[name + '_PRIVATE'] = f.read().strip()
         check(os.stat(f.name).st_mode & 0o77 == 0, 'nobody else can read the private key')
-    hub, alice, start = blocks('WireGuard', values)
+    hub, alice = filled('wireguard-server.conf', values), filled('wireguard-member.conf', values)
     bob = alice.replace('10.8.0.2', '10.8.0.3').replace(values['ALICE_PRIVATE'],
                                                         values['BOB_PRIVATE'])
     for host, text in zip([server] + homes, (hub, alice, bob)):

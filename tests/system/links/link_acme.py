@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The recipe for a certificate in docs/links.md, with pebble in place of Let's Encrypt."""
+"""The example lets-encrypt.conf, with pebble in place of Let's Encrypt."""
 import contextlib
 import json
 import os
@@ -14,12 +14,12 @@ from pathlib import Path
 from typing import Iterator, Optional
 
 import netlab
+from boxlib import example
 from clientlib import Lab, check, make_file, run, wait_for
 from linklib import get
 
 NAME = 'files.example.org'
-MANUAL = Path(os.environ.get('srcdir', '.'), 'docs/links.md').read_text(encoding='utf-8')
-RECIPE = MANUAL.split("### A certificate from Let's Encrypt")[1].split('\n#')[0]
+RECIPE = example('lets-encrypt.conf')
 
 
 def listens(port: int) -> bool:

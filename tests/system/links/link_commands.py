@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """link, links and unlink: who may, how long, on which listener, with which
-certificate, and the recipe of docs/links.md against nginx."""
+certificate, and the example for nginx."""
 import os
 import re
 import shlex
@@ -12,6 +12,7 @@ import time
 from urllib.parse import urlsplit
 
 import clientlib
+from boxlib import example
 from clientlib import BUILD, DEADLINE, Lab, check, make_file, reserve_port, sha256, wait_for
 
 MANUAL = os.path.join(os.environ.get('srcdir', '.'), 'docs/links.md')
@@ -235,9 +236,7 @@ def own_certificate(lab, alice):
 
 def behind_nginx(lab, alice):
     port, inner = reserve_port(), reserve_port()
-    with open(MANUAL) as f:
-        recipe = re.search(r'```nginx\n(.*?)```', f.read(), re.S)[1]
-    recipe = recipe.replace('listen 443', 'listen 127.0.0.1:%d' % port) \
+    recipe = example('nginx.conf').replace('listen 443', 'listen 127.0.0.1:%d' % port) \
         .replace(':8080', ':%d' % inner).replace('/etc/ssl/files', lab.dir)
     places = ''.join('%s_temp_path temp;' % kind
                      for kind in ('client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'))

@@ -2,17 +2,17 @@
 # SPDX-License-Identifier: MIT
 """Each failure of NAT traversal names its cause, in the answer and in a trace that is
 captured as docs/network.md says. No trace holds a secret."""
-import os
 import re
+import shlex
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 
 import meetlib
+from boxlib import TOP, blocks
 from clientlib import HomeLab, check, make_file, run, wait_for
 from pagelib import Computer
 
-PAGE = Path(os.environ.get('srcdir', '.'), 'docs/network.md').read_text()
-START, COLLECT = re.findall(r'```\n(.*?)```', PAGE.split('## Capturing a trace')[1], re.S)[:2]
+SCRIPT = shlex.quote(str(TOP / 'data/examples/trace.sh'))
+START, COLLECT = blocks('network.md')[0].replace('trace.sh', SCRIPT).splitlines()
 
 # Who fails; what the answer says; what the trace shows.
 FAILURES = (
