@@ -121,6 +121,84 @@ def damaged_source(lab: Lab, anna: Client, bob: Client) -> None:
     check(contents(anna, 'top').keys() == {'a', '.p2pignore'}, 'a new file ends the refusal')
 
 
+def damaged_and_gone(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make(lab, 'a b.raw', {'': '*.raw'})
+    share(anna, top)
+    damage(anna, 'patterns /')
+    shutil.rmtree(top)
+    one, two = (Path(fill(lab.path(name), {name: 5})) for name in ('one', 'two'))
+    check('an empty %s/.p2pignore' % top in str(anna.ask('upload_file %s club' % one)), 'advice')
+    top.mkdir()
+    (top / '.p2pignore').touch()
+    check(share(anna, one) == {'one'}, 'an empty file ends the unknown patterns')
+    shutil.rmtree(top)
+    check(share(anna, two) == {'two'}, 'for good')
+
+
+def damaged_sample(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make(lab, 'a album/b album/c.raw', {'album': '*.raw'})
+    share(anna, top)
+    damage(anna, 'folder sample ')
+    (top / 'album/.p2pignore').unlink()
+    (top / 'album/new.raw').write_text('never scanned')
+    copy = Path(shutil.copytree(top, lab.path('copy')))
+    reply = anna.ask('upload_file %s club' % copy)
+    check(not reply['ok'] and contents(anna, 'copy').keys() == {'a'},
+          'the subfolder of a possible copy is frozen')
+    (copy / 'album/.p2pignore').write_text('*.raw\n')
+    check(share(anna, copy) == {'a', 'album/b'}, 'until it has a new file')
+    check(share(anna, top.rename(lab.path('moved'))) == {'a', 'album/b'},
+          'a moved directory keeps its patterns')
+    other = Path(fill(lab.path('other'), {'trip/d.raw': 5}))
+    check(share(anna, other) == {'trip/d.raw'}, 'an unrelated folder')
+
+
+def damaged_link(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make(lab, 'a', {'': '*.raw'})
+    album = Path(fill(lab.path('album'), {'b': 5, 'c.raw': 5}))
+    (top / 'album').symlink_to(album)
+    share(anna, top / 'album')
+    damage(anna, 'shared through link ')
+    reply = anna.ask('upload_file %s club' % album)
+    check(not reply['ok'] and 'through that link again' in str(reply), 'an unknown link')
+    check(share(anna, top / 'album') == share(anna, album) == {'b'}, 'the link ends the refusal')
+    damage(anna, 'shared through link ')
+    link = Path(fill(lab.path('links'), {'d': 1})) / 'album'
+    link.symlink_to(album)
+    check(share(anna, link) == {'b', 'c.raw'}, 'so does a new one')
+
+
+def damaged_enclosing(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make(lab, 'a album/b album/c.raw', {'album': '*.raw'})
+    share(anna, top)
+    damage(anna, 'nested patterns ')
+    (top / 'album/.p2pignore').unlink()
+    reply = anna.ask('upload_file %s club' % (top / 'album'))
+    check(not reply['ok'] and 'last patterns cannot be read' in str(reply), 'a subfolder alone')
+    (top / 'album/.p2pignore').write_text('*.raw\n')
+    check(share(anna, top / 'album') == {'b'}, 'a new file ends the refusal')
+
+
+def damaged_enclosing_update(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna, {'a': 'a', '.p2pignore': '*.tmp\n'})
+    outer = desk.top.parent
+    (outer / '.p2pignore').write_text('x\n')
+    desk.write(x='private')
+    share(anna, outer)
+    damage(anna, 'patterns %s' % outer)
+    desk.publish()  # stores the inner patterns again
+    (outer / '.p2pignore').unlink()
+    (desk.top / '.p2pignore').write_bytes(b'\0\1')
+    newest = lap.publish(x='of the laptop')
+    wait_for(lambda: version(anna, 'docs') == newest, 'the version')
+    reply = anna.ask('download_file club docs')
+    check(not reply['ok'] and 'last patterns cannot be read' in str(reply)
+          and (desk.top / 'x').read_text() == 'private', 'an unusable file hides no read error')
+    (outer / '.p2pignore').touch()
+    desk.write(**{'.p2pignore': '*.tmp\n', 'x': None})
+    desk.take()
+
+
 def lost_advice(lab: Lab, anna: Client, bob: Client) -> None:
     top = make(lab, 'a 2024/b 2024/taxes/x', {'': '2024/taxes/'})
     share(anna, top)
@@ -146,4 +224,5 @@ def replaced(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(rearranged, damaged, frozen_update, damaged_update, damaged_carried,
-                      damaged_source, lost_advice, replaced))
+                      damaged_source, damaged_and_gone, damaged_sample, damaged_link,
+                      damaged_enclosing, damaged_enclosing_update, lost_advice, replaced))

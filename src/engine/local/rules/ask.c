@@ -14,7 +14,6 @@
 #include "engine/local/rules/downloads.h"
 #include "engine/local/rules/findings.h"
 #include "engine/local/rules/former.h"
-#include "engine/local/rules/lastnested.h"
 #include "engine/local/rules/lines.h"
 #include "engine/local/rules/moved.h"
 #include "engine/local/rules/outers.h"
@@ -28,7 +27,6 @@
 #include "engine/local/store/unpublished.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/text.h"
 
 static bool is_required(const struct rules *r, const char *path)
 {
@@ -141,18 +139,6 @@ static struct rules_match match(struct rules *r, const char *path,
                : match_entry(r, path, false);
 }
 
-/* Set r->err if a last text must stand in for the .p2pignore of `d` or of a
- * directory above it, but is unknown. */
-static void check_last_texts(struct rules *r, const struct rules_directory *d)
-{
-    for (; d != NULL; d = d->parent) {
-        if (d->problem != NULL &&
-            text_equal(lastnested_recall(r, d), ROW_UNKNOWN)) {
-            (void)err_set(&r->err, P2P_EIO, "%s", d->problem);
-        }
-    }
-}
-
 static struct rules_facts examine_privacy(struct rules *r, const char *path,
                                           bool is_directory,
                                           const struct rules_match *m)
@@ -164,7 +150,7 @@ static struct rules_facts examine_privacy(struct rules *r, const char *path,
                             .is_moved = m->is_moved};
 
     if (r->setup.never_freezes) {
-        check_last_texts(r, parent);
+        patterns_check_last_texts(r, parent);
     }
     if (!r->setup.never_freezes && parent->match.ignored != PRIVACY_FIRM &&
         patterns_are_frozen(r, parent)) {

@@ -14,6 +14,7 @@
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/misnamed.h"
 #include "engine/local/rules/noted.h"
+#include "engine/local/rules/patterns.h"
 #include "engine/local/rules/ruleset.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -59,23 +60,24 @@ static void add_above(struct profiledb *db, const char *path,
     }
 }
 
-/* The folders around `path`: as it is written, with its links resolved, and at
- * the link through which it was shared. */
-static struct rules_outer *find_outers(struct profiledb *db, const char *path,
-                                       const char *real)
+/* Add the folders around `path`: as it is written, with its links resolved, and
+ * at the link through which it was shared. Returns 0, or P2P_EIO if some may be
+ * missing. */
+static int find_outers(struct profiledb *db, const char *path, const char *real,
+                       struct rules_outer **list, struct err *e)
 {
-    char *link = noted_link(db, path);
-    struct rules_outer *list = NULL;
+    char *link;
+    const int rv = noted_link(db, path, &link, e);
 
     if (link != NULL && *link == '/') {
-        add_above(db, link, &list);
+        add_above(db, link, list);
     }
     free(link);
-    add_above(db, path, &list);
+    add_above(db, path, list);
     if (real != NULL && strcmp(real, path) != 0) {
-        add_above(db, real, &list);
+        add_above(db, real, list);
     }
-    return list;
+    return rv;
 }
 
 /* An unusable .p2pignore freezes the folders below it too. */
@@ -99,7 +101,7 @@ void enclosing_open(struct rules *r)
         rules_note_folder(r->setup.db, real != NULL ? real : r->top);
         noted_add_id(r->setup.db, mounts_directory_id(r->fd, ""));
     }
-    r->outers = find_outers(r->setup.db, r->top, real);
+    (void)find_outers(r->setup.db, r->top, real, &r->outers, &r->err);
     for (struct rules_outer **o = &r->outers; *o != NULL;) {
         /* The user has named a directory that these patterns ignore. */
         if (rules_ask_private((*o)->rules, (*o)->inside, true, false) ==
@@ -107,6 +109,8 @@ void enclosing_open(struct rules *r)
             *o = ruleset_drop_outer(*o);
             continue;
         }
+        patterns_check_last_texts(
+            (*o)->rules, directories_parent((*o)->rules, (*o)->inside));
         if (r->err.code == 0) {
             (void)check(*o, &r->err);
         }
@@ -122,15 +126,16 @@ int rules_check_swept(struct profiledb *db, const char *path, struct err *e)
     struct stat status;
     const bool is_directory =
         stat(path, &status) == 0 && S_ISDIR(status.st_mode);
+    struct rules_outer *o = NULL;
     enum leftout_cause cause;
-    int rv = 0;
+    int rv;
 
     /* The user has in effect shared the parent, so its patterns go on applying
      * to the directories that are swept in. */
     rules_note_folder(db, parent);
     cause = rules_lies_in_secret(parent) ? LEFTOUT_SECRET : LEFTOUT_NONE;
-    for (struct rules_outer *o = find_outers(db, path, real); o != NULL;
-         o = ruleset_drop_outer(o)) {
+    rv = find_outers(db, path, real, &o, e);
+    for (; o != NULL; o = ruleset_drop_outer(o)) {
         if (cause == LEFTOUT_NONE && rv == 0) {
             cause = rules_ask_private(o->rules, o->inside, is_directory, false);
             rv = rules_is_private(cause) ? 0 : check(o, e);

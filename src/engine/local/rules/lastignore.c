@@ -406,6 +406,7 @@ bool lastignore_is_reused(struct profiledb *db, const char *top)
 }
 
 struct closest_source {
+    struct profiledb *db;
     const char *top;
     uint64_t top_id;
     char *found;
@@ -413,14 +414,18 @@ struct closest_source {
     char *doubted; /* a directory that can be neither matched nor ruled out */
 };
 
+static bool is_released(const char *place)
+{
+    return strstr(place, "/" IGNORE_FILE "/") != NULL;
+}
+
 static void compare_source(struct closest_source *s, const char *from,
                            struct stored_patterns stored)
 {
     const struct sample_match n = sample_compare(s->top, stored.sample);
     /* A directory that is reused keeps its id, but not its patterns. */
-    const bool is_released = strstr(from, "/" IGNORE_FILE "/") != NULL;
     const bool is_moved =
-        !is_released && s->top_id != 0 && s->top_id == stored.top_id;
+        !is_released(from) && s->top_id != 0 && s->top_id == stored.top_id;
     const int64_t newest_ns = is_moved ? INT64_MAX : n.newest_ns;
 
     if ((is_moved || 2 * (n.same + n.copied) > n.all) &&
@@ -447,22 +452,54 @@ static void compare_damaged(struct closest_source *s, const char *from)
     buf_close(&packed);
 }
 
+static bool has_empty_file(const char *top)
+{
+    char *text = rules_read_patterns(top);
+    const bool has = text_equal(text, "");
+
+    free(text);
+    return has;
+}
+
+/* An empty .p2pignore ends unknown patterns like any others, even if its
+ * directory is never scanned again. */
 static void on_candidate(void *arg, const struct profiledb_row *row)
 {
+    struct closest_source *s = arg;
     const char *from = (const char *)row->key + strlen(PATTERNS_KEY);
 
-    if (row->is_damaged) {
-        compare_damaged(arg, from);
+    if (!row->is_damaged) {
+        compare_source(s, from, decode(row->value, row->size));
+    } else if (has_empty_file(from)) {
+        store(s->db, from,
+              (struct stored_patterns){.state = LASTIGNORE_CLEARED});
     } else {
-        compare_source(arg, from, decode(row->value, row->size));
+        compare_damaged(s, from);
     }
+}
+
+static int refuse_doubted(const char *top, const char *from, struct err *e)
+{
+    if (is_released(from)) {
+        return err_set(
+            e, P2P_EIO,
+            _("%s may have been %s, whose last patterns cannot be read "
+              "from profile.db; give it a .p2pignore, which may be empty"),
+            top, from);
+    }
+    return err_set(
+        e, P2P_EIO,
+        _("%s may have been %s, whose last patterns cannot be read from "
+          "profile.db; give it a .p2pignore, which may be empty. To end those "
+          "patterns for all folders, create an empty %s/.p2pignore"),
+        top, from, from);
 }
 
 int rules_inherit_from_source(struct profiledb *db, const char *top,
                               struct err *e)
 {
-    struct closest_source s = {.top = top,
-                               .top_id = mounts_directory_id(AT_FDCWD, top)};
+    struct closest_source s = {
+        .db = db, .top = top, .top_id = mounts_directory_id(AT_FDCWD, top)};
     int rv = lacks_patterns(db, top, e);
 
     if (rv != 1) {
@@ -475,11 +512,7 @@ int rules_inherit_from_source(struct profiledb *db, const char *top,
     } else if (s.found != NULL) {
         rv = copy_patterns(db, s.found, top, e);
     } else if (s.doubted != NULL) {
-        rv = err_set(
-            e, P2P_EIO,
-            _("%s may have been %s, whose last patterns cannot be read "
-              "from profile.db; give it a .p2pignore, which may be empty"),
-            top, s.doubted);
+        rv = refuse_doubted(top, s.doubted, e);
     }
     free(s.doubted);
     free(s.found);

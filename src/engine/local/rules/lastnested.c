@@ -42,6 +42,15 @@ static char *prefix_of(enum row_kind kind, const char *top)
                                : mem_printf(MOVED_PREFIX, top);
 }
 
+/* Without birth times an inode number proves nothing, so the path stands in.
+ * free(). */
+static char *id_of(const struct rules *r, const char *path)
+{
+    const uint64_t id = mounts_directory_id(r->fd, path);
+
+    return id != 0 ? mem_printf("%" PRIx64, id) : mem_printf("/%s", path);
+}
+
 /* ---- Moved, copied and reused folders ------------------------------------ */
 
 struct sample_search {
@@ -49,21 +58,32 @@ struct sample_search {
     uint64_t id;
     char *found;
     int64_t newest_ns;
+    struct map *doubted; /* set of the other tops whose sample is damaged */
 };
 
-static void on_sample(void *arg, const struct profiledb_row *row)
+static void compare_sample(struct sample_search *s, const char *from,
+                           struct unpack u)
 {
-    struct sample_search *s = arg;
-    struct unpack u = {row->value, row->is_damaged ? 0 : row->size, false};
     const bool is_moved = unpack_number(&u) == s->id && s->id != 0;
     const struct sample_match n = sample_compare(s->top, u);
     const int64_t newest_ns = is_moved ? INT64_MAX : n.newest_ns;
 
     if ((is_moved || 2 * (n.same + n.copied) > n.all) &&
         newest_ns >= s->newest_ns) {
-        mem_set_string(&s->found,
-                       (const char *)row->key + strlen(SAMPLE_PREFIX));
+        mem_set_string(&s->found, from);
         s->newest_ns = newest_ns;
+    }
+}
+
+static void on_sample(void *arg, const struct profiledb_row *row)
+{
+    struct sample_search *s = arg;
+    const char *from = (const char *)row->key + strlen(SAMPLE_PREFIX);
+
+    if (!row->is_damaged) {
+        compare_sample(s, from, (struct unpack){row->value, row->size, false});
+    } else if (strcmp(from, s->top) != 0) {
+        (void)map_put_text(s->doubted, from, s);
     }
 }
 
@@ -130,11 +150,67 @@ void lastnested_store_sample(const struct rules *r)
     free(key);
 }
 
+static void add_row(const struct rules_rows *rows, const char *id,
+                    const char *value)
+{
+    if (map_get_text(rows->values, id) == NULL) {
+        (void)rules_rows_set(rows, id, value);
+    }
+}
+
+/* Take over a nested row of a folder that may be unrelated. Its text applies
+ * only to the very same directory. In a new folder, another one at its path may
+ * be a copy, so its last text counts as unknown. */
+static void add_doubted_row(const struct rules *r,
+                            const struct rules_rows *rows, const char *id,
+                            const char *value)
+{
+    const char *rest = strstr(value, "//");
+    char *path = mem_strndup(value, rest != NULL ? (size_t)(rest - value) : 0);
+
+    if (*path != '\0' && !rules_were_stored(r) &&
+        faccessat(r->fd, path, F_OK, 0) == 0) {
+        char *namesake = id_of(r, path);
+
+        add_row(rows, namesake, ROW_UNKNOWN);
+        free(namesake);
+    }
+    if (*id != '/') {
+        add_row(rows, id, rest != NULL ? rest : value);
+    }
+    free(path);
+}
+
+/* The sample of `from` is damaged, so this folder may or may not stem from it.
+ * It gets only what withdraws nothing from a stranger. Returns 0 or P2P_EIO. */
+static int inherit_in_doubt(const struct rules *r, const char *from)
+{
+    struct profiledb *db = r->setup.db;
+    struct rules_rows source, target;
+    int rv = rules_rows_load(&source, db, prefix_of(ROWS_NESTED, from));
+    const char *value;
+    size_t cursor = 0;
+    char *id = NULL;
+
+    if (rules_rows_load(&target, db, prefix_of(ROWS_NESTED, r->top)) < 0) {
+        rv = P2P_EIO;
+    }
+    while (rv == 0 &&
+           (value = rules_rows_next(source.values, &cursor, &id)) != NULL) {
+        add_doubted_row(r, &target, id, value);
+    }
+    rules_rows_close(&target);
+    rules_rows_close(&source);
+    return rv < 0 ? rv : copy_kind(db, ROWS_HIDDEN, from, r->top);
+}
+
 /* Returns 0 or P2P_EIO. Until the sample is stored, each scan tries again. */
 static int inherit(const struct rules *r)
 {
     uint8_t *own = load_sample(r, &(size_t){0});
-    struct sample_search s = {.top = r->top};
+    struct sample_search s = {.top = r->top, .doubted = map_new()};
+    size_t cursor = 0;
+    char *from = NULL;
     int rv = 0;
 
     if (own == NULL) {
@@ -145,9 +221,14 @@ static int inherit(const struct rules *r)
     if (rv == 0 && s.found != NULL) {
         rv = copy_rows(r->setup.db, s.found, r->top);
     }
-    if (rv == 0 && s.found != NULL) {
+    while (rv == 0 && rules_rows_next(s.doubted, &cursor, &from) != NULL) {
+        rv = inherit_in_doubt(r, from);
+    }
+    if (rv == 0 && (s.found != NULL || map_count(s.doubted) > 0)) {
         lastnested_store_sample(r);
     }
+    map_free(s.doubted, NULL);
+    free(from);
     free(s.found);
     free(own);
     return rv;
@@ -250,15 +331,6 @@ int lastnested_open(struct rules *r)
     return rv;
 }
 
-/* Without birth times an inode number proves nothing, so the path stands in.
- * free(). */
-static char *id_of(const struct rules *r, const struct rules_directory *d)
-{
-    const uint64_t id = mounts_directory_id(r->fd, d->path);
-
-    return id != 0 ? mem_printf("%" PRIx64, id) : mem_printf("/%s", d->path);
-}
-
 const char *lastnested_recall(const struct rules *r,
                               const struct rules_directory *d)
 {
@@ -268,7 +340,7 @@ const char *lastnested_recall(const struct rules *r,
     if (map_count(r->nested.values) == 0) {
         return NULL;
     }
-    id = id_of(r, d);
+    id = id_of(r, d->path);
     value = map_get_text(r->nested.values, id);
     end = value != NULL ? strstr(value, "//") : NULL;
     free(id);
@@ -308,7 +380,7 @@ bool lastnested_store(struct rules *r, bool is_whole)
 
     while ((d = map_next(r->directories, &cursor, NULL, NULL)) != NULL) {
         if (d->parent != NULL && d->text != NULL) {
-            char *own = id_of(r, d),
+            char *own = id_of(r, d->path),
                  *row = mem_printf("%s//%s", d->path, d->text);
 
             (void)rules_rows_set(&r->nested, own, row);

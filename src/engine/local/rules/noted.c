@@ -12,6 +12,8 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/index/profiledb.h"
+#include "engine/local/rules/lastignore.h"
+#include "util/intl.h"
 #include "util/mem.h"
 
 /* A row with an empty value. It outlasts the share, so that ending a share
@@ -67,7 +69,22 @@ void noted_add_id(struct profiledb *db, uint64_t id)
     note(db, mem_printf(FOLDER_ID_KEY, id));
 }
 
-char *noted_link(struct profiledb *db, const char *top)
+int noted_link(struct profiledb *db, const char *top, char **link,
+               struct err *e)
 {
-    return metarow_get(db, mem_printf(LINK_KEY, top));
+    char *key = mem_printf(LINK_KEY, top);
+    uint8_t *value = NULL;
+    const int rv =
+        profiledb_get(db, PROFILEDB_META, key, strlen(key), &value, NULL);
+
+    free(key);
+    *link = (char *)value;
+    if (rv == P2P_EVERIFY) {
+        return err_set(e, P2P_EIO,
+                       _("%s was shared through a symbolic link whose path "
+                         "cannot be read from profile.db; share it through "
+                         "that link again, or through a new one"),
+                       top);
+    }
+    return rv == 0 || rv == P2P_ENOENT ? 0 : lastignore_fail_read(e);
 }

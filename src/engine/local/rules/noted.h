@@ -11,7 +11,9 @@ bool noted_was_shared(struct profiledb *db, const char *top);
 bool noted_has_moved(struct profiledb *db, const char *top);
 /* Record a shared folder by its mounts_directory_id(). */
 void noted_add_id(struct profiledb *db, uint64_t id);
-/* The link through which `top` was shared, or NULL; free(). */
-char *noted_link(struct profiledb *db, const char *top);
+/* Get the link through which `top` was shared, or NULL; free(). Returns 0, also
+ * if there is none, or P2P_EIO. */
+int noted_link(struct profiledb *db, const char *top, char **link,
+               struct err *e);
 
 #endif /* P2P_ENGINE_RULES_NOTED_H */

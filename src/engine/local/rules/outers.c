@@ -11,6 +11,7 @@
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/lines.h"
 #include "engine/local/rules/moved.h"
+#include "engine/local/rules/patterns.h"
 #include "engine/local/rules/state.h"
 #include "util/mem.h"
 
@@ -24,6 +25,8 @@ struct rules_match outers_match(const struct rules *r, const char *path,
         const struct rules_match m =
             lines_match(o->rules, outer_path, is_directory);
 
+        patterns_check_last_texts(o->rules,
+                                  directories_parent(o->rules, outer_path));
         if (m.ignored != PRIVACY_NONE) {
             all.ignored = PRIVACY_SPARING;
             all.length = strlen(path);

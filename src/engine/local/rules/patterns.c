@@ -187,7 +187,7 @@ static void load_nested(struct rules *r, struct rules_directory *d)
     } else {
         check_misnamed(r, d);
     }
-    if (r->nested_bytes > IGNORE_FILES_TOTAL_MAX) {
+    if (r->nested_bytes > IGNORE_FILES_TOTAL_MAX && r->err.code != P2P_EIO) {
         (void)err_set(&r->err, P2P_ETOOBIG,
                       _("the .p2pignore files in the subfolders of %s exceed "
                         "%d MiB together; move common patterns to the top"),
@@ -229,6 +229,16 @@ bool patterns_are_frozen(struct rules *r, struct rules_directory *d)
         d = d->parent;
     }
     return d != NULL;
+}
+
+void patterns_check_last_texts(struct rules *r, const struct rules_directory *d)
+{
+    for (; d != NULL; d = d->parent) {
+        if (d->problem != NULL &&
+            text_equal(lastnested_recall(r, d), ROW_UNKNOWN)) {
+            (void)err_set(&r->err, P2P_EIO, "%s", d->problem);
+        }
+    }
 }
 
 bool patterns_name(struct rules *r, const char *path, bool is_directory)

@@ -18,6 +18,11 @@ bool patterns_name(struct rules *r, const char *path, bool is_directory);
 /* Whether `d` or a directory above it has an unusable nested .p2pignore. */
 bool patterns_are_frozen(struct rules *r, struct rules_directory *d);
 
+/* Set r->err if a last text must stand in for the .p2pignore of `d` or of a
+ * directory above it, but is unknown. */
+void patterns_check_last_texts(struct rules *r,
+                               const struct rules_directory *d);
+
 /* Set r->err if `path` is a nested .p2pignore that ransomware has encrypted and
  * renamed. */
 void patterns_check_renamed(struct rules *r, const char *path);

@@ -44,8 +44,8 @@ struct rules *ruleset_load(const char *top, const struct rules_setup *setup)
     directories_open(r);
     patterns_open(r);
     carried_open(r);
-    rv = lastnested_open(r);
-    rv = oldlines_open(r) < 0 ? P2P_EIO : rv;
+    rv = oldlines_open(r);
+    rv = lastnested_open(r) < 0 ? P2P_EIO : rv;
     rv = moved_open(r) < 0 ? P2P_EIO : rv;
     if (rv < 0) {
         (void)lastignore_fail_read(&r->err);

@@ -11,9 +11,17 @@ bool state_is_published(const struct rules *r, const char *path)
            r->setup.is_published(r->setup.arg, path);
 }
 
+/* P2P_EIO goes before other errors, since only it stops an update. */
 int rules_check(const struct rules *r, struct err *e)
 {
-    return r->err.code == 0 ? 0 : err_set(e, r->err.code, "%s", r->err.text);
+    const struct err *worst = &r->err;
+
+    for (const struct rules_outer *o = r->outers; o != NULL; o = o->next) {
+        if (worst->code != P2P_EIO && o->rules->err.code == P2P_EIO) {
+            worst = &o->rules->err;
+        }
+    }
+    return worst->code == 0 ? 0 : err_set(e, worst->code, "%s", worst->text);
 }
 
 enum lastignore_state rules_patterns_state(const struct rules *r)
