@@ -252,7 +252,8 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'revert publishes only what it has restored, and warns with kept_private of other files. '
     'Run share to publish them, or to resume a watch that stopped for lost patterns.':
         'system/versions/revert_private.py',
-    'revert rebuilds a deleted folder or subfolder with mode 700. Use chmod if others need it.':
+    'revert restores a deleted file or folder for its owner alone. Use chmod -R if others '
+    'need it.':
         'system/versions/revert_private.py',
     'A served file stays unpublished after a restart or an edit, until it leaves the '
     "directory. Use 'share FILE' to bring it back.":

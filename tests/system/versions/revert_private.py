@@ -78,5 +78,36 @@ def deleted_subfolder(lab: Lab, anna: Client, bob: Client) -> None:
     check(modes('.', 'open', 'trip') == [0o755] * 3, 'a kept or renamed one keeps its mode')
 
 
+def deleted_files(lab: Lab, anna: Client, bob: Client) -> None:
+    top = Path(lab.path('papers'))
+    modes = {'will': 0o600, 'tool': 0o700, 'team/pay': 0o600, 'team/plan': 0o644, 'key': 0o600,
+             'flyer': 0o644, 'edited': 0o640}
+    for name, mode in modes.items():
+        write(top / name, name)
+        (top / name).chmod(mode)
+    (top / 'team').chmod(0o2755)
+    first = anna.do('upload_file %s club' % top)[0]['hash']
+    bob.do('download_file club papers')
+    for name in 'will', 'tool', 'team/pay':
+        (top / name).unlink()
+    (top / 'flyer').rename(top / 'key')
+    (top / 'edited').write_text('another text')
+    anna.do('upload_file %s club' % top)
+    anna.do('revert club papers ' + first)
+    now = {name: (top / name).stat().st_mode & 0o777 for name in modes}
+    check(now == modes, 'deleted files come back private, and others keep their mode: %s' % now)
+
+
+def deleted_item(lab: Lab, anna: Client, bob: Client) -> None:
+    will = Path(lab.path('will'))
+    write(will, 'my will')
+    first = anna.do('upload_file %s club' % will)[0]['hash']
+    bob.do('download_file club will')
+    will.unlink()
+    anna.do('revert club will ' + first)
+    check(will.stat().st_mode & 0o777 == 0o600, 'so does a file that was shared alone')
+
+
 os.umask(0o022)
-run(lambda: run_parts(strays, stopped_watch, deleted_folder, deleted_subfolder))
+run(lambda: run_parts(strays, stopped_watch, deleted_folder, deleted_subfolder, deleted_files,
+                      deleted_item))

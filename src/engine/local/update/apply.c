@@ -365,6 +365,7 @@ static void add_arrival(struct planner *p, size_t i)
         s.from = staged.path;
         w->f.stamp = p->built[i];
     }
+    s.is_private = s.action == PLAN_PLACE && apply_restores_deleted(p, w);
     /* With --keep, a file that is moved onto a name does not count as an edit
      * of the old file there, so it does not replace that file. */
     if (is_file(&w->f) && w->old != NULL && is_file(&w->old->f) &&

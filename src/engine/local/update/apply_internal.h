@@ -147,6 +147,8 @@ bool apply_is_revert(const struct planner *p);
  * the plan runs, and give its result to apply_end_private() afterwards. */
 struct map *apply_make_private(const struct planner *p);
 void apply_end_private(const struct planner *p, struct map *directories);
+/* Whether the wanted file `w` comes back private for the same reason. */
+bool apply_restores_deleted(const struct planner *p, const struct node *w);
 
 /* If the new version needs the name of `path`, or of a directory above it, for
  * something else, returns the length of that prefix of `path`. Otherwise 0. */

@@ -62,6 +62,26 @@ static void make_directory(int home, const char *path)
     fd_close(parent);
 }
 
+static bool reverts_original(const struct planner *p)
+{
+    return p->t->new->is_original &&apply_is_revert(p);
+}
+
+bool apply_restores_deleted(const struct planner *p, const struct node *w)
+{
+    struct stat status;
+
+    if (!reverts_original(p)) {
+        return false;
+    }
+    /* A file that moves back to its own name only borrowed this one. */
+    if (w->old != NULL && w->old->to != NULL) {
+        return true;
+    }
+    return beneath_stat(p->home.fd, w->f.path, &status) < 0 ||
+           !S_ISREG(status.st_mode);
+}
+
 struct map *apply_make_private(const struct planner *p)
 {
     struct map *missing = map_new(), *present;
@@ -69,7 +89,7 @@ struct map *apply_make_private(const struct planner *p)
     size_t cursor = 0;
 
     /* A missing top comes back private, which covers all below it. */
-    if (!p->t->new->is_original || !apply_is_revert(p) || p->lacks_top) {
+    if (!reverts_original(p) || p->lacks_top) {
         return missing;
     }
     present = map_new();

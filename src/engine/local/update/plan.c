@@ -564,6 +564,9 @@ static int pass_attributes(const struct execution *r, const char *home,
                                s.new.is_executable,
                                s.old.path != NULL &&
                                    s.old.is_executable == s.new.is_executable);
+            if (s.is_private) {
+                attributes_make_private(from.dir, from.path);
+            }
         }
     }
     return 0;

@@ -120,6 +120,9 @@ static void unpack_file(struct unpack *u, struct planfile *f)
     f->stamp.device = unpack_number(u);
 }
 
+/* The bits of one slot of a stored step. */
+enum { MODE_IS_SET = 1, MODE_IS_PRIVATE = 2 };
+
 void planfile_pack(struct buf *out, const struct plan_step *s)
 {
     pack_number(out, s->action);
@@ -131,12 +134,15 @@ void planfile_pack(struct buf *out, const struct plan_step *s)
     pack_number(out, s->action == PLAN_REMOVE ? s->is_reported : s->file);
     pack_number(out, s->stays);
     pack_number(out, s->sets_date);
-    pack_number(out, s->sets_mode);
+    pack_number(out, (s->sets_mode ? MODE_IS_SET : 0) |
+                         (s->is_private ? MODE_IS_PRIVATE : 0));
     pack_number(out, s->replaces_any);
 }
 
 bool planfile_unpack(struct unpack *u, struct plan_step *s)
 {
+    uint64_t mode;
+
     s->action = (enum plan_action)unpack_number(u);
     unpack_file(u, &s->old);
     unpack_file(u, &s->new);
@@ -145,7 +151,9 @@ bool planfile_unpack(struct unpack *u, struct plan_step *s)
     s->is_reported = s->action == PLAN_REMOVE && s->file != 0;
     s->stays = (uint32_t)unpack_number(u);
     s->sets_date = unpack_number(u) != 0;
-    s->sets_mode = unpack_number(u) != 0;
+    mode = unpack_number(u);
+    s->sets_mode = (mode & MODE_IS_SET) != 0;
+    s->is_private = (mode & MODE_IS_PRIVATE) != 0;
     s->replaces_any = unpack_number(u) != 0;
     return !u->has_failed;
 }

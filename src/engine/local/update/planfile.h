@@ -66,6 +66,7 @@ struct plan_step {
     uint32_t stays;
     bool sets_date, sets_mode;
     bool replaces_any; /* replace the file even if it no longer matches `old` */
+    bool is_private;   /* PLAN_PLACE: the file is for its owner alone */
     bool is_reported;  /* PLAN_REMOVE: the user is told of this removal */
 };
 

@@ -91,7 +91,8 @@ static int stage(struct storage *s, int dir,
     }
     rv = storage_stage(s, dir, e);
     if (rv == 0 && s->has_base &&
-        (s->m->is_directory || access(s->path, F_OK) == 0)) {
+        (s->m->is_directory || u->wanted->is_original ||
+         access(s->path, F_OK) == 0)) {
         attributes_make_private(dir, s->part); /* as the copy may be private */
     }
     return rv == 0 ? storage_check_size(s, dir, e) : rv;
