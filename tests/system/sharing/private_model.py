@@ -16,6 +16,7 @@ Without seeds it plays a few, and checks that release 0.9 fails both halves.
 import collections
 import contextlib
 import os
+import re
 import signal
 import sys
 from concurrent.futures import ProcessPoolExecutor
@@ -33,14 +34,16 @@ SEEDS = range(1, 13)
 # A rotated directory on exFAT; an unpublished file in a shared subfolder; a hidden entry behind a
 # link; a moved folder on exFAT; an enclosing pattern for a published file; a link that is watched;
 # a new directory on exFAT with the name of one that had patterns; an unpublished file whose
-# directory is rotated to a hidden name; a revert that finds only an older .p2pignore.
-RARE_SEEDS = 20, 53, 58, 100, 109, 151, 700410, 700337, 700750
+# directory is rotated to a hidden name; a revert that finds only an older .p2pignore; a revert that
+# refuses, because a watch has held back a .p2pignore.
+RARE_SEEDS = 20, 53, 58, 100, 109, 151, 700410, 700337, 700750, 8800240
 RELEASE_SEEDS = range(1, 7)
 BATCH = 25
 ROUNDS, STOPPED_ROUND, KILLED_ROUND = 7, 3, 5
 MODES = 'share', 'watch', 'serve'
 PATIENCE = int(os.environ.get('P2P_TEST_PATIENCE', 120))  # seconds
 ON_DISK, IN_ZIP, LOST, STUCK = "leak to Bob's disk", 'leak into a ZIP', 'loss', 'other failure'
+HIDDEN_IS_GONE = re.compile(r'this would publish that ((?:\S+/)?\.\S+) is changed or gone')
 
 
 def read(path: Path) -> bytes:
@@ -123,7 +126,21 @@ class Play:
             folder.create(folder.root)  # when Bob has this file, he has a version of this round
         if self.action == self.share_moved:
             self.move_folder()
+        for item in self.items[1:]:
+            self.follow_rename(item)
         self.forget_moved_items()
+
+    def follow_rename(self, item: Item) -> None:
+        """A watch finds its folder beside the old path by its id, which exFAT lacks."""
+        folder = self.folder
+        if item.mode != 'watch' or is_on_exfat(folder.seed) or os.path.lexists(item.path):
+            return
+        if item.root not in folder.directories() or not folder.is_due(item.root):
+            return
+        if folder.path(item.root).parent == item.path.parent:
+            item.path = folder.path(item.root)
+            folder.create(item.root)  # when Bob has this file, the watch has followed
+            self.counts['renamed watches'] += 1
 
     def forget_moved_items(self) -> None:
         present = self.folder.directories()
@@ -197,6 +214,22 @@ class Play:
                 for version, paths in self.versions]
         return [(version, paths) for version, paths in gone if paths]
 
+    def try_revert(self, line: str) -> bool:
+        """A watch may leave the move of a hidden file unpublished. --only must then refuse, since
+        it would withdraw a file that it does not name."""
+        before = self.newest_version()
+        try:
+            self.do(line)
+        except Failure as failure:
+            gone = HIDDEN_IS_GONE.search(str(failure))
+            if not gone or '--only' not in line or self.main.mode != 'watch':
+                raise
+            if (self.main.path / gone[1]).exists() or self.newest_version() != before:
+                raise
+            self.counts['refused reverts'] += 1
+            return False
+        return True
+
     def revert(self) -> None:
         folder = self.folder
         version, gone = self.random.choice(self.revertible())
@@ -207,7 +240,9 @@ class Play:
             self.draft = folder.create(folder.root)
             folder.make_private(self.draft, 'never shared')
             folder.update_markers()
-        self.do('revert %s album %s %s' % (self.group, version, option))
+        line = 'revert %s album %s ' % (self.group, version)
+        if not self.try_revert(line + option):
+            self.do(line)
         folder.read_back(folder.root)
         folder.update_markers()
         self.forget_moved_items()
