@@ -1,14 +1,16 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A command that changes a folder waits for the scan of a share, says so, and ends at Ctrl-C.
-It does not wait for a share that waits for a silent tracker."""
+It does not wait for a share that waits for a silent tracker. A watch may end, and its folder may
+move, while it publishes."""
 import os
 import signal
 import subprocess
+from unittest import mock
 
 from clientlib import BUILD, DEADLINE, Client, Lab, check, make_file, run, wait_for
 from placelib import fill, listed
-from publishlib import PublicationGate
+from publishlib import PublicationGate, check_download, contents, wait_listed
 
 
 def start(client: Client, *words: str) -> subprocess.Popen:
@@ -40,9 +42,9 @@ def wait_for_hashing(anna: Client) -> None:
     wait_for(lambda: 'hashing' in [row['state'] for row in anna.do('downloads')], 'the scan')
 
 
-def check_wait(restoring: subprocess.Popen) -> None:
-    check(any('Waiting for the sharing of top' in line for line in restoring.stderr or []),
-          'restore says what it waits for')
+def check_wait(command: subprocess.Popen) -> None:
+    check(any('Waiting for the sharing of top' in line for line in command.stderr or []),
+          'the command says what it waits for')
 
 
 def scan_of_command(lab: Lab) -> None:
@@ -102,8 +104,77 @@ def publication_of_command(lab: Lab) -> None:
         check(sharing.wait(DEADLINE) == 0, 'the share succeeds when the tracker answers')
 
 
+def hold_watch(lab: Lab) -> tuple[PublicationGate, Client, Client, str]:
+    """Anna's watch has sent a version, which has not reached the tracker."""
+    bob = lab.member('bob', 'club')
+    gate = PublicationGate(lab)
+    with mock.patch.dict(os.environ, P2P_TRACE='decide'):
+        anna = lab.member('anna', 'club', bob)
+    top = fill(lab.path('top'), {'a': 1, 'b': 2})
+    anna.do('share %s club --watch' % top)
+    gate.is_armed.set()
+    add_long_names(lab, top)
+    wait_for(gate.is_held.is_set, 'the publication')
+    return gate, anna, bob, top
+
+
+def refusal_of_ended_watch(lab: Lab) -> None:
+    """Another attempt could scan again, with the memory of the freed watch."""
+    gate, anna, bob, _ = hold_watch(lab)
+    attempts = anna.log().count('sharing top: ')
+    anna.do('unwatch club top')
+    laptop = lab.client('laptop')
+    laptop.kill()
+    laptop.name = 'anna'  # for her password
+    laptop.start()
+    laptop.do('login anna')
+    laptop.do('share %s club --replace' % fill(lab.path('second', 'top'), {'c': 4}))
+    gate.may_pass.set()
+    # The tracker answers these after the refusal, and after any question that it has led to.
+    anna.do('share %s club' % make_file(lab.path('other'), 1))
+    anna.do('list_files club --fresh')
+    check(attempts > 0 and anna.log().count('sharing top: ') == attempts,
+          'an ended watch does not try again')
+    check(wait_listed(bob, 'top', 'c') == {'c': 4}, "the laptop's version stays")
+
+
+def move(lab: Lab, top: str) -> str:
+    os.renames(top, lab.path('disk', 'top'))
+    return fill(lab.path('disk', 'top'), {'later': 3})
+
+
+def check_moved(anna: Client, bob: Client, top: str) -> None:
+    check(len(contents(anna, 'top')) == 23, 'the command has published the moved folder')
+    wait_listed(bob, 'top', 'later')
+    check_download(bob, top)
+    check(listed(anna)['top']['watched'], 'its watch goes on')
+
+
+def move_during_publication(lab: Lab) -> None:
+    gate, anna, bob, top = hold_watch(lab)
+    moved = move(lab, top)
+    with start(anna, 'share', moved, 'club', '--replace') as sharing:
+        try:
+            check_wait(sharing)
+        finally:
+            gate.may_pass.set()
+        check(sharing.wait(DEADLINE) == 0, 'it goes on after the watch: ' + sharing.stderr.read())
+    check_moved(anna, bob, moved)
+
+
+def move_with_link(lab: Lab) -> None:
+    gate, anna, bob, top = hold_watch(lab)
+    moved = move(lab, top)
+    os.symlink(moved, top)
+    gate.may_pass.set()
+    wait_for(lambda: listed(bob)['top']['size'] == 23, "the watch's version")
+    anna.do('share %s club --replace' % moved)
+    check_moved(anna, bob, moved)
+
+
 def main() -> None:
-    for part in scan_of_command, scan_of_watch, publication_of_watch, publication_of_command:
+    for part in (scan_of_command, scan_of_watch, publication_of_watch, publication_of_command,
+                 refusal_of_ended_watch, move_during_publication, move_with_link):
         with Lab() as lab:
             part(lab)
 

@@ -210,6 +210,14 @@ static void on_checked(void *check)
         return;
     }
     if (continues(k) && relocate_find_row(&from) != NULL) {
+        /* That share may store a later version at the old path. */
+        if (sharing_is_at(c, relocate_find_row(&from))) {
+            task_tell_wait(
+                c, command->request,
+                mem_printf(_("Waiting for the sharing of %s"), k->moved));
+            task_sleep(&k->task, RENAME_MS, on_checked);
+            return;
+        }
         if (transfer_read_first(c, relocate_find_row(&from), on_checked, k)) {
             return;
         }

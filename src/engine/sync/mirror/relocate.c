@@ -99,6 +99,9 @@ int relocate_move(const struct relocate_setup *from, const char *to)
         return P2P_ENOENT; /* its staging and trash are in the old directory */
     }
     sharing_put_alias(c, from->group, to, from->name);
+    if (row != NULL) {
+        sharing_move_notes(c, row, to);
+    }
     is_moved =
         row == NULL ||
         location_row_move(c, row,

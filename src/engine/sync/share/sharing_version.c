@@ -259,6 +259,32 @@ bool sharing_has_notes(struct core *c, const struct index_row *row)
     return has_any;
 }
 
+struct note_move {
+    struct profiledb *db;
+    const struct index_row *from;
+    const char *to;
+};
+
+static void move_note(void *arg, const struct profiledb_row *row)
+{
+    const struct note_move *m = arg;
+    const char *path = (const char *)row->value;
+
+    if (!row->is_damaged && *path == '/' && lies_at(m->from, path)) {
+        metarow_set(m->db, mem_strdup((const char *)row->key), m->to);
+    }
+}
+
+void sharing_move_notes(struct core *c, const struct index_row *row,
+                        const char *to)
+{
+    struct note_move m = {profile_db(c->profile), row, to};
+    char *key = mem_printf(SENT_KEY, row->group_id, row->name, "");
+
+    (void)profiledb_each(m.db, PROFILEDB_META, key, strlen(key), move_note, &m);
+    free(key);
+}
+
 static void forget_note(struct core *c, const struct listing *l)
 {
     metarow_set(profile_db(c->profile),

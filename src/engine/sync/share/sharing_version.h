@@ -76,6 +76,10 @@ void sharing_put_note(const struct sharecmd *s); /* without waiting */
 bool sharing_is_noted(const struct sharecmd *s, const char *hash);
 /* Whether any version of the row's item has a note. */
 bool sharing_has_notes(struct core *c, const struct index_row *row);
+/* The row's files have moved to the path `to`. Without its note, a version that
+ * was sent from the old path would look like one from another computer. */
+void sharing_move_notes(struct core *c, const struct index_row *row,
+                        const char *to);
 void sharing_forget_note(const struct sharecmd *s);
 
 /* Call `cb` for each note whose path no running share has. Only the group, name
