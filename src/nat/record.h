@@ -21,8 +21,8 @@
 
 enum {
     RECORD_DAY_S = 86400,
-    RECORD_MAILBOXES = 6, /* nodes that store the call record */
-    RECORD_CALLS_MAX = 24,
+    RECORD_MAILBOXES = 6,  /* nodes that store the call record */
+    RECORD_CALLS_MAX = 24, /* pending connection requests; others retry */
 };
 
 /* The current time and network state, as input for a publisher or a caller. */

@@ -20,9 +20,12 @@ struct map;
 
 enum {
     COPYDB_HASH = 32,
-    COPYDB_COMPUTERS = 8,     /* most computers of one account */
-    COPYDB_ITEMS = 200000,    /* most items of one computer */
-    COPYDB_ENTRIES = 4000000, /* most copies on all computers */
+    /* Most computers of one account; the least recently seen is dropped. */
+    COPYDB_COMPUTERS = 8,
+    COPYDB_ITEMS = 200000, /* most items of one computer */
+    /* Most copies on all computers. The account that has the most loses records
+     * first, and those copies count only while their computer is online. */
+    COPYDB_ENTRIES = 4000000,
     /* The copies of an offline computer count as recent for this long. After
      * that, members who volunteer to keep copies replace them. */
     COPYDB_RECENT_S = 7 * 86400,

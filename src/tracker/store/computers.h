@@ -21,7 +21,8 @@ struct loop;
 struct registry;
 
 enum {
-    COMPUTERS_MAX = 32, /* most computers of one account */
+    /* Most computers of one account; the least recently seen is dropped. */
+    COMPUTERS_MAX = 32,
     COMPUTER_ID_SIZE = 17,
     COMPUTER_LOGIN_SIZE = 33,
 };

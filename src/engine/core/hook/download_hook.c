@@ -20,6 +20,7 @@
 #include "util/spelling.h"
 #include "wire/manifest.h"
 
+/* Runs beyond HOOK_QUEUE_MAX are dropped, with a note in `status`. */
 enum { HOOK_QUEUE_MAX = 100000, HOOK_PATIENCE_MS = 30000 };
 
 /* A row of the table meta names the runs that have not ended, so that the next

@@ -14,7 +14,7 @@ struct webroute;
 struct webroute_item;
 
 /* How long a renewal keeps retrying, since an old version may be withdrawn a
- * moment before the next one is listed. */
+ * moment before the next one is listed. Then the guest's download aborts. */
 enum { WEBRENEWAL_GRACE_S = 5 };
 
 struct webrenewal_host {

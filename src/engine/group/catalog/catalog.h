@@ -21,7 +21,8 @@ struct catalog;
 struct err;
 struct serials;
 
-enum { CATALOG_FILES_MAX = 1000000 /* the largest quota of a group */ };
+/* The largest quota of a group. A longer list is truncated (list_cut). */
+enum { CATALOG_FILES_MAX = 1000000 };
 
 enum catalog_check {
     CATALOG_UNCHECKED,

@@ -14,7 +14,8 @@
 
 struct peermsg_history;
 
-enum { LANMSG_HOLDERS = 8 /* that a hub names for one file */ };
+/* Most seeders that a hub names for one file; peer exchange finds more. */
+enum { LANMSG_HOLDERS = 8 };
 
 struct lanmsg_holder {
     char user_id[CARD_ID_SIZE];

@@ -19,7 +19,8 @@ enum {
     OLDVERSION_MSG_JSON_MAX = 8 * 1024 * 1024,
     /* An answer is sent in chunks of this size, one per acknowledgement. */
     OLDVERSION_MSG_CHUNK = 256 * 1024,
-    OLDVERSION_MSG_VERSIONS = 4096, /* most versions in one answer */
+    /* Most versions in one answer. Only their holder can get older ones. */
+    OLDVERSION_MSG_VERSIONS = 4096,
     /* The first byte of a manifest answer: a whole manifest, or a patch. */
     OLDVERSION_MSG_WHOLE = 'w',
     OLDVERSION_MSG_PATCH = 'p',

@@ -11,7 +11,7 @@ struct core;
 struct oldversion_poll;
 
 enum {
-    OLDVERSION_POLL_PEERS = 64,
+    OLDVERSION_POLL_PEERS = 64,       /* further peers are not asked */
     OLDVERSION_POLL_REACH_MS = 10000, /* for a peer to acknowledge the query */
     OLDVERSION_POLL_ANSWER_MS = 120000, /* for each chunk of the answer */
 };

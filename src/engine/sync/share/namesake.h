@@ -11,7 +11,9 @@ struct core;
 struct manifest;
 struct namesake;
 
-enum { NAMESAKE_FETCHES_MAX = 16 /* most manifests fetched per search */ };
+/* Most manifests fetched per search. If more items have the name, a share may
+ * publish a duplicate; `get` onto the file seeds the existing item instead. */
+enum { NAMESAKE_FETCHES_MAX = 16 };
 
 struct namesake_setup {
     struct core *core;

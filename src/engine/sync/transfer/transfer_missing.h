@@ -16,7 +16,7 @@ struct transfer;
 
 enum {
     MISSING_IN_SENTENCE = 3, /* most names in a message */
-    MISSING_IN_LIST = 1000,
+    MISSING_IN_LIST = 1000,  /* most files listed for a folder */
 };
 
 /* Restart the stall detection. Call it when a download starts or gets a
