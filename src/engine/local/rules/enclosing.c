@@ -6,6 +6,7 @@
 
 #include "engine/local/rules/enclosing.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -29,14 +30,16 @@ static void add_outer(struct profiledb *db, const char *top, const char *inside,
                     sizeof **list);
 }
 
-/* In a directory such as /tmp, any user could have put one there. */
+/* In a directory such as /tmp, any user could have put one there. A failed read
+ * does not show that there is none. */
 static bool has_patterns(const char *directory)
 {
     char *path = mem_join(directory, IGNORE_FILE);
     struct stat status;
-    const bool has =
-        (lstat(path, &status) == 0 || misnamed_check(directory, NULL) < 0) &&
-        stat(directory, &status) == 0 && (status.st_mode & S_ISVTX) == 0;
+    const bool may_exist = lstat(path, &status) == 0 || errno == EIO;
+    const bool has = (may_exist || misnamed_check(directory, NULL) < 0) &&
+                     stat(directory, &status) == 0 &&
+                     (status.st_mode & S_ISVTX) == 0;
 
     free(path);
     return has;
