@@ -2,7 +2,17 @@
 /* confine: a sandbox for processes that handle untrusted network input.
  * Landlock and seccomp deny the process access to the user's files and to Unix
  * sockets. The sandbox is inherited by children and cannot be undone. If the
- * system does not support it, the process runs without it. */
+ * system does not support it, the process runs without it.
+ *
+ * The sandbox does not cover:
+ *  - the network, including this computer's TCP and UDP ports;
+ *  - metadata: whoever guesses a file's path can read its size and attributes,
+ *    and change its date;
+ *  - the user's other processes, whose command lines can be read and whose
+ *    scheduling can be changed. Before Linux 6.12 they can be killed;
+ *  - the commands that start and back up a tracker, which open its
+ *    configuration and database;
+ *  - root's privileges, which a process started as root keeps. */
 #ifndef P2P_CONFINE_CONFINE_H
 #define P2P_CONFINE_CONFINE_H
 

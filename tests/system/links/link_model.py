@@ -4,7 +4,7 @@
 
 Alice shares, updates, renames, replaces, unpublishes, removes and undoes at random. She and Bob
 make links and restart, and Bob is off for a while. After each step every URL ever made is
-requested, and compared with a model of the rule in docs/security.md.
+requested, and compared with a model of the rule in webcover.h.
 
 Usage: link_model.py [full | release]
 "full" plays more seeds, from P2P_TEST_SEED on. "release" plays against release 0.9, and passes if

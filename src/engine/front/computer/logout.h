@@ -1,7 +1,15 @@
 /* SPDX-License-Identifier: MIT */
 /* logout: ends this computer's login, either at its user's command or on a
  * signed order from another computer of the same account (`sessions revoke`).
- * docs/security.md has the design. */
+ *
+ * The order is signed with the member key and names one login, so it cannot be
+ * replayed. It does not stop a thief: all computers of an account share that
+ * key, and a modified client ignores the order. An obeying computer deletes its
+ * keys and keeps its files, and a tracker that it hosts keeps running.
+ *
+ * Only the trackers that are online at the time store the order, and a restore
+ * from a backup loses it. A cluster node that was down meanwhile keeps listing
+ * the computer as logged in. */
 #ifndef P2P_ENGINE_LOGOUT_H
 #define P2P_ENGINE_LOGOUT_H
 

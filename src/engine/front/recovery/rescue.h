@@ -1,7 +1,12 @@
 /* SPDX-License-Identifier: MIT */
 /* rescue: advises an owner or admin whose group has lost its tracker. It
  * suggests moving the group, and before the move shows a review: the members,
- * the last change, and who confirms that the membership log is current. */
+ * the last change, and who confirms that the membership log is current.
+ *
+ * Confirmations from the helper, or from people whom the helper admitted, do
+ * not count. The review is no proof: a removed admin can invent members who
+ * confirm each other, the helper can withhold addresses, and members behind NAT
+ * cannot be asked. A move with an outdated log forks the group. */
 #ifndef P2P_ENGINE_RESCUE_H
 #define P2P_ENGINE_RESCUE_H
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* webcover: decides which versions of an item a browser link gives access to
- * (docs/security.md).
+ * (docs/links.md).
  *
  * A name can be reused for unrelated content, so a link does not rely on names
  * alone. For each of its items it keeps a pin: the last version that it
@@ -9,6 +9,17 @@
  * item leaves the link for good. A link with no item left gets `until` 0, and
  * weblink.c deletes it in the loop's next turn (or stores it so, if the links
  * are unloaded first).
+ *
+ * An item also leaves when it is withdrawn, when another item takes its name,
+ * or when its author puts files with no content in common in its place, by
+ * `share --replace` from another path or after a rename. An upload link
+ * survives the emptying of its folder, unless the user refills it before a
+ * guest does.
+ *
+ * Some reuse looks like an edit. The link goes on if the successor has a file
+ * of the same name, and the old item was deleted, moved to a directory that is
+ * not shared, or given a hidden or backup name such as scan.bak. So does
+ * another member's link if the author runs release 0.9.
  */
 #ifndef P2P_ENGINE_WEBCOVER_H
 #define P2P_ENGINE_WEBCOVER_H

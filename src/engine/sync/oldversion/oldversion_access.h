@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT */
 /* oldversion_access: access control for an item's earlier versions. The rules
- * are in docs/security.md. */
+ * are in docs/security.md. The author is served only under her current key, and
+ * while she may share. `unshare` stops the serving of all versions.
+ *
+ * A withdrawn item can return if the tracker loses its data and a member missed
+ * the withdrawal: the author's `revert` then fetches it from that member, and
+ * its file names become visible again. */
 #ifndef P2P_ENGINE_OLDVERSION_ACCESS_H
 #define P2P_ENGINE_OLDVERSION_ACCESS_H
 
