@@ -163,7 +163,7 @@ static void on_unpublished(struct core *c, json_t *params)
                                               text_of(params, "hash"));
         }
         pending_unpublished(c, hash, is_replaced);
-        if (!sharing_is_replaced(c, hash) &&
+        if (!(is_replaced && sharing_is_replaced(c, hash)) &&
             !mirrors_unpublished(c->mirrors, hash, is_replaced)) {
             const bool is_other = has_other_author(c, text_of(params, "hash"));
 

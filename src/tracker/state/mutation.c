@@ -65,6 +65,7 @@ static const struct field fields[] = {
     FIELD(45, INT, takes_over, 8),
     FIELD(46, INT, replaces_bare, 8),
     FIELD(47, BLOB, patches, MUTATION_BLOB_MAX),
+    FIELD(48, INT, heeds_withdrawal, 8),
 };
 
 enum { FIELDS = sizeof(fields) / sizeof(fields[0]) };

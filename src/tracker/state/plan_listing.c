@@ -91,15 +91,34 @@ static int refuse_late(struct err *e)
     return err_set(e, P2P_EEXIST, "a newer version was published meanwhile");
 }
 
+static const struct record_listing *find_replaced(const struct registry *r,
+                                                  const struct mutation *c)
+{
+    return c->replaces[0] != '\0' && c->name != NULL
+               ? registry_listing(r, c->group_id, c->actor_id, c->name)
+               : NULL;
+}
+
+int plan_listing_check_withdrawal(const struct registry *r,
+                                  const struct mutation *c, struct err *e)
+{
+    const struct record_listing *known = find_replaced(r, c);
+
+    return known != NULL && known->withdrawn != 0
+               ? err_set(e, P2P_ENOENT, "no such item")
+               : 0;
+}
+
 int plan_listing_base(const struct registry *r, const struct mutation *c,
                       const struct record_item **out, struct err *e)
 {
-    const struct record_listing *known =
-        c->replaces[0] != '\0' && c->name != NULL
-            ? registry_listing(r, c->group_id, c->actor_id, c->name)
-            : NULL;
+    const struct record_listing *known = find_replaced(r, c);
 
     *out = NULL;
+    if (c->heeds_withdrawal != 0 &&
+        plan_listing_check_withdrawal(r, c, e) < 0) {
+        return P2P_ENOENT;
+    }
     if (known == NULL || known->withdrawn != 0) {
         return 0;
     }

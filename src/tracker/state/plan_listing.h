@@ -24,6 +24,10 @@ enum {
     PLAN_OLD_WITHDRAWN = 200000,
 };
 
+/* P2P_ENOENT if `c` is the next version of an item that is withdrawn. */
+int plan_listing_check_withdrawal(const struct registry *r,
+                                  const struct mutation *c, struct err *e);
+
 /* The item whose place a publication takes: *out is NULL when it names none, or
  * its author has none of the name. P2P_EEXIST: he has another. */
 int plan_listing_base(const struct registry *r, const struct mutation *c,

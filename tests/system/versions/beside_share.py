@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """A command that changes a folder waits for the scan of a share, says so, and ends at Ctrl-C.
 It does not wait for a share that waits for a silent tracker. A watch may end, and its folder may
-move, while it publishes."""
+move, while it publishes. A version on its way does not undo an `unpublish`."""
 import os
 import signal
 import subprocess
@@ -172,9 +172,54 @@ def move_with_link(lab: Lab) -> None:
     check_moved(anna, bob, moved)
 
 
+def check_withdrawn(lab: Lab, anna: Client, bob: Client, name: str) -> None:
+    """The tracker answers another share after the version, and after a second attempt."""
+    for other in 'one', 'two':
+        anna.do('share %s club' % make_file(lab.path(other), 1))
+    bob.do('list_files club --fresh')
+    check(name not in listed(bob), 'it stays withdrawn')
+
+
+def unpublish_of_watch(lab: Lab, is_killed: bool = False) -> None:
+    gate, anna, bob, top = hold_watch(lab)
+    wait_for(lambda: 'top' in listed(bob), 'the first version')
+    if is_killed:
+        anna.kill()
+    bob.do('unpublish club top')
+    gate.may_pass.set()
+    if is_killed:
+        anna.start()
+    wait_for(lambda: 'Auto-share is off' in anna.log() or 'top' in listed(bob), 'the outcome')
+    check_withdrawn(lab, anna, bob, 'top')
+    anna.do('share %s club' % top)
+    wait_for(lambda: 'top' in listed(bob), 'a share to list it again')
+
+
+def unpublish_of_killed_watch(lab: Lab) -> None:
+    unpublish_of_watch(lab, is_killed=True)
+
+
+def unpublish_of_served_file(lab: Lab) -> None:
+    bob = lab.member('bob', 'club')
+    gate = PublicationGate(lab)
+    anna = lab.member('anna', 'club', bob)
+    top = fill(lab.path('top'), {'film': 1})
+    anna.do('serve %s club' % top)
+    wait_for(lambda: 'film' in listed(bob), 'the first version')
+    gate.is_armed.set()
+    os.rename(make_file(lab.path('longer'), 40 << 20), top + '/film')
+    wait_for(gate.is_held.is_set, 'the publication')
+    bob.do('unpublish club film')
+    gate.may_pass.set()
+    check_withdrawn(lab, anna, bob, 'film')
+    anna.do('share %s/film club' % top)
+    wait_for(lambda: 'film' in listed(bob), 'a share to list it again')
+
+
 def main() -> None:
     for part in (scan_of_command, scan_of_watch, publication_of_watch, publication_of_command,
-                 refusal_of_ended_watch, move_during_publication, move_with_link):
+                 refusal_of_ended_watch, move_during_publication, move_with_link,
+                 unpublish_of_watch, unpublish_of_killed_watch, unpublish_of_served_file):
         with Lab() as lab:
             part(lab)
 

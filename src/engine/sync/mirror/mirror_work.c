@@ -379,8 +379,10 @@ static void note_shared(struct mirror *s, struct mirror_step *w, int code,
         if (s->is_settled) {
             mirrornews_add(&s->shared, w->file.path);
         }
-    } else if (code == P2P_EVERIFY || code == P2P_ENOENT) {
-        s->is_count_stale = true; /* it changed, vanished or is in use */
+    } else if (code == P2P_EVERIFY || code == P2P_ENOENT ||
+               code == P2P_EAGAIN) {
+        /* It changed, vanished, is in use or may have been withdrawn. */
+        s->is_count_stale = true;
         mirror_work_hold(s, w->file.path, &w->file, old_row(w));
     } else if (code == P2P_EFULL) {
         (void)err_set(&s->full, code, "%s", text);

@@ -513,8 +513,7 @@ static void on_timer(void *arg)
     if (row == NULL
             ? !w->is_empty || additions_find_copy(w->core, w->group, name_of(w),
                                                   w->path) == NULL
-            : (row->is_withdrawn && !original_may_be_replaced(w->core, row) &&
-               !sharing_has_notes(w->core, row))) {
+            : row->is_withdrawn && !original_may_be_replaced(w->core, row)) {
         core_notice(
             w->core, NOTICE_INFO, w->group, name_of(w),
             _("Auto-share is off for %s: it is not shared from here any more"),

@@ -29,10 +29,11 @@ static enum publish_verdict decide_obstacle(const struct publish_facts *f)
                                                 : decide_refusal(f);
 }
 
-/* A watch must not republish an item that somebody may have withdrawn. */
+/* Only a command may republish an item that may have been withdrawn. */
 static bool must_wait(const struct publish_facts *f)
 {
-    return f->origin == FROM_WATCH && f->may_be_withdrawn;
+    return f->may_be_withdrawn &&
+           (f->origin == FROM_WATCH || f->origin == FROM_SERVED_DIRECTORY);
 }
 
 static enum publish_verdict decide_nearby(const struct publish_facts *f)

@@ -304,13 +304,24 @@ static void keep_listing(struct sharecmd *s, const struct listing *l,
     sharing_sign_again(s, sharing_adopt);
 }
 
-/* Whether this is a watch whose item has a send note (sharing_version.h): a
- * version was sent on top of the base, whatever is listed now. */
-static bool has_notes(const struct sharecmd *s)
+/* Whether a watch or a served directory, and no command, publishes the next
+ * version of an item. That must not undo a withdrawal. */
+static bool is_automatic_update(const struct sharecmd *s)
 {
     const struct index_row *old = index_get(s->core->index, s->replaces);
 
-    return s->recent != NULL && old != NULL && sharing_has_notes(s->core, old);
+    if (!s->is_served) {
+        return s->recent != NULL;
+    }
+    /* The row may be from a deleted group of the same name. */
+    return s->has_old && s->is_wanted != NULL &&
+           (old == NULL || sharing_is_of_group(s->core, old));
+}
+
+/* Whether a served file is new, or a command shares it. */
+static bool is_served_anew(const struct sharecmd *s)
+{
+    return s->is_served && !is_automatic_update(s);
 }
 
 static enum publish_held find_held(const struct sharecmd *s)
@@ -398,7 +409,7 @@ static void compare_with(struct sharecmd *s, const struct catalog *k)
     facts.is_published =
         same != NULL && same->publisher != NULL &&
         inquiry_fits((struct listing[]){catalog_listing(same)}, s->manifest);
-    facts.may_be_withdrawn = own == NULL && !has_notes(s);
+    facts.may_be_withdrawn = own == NULL && !is_served_anew(s);
     if (own == NULL || own == same) {
         facts.listed = LISTED_NOTHING;
     } else if (s->manifest->has_base &&
@@ -540,7 +551,7 @@ static void share_nearby(struct sharecmd *s)
     enum publish_verdict verdict;
 
     facts.is_forbidden = listing_state(&s->listing, r) != LISTING_COUNTS;
-    facts.may_be_withdrawn = !is_shared && !has_notes(s);
+    facts.may_be_withdrawn = !is_shared && !is_served_anew(s);
     facts.is_withdrawing =
         filelist_is_withdrawing(s->core->files, s->group, s->listing.hash);
     facts.is_published = is_shared && is_manifest(s->manifest, before.hash) &&
@@ -754,11 +765,15 @@ void sharing_publish(struct sharecmd *s)
     } else if (filelist_has_neighbours(s->core->files, s->group)) {
         session_retry(s->core->session);
         share_nearby(s);
-    } else if (s->has_old && !s->is_served) {
+    } else if (!s->is_served && (s->has_old || is_automatic_update(s))) {
+        compare(s);
+    } else if (old != NULL && strcmp(old->by, s->listing.by) != 0) {
+        s->is_first = true;
+        send_item(s);
+    } else if (is_automatic_update(s) && sharing_base(s) == NULL) {
         compare(s);
     } else {
-        s->is_first = sharing_base(s) == NULL || is_same ||
-                      (old != NULL && strcmp(old->by, s->listing.by) != 0);
+        s->is_first = sharing_base(s) == NULL || is_same;
         send_item(s);
     }
 }

@@ -242,23 +242,6 @@ bool sharing_is_noted(const struct sharecmd *s, const char *hash)
     return is_noted;
 }
 
-static void on_note(void *has_any, const struct profiledb_row *row)
-{
-    (void)row;
-    *(bool *)has_any = true;
-}
-
-bool sharing_has_notes(struct core *c, const struct index_row *row)
-{
-    char *key = mem_printf(SENT_KEY, row->group_id, row->name, "");
-    bool has_any = false;
-
-    (void)profiledb_each(profile_db(c->profile), PROFILEDB_META, key,
-                         strlen(key), on_note, &has_any);
-    free(key);
-    return has_any;
-}
-
 struct note_move {
     struct profiledb *db;
     const struct index_row *from;

@@ -74,8 +74,6 @@ void sharing_note(struct sharecmd *s, void (*then)(struct sharecmd *s));
 void sharing_put_note(const struct sharecmd *s); /* without waiting */
 /* Whether the version `hash` (hex) has a note with the path of `s`. */
 bool sharing_is_noted(const struct sharecmd *s, const char *hash);
-/* Whether any version of the row's item has a note. */
-bool sharing_has_notes(struct core *c, const struct index_row *row);
 /* The row's files have moved to the path `to`. Without its note, a version that
  * was sent from the old path would look like one from another computer. */
 void sharing_move_notes(struct core *c, const struct index_row *row,
