@@ -3,11 +3,12 @@
 """A folder that is renamed or moved stays the same item."""
 import os
 import shutil
+import subprocess
 
 from backloglib import run_parts
-from clientlib import Client, Lab, check, run, wait_for
+from clientlib import BUILD, DEADLINE, Client, Lab, check, run, wait_for
 from placelib import fill, listed, tree
-from publishlib import version, wait_listed
+from publishlib import PublicationGate, version, wait_listed
 
 SIZES = {'a': 70000, 'sub/b': 2, 'c': 3}
 
@@ -42,6 +43,20 @@ def watch_follows(lab: Lab, anna: Client, bob: Client) -> None:
     fill(top + '4', {'sub/next': 1})
     wait_listed(bob, 'top', 'sub/next')
     check(list(listed(bob)) == ['top'], 'one item')
+
+
+def shared_at_once(lab: Lab, anna: Client, bob: Client) -> None:
+    """The watch knows its folder by its id, however much has changed in it."""
+    top = watch(lab, anna)
+    for size, options in enumerate(('--as top --watch', '--as top', ''), 10):
+        renamed = lab.path('top%d' % size)
+        os.rename(top, renamed)
+        top = fill(renamed, dict.fromkeys(SIZES, size))
+        check(not warnings(anna, 'share %s club %s' % (top, options)), 'no warning')
+        check(list(listed(anna)) == ['top'], 'one item')
+        fill(top, {'next%d' % size: 1})
+        wait_listed(bob, 'top', 'next%d' % size)
+        anna.do('wait club top --copies=1')
 
 
 def stranger_is_not_followed(lab: Lab, anna: Client, bob: Client) -> None:
@@ -79,4 +94,32 @@ def unwatched(lab: Lab, anna: Client, bob: Client) -> None:
     check(set(listed(bob)) == {'top', 'other'}, 'its advice works')
 
 
-run(lambda: run_parts(watch_follows, stranger_is_not_followed, moved_elsewhere, unwatched))
+def renamed_while_publishing(lab: Lab) -> None:
+    bob = lab.member('bob', 'club')
+    gate = PublicationGate(lab)
+    anna = lab.member('anna', 'club', bob)
+    top = watch(lab, anna)
+    gate.is_armed.set()
+    os.rename(fill(lab.path('new'), {'%0200d' % i: 1 for i in range(20)}), top + '/new')
+    wait_for(gate.is_held.is_set, 'the publication')
+    os.rename(top, top + '2')
+    with subprocess.Popen([BUILD + '/p2ptui', '--config', lab.config, '--state-dir', anna.state,
+                           'share', fill(top + '2', {'later': 3}), 'club', '--as', 'top'],
+                          text=True, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE) as sharing:
+        try:
+            check(any('Waiting for the sharing of top' in line for line in sharing.stderr or []),
+                  'the command says what it waits for')
+        finally:
+            gate.may_pass.set()
+        check(sharing.wait(DEADLINE) == 0, 'it goes on after the watch')
+    wait_listed(bob, 'top', 'later')
+    check(list(listed(anna)) == ['top'] and listed(anna)['top']['watched'], 'one watched item')
+
+
+def main() -> None:
+    run_parts(watch_follows, shared_at_once, stranger_is_not_followed, moved_elsewhere, unwatched)
+    with Lab() as lab:
+        renamed_while_publishing(lab)
+
+
+run(main)

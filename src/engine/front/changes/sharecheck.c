@@ -99,14 +99,23 @@ static bool is_link_to(const char *path, int dir)
            target.st_dev == wanted.st_dev && target.st_ino == wanted.st_ino;
 }
 
+static bool replaces(const struct command *command)
+{
+    return (command->options & COMMAND_OPTION_REPLACE) != 0;
+}
+
 static void find_moved(void *check)
 {
     struct sharecheck *k = check;
     const int dir =
         open(k->task.command->path, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    /* --as alone says which item is meant. */
+    const bool may_guess =
+        dir >= 0 && (k->task.command->as == NULL || replaces(k->task.command));
     size_t best = 50;
 
-    for (size_t i = 0; dir >= 0 && i < k->count && !k->is_linked; i++) {
+    k->id = dir >= 0 ? mounts_directory_id(dir, "") : 0;
+    for (size_t i = 0; may_guess && i < k->count && !k->is_linked; i++) {
         const struct own_folder *f = &k->folders[i];
         struct item_record *r;
         struct stat status;
@@ -131,7 +140,6 @@ static void find_moved(void *check)
                 mem_set_string(&k->moved, r->manifest->true_name);
                 k->from = f->path;
                 k->is_linked = is_linked;
-                k->id = mounts_directory_id(dir, "");
             }
             item_record_free(r);
         }
@@ -160,11 +168,6 @@ static void offer(struct core *c, const struct command *command,
     core_warn(c, command->request, word, command->group, "%s", text);
     free(text);
     watches_share(c, command);
-}
-
-static bool replaces(const struct command *command)
-{
-    return (command->options & COMMAND_OPTION_REPLACE) != 0;
 }
 
 /* --replace then means the new place only: it must undo no version that this
@@ -197,6 +200,22 @@ static bool is_catching_up(const struct sharecheck *k)
                      : row != NULL;
 }
 
+static void on_checked(void *check);
+
+/* Wait for a running share of the folder's old path, which may store a later
+ * version there. Returns false if there is none. */
+static bool wait_for_share(struct sharecheck *k, const struct index_row *row)
+{
+    if (row == NULL || !sharing_is_at(k->task.core, row)) {
+        return false;
+    }
+    task_tell_wait(
+        k->task.core, k->task.command->request,
+        mem_printf(_("Waiting for the sharing of %s"), row->file_name));
+    task_sleep(&k->task, RENAME_MS, on_checked);
+    return true;
+}
+
 static void on_checked(void *check)
 {
     struct sharecheck *k = check;
@@ -204,21 +223,21 @@ static void on_checked(void *check)
     struct core *c = k->task.core;
     const struct relocate_setup from = {
         .core = c, .group = command->group, .name = k->moved, .path = k->from};
+    const struct index_row *renamed = NULL;
     int rv = 0;
 
     if (!task_resume(&k->task, 0, NULL)) {
         return;
     }
-    if (continues(k) && relocate_find_row(&from) != NULL) {
-        /* That share may store a later version at the old path. */
-        if (sharing_is_at(c, relocate_find_row(&from))) {
-            task_tell_wait(
-                c, command->request,
-                mem_printf(_("Waiting for the sharing of %s"), k->moved));
-            task_sleep(&k->task, RENAME_MS, on_checked);
+    if (!continues(k)) {
+        renamed = relocate_find_renamed(c->mirrors->watches, command->group,
+                                        command->path, k->id);
+        if (wait_for_share(k, renamed)) {
             return;
         }
-        if (transfer_read_first(c, relocate_find_row(&from), on_checked, k)) {
+    } else if (relocate_find_row(&from) != NULL) {
+        if (wait_for_share(k, relocate_find_row(&from)) ||
+            transfer_read_first(c, relocate_find_row(&from), on_checked, k)) {
             return;
         }
         rv = relocate_move(&from, command->path);
@@ -229,8 +248,7 @@ static void on_checked(void *check)
     }
     if (k->tries++ < RENAME_TRIES &&
         (continues(k) ? rv == P2P_EBUSY || is_catching_up(k)
-                      : relocate_is_expected(c->mirrors->watches, command->path,
-                                             k->id))) {
+                      : renamed != NULL)) {
         task_sleep(&k->task, RENAME_MS, on_checked);
         return;
     } else if (rv < 0) {
@@ -306,7 +324,7 @@ static void list_folders(struct sharecheck *k)
     }
 }
 
-/* False when the command is incomplete, or says itself what it wants. */
+/* False when the command is incomplete. */
 static bool normalize(struct core *c, struct command *command)
 {
     char *path = command->path;
@@ -315,8 +333,7 @@ static bool normalize(struct core *c, struct command *command)
         command->group = mem_strdup(
             group_name(map_next(c->groups, &(size_t){0}, NULL, NULL)));
     }
-    if (command->group == NULL || (command->as != NULL && !replaces(command)) ||
-        path == NULL || *path != '/') {
+    if (command->group == NULL || path == NULL || *path != '/') {
         return false;
     }
     for (size_t n = strlen(path); n > 1 && path[n - 1] == '/'; n--) {

@@ -151,19 +151,33 @@ void relocate_cancel(struct relocate *r)
     }
 }
 
-bool relocate_is_expected(struct watches *all, const char *path, uint64_t id)
+const struct index_row *relocate_find_renamed(struct watches *all,
+                                              const char *group,
+                                              const char *path, uint64_t id)
 {
     const size_t parent = (size_t)(strrchr(path, '/') - path) + 1;
     const struct item_watch *w;
     size_t cursor = 0;
 
+    if (id == 0 || exclusion_is_temporary(path + parent)) {
+        return NULL;
+    }
     while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
-        if (id != 0 && w->top_id == id && w->is_directory &&
-            strcmp(w->path, path) != 0 && strncmp(w->path, path, parent) == 0 &&
+        if (w->top_id == id && w->is_directory &&
+            strcmp(w->group, group) == 0 && strcmp(w->path, path) != 0 &&
+            strncmp(w->path, path, parent) == 0 &&
             strchr(w->path + parent, '/') == NULL) {
-            treewatch_scan(w->tree, NULL, 0);
-            return true;
+            const struct index_row *row =
+                relocate_find_row(&(struct relocate_setup){.core = w->core,
+                                                           .group = group,
+                                                           .name = name_of(w),
+                                                           .path = w->path});
+
+            if (row != NULL) {
+                treewatch_scan(w->tree, NULL, 0);
+                return row;
+            }
         }
     }
-    return false;
+    return NULL;
 }

@@ -39,9 +39,12 @@ struct index_row *relocate_find_row(const struct relocate_setup *from);
  * codes as on_done. Call transfer_read_first() for the row beforehand. */
 int relocate_move(const struct relocate_setup *from, const char *to);
 
-/* Whether the folder at `path`, whose mounts_directory_id() is `id`, is a
- * watched folder that was renamed within its parent directory. If so, the watch
- * is made to scan at once, so that it finds the new name. */
-bool relocate_is_expected(struct watches *all, const char *path, uint64_t id);
+/* If the folder at `path`, whose mounts_directory_id() is `id`, was renamed
+ * within its parent directory and its watch in `group` has yet to follow,
+ * returns its row at the old path; otherwise NULL. The watch is made to scan at
+ * once, so that it finds the new name. */
+const struct index_row *relocate_find_renamed(struct watches *all,
+                                              const char *group,
+                                              const char *path, uint64_t id);
 
 #endif /* P2P_ENGINE_RELOCATE_H */
