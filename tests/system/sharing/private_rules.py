@@ -223,6 +223,18 @@ def renamed(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect(public + ' italy/taxes/x day/h.raw', 'the remedies')
 
 
+def namesake_with_patterns(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, mode, 'inbox/a inbox/trip/b inbox/trip/tax')
+    folder.ignore('trip/tax', 'inbox')
+    folder.expect('inbox/a inbox/trip/b', 'the pattern hides it')
+    folder.move('inbox/trip', 'trip')
+    folder.move('inbox', 'old')
+    folder.expect('old/a trip/b', 'it stays private out of reach of its pattern')
+    folder.add('inbox/c')
+    folder.ignore('*.tmp', 'inbox')
+    folder.expect('old/a trip/b inbox/c', 'the patterns of a namesake are no edit')
+
+
 def one_note(lab: Lab, anna: Client, bob: Client) -> None:
     folder = Folder(anna, MODES[1], 'a b c 2024/d 2024/taxes/x', '2024/taxes/')
     folder.expect('a b c 2024/d', 'the first version')
@@ -336,5 +348,6 @@ PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
                     one_note, reused, updated, untidy, misnamed, withdrawn)},
     'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]
-       for part in (any_case, frozen, renamed, carried, other_group, link_left)}}
+       for part in (any_case, frozen, renamed, namesake_with_patterns, carried, other_group,
+                    link_left)}}
 run(lambda: run_parts(*(part for name in sys.argv[1:] or PARTS for part in PARTS[name])))

@@ -245,7 +245,29 @@ static bool is_in_doubt(struct rules *r, const struct hidden_entry *h)
            !is_at_path(r, h);
 }
 
-/* A directory that never had patterns only bears the owner's name. */
+/* Whether the pattern is still in the .p2pignore of `owner`. */
+static struct ignore_hit find_pattern(struct rules *r,
+                                      const struct hidden_entry *h,
+                                      struct rules_directory *owner)
+{
+    return ignore_find(patterns_load(r, owner)->patterns,
+                       h->origin + h->owner_prefix, h->type != TYPE_FILE);
+}
+
+/* Whether `d` has only taken the owner's name. A restored or copied owner has
+ * another id too, but it holds the entry or the pattern. */
+static bool is_namesake(struct rules *r, const struct hidden_entry *h,
+                        struct rules_directory *d)
+{
+    const bool is_at_origin =
+        strcmp(h->path, h->origin) == 0 && is_at_path(r, h);
+
+    if (h->owner_id == directories_id(r, d) || is_at_origin) {
+        return false;
+    }
+    return find_pattern(r, h, d).verdict != IGNORE_EXCLUDED;
+}
+
 static bool has_lost_owner(struct rules *r, const struct hidden_entry *h)
 {
     struct rules_directory *owner = owner_of(r, h);
@@ -253,8 +275,11 @@ static bool has_lost_owner(struct rules *r, const struct hidden_entry *h)
     if (!is_directory_on_disk(r, owner->path)) {
         return true;
     }
-    return owner->parent != NULL && r->obeys_nested &&
-           patterns_load(r, owner)->text == NULL;
+    if (owner->parent == NULL || !r->obeys_nested) {
+        return false;
+    }
+    /* A directory that never had patterns cannot be the owner. */
+    return patterns_load(r, owner)->text == NULL || is_namesake(r, h, owner);
 }
 
 /* If a wildcard matched an entry, moving it out of its directory publishes it.
@@ -267,15 +292,6 @@ static void examine(struct rules *r, struct hidden_entry *h)
             h->is_wildcard ? has_lost_parent(r, h) : !is_at_path(r, h);
         h->is_orphan = has_lost_owner(r, h);
     }
-}
-
-/* Whether the pattern is still in the .p2pignore of `owner`. */
-static struct ignore_hit find_pattern(struct rules *r,
-                                      const struct hidden_entry *h,
-                                      struct rules_directory *owner)
-{
-    return ignore_find(patterns_load(r, owner)->patterns,
-                       h->origin + h->owner_prefix, h->type != TYPE_FILE);
 }
 
 /* The owner of `h`, also under a new name above `path`; or NULL. */
@@ -358,6 +374,9 @@ bool moved_match(struct rules *r, const char *path, bool is_directory,
         here = *h;
         here.type = is_directory ? TYPE_DIRECTORY : TYPE_FILE;
         here.parent_id = directories_id(r, directories_parent(r, path));
+        if (owner != NULL) {
+            here.owner_id = directories_id(r, owner);
+        }
         free(map_put_text(r->hidden_now, path, encode(&here)));
         carried_remember(r, r->root, path);
         m->origin = h->origin;
