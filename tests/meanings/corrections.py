@@ -258,6 +258,9 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'A served file stays unpublished after a restart or an edit, until it leaves the '
     "directory. Use 'share FILE' to bring it back.":
         'system/sharing/serve_unpublished.py',
+    'A watch or serve does not undo unpublish; trackers and authors need 0.10 for '
+    "that. Use 'share' to list the item again.":
+        'system/offline/away_withdrawn.py',
     'A watch goes on when a removed member is let in again. Use unwatch to end it.':
         'system/sharing/watch_reports.py',
     'share exits with 6 (io) if it could not read something, after publishing the rest. Make '

@@ -167,7 +167,7 @@ void call_write(struct rpc *r, struct mutation *mutation, ledger_done_cb done,
 
     mutation->has_raised_limits = true;
     mutation->heeds_withdrawal =
-        mutation->replaces[0] != '\0' &&
+        (mutation->heeds_withdrawal || mutation->replaces[0] != '\0') &&
         (r->cluster == NULL || all_heed_withdrawal(r->cluster));
     /* Without that field, the check must come before the log entry. */
     if (!mutation->heeds_withdrawal &&

@@ -202,6 +202,25 @@ static bool may_take_over(const struct call *c, const struct listing *l)
                              registry_user(c->rpc->registry, l->by), old_id);
 }
 
+/* A version that was signed without the tracker may be a watch's, so it must
+ * not undo a withdrawal. Only its author can say, with `anew`, that the item
+ * was shared again after the version that the tracker knows. */
+static int guard_withdrawal(struct call *c, struct mutation *mutation,
+                            const struct listing *l)
+{
+    const struct record_listing *known =
+        registry_listing(c->rpc->registry, c->group->id, l->by, l->name);
+    const json_int_t anew =
+        json_integer_value(json_object_get(c->params, "anew"));
+
+    if (known != NULL && known->serial < anew &&
+        strcmp(l->by, mutation->actor_id) == 0) {
+        return 0;
+    }
+    mutation->heeds_withdrawal = true;
+    return plan_listing_check_restore(known, &c->error);
+}
+
 /* The signature of a member makes it an item. */
 static int take_listing(struct call *c, struct mutation *mutation)
 {
@@ -224,6 +243,10 @@ static int take_listing(struct call *c, struct mutation *mutation)
             ROSTER_MEMBERS_MAX) {
         return call_refuse(c, P2P_EFULL, "the group has %d items of this name",
                            ROSTER_MEMBERS_MAX);
+    }
+    if (mutation->is_restored && mutation->type == MUTATION_PUBLISH &&
+        guard_withdrawal(c, mutation, &listing) < 0) {
+        return c->error.code;
     }
     /* Its serial is the time at which it was shared, without this tracker. */
     if (mutation->is_restored && listing.serial < (uint64_t)mutation->time) {

@@ -85,7 +85,7 @@ struct mutation {
     /* Always set. Log entries that earlier releases wrote may lack it; the
      * PLAN_OLD_ limits apply to those, as they did on every other member. */
     int64_t has_raised_limits;
-    int64_t heeds_withdrawal; /* refuse `replaces` for a withdrawn item */
+    int64_t heeds_withdrawal; /* refuse a version of a withdrawn item */
     int64_t replaces_bare;    /* a card of the same number that has no box */
     /* Entries that replace a history which ends with `hash`: the roster before
      * them. It follows from what is stored, so it is not encoded. */

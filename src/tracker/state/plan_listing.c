@@ -109,6 +109,17 @@ int plan_listing_check_withdrawal(const struct registry *r,
                : 0;
 }
 
+static int refuse_restore(struct err *e)
+{
+    return err_set(e, P2P_EVERIFY, "the file was withdrawn or replaced");
+}
+
+int plan_listing_check_restore(const struct record_listing *known,
+                               struct err *e)
+{
+    return known != NULL && known->withdrawn != 0 ? refuse_restore(e) : 0;
+}
+
 int plan_listing_base(const struct registry *r, const struct mutation *c,
                       const struct record_item **out, struct err *e)
 {
@@ -141,8 +152,11 @@ static int check_place(const struct registry *r, const struct mutation *c,
     if (c->is_restored) {
         if (known != NULL && l->serial <= (uint64_t)known->serial &&
             (known->withdrawn != 0 || strcmp(known->hash, l->hash) != 0)) {
-            return err_set(e, P2P_EVERIFY,
-                           "the file was withdrawn or replaced");
+            return refuse_restore(e);
+        }
+        if (c->heeds_withdrawal != 0 &&
+            plan_listing_check_restore(known, e) < 0) {
+            return P2P_EVERIFY;
         }
         is_taken = is_taken && !is_first_hand;
     } else if (!is_first_hand || strcmp(l->by, c->actor_id) != 0) {

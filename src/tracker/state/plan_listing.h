@@ -14,6 +14,7 @@ struct mutation;
 struct effects;
 struct err;
 struct record_item;
+struct record_listing;
 struct registry;
 
 enum {
@@ -27,6 +28,10 @@ enum {
 /* P2P_ENOENT if `c` is the next version of an item that is withdrawn. */
 int plan_listing_check_withdrawal(const struct registry *r,
                                   const struct mutation *c, struct err *e);
+
+/* P2P_EVERIFY if `known`, which may be NULL, is withdrawn. */
+int plan_listing_check_restore(const struct record_listing *known,
+                               struct err *e);
 
 /* The item whose place a publication takes: *out is NULL when it names none, or
  * its author has none of the name. P2P_EEXIST: he has another. */

@@ -9,10 +9,11 @@ import threading
 from clientlib import BUILD
 from clusterlib import Cluster, names, until
 from releaselib import release_build
-from trackerlib import Refused, check, publish
+from trackerlib import Refused, check, manifest, publish
 
 alice = root = None  # of the present cluster
 files = set()
+numbers = itertools.count()
 
 
 def share(node, count):
@@ -27,6 +28,23 @@ def restart(node, build):
     before = node.order("state-hash")
     node.stop()
     check(node.use(build).start().order("state-hash") == before, "the same state")
+
+
+def stays_withdrawn(node):
+    """Members of 0.9 must not get a log entry that they would apply differently."""
+    session = alice.again(node.port)
+    name = "gone%d" % next(numbers)
+    first = publish(session, "lab", name, root)
+    session.write("item.unpublish", group="lab", name=name, hash=first)
+    later = session.item("lab", name, manifest(name, b"later", root), serial=1 << 40)
+    for how, error in ({"replaces": first}, "not_found"), ({"restore": True}, "verify"):
+        refusal = session.refused_write("item.publish", **later, **how)
+        check(refusal == error, "%r is refused: %r" % (how, refusal))
+    second = session.write("item.publish", **later, restore=True, anew=1 << 40)["hash"]
+    files.add(name)
+    # This entry would have the new field, if all members knew it.
+    session.write("item.publish", replaces=second, **session.item(
+        "lab", name, manifest(name, b"last", root), serial=1 << 41))
 
 
 class Writer(threading.Thread):
@@ -83,6 +101,8 @@ def mixed(old):
             cluster.whole()
             check(names(alice.again(away.port), "lab") == files, "all files")
             check(away.metric("p2p_tracker_cluster_images_total") == 1, "by a copy")
+        stays_withdrawn(first)
+        cluster.whole()
         for node in cluster.nodes:
             with open(node.log) as log:
                 check("damaged" not in log.read().replace("damaged or was cut off", ""),
@@ -115,6 +135,7 @@ def rolling(old):
             writer.end.set()
         for writer in writers:
             writer.join()
+        stays_withdrawn(other)
         cluster.whole()
         for node in cluster.nodes:
             listed = names(alice.again(node.port), "lab")

@@ -719,7 +719,8 @@ static void on_copy(void *watches, const struct index_row *row, bool is_removed)
 }
 
 /* Index observer. After the original has been updated to a version from another
- * computer, its watch publishes whatever still differs. */
+ * computer, its watch publishes whatever still differs. After a withdrawal that
+ * it had missed, the watch ends. */
 static void on_row(void *watches, const struct index_row *row, bool is_removed)
 {
     const struct watches *all = watches;
@@ -729,7 +730,8 @@ static void on_row(void *watches, const struct index_row *row, bool is_removed)
     on_copy(watches, row, is_removed);
     while (original_is_mine(all->core, row) &&
            (w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
-        if ((w->is_behind || row->state == INDEX_INCOMPLETE) &&
+        if ((w->is_behind || row->state == INDEX_INCOMPLETE ||
+             (row->is_withdrawn && !is_removed)) &&
             strcmp(strrchr(w->path, '/') + 1, row->file_name) == 0) {
             w->is_behind = w->is_due = true;
             w->resume_ms = w->retry_ms = w->checked_ms = 0;

@@ -3,6 +3,7 @@
 
 #include "engine/sync/share/publication.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +14,7 @@
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/index/metarow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/serials.h"
 #include "engine/sync/transfer/filelist.h"
@@ -119,6 +121,32 @@ int publication_sign(struct core *c, const char *group,
     return 0;
 }
 
+/* Key in the table meta. The value is a serial. */
+static char *anew_key(const struct listing *l)
+{
+    return mem_printf("anew %s/%s/%s", l->group, l->by, l->name);
+}
+
+void publication_note_anew(struct core *c, const struct listing *l)
+{
+    char *serial = mem_printf("%" PRIu64, l->serial);
+
+    metarow_set(profile_db(c->profile), anew_key(l), serial);
+    free(serial);
+}
+
+static void add_anew(const struct publication *p, json_t *params)
+{
+    char *serial =
+        metarow_get(profile_db(p->core->profile), anew_key(&p->listing));
+
+    if (serial != NULL) {
+        json_object_set_new(params, "anew",
+                            json_integer(strtoll(serial, NULL, 10)));
+    }
+    free(serial);
+}
+
 static void publication_free(struct publication *p)
 {
     if (p->job != NULL) {
@@ -136,6 +164,9 @@ static void end(struct publication *p, int code, const char *text)
     if (code == 0) {
         filelist_note(p->core->files, p->group, &p->listing,
                       p->kind == PUBLICATION_WITHDRAW);
+    }
+    if (code == 0 && p->kind == PUBLICATION_RESTORE) {
+        metarow_set(profile_db(p->core->profile), anew_key(&p->listing), NULL);
     }
     p->ops->on_done(p->arg, code, text);
     publication_free(p);
@@ -461,6 +492,7 @@ static void send_manifest(struct publication *p, const struct manifest *m)
     }
     if (p->kind == PUBLICATION_RESTORE) {
         json_object_set_new(params, "restore", json_true());
+        add_anew(p, params);
     }
     if (offset > 0) {
         json_object_set(params, "parts", p->parts);

@@ -61,4 +61,8 @@ bool publication_is_sent(const struct publication *p);
 /* No callback follows; it may take effect all the same. NULL is allowed. */
 void publication_cancel(struct publication *p);
 
+/* Note that `l` shares, without the tracker, an item that was not shared. Only
+ * then does PUBLICATION_RESTORE undo the withdrawal of an earlier version. */
+void publication_note_anew(struct core *c, const struct listing *l);
+
 #endif /* P2P_ENGINE_PUBLICATION_H */

@@ -566,6 +566,9 @@ static void share_nearby(struct sharecmd *s)
         keep_listing(s, &before, old->publisher);
     } else if (verdict == PUBLISH_NEARBY) {
         sign_after(s, f != NULL && f->is_nearby ? f->serial : 0);
+        if (!is_shared) {
+            publication_note_anew(s->core, &s->listing);
+        }
         adopt_nearby(s);
     } else {
         carry_out(s, verdict);
@@ -680,7 +683,8 @@ static void on_published(void *arg, int code, const char *text)
     }
     if (code == 0) {
         adopt_published(s);
-    } else if (code == P2P_EEXIST || (code == P2P_ENOENT && !s->is_first)) {
+    } else if (code == P2P_EEXIST || (code == P2P_ENOENT && !s->is_first) ||
+               (code == P2P_EVERIFY && s->skips_versions)) {
         compare(s);
     } else if (filelist_seek(s->core->files, s->group, code)) {
         share_nearby(s);

@@ -343,6 +343,9 @@ static void on_done(void *arg, int code, const char *text)
             k->is_wanted |= row->serial == s->listing.serial &&
                             is_tied(k->core, row,
                                     filelist_catalog(k->core->files, k->name));
+            log_warn("upkeep",
+                     "%s: %s is not listed: it was withdrawn or replaced",
+                     k->name, row->name);
             transfer_set_withdrawn(t);
         }
     } else if (code != P2P_EEXIST && code != P2P_ENOENT && code != P2P_EINVAL &&
