@@ -21,8 +21,8 @@ enum {
 };
 
 /* Some are a file in one version, and a directory in another. */
-const char *album_paths[SIM_PATHS] = {"a",   "b",   "c",     "a/k", "d",
-                                      "d/x", "d/y", "e/f/z", "e/f"};
+const char *album_paths[SIM_PATHS_MAX] = {"a",   "b",   "c",     "a/k", "d",
+                                          "d/x", "d/y", "e/f/z", "e/f"};
 
 unsigned album_path_count(void)
 {
@@ -108,6 +108,15 @@ int album_new_revision(int content)
     return revision;
 }
 
+/* No later block is that of a recent content. */
+int album_new_sized(bool is_large)
+{
+    const int content = album_new_content();
+
+    world->shapes[content] = 5 * FAMILY * content + (is_large ? 3 : 0);
+    return content;
+}
+
 int album_new_unrelated(int content)
 {
     const int other = album_new_content();
@@ -153,8 +162,8 @@ static struct manifest *build(struct manifest_source source, unsigned count,
 {
     static const struct manifest_hasher hasher = {sha256_digest,
                                                   merkle_file_root};
-    struct manifest_source_file files[SIM_PATHS] = {0};
-    merkle_hash pieces[SIM_PATHS][PIECES_MAX];
+    struct manifest_source_file files[SIM_PATHS_MAX + 1] = {0};
+    merkle_hash pieces[SIM_PATHS_MAX][PIECES_MAX];
     struct manifest *m = NULL;
     struct err e = {0};
 
@@ -167,6 +176,10 @@ static struct manifest *build(struct manifest_source source, unsigned count,
             files[source.file_count].path = paths[i];
             hash_file(contents[i], &files[source.file_count++], pieces[i]);
         }
+    }
+    if (world->empty_directory != NULL) {
+        files[source.file_count].path = world->empty_directory;
+        files[source.file_count++].is_directory = true;
     }
     if (manifest_build(&source, &hasher, &m, &e) < 0) {
         sim_fail("%s", e.text);
@@ -193,7 +206,7 @@ struct manifest *album_manifest(unsigned version)
         source.continues = played_group_first_author();
     }
     source.parent = parent;
-    m = build(source, SIM_PATHS, album_paths,
+    m = build(source, SIM_PATHS_MAX, album_paths,
               world->versions[version].contents);
     manifest_free(parent);
     return m;
@@ -229,7 +242,7 @@ int album_content_of(const struct manifest_file *f)
     sim_fail("nobody has written the content of %s", f->path);
 }
 
-static bool is_listed(const struct manifest *m)
+bool album_is_listed(const struct manifest *m)
 {
     const struct sim_version *all = world->versions;
     char hex[2 * MANIFEST_HASH + 1];
@@ -248,7 +261,7 @@ bool album_piece(const struct manifest *m, uint32_t piece, uint8_t *out)
     uint32_t length;
     const struct manifest_file *f = manifest_piece(m, piece, &offset, &length);
 
-    if (!is_listed(m) || played_group_is_away()) {
+    if (!album_is_listed(m) || played_group_is_away()) {
         return false;
     }
     album_fill(album_content_of(f), data);
@@ -354,7 +367,7 @@ void album_publish_change(void (*edit)(int *contents))
     manifest_free(m);
     world->version_count++;
     sim_trace("version %u is published, %.8s:", number, v->listing.hash);
-    for (unsigned i = 0; i < SIM_PATHS; i++) {
+    for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
         if (v->contents[i] != CONTENT_NONE) {
             sim_trace("    %s = %d", album_paths[i], v->contents[i]);
         }

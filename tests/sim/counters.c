@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* counters: how often the events of months.c and the checks of invariants 2 and
- * 4 have happened in a run. */
+/* counters: how often the events and checks of --months and --lab have happened
+ * in a run. */
 #include "config.h"
 
 #include <stdio.h>
@@ -28,6 +28,23 @@ static const char *const labels[COUNTERS] = {
     [COUNT_OVERDUE] = "invariant 4: problems after three days",
     [COUNT_EVENTS] = "invariant 4: single events",
     [COUNT_EVENT_ENTRIES] = "invariant 4: of those, with a new entry",
+    [COUNT_APART] = "apart: copies that stayed as they were",
+    [COUNT_COMPLETE] = "complete: destinations after status 0",
+    [COUNT_REFUSED] = "complete: commands that failed",
+    [COUNT_CLEANED] = "complete: destinations wholly deleted",
+    [COUNT_UNNAMED] = "named: files whose content was there before",
+    [COUNT_STRAYS] = "named: problems for a word that lost its files",
+    [COUNT_LATE_OFF] = "overdue: with the seeder offline",
+    [COUNT_LATE_WITHHELD] = "overdue: with a photo that nobody has",
+    [COUNT_LATE_DUMP] = "overdue: with a nightly dump",
+    [COUNT_LATE_UNPLUGGED] = "overdue: with the disk unplugged",
+    [COUNT_LATE_UNWRITABLE] = "overdue: with an unwritable directory",
+    [COUNT_LATE_VANISHED] = "overdue: with a vanished folder",
+    [COUNT_LATE_NEW_DISK] = "overdue: with an empty new disk",
+    [COUNT_PART_DELETED] = "healthy: partial data deleted",
+    [COUNT_HEALTHY] = "healthy: lists without a problem",
+    [COUNT_HEALTHY_SLOW] = "healthy: the same during a slow download",
+    [COUNT_WEEKS] = "healthy: first downloads of over two weeks",
 };
 
 void counters_add(enum counter counter, unsigned count)
@@ -35,14 +52,14 @@ void counters_add(enum counter counter, unsigned count)
     world->tally.counts[counter] += count;
 }
 
-bool counters_print(bool expects_all)
+bool counters_print(enum counter first, enum counter end)
 {
     bool is_complete = true;
 
     for (enum counter i = 0; i < COUNTERS; i++) {
         const unsigned long count = world->tally.counts[i];
 
-        if (count > 0 || expects_all) {
+        if (count > 0 || (i >= first && i < end)) {
             printf("%8lu %s\n", count, labels[i]);
             is_complete &= count > 0;
         }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* sim_copy [--turns | --scenes | [--months] (--all | --keep)] [SEEDS [FIRST]]:
- * an author publishes versions, while a user gives commands, changes her
- * copies, unplugs one and has the engine killed. No byte of hers is lost,
+/* sim_copy [--turns | --scenes | --lab | [--months] (--all | --keep)] [SEEDS
+ * [FIRST]]: an author publishes versions, while a user gives commands, changes
+ * her copies, unplugs one and has the engine killed. No byte of hers is lost,
  * success is true, no command changes a place that it does not name, a rule
  * catches up by itself, and in the end each place gives the same result,
  * whatever its past. One seed alone shows its log, and keeps its files. With
@@ -9,7 +9,8 @@
  * every command that can be played (commands.c). With --scenes each seed plays
  * one rare order of events (scenes.c). --keep is --all with that option on each
  * download (keeping.c). --months adds reused names and jumps of the clock
- * (months.c).
+ * (months.c). --lab checks destinations, selections and the follower's clock
+ * (lab/lab.h).
  */
 #include "config.h"
 
@@ -29,13 +30,13 @@ enum {
     TALLY_SEEDS = 300,  /* in so many, each command succeeds */
     KEEP_SEEDS = 20,    /* in so many of --keep, a file is kept */
     COUNTER_SEEDS = 30, /* in so many of --months --keep, no counter stays 0 */
+    LAB_SEEDS = 60,     /* the same for --lab */
     OFF_VERSIONS = 24,  /* none is published between two lives after so many */
 };
 
 struct world *world;
 
-/* The exit status of `run` in a process of its own. */
-static int in_child(void (*run)(void))
+int sim_in_child(void (*run)(void))
 {
     const pid_t pid = fork();
     int status = 0;
@@ -54,12 +55,7 @@ static void run_seed(void)
 {
     int status;
 
-    for (unsigned place = 0; place < SIM_PLACES; place++) {
-        char *directory = place_directory(place);
-
-        (void)mkdir(directory, 0700);
-        free(directory);
-    }
+    places_make_all();
     world->is_folder = sim_chance(80) || world->keeps || world->plays_months;
     world->has_stick = (world->seed & 16) != 0;
     world->role = world->sends_all ? world->seed % ROLES : ROLE_MEMBER;
@@ -71,8 +67,9 @@ static void run_seed(void)
         world->added[i] = album_new_content();
     }
     album_publish();
-    while ((status = in_child(world->plays_scenes ? sim_live_scene
-                                                  : sim_live)) == SIM_KILLED) {
+    while ((status = sim_in_child(world->plays_scenes ? sim_live_scene
+                                                      : sim_live)) ==
+           SIM_KILLED) {
         world->kills++;
         world->killed_shares |= world->open_shares;
         check_nothing_lost();
@@ -124,6 +121,7 @@ static void begin_world(const char *parent, uint64_t seed, bool is_verbose)
                             .sends_all = world->sends_all,
                             .plays_scenes = world->plays_scenes,
                             .plays_months = world->plays_months,
+                            .plays_lab = world->plays_lab,
                             .keeps = world->keeps,
                             .kept_count = world->kept_count,
                             .tally = world->tally,
@@ -137,6 +135,26 @@ static void begin_world(const char *parent, uint64_t seed, bool is_verbose)
     memcpy(world->root, world->top, sizeof world->top);
 }
 
+static void (*choose_mode(void))(void)
+{
+    if (world->plays_lab) {
+        return lab_run_seed;
+    }
+    return world->takes_turns ? turns_run_seed : run_seed;
+}
+
+/* Whether each event and check of this mode has happened, in a long run. */
+static bool check_counters(unsigned long seeds)
+{
+    if (world->plays_lab && seeds >= LAB_SEEDS) {
+        return counters_print(COUNT_APART, COUNTERS);
+    }
+    if (world->plays_months && world->keeps && seeds >= COUNTER_SEEDS) {
+        return counters_print(0, COUNT_APART);
+    }
+    return counters_print(0, 0);
+}
+
 int main(int argc, char **argv)
 {
     const bool plays_months = argc > 2 && strcmp(argv[1], "--months") == 0;
@@ -144,7 +162,9 @@ int main(int argc, char **argv)
     const bool takes_turns = strcmp(mode, "--turns") == 0;
     const bool plays_scenes = strcmp(mode, "--scenes") == 0;
     const bool keeps = strcmp(mode, "--keep") == 0;
-    const bool sends_all = keeps || plays_scenes || strcmp(mode, "--all") == 0;
+    const bool plays_lab = strcmp(mode, "--lab") == 0;
+    const bool sends_all =
+        keeps || plays_lab || plays_scenes || strcmp(mode, "--all") == 0;
     const int at = 1 + plays_months + (takes_turns || sends_all);
     const unsigned long seeds = argc > at ? strtoul(argv[at], NULL, 10) : 1;
     const unsigned long first =
@@ -162,6 +182,7 @@ int main(int argc, char **argv)
     world->keeps = keeps;
     world->plays_scenes = plays_scenes;
     world->plays_months = plays_months;
+    world->plays_lab = plays_lab;
     if (plays_months) {
         album_paths[SIM_HIDDEN_PATH] = ".git/c";
     }
@@ -173,15 +194,14 @@ int main(int argc, char **argv)
     played_group_init();
     for (unsigned long seed = first; seed < first + seeds; seed++) {
         begin_world(parent, seed, seeds == 1);
-        failures +=
-            in_child(takes_turns ? turns_run_seed : run_seed) != EXIT_SUCCESS;
+        failures += sim_in_child(choose_mode()) != EXIT_SUCCESS;
         world->kill_in = 0;
         if (seeds > 1) {
-            places_delete_all();
+            places_delete_tree(world->top);
         }
     }
-    if (sends_all && !plays_scenes && !plays_months && seeds >= TALLY_SEEDS &&
-        !commands_check_tally()) {
+    if (sends_all && !plays_scenes && !plays_months && !plays_lab &&
+        seeds >= TALLY_SEEDS && !commands_check_tally()) {
         return EXIT_FAILURE;
     }
     printf("%lu seeds, %lu failed: %lu steps, %lu kills, %lu successes and %lu "
@@ -192,7 +212,6 @@ int main(int argc, char **argv)
         printf("%lu kept files checked\n", world->kept_count);
         failures += seeds >= KEEP_SEEDS && world->kept_count == 0;
     }
-    failures +=
-        !counters_print(plays_months && keeps && seeds >= COUNTER_SEEDS);
+    failures += !check_counters(seeds);
     return failures == 0 && world->successes > 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }

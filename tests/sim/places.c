@@ -27,6 +27,16 @@ char *place_directory(unsigned place)
     return mem_join(world->root, names[place]);
 }
 
+void places_make_all(void)
+{
+    for (unsigned place = 0; place < SIM_PLACES; place++) {
+        char *directory = place_directory(place);
+
+        (void)mkdir(directory, 0700);
+        free(directory);
+    }
+}
+
 char *place_top(unsigned place)
 {
     char *directory = place_directory(place);
@@ -589,7 +599,7 @@ static int delete_one(const char *path, const struct stat *status, int kind,
     return remove(path);
 }
 
-void places_delete_all(void)
+void places_delete_tree(const char *path)
 {
-    (void)nftw(world->top, delete_one, WALK_FDS, FTW_DEPTH | FTW_PHYS);
+    (void)nftw(path, delete_one, WALK_FDS, FTW_DEPTH | FTW_PHYS);
 }

@@ -12,6 +12,7 @@
 #include "engine/local/store/storage.h"
 #include "engine/peers/swarm/logbook.h"
 #include "engine/peers/swarm/swarm.h"
+#include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "sim/sim.h"
 #include "util/bitfield.h"
@@ -30,16 +31,35 @@ struct swarm {
     struct timer *timer;
     bool is_paused, is_parked, is_starved, is_busy, is_finishing, is_stopping;
 
+    /* With --lab: the pieces that were sought on the disk, and whether the
+     * seeder is still sending the next one. */
+    struct bitfield *sought;
+    bool is_limited;
+
     /* Of the piece under way. */
     uint32_t piece, length;
     merkle_hash *leaves;
-    bool has_come;
+    bool has_come, is_reused;
     struct err err;
 };
 
 static uint32_t count_blocks(const struct swarm *s)
 {
     return (s->length - 1) / MERKLE_BLOCK + 1;
+}
+
+static enum supply supply_of(const struct manifest_file *f)
+{
+    if (world->plays_lab) {
+        return lab_supply(album_content_of(f));
+    }
+    return world->is_holder_off ? SUPPLY_NONE : SUPPLY_NOW;
+}
+
+static const struct manifest_file *file_of(const struct swarm *s)
+{
+    return manifest_piece(s->manifest, s->piece, &(uint64_t){0},
+                          &(uint32_t){0});
 }
 
 static void fetch_work(void *arg)
@@ -58,8 +78,8 @@ static void fetch_work(void *arg)
         rv = storage_reuse_piece(s->storage, s->piece, s->leaves, false, blocks,
                                  &s->err);
     }
-    s->has_come = rv > 0 && bitfield_is_full(blocks);
-    if (rv >= 0 && !s->has_come && !world->is_holder_off &&
+    s->has_come = s->is_reused = rv > 0 && bitfield_is_full(blocks);
+    if (rv >= 0 && !s->has_come && supply_of(f) == SUPPLY_NOW &&
         album_piece(s->manifest, s->piece, data)) {
         sha256_leaves(data, s->length, s->leaves);
         rv = storage_write(s->storage, s->piece, 0, data, s->length, &s->err);
@@ -80,12 +100,23 @@ static void on_failed(void *arg, int code, const char *why)
     }
 }
 
+static void tell_giver(const struct swarm *s)
+{
+    if (!s->is_reused) {
+        lab_note_sent(transfer_directory(s->setup.arg),
+                      album_content_of(file_of(s)),
+                      s->piece - file_of(s)->first_piece);
+    }
+    s->setup.ops->on_given(s->setup.arg, s->piece, s->is_reused ? NULL : "bob",
+                           s->is_reused ? s->length : 0);
+}
+
 static void fetch_done(void *arg)
 {
     struct swarm *s = arg;
 
     s->is_busy = false;
-    s->is_starved = !s->has_come;
+    s->is_starved = !s->has_come && !world->plays_lab;
     if (s->has_come) {
         bitfield_set(s->verified, s->piece);
         logbook_add(s->logbook, s->piece, s->leaves, count_blocks(s),
@@ -97,12 +128,31 @@ static void fetch_done(void *arg)
         logbook_close(s->logbook);
         return;
     }
-    timer_start(s->timer, s->has_come ? 0 : RETRY_MS);
+    timer_start(s->timer, s->is_starved ? RETRY_MS : 0);
+    if (s->has_come && world->plays_lab) {
+        tell_giver(s);
+    }
     if (s->err.code < 0) {
         on_failed(s, s->err.code, s->err.text);
     } else if (s->has_come && s->setup.ops->on_piece != NULL) {
         s->setup.ops->on_piece(s->setup.arg, s->piece);
     }
+}
+
+/* Whether the present piece is worth a try. Notes why it is not. */
+static bool may_come(struct swarm *s)
+{
+    const struct manifest_file *f = file_of(s);
+    const enum supply supply =
+        album_is_listed(s->manifest) ? supply_of(f) : SUPPLY_NONE;
+
+    if (supply == SUPPLY_NOW) {
+        return true;
+    }
+    s->is_limited |= supply == SUPPLY_LATER;
+    s->is_starved = !s->is_limited;
+    return storage_has_source(s->storage, (size_t)(f - s->manifest->files)) &&
+           !bitfield_test(s->sought, s->piece);
 }
 
 static bool choose_piece(struct swarm *s)
@@ -111,10 +161,14 @@ static bool choose_piece(struct swarm *s)
     const uint32_t count = s->manifest->piece_count;
     const uint32_t first = count > 0 ? sim_below(count) : 0;
 
+    s->is_limited = false;
+    s->is_starved &= !world->plays_lab;
     for (uint32_t i = 0; i < count; i++) {
         s->piece = (first + i) % count;
         if (!bitfield_test(s->verified, s->piece) &&
-            (skipped == NULL || !bitfield_test(skipped, s->piece))) {
+            (skipped == NULL || !bitfield_test(skipped, s->piece)) &&
+            (!world->plays_lab || may_come(s))) {
+            (void)bitfield_set(s->sought, s->piece);
             return true;
         }
     }
@@ -134,6 +188,8 @@ static void on_timer(void *arg)
         disk_submit(s->setup.port, &(struct disk_job){.work = fetch_work,
                                                       .done = fetch_done,
                                                       .arg = s});
+    } else if (world->plays_lab && (s->is_starved || s->is_limited)) {
+        timer_start(s->timer, RETRY_MS);
     } else {
         s->is_finishing = true;
         s->is_starved = false;
@@ -190,6 +246,7 @@ struct swarm *swarm_new(const struct swarm_setup *setup)
     s->storage = content_storage(content_ref(setup->content));
     s->manifest = content_manifest(setup->content);
     s->verified = content_verified(setup->content);
+    s->sought = bitfield_new(s->manifest->piece_count);
     s->logbook = logbook_new(&(struct logbook_setup){setup->loop, setup->port,
                                                      setup->content, &ops, s});
     s->timer = timer_new(setup->loop, on_timer, s);
@@ -201,6 +258,7 @@ void swarm_free(struct swarm *s)
 {
     if (s != NULL) {
         logbook_free(s->logbook);
+        bitfield_free(s->sought);
         timer_free(s->timer);
         content_unref(s->setup.content);
     }
@@ -237,6 +295,10 @@ void swarm_get_stats(const struct swarm *s, struct swarm_stats *out)
                                 .seeders = !s->is_starved,
                                 .reason = s->is_starved ? SWARM_REASON_NO_HOLDER
                                                         : SWARM_REASON_NONE};
+    if (s->is_limited) {
+        out->rate_down = 1;
+        out->reason = SWARM_REASON_THEIR_LIMIT;
+    }
 }
 
 bool swarm_is_empty(const struct swarm *s)

@@ -41,6 +41,7 @@ struct rows;
 enum {
     SIM_ACTS = 40, /* of a seed */
     SIM_PATHS = 9,
+    SIM_PATHS_MAX = 64,  /* --lab has these */
     SIM_HIDDEN_PATH = 2, /* with --months it needs consent */
     SIM_PLACES = 3,
     SIM_STICK = 1,     /* one of them */
@@ -58,7 +59,7 @@ enum {
 enum { CONTENT_UNKNOWN = -1, CONTENT_NONE, CONTENT_EMPTY };
 
 struct sim_version {
-    int contents[SIM_PATHS];
+    int contents[SIM_PATHS_MAX];
     struct listing listing;
     bool is_stored;        /* played_tracker.c has its manifest */
     bool was_here;         /* in the main copy */
@@ -96,6 +97,23 @@ enum counter {
     COUNT_OVERDUE,
     COUNT_EVENTS,
     COUNT_EVENT_ENTRIES,
+    COUNT_APART, /* the first of --lab */
+    COUNT_COMPLETE,
+    COUNT_REFUSED,
+    COUNT_CLEANED,
+    COUNT_UNNAMED,
+    COUNT_STRAYS,
+    COUNT_LATE_OFF, /* these are in the order of enum trouble */
+    COUNT_LATE_WITHHELD,
+    COUNT_LATE_DUMP,
+    COUNT_LATE_UNPLUGGED,
+    COUNT_LATE_UNWRITABLE,
+    COUNT_LATE_VANISHED,
+    COUNT_LATE_NEW_DISK,
+    COUNT_PART_DELETED,
+    COUNT_HEALTHY,
+    COUNT_HEALTHY_SLOW,
+    COUNT_WEEKS,
     COUNTERS
 };
 
@@ -161,6 +179,7 @@ struct world {
 
     /* Of stick.c. Only a disk that the profile knows is unplugged. */
     bool has_stick, is_stick_known, is_unplugged;
+    unsigned dead_sticks;
 
     /* Of keeping.c. `import` makes copies without --keep. */
     bool keeps, has_imported;
@@ -179,6 +198,10 @@ struct world {
     unsigned freed_path; /* the author has just deleted `freed_content` there */
     int freed_content;
 
+    /* Of lab/, which has its own state too. */
+    bool plays_lab;
+    const char *empty_directory; /* of the newest version, or NULL */
+
     /* Of apart.c. */
     bool is_held[SIM_PLACES];
     int held[SIM_PLACES][SIM_PATHS];
@@ -193,6 +216,10 @@ struct world {
     unsigned long kills, successes, steps, holds;
 };
 extern struct world *world;
+
+/* ---- main.c ---- */
+
+int sim_in_child(void (*run)(void)); /* its exit status */
 
 /* ---- scheduler.c ---- */
 
@@ -242,6 +269,7 @@ void sim_status_open(struct core *c);
 void sim_status_ask(void);
 void sim_status_take_reply(const struct event *e);
 void sim_status_await(void);
+const char *sim_status_problem(void);    /* the first one, or NULL; borrowed */
 void sim_status_check_rest(void);        /* takes no step */
 char *sim_status_choose_dismissal(void); /* the id of an entry; borrowed */
 
@@ -288,6 +316,7 @@ void repeatable_note_rename(int dir, const char *path);
 /* ---- stick.c ---- */
 
 void stick_plug(bool is_in);
+void stick_replace(void); /* plug in an empty one instead */
 bool stick_is_absent(unsigned place);
 
 /* ---- apart.c ---- */
@@ -342,7 +371,18 @@ bool months_excludes(const struct file_selection *filter, const char *path);
 void months_end_exclusions(unsigned place);
 void author_change(int *contents);
 void counters_add(enum counter counter, unsigned count);
-bool counters_print(bool expects_all); /* false if an expected one is 0 */
+
+/* Returns false if one from `first` up to before `end` is 0. */
+bool counters_print(enum counter first, enum counter end);
+
+/* ---- lab/ ---- */
+
+void lab_run_seed(void);
+
+/* Whether the seeder would send a piece of this content. */
+enum supply { SUPPLY_NONE, SUPPLY_LATER, SUPPLY_NOW };
+enum supply lab_supply(int content);
+void lab_note_sent(const char *directory, int content, unsigned piece);
 
 /* ---- turns.c ---- */
 
@@ -379,10 +419,11 @@ void played_group_catch_up(bool is_told);
 
 /* ---- album.c ---- */
 
-extern const char *album_paths[SIM_PATHS];
+extern const char *album_paths[SIM_PATHS_MAX];
 
 unsigned album_path_count(void);
 int album_new_content(void);
+int album_new_sized(bool is_large);   /* of three pieces, or of one */
 int album_new_revision(int content);  /* differs in the first block */
 int album_new_unrelated(int content); /* shares no block */
 
@@ -401,6 +442,7 @@ void album_take(struct sim_version *v, const struct manifest *m);
 uint64_t album_newest_serial(void);
 
 int album_content_of(const struct manifest_file *f);
+bool album_is_listed(const struct manifest *m);
 
 /* The bytes of a piece; false if its version has been replaced. */
 bool album_piece(const struct manifest *m, uint32_t piece, uint8_t *out);
@@ -457,6 +499,7 @@ bool place_has_except(const char *top, unsigned version, bool may_lack,
 
 /* Whether an adopted file of the orphan differs from the newest version. */
 bool place_has_adopted(const char *top);
-void places_delete_all(void);
+void places_make_all(void);
+void places_delete_tree(const char *path);
 
 #endif /* P2P_TESTS_SIM_H */

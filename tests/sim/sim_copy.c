@@ -24,6 +24,7 @@
 #include "engine/sync/location/dedup_access.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/location/undo.h"
 #include "engine/sync/share/upkeep.h"
 #include "lib/signin.h"
@@ -74,6 +75,19 @@ static void ignore_timer(void *arg)
     (void)arg;
 }
 
+/* As in engine.c. Without --lab no speed is played. */
+static void on_tick(void *arg)
+{
+    struct core *c = arg;
+
+    if (world->plays_lab) {
+        c->tick_is_soon = false;
+        if (transfer_tick_all(c, NULL, 0) == TRANSFER_MOVING) {
+            core_stir(c);
+        }
+    }
+}
+
 static void open_profile(struct core *c)
 {
     static const uint8_t pin[32] = {1};
@@ -111,7 +125,7 @@ static void start_engine(struct core *c)
     STAILQ_INIT(&c->outbox);
     tasks_open(c);
     commit_wait_open(c);
-    c->tick = timer_new(c->loop, ignore_timer, NULL);
+    c->tick = timer_new(c->loop, on_tick, c);
     c->files_timer = timer_new(c->loop, ignore_timer, NULL);
     c->patience = timer_new(c->loop, ignore_timer, NULL);
     c->upkeep = upkeep_new(c);
@@ -265,16 +279,15 @@ unsigned sim_send(struct command command)
     }
     command.request = last_request;
     command.group = group;
-    sim_trace("command %u: %s %s %.8s %s %s, options %#llx", last_request,
-              command_kind_name(command.kind),
+    sim_trace("command %u: %s %s %.8s %s, only %s, exclude %s, options %#llx",
+              last_request, command_kind_name(command.kind),
               command.name != NULL ? command.name : "",
               command.version != NULL ? command.version : "",
               command.path != NULL ? command.path
               : command.at != NULL ? command.at
                                    : "",
-              command.only != NULL      ? command.only
-              : command.exclude != NULL ? command.exclude
-                                        : "",
+              command.only != NULL ? command.only : "-",
+              command.exclude != NULL ? command.exclude : "-",
               (unsigned long long)command.options);
     commit_wait_watch(&core, command.request);
     handlers_run(&core, &command);

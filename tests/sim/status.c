@@ -17,6 +17,7 @@
 #include "engine/local/index/index.h"
 #include "msgq/status.h"
 #include "sim/sim.h"
+#include "util/mem.h"
 #include "util/text.h"
 
 enum { REST_MS = 30000 };
@@ -25,6 +26,7 @@ static unsigned asked, answered;
 static bool has_continued, is_resting;
 static enum status_kind last_kind;
 static char last_id[256] = "none";
+static char *problem; /* the first of the last answer, or NULL */
 
 /* Not in played_group.c, since its header shows the real struct group. */
 struct suspension groupstate_suspension(const struct group *g)
@@ -77,8 +79,18 @@ void sim_status_take_reply(const struct event *e)
         sim_fail("status fails with %d", e->code);
     }
     answered++;
+    mem_set_string(&problem, NULL);
     for (size_t i = 0; i < e->rows.count; i++) {
-        check_entry(&e->rows.status[i]);
+        const struct row_status *entry = &e->rows.status[i];
+
+        check_entry(entry);
+        if (world->plays_lab) {
+            sim_trace("%s: %s", entry->is_problem ? "problem" : "note",
+                      entry->message);
+        }
+        if (entry->is_problem && problem == NULL) {
+            problem = mem_strdup(entry->message);
+        }
     }
     if (is_resting) {
         following_check(&e->rows);
@@ -106,6 +118,13 @@ void sim_status_await(void)
     if (answered != asked) {
         sim_fail("status was asked %u times, and answered %u", asked, answered);
     }
+}
+
+const char *sim_status_problem(void)
+{
+    sim_status_ask();
+    sim_status_await();
+    return problem;
 }
 
 char *sim_status_choose_dismissal(void)

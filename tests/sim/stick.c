@@ -45,6 +45,16 @@ uint64_t mounts_id(int dir, const char *path)
                                                           : OWN_DISK;
 }
 
+/* With --lab each new stick is another disk. 2 marks an identity by fsid. */
+WRAP(mounts_identity);
+uint64_t wrap_mounts_identity(int dir, uint64_t profile)
+{
+    if (world->plays_lab && mounts_id(dir, "") == STICK_DISK) {
+        return (STICK_DISK + (uint64_t)world->dead_sticks) << 2 | 2;
+    }
+    return real_mounts_identity(dir, profile);
+}
+
 bool place_is_on_disk_of(const char *path, const char *other)
 {
     return is_on_stick(path) == is_on_stick(other);
@@ -78,6 +88,25 @@ void stick_plug(bool is_in)
             on_mount(on_mount_arg, point);
         }
     }
+    free(out);
+    free(point);
+}
+
+void stick_replace(void)
+{
+    char *point = place_directory(SIM_STICK);
+    char *out = mem_printf("%s.out", point);
+    char *dead = mem_printf("%s%u", out, world->dead_sticks++);
+    char *found = mem_join(out, "lost+found");
+
+    sim_trace("the stick is replaced");
+    if (rename(out, dead) < 0 || mkdir(out, 0700) < 0 ||
+        (sim_chance(50) && mkdir(found, 0700) < 0)) {
+        sim_fail("cannot replace %s", point);
+    }
+    stick_plug(true);
+    free(found);
+    free(dead);
     free(out);
     free(point);
 }

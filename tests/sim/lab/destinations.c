@@ -1,0 +1,396 @@
+/* SPDX-License-Identifier: MIT */
+/* destinations: the user's commands and deletions, and the invariants "apart",
+ * "complete" and "named". */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/lab/lab.h"
+#include "util/err.h"
+#include "util/mem.h"
+
+static const char *name_of(unsigned destination)
+{
+    static const char *const names[LAB_DESTINATIONS] = {"archive", "job1",
+                                                        "job2", "job3", "job4"};
+
+    return names[destination];
+}
+
+static bool is_followed(unsigned destination)
+{
+    return destination == LAB_ARCHIVE && lab->has_rule;
+}
+
+static path_set selection_of(const struct destination *d)
+{
+    const path_set only =
+        d->is_whole ? LAB_ALL_PATHS : words_match(d->words.only);
+
+    return only & ~words_match(d->words.exclude);
+}
+
+path_set destinations_wanted(unsigned destination)
+{
+    const struct destination *d = &lab->destinations[destination];
+
+    return selection_of(d) & ~d->deleted;
+}
+
+/* ---- Looking at the disk ------------------------------------------------ */
+
+static void check_named(unsigned destination, const struct files *now)
+{
+    const struct destination *d = &lab->destinations[destination];
+    bool is_placed[SIM_CONTENTS] = {0};
+
+    for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
+        const int content = now->at[i];
+
+        is_placed[content] = true;
+        if (content == CONTENT_NONE || (d->named & lab_path(i)) != 0) {
+            continue;
+        }
+        if (!d->had[content]) {
+            lab_fail("named", "%s has %s, which no typed word matches",
+                     name_of(destination), album_paths[i]);
+        }
+        counters_add(COUNT_UNNAMED, 1);
+    }
+    for (int content = 0; content <= world->last_content; content++) {
+        if (now->has[content] && !is_placed[content] && !d->had[content]) {
+            lab_fail("named", "%s has content %d under a strange name",
+                     name_of(destination), content);
+        }
+    }
+}
+
+/* While a word matches nothing, its files stay wherever they were moved. */
+static void check_strays_stay(unsigned destination, const struct files *now)
+{
+    const struct destination *d = &lab->destinations[destination];
+    const word_set lost = words_unmatched(d->words.only);
+    const path_set excluded = words_match(d->words.exclude);
+
+    for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
+        const int content = study_newest()[i];
+
+        if ((d->selected_by[content] & lost) != 0 && !now->has[content] &&
+            (excluded & lab_path(i)) == 0) {
+            lab_fail("complete", "%s has lost a file that was moved to %s",
+                     name_of(destination), album_paths[i]);
+        }
+    }
+}
+
+/* For each content, the words that have brought it or make it stay. */
+static void note_words_of_files(struct destination *d, const struct files *now)
+{
+    const word_set lost = words_unmatched(d->words.only);
+
+    for (int content = 0; content <= world->last_content; content++) {
+        d->selected_by[content] &= now->has[content] ? lost : 0;
+    }
+    for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
+        const bool is_selected = (selection_of(d) & lab_path(i)) != 0;
+
+        if (is_selected && now->at[i] != CONTENT_NONE &&
+            now->at[i] == study_newest()[i]) {
+            d->selected_by[now->at[i]] |= words_matching(d->words.only, i);
+        }
+    }
+}
+
+bool destinations_has_strays(unsigned destination)
+{
+    const struct destination *d = &lab->destinations[destination];
+    const word_set lost = words_unmatched(d->words.only);
+    path_set strays = 0;
+
+    for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
+        const int content = d->files.at[i];
+
+        if (content == study_newest()[i] &&
+            (d->selected_by[content] & lost) != 0) {
+            strays |= lab_path(i);
+        }
+    }
+    return (strays & ~d->named) != 0;
+}
+
+/* `is_updated`: the copy has gone straight from the version of the last look to
+ * the newest. Otherwise any of the named files may lie in its staging. */
+static void take_look(unsigned destination, bool is_updated)
+{
+    struct destination *d = &lab->destinations[destination];
+    struct files now;
+
+    files_read(destination, &now);
+    check_named(destination, &now);
+    if (is_updated) {
+        check_strays_stay(destination, &now);
+        note_words_of_files(d, &now);
+        memset(d->had, 0, sizeof d->had);
+    } else {
+        memset(d->selected_by, 0, sizeof d->selected_by);
+    }
+    for (int content = 0; content <= world->last_content; content++) {
+        d->had[content] |= now.has[content];
+    }
+    for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
+        if (!is_updated && (d->named & lab_path(i)) != 0) {
+            d->had[study_newest()[i]] = true;
+        }
+        if (now.at[i] != CONTENT_NONE) {
+            d->deleted &= ~lab_path(i);
+        }
+    }
+    d->files = now;
+}
+
+static void check_unchanged(unsigned destination)
+{
+    const struct files *before = &lab->destinations[destination].files;
+    struct files now;
+
+    files_read(destination, &now);
+    if (now.count != before->count ||
+        memcmp(now.at, before->at, sizeof now.at) != 0) {
+        lab_fail("apart", "%s has changed, and no command named it",
+                 name_of(destination));
+        take_look(destination, false);
+    }
+    counters_add(COUNT_APART, now.count > 0);
+}
+
+void destinations_check(void)
+{
+    for (unsigned n = 0; n < LAB_DESTINATIONS; n++) {
+        if (is_followed(n)) {
+            take_look(n, lab->trouble == TROUBLE_NONE &&
+                             lab->current_version + 1 >= world->version_count);
+        } else if (lab->destinations[n].is_open) {
+            take_look(n, false);
+        } else {
+            check_unchanged(n);
+        }
+    }
+}
+
+/* ---- Commands ----------------------------------------------------------- */
+
+/* Takes the `path` of `command`. */
+static int run(struct command command, struct typed_words typed, bool may_pause)
+{
+    char *only = words_text(typed.only), *exclude = words_text(typed.exclude);
+    int code;
+
+    command.only = only;
+    command.exclude = exclude;
+    if (command.kind != COMMAND_FOLLOW || lab->names_item) {
+        command.name = commands_item_name();
+    }
+    code = lab_run(command, may_pause);
+    free(exclude);
+    free(only);
+    return code;
+}
+
+static bool is_vacant(unsigned destination)
+{
+    const struct destination *d = &lab->destinations[destination];
+
+    return !is_followed(destination) && !d->is_open && d->files.count == 0 &&
+           d->deleted == 0;
+}
+
+/* Reduce the selection to what is certain even if the command is cut short.
+ * --once may give new words only to a copy that --once has made. */
+static void begin_fetch(unsigned destination, bool is_once,
+                        struct typed_words typed)
+{
+    struct destination *d = &lab->destinations[destination];
+
+    if (is_vacant(destination)) {
+        d->words = (struct typed_words){0};
+        d->is_whole = false;
+        d->is_made_by_once = is_once;
+        d->ever_typed = 0;
+    }
+    if (is_once && d->is_made_by_once && typed.only != 0) {
+        d->words.only &= typed.only;
+        d->is_whole = false;
+    }
+    if (!is_once || d->is_made_by_once) {
+        d->words.exclude |= typed.exclude;
+    }
+    /* New words, or a `get` of everything, end the wait for a lost word. */
+    if (typed.only != d->words.only || typed.exclude != 0) {
+        memset(d->selected_by, 0, sizeof d->selected_by);
+    }
+    d->ever_typed |= typed.only;
+    d->named |= words_select(typed);
+    d->is_open = true;
+}
+
+/* Otherwise a product that always fails would pass. */
+static bool must_succeed(unsigned destination, path_set expected)
+{
+    const struct destination *d = &lab->destinations[destination];
+
+    return !troubles_affect_link() &&
+           !(destination == LAB_ARCHIVE && troubles_affect_disk()) &&
+           words_unmatched(d->ever_typed) == 0 &&
+           (expected & study_paths()) != 0 && d->deleted == 0;
+}
+
+static void check_answer(unsigned destination, int code, path_set expected)
+{
+    const struct destination *d = &lab->destinations[destination];
+    const path_set lacked = files_lacked(&d->files, expected);
+
+    if (code != 0) {
+        counters_add(COUNT_REFUSED, 1);
+        return;
+    }
+    if (lacked != 0) {
+        lab_fail("complete", "status 0, but %s lacks %s", name_of(destination),
+                 files_first(lacked));
+    }
+    counters_add(COUNT_COMPLETE, 1);
+    world->successes++;
+}
+
+void destinations_fetch(unsigned destination, enum command_kind kind,
+                        struct typed_words typed)
+{
+    struct destination *d = &lab->destinations[destination];
+    const bool is_once = kind == COMMAND_FOLLOW, was_open = d->is_open;
+    const bool is_new = is_vacant(destination);
+    const bool holds_archive =
+        destination != LAB_ARCHIVE && lab->has_rule && follower_is_current();
+    char *directory = files_directory(destination);
+    path_set expected;
+    bool is_easy;
+    int code;
+
+    begin_fetch(destination, is_once, typed);
+    expected = selection_of(d) | words_match(typed.only);
+    if (is_new && typed.only == 0) {
+        expected = LAB_ALL_PATHS;
+    }
+    expected &= ~words_match(d->words.exclude | typed.exclude);
+    expected &= is_once ? ~d->deleted : LAB_ALL_PATHS;
+    is_easy = must_succeed(destination, expected);
+    code = run((struct command){.kind = kind,
+                                .path = mem_printf("%s/", directory),
+                                .options = is_once ? COMMAND_OPTION_ONCE : 0},
+               typed, destination != LAB_ARCHIVE);
+    free(directory);
+    if (code == 0 && (is_new || !is_once) && !is_followed(destination)) {
+        d->words.only |= typed.only;
+        d->is_whole |= is_new && typed.only == 0;
+    }
+    take_look(destination, (code == 0 || lab->trouble == TROUBLE_NONE) &&
+                               (!was_open || is_followed(destination)));
+    check_answer(destination, code, expected);
+    if (code != 0 && is_easy) {
+        lab_fail("complete", "a command for %s fails without a reason: %s",
+                 name_of(destination), err_text(code));
+    }
+    if (code == 0 && destinations_has_strays(destination)) {
+        lab_fail("complete", "status 0, but a word of %s has lost its files",
+                 name_of(destination));
+    }
+    lab->is_filed_away &= destination != LAB_ARCHIVE || d->files.count == 0;
+    d->is_open = code != 0;
+    if (holds_archive) {
+        lab_settle();
+        check_unchanged(LAB_ARCHIVE);
+    }
+}
+
+/* A rule's words add up, and replace the copy's. A rule without words keeps the
+ * copy's, unless those name only single files. */
+void destinations_follow(struct typed_words typed, int64_t options)
+{
+    struct destination *d = &lab->destinations[LAB_ARCHIVE];
+    const bool was_whole = is_vacant(LAB_ARCHIVE) || d->is_whole ||
+                           (!lab->has_rule && words_are_files(d->words.only));
+    const unsigned kill_in = world->kill_in;
+    struct typed_words *rule = &lab->rule_words;
+
+    rule->only |= typed.only;
+    rule->exclude |= typed.exclude;
+    if (rule->only != 0 || rule->exclude != 0) {
+        d->words = *rule;
+        d->is_whole = rule->only == 0;
+    } else {
+        d->is_whole = was_whole;
+    }
+    if (typed.only != 0 || typed.exclude != 0 || d->is_whole) {
+        memset(d->selected_by, 0, sizeof d->selected_by);
+    }
+    if (d->is_whole) {
+        d->words.only = 0;
+    }
+    d->is_made_by_once = false;
+    d->ever_typed |= typed.only;
+    d->named |= words_select(*rule);
+    lab->has_rule = true;
+    world->kill_in = 0; /* the model must know whether the rule is stored */
+    if (run((struct command){.kind = COMMAND_FOLLOW,
+                             .path = files_directory(LAB_ARCHIVE),
+                             .options = options},
+            typed, false) != 0) {
+        sim_fail("follow fails");
+    }
+    world->kill_in = kill_in;
+}
+
+/* ---- Deletions ---------------------------------------------------------- */
+
+void destinations_accept_loss(unsigned destination)
+{
+    struct destination *d = &lab->destinations[destination];
+
+    files_read(destination, &d->files);
+    memset(d->selected_by, 0, sizeof d->selected_by);
+}
+
+void destinations_delete_file(unsigned destination)
+{
+    struct destination *d = &lab->destinations[destination];
+    char *top = files_top(destination), *path;
+    unsigned i = sim_below(SIM_PATHS_MAX), left = SIM_PATHS_MAX;
+
+    while (d->files.at[i] == CONTENT_NONE && --left > 0) {
+        i = (i + 1) % SIM_PATHS_MAX;
+    }
+    path = world->is_folder ? mem_join(top, album_paths[i]) : mem_strdup(top);
+    if (left > 0 && unlink(path) == 0) {
+        sim_trace("the user deletes %s", path);
+        d->deleted |= lab_path(i);
+        lab->is_filed_away |= destination == LAB_ARCHIVE && !world->is_folder;
+        destinations_accept_loss(destination);
+    }
+    free(path);
+    free(top);
+}
+
+/* The whole directory, or only the folder in it. */
+void destinations_delete(unsigned destination)
+{
+    char *path = world->is_folder && sim_chance(40)
+                     ? files_top(destination)
+                     : files_directory(destination);
+
+    sim_trace("the user deletes %s", path);
+    places_delete_tree(path);
+    lab->destinations[destination].deleted = 0;
+    destinations_accept_loss(destination);
+    counters_add(COUNT_CLEANED, 1);
+    free(path);
+}

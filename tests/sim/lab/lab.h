@@ -1,0 +1,199 @@
+/* SPDX-License-Identifier: MIT */
+/* lab: `sim_copy --lab`. A member follows an item into an archive, and her
+ * scripts fetch parts of it to other directories. The model knows what she has
+ * typed and deleted, and what the author has published and sent. Of the engine
+ * it sees only the files on disk, exit statuses and `status`:
+ *
+ *   apart     A command changes nothing outside its destination, also after the
+ *             author's next version.
+ *   complete  After status 0, the destination has every matching file that the
+ *             user has not deleted. A healthy archive has them too.
+ *   named     No file is present unless a typed word matched it, or its content
+ *             was there before.
+ *   overdue   After three days, the archive has every file that it lacked at
+ *             their start, or has received some of that content, or `status`
+ *             has a problem.
+ *   healthy   `status` has no problem without such a reason.
+ */
+#ifndef P2P_TESTS_SIM_LAB_H
+#define P2P_TESTS_SIM_LAB_H
+
+#include "sim/sim.h"
+
+/* The clock jumps by a slice, and the engine then runs until it rests. */
+#define LAB_SLICE_MS (SIM_DAY_MS / 4)
+#define LAB_ALL_PATHS UINT64_MAX
+
+enum {
+    LAB_ARCHIVE = 0, /* the other destinations are the scripts' */
+    LAB_DESTINATIONS = 5,
+    LAB_LAGS = 512,
+};
+
+/* A bit for each entry of album_paths, or of the table in words.c. */
+typedef uint64_t path_set;
+typedef uint32_t word_set;
+
+struct typed_words {
+    word_set only, exclude;
+};
+
+/* The files of a destination, without partial data and trash. */
+struct files {
+    int at[SIM_PATHS_MAX];
+    bool has[SIM_CONTENTS]; /* at any path, such as that of a kept file */
+    unsigned count;
+};
+
+/* The last command for a destination. */
+struct script {
+    enum command_kind kind; /* `get`, or `follow` with --once */
+    struct typed_words typed;
+    bool is_written;
+};
+
+struct destination {
+    struct script script;
+
+    /* What its selection has for certain. Without words, `is_whole` decides. */
+    struct typed_words words;
+    bool is_whole;
+    bool is_made_by_once;
+    word_set ever_typed; /* with --only */
+    path_set named;      /* by any command */
+    path_set deleted;    /* by the user, and not back yet */
+
+    /* An interrupted download may go on there. */
+    bool is_open;
+    struct files files; /* at the last look */
+    bool had[SIM_CONTENTS];
+    word_set selected_by[SIM_CONTENTS];
+};
+
+/* What the archive lacked at one moment. */
+struct lag {
+    int64_t since_ms;
+    unsigned version, kills;
+    path_set lacked;  /* of the paths that any command has named */
+    path_set missing; /* of those that it must have */
+};
+
+enum trouble {
+    TROUBLE_NONE,
+    TROUBLE_SEEDER_OFF,
+    TROUBLE_WITHHELD, /* nobody has one photo */
+    TROUBLE_DUMP,     /* the dump is replaced faster than it arrives */
+    TROUBLE_UNPLUGGED,
+    TROUBLE_UNWRITABLE,
+    TROUBLE_VANISHED,
+    TROUBLE_NEW_DISK,
+    TROUBLE_SLOW, /* a piece for each slice; the folder grows less */
+    TROUBLES
+};
+
+/* Shared by the lives of a seed, like `world`. */
+struct lab {
+    struct destination destinations[LAB_DESTINATIONS];
+    bool is_set_up, has_rule, is_on_stick, is_filed_away;
+    struct typed_words rule_words;
+    bool names_item; /* `follow` does; otherwise only its group */
+    bool is_killed;  /* now and then */
+    unsigned kills;
+
+    /* Of study.c. */
+    unsigned photos, losses;
+    int64_t losses_since_ms;
+    bool keeps_inbox;
+
+    /* Of troubles.c. A trouble lasts until its remedy has had a slice. */
+    enum trouble trouble;
+    bool is_remedied;
+    int withheld;
+    unsigned pieces_left, slices;
+    uint8_t sent_pieces[SIM_CONTENTS]; /* to the archive, a bit for each */
+
+    /* Of follower.c. */
+    struct lag lags[LAB_LAGS];
+    unsigned lag_count;
+    unsigned current_version; /* 1 + the last that the archive had in full */
+};
+extern struct lab *lab;
+
+static inline path_set lab_path(unsigned path)
+{
+    return UINT64_C(1) << path;
+}
+
+/* ---- lab.c ---- */
+
+void lab_fail(const char *invariant, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+void lab_settle(void); /* let the engine come to rest */
+void lab_check(void);  /* the same, and then check every invariant */
+void lab_pass_slice(void);
+
+/* Send a command, and return its code. One that waits is interrupted. */
+int lab_run(struct command command, bool may_pause);
+
+/* ---- study.c: the author ---- */
+
+void study_begin(bool is_large); /* publishes the first version */
+const int *study_newest(void);   /* its contents, by path */
+path_set study_paths(void);      /* that have a file now */
+void study_change(void);
+int study_add_photo(void); /* returns its content */
+void study_add_backlog(void);
+void study_replace_dump(void);
+
+/* ---- words.c ---- */
+
+struct typed_words words_choose(void);
+char *words_text(word_set words); /* one a line, or NULL; free() */
+path_set words_match(word_set words);
+path_set words_select(struct typed_words words);
+word_set words_matching(word_set words, unsigned path);
+word_set words_unmatched(word_set words); /* by the newest version */
+bool words_are_files(word_set words);
+
+/* ---- files.c ---- */
+
+char *files_directory(unsigned destination); /* free() */
+char *files_top(unsigned destination);       /* free() */
+void files_read(unsigned destination, struct files *out);
+path_set files_lacked(const struct files *f, path_set wanted);
+const char *files_first(path_set paths);
+
+/* ---- destinations.c ---- */
+
+void destinations_fetch(unsigned destination, enum command_kind kind,
+                        struct typed_words typed);
+void destinations_follow(struct typed_words typed, int64_t options);
+void destinations_delete_file(unsigned destination);
+void destinations_delete(unsigned destination);
+void destinations_accept_loss(unsigned destination); /* that the user caused */
+path_set destinations_wanted(unsigned destination);
+
+/* Whether files are there although their word no longer matches anything. */
+bool destinations_has_strays(unsigned destination);
+void destinations_check(void);
+
+/* ---- follower.c ---- */
+
+void follower_check(void);
+void follower_note_piece(int content); /* a new one has reached the archive */
+bool follower_is_current(void);        /* as of the last check */
+
+/* ---- troubles.c ---- */
+
+void troubles_begin(enum trouble trouble);
+void troubles_remedy(void);
+void troubles_pass_slice(void);
+void troubles_delete_part(void);
+void troubles_forget_pieces(void); /* the archive may have lost any */
+const char *troubles_name(void);
+void troubles_count_overdue(void);
+void troubles_allow_writing(void);
+bool troubles_affect_link(void);
+bool troubles_affect_disk(void);
+
+#endif /* P2P_TESTS_SIM_LAB_H */
