@@ -14,8 +14,11 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/selection.h"
 #include "engine/local/update/diff.h"
+#include "engine/sync/follow/follow_examine.h"
 #include "engine/sync/follow/follow_known.h"
+#include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_place.h"
+#include "engine/sync/follow/follow_room.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/pending/pending_hidden.h"
@@ -91,7 +94,7 @@ static bool take_room(struct follow_item *i, uint64_t cost)
     if (i->is_update && i->rule->keeps_deleted) {
         i->rule->is_counted = false; /* the size of kept files may be newer */
     }
-    fits = more <= follow_run_room(i->rule, more);
+    fits = more <= follow_room_left(i->rule, more);
     i->cost = cost;
     i->rule->used += fits ? more : 0;
     return fits;
@@ -223,7 +226,7 @@ static void admit(void *follows, const struct pending_request *w,
     struct follows *all = follows;
     struct core *c = all->core;
     struct follow_item *i = map_get(all->ordered, m->hash, INDEX_HASH);
-    struct index_row *held = follow_run_main_copy(c->index, l);
+    struct index_row *held = follow_examine_main_copy(c->index, l);
     const struct choice_sum excluded = selection_sum_excluded(w->filter, m);
     struct admission *a;
 
@@ -243,7 +246,7 @@ static void admit(void *follows, const struct pending_request *w,
                       pending_hidden_needs_consent(m, w->filter) &&
                       !original_is_mine(c, held))) {
         if (i != NULL) {
-            follow_run_ask_consent(i);
+            follow_order_ask_consent(i);
         }
         cb(arg, &(struct err){.code = P2P_ECANCELED}, NULL, NULL);
         return;
@@ -288,8 +291,8 @@ static void on_end(void *follows, const uint8_t hash[32], int code,
     i->may_adopt &= code != 0;
     i->needs_selection &= code != 0;
     if (code != 0 && i->state != FOLLOW_HIDDEN && !i->is_skipped) {
-        follow_run_fail(i, FOLLOW_FAILED,
-                        why != NULL ? why : _(err_text(code)));
+        follow_order_fail(i, FOLLOW_FAILED,
+                          why != NULL ? why : _(err_text(code)));
     }
     follow_rule_touch(i);
 }

@@ -8,7 +8,9 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/selection.h"
-#include "engine/sync/follow/follow_run.h"
+#include "engine/sync/follow/follow_examine.h"
+#include "engine/sync/follow/follow_order.h"
+#include "engine/sync/follow/follow_room.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/filelist.h"
@@ -31,12 +33,12 @@ static bool order_all(struct follow_rule *r, const struct catalog_file *f,
                                 .words = f->name,
                                 .directory = row->directory,
                                 .only = SELECT_EVERYTHING,
-                                .filter = follow_run_selection(r),
+                                .filter = follow_order_selection(r),
                                 .is_usual = true,
                                 .takes_hidden = r->takes_hidden};
     const uint64_t cost = row->size - row->chosen_size;
     const bool is_ordered =
-        cost <= follow_run_room(r, cost) &&
+        cost <= follow_room_left(r, cost) &&
         pending_enqueue(r->all->core, &w, f, &(struct err){0}) == 0;
 
     r->is_counted = false;
@@ -49,7 +51,7 @@ static void check_copy(struct follow_rule *r, const struct command *command,
 {
     struct core *c = r->all->core;
     const struct listing l = catalog_listing(f);
-    const struct transfer *t = row->is_partial && !follow_run_yields(r, &l)
+    const struct transfer *t = row->is_partial && !follow_examine_yields(r, &l)
                                    ? transfer_of(c, row)
                                    : NULL;
 
@@ -95,7 +97,7 @@ void follow_copies_check(struct follow_rule *r, const struct command *command)
             !catalog_file_is_older(f)) {
             const struct listing l = catalog_listing(f);
             struct index_row *row =
-                follow_run_main_copy(r->all->core->index, &l);
+                follow_examine_main_copy(r->all->core->index, &l);
 
             if (row != NULL && follow_rule_covers(r, l.group, l.by, l.name)) {
                 check_copy(r, command, f, row);

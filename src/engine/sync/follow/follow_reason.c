@@ -8,6 +8,7 @@
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
+#include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -125,7 +126,7 @@ char *follow_reason_of_item(const struct follow_item *i)
     }
     if (i->state == FOLLOW_COMING && row == NULL) {
         why = mem_strdup(_("you paused it"));
-    } else if (i->state == FOLLOW_COMING && !follow_run_is_moving(i)) {
+    } else if (i->state == FOLLOW_COMING && !follow_order_is_moving(i)) {
         why = why_stalled(i, row);
     }
     return why;

@@ -56,6 +56,11 @@ struct group *follow_rule_group(struct follow_rule *r)
     return g;
 }
 
+int64_t follow_rule_now_ms(const struct follow_rule *r)
+{
+    return loop_now_ms(r->all->core->loop);
+}
+
 bool follow_rule_is_mine(const struct follow_rule *r)
 {
     const char *user = profile_user_id(r->all->core->profile);

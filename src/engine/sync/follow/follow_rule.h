@@ -153,6 +153,9 @@ void follow_rule_load_all(struct follows *all);
  * is logged in. Updates `r->group` if the group's name has changed. */
 struct group *follow_rule_group(struct follow_rule *r);
 
+/* The time of the rule's loop. */
+int64_t follow_rule_now_ms(const struct follow_rule *r);
+
 /* Whether the user who is logged in made the rule. */
 bool follow_rule_is_mine(const struct follow_rule *r);
 

@@ -16,6 +16,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/selection.h"
 #include "engine/local/update/masschange.h"
+#include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/transfer/filelist.h"
@@ -161,7 +162,7 @@ static enum stall ask_download(const struct follow_item *i,
     }
     if (*asked == ASKED_MAX ||
         (!row->is_paused && i->clock.waited_ms < STILL_MS &&
-         follow_run_is_moving(i))) {
+         follow_order_is_moving(i))) {
         return STALL_SILENT;
     }
     ++*asked;

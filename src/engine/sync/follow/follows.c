@@ -16,9 +16,11 @@
 #include "engine/local/store/selection.h"
 #include "engine/sync/follow/follow_admit.h"
 #include "engine/sync/follow/follow_answer.h"
+#include "engine/sync/follow/follow_examine.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_refill.h"
+#include "engine/sync/follow/follow_room.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/follow/follows_internal.h"
 #include "engine/sync/pending/pending.h"
@@ -116,7 +118,7 @@ static void add_row(struct rows *rows, struct follow_rule *r, bool is_new)
         .only = selection_words(r->words, SELECT_ONLY),
         .exclude = selection_words(r->words, SELECT_EXCLUDE),
         .max = r->max,
-        .used = follow_run_count(r),
+        .used = follow_room_count(r),
         .copies = r->goal,
         .pending = count_pending(r),
         .takes_hidden = r->takes_hidden,
@@ -355,7 +357,7 @@ static bool is_settled(const struct follow_rule *r, int64_t now)
             return false;
         }
     }
-    return r->is_walked && follow_run_count_looks(r->all->core) == 0 &&
+    return r->is_walked && follow_examine_count_looks(r->all->core) == 0 &&
            !is_announcing(r, now);
 }
 

@@ -1,0 +1,338 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/follow/follow_examine.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/group/catalog/catalog.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/follow/follow_moved.h"
+#include "engine/sync/follow/follow_order.h"
+#include "engine/sync/follow/follow_room.h"
+#include "engine/sync/location/location_monitor.h"
+#include "engine/sync/location/replaced.h"
+#include "engine/sync/oldversion/continuation.h"
+#include "engine/sync/pending/original.h"
+#include "engine/sync/pending/pending.h"
+#include "engine/sync/pending/word_check.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_missing.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/log.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+/* Retry interval of an item that exceeds --max; the trash may have shrunk. */
+enum { ROOM_MS = 5000 };
+
+/* The item's newest version in the catalog, or NULL. With `or_unchecked`,
+ * versions whose signature has not been checked yet count too. */
+static const struct catalog_file *newest(const struct follow_item *i,
+                                         bool or_unchecked)
+{
+    const struct catalog *k =
+        filelist_loaded(i->rule->all->core->files, i->rule->group);
+    const struct catalog_file *f = k != NULL ? catalog_named(k, i->name) : NULL;
+    const struct catalog_file *best = NULL;
+
+    for (; f != NULL; f = catalog_next_named(f)) {
+        if ((f->publisher != NULL ||
+             (or_unchecked && f->check < CATALOG_SIGNED)) &&
+            strcmp(f->by, i->by) == 0 && !catalog_file_is_older(f) &&
+            (best == NULL || f->serial > best->serial)) {
+            best = f;
+        }
+    }
+    return best;
+}
+
+bool follow_examine_is_listed(const struct follow_item *i)
+{
+    return newest(i, false) != NULL;
+}
+
+struct index_row *follow_examine_main_copy(struct index *x,
+                                           const struct listing *l)
+{
+    struct index_row *original = index_main(x, l, INDEX_ORIGINAL);
+
+    return original != NULL ? original : index_main(x, l, INDEX_DOWNLOAD);
+}
+
+bool follow_examine_yields(const struct follow_rule *r, const struct listing *l)
+{
+    const struct follow_rule *other;
+
+    TAILQ_FOREACH(other, &r->all->rules, link)
+    {
+        if (r->name == NULL && r->once == 0 && other->name != NULL &&
+            other->once == 0 && strcmp(other->key, r->key) == 0 &&
+            follow_rule_covers(other, l->group, l->by, l->name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Only wakes the rules. The check's findings change the row, and so arrive
+ * through follow_run_on_row(). */
+static void on_looked(void *core, enum place_state state, const char *why)
+{
+    struct core *c = core;
+
+    (void)state;
+    (void)why;
+    if (!c->is_stopping) {
+        timer_start(((struct follows *)pending_follower_arg(c))->soon, 0);
+    }
+}
+
+size_t follow_examine_count_looks(struct core *c)
+{
+    return location_count_looks(c, on_looked) + location_is_judging(c);
+}
+
+bool follow_examine_is_checking(const struct index_row *row)
+{
+    return row->transfer != NULL &&
+           transfer_state(row->transfer) == TRANSFER_CHECKING;
+}
+
+/* Fill in `is_checking` and `is_damaged` for a copy of the newest version. */
+static void inspect(struct follow_item *i, struct index_row *row,
+                    struct follow_facts *facts)
+{
+    char *damage = NULL;
+
+    if (row->is_original && facts->is_own) {
+        return;
+    }
+    if (i->needs_look && row->state != INDEX_INCOMPLETE) {
+        location_look(i->rule->all->core, row, on_looked, i->rule->all->core);
+    }
+    i->needs_look = false;
+    facts->is_checking = follow_examine_is_checking(row);
+    if (transfer_row_is_unreadable(row)) {
+        damage = mem_strdup(_("its record is damaged; share or download it "
+                              "again at the same path, or 'forget' it"));
+    } else if (row->transfer != NULL && !facts->is_checking) {
+        damage = transfer_missing_damage(row->transfer);
+    }
+    facts->is_damaged = damage != NULL;
+    if (damage != NULL) {
+        free(i->why);
+        i->why = damage;
+    }
+}
+
+/* No manifest is read for a single file that we already have, so --only and
+ * --exclude are checked against its name. */
+static void check_single_file(struct follow_item *i,
+                              const struct index_row *copy)
+{
+    struct manifest_file file = {.path = i->name, .true_path = i->name};
+    const struct manifest m = {
+        .true_name = i->name, .files = &file, .file_count = 1};
+
+    if (!copy->is_directory) {
+        word_check_add_item(i->rule->check, &m);
+    }
+}
+
+/* Check for overwritten files (replaced.h). An older version is checked only
+ * after its update, unless it is away and so cannot be updated. */
+static void check_replaced(struct follow_item *i, struct follow_facts *facts)
+{
+    const struct index_row *held = facts->held;
+
+    if (held == NULL || !(facts->is_newest || held->is_away)) {
+        return;
+    }
+    if (replaced_has(held) &&
+        !i->rule->all->is_dismissed(i->rule->all->core, held)) {
+        facts->is_damaged = true;
+        mem_set_string(
+            &i->why, _("most of its files were overwritten, or replaced by "
+                       "unknown ones; 'verify --repair' downloads them again"));
+    }
+}
+
+/* Fill in the facts about the item's main copy, and return that copy or
+ * NULL. */
+static struct index_row *find_main(const struct follow_item *i,
+                                   const struct listing *l,
+                                   struct follow_facts *facts)
+{
+    const struct follow_rule *r = i->rule;
+    struct core *c = r->all->core;
+    struct index_row *same = index_wanted(c->index, i->hash);
+    const bool is_behind = r->updates_original && original_behind(c, l) != NULL;
+
+    facts->is_ordered = same != NULL && same->order != NULL;
+    facts->is_newest = same != NULL && !facts->is_ordered &&
+                       !(is_behind && same->state == INDEX_COMPLETE);
+    facts->is_own = text_equal(i->by, profile_user_id(c->profile));
+    facts->updates_original =
+        is_behind || (r->updates_original && facts->is_newest &&
+                      same->state == INDEX_INCOMPLETE);
+    return facts->is_newest ? same : follow_examine_main_copy(c->index, l);
+}
+
+/* Fill in the facts that --max and --copies need. */
+static void weigh(struct follow_item *i, const struct catalog_file *f,
+                  struct follow_facts *facts)
+{
+    struct follow_rule *r = i->rule;
+    const bool is_counted =
+        facts->held != NULL &&
+        mounts_is_below(facts->held->directory, r->directory);
+
+    /* The cost of an update or a selection is known only from the manifest. */
+    if (r->words == NULL && !is_counted) {
+        i->cost = f->size;
+    }
+    facts->cost = i->cost;
+    facts->room = follow_room_left(r, facts->is_newest ? 0 : i->cost);
+    facts->goal = i->moved_directory != NULL ? 0 : r->goal;
+    facts->copies = follow_order_copies(f);
+}
+
+/* Whether a copy of the newest version is to be given the rule's selection
+ * now. Clears `needs_selection` for a copy that can have none. */
+static bool is_selection_due(struct follow_item *i,
+                             const struct follow_facts *facts)
+{
+    if (!facts->is_newest) {
+        return false;
+    }
+    i->needs_selection &=
+        facts->held->is_directory && !facts->held->is_original;
+    return i->needs_selection && !facts->held->is_paused && !facts->is_checking;
+}
+
+static void trace(const struct follow_item *i, enum follow_state state)
+{
+    static const char *const verdicts[] = {
+        [FOLLOW_DONE] = "nothing to do",
+        [FOLLOW_REMOVED] = "the user removed it",
+        [FOLLOW_WANTED] = "download it",
+        [FOLLOW_COMING] = "it is being downloaded",
+        [FOLLOW_AWAY] = "its disk is not mounted",
+        [FOLLOW_DAMAGED] = "its copy is damaged",
+        [FOLLOW_ORIGINAL] = "the original is not updated",
+        [FOLLOW_NO_ROOM] = "it exceeds --max",
+    };
+
+    log_trace("decide", "following %s: %s", i->name, verdicts[state]);
+}
+
+static bool is_finished(const struct follow_item *i, enum follow_state state,
+                        const struct follow_facts *facts)
+{
+    if (state == FOLLOW_DONE && !(i->needs_selection && facts->is_newest)) {
+        return true;
+    }
+    return facts->is_declined &&
+           continuation_find(i->rule->all->core, i->rule->group, i->by,
+                             i->name) != NULL;
+}
+
+/* Act on the verdict `state`. May free the item. */
+static void act(struct follow_item *i, const struct catalog_file *f,
+                enum follow_state state, const struct follow_facts *facts,
+                bool has_turn)
+{
+    const struct follow_rule *r = i->rule;
+    const bool has_failed = i->state == FOLLOW_FAILED;
+    const bool is_retry_due = has_failed && i->due_ms <= follow_rule_now_ms(r);
+
+    if (is_finished(i, state, facts)) {
+        i->clock.waited_ms = 0;
+        follow_rule_drop_item(i);
+    } else if ((has_failed || i->state == FOLLOW_HIDDEN) && facts->is_ordered) {
+        /* Another download of this version is already pending, and counts as
+         * the retry. If each rule queued its own, two rules would alternate
+         * without any backoff. */
+        if (is_retry_due && !follow_order_is_moving(i)) {
+            follow_order_fail(i, FOLLOW_FAILED, i->why);
+        }
+    } else if (state != FOLLOW_WANTED) {
+        i->state = state;
+        i->due_ms = state == FOLLOW_NO_ROOM ? follow_rule_now_ms(r) + ROOM_MS
+                                            : i->search_ms;
+    } else if (i->state != FOLLOW_HIDDEN && (!has_failed || is_retry_due)) {
+        follow_order_want(i, f, facts->held, has_turn);
+    }
+}
+
+static void decide(struct follow_item *i, const struct catalog_file *f,
+                   const struct listing *l, bool has_turn)
+{
+    struct follow_facts facts = {0};
+    struct index_row *held = find_main(i, l, &facts);
+    enum follow_state state;
+
+    facts.held = held;
+    if (follow_moved_seek(i, held)) {
+        i->state = FOLLOW_WANTED;
+        i->due_ms = i->search_ms;
+        return;
+    }
+    if (facts.is_newest) {
+        inspect(i, held, &facts);
+        check_single_file(i, held);
+    }
+    check_replaced(i, &facts);
+    facts.is_declined =
+        held == NULL && follow_rule_is_declined(i->rule->all->core, l);
+    weigh(i, f, &facts);
+    state = follow_decide(&facts);
+    if (is_selection_due(i, &facts) &&
+        (state == FOLLOW_DONE || state == FOLLOW_COMING)) {
+        state = FOLLOW_WANTED;
+    }
+    trace(i, state);
+    act(i, f, state, &facts, has_turn);
+}
+
+void follow_examine(struct follow_item *i, bool has_turn)
+{
+    const struct catalog_file *f = newest(i, false);
+    uint8_t hash[INDEX_HASH];
+    struct listing l;
+
+    if (f != NULL) {
+        l = catalog_listing(f);
+        i->rule->has_lost_item = false;
+    } else if (i->clock.waited_ms > 0 && newest(i, true) != NULL) {
+        /* A new version awaits its signature check. Dropping the item meanwhile
+         * would clear its entry in `status`. */
+        i->state = FOLLOW_WANTED;
+        i->due_ms = follow_rule_now_ms(i->rule);
+        return;
+    } else if (i->rule->name != NULL && i->state != FOLLOW_DONE) {
+        i->rule->has_lost_item = true;
+    }
+    if (f == NULL || follow_examine_yields(i->rule, &l)) {
+        follow_rule_drop_item(i);
+        return;
+    }
+    (void)hex_decode(f->hash, hash, sizeof hash);
+    if (memcmp(hash, i->hash, sizeof hash) != 0) {
+        follow_order_begin_version(i, hash);
+    }
+    if (!i->is_skipped &&
+        map_get(i->rule->all->ordered, hash, sizeof hash) != i) {
+        decide(i, f, &l, has_turn);
+    }
+}

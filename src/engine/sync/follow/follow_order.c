@@ -1,0 +1,242 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/follow/follow_order.h"
+
+#include <string.h>
+
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/selection.h"
+#include "engine/sync/pending/original.h"
+#include "engine/sync/pending/pending.h"
+#include "engine/sync/pending/pending_hidden.h"
+#include "engine/sync/pending/word_check.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_queue.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum {
+    /* Delay for the user's own items: their listing may arrive before their row
+     * exists. */
+    OWN_MS = 2000,
+    /* Time for the tracker to count the author of a new item as a seeder. */
+    COUNTED_MS = 5000,
+    RETRY_MS = 2000, /* first retry delay; doubles with each failure */
+    RETRY_DOUBLINGS = 10,
+};
+
+void follow_order_fail(struct follow_item *i, enum follow_state state,
+                       const char *why)
+{
+    struct follow_rule *r = i->rule;
+    unsigned doublings =
+        i->failures < RETRY_DOUBLINGS ? i->failures : RETRY_DOUBLINGS;
+
+    i->failures += state == FOLLOW_FAILED;
+    i->is_stuck |= i->failures > 1;
+    i->state = state;
+    i->due_ms = state == FOLLOW_FAILED
+                    ? follow_rule_now_ms(r) + (RETRY_MS << doublings)
+                    : 0;
+    mem_set_string(&i->why, why);
+    timer_start(r->all->soon, 0);
+}
+
+void follow_order_ask_consent(struct follow_item *i)
+{
+    follow_order_fail(
+        i, FOLLOW_HIDDEN,
+        _("it has hidden names; allow them when you follow (--hidden)"));
+}
+
+struct file_selection *follow_order_selection(const struct follow_rule *r)
+{
+    struct file_selection *changes = NULL;
+
+    selection_add(&changes, SELECT_EXCLUDE, "");
+    selection_add(&changes, SELECT_ONLY, "");
+    selection_append(&changes, r->words);
+    return changes;
+}
+
+static void order(struct follow_item *i, const struct catalog_file *f,
+                  const struct index_row *held)
+{
+    struct follow_rule *r = i->rule;
+    struct index_row *same = index_get(r->all->core->index, i->hash);
+    const bool selects = (r->words != NULL || i->needs_selection) &&
+                         (held == NULL || !held->is_original);
+    const bool has_moved = i->moved_directory != NULL;
+    struct pending_request w = {
+        .filter = selects ? follow_order_selection(r) : NULL,
+        .group = r->group,
+        .words = i->name,
+        .directory = held != NULL ? held->directory
+                     : has_moved  ? i->moved_directory
+                                  : r->directory,
+        .file_name = held != NULL ? held->file_name
+                     : has_moved  ? i->moved_name
+                                  : NULL,
+        /* Adopt an existing copy only if its update was refused: adopting would
+         * bring back files that the user has deleted. */
+        .adopts = i->may_adopt && (held == NULL || i->failure == P2P_EOCCUPIED),
+        .updates_original = r->updates_original,
+        .takes_hidden = r->takes_hidden,
+        .is_followed = true};
+    /* A new selection for the version that we have does not pass through
+     * follow_admit.c, so its manifest is checked here. */
+    const struct manifest *m = selects && same != NULL && same == held &&
+                                       transfer_of(r->all->core, same) != NULL
+                                   ? transfer_manifest(same->transfer)
+                                   : NULL;
+    struct follow_item *rival;
+    struct err e = {0};
+    int rv;
+
+    if (m != NULL && same->lacks_consent && !r->takes_hidden &&
+        pending_hidden_needs_consent(m, r->words)) {
+        follow_order_ask_consent(i);
+        selection_clear(&w.filter);
+        return;
+    }
+    if (selects && i->needs_selection) {
+        selection_add(&w.filter, SELECT_END_EXCEPTION, r->typed_exclude);
+    }
+    rv = pending_enqueue(r->all->core, &w, f, &e);
+    selection_clear(&w.filter);
+    if (rv < 0) {
+        follow_order_fail(i, FOLLOW_FAILED, e.text);
+        return;
+    }
+    i->state = FOLLOW_COMING;
+    i->awaits_list =
+        r->words != NULL ||
+        (!r->takes_hidden && (f->is_directory || i->name[0] == '.'));
+    if (m != NULL) {
+        const struct choice_sum sum = selection_sum_excluded(r->words, m);
+
+        word_check_add_item(r->check, m);
+        follow_rule_count_excluded(i, sum.files, sum.bytes);
+        r->may_unpark |= transfer_state(same->transfer) == TRANSFER_WAITING;
+    }
+    i->is_update = held != NULL || has_moved;
+    i->held_size = held != NULL ? held->chosen_size : 0;
+    i->needs_look = false; /* the download examines each file */
+    i->due_ms = 0;
+    r->used += i->cost;
+    r->progress_ms = follow_rule_now_ms(r);
+    rival = map_put(r->all->ordered, i->hash, INDEX_HASH, i);
+    /* If two rules order the same version, the later selection wins. Otherwise
+     * they would undo each other's selection for ever. */
+    if (rival != NULL && rival != i) {
+        rival->needs_selection = false;
+    }
+}
+
+static uint64_t dice(const char *seed, const uint8_t hash[INDEX_HASH])
+{
+    static const uint64_t no_secret[2];
+    const uint64_t key[2] = {
+        siphash(no_secret, (const uint8_t *)seed, strlen(seed)), 0};
+
+    return siphash(key, hash, INDEX_HASH);
+}
+
+uint32_t follow_order_copies(const struct catalog_file *f)
+{
+    const uint32_t listed =
+        (uint32_t)f->copies.online + f->copies.recent + f->leechers;
+    const uint32_t offered = (uint32_t)f->near_seeders + f->near_leechers;
+
+    return listed > offered ? listed : offered;
+}
+
+/* Schedule an item for --copies. The rarest items come first; among equally
+ * rare ones, each computer has a different order. */
+static void volunteer(struct follow_item *i, const struct catalog_file *f,
+                      const struct roster *roster)
+{
+    struct profile *p = i->rule->all->core->profile;
+    const struct roster_member *me = roster_find(roster, profile_user_id(p));
+    const uint64_t own = dice(profile_computer(p), i->hash);
+    const int64_t delay = follow_delay_ms(
+        me != NULL ? (uint32_t)(me - roster->members) : 0, roster->member_count,
+        i->rule->goal - follow_order_copies(f), dice("", i->hash), own);
+
+    i->due_ms = i->since_ms + delay;
+    i->urgency = (uint64_t)follow_order_copies(f) << 48 |
+                 (uint64_t)delay << 16 | own >> 48;
+}
+
+void follow_order_want(struct follow_item *i, const struct catalog_file *f,
+                       const struct index_row *held, bool has_turn)
+{
+    struct follow_rule *r = i->rule;
+    const struct roster *roster = group_roster(follow_rule_group(r));
+    const struct listing l = catalog_listing(f);
+    const int64_t now = follow_rule_now_ms(r);
+    const bool volunteers =
+        r->goal > 0 && held == NULL && i->moved_directory == NULL;
+    const bool was_blocked = i->state == FOLLOW_BLOCKED;
+
+    i->since_ms = i->state == FOLLOW_WANTED ? i->since_ms : now;
+    i->state = FOLLOW_WANTED;
+    i->due_ms = i->since_ms;
+    i->urgency = 0;
+    if (volunteers) {
+        volunteer(i, f, roster);
+    }
+    if (text_equal(i->by, profile_user_id(r->all->core->profile)) &&
+        !original_is_mine(r->all->core, held)) {
+        i->due_ms += OWN_MS;
+    }
+    if (!listing_is_by_author(&l, roster) &&
+        (held != NULL || roster_find(roster, i->by) != NULL)) {
+        follow_order_fail(
+            i, FOLLOW_BLOCKED,
+            _("its newest version is not signed by the member who shared it"));
+    } else if (volunteers && f->seeders + f->near_seeders == 0) {
+        if (was_blocked || now - i->since_ms >= COUNTED_MS) {
+            follow_order_fail(i, FOLLOW_BLOCKED, _("nobody online has it"));
+        }
+    } else if (i->due_ms <= now && (i->urgency == 0 || has_turn)) {
+        order(i, f, held);
+    }
+}
+
+void follow_order_begin_version(struct follow_item *i,
+                                const uint8_t hash[INDEX_HASH])
+{
+    if (map_get(i->rule->all->ordered, i->hash, INDEX_HASH) == i) {
+        map_remove(i->rule->all->ordered, i->hash, INDEX_HASH);
+        pending_cancel_followed(i->rule->all->core, i->hash);
+        i->rule->is_counted = false;
+    }
+    memcpy(i->hash, hash, INDEX_HASH);
+    i->state = FOLLOW_DONE;
+    i->cost = i->failures = 0;
+    i->resume_ms = 0;
+    i->is_told = i->is_skipped = false;
+}
+
+bool follow_order_is_moving(const struct follow_item *i)
+{
+    struct core *c = i->rule->all->core;
+    const struct index_row *row = index_wanted(c->index, i->hash);
+
+    if (row != NULL && row->transfer != NULL) {
+        return !transfer_queue_is_stalled(row->transfer) &&
+               !transfer_queue_is_parked(row->transfer);
+    }
+    return row != NULL && transfer_row_state(c, row) == TRANSFER_QUEUED;
+}

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: MIT */
+/* follow_order: turns an item that a rule wants into a pending download, at
+ * the right time, and schedules the retry of one that has failed. */
+#ifndef P2P_ENGINE_FOLLOW_ORDER_H
+#define P2P_ENGINE_FOLLOW_ORDER_H
+
+#include "engine/sync/follow/follow_rule.h"
+
+struct catalog_file;
+
+/* Queue the download of `f` if it is due, and otherwise set the item's state
+ * and the time for it. `held` is the copy to update, or NULL. A rule with
+ * --copies orders a new item only with `has_turn`. */
+void follow_order_want(struct follow_item *i, const struct catalog_file *f,
+                       const struct index_row *held, bool has_turn);
+
+/* Make the item follow another version, and cancel the order of the last. */
+void follow_order_begin_version(struct follow_item *i,
+                                const uint8_t hash[INDEX_HASH]);
+
+/* Put the item into `state` for the reason `why`, which is copied.
+ * FOLLOW_FAILED schedules a retry, with exponential backoff. */
+void follow_order_fail(struct follow_item *i, enum follow_state state,
+                       const char *why);
+/* Put the item into FOLLOW_HIDDEN: it needs --hidden. */
+void follow_order_ask_consent(struct follow_item *i);
+
+/* Returns the changes (selection.h) that replace a copy's selection by the
+ * rule's, but keep its exceptions. Free them with selection_clear(). */
+struct file_selection *follow_order_selection(const struct follow_rule *r);
+
+/* For an item in FOLLOW_COMING: whether its download is running or merely
+ * queued, as opposed to stalled. */
+bool follow_order_is_moving(const struct follow_item *i);
+
+/* The copies of `f` that the group has, including running downloads. */
+uint32_t follow_order_copies(const struct catalog_file *f);
+
+#endif /* P2P_ENGINE_FOLLOW_ORDER_H */
