@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/local/index/pack.h"
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 #include "tests/fuzz/fuzz.h"
 #include "util/buf.h"
 #include "util/mem.h"

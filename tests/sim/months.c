@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 #include "sim/sim.h"
 #include "util/mem.h"
 

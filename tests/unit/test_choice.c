@@ -11,7 +11,7 @@
 
 #include "../lib/sample.h"
 #include "engine/front/command/lookjob.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "util/bitfield.h"
 #include "wire/manifest.h"
 

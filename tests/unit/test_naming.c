@@ -16,7 +16,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/naming.h"
 #include "engine/local/disk/staging.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/hasher.h"
 #include "util/err.h"
 #include "util/map.h"

@@ -11,7 +11,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/bitrot.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/leaves.h"
 #include "engine/local/store/storage_stamp.h"

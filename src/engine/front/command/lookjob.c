@@ -11,7 +11,7 @@
 #include "engine/core/state/core.h"
 #include "engine/front/command/lookphoto.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/update/diff.h"

@@ -19,7 +19,7 @@ struct lookjob {
     bool is_folder;
     struct content *content; /* NULL: nothing of it is here */
     struct content *older;   /* then an older version that is; or NULL */
-    struct bitfield *chosen; /* choice.h */
+    struct bitfield *chosen; /* selection.h */
     struct row_file item;    /* its group, publisher, time, holders and state */
     struct manifest *previous; /* the version before; or NULL */
     struct versionfiles *kept; /* of an earlier version; borrowed, or NULL */

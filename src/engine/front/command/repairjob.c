@@ -16,7 +16,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/bitrot.h"
 #include "engine/local/index/pack.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"

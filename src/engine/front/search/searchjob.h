@@ -5,7 +5,7 @@
 #define P2P_ENGINE_SEARCHJOB_H
 
 #include "engine/local/index/indexrow.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "msgq/rows.h"
 #include "util/spelling.h"
 #include "wire/manifest.h"
@@ -66,7 +66,7 @@ struct searchjob_copy {
     enum transfer_state state;
     bool is_complete, is_partial;
     struct content *content; /* NULL while the copy is idle */
-    struct bitfield *chosen; /* choice.h; read from `db` for an idle copy */
+    struct bitfield *chosen; /* selection.h; read from `db` for an idle copy */
 };
 
 /* The search of one folder. The caller sets the fields from `pattern` to

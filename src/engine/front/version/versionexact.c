@@ -16,7 +16,7 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/scan/tree.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/leaves.h"
 #include "engine/local/update/plan.h"

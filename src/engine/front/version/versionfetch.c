@@ -10,7 +10,7 @@
 #include "engine/front/version/versionjob.h"
 #include "engine/front/version/versionpast.h"
 #include "engine/group/history/group.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/storage_files.h"
 #include "engine/local/update/versionfiles.h"

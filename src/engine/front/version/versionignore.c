@@ -14,7 +14,7 @@
 #include "engine/front/version/versionpast.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/scan/tree.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/leaves.h"
 #include "engine/local/update/planfile.h"

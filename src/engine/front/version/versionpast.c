@@ -9,7 +9,7 @@
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
 #include "engine/front/version/versionjob_parts.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/update/versionfiles.h"
 #include "engine/sync/pending/inquiry.h"

@@ -16,7 +16,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/naming.h"
 #include "engine/local/disk/sidecar.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/checkout.h"

@@ -23,7 +23,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/filelist.h"

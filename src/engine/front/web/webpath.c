@@ -9,7 +9,7 @@
 #include <strings.h>
 
 #include "engine/front/web/webpage.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "util/bitfield.h"
 #include "util/hex.h"
 #include "util/mem.h"

@@ -7,7 +7,7 @@
 
 #include "crypto/sha256.h"
 #include "engine/front/web/webpath.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "util/hex.h"
 #include "util/text.h"
 #include "wire/manifest.h"

@@ -16,7 +16,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 #include "engine/peers/swarm/swarm_ops.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/transfer/filelist.h"

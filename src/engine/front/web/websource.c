@@ -21,7 +21,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/storage.h"
 #include "engine/peers/server/mailbox.h"

@@ -20,7 +20,7 @@
 #include "engine/local/index/metarow.h"
 #include "engine/local/rules/absolute.h"
 #include "engine/local/rules/rows.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/leaves.h"
 #include "util/buf.h"
 #include "util/fd.h"

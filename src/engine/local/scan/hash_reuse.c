@@ -15,7 +15,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/bitrot.h"
 #include "engine/local/scan/tree.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/leaves.h"
 #include "engine/local/store/place.h"

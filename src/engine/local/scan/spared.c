@@ -9,7 +9,7 @@
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/scan/tree.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/leaves.h"
 #include "util/err.h"
 #include "util/fd.h"

@@ -9,7 +9,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/copywatch.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/storage_stamp.h"
 #include "util/bitfield.h"

@@ -11,7 +11,7 @@
 
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"

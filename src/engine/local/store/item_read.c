@@ -17,7 +17,7 @@
 #include "engine/local/store/hasher.h"
 #include "engine/local/store/item_internal.h"
 #include "engine/local/store/itemrow.h"
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/storage_stamp.h"
 #include "util/bitfield.h"
 #include "util/buf.h"

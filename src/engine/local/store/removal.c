@@ -20,7 +20,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/provenance.h"

@@ -16,7 +16,7 @@
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/staging.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/storage_site.h"
 #include "engine/local/store/storage_stamp.h"
 #include "util/bitfield.h"

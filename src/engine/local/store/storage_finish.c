@@ -20,7 +20,7 @@
 #include "engine/local/disk/filecache.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/staging.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/storage_files.h"
 #include "engine/local/store/storage_sync.h"
 #include "util/bitfield.h"

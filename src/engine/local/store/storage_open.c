@@ -15,7 +15,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/staging.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/storage_files.h"
 #include "engine/local/store/storage_room.h"
 #include "util/bitfield.h"

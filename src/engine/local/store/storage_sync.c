@@ -22,7 +22,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/filecache.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/store/storage_files.h"
 #include "util/bitfield.h"

@@ -13,7 +13,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/disk/open_writers.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/trash/trash.h"

@@ -13,7 +13,7 @@
 #include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/scan/unchanged.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/storage_stamp.h"

@@ -14,7 +14,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/naming.h"
 #include "engine/local/disk/staging.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/place.h"
 #include "engine/local/store/storage.h"

@@ -9,7 +9,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/pack.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/diff.h"
 #include "engine/local/update/planfile.h"

@@ -14,7 +14,7 @@
 #include "engine/local/disk/keylock.h"
 #include "engine/local/disk/move.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/removal.h"

@@ -8,7 +8,7 @@
 
 #include "engine/local/index/profiledb.h"
 #include "engine/local/scan/tree.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/planfile.h"
 #include "util/map.h"

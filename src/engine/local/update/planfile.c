@@ -15,7 +15,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/fs_names.h"
 #include "engine/local/index/pack.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/leaves.h"

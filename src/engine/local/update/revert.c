@@ -14,7 +14,7 @@
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/scan/hash_reuse.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/place.h"
 #include "engine/local/store/storage.h"

@@ -17,7 +17,7 @@
 #include "engine/local/disk/attributes.h"
 #include "engine/local/disk/filecache.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/storage.h"

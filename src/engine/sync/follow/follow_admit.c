@@ -12,7 +12,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/update/diff.h"
 #include "engine/sync/follow/follow_examine.h"
 #include "engine/sync/follow/follow_known.h"

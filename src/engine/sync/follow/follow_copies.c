@@ -7,7 +7,7 @@
 
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_examine.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_room.h"

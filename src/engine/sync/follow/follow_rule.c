@@ -23,7 +23,7 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/word_check.h"

@@ -14,7 +14,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/jsonrow.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/update/masschange.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_reason.h"

@@ -13,7 +13,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_admit.h"
 #include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_examine.h"

@@ -19,7 +19,7 @@
 #include "engine/local/index/kept.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/rules/rules.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/leaves.h"
 #include "engine/local/store/provenance.h"

@@ -11,7 +11,7 @@
 #include "engine/local/index/kept.h"
 #include "engine/local/scan/hash_reuse.h"
 #include "engine/local/scan/tree.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/provenance.h"
 #include "engine/local/store/storage.h"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"

@@ -9,7 +9,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/content.h"
 #include "engine/peers/member/membership.h"
 #include "engine/peers/swarm/swarm.h"

@@ -13,7 +13,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/diff.h"
 #include "engine/sync/pending/inquiry.h"

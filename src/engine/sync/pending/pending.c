@@ -11,7 +11,7 @@
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 #include "engine/sync/pending/newer.h"
 #include "engine/sync/pending/pending_attempt.h"
 #include "engine/sync/pending/pending_control.h"

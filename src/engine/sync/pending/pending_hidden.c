@@ -8,7 +8,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/indexrow.h"
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 #include "engine/sync/pending/pending_attempt.h"
 #include "engine/sync/pending/pending_selection.h"
 #include "util/bitfield.h"

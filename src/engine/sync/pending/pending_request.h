@@ -21,7 +21,7 @@ struct pending_request {
     const char *directory;
     const char *file_name; /* NULL: the item's own name */
     const char *only;      /* paths in a folder, one per line; NULL: all */
-    /* Changes to the copy's filter (store/selection.h), or NULL. In a call of
+    /* Changes to the copy's filter (selection.h), or NULL. In a call of
      * admit() this is the complete filter instead. */
     struct file_selection *filter;
     enum keep_choice keep;

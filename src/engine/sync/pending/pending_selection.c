@@ -7,7 +7,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 #include "engine/sync/pending/pending_attempt.h"
 #include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/transfer_choice.h"

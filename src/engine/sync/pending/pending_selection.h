@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* pending_selection: computes how a download's --exclude, and the --only of a
- * follow rule, change the filter of its copy (store/selection.h). `row` is that
+ * follow rule, change the filter of its copy (selection.h). `row` is that
  * copy, or NULL for a new one. Free the results with selection_clear(). */
 #ifndef P2P_ENGINE_PENDING_SELECTION_H
 #define P2P_ENGINE_PENDING_SELECTION_H

@@ -20,7 +20,7 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 #include "engine/sync/pending/pending_target.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "net/loop.h"

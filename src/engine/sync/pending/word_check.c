@@ -8,7 +8,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 #include "util/bitfield.h"
 #include "util/intl.h"
 #include "util/mem.h"

@@ -9,7 +9,7 @@
 
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/masschange.h"
 #include "util/buf.h"

@@ -13,7 +13,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/hidden_names.h"
 #include "engine/local/rules/rules.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/plan.h"
 #include "engine/sync/location/location_row.h"

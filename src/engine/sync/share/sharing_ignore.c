@@ -12,7 +12,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/scan/share.h"
 #include "engine/local/scan/tree.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/itemrecord.h"
 #include "util/buf.h"
 #include "util/intl.h"

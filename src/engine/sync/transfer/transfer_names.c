@@ -8,7 +8,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/disk/layout.h"
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/storage.h"
 #include "engine/sync/transfer/transfer_stage.h"

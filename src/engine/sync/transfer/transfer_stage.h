@@ -13,7 +13,7 @@
 #include <stdint.h>
 #include <sys/queue.h>
 
-#include "engine/local/store/choice.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/filejob.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/update/lastcopy.h"

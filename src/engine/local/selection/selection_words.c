@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/local/store/selection.h"
+#include "engine/local/selection/selection.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -7,16 +7,24 @@
  * item's top directory, or a pattern if it has a wildcard and names no existing
  * path. NULL is the empty selection, and selects every file. A list of changes
  * to a selection has the same type: see selection_merge().
+ *
+ * A choice is the result for one version: a bit for each file, in the order of
+ * the manifest. NULL stands for all files.
  */
 #ifndef P2P_ENGINE_SELECTION_H
 #define P2P_ENGINE_SELECTION_H
 
 #include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
 
-#include "engine/local/store/choice.h"
-
+struct bitfield;
 struct buf;
+struct choice_sum;
+struct err;
 struct file_selection;
+struct manifest;
+struct manifest_file;
 
 /* A word is stored as one line that begins with the character of its kind.
  * SELECT_PATTERN words are stored without it. */
@@ -141,5 +149,68 @@ void selection_matcher_close(struct selection_matcher *f);
 bool selection_matcher_excludes(const struct selection_matcher *f,
                                 const char *path, const char *other,
                                 bool is_directory);
+
+/* ---- Choices ---- */
+
+/* Patterns are those of wire/ignore.h, one a line, without its ! and #. */
+bool choice_has_wildcard(const char *text);          /* NULL has none */
+struct ignore *choice_compile(const char *patterns); /* ignore_free() */
+
+/* The path in the manifest that `length` typed bytes mean (util/spelling.h),
+ * without a last slash; free(). P2P_ENOENT: none; P2P_EINVAL: several. */
+int choice_resolve(const struct manifest *m, const char *typed, size_t length,
+                   char **out, struct err *e);
+
+/* The files at or below `length` bytes of `path`, which follow each other: how
+ * many there are, and the first. */
+size_t choice_find(const struct manifest *m, const char *path, size_t length,
+                   size_t *first);
+
+/* Bytes `from` to `to` of a file's path, whole components, for people; free().
+ * A true name that is not harmless text keeps its stand-in, which can be typed.
+ */
+char *choice_shown(const struct manifest_file *f, size_t from, size_t to);
+
+bool choice_has(const struct bitfield *chosen, size_t file);
+struct bitfield *choice_copy(const struct bitfield *chosen);
+void choice_add(struct bitfield *to, const struct bitfield *more);
+
+/* Set or clear the pieces of one file; are all of them set? */
+void choice_put_pieces(const struct manifest_file *f, struct bitfield *pieces,
+                       bool is_set);
+bool choice_is_whole(const struct manifest_file *f,
+                     const struct bitfield *pieces);
+
+/* Set the pieces of the chosen files, and clear all others. */
+void choice_put_chosen(const struct manifest *m, const struct bitfield *chosen,
+                       struct bitfield *pieces);
+
+struct choice_sum {
+    uint32_t files, files_here;
+    uint32_t pieces, pieces_here;
+    uint64_t bytes, bytes_here;
+};
+
+/* Add a file, of which `have` (NULL: nothing) is here. An empty one is here
+ * when the download `is_complete`. */
+void choice_sum_file(struct choice_sum *sum, const struct manifest *m,
+                     size_t file, const struct bitfield *have,
+                     bool is_complete);
+
+struct choice_sum choice_sum_all(const struct manifest *m,
+                                 const struct bitfield *chosen,
+                                 const struct bitfield *have, bool is_complete);
+
+/* The sum of the chosen files, kept up to date by what has changed: a walk over
+ * all files for each new piece would be quadratic. It serves one manifest and
+ * one choice. */
+struct choice_tally;
+struct choice_tally *choice_tally_new(void);
+void choice_tally_free(struct choice_tally *t); /* NULL is allowed. */
+
+/* `t` may be NULL, then all is counted; the rest as for choice_sum_file(). */
+struct choice_sum choice_tally(struct choice_tally *t, const struct manifest *m,
+                               const struct bitfield *chosen,
+                               const struct bitfield *have, bool is_complete);
 
 #endif /* P2P_ENGINE_SELECTION_H */
