@@ -23,7 +23,7 @@ def advice(client: Client, path: str) -> tuple[str, str, Path]:
     """The lines that withdraw and publish the entry, and their file."""
     entry, = (one for one in entries(client, 'unpublished', 'still_published')
               if path + ' ' in one['message'])
-    check(entry['problem'] and ('replace them' in entry['message']) == path.startswith('/.'),
+    check(entry['problem'] and ('Change those keys' in entry['message']) == path.startswith('/.'),
           'a problem, which tells to replace keys')
     withdraws, publishes = re.findall("'([^']+)'", entry['message'])
     return withdraws, publishes, Path(re.findall(r'In (\S+),', entry['message'])[0])

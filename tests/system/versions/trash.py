@@ -89,7 +89,7 @@ def rule_3_no_room(lab, anna, bob, small):
         bob.do('download_file club film %s/' % small)
     publish(3)
     bob.send('download_file club film')
-    wait_for(lambda: 'the trash holds' in bob.log(), 'the update pauses and says why')
+    wait_for(lambda: 'the trash uses' in bob.log(), 'the update pauses and says why')
     bob.kill()
     check(len(tree(small + '/.p2ptui-trash')) == 1, 'the trash is still there')
     bob.options = [*bob.options, '--set', 'download.trash-yields=on']

@@ -116,14 +116,12 @@ static char *describe(enum finding_kind kind, const struct finding_words *w,
                           w->path, m->by->problem);
     case FINDING_STILL_PUBLISHED:
         if (m->is_secret) {
-            return mem_printf(_("%s may hold keys or passwords, and was "
-                                "published before: replace "
-                                "them. It stays published, without its "
-                                "changes. In %s, the line "
-                                "'%s' withdraws it, and '!%s' publishes its "
-                                "changes; add one, and "
-                                "share again."),
-                              w->path, w->file, w->line, w->line);
+            return mem_printf(
+                _("%s was published before, and may hold keys or passwords. "
+                  "Change those keys and passwords. It stays published, "
+                  "without its changes. In %s, the line '%s' withdraws it, and "
+                  "'!%s' publishes its changes; add one, and share again."),
+                w->path, w->file, w->line, w->line);
         }
         return mem_printf(
             _("%s is ignored, but was published before. It stays published, "

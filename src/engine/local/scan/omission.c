@@ -193,7 +193,8 @@ static char *word_remedy(enum omission_remedy remedy, const char *ignore,
     case IGNORE:
         return mem_strdup(ignore);
     case IGNORE_OR_PUBLISH:
-        return mem_printf(_("%s Without a line, that command publishes it."),
+        return mem_printf(_("%s To publish it instead, share again without "
+                            "changing .p2pignore."),
                           ignore);
     case IGNORE_OR_INCLUDE:
         return mem_printf(_("%s A line that begins with ! publishes instead."),
@@ -220,12 +221,13 @@ static char *word_ignoring(const struct leftout *l, enum leftout_cause cause,
     }
     lines = list_entries(l, cause, true);
     if (share != NULL) {
-        text = mem_printf(_("If it needs no copy, add %s to %s/.p2pignore, one "
-                            "per line without quotes, and run %s."),
-                          lines, top, share);
+        text = mem_printf(
+            _("If the group does not need it, add %s to %s/.p2pignore, one per "
+              "line without quotes, and run %s."),
+            lines, top, share);
     } else {
-        text = mem_printf(_("If it needs no copy, add %s to %s/.p2pignore, one "
-                            "per line without quotes."),
+        text = mem_printf(_("If the group does not need it, add %s to "
+                            "%s/.p2pignore, one per line without quotes."),
                           lines, top);
     }
     free(lines);

@@ -107,8 +107,9 @@ static char *describe_deletable(const struct copy_share *share,
 {
     char *name = spelling_shown(share->name), size[UNITS_TEXT];
     char *remedy = status_inline(mem_strdup(command));
-    char *text = mem_printf(_("the trash holds %s of %s, which %s frees"),
-                            units_size(share->deletable, size), name, remedy);
+    char *text = mem_printf(
+        _("the trash uses %s for old files of %s; %s frees that space"),
+        units_size(share->deletable, size), name, remedy);
 
     free(remedy);
     free(name);
@@ -120,8 +121,8 @@ static char *describe_spared(const struct copy_share *share)
     char *name = spelling_shown(share->name), size[UNITS_TEXT];
     char *remedy = status_inline(
         status_command("trash", "--empty", share->path, "--all", NULL));
-    char *text = mem_printf(_("the trash holds %s of %s that may exist nowhere "
-                              "else, which %s deletes for good"),
+    char *text = mem_printf(_("the trash uses %s for files of %s that may "
+                              "exist nowhere else; %s deletes them for good"),
                             units_size(share->spared, size), name, remedy);
 
     free(remedy);

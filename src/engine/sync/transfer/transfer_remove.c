@@ -96,12 +96,17 @@ static char *describe_last_copy(const struct transfer *t, const char *name)
                          _("%s is removed. Your unpublished edits stay in the "
                            "trash; %s deletes them for good"),
                          name, remedy)
-                   : mem_printf(_("%s is removed. No other computer is known "
-                                  "to have it, so it "
-                                  "stays in the trash for %d days, and your "
-                                  "unpublished edits stay there without a "
-                                  "limit; %s deletes both for good"),
-                                name, TRASH_LAST_COPY_DAYS, remedy);
+                   : mem_printf(
+                         ngettext("%s is removed. No other computer is known "
+                                  "to have it, so it stays in the trash for %d "
+                                  "day, and your unpublished edits stay there "
+                                  "without a limit; %s deletes both for good",
+                                  "%s is removed. No other computer is known "
+                                  "to have it, so it stays in the trash for %d "
+                                  "days, and your unpublished edits stay there "
+                                  "without a limit; %s deletes both for good",
+                                  TRASH_LAST_COPY_DAYS),
+                         name, TRASH_LAST_COPY_DAYS, remedy);
         break;
     case LASTCOPY_DELETED:
         text = mem_printf(
@@ -114,8 +119,12 @@ static char *describe_last_copy(const struct transfer *t, const char *name)
         break;
     default:
         text = mem_printf(
-            _("%s is removed. No other computer is known to have it, so it "
-              "stays in the trash for %d days; %s frees the space now"),
+            ngettext(
+                "%s is removed. No other computer is known to have it, so it "
+                "stays in the trash for %d day; %s frees the space now",
+                "%s is removed. No other computer is known to have it, so it "
+                "stays in the trash for %d days; %s frees the space now",
+                TRASH_LAST_COPY_DAYS),
             name, TRASH_LAST_COPY_DAYS, remedy);
     }
     free(remedy);
