@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/core/state/task.h"
+#include "engine/group/history/group.h"
 #include "engine/local/disk/diskping.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
@@ -54,7 +55,10 @@ void groupfinder_run(struct core *c, const struct command *command)
 {
     struct task *t = task_new(c, command, &task_stateless);
 
-    if (command->name == NULL) {
+    if (command->text != NULL) {
+        reply(t, group_was_known(c, command->text) ? 0 : P2P_ENOENT, NULL,
+              command->text);
+    } else if (command->name == NULL) {
         find_original(t, command->name_as_path);
     } else if (command->group != NULL) { /* operands.c has found the copy */
         reply(t, 0, NULL, command->group);

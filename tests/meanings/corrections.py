@@ -284,4 +284,7 @@ TESTED_ELSEWHERE: dict[str, str] = {
     "Under a VPN that takes all traffic, links and invitations no longer name your home's "
     'public address. Turn the VPN off to make them for people elsewhere.':
         'system/links/link_addresses.py',
+    'With one group, share takes a directory as its last word for one more path, unless it has '
+    'the name of a present or former group. It exited with 2. Name the group to be sure.':
+        'system/cli/guesses.py',
 }

@@ -140,12 +140,12 @@ static enum last_word last_word_of(const struct command *c)
 
 /* The last word of `share` is no group. It becomes a path, if that can be
  * meant. */
-static int move_last_word(struct lineparse *line, struct err *e)
+static int move_last_word(struct lineparse *line, bool is_path, struct err *e)
 {
     struct command *c = line->command;
     int rv;
 
-    if (last_word_of(c) != LAST_PATH || c->number != 0) {
+    if (!is_path || c->number != 0) {
         return err_set(e, P2P_EUSAGE,
                        _("the last word must be the group, but '%s' is a "
                          "path; add the name of a group"),
@@ -161,7 +161,7 @@ static int move_last_word(struct lineparse *line, struct err *e)
 int subcommand_check_new_group(struct subcommand *s, struct err *e)
 {
     return last_word_of(s->line.command) == LAST_PATH
-               ? move_last_word(&s->line, e)
+               ? move_last_word(&s->line, true, e)
                : 0;
 }
 
@@ -284,18 +284,48 @@ static int ask_for_group(const struct rows *groups, struct err *e)
     return e->code;
 }
 
+/* Whether the directory in the place of GROUP is one more path. If the word
+ * may have been meant as a group, that would publish the directory by mistake,
+ * and to other people. */
+static bool is_folder_meant(const struct command *share,
+                            const struct rows *groups, subcommand_call *call,
+                            void *arg)
+{
+    const char *only = subcommand_only_group(groups, NULL);
+    struct command *query;
+    struct event *reply;
+    bool was_no_group;
+
+    if (only == NULL || spelling_is(share->group, only)) {
+        return false;
+    }
+    query = command_new(COMMAND_LIST_MY_GROUPS, 0);
+    query->name_as_path = mem_strdup(share->path);
+    query->text = mem_strdup(share->group);
+    reply = call(arg, query);
+    was_no_group = reply->code == P2P_ENOENT;
+    event_free(reply);
+    return was_no_group;
+}
+
 /* The last word of `share` is none of the user's groups. */
-static int settle_last_word(struct lineparse *line, struct err *e)
+static int settle_last_word(struct lineparse *line, const struct rows *groups,
+                            subcommand_call *call, void *arg, struct err *e)
 {
     const char *word = line->command->group;
+    const enum last_word kind = last_word_of(line->command);
 
-    if (last_word_of(line->command) == LAST_SIZE) {
+    if (kind == LAST_SIZE) {
         return err_set(e, P2P_ENOENT,
                        _("'%s' is none of your groups; a piece size follows "
                          "PATH GROUP, and is a power of two from 16K to 16M"),
                        word);
     }
-    return move_last_word(line, e);
+    if (kind == LAST_FOLDER) {
+        return move_last_word(
+            line, is_folder_meant(line->command, groups, call, arg), e);
+    }
+    return move_last_word(line, kind == LAST_PATH, e);
 }
 
 /* The query of engine/groupfinder.h. free() *group, which may be NULL. */
@@ -341,7 +371,7 @@ static int settle_paths(struct lineparse *line, const struct rows *groups,
     if (groups->kind != ROWS_GROUPS || subcommand_is_listed(groups, c->group)) {
         return 0;
     }
-    if (c->group != NULL && settle_last_word(line, e) < 0) {
+    if (c->group != NULL && settle_last_word(line, groups, call, arg, e) < 0) {
         return e->code;
     }
     c->group = mem_strdup(subcommand_only_group(groups, NULL));

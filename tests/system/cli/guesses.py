@@ -24,12 +24,18 @@ def shared(alice: Shell, *words: str) -> list:
 
 def share(alice: Shell) -> None:
     fill(alice.home, dict.fromkeys(['a.jpg', 'b.jpg', 'c.jpg', LONG, 'photos/a.jpg',
-                                    'photos/z.jpg', 'photos/2026/d.jpg', 'other/x'], 10))
+                                    'photos/z.jpg', 'photos/2026/d.jpg', 'first/x', 'second/y',
+                                    'CLUB/x', 'left/x', 'work/x', '-d.jpg', "it's mine"], 10))
     Path(alice.home, LATIN).write_text('Latin-1')
     check(shared(alice, 'a.jpg', 'b.jpg') == ['a.jpg', 'b.jpg'], 'two files, and no group')
     check(shared(alice, 'c.jpg', LONG, 'photos/') == ['c.jpg', LONG, 'photos'], 'a final slash')
     check(len(shared(alice, 'a.jpg', LATIN)) == 2, 'a name that is not UTF-8')
-    for words, text in ((['a.jpg', 'other'], 'add the name of a group'),
+    check(shared(alice, 'first', 'second') == ['first', 'second'], 'two directories')
+    alice.do('create_group', 'left')
+    alice.do('-c', 'delete_group left')
+    for words, text in ((['a.jpg', 'CLUB'], 'add the name of a group'),
+                        (['a.jpg', 'left'], 'add the name of a group'),
+                        (['a.jpg', 'work'], 'add the name of a group'),
                         (['a.jpg', 'b.jpg', '64K'], 'add the name of a group'),
                         (['a.jpg', 'b.jpg', '--as', 'x'], 'only one PATH')):
         check(text in alice.expect(2, 'share', *words).stderr, '%s: %s' % (words, text))
@@ -107,6 +113,8 @@ def misspelt(bob: Shell) -> None:
 
 def two_groups(bob: Shell) -> None:
     bob.do('create_group', 'second')
+    os.mkdir(bob.home + '/private')
+    check('is a path' in bob.expect(2, 'share', 'a.jpg', 'private').stderr, 'it may be a group')
     check('(club, second)' in bob.expect(2, 'share', 'a.jpg', 'b.jpg').stderr, 'none is chosen')
     check('z.jpg' in names(bob.do('ls', 'photos')), 'ls finds the group of a folder')
 
@@ -128,10 +136,15 @@ def advice(alice: Shell, bob: Shell) -> None:
 
 def main() -> None:
     with Lab() as lab:
-        lab.member('bob', 'club', lab.member('alice', 'club'))
+        founder = lab.member('alice', 'club')
+        lab.member('bob', 'club', founder)
         alice, bob = Shell(lab, 'alice'), Shell(lab, 'bob')
         for shell in alice, bob:
             shell.program += ['--set', 'share.run-on=off']  # the clients are the engines
+        owner = lab.member('carol', 'work')
+        alice.do('join', owner.do('invite work')['line'])
+        owner.do('remove_member work alice')
+        wait_for(lambda: len(alice.do('mygroups')) == 1, 'alice to have one group again')
         share(alice)
         get_several(bob)
         get_two(alice, bob)

@@ -47,8 +47,7 @@ def several_paths(alice: Shell) -> None:
           'a line for each path, and a failure stops nothing')
     check(alice.do('share', 'a', 'lab', '64K')[0]['piece_length'] == 65536, 'a piece size')
     alice.expect(2, 'share', 'a', 'b', 'lab', '--as', 'c')
-    check(alice.expect(2, 'share', *many, 'odd').stderr.count("'odd' is a path") == 1,
-          'a forgotten group is said once')
+    check(len(alice.answers('share', *many, 'odd')) == len(many) + 1, 'the only group is meant')
 
 
 def options(alice: Shell, bob: Shell) -> None:

@@ -31,6 +31,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/text.h"
 #include "util/twin.h"
 
@@ -61,6 +62,20 @@ static struct group *known(const struct core *c, const char *id)
     return c->known != NULL && id != NULL
                ? map_get(c->known->by_id, id, strnlen(id, CARD_ID_SIZE - 1))
                : NULL;
+}
+
+bool group_was_known(const struct core *c, const char *name)
+{
+    const struct group *g;
+    size_t cursor = 0;
+
+    while (c->known != NULL &&
+           (g = map_next(c->known->by_id, &cursor, NULL, NULL)) != NULL) {
+        if (spelling_is_equivalent(group_roster(g)->name, name)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static struct group *add(struct core *c, struct history *h, const char *pin)

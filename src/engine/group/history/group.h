@@ -49,8 +49,12 @@ void group_forget_all(struct core *c);
 struct group *group_find(struct core *c, const char *name);
 struct group *group_find_id(struct core *c, const char *id);
 
-/* The same, from the tracker when it is not here; `cb` may run inside this
- * call. P2P_EIO while its history is damaged. */
+/* Whether this computer has the history of a group called `name`, also of one
+ * that the user has left or was removed from. */
+bool group_was_known(const struct core *c, const char *name);
+
+/* The same as group_find(), from the tracker when it is not here; `cb` may run
+ * inside this call. P2P_EIO while its history is damaged. */
 void group_need(struct core *c, const char *name, group_ready_cb cb, void *arg);
 
 /* Forget what `arg` waits for with group_need() and group_sync(). */
