@@ -14,10 +14,12 @@
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/place.h"
+#include "engine/sync/pending/itemword.h"
 #include "engine/sync/pending/pending_search.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/typedname.h"
+#include "msgq/status.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -27,9 +29,9 @@ struct operands {
     struct task task;
     errand_handler handler;
     unsigned traits;
-    char *usual_place; /* of the front end, which may leave meanwhile */
-    char *first_group; /* the first word of "get A B/", spelled as a group */
-    char *second_word; /* of "get A B", once that is FILE TO */
+    char *usual_place;   /* of the front end, which may leave meanwhile */
+    char *first_group;   /* the first word of "get A B/", spelled as a group */
+    bool is_group_typed; /* as in "get GROUP FILE TO" */
 };
 
 static void clear(void *task)
@@ -38,7 +40,6 @@ static void clear(void *task)
 
     free(o->usual_place);
     free(o->first_group);
-    free(o->second_word);
 }
 
 static const struct task_type operands_task = {.size = sizeof(struct operands),
@@ -181,6 +182,78 @@ static void resolve_item(struct operands *o)
 
 /* ---- The words of `get` -------------------------------------------------- */
 
+static bool has_third_word(const struct command *command)
+{
+    return !command_has(command, COMMAND_OPTION_USUAL_PLACE);
+}
+
+static void refuse_last_word(struct operands *o)
+{
+    const struct command *command = o->task.command;
+    const char *group = o->is_group_typed ? command->group : "";
+    const char *item = command->name, *last = command->last_word;
+    const bool has_dash = group[0] == '-' || item[0] == '-' || last[0] == '-';
+    const char *get = has_dash ? "get --" : "get";
+    char *path = mem_printf("./%s", last), *shown = spelling_shown(last);
+    char *both =
+        status_inline(status_command(get, group, item, last, "./", NULL));
+    char *one = status_inline(status_command(get, group, item, path, NULL));
+    char *text = mem_printf(_("%s is an item too. To download both, run %s; to "
+                              "use it as the destination, run %s"),
+                            shown, both, one);
+
+    task_end(&o->task, P2P_EUSAGE, text);
+    free(text);
+    free(one);
+    free(both);
+    free(shown);
+    free(path);
+}
+
+static void on_last_word(void *task, bool is_item)
+{
+    struct operands *o = task;
+
+    if (!task_resume(&o->task, 0, NULL)) {
+        return;
+    }
+    if (is_item) {
+        refuse_last_word(o);
+    } else {
+        resolve_item(o);
+    }
+}
+
+/* Whether `word` is `item`, or one of its ends: the NAME of AUTHOR/NAME, or the
+ * FOLDER of FOLDER/INSIDE. */
+static bool is_own_name(const char *item, const char *word)
+{
+    char *whole = spelling_name_key(item), *key = spelling_name_key(word);
+    const size_t length = strlen(key);
+    const bool is_own =
+        text_equal(whole, key) || text_equal(listing_name_in(whole), key) ||
+        (strncmp(whole, key, length) == 0 && whole[length] == '/');
+
+    free(key);
+    free(whole);
+    return is_own;
+}
+
+static void check_last_word(struct operands *o)
+{
+    const struct command *command = o->task.command;
+    const bool has_destination =
+        command->path != NULL && has_third_word(command);
+
+    if (command->last_word == NULL || !has_destination ||
+        is_own_name(command->name, command->last_word)) {
+        resolve_item(o);
+    } else {
+        itemword_check(o->task.core, command->group, command->last_word,
+                       on_last_word, o);
+    }
+}
+
 static void on_searched(void *task, int code, const char *text,
                         const char *group)
 {
@@ -203,7 +276,7 @@ static void on_searched(void *task, int code, const char *text,
     } else if (command->group == NULL) {
         command->group = mem_strdup(group);
     }
-    resolve_item(o);
+    check_last_word(o);
 }
 
 /* Whether AUTHOR/NAME may also mean another person, in another group. */
@@ -246,13 +319,8 @@ static void resolve_group(struct operands *o)
           (command->version != NULL || find_copy(o, NULL) != NULL)))) {
         pending_search_start(c, command->name, on_searched, o);
     } else {
-        resolve_item(o);
+        check_last_word(o);
     }
-}
-
-static bool has_third_word(const struct command *command)
-{
-    return !command_has(command, COMMAND_OPTION_USUAL_PLACE);
 }
 
 static bool is_in_stored_list(struct core *c, const char *word)
@@ -271,52 +339,17 @@ static bool is_in_stored_list(struct core *c, const char *word)
     return false;
 }
 
-/* "get a.jpg b.jpg" may have been meant to download both. */
-static void on_second_word(void *task, int code, const char *text,
-                           const char *group)
+static void read_as_file_and_place(struct operands *o)
 {
-    struct operands *o = task;
-    const struct command *command = o->task.command;
-
-    (void)group;
-    if (!task_resume(&o->task, 0, text)) {
-        return;
-    }
-    if (code == 0 || code == P2P_EINVAL) {
-        char *first = spelling_escaped(command->name);
-        char *second = spelling_escaped(o->second_word);
-
-        core_warn(o->task.core, command->request, "item_as_place", NULL,
-                  _("%s is an item too, but here it says where to save %s. To "
-                    "download both: p2ptui get %s %s DIR/"),
-                  second, first, first, second);
-        free(first);
-        free(second);
-    }
-    resolve_group(o);
-}
-
-static void read_as_file_and_place(struct operands *o, bool asks_tracker)
-{
-    struct core *c = o->task.core;
     struct command *command = o->task.command;
 
-    o->second_word = mem_strdup(command->name);
     mem_set_string(&command->path, command->name_as_path);
     mem_set_string(&command->name, command->group);
     mem_set_string(&command->name_as_path, command->group_as_path);
     mem_set_string(&command->group, NULL);
     command->options &= ~COMMAND_OPTION_USUAL_PLACE;
     command_trim_name(command);
-    if (text_equal(o->second_word, listing_name_in(command->name)) ||
-        strchr(o->second_word, '/') != NULL) {
-        resolve_group(o);
-    } else if (asks_tracker) {
-        pending_search_start(c, o->second_word, on_second_word, o);
-    } else {
-        on_second_word(o, is_in_stored_list(c, o->second_word) ? 0 : P2P_ENOENT,
-                       NULL, NULL);
-    }
+    resolve_group(o);
 }
 
 static void refuse_as_group(struct operands *o)
@@ -351,8 +384,7 @@ static void on_first_word(void *task, int code, const char *text,
     } else if (has_third_word(command)) {
         refuse_as_group(o);
     } else {
-        read_as_file_and_place(o, code == P2P_ENOENT &&
-                                      strchr(command->group, '/') == NULL);
+        read_as_file_and_place(o);
     }
 }
 
@@ -361,6 +393,7 @@ static void resolve_download(struct operands *o)
     struct core *c = o->task.core;
     const struct command *command = o->task.command;
 
+    o->is_group_typed = command->group != NULL && has_third_word(command);
     if (command->path_as_name != NULL) {
         o->usual_place =
             mem_printf("%s/", core_download_dir(c, command->request));

@@ -9,6 +9,7 @@
  *     group if there is such a group. In "get A B/", A is an item if there is
  *     such an item. In the shell's "get A B DIR/", an A that is not a group is
  *     refused with the field "items", and the shell sends A and B one by one.
+ *     A TO that is also an item is refused, since both may have been wanted.
  *  2. A word that names no item may be the path of a copy, and then sets `at`.
  *  3. The group is filled in for a download of an item that is on this
  *     computer or of an earlier version, and for "ls FOLDER" and

@@ -37,6 +37,7 @@ static const struct rowfield fields[] = {
     PART(TEXT, "name_as_path", name_as_path),
     PART(TEXT, "group_as_path", group_as_path),
     PART(TEXT, "path_as_name", path_as_name),
+    PART(TEXT, "last_word", last_word),
     {.type = ROWFIELD_END},
 };
 

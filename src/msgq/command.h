@@ -250,9 +250,10 @@ struct command {
     char *exclude; /* the same for --exclude; an empty line clears; likewise */
     char *names;   /* DOWNLOAD_FILE: several items, one a line; likewise */
     /* Other readings of typed words; engine/operands.h chooses. Likewise. */
-    char *name_as_path;     /* absolute */
-    char *group_as_path;    /* absolute; only in "get A B" */
-    char *path_as_name;     /* only in "get A B/" */
+    char *name_as_path;  /* absolute */
+    char *group_as_path; /* absolute; only in "get A B" */
+    char *path_as_name;  /* only in "get A B/" */
+    char *last_word;     /* of `get`, if it may be an item or a destination */
     char *secret, *secret2; /* owned; wiped when freed */
     int64_t number;
     int64_t seconds; /* how long something lasts; or the date in `version` */

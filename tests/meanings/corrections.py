@@ -287,4 +287,7 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'With one group, share takes a directory as its last word for one more path, unless it has '
     'the name of a present or former group. It exited with 2. Name the group to be sure.':
         'system/cli/guesses.py',
+    'get A B exits with 2 if B is an item too, and the warning item_as_place is gone. To save A '
+    'under that name, write ./B.':
+        'system/cli/guesses.py',
 }

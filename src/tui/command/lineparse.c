@@ -376,6 +376,24 @@ static void note_other_meaning(struct lineparse *p, char **words, size_t count)
     }
 }
 
+/* "get a.jpg b.jpg" may have been meant to download both. */
+static void note_last_word(struct lineparse *p, char **words, size_t count)
+{
+    const char *word;
+    bool is_only_path;
+
+    if (p->command->kind != COMMAND_DOWNLOAD_FILE || count < 2 || count > 3 ||
+        words[count - 1][0] == '\0') {
+        return;
+    }
+    word = words[count - 1];
+    is_only_path = is_place(p, word) && (strchr("/.~$", word[0]) != NULL ||
+                                         word[strlen(word) - 1] == '/');
+    if (!is_only_path) {
+        p->command->last_word = mem_strdup(word);
+    }
+}
+
 static size_t count_required(const struct argument *fields, size_t count)
 {
     size_t n = 0, i;
@@ -525,6 +543,7 @@ bool lineparse_next_path(struct lineparse *p)
         mem_set_string(&p->command->path, p->paths[p->next_path++]);
     } else {
         mem_set_string(&p->command->group_as_path, NULL);
+        mem_set_string(&p->command->last_word, NULL);
         mem_set_string(&p->command->name, p->paths[p->next_path++]);
         read_name_as_path(p);
     }
@@ -584,6 +603,7 @@ static int fill_items(struct lineparse *p, char **words, size_t count,
 static int fill_places(struct lineparse *p, char **words, size_t count,
                        struct err *e)
 {
+    note_last_word(p, words, count);
     if (p->is_literal && p->command->kind == COMMAND_UPLOAD_FILE &&
         (count > 3 || (count == 3 && !is_piece_size(words[2])) ||
          (count == 2 && !may_be_group(words[1])))) {

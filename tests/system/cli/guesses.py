@@ -67,12 +67,28 @@ def get_several(bob: Shell) -> None:
 
 
 def get_two(alice: Shell, bob: Shell) -> None:
-    said = bob.expect(0, 'get', 'a.jpg', 'b.jpg').stderr
-    check(Path(bob.home, 'b.jpg').read_bytes() == Path(alice.home, 'a.jpg').read_bytes()
-          and 'warning: b.jpg is an item too' in said, 'a is saved as b, with a warning')
-    bob.expect(0, *shlex.split(re.search('p2ptui (get .*)', said)[1]))
-    check(Path(bob.home, 'DIR/b.jpg').read_bytes() == Path(alice.home, 'b.jpg').read_bytes(),
-          'its advice works')
+    shared(alice, './-d.jpg', "it's mine")
+    for n, words in enumerate((['a.jpg', 'b.jpg'], ['club', 'a.jpg', 'b.jpg'],
+                               ['a.jpg', 'alice/b.jpg'], ['a.jpg', 'photos/z.jpg'],
+                               ['a.jpg', 'photos/2026/d.jpg'], ['--', '-d.jpg', "it's mine"])):
+        home, bob.home = bob.home, os.path.join(bob.home, 'two-items-%d' % n)
+        os.mkdir(bob.home)
+        said = bob.expect(2, 'get', *words).stderr
+        check(not os.listdir(bob.home), '%s is refused' % words)
+        both, one = (shlex.split(''.join(form)) for form in
+                     re.findall(r"run (?:'(get [^']*)'|\( (get .*?) \))", said))
+        first, last = words[-2], words[-1].removeprefix('alice/')
+        bob.expect(0, *both)
+        check(tree(bob.home) == {name: tree(alice.home)[name] for name in (first, last)},
+              'one advised command downloads both')
+        bob.home += '-renamed'
+        os.mkdir(bob.home)
+        bob.expect(0, *one)
+        check(tree(bob.home) == {words[-1]: tree(alice.home)[first]}, 'the other renames')
+        bob.home = home
+    bob.expect(2, '-c', 'get club a.jpg b.jpg')
+    for words in ['a.jpg', 'a.jpg'], ['club', 'b.jpg', 'b.jpg'], ['c.jpg', 'photos/new.jpg']:
+        bob.do('get', *words)
     check('warning' not in bob.expect(0, 'get', 'c.jpg', 'copy.jpg').stderr, 'a new name is fine')
 
 
@@ -113,7 +129,7 @@ def misspelt(bob: Shell) -> None:
 
 def two_groups(bob: Shell) -> None:
     bob.do('create_group', 'second')
-    os.mkdir(bob.home + '/private')
+    fill(bob.home, dict.fromkeys(['a.jpg', 'b.jpg', 'private/x'], 10))
     check('is a path' in bob.expect(2, 'share', 'a.jpg', 'private').stderr, 'it may be a group')
     check('(club, second)' in bob.expect(2, 'share', 'a.jpg', 'b.jpg').stderr, 'none is chosen')
     check('z.jpg' in names(bob.do('ls', 'photos')), 'ls finds the group of a folder')
@@ -147,9 +163,10 @@ def main() -> None:
         wait_for(lambda: len(alice.do('mygroups')) == 1, 'alice to have one group again')
         share(alice)
         get_several(bob)
-        get_two(alice, bob)
         inside(bob)
         misspelt(bob)
+        lab.member('dora', 'club', founder)
+        get_two(alice, Shell(lab, 'dora'))
         two_groups(bob)
         advice(alice, bob)
 

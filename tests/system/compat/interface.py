@@ -26,6 +26,7 @@ REMOVED = [
     'still_relays',
     'nested_ignore',
     'link_changed',
+    'item_as_place',
     'keep_overridden', 'archive_deleted',
     'no_dates', 'needs_upgrade', 'lan.ping', 'lan.pong',
 ]
