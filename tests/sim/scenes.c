@@ -354,6 +354,31 @@ static void revert_during_share(void)
            "either the share or the revert succeeds");
 }
 
+/* The share must not scan files that the revert is about to replace. */
+static void share_during_local_revert(void)
+{
+    char *top = place_top(HOME);
+    struct manifest *published;
+    unsigned share, revert;
+
+    download_two_versions(HOME);
+    revert = ask_revert(COMMAND_OPTION_LOCAL);
+    run_revert_until(HOME, true);
+    run_steps(moment);
+    sim_hang_jobs();
+    share = ask_share(HOME);
+    sim_run_for(REST_MS);
+    sim_resume_jobs();
+    (void)sim_await(revert);
+    expect(sim_await(share) == 0, "the share succeeds");
+    sim_run_for(REST_MS);
+    published = transfer_read_manifest(sim_core(), apart_row(sim_core(), HOME));
+    expect(place_equals(top, published),
+           "the original has the files that it has published");
+    manifest_free(published);
+    free(top);
+}
+
 /* The watch is one of additions, and so shares another item from that place. */
 static void local_revert_beside_watch(void)
 {
@@ -689,6 +714,7 @@ static void (*const scenes[])(void) = {
     failed_removal_beside_new_original,
     new_original_fails_to_open,
     backup_beside_silent_tracker,
+    share_during_local_revert,
 };
 enum { SCENES = sizeof scenes / sizeof *scenes, MOMENTS = 24 };
 

@@ -69,4 +69,4 @@ done
 "$sim" --months --all 2 804629259 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit
-"$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 182
+"$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 189

@@ -188,8 +188,9 @@ static void copylock_share_narrows_to_its_version(void **state)
     run_loop();
     assert_false(locks[1].is_held);
     assert_true(locks[2].is_held);
-    assert_true(
+    assert_false(
         copylocks_may_write(all, copies[OTHER_ITEM], COPYLOCK_RECORD, 0));
+    assert_true(copylocks_may_write(all, copies[STICK], COPYLOCK_RECORD, 0));
     task_end(locks[1].task, 0, NULL);
     task_end(locks[2].task, 0, NULL);
 }

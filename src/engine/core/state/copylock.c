@@ -24,6 +24,13 @@ struct copylocks {
     struct core *core;
 };
 
+/* A key is the item's, and then the place's. */
+static bool is_same_place(const uint8_t *a, const uint8_t *b)
+{
+    return memcmp(a + XATTR_TAG_ITEM, b + XATTR_TAG_ITEM,
+                  INDEX_HASH - XATTR_TAG_ITEM) == 0;
+}
+
 static bool overlaps(const struct copylock *l, const uint8_t *copy,
                      unsigned scope)
 {
@@ -31,12 +38,22 @@ static bool overlaps(const struct copylock *l, const uint8_t *copy,
         l->scope & scope & ~(unsigned)(COPYLOCK_RECORD | COPYLOCK_UPDATE);
     const size_t size = both == COPYLOCK_FILES ? INDEX_HASH : XATTR_TAG_ITEM;
 
-    /* A key is the item's, and then the place's. */
     if (both == COPYLOCK_SHARING) {
-        return memcmp(l->copy + XATTR_TAG_ITEM, copy + XATTR_TAG_ITEM,
-                      INDEX_HASH - XATTR_TAG_ITEM) == 0;
+        return is_same_place(l->copy, copy);
     }
     return both != 0 && memcmp(l->copy, copy, size) == 0;
+}
+
+static bool holds_up(const struct copylock *share, const uint8_t *copy,
+                     unsigned scope)
+{
+    const unsigned both = share->holds_up & scope;
+
+    /* The copy at a share's place may be of another author or name. */
+    if (share->holds_up == COPYLOCK_FILES || (both & COPYLOCK_RECORD) != 0) {
+        return overlaps(share, copy, COPYLOCK_SHARING);
+    }
+    return both != 0 && memcmp(share->copy, copy, INDEX_HASH) == 0;
 }
 
 /* The share that a writer of `copy` must wait for, or NULL. */
@@ -47,10 +64,7 @@ static struct copylock *find_share(const struct copylocks *all,
 
     TAILQ_FOREACH(l, &all->queue, link)
     {
-        if (l->holds_up == COPYLOCK_FILES
-                ? overlaps(l, copy, COPYLOCK_SHARING)
-                : (l->holds_up & scope) != 0 &&
-                      memcmp(l->copy, copy, INDEX_HASH) == 0) {
+        if (holds_up(l, copy, scope)) {
             break;
         }
     }
@@ -121,6 +135,25 @@ bool copylocks_may_write(struct copylocks *all, const uint8_t copy[INDEX_HASH],
     return !must_wait(all, find_share(all, copy, scope),
                       copylocks_holder(all, copy, scope), request) &&
            !copylocks_is_wanted(all, copy, scope);
+}
+
+const struct copylock *copylocks_find_writer(struct copylocks *all,
+                                             const uint8_t copy[INDEX_HASH],
+                                             uint64_t request)
+{
+    const struct copylock *l;
+
+    TAILQ_FOREACH(l, &all->queue, link)
+    {
+        const bool writes = l->is_held && (l->scope & COPYLOCK_FILES) != 0;
+        const bool is_other =
+            l->task != NULL && l->task->command->request != request;
+
+        if (writes && is_other && is_same_place(l->copy, copy)) {
+            break;
+        }
+    }
+    return must_wait(all, NULL, l, request) ? l : NULL;
 }
 
 void copylocks_wake(struct copylocks *all)

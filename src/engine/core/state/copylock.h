@@ -19,9 +19,10 @@
  * - A request stops the copy's swarm, and is granted when the transfer has
  *   finished its disk work. Until the release the transfer opens, fills and
  *   removes nothing, and no download begins at the place.
- * - From a share's scan until its row is stored, nobody else gets the files at
- *   that place. Shares do not wait for each other. While a share waits for the
- *   tracker, it holds up only those who need the version that it replaces.
+ * - A share scans only when no command has the files at its place. From then
+ *   until its row is stored, nobody else gets them. Shares do not wait for each
+ *   other. While a share waits for the tracker, it holds up only those who need
+ *   the stored version.
  * - Nobody holds COPYLOCK_FILES or COPYLOCK_MAIN while waiting for the network,
  *   or for the copy's transfer.
  */
@@ -103,7 +104,8 @@ bool copylock_try(struct copylocks *all, struct copylock *l,
 
 /* Take COPYLOCK_SHARING without waiting, or change its target. `target.scope`
  * says who must wait: with COPYLOCK_FILES every writer at the same path,
- * otherwise the writers of this copy that ask for one of those scopes. */
+ * otherwise those that ask for one of its scopes: COPYLOCK_RECORD at the same
+ * path, or COPYLOCK_UPDATE of this copy. */
 void copylock_share(struct copylocks *all, struct copylock *l,
                     struct copylock_target target);
 
@@ -119,6 +121,12 @@ const struct copylock *copylocks_holder(const struct copylocks *all,
  */
 bool copylocks_is_wanted(const struct copylocks *all,
                          const uint8_t copy[INDEX_HASH], unsigned scope);
+
+/* The lock of a command other than `request` that has the files at the place of
+ * `copy`, for whatever item; or NULL. `request` is told that it must wait. */
+const struct copylock *copylocks_find_writer(struct copylocks *all,
+                                             const uint8_t copy[INDEX_HASH],
+                                             uint64_t request);
 
 /* ---- For transfers and orders -------------------------------------------- */
 

@@ -503,6 +503,16 @@ static bool is_fellow_member(struct core *c, const char *name)
     return false;
 }
 
+static void on_group(void *arg, int code, const char *text, struct group *g);
+
+static void on_writer_done(void *sharing)
+{
+    struct sharecmd *s = sharing;
+
+    copylock_release(&s->lock);
+    group_need(s->core, s->group, on_group, s);
+}
+
 static void on_group(void *arg, int code, const char *text, struct group *g)
 {
     struct sharecmd *s = arg;
@@ -521,7 +531,9 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
         mem_set_string(&s->task->command->group, group_name(g));
         snprintf(s->task->item.name, sizeof s->task->item.name, "%s",
                  sharing_name(s));
-        start_hashing(s, group_root_pem(g));
+        if (!sharing_await_writer(s, on_writer_done)) {
+            start_hashing(s, group_root_pem(g));
+        }
     }
 }
 

@@ -90,7 +90,7 @@ void sharing_note_enclosing(const struct core *c, const char *path)
     free(directory);
 }
 
-void sharing_reserve(struct sharecmd *s, unsigned holds_up)
+static void make_key(const struct sharecmd *s, uint8_t copy[INDEX_HASH])
 {
     const struct group *g = group_find(s->core, s->group);
     const char *user = profile_user_id(s->core->profile);
@@ -101,9 +101,33 @@ void sharing_reserve(struct sharecmd *s, unsigned holds_up)
                             .directory = s->directory,
                             .file_name = s->name};
 
-    indexrow_copy_key(&row, row.copy);
+    indexrow_copy_key(&row, copy);
+}
+
+void sharing_reserve(struct sharecmd *s, unsigned holds_up)
+{
+    uint8_t copy[INDEX_HASH];
+
+    make_key(s, copy);
     copylock_share(transfer_pool_locks(s->core), &s->place,
-                   (struct copylock_target){row.copy, s->name, holds_up});
+                   (struct copylock_target){copy, s->name, holds_up});
+}
+
+bool sharing_await_writer(struct sharecmd *s, void (*then)(void *sharing))
+{
+    struct copylocks *locks = transfer_pool_locks(s->core);
+    const struct copylock *writer;
+    uint8_t copy[INDEX_HASH];
+
+    make_key(s, copy);
+    writer = copylocks_find_writer(locks, copy, s->request);
+    if (writer != NULL) {
+        copylock_take(locks, &s->lock,
+                      (struct copylock_target){writer->copy, writer->name,
+                                               COPYLOCK_FILES},
+                      then, s);
+    }
+    return writer != NULL;
 }
 
 void sharing_close_first(struct sharing_first *first)

@@ -154,6 +154,10 @@ void sharing_note_enclosing(const struct core *c, const char *path);
  * writers who must wait. */
 void sharing_reserve(struct sharecmd *s, unsigned holds_up);
 
+/* If another command is changing the files at the shared path, returns true and
+ * queues `s->lock` behind it. `then` must release that lock. */
+bool sharing_await_writer(struct sharecmd *s, void (*then)(void *sharing));
+
 /* Free the contents of `first`, and delete its file of block hashes. */
 void sharing_close_first(struct sharing_first *first);
 /* Release the locks and free `s`, without reporting a result. */
