@@ -37,7 +37,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     REQUIRE(selection_equal(merged, again));
     REQUIRE(!selection_has(merged, SELECT_EXCLUDE, ""));
     REQUIRE(!selection_has(merged, SELECT_ONLY, ""));
-    REQUIRE(!selection_has(parsed, SELECT_PATTERN, NULL));
     selection_clear(&again);
     selection_clear(&merged);
     selection_clear(&loaded);

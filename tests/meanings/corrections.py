@@ -151,6 +151,18 @@ CORRECTIONS: list[Correction] = [
 # Changes in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    'Patterns of --only and --exclude ignore ASCII case, also a stored --only. A stored '
+    '--exclude stays exact until you type it again. A word with * or ? is a pattern even if a '
+    'file has that name; write \\* or \\? for the character.':
+        'system/follow/selection_words.py',
+    '--only no longer follows renames, and no longer turns files into their directory. '
+    'Existing copies keep what they had selected. Name the directory if you want its new '
+    'files.':
+        'system/follow/selection_moves.py',
+    'If the author has moved all files of an --only word, they stay, get and follow --once '
+    'fail with not_found, and status has the problem stalled with the cause no_match. Run the '
+    'command that it gives.':
+        'system/follow/selection_moves.py',
     'The first start converts the profile, and 0.9 then refuses it. To be able to go back, '
     'copy the profile first.':
         'system/compat/newer_format.py',

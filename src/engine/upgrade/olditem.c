@@ -27,6 +27,7 @@
 #include "engine/peers/member/introduce.h"
 #include "engine/peers/swarm/peercache.h"
 #include "engine/upgrade/oldkeys.h"
+#include "engine/upgrade/oldselections.h"
 #include "trust/lines.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
@@ -244,6 +245,7 @@ static int read_choice(const char *directory, struct item_record *r,
         return rv == P2P_ENOENT ? 0 : rv;
     }
     r->chosen = bitfield_new((uint32_t)r->manifest->file_count);
+    oldselections_add_patterns(&r->filter, NULL);
     if (bitfield_from_wire(r->chosen, bits, size) < 0) {
         rv = err_set(e, P2P_EINVAL, _("%s is damaged"), "chosen");
     }

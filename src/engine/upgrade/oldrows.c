@@ -13,7 +13,9 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/itemrecord.h"
+#include "engine/upgrade/oldselections.h"
 #include "engine/upgrade/upgrade_step.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -30,11 +32,16 @@ enum {
 /* The flags of a record's details. */
 enum {
     IS_COMPLETE = 1,
+    HAS_CHOICE = 2,
     HAS_BASE = 8, /* release 0.2; it stays until oldupdates.c has read it */
     KEEPS_DELETED = 16,
     HAS_PART = 32,
     HAS_STAGING = 64,
     WAS_FURTHER = 256, /* release 0.3 had the role here, not in the row */
+    /* Releases up to 0.9 stored a selection in these two parts. */
+    HAS_PATTERNS = 512,
+    HAS_FILTER = 1024,
+    HAS_SELECTION = 2048,
 };
 
 /* In the tables `aside` and `copies`, a key begins with one of these. */
@@ -246,17 +253,50 @@ static void pack_staging(struct buf *out, uint64_t flags,
     free(name);
 }
 
+static bool has_old_selection(const struct details *d)
+{
+    return (d->flags & (HAS_CHOICE | HAS_PATTERNS | HAS_FILTER)) != 0 &&
+           (d->flags & HAS_SELECTION) == 0;
+}
+
+/* Appends the last fields, with the old parts of the selection as one. */
+static void pack_with_selection(struct buf *out, const struct details *d)
+{
+    struct unpack u = d->rest;
+    const char *patterns = NULL;
+    struct file_selection *s = NULL;
+
+    if ((d->flags & HAS_STAGING) != 0) {
+        pack_text(out, unpack_text(&u));
+        pack_number(out, unpack_number(&u));
+    }
+    if ((d->flags & HAS_PATTERNS) != 0) {
+        patterns = unpack_text(&u);
+    }
+    if ((d->flags & HAS_FILTER) != 0) {
+        s = selection_parse(unpack_text(&u));
+    }
+    oldselections_add_patterns(&s, patterns);
+    selection_pack(out, s);
+    selection_clear(&s);
+    (void)buf_append(out, u.at, u.left);
+}
+
 static void put_details(struct row_conversion *c, const struct details *d,
                         const struct index_row *row)
 {
     uint64_t flags =
-        d->flags & ~(uint64_t)(KEEPS_DELETED | HAS_PART | WAS_FURTHER);
+        d->flags & ~(uint64_t)(KEEPS_DELETED | HAS_PART | WAS_FURTHER |
+                               HAS_PATTERNS | HAS_FILTER);
     size_t size;
     uint8_t *encoded = indexrow_encode(row, &size);
     struct buf out;
 
     if (lacks_staging(d)) {
         flags |= HAS_STAGING;
+    }
+    if (has_old_selection(d)) {
+        flags |= HAS_SELECTION;
     }
     buf_init(&out, PACK_MAX);
     pack_bytes(&out, encoded, size);
@@ -265,7 +305,11 @@ static void put_details(struct row_conversion *c, const struct details *d,
     if (lacks_staging(d)) {
         pack_staging(&out, d->flags, row);
     }
-    (void)buf_append(&out, d->rest.at, d->rest.left);
+    if (has_old_selection(d)) {
+        pack_with_selection(&out, d);
+    } else {
+        (void)buf_append(&out, d->rest.at, d->rest.left);
+    }
     put(c, row->copy, DETAILS, buf_head(&out), buf_length(&out));
     buf_close(&out);
     free(encoded);
@@ -274,7 +318,7 @@ static void put_details(struct row_conversion *c, const struct details *d,
 static bool are_old_details(const struct details *d)
 {
     return is_old_row(d->row, d->row_size) || lacks_staging(d) ||
-           (d->flags & WAS_FURTHER) != 0;
+           has_old_selection(d) || (d->flags & WAS_FURTHER) != 0;
 }
 
 static void convert_details(struct row_conversion *c,
@@ -322,6 +366,9 @@ int oldrows_read_base(struct profiledb *db, struct index_key key,
         if ((d.flags & HAS_STAGING) != 0) {
             (void)unpack_text(&d.rest);
             (void)unpack_number(&d.rest);
+        }
+        if ((d.flags & HAS_SELECTION) != 0) {
+            (void)unpack_text(&d.rest);
         }
         hash = unpack_bytes(&d.rest, &size);
         memcpy(base, size == INDEX_HASH ? hash : key.hash, INDEX_HASH);

@@ -2,7 +2,8 @@
 /* oldrows: rewrites the records of copies that releases up to 0.3 stored, in
  * the layout that store/item.h reads. Later releases left such records as they
  * were, so any profile up to format 6 may have some: of current copies, of
- * removed ones (table `aside`), and of bases (table `copies`). */
+ * removed ones (table `aside`), and of bases (table `copies`). It also joins
+ * the two parts in which releases up to 0.9 stored a selection. */
 #ifndef P2P_ENGINE_OLDROWS_H
 #define P2P_ENGINE_OLDROWS_H
 

@@ -24,6 +24,7 @@
 #include "engine/upgrade/oldquotas.h"
 #include "engine/upgrade/oldrows.h"
 #include "engine/upgrade/oldrules.h"
+#include "engine/upgrade/oldselections.h"
 #include "engine/upgrade/oldserved.h"
 #include "engine/upgrade/oldstatus.h"
 #include "engine/upgrade/oldtext.h"
@@ -63,6 +64,7 @@ static const struct step steps[] = {
     {"unpublished files stored", oldserved_convert},
     {"trash proofs made", oldtrash_convert},
     {"old notes dropped", oldstatus_drop_notes},
+    {"selections converted", oldselections_convert},
 };
 
 static int run_once(struct profile *p, const struct step *step, struct err *e)

@@ -177,7 +177,7 @@ void form_download_shown(struct ui *ui)
 
     c->group = mem_strdup(row->group);
     c->name = mem_strdup(main_state_item(ui)->name);
-    c->only = mem_strdup(ui->main->folder.chosen);
+    c->only = folder_only_word(ui->main->folder.chosen);
     ui_send(ui, c, on_answer);
     ui_notice(ui, NOTICE_INFO, _("Downloading %s, %s"), name,
               units_size(main_item_size(row), size));

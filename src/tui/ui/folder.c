@@ -13,6 +13,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/name_escape.h"
 #include "util/text.h"
 
 enum {
@@ -239,6 +240,16 @@ bool folder_leave(struct ui *ui)
     return true;
 }
 
+char *folder_only_word(const char *path)
+{
+    char *standin = NULL;
+
+    if (strpbrk(path, "*?") != NULL) {
+        name_escape_paths(&path, 1, 1, &standin);
+    }
+    return standin != NULL ? standin : mem_strdup(path);
+}
+
 char *folder_marked(const struct ui *ui, uint64_t *files, uint64_t *bytes)
 {
     const struct tables *v = &ui->main->t;
@@ -251,7 +262,12 @@ char *folder_marked(const struct ui *ui, uint64_t *files, uint64_t *bytes)
     for (row = row != NULL ? row : tables_chosen(v, MAIN_FILES);
          row != NULL && row->rank != 0;
          row = tables_marked(v, MAIN_FILES, &cursor)) {
-        buf_printf(&b, "%s%s\n", ui->main->folder.path, row->name);
+        char *path = mem_printf("%s%s", ui->main->folder.path, row->name);
+        char *word = folder_only_word(path);
+
+        buf_printf(&b, "%s\n", word);
+        free(word);
+        free(path);
         *files += row->file->is_directory ? row->file->files : 1;
         *bytes += row->file->size;
     }

@@ -22,6 +22,10 @@ bool folder_leave(struct ui *ui);
 /* The lists are made. */
 void folder_follow(struct ui *ui);
 
+/* Returns an argument of --only for just this path: a * or ? in a name would
+ * make it a pattern. free(). */
+char *folder_only_word(const char *path);
+
 /* The paths of what is marked, or else chosen, one a line, for free(); NULL
  * when that is nothing. */
 char *folder_marked(const struct ui *ui, uint64_t *files, uint64_t *bytes);

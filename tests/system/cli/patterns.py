@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Wildcards in `get --only` and `search`. A literal match wins, and --only lasts."""
+"""Wildcards in `get --only` and `search`. A pattern also matches literally, and lasts."""
 from pathlib import Path
 
 from clientlib import Client, Lab, check, run, wait_for
@@ -29,7 +29,7 @@ def selection(anna: Client, bob: Shell) -> None:
           'a pattern that matches nothing is an error')
     for pattern, files in [('*.jpg', 'a.jpg 2019/b.jpg 2019/may/c.jpg'), ('/*.jpg', 'a.jpg'),
                            ('2019/*.jpg', '2019/b.jpg'), ('**/may', '2019/may/c.jpg'),
-                           ('202?/', '2020/d.raw'), ('why?', 'why?'), ('#*', '#1.txt'),
+                           ('202?/', '2020/d.raw'), ('why?', 'why? whys'), ('#*', '#1.txt'),
                            ('!*', '!1.txt'), ('?.png', 'é.png')]:
         check(get(bob, 'mix', pattern) == set(files.split()), '--only ' + pattern)
         bob.do('remove', 'club', 'mix')
@@ -51,10 +51,11 @@ def search(anna: Client, bob: Shell) -> None:
 
 
 def literal_wildcard(anna: Client, bob: Shell) -> None:
-    publish(anna, 'songs', 'why?', 'live/1')
-    get(bob, 'songs', 'why?', 'live')
-    publish(anna, 'songs', 'new')
-    check('new' in get(bob, 'songs'), 'names that cover the folder select all of it')
+    publish(anna, 'songs', '[a] why?', 'live/1')
+    files = get(bob, 'songs', '[a] why?', 'live')
+    check(files == {'[a] why?', 'live/1'}, 'a pattern also matches the path that it spells')
+    publish(anna, 'songs', 'new', 'live/2')
+    check(get(bob, 'songs') == files | {'live/2'}, 'words that once covered the folder still count')
 
 
 def later_versions(anna: Client, engine: Client, bob: Shell) -> None:

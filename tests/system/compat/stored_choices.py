@@ -27,9 +27,10 @@ def selections(vera, walt):
     check(set(tree(walt.home + '/albums')) == {'cover.jpg', 'june/a.jpg', 'june/b.jpg',
                                                'june/new.jpg'},
           "the copy's exclusion applies to a new version")
-    publish(vera, 'papers', 'tax/new.pdf', 'tax/new.tmp', 'letters/new.pdf')
-    wait_for(lambda: set(tree(walt.home + '/papers')) == {'tax/d.pdf', 'tax/new.pdf'},
-             "the rule's --only and --exclude to apply to a new version")
+    publish(vera, 'papers', 'tax/new.pdf', 'tax/new.tmp', 'tax/OLD.TMP', 'letters/new.pdf')
+    wait_for(lambda: set(tree(walt.home + '/papers')) == {'tax/d.pdf', 'tax/new.pdf',
+                                                          'tax/OLD.TMP'},
+             "the rule's --only and case-sensitive --exclude to apply to a new version")
 
 
 def links(vera, urls):

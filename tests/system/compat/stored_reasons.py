@@ -18,7 +18,9 @@ def selections(xena, zeno):
     xena.do('upload_file %s/book cellar' % xena.home)
     wait_for(lambda: set(tree(zeno.home + '/book')) == {'chapters/1', 'chapters/2'},
              'the rule to go on in the renamed directory')
-    check(set(tree(zeno.home + '/studio')) == {'rota'}, 'the single file stays alone')
+    check(zeno.do('info cellar book')['also'] == 'chapters', 'which is a word of the copy')
+    check(zeno.do('info cellar studio')['only'] == 'rota' and
+          set(tree(zeno.home + '/studio')) == {'rota'}, 'the single file stays alone')
 
 
 def main():

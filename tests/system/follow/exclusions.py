@@ -97,7 +97,7 @@ def answers(lab: Lab, anna: Client, bob: Client) -> None:
     top = Path(lab.path('shoot'))
     publish(anna, bob, top, {**SHOOT, 'Été/x': 1, 'é.tif': 1})
     reply = bob.ask("download_file club shoot %s/1/ --exclude '*.RAW'" % bob.home)
-    check(reply['ok'] and 'nothing_excluded' in reply['warnings'], 'a pattern is case-sensitive')
+    check(reply['ok'] and 'a.raw' not in has(bob, '1/shoot'), 'a pattern ignores case')
     words = unicodedata.normalize('NFD', "--exclude été --exclude 'é*' --exclude ./RAW/")
     bob.do('download_file club shoot %s/2/ %s' % (bob.home, words))
     check(has(bob, '2/shoot') == {'a.jpg', 'a.raw', 'day/raw'}, 'a path is spelled as in --only')

@@ -57,8 +57,8 @@ class Model:
                 (not self.only or any(matches(word, path) for word in self.only)))
 
     def rename(self, old: str, new: str) -> set[str]:
-        """Returns the texts that must stay in the copy."""
-        words = {word for word in self.only if not is_pattern(word) and matches(old, word) and
+        """Adds the new paths as the user would. Returns the texts that must stay till then."""
+        words = {word for word in self.only if matches(old, word) and
                  any(matches(word, path) for path in self.published)}
         self.only |= {new + word[len(old):] for word in words}
         return {self.disk[path] for path in self.updated
@@ -137,10 +137,13 @@ class Game:
     def expect(self, is_true: bool, what: str, details: object) -> None:
         check(is_true, 'seed %d: %s: %s' % (self.seed, what, details))
 
-    def settle(self) -> None:
+    def wait_for_rule(self) -> None:
         """The rule learns of a version in the turn of the loop after the list has."""
         for _ in range(2 * self.follows):
             wait_for(lambda: not self.bob.do('follows')[0]['pending'], 'the rule')
+
+    def settle(self) -> None:
+        self.wait_for_rule()
         self.model.update(read(self.top))
 
     def publish(self) -> None:
@@ -154,14 +157,16 @@ class Game:
         self.settle()
 
     def rename(self, old: str, new: str) -> None:
-        """Only a copy follows a rename, and a rule makes none until a file matches."""
+        """A rule makes no copy until a file matches."""
+        before = set(self.model.only)
         texts = self.model.rename(old, new) if self.copy.is_dir() else set()
         (self.top / new).parent.mkdir(exist_ok=True)
         (self.top / old).rename(self.top / new)
         self.publish()
-        self.fetch('')
+        self.wait_for_rule()
         lost = texts - set(read(self.copy).values())
         self.expect(not lost, 'a rename takes nothing out', (old, new, lost))
+        self.fetch(''.join(" --only '%s'" % word for word in sorted(self.model.only - before)))
 
     def write_own(self, path: str) -> None:
         self.model.disk[path] = write(self.copy / path, self.chance)

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The words of a selection: warnings about them, and paths that are renamed or vanish.
+"""The words of a selection: warnings about them, and paths that vanish.
 Arguments name the parts to run."""
 import os
 import re
@@ -14,7 +14,7 @@ from placelib import fill, listed, tree
 from statuslib import entries, restart, shell
 
 CAMERA = {'phone.jpg': 1, 'DCIM/IMG_1.JPG': 2, 'DCIM/IMG_1.CR3': 3, 'raw/a.dng': 4,
-          'day [1]/raw/b.dng': 5, 'day [1]/RAW/c.dng': 6}
+          'day [1]/raw/b.dng': 5, 'day [1]/RAW/c.dng': 6, "day [1]/Bob's/d.txt": 7}
 TRIPS = {'2024/italy/1.jpg': 10, '2024/italy/2.jpg': 20, '2024/spain/1.jpg': 30, 'misc/1.jpg': 40}
 
 
@@ -46,10 +46,9 @@ def get_words(lab: Lab, anna: Client, bob: Client) -> None:
     publish(anna, bob, Path(lab.path('album')), CAMERA)
     dng = {path for path in CAMERA if path.endswith('.dng')}
     for n, (words, wider, files) in enumerate((
-            ("--only '*.jpg'", "--only '*.[jJ][pP][gG]'", {'phone.jpg', 'DCIM/IMG_1.JPG'}),
-            ("--only '*.cr3'", "--only '*.[cC][rR]3'", {'DCIM/IMG_1.CR3'}),
-            ("--only 'raw/*.dng'", "--only '**/[rR][aA][wW]/*.[dD][nN][gG]'", dng),
-            ('--exclude raw', "--exclude '**/[rR][aA][wW]'", set(CAMERA) - dng),
+            ("--only 'raw/*.dng'", "--only '**/raw/*.dng'", dng),
+            ('--exclude raw', "--exclude '**/raw'", set(CAMERA) - dng),
+            ('--only "bob\'s/*"', "--only '**/bob'\\''s/*'", {"day [1]/Bob's/d.txt"}),
             ('--exclude b.dng', "--exclude '**/b.dng'", set(CAMERA) - {'day [1]/raw/b.dng'}))):
         said = warnings(bob, 'get club album typed%d/ %s' % (n, words))
         check(advice(said) == wider, '%s advises %s' % (words, wider))
@@ -58,8 +57,11 @@ def get_words(lab: Lab, anna: Client, bob: Client) -> None:
     said = warnings(bob, "get club album one/ --exclude 'day [1]/*.dng' --exclude '*.CR3'")
     check("'day [1]/*.dng'" in said and 'CR3' not in said, 'the word without a match is named')
     version = listed(bob)['album']['hash']
-    check(advice(warnings(bob, "get club album old/ --version %s --only '*.jpg'" % version)),
+    check(advice(warnings(bob, "get club album old/ --version %s --exclude raw" % version)),
           'the words for an old version are checked too')
+    check(not warnings(bob, "get club album any/ --only '*.jpg' --only 'dcim/*.cr3'") and
+          has(bob, 'any/album') == {'phone.jpg', 'DCIM/IMG_1.JPG', 'DCIM/IMG_1.CR3'},
+          'a pattern ignores case')
     for words in "--only '*.jpg' --only '*.JPG'", '--exclude /raw', "--exclude 'day [1]'":
         check(not warnings(bob, 'get club album quiet/ ' + words), words + ' needs no warning')
 
@@ -67,7 +69,7 @@ def get_words(lab: Lab, anna: Client, bob: Client) -> None:
 def follow_words(lab: Lab, anna: Client, bob: Client) -> None:
     publish(anna, bob, Path(lab.path('album')), CAMERA)
     publish(anna, bob, Path(lab.path('Videos')), {'1.mov': 1})
-    reply = bob.ask("follow club album --once --only '*.cr3' --into " + bob.home)
+    reply = bob.ask("follow club album --once --only '/*.cr3' --only b.dng --into " + bob.home)
     check(reply['ok'] and set(reply['warnings']) == {'nothing_selected', 'near_match'}, '--once')
     check(not warnings(bob, "follow club --once --into all --exclude '*.mov' --exclude '*.CR3'"),
           'a word needs to match in only one item')
@@ -102,50 +104,15 @@ def exceptions(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: image.stat().st_size == 9, 'the update of an exception under a rule')
 
 
-def renames(lab: Lab, anna: Client, bob: Client) -> None:
-    top = Path(lab.path('album'))
-    publish(anna, bob, top, TRIPS)
-    bob.do('follow club album --only 2024/italy --exclude 2024/italy/raw --into ' + bob.home)
-    wait_has(bob, {'2024/italy/1.jpg', '2024/italy/2.jpg'})
-    shutil.copy(top / '2024/italy/1.jpg', top / '2024/spain/1.jpg')
-    (top / '2024').rename(top / 'trips')
-    publish(anna, bob, top, {'trips/italy/3.jpg': 3})
-    wait_has(bob, {'trips/italy/%d.jpg' % n for n in (1, 2, 3)})
-    restart(bob)
-    (top / 'trips/italy').rename(top / 'misc/rome')
-    publish(anna, bob, top, {'misc/rome/raw/1.dng': 4})
-    rome = {'misc/rome/%s' % name for name in ('1.jpg', '2.jpg', '3.jpg', 'raw/1.dng')}
-    wait_has(bob, rome)  # the exclusion has not moved
-    check(not entries(bob, 'behind'), 'a rename that was followed needs no note')
-    publish(anna, bob, top, {'2024/italy/4.jpg': 5})
-    wait_has(bob, rome | {'2024/italy/4.jpg'})  # the word still applies as typed
-    bob.do("follow club album --only '' --only trips")
-    publish(anna, bob, top, {'misc/rome/5.jpg': 6, 'trips/6.jpg': 7})
-    wait_for(Path(bob.home, 'album/trips/6.jpg').exists, 'the new word')
-    check('misc/rome/5.jpg' not in has(bob, 'album'), 'the renamed path ends with its word')
-
-
-def rename_replaces(lab: Lab, anna: Client, bob: Client) -> None:
-    top = Path(lab.path('album'))
-    publish(anna, bob, top, TRIPS)
-    bob.do('follow club album --only 2024/italy --into ' + bob.home)
-    wait_for(lambda: '2024/italy/2.jpg' in has(bob, 'album'), 'the selected directory')
-    shutil.rmtree(top / 'misc')
-    (top / '2024/italy').rename(top / 'misc')
-    publish(anna, bob, top, {})
-    wait_for(lambda: {'misc/1.jpg', 'misc/2.jpg'} <= has(bob, 'album'), 'its files, renamed')
-
-
 def vanished(lab: Lab, anna: Client, bob: Client) -> None:
     top = Path(lab.path('album'))
     publish(anna, bob, top, TRIPS)
     bob.do('follow club --only 2024/italy --only misc --only later --into ' + bob.home)
     wait_has(bob, {'2024/italy/1.jpg', '2024/italy/2.jpg', 'misc/1.jpg'})
     check(not entries(bob, 'behind'), 'a path that never matched has no note')
-    (top / '2024/italy/2.jpg').rename(top / '2024/spain/2.jpg')
     shutil.rmtree(top / '2024/italy')
     publish(anna, bob, top, {})
-    wait_has(bob, {'misc/1.jpg'})  # moving into an old directory is no rename
+    wait_has(bob, {'misc/1.jpg'})
     publish(anna, bob, top, {'misc/2.jpg': 1})
     wait_has(bob, {'misc/1.jpg', 'misc/2.jpg'})
     restart(bob)
@@ -158,6 +125,21 @@ def vanished(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: entries(bob, 'behind', 'no_match'), 'the next note')
     bob.do("follow club --only ''")
     wait_for(lambda: not entries(bob, 'behind'), 'its end with the word')
+
+
+def vanished_exclusion(lab: Lab, anna: Client, bob: Client) -> None:
+    top = Path(lab.path('album'))
+    publish(anna, bob, top, TRIPS)
+    bob.do("download_file club album --exclude misc --exclude later --exclude '*/spain'")
+    shutil.rmtree(top / '2024/spain')
+    (top / 'misc').rename(top / 'other')
+    for size in 1, 2:
+        publish(anna, bob, top, {'new': size})
+        bob.do('download_file club album')
+        note, = entries(bob, 'behind', 'nothing_excluded')
+        check("'misc'" in note['message'] and not note['problem'], 'a note names the path')
+    bob.do("download_file club album --exclude ''")
+    wait_for(lambda: not entries(bob, 'behind'), 'its end with the exclusion')
 
 
 def namesakes(lab: Lab, anna: Client, bob: Client) -> None:
@@ -185,6 +167,6 @@ def hidden_rename(lab: Lab, anna: Client, bob: Client) -> None:
     check(has(bob, 'album') == {'misc/1.jpg'}, 'a rename brings no hidden name without consent')
 
 
-PARTS = (get_words, follow_words, exceptions, renames, rename_replaces, vanished, namesakes,
+PARTS = (get_words, follow_words, exceptions, vanished, vanished_exclusion, namesakes,
          hidden_rename)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

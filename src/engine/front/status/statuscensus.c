@@ -8,6 +8,7 @@
 
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
+#include "engine/front/status/statusselection.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -425,6 +426,9 @@ static void look_at(struct census_pass *p, const struct index_row *row)
         lag = LAGS;
     }
     count_row(&p->lags[lag], row);
+    if (row->has_marks) {
+        statusselection_add(p->core, row, p->list);
+    }
     if (row->is_original) {
         if (!row->is_withdrawn && !row->is_paused) {
             count_original(p, row);

@@ -21,7 +21,7 @@
 #include "engine/local/index/masschange_store.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/checkout.h"
-#include "engine/local/update/storage_update.h"
+#include "engine/local/update/reselect.h"
 #include "engine/local/update/versionfiles.h"
 #include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/transfer/transfer_missing.h"
@@ -98,7 +98,8 @@ static struct item_record *make_record(const struct versionjob *j)
     r->directory = mem_strdup(j->copy->directory);
     r->file_name = mem_strdup(j->copy->file_name);
     r->mode = ITEM_FOLLOW;
-    storage_update_inherit_choice(r, j->copy);
+    reselect_record(
+        r, &(struct reselect_task){.old = j->copy, .origin = RESELECT_RECORD});
     if (r->chosen != NULL) {
         choose_removed(j, r);
     }

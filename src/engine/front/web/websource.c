@@ -198,6 +198,7 @@ static int order(struct websource *s)
         .directory = older != NULL ? older->directory : c->download_dir,
         .file_name = older != NULL ? older->file_name : NULL,
         .only = *s->path != '\0' ? s->path : NULL,
+        .is_for_link = true,
         .is_usual = true};
 
     if (s->is_local_only) {

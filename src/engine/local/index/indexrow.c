@@ -64,6 +64,8 @@ enum flag {
     HAS_OWN_NAME = 4096,
     LACKS_CONSENT = 8192,
     /* 16384 is set in some rows of releases up to 0.9: do not reuse it. */
+    HAS_SELECTION = 32768,
+    HAS_MARKS = 65536,
 };
 enum { TEXTS = 9 };
 
@@ -71,6 +73,8 @@ static uint64_t flags_of(const struct index_row *r)
 {
     return HAS_HASH | (r->is_directory ? IS_DIRECTORY : 0U) |
            (r->is_partial ? IS_PARTIAL : 0U) |
+           (r->has_selection ? HAS_SELECTION : 0U) |
+           (r->has_marks ? HAS_MARKS : 0U) |
            (r->is_original ? IS_ORIGINAL : 0U) |
            (r->is_adopted ? IS_ADOPTED : 0U) | (r->is_shared ? IS_SHARED : 0U) |
            (r->role == INDEX_FURTHER ? IS_FURTHER : 0U) |
@@ -175,6 +179,8 @@ static struct index_row row_of(const uint64_t n[NUMBERS])
         .has_own_name = (n[FLAGS] & HAS_OWN_NAME) != 0,
         .is_directory = (n[FLAGS] & IS_DIRECTORY) != 0,
         .is_partial = (n[FLAGS] & IS_PARTIAL) != 0,
+        .has_selection = (n[FLAGS] & HAS_SELECTION) != 0,
+        .has_marks = (n[FLAGS] & HAS_MARKS) != 0,
         .is_original = (n[FLAGS] & IS_ORIGINAL) != 0,
         .is_adopted = (n[FLAGS] & IS_ADOPTED) != 0,
         .is_shared = (n[FLAGS] & IS_SHARED) != 0,

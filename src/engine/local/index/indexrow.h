@@ -71,7 +71,10 @@ struct index_row {
     uint8_t state, wish, role; /* the enums above */
     bool is_paused;            /* neither downloading nor seeding */
     bool is_directory : 1;
-    bool is_partial : 1;  /* not all files are wanted */
+    bool is_partial : 1; /* not all files are wanted */
+    /* It has words of --only or --exclude, which may select all files now. */
+    bool has_selection : 1;
+    bool has_marks : 1;   /* a word has stopped matching (selection.h) */
     bool is_original : 1; /* shared from this path, not downloaded */
     bool is_adopted : 1;  /* its path had files before the download */
     bool is_shared : 1;   /* a download that was shared again */

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: MIT */
-/* selection: the arguments ("words") of --only and --exclude, and the files
- * that they select in any version of an item. No other module reads or writes
- * their stored text. No I/O.
+/* selection: which files of a folder a copy has. This is the one public header
+ * of its folder. No I/O.
  *
- * A selection is an ordered list of words. Each is a path relative to the
- * item's top directory, or a pattern if it has a wildcard and names no existing
- * path. NULL is the empty selection, and selects every file. A list of changes
- * to a selection has the same type: see selection_merge().
+ * A selection is the list of arguments ("words") of --only and --exclude, as
+ * they were typed. It applies to every version of an item. NULL is the empty
+ * selection, and selects every file. A word without * or ? is a path from the
+ * item's top. A word with them is a pattern that ignores ASCII case, and also
+ * matches the path that it spells.
  *
  * A choice is the result for one version: a bit for each file, in the order of
  * the manifest. NULL stands for all files.
@@ -25,23 +25,38 @@ struct err;
 struct file_selection;
 struct manifest;
 struct manifest_file;
+struct map;
 
-/* A word is stored as one line that begins with the character of its kind.
- * SELECT_PATTERN words are stored without it. */
+/* An entry is stored as one line that begins with the character of its kind. */
 enum selection_kind {
-    SELECT_EXCLUDE = '-',
-    SELECT_ONLY = '+',      /* if there are any, all else is excluded */
-    SELECT_EXCEPTION = '=', /* a file that is selected despite those two */
+    SELECT_EXCLUDE = '~',
+    /* --only of a follow rule. If there are any, all else is excluded. */
+    SELECT_ONLY = '+',
+    /* Selects like ONLY, but outlasts the repetition of a rule. It ends when an
+     * ONLY word does. */
+    SELECT_ALSO = '&',
+    /* --only of `get`. If there are any, other files are not downloaded. They
+     * are not excluded: a link still fetches them. */
+    SELECT_GET = 'g',
+    SELECT_EXCEPTION = '=', /* a file that is selected despite the others */
     /* Only in a list of changes: removes the exception for that file. */
     SELECT_END_EXCEPTION = '!',
-    /* "PATH//WORD": an old or new path of what the ONLY word WORD named, after
-     * a rename in the item. PATH is selected too, for as long as that word
-     * stays. */
-    SELECT_RENAMED = '>',
-    /* A pattern of `get --only`. It adds new files to a partial copy, and is
-     * never in one selection with the other kinds. */
-    SELECT_PATTERN = '\n',
+
+    /* The rest are no words, but marks that selection_update() maintains. */
+    /* An --only word that matches nothing now. Its stray files follow it. */
+    SELECT_LOST = 'l',
+    /* A file of the LOST word that its author has moved. It stays selected. */
+    SELECT_STRAY = 's',
+    /* A stray file that its author has changed since. It is not updated. */
+    SELECT_OUTDATED = 'o',
+    SELECT_VANISHED_ONLY = 'v',    /* a rule's word whose files were deleted */
+    SELECT_VANISHED_EXCLUDE = 'x', /* an excluded path that no longer exists */
 };
+
+/* Two GET words. The first makes a copy whole. The second matches nothing, and
+ * so marks a partial copy that has no other word. */
+#define SELECT_EVERYTHING "*"
+#define SELECT_NOTHING "/"
 
 /* ---- Building. A NULL `*s` is allocated with its first word. ---- */
 
@@ -50,27 +65,18 @@ void selection_add(struct file_selection **s, enum selection_kind kind,
                    const char *typed);
 void selection_append(struct file_selection **s,
                       const struct file_selection *more);
+/* Removes this word, or with NULL all words of that kind. */
+void selection_drop(struct file_selection **s, enum selection_kind kind,
+                    const char *word);
 struct file_selection *selection_copy(const struct file_selection *s);
 void selection_clear(struct file_selection **s); /* frees it, and sets NULL */
 
 /* Returns a new selection: `s` with `changes` applied and without duplicates,
- * or NULL if that excludes nothing. An empty word removes all earlier words of
- * its kind. */
+ * or NULL if that selects everything. An empty word removes all earlier words
+ * of its kind. GET words only add files, so they are ignored if `s` has none.
+ * The marks are those of `s`. */
 struct file_selection *selection_merge(const struct file_selection *s,
                                        const struct file_selection *changes);
-
-/* Like selection_merge(), for a copy that is updated from version `old` to `m`.
- * If `m` lacks the path of an ONLY word, the directories to which its files
- * have moved are added as RENAMED words. */
-struct file_selection *selection_update(const struct file_selection *s,
-                                        const struct file_selection *changes,
-                                        const struct manifest *old,
-                                        const struct manifest *m);
-
-/* Returns the first ONLY word that named files in an earlier version but names
- * none in `m`, even through a rename; or NULL. It is borrowed from `s`. */
-const char *selection_lost_word(const struct file_selection *s,
-                                const struct manifest *m);
 
 /* Rewrites the END_EXCEPTION words of `*changes` to the exact spelling that
  * those paths have in `m`. */
@@ -84,17 +90,42 @@ void selection_respell(struct file_selection **changes,
 void selection_admit(struct file_selection **changes, const struct manifest *m,
                      const struct file_selection *filter, const char *only);
 
-/* Adds the lines of `only` that are patterns, which choose files in later
- * versions too. If there are patterns, the directories that `only` names are
- * added as well. */
-void selection_add_patterns(struct file_selection **patterns,
-                            const struct manifest *m, const char *only);
-/* Adds the patterns of `old` that `*patterns` lacks. */
-void selection_inherit_patterns(struct file_selection **patterns,
-                                const struct file_selection *old);
+/* ---- From one version to the next ---- */
 
-/* The pattern of a copy that lacks only what its filter excludes. */
-#define SELECT_EVERYTHING "*"
+/* A copy before an update or a change of its selection. */
+struct selection_past {
+    const struct file_selection *words;
+    const struct manifest *manifest;
+    const struct bitfield *chosen;
+    /* For each file, its index in the next version if it is unchanged or only
+     * moved, or else UINT32_MAX. NULL if the version stays the same. */
+    const uint32_t *successors;
+};
+
+/* Like selection_merge(), and sets the marks for version `m`. While an --only
+ * word that had files matches nothing, those files stay selected wherever they
+ * move, as strays. A change of the words ends the strays of `past`. */
+struct file_selection *selection_update(const struct selection_past *past,
+                                        const struct file_selection *changes,
+                                        const struct manifest *m);
+
+/* Adds the paths of the STRAY or OUTDATED files of `s` to the set `paths`. */
+void selection_list_strays(const struct file_selection *s,
+                           enum selection_kind kind, struct map *paths);
+
+/* What to tell the user of the stray files of a selection. */
+struct selection_loss {
+    char *word;      /* the first LOST word */
+    char *place;     /* the first directory or file to which files have moved */
+    unsigned places; /* how many there are */
+    /* Words that select all stray files, one per line; NULL if too many. */
+    char *remedy;
+};
+
+/* Returns false if `s` has no stray files. Otherwise close `out`. */
+bool selection_find_loss(const struct file_selection *s,
+                         struct selection_loss *out);
+void selection_loss_close(struct selection_loss *loss);
 
 /* ---- Reading ---- */
 
@@ -104,26 +135,35 @@ bool selection_has(const struct file_selection *s, enum selection_kind kind,
 bool selection_equal(const struct file_selection *a,
                      const struct file_selection *b);
 
+/* Whether `s` has words that exclude files: EXCLUDE or ONLY. */
+bool selection_is_filter(const struct file_selection *s);
+/* Whether `s` has marks, of which `status` tells. */
+bool selection_has_marks(const struct file_selection *s);
+
+/* Whether `s` has --only words, and each is the path of a file of `m`: no
+ * pattern and no directory. */
+bool selection_names_only_files(const struct file_selection *s,
+                                const struct manifest *m);
+
 /* Returns the words of one kind, one per line, or NULL if there are none;
  * free(). */
 char *selection_words(const struct file_selection *s, enum selection_kind kind);
 
 /* ---- The stored text ---- */
 
-/* Parses the text that selection_pack() wrote. Accepts any text, and NULL.
- * Stored SELECT_PATTERN words must be read with selection_add() instead. */
+/* Parses the text that selection_pack() wrote. Accepts any text, and NULL. */
 struct file_selection *selection_parse(const char *stored);
 void selection_pack(struct buf *out, const struct file_selection *s);
 
 /* ---- From words to files. Results are for bitfield_free(). ---- */
 
-/* Returns a bit for each file of `m` that `s` selects. An item that is a single
- * file is matched by its name and by its served path. */
+/* Returns a bit for each file of `m` that a copy with `s` downloads. An item
+ * that is a single file is matched by its name and by its served path. */
 struct bitfield *selection_files(const struct file_selection *s,
                                  const struct manifest *m);
 
-/* Return the files that `s` does not select, their totals, and the excluded
- * symbolic links and empty directories (extras). */
+/* Return the files that `s` excludes, their totals, and the excluded symbolic
+ * links and empty directories (extras). */
 struct bitfield *selection_excluded(const struct file_selection *s,
                                     const struct manifest *m);
 struct choice_sum selection_sum_excluded(const struct file_selection *s,
@@ -131,24 +171,24 @@ struct choice_sum selection_sum_excluded(const struct file_selection *s,
 struct bitfield *selection_excluded_extras(const struct file_selection *s,
                                            const struct manifest *m);
 
+/* Whether `word` matches a file, a link or a directory of `m`. */
+bool selection_word_matches(const struct manifest *m, const char *word);
+
 /* Sets `*out` to the files that the lines of `get --only` name, or to all files
  * if `only` is NULL. Returns 0, or an error as from choice_resolve() if a line
- * matches no file or is ambiguous. */
+ * matches nothing or is ambiguous. */
 int selection_choose(const struct manifest *m, const char *only,
                      struct bitfield **out, struct err *e);
 
 /* A selection compiled for the names of `m`, to test single paths. */
-struct selection_matcher {
-    struct ignore *exclude, *only, *exception, *patterns;
-};
-struct selection_matcher selection_matcher_open(const struct file_selection *s,
+struct selection_matcher;
+struct selection_matcher *selection_matcher_new(const struct file_selection *s,
                                                 const struct manifest *m);
-void selection_matcher_close(struct selection_matcher *f);
+void selection_matcher_free(struct selection_matcher *f);
 /* Whether the selection excludes `path`. `other` is a second path of the same
  * entry, or NULL. */
-bool selection_matcher_excludes(const struct selection_matcher *f,
-                                const char *path, const char *other,
-                                bool is_directory);
+bool selection_matcher_excludes(struct selection_matcher *f, const char *path,
+                                const char *other, bool is_directory);
 
 /* ---- Choices ---- */
 

@@ -342,7 +342,6 @@ void item_record_free(struct item_record *r)
     free(r->directory);
     free(r->file_name);
     free(r->staging);
-    selection_clear(&r->patterns);
     selection_clear(&r->filter);
     manifest_free(r->manifest);
     layout_unref(r->layout);
@@ -358,8 +357,8 @@ struct bitfield *item_unchosen_extras(const struct item_record *r)
         selection_excluded_extras(r->filter, r->manifest);
 
     if (r->chosen != NULL && !bitfield_is_full(r->chosen) &&
-        (r->filter == NULL ||
-         !selection_has(r->patterns, SELECT_PATTERN, SELECT_EVERYTHING))) {
+        (!selection_is_filter(r->filter) ||
+         selection_has(r->filter, SELECT_GET, NULL))) {
         bitfield_set_all(unchosen);
     }
     return unchosen;
@@ -384,7 +383,6 @@ struct item_record *item_record_copy(const struct item_record *r)
     copy->directory = mem_strdup(r->directory);
     copy->file_name = mem_strdup(r->file_name);
     copy->staging = mem_strdup(r->staging);
-    copy->patterns = selection_copy(r->patterns);
     copy->filter = selection_copy(r->filter);
     copy->manifest = manifest_ref(r->manifest);
     copy->layout = layout_ref(r->layout);
@@ -463,13 +461,13 @@ void item_save_row(struct profiledb *db, const struct index_row *row)
 static void put_details(const struct stored *s, const struct item_record *r,
                         const struct index_row *row)
 {
+    const bool has_selection = r->filter != NULL || r->chosen != NULL;
     struct buf out;
 
     pack_row(&out, row);
     pack_number(&out, (r->complete ? IS_COMPLETE : 0U) |
                           (r->chosen != NULL ? HAS_CHOICE : 0U) |
-                          (r->patterns != NULL ? HAS_PATTERNS : 0U) |
-                          (r->filter != NULL ? HAS_FILTER : 0U) |
+                          (has_selection ? HAS_SELECTION : 0U) |
                           (r->layout != NULL ? HAS_NAMES : 0U) |
                           (r->staging != NULL ? HAS_STAGING : 0U));
     pack_number(&out, r->listing.entries);
@@ -479,10 +477,7 @@ static void put_details(const struct stored *s, const struct item_record *r,
         pack_text(&out, r->staging);
         pack_number(&out, r->mode);
     }
-    if (r->patterns != NULL) {
-        selection_pack(&out, r->patterns);
-    }
-    if (r->filter != NULL) {
+    if (has_selection) {
         selection_pack(&out, r->filter);
     }
     put_buf(s, DETAILS, &out);
@@ -527,6 +522,10 @@ void item_put_record(const struct stored *s, const struct item_record *r,
 {
     put_details(s, r, row);
     put_bits(s, CHOSEN, r->chosen);
+    if (r->chosen == NULL && r->manifest->is_directory &&
+        item_has_part(s, CHOSEN)) {
+        item_drop(s, CHOSEN);
+    }
     if (r->stamps != NULL && (r->complete || is_new)) {
         put_stamps(s, r->manifest->file_count, r->stamps, r->good, is_new);
     }

@@ -130,6 +130,10 @@ int item_load_info(struct profiledb *db, struct index_key key, uint8_t **memory,
 int item_load_choice(struct profiledb *db, struct index_key key, size_t files,
                      struct bitfield **out);
 
+/* Only its selection, which is NULL after an error; selection_clear(). */
+int item_load_selection(struct profiledb *db, struct index_key key,
+                        struct file_selection **out);
+
 /* Only its listing; 0 or a negative code. */
 int item_load_listing(struct profiledb *db, struct index_key key,
                       struct listing *out);
@@ -152,6 +156,8 @@ int64_t item_find_aside(struct profiledb *db, struct index_key *key);
 size_t item_list_aside(struct profiledb *db, struct item_aside **out);
 int item_load_aside(struct profiledb *db, struct index_key key,
                     struct item_record **out, struct err *e);
+/* Like item_update(), for a record from item_load_aside(). */
+void item_update_aside(struct profiledb *db, const struct item_record *r);
 
 /* "STATE/pieces/KEY.NAME" and "STATE/removed/KEY/NAME"; free(). */
 char *item_file(const char *state_dir, const uint8_t key[32], const char *name);

@@ -35,8 +35,7 @@ enum {
     HAS_CHOICE = 2,
     HAS_NAMES = 4,
     HAS_STAGING = 64,
-    HAS_PATTERNS = 512,
-    HAS_FILTER = 1024,
+    HAS_SELECTION = 2048, /* always with HAS_CHOICE */
 };
 
 /* Where a record is stored: as a current copy, as a removed one (table

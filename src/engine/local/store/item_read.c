@@ -85,11 +85,7 @@ static int read_details(const struct stored *s, struct item_record *r,
             r->staging = mem_strdup(unpack_text(&u));
             r->mode = (enum item_mode)unpack_number(&u);
         }
-        if ((*flags & HAS_PATTERNS) != 0) {
-            selection_clear(&r->patterns);
-            selection_add(&r->patterns, SELECT_PATTERN, unpack_text(&u));
-        }
-        if ((*flags & HAS_FILTER) != 0) {
+        if ((*flags & HAS_SELECTION) != 0) {
             selection_clear(&r->filter);
             r->filter = selection_parse(unpack_text(&u));
         }
@@ -128,6 +124,9 @@ static int read_row_instead(const struct stored *s, struct item_record *r,
         take_row(r, &row);
         *flags = (row.state != INDEX_INCOMPLETE ? IS_COMPLETE : 0U) |
                  (row.is_partial ? HAS_CHOICE : 0U);
+        if (row.is_partial) { /* its words are lost, so it must not grow */
+            selection_add(&r->filter, SELECT_GET, SELECT_NOTHING);
+        }
     } else if (rv == 0) {
         rv = P2P_EVERIFY;
     }
@@ -422,6 +421,19 @@ int item_load_choice(struct profiledb *db, struct index_key key, size_t files,
     const struct stored s = item_reading(db, key);
 
     return read_bits(&s, CHOSEN, files, out);
+}
+
+int item_load_selection(struct profiledb *db, struct index_key key,
+                        struct file_selection **out)
+{
+    struct item_record *r = mem_calloc(1, sizeof *r);
+    const struct stored s = item_reading(db, key);
+    const int rv = read_details(&s, r, &(unsigned){0});
+
+    *out = r->filter;
+    r->filter = NULL;
+    item_record_free(r);
+    return rv;
 }
 
 int item_load_listing(struct profiledb *db, struct index_key key,

@@ -160,6 +160,14 @@ size_t item_list_aside(struct profiledb *db, struct item_aside **out)
     return size / sizeof **out;
 }
 
+void item_update_aside(struct profiledb *db, const struct item_record *r)
+{
+    const struct stored s = aside(db, item_key(r), profiledb_batch_new());
+
+    item_put_changes(&s, r);
+    profiledb_submit(db, s.batch);
+}
+
 int item_load_aside(struct profiledb *db, struct index_key key,
                     struct item_record **out, struct err *e)
 {

@@ -66,11 +66,9 @@ struct item_record {
     enum item_claim claim;
     struct bitfield *chosen; /* the wanted files; NULL: all; owned */
     uint32_t rank; /* in the download queue, lowest first; 0: none yet */
-    /* Both owned (selection.h). `patterns` are those of `get --only`, and
-     * choose files in later versions. `filter` has the words of --only and
-     * --exclude; until the download is opened, it holds the changes to apply to
-     * them. */
-    struct file_selection *patterns, *filter;
+    /* The words of --only and --exclude (selection.h); owned. Until the
+     * download is opened, the changes to apply to them. */
+    struct file_selection *filter;
     struct manifest *manifest; /* owned */
     /* The files' local paths. Owned. Like `manifest`, it never changes. */
     struct item_layout *layout;

@@ -7,6 +7,7 @@
 
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/storage_stamp.h"
 #include "util/bitfield.h"
@@ -55,6 +56,8 @@ void itemrow_of(const struct item_record *r, struct index_row *out)
                         strcmp(r->file_name, r->manifest->name) == 0 ||
                         strcmp(r->file_name, r->manifest->true_name) == 0,
         .is_partial = r->chosen != NULL && !bitfield_is_full(r->chosen),
+        .has_selection = r->filter != NULL,
+        .has_marks = selection_has_marks(r->filter),
         .is_original = r->is_original,
         .is_adopted = r->is_adopted,
         .is_shared = r->is_shared,

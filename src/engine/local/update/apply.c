@@ -267,6 +267,19 @@ static int find_content(struct planner *p, size_t i)
     return rv < 0 ? rv : 0;
 }
 
+/* Returns the held entry whose place wanted entry `i` has, or NULL. */
+static struct node *find_old(const struct planner *p, size_t i)
+{
+    const struct planfile *f = &p->wanted[i].f;
+    struct node *h = map_get_text(p->paths, f->path);
+
+    if (h != NULL && h->was_stray &&
+        !apply_is_chosen(p->t->new, p->unchosen_extras, f, i)) {
+        return NULL;
+    }
+    return h;
+}
+
 static int survey(struct planner *p)
 {
     const struct item_record *r = p->t->new;
@@ -278,7 +291,7 @@ static int survey(struct planner *p)
     for (size_t i = 0; (i = apply_next_node(p, i)) < p->wanted_count; i++) {
         p->wanted[i].f = planfile_describe(r, r->file_name, i);
         p->wanted[i].is_settled = apply_is_spared(p, &p->wanted[i].f);
-        p->wanted[i].old = map_get_text(p->paths, p->wanted[i].f.path);
+        p->wanted[i].old = find_old(p, i);
     }
     apply_settle_databases(p);
     for (size_t i = 0; (i = apply_next_node(p, i)) < p->wanted_count && rv == 0;
@@ -431,6 +444,9 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
             if (h->f.path[k] == '/' && map_get(needed, h->f.path, k) != NULL) {
                 s.stays = k;
             }
+        }
+        if (h->was_stray && h->to == NULL) { /* its directory is not selected */
+            s.stays = (uint32_t)strcspn(h->f.path, "/");
         }
         state =
             planfile_examine(&p->home, h->f.path, &h->f, STAMP_ASSUMED, &now);

@@ -65,13 +65,18 @@ static void leave_over(struct planner *p, const char *path)
 void apply_let_go_excluded(struct planner *p, const struct item_record *old)
 {
     const struct manifest *m = old->manifest;
-    struct selection_matcher matcher;
-    struct map *own_paths;
+    const struct file_selection *words = p->t->new->filter;
+    struct selection_matcher *matcher;
+    struct map *own_paths, *strays, *outdated;
 
-    if (p->t->new->filter == NULL) {
+    if (words == NULL && old->filter == NULL) {
         return;
     }
-    matcher = selection_matcher_open(p->t->new->filter, m);
+    matcher = selection_matcher_new(words, m);
+    strays = map_new();
+    outdated = map_new();
+    selection_list_strays(old->filter, SELECT_STRAY, strays);
+    selection_list_strays(words, SELECT_OUTDATED, outdated);
     own_paths = map_new();
     for (size_t i = 0; old->layout != NULL && i < m->file_count; i++) {
         map_put_text(own_paths, layout_file(old->layout, m, i),
@@ -82,16 +87,25 @@ void apply_let_go_excluded(struct planner *p, const struct item_record *old)
         const char *local = strchr(f->path, '/');
         const struct manifest_file *own =
             local != NULL ? map_get_text(own_paths, local + 1) : NULL;
+        const char *path;
 
-        if (local != NULL &&
-            selection_matcher_excludes(
-                &matcher, own != NULL ? own->path : local + 1,
-                own != NULL ? own->true_path : NULL, f->is_directory)) {
+        if (local == NULL) {
+            continue;
+        }
+        path = own != NULL ? own->path : local + 1;
+        p->held[i].was_stray = map_get_text(strays, path) != NULL;
+        if (map_get_text(outdated, path) != NULL ||
+            (!p->held[i].was_stray &&
+             selection_matcher_excludes(matcher, path,
+                                        own != NULL ? own->true_path : NULL,
+                                        f->is_directory))) {
             leave_over(p, f->path);
         }
     }
     map_free(own_paths, NULL);
-    selection_matcher_close(&matcher);
+    map_free(outdated, NULL);
+    map_free(strays, NULL);
+    selection_matcher_free(matcher);
 }
 
 bool apply_updates_original(const struct planner *p)

@@ -27,6 +27,9 @@ struct node {
     /* Held: what the plan does with the entry. It is removed if this is still
      * FATE_OPEN at the end. */
     enum { FATE_OPEN, FATE_STAYS, FATE_MOVES, FATE_REPLACED } fate;
+    /* Held: only a lost word selected it (selection.h). Once that ends, it is
+     * removed although the new version has it. */
+    bool was_stray;
     bool is_settled; /* wanted: it needs no step, or gets none */
     /* Wanted: a database that the user has changed must be renamed first. */
     bool displaces;

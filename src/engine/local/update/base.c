@@ -323,9 +323,8 @@ struct item_record *base_empty(const struct item_record *wanted)
 
     bitfield_free(base->chosen);
     base->chosen = bitfield_new((uint32_t)base->manifest->file_count);
-    /* With a filter or patterns, the base would seem to have had links. */
+    /* With a filter, the base would seem to have had links. */
     selection_clear(&base->filter);
-    selection_clear(&base->patterns);
     return base;
 }
 

@@ -28,6 +28,7 @@
 #include "engine/local/update/masschange.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
+#include "engine/local/update/reselect.h"
 #include "engine/local/update/sources.h"
 #include "engine/local/update/storage_update_internal.h"
 #include "engine/local/update/merged_additions.h"
@@ -58,7 +59,9 @@ struct opener {
      * has found it; or NULL. A rule names no files, so the new copy gets that
      * copy's selection. */
     const struct item_record *moved;
+    /* What `r` came with as its filter and its chosen files. */
     struct file_selection *filter_changes;
+    struct bitfield *asked;
     bool had_base; /* a stored base of another version was passed over */
     /* is_found: base_find() has identified the base on disk. is_sure: as in
      * struct apply_task. */
@@ -67,141 +70,6 @@ struct opener {
 };
 
 /* ---- The choice --------------------------------------------------------- */
-
-/* Whether a file at `path` is selected because of its directory, the nearest
- * one above it that `old` has. That is so if all files in it were wanted, and
- * not just because each `matched` a pattern. Excluded files do not count. */
-static bool is_in_choice(const struct manifest *old,
-                         const struct bitfield *wanted,
-                         const struct bitfield *matched,
-                         const struct bitfield *excluded, const char *path)
-{
-    for (size_t length = strlen(path); length-- > 0;) {
-        size_t first, count = path[length] == '/'
-                                  ? choice_find(old, path, length, &first)
-                                  : 0;
-
-        if (count > 0) {
-            const uint32_t from = (uint32_t)first,
-                           to = (uint32_t)(first + count);
-
-            count -= bitfield_count_range(excluded, from, to);
-            return bitfield_count_range(wanted, from, to) >= count &&
-                   bitfield_count_range(matched, from, to) < count;
-        }
-    }
-    return false;
-}
-
-static bool was_wanted(const struct bitfield *wanted, uint32_t file)
-{
-    return file != DIFF_NONE && bitfield_test(wanted, file);
-}
-
-static struct bitfield *match_patterns(const struct item_record *r,
-                                       const struct manifest *m)
-{
-    return r->patterns != NULL ? selection_files(r->patterns, m)
-                               : bitfield_new((uint32_t)m->file_count);
-}
-
-/* Add the selection of `old` to that of `r`. Selections add up across versions,
- * as they do within one version. */
-static void inherit_choice(struct item_record *r, const struct item_record *old)
-{
-    const struct bitfield *wanted = old->chosen;
-    struct bitfield *matched, *matching, *excluded;
-    struct diff *d;
-
-    if (wanted == NULL || (bitfield_is_full(wanted) && old->patterns == NULL) ||
-        !r->manifest->is_directory) {
-        bitfield_free(r->chosen);
-        r->chosen = NULL;
-        selection_clear(&r->patterns);
-        return;
-    }
-    if (r->chosen == NULL) {
-        r->chosen = bitfield_new((uint32_t)r->manifest->file_count);
-    }
-    selection_inherit_patterns(&r->patterns, old->patterns);
-    matched = match_patterns(old, old->manifest);
-    matching = match_patterns(old, r->manifest);
-    excluded = selection_excluded(old->filter, old->manifest);
-    bitfield_subtract(matched, excluded);
-    d = diff_new(old->manifest, r->manifest);
-    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
-        const struct diff_file *f = &d->new_files[i];
-
-        if (was_wanted(wanted, f->at_path) || was_wanted(wanted, f->content) ||
-            ((f->at_path == DIFF_NONE || bitfield_test(excluded, f->at_path)) &&
-             bitfield_test(matching, i)) ||
-            is_in_choice(old->manifest, wanted, matched, excluded,
-                         r->manifest->files[i].path)) {
-            (void)bitfield_set(r->chosen, i);
-        }
-    }
-    diff_free(d);
-    bitfield_free(matching);
-    bitfield_free(matched);
-    bitfield_free(excluded);
-}
-
-static void choose_everything(struct item_record *r)
-{
-    bitfield_free(r->chosen);
-    r->chosen = bitfield_new((uint32_t)r->manifest->file_count);
-    bitfield_set_all(r->chosen);
-    selection_clear(&r->patterns);
-    selection_add(&r->patterns, SELECT_PATTERN, SELECT_EVERYTHING);
-}
-
-static void drop_excluded(struct item_record *r)
-{
-    struct bitfield *excluded = selection_excluded(r->filter, r->manifest);
-
-    if (r->chosen == NULL ||
-        (bitfield_is_full(r->chosen) && r->patterns == NULL)) {
-        choose_everything(r);
-    }
-    bitfield_subtract(r->chosen, excluded);
-    bitfield_free(excluded);
-}
-
-/* Give `r` the filter of `old` (or NULL) with `changes`, and apply it. */
-static void apply_filter(struct item_record *r, const struct item_record *old,
-                         const struct file_selection *changes)
-{
-    const struct file_selection *before = old != NULL ? old->filter : NULL;
-
-    selection_clear(&r->filter);
-    r->filter =
-        r->manifest->is_directory && !r->is_original
-            ? selection_update(before, changes,
-                               (old != NULL ? old : r)->manifest, r->manifest)
-            : NULL;
-    if (selection_has(r->filter, SELECT_ONLY, NULL)) {
-        choose_everything(r); /* the rule's --only replaces the copy's own */
-    } else if (before != NULL && r->chosen != NULL &&
-               item_is_one_version(old, r)) {
-        inherit_choice(r, old); /* files that are no longer excluded return */
-    }
-    if (r->filter != NULL) {
-        drop_excluded(r);
-    } else if (before != NULL && r->chosen != NULL &&
-               bitfield_is_full(r->chosen) &&
-               selection_has(r->patterns, SELECT_PATTERN, SELECT_EVERYTHING)) {
-        bitfield_free(r->chosen);
-        r->chosen = NULL;
-        selection_clear(&r->patterns);
-    }
-}
-
-void storage_update_inherit_choice(struct item_record *r,
-                                   const struct item_record *old)
-{
-    inherit_choice(r, old);
-    apply_filter(r, old, NULL);
-}
 
 /* Unselect the missing files that are not `asked` for now, so that files which
  * the user has deleted do not come back. */
@@ -274,6 +142,26 @@ static void load_known(struct opener *o)
     }
 }
 
+/* A base of the same version, found by a request for all files, is filled. */
+static enum reselect_origin classify_origin(const struct opener *o,
+                                            const struct item_record *old)
+{
+    if (old == NULL) {
+        return RESELECT_FILES;
+    }
+    if (old == o->w->previous) {
+        return RESELECT_RECORD;
+    }
+    if (old == o->moved) {
+        return RESELECT_FOUND;
+    }
+    if (!old->complete ||
+        (item_is_one_version(old, o->r) && o->asked == NULL)) {
+        return RESELECT_FILES;
+    }
+    return RESELECT_FOUND;
+}
+
 static int survey(struct opener *o)
 {
     const struct item_record *previous = o->w->previous;
@@ -283,21 +171,8 @@ static int survey(struct opener *o)
     const struct apply_task task = {o->db, o->base, o->r, o->is_sure,
                                     NULL,  NULL,    NULL};
 
-    if (old != NULL &&
-        (old == o->moved || (!item_is_one_version(old, o->r) &&
-                             (old == previous || old->complete)))) {
-        inherit_choice(o->r, old);
-    } else if (old != NULL && old != previous && old->complete &&
-               o->r->chosen != NULL) {
-        if (old->chosen != NULL) {
-            choice_add(o->r->chosen, old->chosen);
-            selection_inherit_patterns(&o->r->patterns, old->patterns);
-        } else {
-            bitfield_set_all(o->r->chosen);
-            selection_clear(&o->r->patterns);
-        }
-    }
-    apply_filter(o->r, old, o->filter_changes);
+    reselect_record(o->r, &(struct reselect_task){old, classify_origin(o, old),
+                                                  o->filter_changes, o->asked});
     return o->base != NULL ? apply_survey(&task, &o->survey, o->e) : 0;
 }
 
@@ -807,7 +682,8 @@ int storage_update_open(struct profiledb *db, struct item_record *r,
                        .r = r,
                        .w = w,
                        .e = e,
-                       .filter_changes = selection_copy(r->filter)};
+                       .filter_changes = selection_copy(r->filter),
+                       .asked = choice_copy(r->chosen)};
     int rv;
 
     o.is_new = w->previous == NULL || !item_is_one_version(w->previous, r);
@@ -834,6 +710,7 @@ int storage_update_open(struct profiledb *db, struct item_record *r,
     }
     free(o.known);
     selection_clear(&o.filter_changes);
+    bitfield_free(o.asked);
     item_record_free(o.newer);
     apply_result_free(&o.survey);
     fd_close(o.dir);

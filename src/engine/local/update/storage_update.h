@@ -24,10 +24,6 @@ int storage_update_open(struct profiledb *db, struct item_record *r,
                         struct filejob_wish *w, struct storage **out,
                         struct err *e);
 
-/* Add the selection of `old`, another version, to that of `r`. No I/O. */
-void storage_update_inherit_choice(struct item_record *r,
-                                   const struct item_record *old);
-
 /* After storage_finish(): false if files on disk have changed meanwhile, so
  * that more must be downloaded. Any thread. */
 bool storage_update_is_done(const struct storage *s);

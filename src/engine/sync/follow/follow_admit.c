@@ -13,6 +13,8 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
 #include "engine/local/update/diff.h"
 #include "engine/sync/follow/follow_examine.h"
 #include "engine/sync/follow/follow_known.h"
@@ -219,6 +221,24 @@ static bool has_namesake(struct index *x, const struct follow_place *p,
     return row != NULL && strcmp(row->by, p->author) != 0;
 }
 
+static void note_strays(void *has_strays, struct item_record *base)
+{
+    *(bool *)has_strays |= selection_has(base->filter, SELECT_LOST, NULL);
+    item_record_free(base);
+}
+
+/* Whether a folder without a row may have files that the rule's words no longer
+ * match: it was moved here, or was forgotten with stray files. */
+static bool may_have_strays(struct follow_item *i, const struct listing *l)
+{
+    const struct item_record item = {.listing = *l, .name = i->name};
+    bool has_strays = i->moved_directory != NULL;
+
+    item_base_each(profile_db(i->rule->all->core->profile), &item, note_strays,
+                   &has_strays);
+    return has_strays;
+}
+
 static void admit(void *follows, const struct pending_request *w,
                   const struct listing *l, const struct manifest *m,
                   pending_admitted_cb cb, void *arg)
@@ -233,8 +253,9 @@ static void admit(void *follows, const struct pending_request *w,
     if (i != NULL) {
         word_check_add_item(i->rule->check, m);
         follow_rule_count_excluded(i, excluded.files, excluded.bytes);
-        i->is_skipped = excluded.files > 0 && excluded.files == m->file_count &&
-                        (held == NULL || !m->is_directory);
+        i->is_skipped =
+            excluded.files > 0 && excluded.files == m->file_count &&
+            (!m->is_directory || (held == NULL && !may_have_strays(i, l)));
     }
     if (i != NULL && i->is_skipped) {
         i->state = FOLLOW_DONE;

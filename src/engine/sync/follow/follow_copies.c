@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/group/catalog/catalog.h"
+#include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_examine.h"
@@ -16,6 +17,7 @@
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_strays.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/command.h"
 #include "msgq/status.h"
@@ -104,4 +106,32 @@ void follow_copies_check(struct follow_rule *r, const struct command *command)
             }
         }
     }
+}
+
+static bool is_updated_by(const struct follow_rule *r,
+                          const struct index_row *row)
+{
+    return !row->is_away &&
+           follow_rule_covers(r, row->group_id, row->by, row->name) &&
+           (row->role == INDEX_MAIN ||
+            mounts_is_below(row->directory, r->directory));
+}
+
+char *follow_copies_find_strays(const struct follow_rule *r)
+{
+    struct core *c = r->all->core;
+    const struct index_row *row;
+    char *text = NULL;
+    size_t at = 0;
+
+    while (text == NULL &&
+           (row = index_next_copy(c->index, r->group, &at)) != NULL) {
+        if (row->has_marks && is_updated_by(r, row)) {
+            struct file_selection *s = transfer_strays_load(c, row);
+
+            text = transfer_strays_error(row, s);
+            selection_clear(&s);
+        }
+    }
+    return text;
 }

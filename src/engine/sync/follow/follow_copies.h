@@ -12,4 +12,8 @@ struct follow_rule;
  * TUI's form sets, partial copies get all files instead, if --max allows. */
 void follow_copies_check(struct follow_rule *r, const struct command *command);
 
+/* Returns the error of --once if one of its copies has stray files
+ * (selection.h), or else NULL; free(). */
+char *follow_copies_find_strays(const struct follow_rule *r);
+
 #endif /* P2P_ENGINE_FOLLOW_COPIES_H */

@@ -14,13 +14,11 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/jsonrow.h"
 #include "engine/local/profile/profile.h"
-#include "engine/local/selection/selection.h"
 #include "engine/local/update/masschange.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/transfer/filelist.h"
-#include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "msgq/status.h"
@@ -398,42 +396,6 @@ static void add_unlisted(const struct follow_rule *r, struct rows *list)
     free(name);
 }
 
-/* Add an entry for each --only path that has vanished from an item, and was not
- * just renamed. */
-static void add_lost_words(const struct follow_rule *r, struct rows *list)
-{
-    struct core *c = r->all->core;
-    json_t *value, *row = jsonrow_get(profile_db(c->profile), PROFILEDB_META,
-                                      TRANSFER_LOST_WORDS, NULL);
-    const char *key, *hash, *word;
-
-    json_object_foreach(row, key, value)
-    {
-        const struct index_row *copy =
-            json_unpack(value, "[ss]", &hash, &word) == 0
-                ? index_get_hex(c->index, hash)
-                : NULL;
-
-        if (copy != NULL &&
-            follow_rule_covers(r, copy->group_id, copy->by, copy->name) &&
-            selection_has(r->words, SELECT_ONLY, word)) {
-            status_add(
-                list,
-                (struct status_entry){
-                    .kind = STATUS_BEHIND,
-                    .key = key,
-                    .group = r->group,
-                    .name = copy->name,
-                    .cause = "no_match",
-                    .message = mem_printf(
-                        _("%s no longer has '%s', which your auto-download "
-                          "selects with --only."),
-                        copy->name, word)});
-        }
-    }
-    json_decref(row);
-}
-
 /* Whether the item is "filed": a single file that the user has moved or deleted
  * under a rule for the whole group. That is normal tidying, and is reported
  * only if it happens to many files. */
@@ -626,9 +588,6 @@ static bool add_rule(const struct follow_rule *r, const struct rows *previous,
     }
     if (r->name != NULL) {
         add_unlisted(r, list);
-    }
-    if (selection_has(r->words, SELECT_ONLY, NULL)) {
-        add_lost_words(r, list);
     }
     return may_change;
 }

@@ -16,6 +16,7 @@
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_admit.h"
 #include "engine/sync/follow/follow_answer.h"
+#include "engine/sync/follow/follow_copies.h"
 #include "engine/sync/follow/follow_examine.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_reason.h"
@@ -370,6 +371,12 @@ static void end_once(struct follow_rule *r)
     follow_answer_warn_of_words(r, r->once);
     if (r->has_lost_item) {
         follows_end_rule(r, P2P_ENOENT, _("it was withdrawn from its group"));
+        return;
+    }
+    reason = count == 0 ? follow_copies_find_strays(r) : NULL;
+    if (reason != NULL) {
+        follows_end_rule(r, P2P_ENOENT, reason);
+        free(reason);
         return;
     }
     if (count == 0) {

@@ -61,6 +61,7 @@ static struct pending_item *order_of(struct core *c,
     o->file_name = mem_strdup(w->file_name);
     o->only = mem_strdup(w->only);
     o->filter = selection_copy(w->filter);
+    o->is_for_link = w->is_for_link;
     o->is_usual = w->is_usual;
     o->anew_directory =
         w->is_usual && w->is_of_script ? mem_strdup(w->directory) : NULL;

@@ -20,6 +20,7 @@
 #include "engine/sync/pending/pending_older.h"
 #include "engine/sync/pending/pending_selection.h"
 #include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -31,18 +32,19 @@
 
 /* Returns the files that --only selects, or NULL for all. The selection of an
  * earlier pending download of this copy is added, if it fits the manifest. */
-static struct bitfield *choose_files(struct pending_item *o)
+static struct bitfield *choose_files(struct pending_item *o,
+                                     const struct index_row *older)
 {
     const struct manifest *m = o->attempt->manifest;
     struct bitfield *files = NULL, *both;
 
-    (void)selection_choose(m, o->only, &files, &(struct err){0});
+    (void)pending_selection_choose(o, m, older, &files, &(struct err){0});
     if (pending_store_twin(o) != NULL && pending_store_keep(o, NULL) &&
-        selection_choose(m, o->only, &both, &(struct err){0}) == 0) {
+        pending_selection_choose(o, m, older, &both, &(struct err){0}) == 0) {
         bitfield_free(files);
         files = both;
     }
-    if (bitfield_is_full(files) && !choice_has_wildcard(o->only)) {
+    if (o->only == NULL) {
         bitfield_free(files);
         files = NULL;
     }
@@ -153,10 +155,17 @@ static void inherit_choice(const struct pending_item *o, struct item_record *r)
         return;
     }
     if (transfer_chosen(held->transfer) != NULL) {
+        struct file_selection *own = transfer_choice_filter(held->transfer);
+        char *only = selection_words(own, SELECT_GET);
+
         choice_add(r->chosen, transfer_chosen(held->transfer));
+        selection_add(&r->filter, SELECT_GET, only);
+        free(only);
+        selection_clear(&own);
     } else {
         bitfield_free(r->chosen);
         r->chosen = NULL;
+        selection_drop(&r->filter, SELECT_GET, NULL);
     }
 }
 
@@ -245,14 +254,9 @@ void pending_copy_start(struct pending_item *o, const struct index_row *older)
     /* A command vouches that the files at the path are the original. */
     r->is_adopted = is_original && !o->is_followed;
     r->mode = o->is_followed || is_original ? ITEM_FOLLOW : ITEM_FETCH;
-    r->chosen = choose_files(o);
-    inherit_choice(o, r);
+    r->chosen = choose_files(o, older);
     r->filter = pending_selection_changes(o, a->manifest, older);
-    if (r->filter != NULL && r->chosen != NULL) {
-        /* With an empty pattern, directories are stored too. */
-        selection_add(&r->patterns, SELECT_PATTERN, "");
-    }
-    selection_add_patterns(&r->patterns, a->manifest, o->only);
+    inherit_choice(o, r);
     r->directory = mem_strdup(a->directory);
     r->file_name = mem_strdup(a->file_name);
     r->entry = older == NULL

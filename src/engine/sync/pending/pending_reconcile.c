@@ -184,7 +184,8 @@ static bool is_checked(struct pending_item *o, const struct index_row *older,
     } else if ((source != NULL ? index_check_room(o->all->core->index,
                                                   older == NULL, &a->err)
                                : check_manifest(o, ready)) < 0 ||
-               selection_choose(a->manifest, o->only, &files, &a->err) < 0) {
+               pending_selection_choose(o, a->manifest, older, &files,
+                                        &a->err) < 0) {
         pending_selection_warn(o, a->manifest);
         pending_attempt_refuse(o);
     } else {
@@ -325,6 +326,21 @@ static bool is_locked(const struct pending_item *o, const struct index_row *row)
            !may_write(o, row);
 }
 
+/* Without --only, a request for the version that the copy has makes it whole.
+ * But while it has stray files, that is the retry of a `get` that has failed.
+ */
+static void ask_for_rest(const struct pending_item *o,
+                         const struct file_selection *filter,
+                         const struct manifest *m, struct transfer_ask *ask)
+{
+    if (selection_has(filter, SELECT_LOST, NULL)) {
+        bitfield_free(ask->files);
+        ask->files = selection_files(filter, m);
+    } else if (!o->is_for_link) {
+        selection_add(&ask->filter_changes, SELECT_GET, SELECT_EVERYTHING);
+    }
+}
+
 /* Applies the download's --only and --exclude to the existing copy `row`. Sets
  * `ask->files` and `ask->filter_changes`, which the caller frees. Returns false
  * if the download was refused, and so may be freed. */
@@ -337,7 +353,8 @@ static bool choose_at(struct pending_item *o, const struct index_row *row,
 
     if (!pending_selection_check(o, m) ||
         (!o->is_followed && (o->only != NULL || !transfer_is_update(t)) &&
-         selection_choose(m, o->only, &ask->files, &o->attempt->err) < 0)) {
+         pending_selection_choose(o, m, row, &ask->files, &o->attempt->err) <
+             0)) {
         pending_attempt_refuse(o);
         return false;
     }
@@ -349,13 +366,15 @@ static bool choose_at(struct pending_item *o, const struct index_row *row,
     if (row->lacks_consent && pending_hidden_needs_consent(m, filter)) {
         transfer_choice_note_consent(t);
     }
+    if (ask->files != NULL && o->only == NULL) {
+        ask_for_rest(o, filter, m, ask);
+    }
     if (ask->files != NULL) {
         struct bitfield *excluded = selection_excluded(filter, m);
 
         bitfield_subtract(ask->files, excluded);
         bitfield_free(excluded);
         pending_replace_selection(o, row, ask->files);
-        transfer_choice_note_patterns(t, o->only, filter != NULL);
     }
     selection_clear(&filter);
     return true;
@@ -372,10 +391,9 @@ static void wait_for(struct pending_item *o, const struct index_row *row)
     if (row->is_original && !may_write(o, row)) {
         return; /* this would restore files that a running share removes */
     }
-    if ((choice_has_wildcard(o->only) || o->filter != NULL ||
-         row->is_partial) &&
+    if ((o->filter != NULL || row->has_selection || row->is_partial) &&
         transfer_is_opening(t)) {
-        return; /* opening would overwrite the patterns in the record */
+        return; /* opening would overwrite the selection in the record */
     }
     if (!choose_at(o, row, &ask)) {
         bitfield_free(ask.files);

@@ -30,6 +30,7 @@ struct pending_request {
      * shared anew (its manifest names no base version) then goes to
      * `directory`, and does not update an older copy elsewhere. */
     bool is_of_script;
+    bool is_for_link; /* `only` is what a guest asks for, and is not kept */
     bool is_sequential;
     bool is_interactive;   /* may override an abandoned download */
     bool takes_hidden;     /* consent to dotfiles (pending_hidden.h) */

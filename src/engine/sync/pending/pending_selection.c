@@ -4,14 +4,17 @@
 #include "engine/sync/pending/pending_selection.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
 #include "engine/local/selection/selection.h"
+#include "engine/local/update/reselect.h"
 #include "engine/sync/pending/pending_attempt.h"
 #include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "util/bitfield.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
@@ -21,12 +24,59 @@ static struct file_selection *merge_into(const struct index_row *row,
                                          const struct manifest *m)
 {
     const struct transfer *t = row != NULL ? row->transfer : NULL;
-    struct file_selection *own = t != NULL ? transfer_choice_filter(t) : NULL;
-    struct file_selection *filter = selection_update(
-        own, changes, t != NULL && m != NULL ? transfer_manifest(t) : m, m);
+    struct file_selection *own, *filter;
 
+    if (t == NULL) {
+        return selection_merge(NULL, changes);
+    }
+    own = transfer_choice_filter(t);
+    filter = reselect_words(
+        (struct reselect_copy){own, transfer_manifest(t), transfer_chosen(t)},
+        changes, m != NULL ? m : transfer_manifest(t));
     selection_clear(&own);
     return filter;
+}
+
+/* Returns the lines of `only` that are no lost words of `s`, as GET words. */
+static struct file_selection *drop_lost(const char *only,
+                                        const struct file_selection *s)
+{
+    char *lost = selection_words(s, SELECT_LOST), *rest = lost;
+    struct file_selection *typed = NULL;
+
+    selection_add(&typed, SELECT_GET, only);
+    for (const char *word; (word = strsep(&rest, "\n")) != NULL;) {
+        selection_drop(&typed, SELECT_GET, word);
+    }
+    free(lost);
+    return typed;
+}
+
+int pending_selection_choose(const struct pending_item *o,
+                             const struct manifest *m,
+                             const struct index_row *row, struct bitfield **out,
+                             struct err *e)
+{
+    struct file_selection *own, *typed;
+    char *only;
+    int rv = 0;
+
+    if (selection_choose(m, o->only, out, &(struct err){0}) == 0) {
+        return 0;
+    }
+    own = merge_into(row, NULL, m);
+    typed = drop_lost(o->only, own);
+    only = selection_words(typed, SELECT_GET);
+    if (typed == NULL) {
+        *out = bitfield_new((uint32_t)m->file_count);
+    } else {
+        rv = selection_choose(
+            m, selection_has(typed, SELECT_GET, "") ? "" : only, out, e);
+    }
+    free(only);
+    selection_clear(&typed);
+    selection_clear(&own);
+    return rv;
 }
 
 struct file_selection *pending_selection_changes(const struct pending_item *o,
@@ -41,7 +91,13 @@ struct file_selection *pending_selection_changes(const struct pending_item *o,
 
     selection_respell(&changes, m);
     filter = merge_into(row, changes, m);
-    selection_admit(&changes, m, filter, o->only);
+    if (o->is_for_link) { /* a guest's request types no word */
+        selection_add(&changes, SELECT_GET,
+                      o->only != NULL ? SELECT_NOTHING : NULL);
+    } else {
+        selection_admit(&changes, m, filter, o->only);
+        selection_add(&changes, SELECT_GET, o->only);
+    }
     selection_clear(&filter);
     return changes;
 }
@@ -62,6 +118,7 @@ void pending_selection_inherit(struct pending_item *o,
 {
     selection_clear(&o->inherited_filter);
     o->inherited_filter = merge_into(row, NULL, NULL);
+    selection_drop(&o->inherited_filter, SELECT_GET, NULL);
 }
 
 void pending_selection_warn(struct pending_item *o, const struct manifest *m)

@@ -1,16 +1,25 @@
 /* SPDX-License-Identifier: MIT */
-/* pending_selection: computes how a download's --exclude, and the --only of a
- * follow rule, change the filter of its copy (selection.h). `row` is that
- * copy, or NULL for a new one. Free the results with selection_clear(). */
+/* pending_selection: computes how a download's --only and --exclude change the
+ * selection of its copy (selection.h). `row` is that copy, or NULL for a new
+ * one. Free the results with selection_clear(). */
 #ifndef P2P_ENGINE_PENDING_SELECTION_H
 #define P2P_ENGINE_PENDING_SELECTION_H
 
 #include <stdbool.h>
 
+struct bitfield;
+struct err;
 struct file_selection;
 struct index_row;
 struct manifest;
 struct pending_item;
+
+/* Like selection_choose() for the download's --only. A word that has stray
+ * files in the copy is no error here, so that the rest is updated first. */
+int pending_selection_choose(const struct pending_item *o,
+                             const struct manifest *m,
+                             const struct index_row *row, struct bitfield **out,
+                             struct err *e);
 
 /* Returns the changes to the filter, including the exceptions that let files
  * named by --only pass an exclusion; or NULL. */
@@ -18,8 +27,8 @@ struct file_selection *pending_selection_changes(const struct pending_item *o,
                                                  const struct manifest *m,
                                                  const struct index_row *row);
 
-/* Returns the filter with those changes applied, or NULL if it excludes
- * nothing. */
+/* Returns the filter with those changes applied, or NULL if it selects
+ * everything. */
 struct file_selection *pending_selection_filter(const struct pending_item *o,
                                                 const struct manifest *m,
                                                 const struct index_row *row);

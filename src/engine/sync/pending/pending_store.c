@@ -39,7 +39,8 @@ enum {
     STORED_ORIGINAL = 16,
     STORED_HIDDEN = 32,
     STORED_KEEP = 256,
-    STORED_NO_KEEP = 512
+    STORED_NO_KEEP = 512,
+    STORED_FOR_LINK = 1024
 };
 
 struct pending_set *pending_store_of(const struct core *c)
@@ -292,6 +293,7 @@ static void store(const struct pending_item *o, const struct index_row *row)
 {
     unsigned flags = (o->is_usual ? STORED_USUAL : 0) |
                      (o->adopts ? STORED_ADOPTS : 0) |
+                     (o->is_for_link ? STORED_FOR_LINK : 0) |
                      (o->keep == KEEP_ON ? STORED_KEEP : 0) |
                      (o->keep == KEEP_OFF ? STORED_NO_KEEP : 0) |
                      (o->updates_original ? STORED_ORIGINAL : 0) |
@@ -401,6 +403,7 @@ static void inherit(struct pending_item *o, const struct pending_item *twin)
     selection_append(&filter, o->filter);
     selection_clear(&o->filter);
     o->filter = filter;
+    o->is_for_link &= twin->is_for_link;
     o->is_sequential |= twin->is_sequential;
     o->rank = twin->rank;
     pending_store_inherit_place(o);
@@ -559,6 +562,7 @@ static void restore(struct pending_set *all, struct stored_pending *s)
     if ((s->flags & (STORED_KEEP | STORED_NO_KEEP)) != 0) {
         o->keep = (s->flags & STORED_KEEP) != 0 ? KEEP_ON : KEEP_OFF;
     }
+    o->is_for_link = (s->flags & STORED_FOR_LINK) != 0;
     o->adopts = (s->flags & STORED_ADOPTS) != 0;
     o->takes_hidden = (s->flags & STORED_HIDDEN) != 0 || !o->is_usual;
     o->is_pinned = row->wish == INDEX_THIS_VERSION;

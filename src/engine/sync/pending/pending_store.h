@@ -136,6 +136,7 @@ struct pending_item {
     bool adopts, updates_original;
     bool takes_hidden; /* consent to dotfiles (pending_hidden.h) */
     bool is_followed;  /* as in struct pending_request */
+    bool is_for_link;  /* as in struct pending_request */
     bool is_checked;   /* pending_selection_warn() has run */
     bool is_moved;     /* the user has set its position in the queue */
     bool is_stored;    /* has a row; also in profile.db unless followed */

@@ -18,14 +18,13 @@
 /* Each word costs a few passes over the file list, on the engine's thread. */
 enum { CHECKED_WORDS_MAX = 32 };
 
-enum widening { ANY_DEPTH = 1, ANY_CASE = 2 };
-
 struct word_check {
     size_t count;
     struct checked_word {
         char *text;
         bool is_only, matches;
-        char *missed, *wider; /* a near miss, and a pattern that matches it */
+        char *missed; /* a near miss */
+        char *wider;  /* a pattern that matches it, quoted for a command */
     } words[2 * CHECKED_WORDS_MAX];
 };
 
@@ -53,77 +52,51 @@ struct word_check *word_check_new(const char *only, const char *exclude)
     return check;
 }
 
-/* Returns `word` as a pattern that ignores case, depth or both, as `how` says.
- * The caller frees it. */
-static char *widen(const char *word, unsigned how)
+/* Returns `word` as a pattern that matches at any depth; free(). */
+static char *widen(const char *word)
 {
     const bool is_path = !choice_has_wildcard(word);
-    char *wide = mem_calloc(4, strlen(word) + 1), *to = wide;
-    bool is_in_set = false;
+    char *wide = mem_calloc(2, strlen(word) + sizeof "**/");
+    char *to = stpcpy(wide, "**/");
 
-    /* A plain path needs a wildcard to count as a pattern. A leading slash
-     * anchors the word at the item's top, so such a word gets no prefix. */
-    if ((is_path || (how & ANY_DEPTH) != 0) && *word != '/') {
-        to = stpcpy(to, "**/");
-    }
     for (; *word != '\0'; word++) {
-        const char lower = spelling_lower(*word);
-
-        is_in_set = !is_path && (*word == '[' || (is_in_set && *word != ']'));
-        if ((how & ANY_CASE) != 0 && !is_in_set && lower >= 'a' &&
-            lower <= 'z') {
-            to = stpcpy(
-                to, (char[]){'[', lower, (char)(lower - 'a' + 'A'), ']', '\0'});
-        } else {
-            to =
-                stpcpy(to, is_path && strchr("[\\", *word) != NULL ? "\\" : "");
-            *to++ = *word;
+        if (is_path && strchr("[\\", *word) != NULL) {
+            *to++ = '\\';
         }
+        *to++ = *word;
     }
     return wide;
 }
 
 /* Returns the files that one word matches. */
-static struct bitfield *match(const struct manifest *m, const char *word,
-                              enum selection_kind kind)
+static struct bitfield *match(const struct manifest *m, const char *word)
 {
     struct file_selection *s = NULL;
     struct bitfield *files;
 
-    selection_add(&s, kind, word);
+    selection_add(&s, SELECT_ONLY, word);
     files = selection_files(s, m);
     selection_clear(&s);
     return files;
 }
 
-/* Looks for near misses: files that `w` would match if it ignored case or
- * depth. Records one, and the narrowest pattern that matches them all. `known`
+/* Looks for a near miss: a file that `w` would match at another depth. `known`
  * has the files that the words of the same option already match. */
 static void find_missed(struct checked_word *w, const struct manifest *m,
                         const struct bitfield *known)
 {
-    uint32_t most = 1;
+    char *wider = widen(w->text);
+    struct bitfield *files = match(m, wider);
+    const uint32_t missed = bitfield_next_missing(known, files, 0);
 
-    for (unsigned how = ANY_CASE | ANY_DEPTH; how > 0; how--) {
-        char *wider = widen(w->text, how);
-        struct bitfield *files = match(m, wider, SELECT_PATTERN);
+    if (missed != BITFIELD_NONE) {
+        const struct manifest_file *f = &m->files[missed];
 
-        bitfield_subtract(files, known);
-        if (bitfield_count(files) >= most) {
-            const struct manifest_file *f =
-                &m->files[bitfield_next_set(files, 0)];
-
-            most = bitfield_count(files);
-            free(w->missed);
-            w->missed = choice_shown(f, 0, strlen(f->path));
-            mem_set_string(&w->wider, wider);
-        }
-        bitfield_free(files);
-        free(wider);
-        if (w->missed == NULL) {
-            break;
-        }
+        w->missed = choice_shown(f, 0, strlen(f->path));
+        w->wider = spelling_escaped(wider);
     }
+    bitfield_free(files);
+    free(wider);
 }
 
 void word_check_add_item(struct word_check *check, const struct manifest *m)
@@ -137,14 +110,15 @@ void word_check_add_item(struct word_check *check, const struct manifest *m)
     known[1] = bitfield_new((uint32_t)m->file_count);
     for (size_t i = 0; i < check->count; i++) {
         struct checked_word *w = &check->words[i];
-        struct bitfield *files = match(m, w->text, SELECT_ONLY);
+        struct bitfield *files = match(m, w->text);
 
-        w->matches |= bitfield_count(files) > 0;
+        w->matches = w->matches || selection_word_matches(m, w->text);
         choice_add(known[w->is_only], files);
         bitfield_free(files);
     }
     for (size_t i = 0; i < check->count; i++) {
-        if (check->words[i].missed == NULL) {
+        /* A leading slash says that only the item's top is meant. */
+        if (check->words[i].missed == NULL && *check->words[i].text != '/') {
             find_missed(&check->words[i], m, known[check->words[i].is_only]);
         }
     }
@@ -175,7 +149,7 @@ static void warn(const struct checked_word *w, struct core *c,
     if (w->missed != NULL) {
         core_warn(c, to->request, "near_match", to->group,
                   _("%s '%s' does not match %s. To match such files too, use "
-                    "%s '%s'."),
+                    "%s %s."),
                   option, w->text, w->missed, option, w->wider);
     }
     free(top);

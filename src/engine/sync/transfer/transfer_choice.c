@@ -8,7 +8,6 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
-#include "engine/local/index/jsonrow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/content.h"
@@ -71,31 +70,10 @@ bool transfer_choice_add(struct transfer *t, const struct bitfield *files)
     return true;
 }
 
-void transfer_choice_note_patterns(struct transfer *t, const char *only,
-                                   bool is_filtered)
-{
-    struct item_record *r = t->record;
-    const bool had_any = r->patterns != NULL;
-
-    if (only == NULL) {
-        selection_clear(&r->patterns);
-        selection_add(&r->patterns, SELECT_PATTERN,
-                      is_filtered ? SELECT_EVERYTHING : NULL);
-    } else if (had_any || transfer_is_partial(t)) {
-        if (is_filtered && !had_any) { /* so that directories are stored */
-            selection_add(&r->patterns, SELECT_PATTERN, "");
-        }
-        selection_add_patterns(&r->patterns, r->manifest, only);
-    }
-    if (had_any || r->patterns != NULL) {
-        transfer_remember(t);
-    }
-}
-
 bool transfer_choice_is_filter_only(const struct transfer *t)
 {
-    return selection_has(t->record->patterns, SELECT_PATTERN,
-                         SELECT_EVERYTHING);
+    return selection_is_filter(t->record->filter) &&
+           !selection_has(t->record->filter, SELECT_GET, NULL);
 }
 
 void transfer_choice_note_consent(struct transfer *t)
@@ -109,12 +87,31 @@ struct file_selection *transfer_choice_filter(const struct transfer *t)
     return selection_merge(t->record->filter, t->filter_changes);
 }
 
+/* Whether a rule's words select files that the copy has not chosen, as after an
+ * upgrade that makes them ignore case. */
+static bool lacks_selected(const struct item_record *r,
+                           const struct file_selection *changes)
+{
+    struct bitfield *files;
+    bool lacks;
+
+    if (r->chosen == NULL || !selection_has(changes, SELECT_ONLY, NULL) ||
+        !selection_has(r->filter, SELECT_ONLY, NULL)) {
+        return false;
+    }
+    files = selection_files(r->filter, r->manifest);
+    lacks = bitfield_next_missing(r->chosen, files, 0) != BITFIELD_NONE;
+    bitfield_free(files);
+    return lacks;
+}
+
 bool transfer_choice_change_filter(struct transfer *t,
                                    const struct file_selection *changes)
 {
     struct file_selection *before = transfer_choice_filter(t),
                           *after = selection_merge(before, changes);
-    const bool differs = !selection_equal(before, after) &&
+    const bool differs = (!selection_equal(before, after) ||
+                          lacks_selected(t->record, changes)) &&
                          t->record->manifest->is_directory &&
                          !transfer_is_going(t);
 
@@ -190,7 +187,8 @@ bool transfer_choice_narrow(struct transfer *t, const struct bitfield *files)
     bitfield_free(drops ? r->chosen : rest);
     if (drops) {
         r->chosen = rest;
-        selection_clear(&r->patterns);
+        selection_drop(&r->filter, SELECT_GET, NULL);
+        selection_add(&r->filter, SELECT_GET, SELECT_NOTHING);
     }
     if (drops && files != NULL) {
         transfer_choice_renew(t, r->mode);
@@ -275,26 +273,6 @@ void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
     open_as(t, next, t->record, asked, on_opened);
 }
 
-/* `status` does not load the records of all copies, so this is stored apart. */
-static void note_lost_word(const struct transfer *t)
-{
-    const struct item_record *r = t->record;
-    const char *word = selection_lost_word(r->filter, r->manifest);
-    struct profiledb *db = profile_db(t->core->profile);
-    json_t *row = jsonrow_get(db, PROFILEDB_META, TRANSFER_LOST_WORDS, NULL);
-    char *key =
-        mem_printf("%s/%s/%s", r->listing.group, r->listing.by, r->name);
-
-    row = row != NULL ? row : json_object();
-    if ((word != NULL ? json_object_set_new(
-                            row, key, json_pack("[ss]", r->listing.hash, word))
-                      : json_object_del(row, key)) == 0) {
-        jsonrow_put(db, PROFILEDB_META, TRANSFER_LOST_WORDS, json_incref(row));
-    }
-    json_decref(row);
-    free(key);
-}
-
 void transfer_choice_opened(struct transfer *t,
                             const struct filejob_opened *result)
 {
@@ -305,10 +283,6 @@ void transfer_choice_opened(struct transfer *t,
     }
     if (result->record == NULL) {
         return;
-    }
-    if (t->row->role == INDEX_MAIN &&
-        selection_has(t->record->filter, SELECT_ONLY, NULL)) {
-        note_lost_word(t);
     }
     t->is_update = storage_is_update(result->storage);
     transfer_tell_own_files(t->core, t->record, content_storage(t->content));

@@ -26,19 +26,11 @@ void transfer_choice_any_order(struct transfer *t, uint64_t request);
 bool transfer_choice_add(struct transfer *t, const struct bitfield *files);
 void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened);
 
-/* Store the patterns of a later `get --only`. NULL asks for all files. */
-void transfer_choice_note_patterns(struct transfer *t, const char *only,
-                                   bool is_filtered);
-
 /* Whether it selects every file that its filter does not exclude. */
 bool transfer_choice_is_filter_only(const struct transfer *t);
 
 /* Its user has now agreed to its hidden names. */
 void transfer_choice_note_consent(struct transfer *t);
-
-/* A JSON object in the table "meta", with [version, word] for each main copy
- * that has a selection_lost_word(). */
-#define TRANSFER_LOST_WORDS "lost words"
 
 /* Its filter with the changes that wait, or NULL; selection_clear(). */
 struct file_selection *transfer_choice_filter(const struct transfer *t);

@@ -150,10 +150,10 @@ static int copy_file(struct kept_backup *b, const struct kept_file *f)
 /* A file that fails does not keep the others from being copied. */
 static void copy_files(struct kept_backup *b)
 {
-    struct selection_matcher filter =
-        selection_matcher_open(b->filter, b->manifest);
-    struct selection_matcher only =
-        selection_matcher_open(b->only, b->manifest);
+    struct selection_matcher *filter =
+        selection_matcher_new(b->filter, b->manifest);
+    struct selection_matcher *only =
+        selection_matcher_new(b->only, b->manifest);
     const struct kept_file *f;
     size_t at = 0;
 
@@ -161,8 +161,8 @@ static void copy_files(struct kept_backup *b)
            (f = map_next(b->from.list, &at, NULL, NULL)) != NULL) {
         const bool is_wanted =
             !f->leftover.is_set &&
-            !selection_matcher_excludes(&filter, f->path, NULL, false) &&
-            !selection_matcher_excludes(&only, f->path, NULL, false);
+            !selection_matcher_excludes(filter, f->path, NULL, false) &&
+            !selection_matcher_excludes(only, f->path, NULL, false);
         const int number = is_wanted ? copy_file(b, f) : 0;
 
         if (number != 0 && b->err.code == 0) {
@@ -171,8 +171,8 @@ static void copy_files(struct kept_backup *b)
                                 b->from.path, f->path);
         }
     }
-    selection_matcher_close(&filter);
-    selection_matcher_close(&only);
+    selection_matcher_free(filter);
+    selection_matcher_free(only);
 }
 
 static bool open_folder(struct kept_backup *b, struct kept_folder *x)

@@ -13,6 +13,7 @@
 #include "engine/core/state/limits.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
 #include "engine/peers/policy/budget.h"
@@ -312,7 +313,10 @@ bool transfer_is_complete(const struct transfer *t)
 
 bool transfer_has_words(const struct transfer *t)
 {
-    return t->record->filter != NULL || t->record->patterns != NULL;
+    const struct item_record *r = t->record;
+
+    return r->filter != NULL &&
+           !selection_names_only_files(r->filter, r->manifest);
 }
 
 bool transfer_is_partial(const struct transfer *t)

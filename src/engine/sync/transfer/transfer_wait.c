@@ -30,6 +30,7 @@
 #include "engine/sync/transfer/transfer_names.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/transfer/transfer_strays.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
 #include "net/loop.h"
@@ -142,6 +143,19 @@ static void refuse_unread(const struct transfer *t, struct event *reply)
     leftout_close(&unread);
 }
 
+/* `get` fails while the copy has stray files. The reply keeps its row, since
+ * the rest is up to date. */
+static void refuse_strays(const struct transfer *t, struct event *reply)
+{
+    char *text = transfer_strays_error(t->row, t->record->filter);
+
+    if (text != NULL) {
+        reply->code = P2P_ENOENT;
+        free(reply->text);
+        reply->text = text;
+    }
+}
+
 /* Who waited for the files is told what is not as the sharer has it. */
 static struct event *make_reply(struct transfer *t, uint64_t request,
                                 enum answer_kind kind)
@@ -180,6 +194,9 @@ static struct event *make_reply(struct transfer *t, uint64_t request,
                       ? mem_printf("%s; %s", first, differs)
                       : mem_strdup(differs);
         free(differs);
+    }
+    if (kind == ANSWER_DOWNLOAD) {
+        refuse_strays(t, e);
     }
     /* The TUI has its warning, and goes on with the dialog that it is in. */
     if (request == receipt_report(t->receipt)->request &&

@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/status/statusselection.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/local/selection/selection.h"
+#include "engine/sync/follow/follow_status.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_strays.h"
+#include "msgq/status.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+
+/* Whether a stored rule gives the copy its --only words. */
+static bool is_selected_by_rule(struct core *c, const struct index_row *row,
+                                const struct file_selection *s)
+{
+    return row->role == INDEX_MAIN && selection_has(s, SELECT_ONLY, NULL) &&
+           follow_status_covers(c, row);
+}
+
+/* Returns the command that selects the stray files, or NULL; free(). */
+static char *advise(struct core *c, const struct index_row *row, bool has_rule,
+                    const struct selection_loss *loss)
+{
+    char *options = transfer_strays_options(loss), *command = NULL;
+
+    if (options != NULL) {
+        char *path = mem_join(row->directory, row->file_name);
+        char *operand =
+            transfer_row_operand(c, filelist_loaded(c->files, row->group), row);
+        char *head =
+            status_command(has_rule ? "follow" : "get", row->group, operand,
+                           row->role == INDEX_FURTHER ? path : "", NULL);
+
+        command = mem_printf("%s %s", head, options);
+        free(head);
+        free(operand);
+        free(path);
+    }
+    free(options);
+    return command;
+}
+
+/* Adds `entry`, with the fields that identify the copy. */
+static void add_entry(struct rows *list, const struct index_row *row,
+                      struct status_entry entry)
+{
+    char *key =
+        mem_printf("%s %s/%s", entry.cause, row->directory, row->file_name);
+
+    entry.key = key;
+    entry.group = row->group;
+    entry.name = row->name;
+    status_add(list, entry);
+    free(key);
+}
+
+/* Adds a note if `s` has marks of this kind. */
+static void add_note(struct rows *list, const struct index_row *row,
+                     const struct file_selection *s, enum selection_kind kind)
+{
+    char *lines = selection_words(s, kind), *rest = lines, *name;
+    const char *word = strsep(&rest, "\n");
+    struct status_entry note = {.kind = STATUS_BEHIND, .count = 1};
+
+    if (word == NULL) {
+        return;
+    }
+    while (strsep(&rest, "\n") != NULL) {
+        note.count++;
+    }
+    name = spelling_shown(row->name);
+    if (kind == SELECT_VANISHED_ONLY) {
+        note.cause = "no_match";
+        note.message = mem_printf(_("%s no longer has '%s', which your "
+                                    "auto-download selects with --only."),
+                                  name, word);
+    } else {
+        note.cause = "nothing_excluded";
+        note.message =
+            mem_printf(_("%s no longer has '%s', which you exclude. If it was "
+                         "renamed, it is downloaded under its new name."),
+                       name, word);
+    }
+    add_entry(list, row, note);
+    free(name);
+    free(lines);
+}
+
+void statusselection_add(struct core *c, const struct index_row *row,
+                         struct rows *list)
+{
+    struct file_selection *s =
+        row->is_away ? NULL : transfer_strays_load(c, row);
+    const bool has_rule = is_selected_by_rule(c, row, s);
+    struct selection_loss loss;
+
+    if (s != NULL && selection_find_loss(s, &loss)) {
+        add_entry(list, row,
+                  (struct status_entry){
+                      .kind = STATUS_STALLED,
+                      .cause = "no_match",
+                      .is_problem = true,
+                      .message = transfer_strays_describe(row, &loss),
+                      .command = advise(c, row, has_rule, &loss)});
+        selection_loss_close(&loss);
+    }
+    if (has_rule) {
+        add_note(list, row, s, SELECT_VANISHED_ONLY);
+    }
+    add_note(list, row, s, SELECT_VANISHED_EXCLUDE);
+    selection_clear(&s);
+}

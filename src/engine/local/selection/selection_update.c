@@ -1,0 +1,319 @@
+/* SPDX-License-Identifier: MIT */
+/* selection_update: carries a selection to the next version of its item, and
+ * marks the words that have stopped matching. It never adds a word: a new
+ * directory with some of the old files need not be the old one renamed. */
+#include "config.h"
+
+#include "engine/local/selection/selection_internal.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "util/bitfield.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum { REMEDY_WORDS_MAX = 16 };
+
+/* The state of one call of selection_update(). */
+struct marking {
+    const struct selection_past *past;
+    struct path_lookup before, now;
+    const struct file_selection *words; /* for the new version; no marks */
+    bool have_words_changed;
+    struct map *marked; /* word -> its LOST or VANISHED_ONLY mark in the past */
+    /* The files of the new version that a word selects, or that are strays
+     * already. NULL until a word is lost. */
+    struct bitfield *settled;
+    struct file_selection *strays, **strays_end; /* of the word at hand */
+    struct file_selection *marks, **marks_end;
+};
+
+/* ---- Stray files -------------------------------------------------------- */
+
+static const char *base_name(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+
+    return slash != NULL ? slash + 1 : path;
+}
+
+/* Returns the text of the mark for `path`. `rest` is the file's former path
+ * below its place, or "" if the word named the file itself; free(). */
+static char *stray_text(const char *path, const char *rest)
+{
+    const size_t length = strlen(path), tail = strlen(rest);
+    const bool has_rest = tail < length && path[length - tail - 1] == '/' &&
+                          strcmp(path + length - tail, rest) == 0;
+    const char *split = has_rest ? path + length - tail : base_name(path);
+
+    if (tail == 0 || split == path) {
+        return mem_strdup(path);
+    }
+    return mem_printf("%.*s/%s", (int)(split - path), path, split);
+}
+
+static const char *rest_of(const struct file_selection *mark)
+{
+    const char *gap = strstr(mark->text, "//");
+
+    return gap != NULL ? gap + 2 : "";
+}
+
+static char *place_of(const struct file_selection *mark)
+{
+    const char *gap = strstr(mark->text, "//");
+
+    return gap != NULL ? mem_strndup(mark->text, (size_t)(gap - mark->text))
+                       : mem_strdup(mark->text);
+}
+
+/* Marks `file` of the new version, unless it is selected anyway. */
+static void add_stray(struct marking *k, enum selection_kind kind, size_t file,
+                      const char *rest)
+{
+    if (k->settled == NULL) {
+        k->settled = selection_files(k->words, k->now.m);
+    }
+    if (bitfield_set(k->settled, (uint32_t)file)) {
+        char *text = stray_text(k->now.m->files[file].path, rest);
+
+        k->strays_end = selection_push(k->strays_end, kind, text);
+        free(text);
+    }
+}
+
+/* Follows `file` of the old version to its new path. Returns false if it has
+ * none. An empty file has no content to be recognized by, so it is looked for
+ * at the place of the word's first stray. */
+static bool follow_file(struct marking *k, enum selection_kind kind,
+                        size_t file, const char *rest)
+{
+    const uint32_t *successors = k->past->successors;
+    size_t next = successors != NULL ? successors[file] : file;
+    bool is_found = next != UINT32_MAX;
+
+    if (!is_found && k->before.m->files[file].size == 0 && k->strays != NULL) {
+        char *place = place_of(k->strays), *path = mem_join(place, rest);
+
+        is_found = selection_find_file(k->now.m, path, &next) &&
+                   k->now.m->files[next].size == 0;
+        free(path);
+        free(place);
+    }
+    if (is_found) {
+        add_stray(k, kind, next, rest);
+    }
+    return is_found;
+}
+
+/* Follows the files that `word` has selected in the old version: the empty ones
+ * or the others. */
+static void follow_word(struct marking *k, const char *word, bool are_empty)
+{
+    struct word_match w = selection_word_open(&k->before, word);
+
+    for (size_t i; selection_word_next(&w, &i);) {
+        const struct manifest_file *f = &w.m->files[i];
+        const char *rest = base_name(f->path);
+
+        if (!choice_has_wildcard(word) && w.m->is_directory) {
+            rest = f->path + strlen(w.path);
+            rest += *rest == '/';
+        }
+        if ((f->size == 0) == are_empty && choice_has(k->past->chosen, i)) {
+            (void)follow_file(k, SELECT_STRAY, i, rest);
+        }
+    }
+    selection_word_close(&w);
+}
+
+static bool is_stray(const struct file_selection *mark)
+{
+    return mark != NULL &&
+           (mark->kind == SELECT_STRAY || mark->kind == SELECT_OUTDATED);
+}
+
+/* Follows the strays behind the mark `lost`: the empty ones or the others. */
+static void follow_strays(struct marking *k, const struct file_selection *lost,
+                          bool are_empty)
+{
+    for (const struct file_selection *s = lost->next; is_stray(s);
+         s = s->next) {
+        char *path = selection_stray_path(s);
+        size_t i;
+
+        if (selection_find_file(k->before.m, path, &i) &&
+            (k->before.m->files[i].size == 0) == are_empty &&
+            !follow_file(k, s->kind, i, rest_of(s)) &&
+            selection_find_file(k->now.m, path, &i)) {
+            add_stray(k, SELECT_OUTDATED, i, rest_of(s));
+        }
+        free(path);
+    }
+}
+
+/* ---- Marks -------------------------------------------------------------- */
+
+static void add_mark(struct marking *k, enum selection_kind kind,
+                     const char *text)
+{
+    k->marks_end = selection_push(k->marks_end, kind, text);
+}
+
+static bool existed(struct marking *k, const char *word)
+{
+    return k->past->successors != NULL &&
+           selection_word_exists(&k->before, word);
+}
+
+/* `w` matches nothing in the new version. */
+static void mark_only(struct marking *k, const struct file_selection *w)
+{
+    const struct file_selection *mark = map_get_text(k->marked, w->text);
+    const bool is_of_rule = w->kind == SELECT_ONLY || w->kind == SELECT_ALSO;
+
+    if (mark == NULL && !existed(k, w->text)) {
+        return;
+    }
+    k->strays_end = &k->strays;
+    if (mark == NULL) {
+        follow_word(k, w->text, false);
+        follow_word(k, w->text, true);
+    } else if (!k->have_words_changed) {
+        follow_strays(k, mark, false);
+        follow_strays(k, mark, true);
+    }
+    if (k->strays != NULL) {
+        add_mark(k, SELECT_LOST, w->text);
+        *k->marks_end = k->strays;
+        k->marks_end = k->strays_end;
+        k->strays = NULL;
+    } else if (is_of_rule) {
+        add_mark(k, SELECT_VANISHED_ONLY, w->text);
+    }
+}
+
+static void mark_word(struct marking *k, const struct file_selection *w)
+{
+    const bool is_excluded_path =
+        w->kind == SELECT_EXCLUDE && !choice_has_wildcard(w->text);
+
+    if ((!is_excluded_path && !selection_is_only(w)) ||
+        selection_word_exists(&k->now, w->text)) {
+        return;
+    }
+    if (!is_excluded_path) {
+        mark_only(k, w);
+    } else if (selection_has(k->past->words, SELECT_VANISHED_EXCLUDE,
+                             w->text) ||
+               existed(k, w->text)) {
+        add_mark(k, SELECT_VANISHED_EXCLUDE, w->text);
+    }
+}
+
+/* Cuts off the marks, which selection_merge() puts last, and returns them. */
+static struct file_selection *take_marks(struct file_selection **s)
+{
+    struct file_selection *marks;
+
+    while (*s != NULL && !selection_is_mark(*s)) {
+        s = &(*s)->next;
+    }
+    marks = *s;
+    *s = NULL;
+    return marks;
+}
+
+struct file_selection *selection_update(const struct selection_past *past,
+                                        const struct file_selection *changes,
+                                        const struct manifest *m)
+{
+    struct file_selection *words = selection_merge(past->words, changes);
+    struct file_selection *old_marks;
+    struct marking k = {.past = past,
+                        .before.m = past->manifest,
+                        .now.m = m,
+                        .marks_end = &k.marks};
+
+    if (past->successors == NULL && !selection_has_marks(past->words)) {
+        return words;
+    }
+    old_marks = take_marks(&words);
+    k.words = words;
+    k.have_words_changed = selection_words_differ(past->words, words);
+    k.marked = map_new();
+    for (struct file_selection *w = old_marks; w != NULL; w = w->next) {
+        if (w->kind == SELECT_LOST || w->kind == SELECT_VANISHED_ONLY) {
+            (void)map_put_text(k.marked, w->text, w);
+        }
+    }
+    for (const struct file_selection *w = words; w != NULL; w = w->next) {
+        mark_word(&k, w);
+    }
+    selection_append(&words, k.marks);
+    selection_clear(&k.marks);
+    selection_clear(&old_marks);
+    bitfield_free(k.settled);
+    map_free(k.marked, NULL);
+    return words;
+}
+
+/* ---- Reporting ---------------------------------------------------------- */
+
+/* Returns the word that selects `stray` at its new place; free(). The last
+ * component of a lost pattern is kept if it still fits. */
+static char *suggest_word(const char *lost, const struct file_selection *stray)
+{
+    char *place = place_of(stray), *path = selection_stray_path(stray);
+    char *word = mem_join(place, base_name(lost));
+
+    if (!choice_has_wildcard(word) || !selection_pattern_matches(word, path)) {
+        mem_set_string(&word, place);
+    }
+    free(path);
+    free(place);
+    return word;
+}
+
+bool selection_find_loss(const struct file_selection *s,
+                         struct selection_loss *out)
+{
+    struct file_selection *remedy = NULL, **end = &remedy;
+    struct map *suggested = map_new();
+    const char *lost = NULL;
+
+    *out = (struct selection_loss){0};
+    for (; s != NULL; s = s->next) {
+        char *word;
+
+        lost = s->kind == SELECT_LOST ? s->text : lost;
+        if (lost == NULL || !is_stray(s)) {
+            continue;
+        }
+        if (out->word == NULL) {
+            out->word = mem_strdup(lost);
+            out->place = place_of(s);
+        }
+        word = suggest_word(lost, s);
+        if (map_put_text(suggested, word, suggested) == NULL) {
+            end = selection_push(end, SELECT_ONLY, word);
+        }
+        free(word);
+    }
+    out->places = (unsigned)map_count(suggested);
+    if (out->places <= REMEDY_WORDS_MAX) {
+        out->remedy = selection_words(remedy, SELECT_ONLY);
+    }
+    selection_clear(&remedy);
+    map_free(suggested, NULL);
+    return out->word != NULL;
+}
+
+void selection_loss_close(struct selection_loss *loss)
+{
+    free(loss->word);
+    free(loss->place);
+    free(loss->remedy);
+}

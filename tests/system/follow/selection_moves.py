@@ -1,0 +1,160 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A selection is what was typed, also when the author moves its files. Arguments name the parts to
+run."""
+import shlex
+import shutil
+import sys
+from pathlib import Path
+
+from backloglib import run_parts
+from clientlib import Client, Lab, check, run, wait_for
+from placelib import fill, listed, tree
+from statuslib import entries, restart, shell
+
+ALBUM = {'trip/1.jpg': 10, 'trip/day/2.jpg': 20, 'trip/3.raw': 30, 'trip/empty': 0,
+         'misc/4.jpg': 40, 'top.txt': 50}
+TRIP = ('1.jpg', 'day/2.jpg', '3.raw', 'empty')
+
+
+class Album:
+    """Anna's folder, and Bob's copy of it in `place`."""
+
+    def __init__(self, lab: Lab, anna: Client, bob: Client, place: str = '') -> None:
+        self.anna, self.bob = anna, bob
+        self.top, self.copy = Path(lab.path('album')), Path(bob.home, place, 'album')
+        self.publish(ALBUM)
+
+    def publish(self, sizes: dict[str, int]) -> None:
+        fill(str(self.top), sizes)
+        version = self.anna.do('upload_file %s club' % self.top)[0]['hash']
+        wait_for(lambda: listed(self.bob).get('album', {}).get('hash') == version, 'the version')
+
+    def move(self, old: str, new: str, sizes: dict[str, int]) -> None:
+        (self.top / old).rename(self.top / new)
+        self.publish(sizes)
+
+    def files(self) -> set[str]:
+        return set(tree(str(self.copy)))
+
+    def wait_has(self, paths: set[str]) -> None:
+        wait_for(lambda: self.files() == paths and not self.bob.do('follows')[0]['pending'],
+                 str(paths))
+
+    def succeeds(self, line: str) -> None:
+        done = shell(self.bob, 'p2ptui ' + line)
+        check(done.returncode == 0, '%s: %s' % (line, done.stderr))
+
+    def fails(self, line: str, place: str) -> None:
+        done = shell(self.bob, 'p2ptui ' + line)
+        check(done.returncode != 0 and place in done.stderr, '%s: %s' % (line, done.stderr))
+
+    def problem(self, place: str) -> dict:
+        found, = wait_for(lambda: [entry for entry in entries(self.bob, 'stalled', 'no_match')
+                                   if place in entry['message']], 'the problem with ' + place)
+        check(found['problem'], 'it is a problem')
+        return found
+
+    def wait_healthy(self) -> None:
+        wait_for(lambda: not entries(self.bob, 'stalled'), 'the end of the problem')
+
+    def take_advice(self, place: str) -> None:
+        command = self.problem(place)['command']
+        self.succeeds(command if isinstance(command, str) else shlex.join(command))
+        self.wait_healthy()
+
+
+def below(directory: str, *more: str) -> set[str]:
+    return {directory + '/' + name for name in TRIP + more}
+
+
+def rule(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(lab, anna, bob)
+    bob.do('follow club --only trip --only top.txt --into ' + bob.home)
+    album.wait_has(below('trip') | {'top.txt'})
+    album.move('trip', 'italy', {'italy/5.jpg': 5})
+    album.wait_has(below('italy') | {'top.txt'})
+    album.problem('italy')
+    restart(bob)
+    (album.top / 'italy/3.raw').unlink()
+    album.move('italy', "Bob's trip", {'top.txt': 51})
+    album.fails('follow club --once', "Bob's trip")
+    files = below("Bob's trip") - {"Bob's trip/3.raw"} | {'top.txt'}
+    check(album.files() == files and (album.copy / 'top.txt').stat().st_size == 51,
+          'the files move again, a deleted one goes, and the rest is updated')
+    album.take_advice("Bob's trip")
+    album.wait_has(files | {"Bob's trip/5.jpg"})
+
+
+def matches_again(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(lab, anna, bob)
+    bob.do('follow club album --only trip --into ' + bob.home)
+    album.wait_has(below('trip'))
+    album.move('trip', 'italy', {})
+    album.problem('italy')
+    (album.top / 'trip').mkdir()
+    album.publish({})
+    album.wait_has(set())
+    album.wait_healthy()
+    check(not (album.copy / 'italy').exists() and
+          any(row['path'].endswith('italy/1.jpg') for row in bob.do('trash')),
+          'an empty directory matches, so the other files go to the trash')
+    album.succeeds('follow club album --once')
+    album.succeeds('get club album other/ --only Trip')
+
+
+def words_change(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(lab, anna, bob)
+    bob.do('follow club album --only trip --into ' + bob.home)
+    album.wait_has(below('trip'))
+    album.move('trip', 'italy', {})
+    album.problem('italy')
+    bob.do("follow club album --only '' --only misc")
+    album.wait_has({'misc/4.jpg'})
+    album.wait_healthy()
+
+
+def get(lab: Lab, anna: Client, bob: Client) -> None:
+    album, line = Album(lab, anna, bob), "get club album --only 'trip/*.jpg' --only misc"
+    album.succeeds(line)
+    album.move('trip', 'italy', {'italy/5.jpg': 5, 'misc/6.jpg': 6})
+    files = {'italy/1.jpg', 'misc/4.jpg', 'misc/6.jpg'}
+    for again in line, line, 'get club album':
+        album.fails(again, "--only 'italy/*.jpg'")
+        check(album.files() == files, 'the rest is updated, and nothing else comes')
+    album.publish({'italy/1.jpg': 11})
+    album.fails('get club album', 'italy')
+    check((album.copy / 'italy/1.jpg').stat().st_size == 10, 'a changed file stays as it was')
+    album.take_advice('italy')
+    check({'italy/1.jpg', 'italy/5.jpg'} <= album.files() and 'italy/3.raw' not in album.files(),
+          'the advice keeps the pattern')
+
+
+def secondary(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(lab, anna, bob, 'job')
+    album.succeeds('get club album')
+    album.succeeds('get club album job/ --only trip/1.jpg')
+    album.move('trip/1.jpg', 'misc/one.jpg', {})
+    album.fails('get club album job/ --only trip/1.jpg', 'misc/one.jpg')
+    album.take_advice('misc/one.jpg')
+    check(album.files() == {'misc/one.jpg'}, 'a single file stays alone')
+
+
+def nothing_grows(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(lab, anna, bob)
+    album.succeeds('get club album --only misc/4.jpg --only trip/day --only trip/1.jpg')
+    shutil.move(album.top / 'trip/day/2.jpg', album.top / 'trip/2.jpg')
+    album.publish({'misc/5.jpg': 5, 'trip/day/new/6.jpg': 6})
+    album.succeeds('get club album')
+    check(album.files() == {'misc/4.jpg', 'trip/1.jpg', 'trip/day/new/6.jpg'},
+          'a file is not its directory, and one that leaves a matching directory goes')
+    check(bob.do('info club album')['only'] == 'misc/4.jpg\ntrip/day\ntrip/1.jpg', 'info')
+    album.succeeds('get club album')
+    restart(bob)
+    album.publish({'new': 7})
+    album.succeeds('get club album')
+    check(album.files() == set(tree(str(album.top))), 'get of the same version adds the rest')
+
+
+PARTS = (rule, matches_again, words_change, get, secondary, nothing_grows)
+run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))
