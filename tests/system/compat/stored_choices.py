@@ -28,8 +28,8 @@ def selections(vera, walt):
                                                'june/new.jpg'},
           "the copy's exclusion applies to a new version")
     publish(vera, 'papers', 'tax/new.pdf', 'tax/new.tmp', 'tax/OLD.TMP', 'letters/new.pdf')
-    wait_for(lambda: set(tree(walt.home + '/papers')) == {'tax/d.pdf', 'tax/new.pdf',
-                                                          'tax/OLD.TMP'},
+    files = {'tax/d.pdf', 'tax/new.pdf', 'tax/OLD.TMP'}
+    wait_for(lambda: set(tree(walt.home + '/papers')) == files,
              "the rule's --only and case-sensitive --exclude to apply to a new version")
 
 
