@@ -19,6 +19,7 @@
 #include "engine/local/trash/trash.h"
 #include "engine/sync/follow/follow_status.h"
 #include "engine/sync/pending/original.h"
+#include "engine/sync/pending/pending.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/location/replaced.h"
 #include "engine/sync/share/sharing_version.h"
@@ -101,23 +102,41 @@ static void count_row(struct counted_rows *rows, const struct index_row *row)
     }
 }
 
-static bool is_one_of(const char *word, const char *const *words)
+/* Whether the download only waits for its turn, or for the user's limit. */
+static bool is_held_back(enum transfer_cause cause)
 {
-    while (*words != NULL && !text_equal(word, *words)) {
-        words++;
+    switch (cause) {
+    case CAUSE_QUEUE:
+    case CAUSE_CHOKED:
+    case CAUSE_PRIORITY:
+    case CAUSE_OWN_LIMIT:
+    case CAUSE_CLOCK:
+    case CAUSE_OWN_PAUSE:
+        return true;
+    default:
+        return false;
     }
-    return *words != NULL;
+}
+
+/* How long a download may stand still before it gets a note. */
+static int64_t patience_ms(enum transfer_cause cause)
+{
+    switch (cause) {
+    case CAUSE_NO_HOLDER:
+    case CAUSE_NO_TRACKER:
+    case CAUSE_UNREACHABLE:
+    case CAUSE_BANNED_SOURCE:
+        return STATUSCENSUS_ALONE_MS;
+    default:
+        return STILL_MS;
+    }
 }
 
 /* Of a download that no rule looks after. */
 static bool stands_still(struct census_pass *p, const struct index_row *row,
+                         enum transfer_cause cause,
                          const struct row_transfer *t)
 {
-    static const char *const queued[] = {"queue",     "choked", "priority",
-                                         "own_limit", "clock",  "fetching",
-                                         "own_pause", NULL};
-    static const char *const alone[] = {"no_holder", "no_tracker",
-                                        "unreachable", "banned_source", NULL};
     const struct download_progress *last =
         map_get(p->progress, row->copy, INDEX_HASH);
     const int64_t now_ms = loop_now_ms(p->core->loop);
@@ -126,16 +145,14 @@ static bool stands_still(struct census_pass *p, const struct index_row *row,
     if (t->state == TRANSFER_QUEUED || t->state == TRANSFER_CHECKING) {
         return false;
     }
-    if (last != NULL && last->bytes == now.bytes &&
-        !is_one_of(t->cause, queued)) {
+    if (last != NULL && last->bytes == now.bytes && !is_held_back(cause)) {
         now.since_ms = last->since_ms;
     }
     free(map_put(p->census->progress, row->copy, INDEX_HASH,
                  mem_dup(&now, sizeof now)));
     p->census->has_downloads |= t->state != TRANSFER_FAILED;
     return t->state == TRANSFER_FAILED ||
-           now_ms - now.since_ms >=
-               (is_one_of(t->cause, alone) ? STATUSCENSUS_ALONE_MS : STILL_MS);
+           now_ms - now.since_ms >= patience_ms(cause);
 }
 
 /* Takes `message`. */
@@ -195,10 +212,18 @@ static void add_full_disk(struct census_pass *p, const struct index_row *row,
 /* True if it has decayed. */
 static bool ask_transfer(struct census_pass *p, const struct index_row *row)
 {
+    const enum transfer_cause cause = pending_cause_of_row(p->core, row);
+    const bool lacks_room = cause == CAUSE_DISK_FULL || cause == CAUSE_QUOTA;
+    const bool is_unattended = row->state == INDEX_INCOMPLETE &&
+                               !follow_status_covers(p->core, row) &&
+                               !transfer_is_going(row->transfer);
     struct row_transfer *t;
     struct rows rows;
     bool has_decayed;
 
+    if (row->state != INDEX_DAMAGED && !lacks_room && !is_unattended) {
+        return false;
+    }
     rows_init(&rows, ROWS_TRANSFERS);
     t = rows_add(&rows);
     transfer_row_fill(p->core, row, t);
@@ -208,12 +233,9 @@ static bool ask_transfer(struct census_pass *p, const struct index_row *row)
                    mem_printf(_("%s has bit rot: its content changed on disk, "
                                 "but its timestamps did not."),
                               t->path));
-    } else if (text_equal(t->cause, "disk_full") ||
-               text_equal(t->cause, "quota")) {
+    } else if (lacks_room) {
         add_full_disk(p, row, t->cause);
-    } else if (row->state == INDEX_INCOMPLETE &&
-               !follow_status_covers(p->core, row) &&
-               !transfer_is_going(row->transfer) && stands_still(p, row, t)) {
+    } else if (is_unattended && stands_still(p, row, cause, t)) {
         count_row(&p->lags[LAG_DOWNLOAD_STANDS], row);
     }
     rows_close(&rows);

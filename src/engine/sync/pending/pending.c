@@ -23,6 +23,7 @@
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "msgq/command.h"
+#include "engine/sync/transfer/transfer_row.h"
 #include "net/loop.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -116,6 +117,13 @@ int pending_enqueue(struct core *c, const struct pending_request *w,
 }
 
 /* ---- Events ------------------------------------------------------------- */
+
+enum transfer_cause pending_cause_of_row(struct core *c,
+                                         const struct index_row *row)
+{
+    return row->order != NULL ? pending_store_cause(row->order)
+                              : transfer_row_cause(c, row);
+}
 
 void pending_set_follower(struct core *c, const struct pending_follower *f,
                           void *arg)

@@ -686,31 +686,32 @@ void pending_store_tally(struct pending_item *o, int code, const char *why)
 
 static const struct {
     enum transfer_state state;
-    const char *word, *reason;
+    enum transfer_cause cause;
+    const char *reason;
 } shown[] = {
-    [PENDING_NO_CAUSE] = {TRANSFER_QUEUED, "queue",
+    [PENDING_NO_CAUSE] = {TRANSFER_QUEUED, CAUSE_QUEUE,
                           N_("starts after those before it")},
-    [PENDING_SLOW_TRACKER] = {TRANSFER_WAITING, "no_tracker",
+    [PENDING_SLOW_TRACKER] = {TRANSFER_WAITING, CAUSE_NO_TRACKER,
                               N_("the tracker has not answered yet; it begins "
                                  "when it does")},
-    [PENDING_NO_TRACKER] = {TRANSFER_WAITING, "no_tracker", NULL},
+    [PENDING_NO_TRACKER] = {TRANSFER_WAITING, CAUSE_NO_TRACKER, NULL},
     [PENDING_NO_HOLDER] =
-        {TRANSFER_WAITING, "no_holder",
+        {TRANSFER_WAITING, CAUSE_NO_HOLDER,
          N_("nobody online has it; it begins when a seeder comes online")},
-    [PENDING_BEHIND_STALLED] = {TRANSFER_WAITING, "queue",
+    [PENDING_BEHIND_STALLED] = {TRANSFER_WAITING, CAUSE_QUEUE,
                                 N_("earlier downloads from the same member are "
                                    "not moving; it starts after them")},
-    [PENDING_NO_DISK] = {TRANSFER_WAITING, "away",
+    [PENDING_NO_DISK] = {TRANSFER_WAITING, CAUSE_AWAY,
                          N_("its disk is not mounted; it begins when the disk "
                             "is back")},
-    [PENDING_NO_ROOM] = {TRANSFER_WAITING, "disk_full",
+    [PENDING_NO_ROOM] = {TRANSFER_WAITING, CAUSE_DISK_FULL,
                          N_("disk full; make room, it begins automatically")},
-    [PENDING_NO_QUOTA] = {TRANSFER_WAITING, "quota",
+    [PENDING_NO_QUOTA] = {TRANSFER_WAITING, CAUSE_QUOTA,
                           N_("your quota on the disk is used up; make room, it "
                              "begins automatically")},
-    [PENDING_LOGGED_OUT] = {TRANSFER_STOPPED, "stopped",
+    [PENDING_LOGGED_OUT] = {TRANSFER_STOPPED, CAUSE_STATE,
                             N_("nobody who may download it is logged in")},
-    [PENDING_FAILED] = {TRANSFER_FAILED, "failed", NULL},
+    [PENDING_FAILED] = {TRANSFER_FAILED, CAUSE_STATE, NULL},
 };
 
 char *pending_store_awaits(const struct pending_item *o, const char *why)
@@ -735,29 +736,41 @@ char *pending_store_awaits(const struct pending_item *o, const char *why)
     return text;
 }
 
+enum transfer_cause pending_store_cause(const struct pending_item *o)
+{
+    return pending_store_is_paused(o) ? CAUSE_PAUSED : shown[o->cause].cause;
+}
+
+/* The caller frees the result. */
+static char *explain(const struct pending_item *o)
+{
+    struct core *c = o->all->core;
+
+    if (pending_store_is_paused(o)) {
+        return mem_strdup(_("you paused it; it begins when you resume"));
+    }
+    if (o->cause == PENDING_FAILED) {
+        return mem_strdup(o->detail);
+    }
+    if (o->cause != PENDING_NO_TRACKER) {
+        return mem_strdup(_(shown[o->cause].reason));
+    }
+    if (route_is_connecting(c, o->group)) {
+        return mem_strdup(_("connecting to the tracker"));
+    }
+    return pending_store_awaits(o, route_absence(c, o->group));
+}
+
 enum transfer_state pending_store_fill(const struct pending_item *o,
                                        struct row_transfer *row)
 {
-    if (pending_store_is_paused(o)) {
-        if (row != NULL) {
-            row->cause = mem_strdup("paused");
-            row->reason =
-                mem_strdup(_("you paused it; it begins when you resume"));
-        }
-        return TRANSFER_PAUSED;
+    const enum transfer_state state =
+        pending_store_is_paused(o) ? TRANSFER_PAUSED : shown[o->cause].state;
+
+    if (row != NULL) {
+        row->cause =
+            mem_strdup(transfer_why_word(pending_store_cause(o), state));
+        row->reason = explain(o);
     }
-    if (row != NULL && o->cause == PENDING_NO_TRACKER &&
-        route_is_connecting(o->all->core, o->group)) {
-        row->cause = mem_strdup(shown[o->cause].word);
-        row->reason = mem_strdup(_("connecting to the tracker"));
-    } else if (row != NULL) {
-        row->cause = mem_strdup(shown[o->cause].word);
-        row->reason =
-            o->cause == PENDING_NO_TRACKER
-                ? pending_store_awaits(o, route_absence(o->all->core, o->group))
-                : mem_strdup(o->cause == PENDING_FAILED
-                                 ? o->detail
-                                 : _(shown[o->cause].reason));
-    }
-    return shown[o->cause].state;
+    return state;
 }

@@ -19,6 +19,7 @@
 #include "engine/peers/policy/itemwindow.h"
 #include "engine/sync/pending/pending_target.h"
 #include "engine/sync/pending/pending_request.h"
+#include "engine/sync/transfer/transfer_why.h"
 #include "trust/listing.h"
 #include "util/err.h"
 
@@ -244,6 +245,7 @@ void pending_store_load(struct pending_set *all);
 /* Returns the message for a download that waits for the tracker: `why`,
  * followed by what will happen next. The caller frees it. */
 char *pending_store_awaits(const struct pending_item *o, const char *why);
+enum transfer_cause pending_store_cause(const struct pending_item *o);
 /* Returns the state to display for `o`. Unless `row` is NULL, also sets its
  * `cause` and `reason`. */
 enum transfer_state pending_store_fill(const struct pending_item *o,

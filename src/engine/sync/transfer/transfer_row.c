@@ -355,6 +355,23 @@ enum transfer_state transfer_row_state(struct core *c,
     return t != NULL ? transfer_state(t) : idle_state(c, row, &reason);
 }
 
+enum transfer_cause transfer_row_cause(struct core *c,
+                                       const struct index_row *row)
+{
+    const struct transfer *t = transfer_to_show(row);
+    enum transfer_state state;
+    const char *reason;
+
+    if (t != NULL) {
+        return transfer_why_cause(t);
+    }
+    if (row->is_away) {
+        return CAUSE_AWAY;
+    }
+    state = idle_state(c, row, &reason);
+    return transfer_why_idle_cause(c, row->group, state, reason);
+}
+
 static void fill_counts(const struct index_row *row, struct row_transfer *out)
 {
     out->size = row->chosen_size;

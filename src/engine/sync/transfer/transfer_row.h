@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 
+#include "engine/sync/transfer/transfer_why.h"
 #include "msgq/rows.h"
 
 struct catalog;
@@ -55,6 +56,11 @@ bool transfer_row_is_whole(const struct index_row *row);
  * item, or add it again. */
 bool transfer_row_is_unreadable(const struct index_row *row);
 enum transfer_state transfer_row_state(struct core *c,
+                                       const struct index_row *row);
+
+/* What holds the copy back. `row` must not be a pending download; see
+ * pending_cause_of_row(). */
+enum transfer_cause transfer_row_cause(struct core *c,
                                        const struct index_row *row);
 
 /* Like transfer_fill_row(), but also for an idle item, and with the name from
