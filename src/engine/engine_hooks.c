@@ -456,6 +456,7 @@ void engine_on_budget(struct core *c)
         announce_moved(c->announce);
     }
     weblinks_recheck(c);
+    follows_wake(c);
     core_touch_status(c);
 }
 

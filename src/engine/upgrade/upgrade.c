@@ -15,6 +15,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/place.h"
 #include "engine/upgrade/oldbitrot.h"
+#include "engine/upgrade/oldclocks.h"
 #include "engine/upgrade/oldfiles.h"
 #include "engine/upgrade/oldkeys.h"
 #include "engine/upgrade/oldlinks.h"
@@ -65,6 +66,7 @@ static const struct step steps[] = {
     {"trash proofs made", oldtrash_convert},
     {"old notes dropped", oldstatus_drop_notes},
     {"selections converted", oldselections_convert},
+    {"clocks converted", oldclocks_convert},
 };
 
 static int run_once(struct profile *p, const struct step *step, struct err *e)

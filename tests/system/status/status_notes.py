@@ -75,8 +75,10 @@ def meant_by_the_follower(lab: Lab, anna: Client, bob: Client) -> None:
     note(bob, 'changed')
     note(bob, 'behind', 'moved')
     jump(bob, 80)
-    check(not problems(bob) and not entries(bob, 'behind', 'removed'),
-          'these never become problems, and a dismissed one stays away')
+    wait_problem(bob, 'behind')
+    check([row['cause'] for row in problems(bob)] == ['moved']
+          and not entries(bob, 'behind', 'removed'),
+          'only the vanished folder becomes a problem, and a dismissed note stays away')
     bob.do('verify club four --repair')
     wait_end(bob, 'changed')
 

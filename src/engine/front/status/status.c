@@ -35,10 +35,13 @@
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/update/masschange.h"
+#include "engine/sync/follow/follow_entry.h"
 #include "engine/sync/follow/follow_status.h"
+#include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrorstatus.h"
 #include "engine/sync/location/location_monitor.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
@@ -182,6 +185,45 @@ static bool is_renewed(const struct status *s, const struct row_status *entry)
                                              entry->name);
 }
 
+/* Whether the entry says that a download has stalled. A watch has some of the
+ * same causes, but its item is an original. */
+static bool is_about_download(const struct status *s,
+                              const struct row_status *entry)
+{
+    const struct index_row *row;
+
+    if (entry->name == NULL ||
+        (entry->kind != STATUS_STALLED && entry->kind != STATUS_BEHIND)) {
+        return false;
+    }
+    row = transfer_row_named(s->core, entry->group, entry->name);
+    if (row != NULL && row->is_original) {
+        return false;
+    }
+    return text_equal(entry->cause, "stalled") ||
+           follow_entry_find(entry->cause) != STALL_NONE;
+}
+
+/* Whether the download of an entry from the last run has visibly gone on or
+ * ended, so that its cause will not show again. */
+static bool has_stall_ended(const struct status *s,
+                            const struct row_status *entry)
+{
+    const struct index_row *row = NULL;
+
+    if (entry->is_dismissed || !is_about_download(s, entry)) {
+        return false;
+    }
+    while ((row = index_named_copy(s->core->index, entry->name, row)) != NULL) {
+        if (text_equal(row->group, entry->group) &&
+            row->state == INDEX_INCOMPLETE && !row->is_paused &&
+            !transfer_queue_is_receiving(row->transfer)) {
+            return false;
+        }
+    }
+    return !follow_status_is_undecided(s->core, entry->group, entry->name);
+}
+
 /* Without this, each start would end the entries and begin them anew. */
 static bool may_last(void *status, const struct row_status *entry)
 {
@@ -202,6 +244,9 @@ static bool may_last(void *status, const struct row_status *entry)
     }
     if (text_equal(entry->cause, UPDATENEWS_CONFLICT)) {
         return !entry->is_dismissed;
+    }
+    if (is_unseen && has_stall_ended(s, entry)) {
+        return false;
     }
     switch (entry->kind) {
     case STATUS_DAMAGED:
@@ -470,7 +515,7 @@ static bool find_causes(struct status *s, struct rows *found)
     s->needs_engine = s->has_mirrors_or_rules || c->web->count > 0;
     statusremoval_add(c, &s->list, found);
     free(followed);
-    return follow_status_add(c, &s->list, found);
+    return follow_status_add(c, found);
 }
 
 static void show(struct status *s)
@@ -738,6 +783,7 @@ void status_dismiss(struct core *c, const struct command *command)
         return;
     }
     entry->is_dismissed = true;
+    follows_dismiss(c, entry->id);
     if (entry->kind == STATUS_MASS_CHANGE || entry->kind == STATUS_FILES_LOST) {
         statuscause_dismiss(c, entry->id);
     }

@@ -13,6 +13,7 @@
 #include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_room.h"
+#include "engine/sync/follow/follow_vanished.h"
 #include "engine/sync/location/location_monitor.h"
 #include "engine/sync/location/replaced.h"
 #include "engine/sync/oldversion/continuation.h"
@@ -257,7 +258,9 @@ static void act(struct follow_item *i, const struct catalog_file *f,
     const bool is_retry_due = has_failed && i->due_ms <= follow_rule_now_ms(r);
 
     if (is_finished(i, state, facts)) {
-        i->clock.waited_ms = 0;
+        if (r->once == 0) {
+            follow_waits_end(&r->all->waits, i->wait);
+        }
         follow_rule_drop_item(i);
     } else if ((has_failed || i->state == FOLLOW_HIDDEN) && facts->is_ordered) {
         /* Another download of this version is already pending, and counts as
@@ -288,6 +291,11 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
         i->due_ms = i->search_ms;
         return;
     }
+    if (follow_vanished_check(i, held)) {
+        i->state = FOLLOW_WANTED;
+        i->due_ms = follow_rule_now_ms(i->rule);
+        return;
+    }
     if (facts.is_newest) {
         inspect(i, held, &facts);
         check_single_file(i, held);
@@ -314,7 +322,8 @@ void follow_examine(struct follow_item *i, bool has_turn)
     if (f != NULL) {
         l = catalog_listing(f);
         i->rule->has_lost_item = false;
-    } else if (i->clock.waited_ms > 0 && newest(i, true) != NULL) {
+    } else if (follow_clock_has_begun(&i->wait->clock) &&
+               newest(i, true) != NULL) {
         /* A new version awaits its signature check. Dropping the item meanwhile
          * would clear its entry in `status`. */
         i->state = FOLLOW_WANTED;

@@ -4,9 +4,6 @@
  *   "rule GROUP_KEY [BY NAME]"   a rule, encoded with pack.h
  *   "group GROUP_ID"             no value; the group was followed at some time
  *   "removed GROUP_ID BY NAME"   no value; the user has removed the item
- *
- * All clocks share one row of the table "meta", so that startup needs one read:
- * {"GROUP_ID BY NAME": [waited_ms, entry]}.
  */
 #include "config.h"
 
@@ -19,7 +16,6 @@
 #include "engine/core/diary/diary.h"
 #include "engine/core/diary/updatenews.h"
 #include "engine/group/history/group.h"
-#include "engine/local/index/jsonrow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
@@ -34,7 +30,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-static const char *id_of(const struct follow_rule *r)
+const char *follow_rule_group_id(const struct follow_rule *r)
 {
     return strchr(r->key, '/') + 1;
 }
@@ -71,55 +67,11 @@ bool follow_rule_is_mine(const struct follow_rule *r)
 bool follow_rule_covers(const struct follow_rule *r, const char *group_id,
                         const char *by, const char *name)
 {
-    return strncmp(group_id, id_of(r), strlen(id_of(r))) == 0 &&
+    const char *id = follow_rule_group_id(r);
+
+    return strncmp(group_id, id, strlen(id)) == 0 &&
            (r->name == NULL ||
             (strcmp(r->name, name) == 0 && strcmp(r->by, by) == 0));
-}
-
-/* ---- Clocks ------------------------------------------------------------- */
-
-enum { CLOCK_KEPT_MS = 60000 };
-
-static const char clocks_key[] = "follow clocks";
-
-/* The item's key in `all->clocks`; the caller frees it. The ids are truncated
- * because long keys slow down startup and shutdown. */
-static char *clock_key(const struct follow_item *i)
-{
-    return mem_printf("%.10s %.10s %s", id_of(i->rule), i->by, i->name);
-}
-
-/* Copy the item's clock to `all->clocks`, which is stored later, and from which
- * another rule inherits it. Clocks of withdrawn items are never removed, so
- * those below CLOCK_KEPT_MS are left out. */
-static void keep_clock(const struct follow_item *i)
-{
-    struct follows *all = i->rule->all;
-    char *key = clock_key(i);
-
-    if (i->rule->once == 0 && i->clock.waited_ms >= CLOCK_KEPT_MS) {
-        (void)json_object_set_new(
-            all->clocks, key,
-            json_pack("[Ii]", i->clock.waited_ms, i->clock.entry));
-    } else if (i->rule->once == 0 && json_object_del(all->clocks, key) == 0) {
-        all->store_ms = 0;
-    }
-    free(key);
-}
-
-void follow_rule_store_clocks(struct follows *all)
-{
-    const struct follow_item *i;
-
-    for (const struct follow_rule *r = TAILQ_FIRST(&all->rules); r != NULL;
-         r = TAILQ_NEXT(r, link)) {
-        for (size_t n = 0; (i = map_next(r->items, &n, NULL, NULL)) != NULL;) {
-            keep_clock(i);
-        }
-    }
-    jsonrow_put(profile_db(all->core->profile), PROFILEDB_META, clocks_key,
-                json_incref(all->clocks));
-    all->store_ms = INT64_MAX;
 }
 
 /* ---- Items -------------------------------------------------------------- */
@@ -136,10 +88,8 @@ struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
         snprintf(i->by, sizeof i->by, "%s", by);
         memcpy(i->name, name, strlen(name) + 1);
         map_put_text(r->items, key, i);
-        free(key);
-        key = clock_key(i);
-        (void)json_unpack(json_object_get(r->all->clocks, key), "[Ii]",
-                          &i->clock.waited_ms, &i->clock.entry);
+        i->wait = follow_waits_acquire(&r->all->waits, follow_rule_group_id(r),
+                                       by, name);
     }
     free(key);
     return i;
@@ -176,7 +126,7 @@ void follow_rule_drop_item(struct follow_item *i)
     if (i->is_dirty) {
         TAILQ_REMOVE(&r->dirty, i, link);
     }
-    keep_clock(i);
+    follow_waits_release(&r->all->waits, i->wait);
     map_remove_text(r->items, key);
     free(key);
     free(i->why);
@@ -304,7 +254,7 @@ void follow_rule_delete(const struct follow_rule *r)
     struct follow_item *i;
 
     for (size_t n = 0; (i = map_next(r->items, &n, NULL, NULL)) != NULL;) {
-        i->clock.waited_ms = 0;
+        follow_waits_end(&r->all->waits, i->wait);
     }
     set(r->all->core, rule_key(r), NULL, 0);
 }
@@ -360,9 +310,6 @@ void follow_rule_load_all(struct follows *all)
 {
     struct profiledb *db = profile_db(all->core->profile);
 
-    all->clocks = jsonrow_get(db, PROFILEDB_META, clocks_key, NULL);
-    all->clocks = all->clocks != NULL ? all->clocks : json_object();
-    all->store_ms = INT64_MAX;
     (void)profiledb_each(db, PROFILEDB_FOLLOWS, "rule ", strlen("rule "),
                          on_stored, all);
 }

@@ -15,25 +15,14 @@
 #include "engine/core/state/core.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/sync/follow/follow_decide.h"
+#include "engine/sync/follow/follow_waits.h"
 #include "trust/listing.h"
-
-/* How long an item has been out of date without receiving a piece, counting
- * only time in which p2ptui runs. The clock survives a new cause, version or
- * rule, and a restart. follow_status.c advances it. */
-struct follow_clock {
-    json_int_t waited_ms; /* set it to 0 when the item is no longer behind */
-    int64_t seen_ms;   /* when it was last advanced; 0 while it stands still */
-    int64_t queued_ms; /* how long the download has been in the queue */
-    /* 1 + the enum stall of the item's last entry in `status`, or 0 for
-     * none. */
-    unsigned entry;
-};
 
 struct follow_item {
     TAILQ_ENTRY(follow_item) link; /* in rule->dirty, while is_dirty */
     struct follow_rule *rule;
     enum follow_state state;
-    struct follow_clock clock;
+    struct follow_wait *wait; /* shared with other rules' items; never NULL */
     uint8_t hash[INDEX_HASH]; /* the version being followed */
     uint64_t cost;            /* bytes counted against --max */
     uint64_t held_size;       /* size of the copy that the update replaces */
@@ -121,9 +110,11 @@ struct follows {
     struct core *core;
     TAILQ_HEAD(, follow_rule) rules;
     struct map *ordered; /* infohash -> the follow_item that ordered it */
-    json_t *clocks;      /* the stored clocks, and those of dropped items */
-    /* When `clocks` is due to be stored; INT64_MAX if it is unchanged. */
-    int64_t store_ms;
+    struct follow_waits waits;
+    /* When the clocks were last advanced and stored (follow_timing.h), and
+     * whether they have run since. */
+    int64_t advanced_ms, stored_ms;
+    bool has_unsaved_time;
     struct timer *soon, *tick;
     /* The location check at startup has finished; no rule runs before that. */
     bool has_seen_places;
@@ -146,7 +137,6 @@ void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
 /* Write the rule to profile.db. */
 void follow_rule_store(const struct follow_rule *r);
 void follow_rule_delete(const struct follow_rule *r);
-void follow_rule_store_clocks(struct follows *all);
 void follow_rule_load_all(struct follows *all);
 
 /* The rule's group, or NULL if the user is no longer a member or another user
@@ -155,6 +145,9 @@ struct group *follow_rule_group(struct follow_rule *r);
 
 /* The time of the rule's loop. */
 int64_t follow_rule_now_ms(const struct follow_rule *r);
+
+/* The group's part of `r->key`, which begins the id that listings have. */
+const char *follow_rule_group_id(const struct follow_rule *r);
 
 /* Whether the user who is logged in made the rule. */
 bool follow_rule_is_mine(const struct follow_rule *r);

@@ -7,24 +7,21 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/param.h>
 
-#include "engine/core/state/limits.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/jsonrow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/update/masschange.h"
-#include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_reason.h"
-#include "engine/sync/follow/follow_run.h"
+#include "engine/sync/follow/follow_rule.h"
+#include "engine/sync/follow/follow_stall.h"
+#include "engine/sync/pending/pending.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "msgq/status.h"
-#include "net/loop.h"
 #include "util/clock.h"
-#include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -33,52 +30,24 @@
 #include "util/text.h"
 #include "util/units.h"
 
-enum {
-    DAY_S = 86400,
-    /* Most downloads per rule whose cause of delay is looked up. */
-    ASKED_MAX = 1000,
-    /* Time without a piece before the cause is looked up for a running
-     * download. */
-    STILL_MS = 15000,
-    /* Time in the queue before other downloads' progress restarts an item's
-     * clock. Each restart and each new version queues a stuck item briefly. */
-    QUEUED_MS = 60000,
-    UNSAVED_MS = 3600 * 1000 /* most clock time that a crash may lose */
-};
+enum { DAY_S = 86400 };
 
-/* Why an item is not up to date. Causes up to and including STALL_ERROR give an
- * entry of the kind `stalled`, and later ones `behind`. The values below STALLS
- * are stored with the clocks. */
-enum stall {
-    STALL_AWAY,
-    STALL_NO_HOLDER,
-    STALL_MAX, /* these three are problems at once */
-    STALL_OCCUPIED,
-    STALL_ERROR,
-    STALL_PAUSED, /* these four may be what the user intended */
-    STALL_MOVED,
-    STALL_REMOVED,
-    STALL_ORIGINAL,
-    STALL_HIDDEN,
-    STALL_OTHER, /* any other state not known to be harmless */
-    STALLS,      /* the item is not behind */
-    /* These have no entry until the item is overdue. */
-    STALL_QUEUED, /* it waits for its turn to look for a seeder */
-    STALL_SILENT  /* it is progressing, or another entry covers it */
+/* An entry describes the weightiest of its items. */
+enum weight {
+    WEIGHT_FILED,
+    WEIGHT_NOTE,
+    WEIGHT_OVERDUE_WITHOUT_CAUSE,
+    WEIGHT_OVERDUE,
+    WEIGHT_PROBLEM, /* at once */
 };
-
-static const char *const causes[STALLS] = {
-    "away",  "no_holder", "max",      "occupied", "error",  "paused",
-    "moved", "removed",   "original", "hidden",   "waiting"};
 
 /* The items that share one entry of `status`. */
 struct stalled_items {
     const struct follow_item *first;
-    char *why; /* of `first`, as are `stall` and `rank` */
-    enum stall stall;
-    unsigned rank, count, filed;
+    enum follow_stall stall; /* of `first`, as is `weight` */
+    enum weight weight;
+    unsigned count, filed;
     uint64_t bytes;
-    bool is_problem;
 };
 
 static bool is_stored(const struct follow_rule *r)
@@ -91,140 +60,6 @@ static struct follow_rule *first_rule(const struct core *c)
     const struct follows *all = pending_follower_arg(c);
 
     return all != NULL ? TAILQ_FIRST(&all->rules) : NULL;
-}
-
-static enum stall classify_download(const struct row_transfer *t)
-{
-    static const struct {
-        const char *cause;
-        enum stall stall;
-    } known[] = {
-        {"away", STALL_AWAY},
-        {"no_holder", STALL_NO_HOLDER},
-        {"unreachable", STALL_NO_HOLDER},
-        {"banned_source", STALL_NO_HOLDER},
-        {"paused", STALL_PAUSED},
-        /* These have entries of their own. */
-        {"disk_full", STALL_SILENT},
-        {"quota", STALL_SILENT},
-        {"own_pause", STALL_SILENT},
-        {"no_tracker", STALL_SILENT},
-        {"damaged_history", STALL_SILENT},
-    };
-
-    for (size_t n = 0; n < sizeof known / sizeof *known; n++) {
-        if (text_equal(t->cause, known[n].cause) &&
-            (t->state != TRANSFER_FAILED || known[n].stall < STALL_ERROR)) {
-            return known[n].stall;
-        }
-    }
-    if (t->state == TRANSFER_FAILED) {
-        return STALL_ERROR;
-    }
-    return t->state == TRANSFER_CHECKING || t->state == TRANSFER_SHARING ||
-                   t->rate_down > 0 || text_equal(t->cause, "priority")
-               ? STALL_SILENT
-               : STALL_OTHER;
-}
-
-/* A folder may have files that stay published, but that its author cannot send.
- * free(). */
-static char *explain_download(enum stall stall, const struct index_row *row,
-                              const struct row_transfer *t)
-{
-    if (stall == STALL_NO_HOLDER && row->is_directory && t->have > 0 &&
-        t->reason != NULL) {
-        return mem_printf(
-            _("%s. To do without these files, repeat 'follow' with --exclude"),
-            t->reason);
-    }
-    return mem_strdup(t->reason);
-}
-
-static enum stall ask_download(const struct follow_item *i,
-                               const struct index_row *row, unsigned *asked,
-                               char **why)
-{
-    struct core *c = i->rule->all->core;
-    enum stall stall;
-    struct rows rows;
-
-    if (row == NULL || (row->is_paused && *asked == ASKED_MAX)) {
-        return STALL_PAUSED;
-    }
-    if (row->order == NULL && row->state != INDEX_INCOMPLETE) {
-        return STALLS; /* a complete copy is being checked */
-    }
-    if (transfer_row_state(c, row) == TRANSFER_QUEUED) {
-        return STALL_QUEUED;
-    }
-    if (*asked == ASKED_MAX ||
-        (!row->is_paused && i->clock.waited_ms < STILL_MS &&
-         follow_order_is_moving(i))) {
-        return STALL_SILENT;
-    }
-    ++*asked;
-    rows_init(&rows, ROWS_TRANSFERS);
-    transfer_row_fill(c, row, rows_add(&rows));
-    stall = classify_download(rows.transfers);
-    *why = explain_download(stall, row, rows.transfers);
-    rows_close(&rows);
-    return stall;
-}
-
-/* The item's main copy, of any version, or NULL. */
-static const struct index_row *copy_of(const struct follow_item *i)
-{
-    const struct index_row *row = NULL;
-
-    do {
-        row = index_named(i->rule->all->core->index, i->name, row);
-    } while (row != NULL && (strcmp(row->by, i->by) != 0 ||
-                             strcmp(row->group, i->rule->group) != 0));
-    return row;
-}
-
-/* `row` is that of the newest version, or NULL. */
-static enum stall classify(const struct follow_item *i,
-                           const struct index_row *row, unsigned *asked,
-                           char **why)
-{
-    if (i->is_stuck &&
-        (i->state == FOLLOW_FAILED || i->state == FOLLOW_WANTED ||
-         i->state == FOLLOW_COMING)) {
-        return i->failure == P2P_EOCCUPIED ? STALL_OCCUPIED
-               : i->failure == P2P_ENOENT  ? STALL_AWAY
-                                           : STALL_ERROR;
-    }
-    switch (i->state) {
-    case FOLLOW_DONE:
-        return STALLS;
-    case FOLLOW_WANTED:
-        return STALL_SILENT;
-    case FOLLOW_COMING:
-        return ask_download(i, row, asked, why);
-    case FOLLOW_AWAY:
-        return STALL_AWAY;
-    case FOLLOW_NO_ROOM:
-    case FOLLOW_BLOCKED:
-        if (i->rule->goal > 0) { /* --copies skips what it cannot get */
-            return copy_of(i) != NULL ? STALL_OTHER : STALLS;
-        }
-        return i->state == FOLLOW_BLOCKED ? STALL_NO_HOLDER : STALL_MAX;
-    case FOLLOW_REMOVED:
-        return copy_of(i) != NULL && copy_of(i)->is_away ? STALL_MOVED
-                                                         : STALL_REMOVED;
-    case FOLLOW_DAMAGED: /* statuscensus.c reports changed copies */
-        return copy_of(i) != NULL && copy_of(i)->state == INDEX_DAMAGED
-                   ? STALLS
-                   : STALL_OTHER;
-    case FOLLOW_ORIGINAL:
-        return STALL_ORIGINAL;
-    case FOLLOW_HIDDEN:
-        return STALL_HIDDEN;
-    default:
-        return STALL_OTHER;
-    }
 }
 
 /* Whether `list` already has an entry about damage or a lost author that
@@ -267,8 +102,42 @@ static char *repeat_rule(const struct follow_item *i, uint64_t max,
     return command;
 }
 
+/* The reason that the item's download gives, or NULL. A folder may have files
+ * that stay published, but that its author cannot send. free(). */
+static char *explain_download(enum follow_stall stall,
+                              const struct follow_item *i)
+{
+    struct core *c = i->rule->all->core;
+    const struct index_row *row = index_wanted(c->index, i->hash);
+    struct row_transfer *t;
+    struct rows rows;
+    char *why;
+
+    if (row == NULL || i->state != FOLLOW_COMING || i->is_stuck) {
+        return NULL;
+    }
+    if (follow_clock_is_overdue(&i->wait->clock) &&
+        transfer_queue_is_receiving(row->transfer)) {
+        return mem_strdup(_("for three days only newer data has arrived, and "
+                            "no version is complete"));
+    }
+    rows_init(&rows, ROWS_TRANSFERS);
+    t = rows_add(&rows);
+    transfer_row_fill(c, row, t);
+    if (stall == STALL_NO_HOLDER && row->is_directory && t->have > 0 &&
+        t->reason != NULL) {
+        why = mem_printf(
+            _("%s. To do without these files, repeat 'follow' with --exclude"),
+            t->reason);
+    } else {
+        why = mem_strdup(t->reason);
+    }
+    rows_close(&rows);
+    return why;
+}
+
 /* The reason to show for the entry's first item. The caller frees it. */
-static char *explain(enum stall stall, const struct stalled_items *s)
+static char *explain(enum follow_stall stall, const struct stalled_items *s)
 {
     const struct follow_item *i = s->first;
     char *why;
@@ -280,19 +149,20 @@ static char *explain(enum stall stall, const struct stalled_items *s)
         return mem_printf(
             _("its copy is no longer in %s; move it back, 'get' it again, or "
               "repeat 'follow' with its new directory as --into"),
-            copy_of(i)->directory);
+            follow_stall_copy(i)->directory);
     }
-    why = s->why != NULL ? mem_strdup(s->why) : follow_reason_of_item(i);
+    why = explain_download(stall, i);
+    why = why != NULL ? why : follow_reason_of_item(i);
     why = why != NULL ? why : mem_strdup(i->why);
     return why != NULL ? why : mem_strdup(_("its download is not moving"));
 }
 
-static char *describe(enum stall stall, const struct stalled_items *s)
+static char *describe(enum follow_stall stall, const struct stalled_items *s)
 {
     char *name = spelling_shown(s->first->name), *why = explain(stall, s);
     char *some = status_first_of(name, s->count), *text;
 
-    if (stall > STALL_ERROR) {
+    if (follow_entry_get(stall)->kind == STATUS_BEHIND) {
         text = mem_printf(_("Auto-download does not update %s: %s"), some, why);
     } else if (s->count == 1) {
         text = mem_printf(_("%s is not downloaded: %s"), name, why);
@@ -309,7 +179,7 @@ static char *describe(enum stall stall, const struct stalled_items *s)
     return text;
 }
 
-static char *advise(enum stall stall, const struct stalled_items *s)
+static char *advise(enum follow_stall stall, const struct stalled_items *s)
 {
     const struct follow_rule *r = s->first->rule;
 
@@ -329,8 +199,7 @@ static char *advise(enum stall stall, const struct stalled_items *s)
 static void add_entry(const struct follow_rule *r, struct status_entry e,
                       struct rows *list)
 {
-    char *key = mem_printf("rule %s %s/%s", e.cause, r->by != NULL ? r->by : "",
-                           r->name != NULL ? r->name : "");
+    char *key = follow_entry_key(e.cause, r->by, r->name);
 
     e.key = key;
     e.group = r->group;
@@ -340,28 +209,27 @@ static void add_entry(const struct follow_rule *r, struct status_entry e,
 
 /* The entry's id comes from `home`, but its kind and cause from its first item.
  * The two differ when the cause of an overdue item has changed. */
-static void add_stall(struct rows *list, enum stall home,
+static void add_stall(struct rows *list, enum follow_stall home,
                       const struct stalled_items *s)
 {
     const struct follow_rule *r = s->first->rule;
-    const enum stall stall = s->stall;
+    const enum follow_stall stall = s->stall;
     const size_t n = list->count;
 
     add_entry(r,
               (struct status_entry){
-                  .kind = home <= STALL_ERROR ? STATUS_STALLED : STATUS_BEHIND,
+                  .kind = follow_entry_get(home)->kind,
                   .name = s->first->name,
-                  .is_problem = s->is_problem,
-                  .cause = causes[home],
+                  .is_problem = s->weight >= WEIGHT_OVERDUE_WITHOUT_CAUSE,
+                  .cause = follow_entry_get(home)->cause,
                   .count = s->count,
                   .message = stall == STALL_HIDDEN ? follow_reason_of_hidden(r)
                                                    : describe(stall, s),
                   .command = advise(stall, s)},
               list);
     if (list->count > n && stall != home) {
-        list->status[n].kind =
-            stall <= STALL_ERROR ? STATUS_STALLED : STATUS_BEHIND;
-        mem_set_string(&list->status[n].cause, causes[stall]);
+        list->status[n].kind = follow_entry_get(stall)->kind;
+        mem_set_string(&list->status[n].cause, follow_entry_get(stall)->cause);
     }
 }
 
@@ -399,14 +267,14 @@ static void add_unlisted(const struct follow_rule *r, struct rows *list)
 /* Whether the item is "filed": a single file that the user has moved or deleted
  * under a rule for the whole group. That is normal tidying, and is reported
  * only if it happens to many files. */
-static bool is_filed(const struct follow_item *i, enum stall stall)
+static bool is_filed(const struct follow_item *i, enum follow_stall stall)
 {
     const struct catalog *k;
     const struct catalog_file *f;
     char hash[CARD_HASH_SIZE];
 
     if (i->rule->name != NULL ||
-        (stall != STALL_MOVED && stall != STALL_REMOVED)) {
+        (stall != STALL_FILED && stall != STALL_REMOVED)) {
         return false;
     }
     k = filelist_loaded(i->rule->all->core->files, i->rule->group);
@@ -449,142 +317,96 @@ static bool are_many_filed(const struct follow_rule *r, json_int_t count)
     return count - base >= MASSCHANGE_MANY;
 }
 
-/* Take over the item's waiting time from release 0.8, which kept it in the
- * rule's status entries and marked them temporary. Such an entry names only the
- * first of its items. */
-static void inherit_time(struct follow_item *i, const struct row_status *e)
+/* The entry that reports `stall`, which must not be STALL_NONE. */
+static enum follow_stall entry_of(enum follow_stall stall)
 {
-    for (unsigned s = 0; e->is_temporary && e->count > 0 && s < STALLS; s++) {
-        if (text_equal(e->cause, causes[s]) &&
-            text_equal(e->group, i->rule->group) &&
-            (e->count > 1 || text_equal(e->name, i->name))) {
-            i->clock.waited_ms = e->lasted_ms;
-            i->clock.entry = s + 1;
-            i->rule->all->store_ms = 0;
-        }
+    if (stall == STALL_FILED) {
+        return STALL_MOVED;
     }
+    return stall < STALL_ENTRIES ? stall : STALL_OTHER;
 }
 
-/* Whether the item is up to date, or is left alone on purpose. A rule with
- * --copies is only responsible for downloads that it has begun. */
-static bool is_exempt(const struct follow_item *i, enum stall stall)
+static bool is_overdue(const struct follow_item *i)
 {
-    return stall == STALLS ||
-           (stall >= STALL_PAUSED && stall <= STALL_ORIGINAL) ||
-           (stall >= STALL_HIDDEN && i->rule->goal > 0 &&
-            i->state != FOLLOW_COMING);
+    return i->wait->entry > 0 && follow_clock_is_overdue(&i->wait->clock);
 }
 
-/* Add the time since the last call, if the clock was running then and still
- * is. */
-static void advance_clock(struct follow_item *i, const struct index_row *row,
-                          enum stall stall)
+static enum weight weigh(const struct follow_item *i, enum follow_stall stall)
 {
-    struct follows *all = i->rule->all;
-    struct core *c = all->core;
-    struct follow_clock *clock = &i->clock;
-    const struct budget_rule *pause =
-        budget_find_pause(limits_budget(c->limits), SPEED_DOWN, i->rule->group,
-                          i->name, row != NULL ? row->publisher : NULL);
-    const int64_t now = loop_now_ms(c->loop), before = clock->waited_ms;
-    const bool runs = !is_exempt(i, stall) &&
-                      (pause == NULL || speed_has_hours(&pause->speed));
-    const int64_t elapsed =
-        runs && clock->seen_ms != 0 ? now - clock->seen_ms : 0;
-    /* When the item was last up to date or got a piece; 0 if unknown. */
-    int64_t restart_ms = stall == STALLS && !i->is_dirty ? now : 0;
+    const bool has_cause = stall < STALL_ENTRIES;
 
-    clock->seen_ms = runs ? now : 0;
-    clock->queued_ms = stall == STALL_QUEUED ? clock->queued_ms + elapsed : 0;
-    if (restart_ms == 0 && row != NULL &&
-        (row->transfer != NULL || clock->queued_ms > QUEUED_MS)) {
-        restart_ms = transfer_queue_piece_ms(c, row->transfer);
+    if (has_cause && follow_entry_get(stall)->is_problem) {
+        return WEIGHT_PROBLEM;
     }
-    clock->waited_ms =
-        MIN(before + elapsed, restart_ms != 0 ? now - restart_ms : INT64_MAX);
-    /* An overdue item stays in its entry, so that a new cause sends no second
-     * alert. A dirty item keeps its entry because its state is out of date. */
-    if (is_exempt(i, stall)) {
-        clock->entry = i->is_dirty ? clock->entry : 0;
-    } else if (clock->entry == 0 ||
-               (before < STATUS_PATIENCE_MS && stall < STALLS)) {
-        clock->entry = 1 + MIN(stall, STALL_OTHER);
+    if (is_overdue(i)) {
+        return has_cause ? WEIGHT_OVERDUE : WEIGHT_OVERDUE_WITHOUT_CAUSE;
     }
-    /* Store at once when a problem begins or ends, and otherwise lazily. */
-    if (before / STATUS_PATIENCE_MS != clock->waited_ms / STATUS_PATIENCE_MS) {
-        all->store_ms = now;
-    } else if (clock->waited_ms != before) {
-        all->store_ms = MIN(
-            all->store_ms, now + UNSAVED_MS - llabs(clock->waited_ms - before));
-    }
+    return is_filed(i, stall) ? WEIGHT_FILED : WEIGHT_NOTE;
 }
 
-/* Add the item to its entry in `all`. An entry describes its most urgent item.
- * `all[STALLS]` collects the items that are not shown. */
-static void count_item(struct stalled_items *all, const struct follow_item *i,
-                       enum stall stall, const char *why)
+/* Whether the item needs an entry of the rule's. */
+static bool is_reported(const struct follow_item *i, enum follow_stall stall,
+                        const struct rows *list)
 {
-    const bool is_urgent = stall >= STALL_MAX && stall <= STALL_ERROR;
-    const bool is_overdue =
-        i->clock.entry > 0 && i->clock.waited_ms >= STATUS_PATIENCE_MS;
-    const bool filed = !is_overdue && is_filed(i, stall);
-    const unsigned home = is_overdue ? i->clock.entry - 1 : stall;
-    struct stalled_items *s = &all[MIN(home, STALLS)];
-    const unsigned rank =
-        4 * is_urgent + 2 * is_overdue + (stall < STALLS && !filed);
+    switch (stall) {
+    case STALL_NONE: /* the state of a dirty item is out of date */
+        return i->is_dirty && is_overdue(i);
+    case STALL_QUEUED:
+    case STALL_SILENT:
+        return is_overdue(i);
+    default:
+        break;
+    }
+    if (is_overdue(i) ||
+        follow_entry_get(entry_of(stall))->kind == STATUS_STALLED) {
+        return true;
+    }
+    return !is_told(list, i->rule->group, i->name);
+}
 
-    s->filed += filed;
+static void count_item(struct stalled_items entries[STALL_ENTRIES],
+                       const struct follow_item *i, enum follow_stall stall)
+{
+    const enum weight weight = weigh(i, stall);
+    struct stalled_items *s =
+        &entries[is_overdue(i) ? i->wait->entry - 1 : entry_of(stall)];
+
+    s->filed += weight == WEIGHT_FILED;
     s->bytes += i->cost;
-    s->is_problem |= is_urgent || is_overdue;
-    if (s->count++ == 0 || rank > s->rank) {
+    if (s->count++ == 0 || weight > s->weight) {
         s->first = i;
-        s->rank = rank;
-        s->stall = MIN(stall, STALL_OTHER);
-        mem_set_string(&s->why, why);
+        s->weight = weight;
+        s->stall = entry_of(stall);
     }
 }
 
 /* Add one rule's entries. Returns true if they may change without an event. */
-static bool add_rule(const struct follow_rule *r, const struct rows *previous,
-                     struct rows *list)
+static bool add_rule(const struct follow_rule *r, struct rows *list)
 {
-    struct stalled_items stalls[STALLS + 1] = {0};
-    struct follow_item *i;
+    struct stalled_items stalls[STALL_ENTRIES] = {0};
+    const struct follow_item *i;
     size_t cursor = 0;
-    unsigned asked = 0, filed;
+    unsigned filed;
     bool may_change = false;
 
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        const struct index_row *row =
-            index_wanted(r->all->core->index, i->hash);
-        char *why = NULL;
-        enum stall stall = classify(i, row, &asked, &why);
+        const enum follow_stall stall =
+            follow_stall_find(i, index_wanted(r->all->core->index, i->hash));
 
-        if (stall > STALL_ERROR && stall < STALLS &&
-            is_told(list, r->group, i->name)) {
-            stall = is_exempt(i, stall) || i->state == FOLLOW_DAMAGED
-                        ? STALLS
-                        : STALL_SILENT;
+        if (is_reported(i, stall, list)) {
+            count_item(stalls, i, stall);
         }
-        for (size_t n = 0; i->clock.waited_ms == 0 && n < previous->count;
-             n++) {
-            inherit_time(i, &previous->status[n]);
-        }
-        advance_clock(i, row, stall);
-        count_item(stalls, i, stall, why);
-        may_change |= !is_exempt(i, stall) || i->state == FOLLOW_COMING;
-        free(why);
+        may_change |= i->wait->entry > 0 || i->state == FOLLOW_COMING;
     }
     filed = stalls[STALL_MOVED].filed + stalls[STALL_REMOVED].filed;
     if (filed > 0 && !are_many_filed(r, filed)) {
         stalls[STALL_MOVED].count -= stalls[STALL_MOVED].filed;
         stalls[STALL_REMOVED].count -= stalls[STALL_REMOVED].filed;
     }
-    for (enum stall stall = 0; stall <= STALLS; stall++) {
-        if (stall < STALLS && stalls[stall].count > 0) {
+    for (enum follow_stall stall = 0; stall < STALL_ENTRIES; stall++) {
+        if (stalls[stall].count > 0) {
             add_stall(list, stall, &stalls[stall]);
         }
-        free(stalls[stall].why);
     }
     if (r->name != NULL) {
         add_unlisted(r, list);
@@ -592,16 +414,14 @@ static bool add_rule(const struct follow_rule *r, const struct rows *previous,
     return may_change;
 }
 
-bool follow_status_add(struct core *c, const struct rows *previous,
-                       struct rows *list)
+bool follow_status_add(struct core *c, struct rows *list)
 {
-    struct follows *all = pending_follower_arg(c);
     bool may_stall = false;
 
     for (struct follow_rule *r = first_rule(c); r != NULL;
          r = TAILQ_NEXT(r, link)) {
         if (is_stored(r) && follow_rule_group(r) != NULL) {
-            may_stall |= add_rule(r, previous, list);
+            may_stall |= add_rule(r, list);
         } else if (is_stored(r)) {
             status_add(
                 list,
@@ -618,10 +438,43 @@ bool follow_status_add(struct core *c, const struct rows *previous,
                     .command = status_command("unfollow", r->group, NULL)});
         }
     }
-    if (all != NULL && all->store_ms <= loop_now_ms(c->loop)) {
-        follow_rule_store_clocks(all);
-    }
     return may_stall;
+}
+
+/* Whether the item may be stalled, although no entry says so yet. */
+static bool is_undecided(const struct follow_item *i)
+{
+    const struct index_row *row =
+        index_wanted(i->rule->all->core->index, i->hash);
+
+    if (i->is_dirty || i->state == FOLLOW_WANTED || i->state == FOLLOW_FAILED) {
+        return true;
+    }
+    return i->state == FOLLOW_COMING && row != NULL && !row->is_paused &&
+           !transfer_queue_is_receiving(row->transfer);
+}
+
+bool follow_status_is_undecided(struct core *c, const char *group,
+                                const char *name)
+{
+    for (const struct follow_rule *r = first_rule(c); r != NULL;
+         r = TAILQ_NEXT(r, link)) {
+        const struct follow_item *i;
+        size_t cursor = 0;
+
+        if (!is_stored(r) || !text_equal(r->group, group)) {
+            continue;
+        }
+        if (!r->is_walked) {
+            return true;
+        }
+        while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+            if (strcmp(i->name, name) == 0 && is_undecided(i)) {
+                return true;
+            }
+        }
+    }
+    return false;
 }
 
 char *follow_status_names(struct core *c, const char *group)

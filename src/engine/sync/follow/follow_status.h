@@ -10,12 +10,13 @@ struct core;
 struct index_row;
 struct rows;
 
-/* Advance the items' clocks (struct follow_clock), and add the rules' entries
- * to `list`. `previous` is the list as it was last built. Returns true if the
- * entries may change without any event, because a clock is running or a
- * download may stall. */
-bool follow_status_add(struct core *c, const struct rows *previous,
-                       struct rows *list);
+/* Add the rules' entries to `list`. Returns true if they may change without any
+ * event, because a download may stall. */
+bool follow_status_add(struct core *c, struct rows *list);
+
+/* Whether a stored rule has yet to find out if the item is stalled. */
+bool follow_status_is_undecided(struct core *c, const char *group,
+                                const char *name);
 
 /* The user's stored rules in `group`, or in all groups if it is NULL, as
  * "family, club/photos". Returns NULL if there are none. The caller frees the

@@ -23,6 +23,7 @@
 #include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_room.h"
 #include "engine/sync/follow/follow_run.h"
+#include "engine/sync/follow/follow_timing.h"
 #include "engine/sync/follow/follows_internal.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/original.h"
@@ -490,6 +491,11 @@ static void run_rules(struct follows *all, bool is_tick)
             is_waiting |= r->once != 0;
         }
     }
+    /* With many items, the tick is soon enough. */
+    if (is_tick || loop_now_ms(all->core->loop) - all->advanced_ms >=
+                       (int64_t)(items / TICK_PER_MS)) {
+        follow_timing_advance(all);
+    }
     follow_answer_check(all);
     if ((items > 0 || is_waiting) && !timer_is_running(all->tick)) {
         timer_start(all->tick, TICK_MS + items / TICK_PER_MS);
@@ -510,6 +516,13 @@ void follows_wake(struct core *c)
 {
     if (follows_of(c) != NULL && !TAILQ_EMPTY(&follows_of(c)->rules)) {
         timer_start(follows_of(c)->soon, 0);
+    }
+}
+
+void follows_dismiss(struct core *c, const char *id)
+{
+    if (follows_of(c) != NULL) {
+        follow_timing_dismiss(follows_of(c), id);
     }
 }
 
@@ -579,6 +592,7 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c),
     pending_set_follower(c, &follow_admit_follower, all);
     index_observe(c->index, follow_run_on_row, all);
     filelist_set_followed(c->files, is_followed, all);
+    follow_timing_open(all);
     follow_rule_load_all(all);
     location_when_seen(c, on_places_seen, c);
 }
@@ -589,9 +603,7 @@ void follows_stop(struct core *c)
         follows_end_rule(TAILQ_FIRST(&follows_of(c)->rules), P2P_ECANCELED,
                          _("p2ptui is stopping"));
     }
-    if (follows_of(c)->store_ms != INT64_MAX) {
-        follow_rule_store_clocks(follows_of(c));
-    }
+    follow_timing_stop(follows_of(c));
 }
 
 void follows_close(struct core *c)
@@ -602,7 +614,7 @@ void follows_close(struct core *c)
         index_unobserve(c->index, all);
         pending_set_follower(c, NULL, NULL);
         map_free(all->ordered, NULL);
-        json_decref(all->clocks);
+        follow_timing_close(all);
         timer_free(all->soon);
         timer_free(all->tick);
         free(all);

@@ -34,9 +34,12 @@ void follows_list(struct core *c, const struct command *command);
  * no rule downloads them again, and which groups the user is leaving. */
 void follows_note_command(struct core *c, const struct command *command);
 
-/* Run the rules soon. Call when a catalog, a group, a tracker or the logged-in
- * user has changed. */
+/* Run the rules soon. Call when a catalog, a group, a tracker, a limit or the
+ * logged-in user has changed. */
 void follows_wake(struct core *c);
+/* The user has dismissed the entry of `status` with this id. If it is a rule's,
+ * the clocks of its items stop. */
+void follows_dismiss(struct core *c, const char *id);
 /* The user is no longer in `group`. Its rules are deleted if the user left or
  * deleted the group, and otherwise stay, inactive. */
 void follows_group_lost(struct core *c, const char *group);

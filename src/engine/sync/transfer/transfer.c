@@ -72,6 +72,9 @@ static void complete(struct transfer *t)
         return;
     }
     t->record->complete = t->is_finishing = true;
+    if (t->core->pool->observer != NULL) {
+        t->core->pool->observer->on_complete(t->core->pool->observer_arg, t);
+    }
     mem_set_string(&t->record->staging, NULL);
     transfer_receipt_finish(t);
     transfer_choice_finish(t);
@@ -120,7 +123,10 @@ static void on_piece(void *arg, uint32_t piece)
     const int64_t wait_ms =
         t->told_ms + ANNOUNCE_HAVE_MS - loop_now_ms(t->core->loop);
 
-    (void)piece;
+    if (t->core->pool->observer != NULL) {
+        t->core->pool->observer->on_piece(t->core->pool->observer_arg, t,
+                                          piece);
+    }
     core_stir(t->core);
     transfer_queue_note(t);
     transfer_missing_watch(t);
@@ -315,6 +321,7 @@ static void load(struct transfer *t)
     }
     if (t->swarm == NULL) {
         t->swarm = swarm_new(&setup);
+        t->swarm_serial = ++t->core->pool->swarms;
     }
     server_expect(t->core->server, t->hash, setup.membership);
     transfer_move(t, STAGE_LOADING, NULL);

@@ -60,12 +60,32 @@ bool transfer_queue_is_parked(const struct transfer *t)
            s.reason == SWARM_REASON_QUOTA;
 }
 
-int64_t transfer_queue_piece_ms(const struct core *c, const struct transfer *t)
+int64_t transfer_queue_piece_ms(const struct core *c)
 {
-    return t == NULL || t->loaded.reason == SWARM_REASON_PRIORITY ||
-                   (t->turn.is_queued && !transfer_queue_is_stalled(t))
-               ? c->pool->piece_ms
-               : t->piece_ms;
+    return c->pool->piece_ms;
+}
+
+bool transfer_queue_is_behind(const struct transfer *t)
+{
+    return t->loaded.reason == SWARM_REASON_PRIORITY ||
+           (t->turn.is_queued && !transfer_queue_is_stalled(t));
+}
+
+bool transfer_queue_is_receiving(const struct transfer *t)
+{
+    return t != NULL && transfer_queue_has(t) && t->loaded.rate_down > 0;
+}
+
+uint64_t transfer_queue_serial(const struct transfer *t)
+{
+    return t->swarm != NULL && !t->record->complete ? t->swarm_serial : 0;
+}
+
+void transfer_queue_observe(struct core *c, const struct transfer_observer *o,
+                            void *arg)
+{
+    c->pool->observer = o;
+    c->pool->observer_arg = arg;
 }
 
 bool transfer_queue_awaits_blocks(const struct transfer *t, uint32_t *rtt_ms)

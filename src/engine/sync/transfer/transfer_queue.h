@@ -33,9 +33,27 @@ bool transfer_queue_awaits_blocks(const struct transfer *t, uint32_t *rtt_ms);
 void transfer_queue_enter(struct transfer *t);
 void transfer_queue_note(struct transfer *t);
 
-/* When this download last received a verified piece, or 0. If it only waits
- * behind the user's other downloads, or is NULL: when any download did. */
-int64_t transfer_queue_piece_ms(const struct core *c, const struct transfer *t);
+/* When any download last received a piece from a peer, or 0. */
+int64_t transfer_queue_piece_ms(const struct core *c);
+
+/* Whether it only waits behind the user's other downloads. */
+bool transfer_queue_is_behind(const struct transfer *t);
+
+/* Whether data is arriving. `t` may be NULL. */
+bool transfer_queue_is_receiving(const struct transfer *t);
+
+/* A number that is new each time a download begins or is reopened; 0 unless `t`
+ * is downloading. */
+uint64_t transfer_queue_serial(const struct transfer *t);
+
+/* The callbacks must not change the transfer. */
+struct transfer_observer {
+    void (*on_piece)(void *arg, const struct transfer *t, uint32_t piece);
+    void (*on_complete)(void *arg, const struct transfer *t);
+};
+/* Set the one observer of all downloads, which is borrowed; or NULL. */
+void transfer_queue_observe(struct core *c, const struct transfer_observer *o,
+                            void *arg);
 
 /* To this place among those that wait; 0: in front of all. Answers. */
 void transfer_queue_move(struct transfer *t, uint64_t place, uint64_t request);

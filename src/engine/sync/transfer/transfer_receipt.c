@@ -265,7 +265,7 @@ void transfer_receipt_given(void *transfer, uint32_t piece, const char *user,
     receipt_reuse(t->receipt, reused);
     receipt_piece(t->receipt, piece, length - reused, user);
     if (reused < length) {
-        t->piece_ms = t->core->pool->piece_ms = loop_now_ms(t->core->loop);
+        t->core->pool->piece_ms = loop_now_ms(t->core->loop);
     }
     changed(t);
 }

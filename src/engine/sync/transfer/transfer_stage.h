@@ -123,7 +123,10 @@ struct transfer_pool {
     void (*halt)(struct transfer *t);
     LIST_HEAD(, transfer_watcher) watchers;
     uint64_t large_drops;
-    int64_t piece_ms;        /* the latest `piece_ms` of all transfers */
+    const struct transfer_observer *observer; /* or NULL */
+    void *observer_arg;
+    uint64_t swarms;         /* begun so far */
+    int64_t piece_ms;        /* when a peer last gave a verified piece, or 0 */
     struct map *reading;     /* key -> struct record_job */
     struct map *verifying;   /* a set of copies, see transfer_pool_expect() */
     bool has_failed;         /* the last of those */
@@ -133,7 +136,7 @@ struct transfer_pool {
 struct transfer {
     struct core *core;
     struct index_row *row;
-    int64_t piece_ms; /* when a peer last gave a verified piece, or 0 */
+    uint64_t swarm_serial; /* the pool's `swarms` when its swarm began */
     char hex[2 * MANIFEST_HASH + 1];
     uint8_t hash[MANIFEST_HASH];
     struct item_record *record; /* its manifest is the content's */

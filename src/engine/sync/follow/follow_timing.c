@@ -1,0 +1,335 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/follow/follow_timing.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/limits.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/storage.h"
+#include "engine/sync/follow/follow_rule.h"
+#include "engine/sync/follow/follow_stall.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_queue.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "msgq/status.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum { UNSAVED_MS = 3600 * 1000 /* most clock time that a crash may lose */ };
+
+/* ---- Downloads ---------------------------------------------------------- */
+
+/* The first bytes of a hash, as a number other than 0. */
+static uint64_t id_of_hash(const uint8_t *hash)
+{
+    uint64_t id = 0;
+
+    for (size_t n = 0; n < sizeof id; n++) {
+        id = id << 8 | hash[n];
+    }
+    return id | 1;
+}
+
+static struct follow_piece piece_of(const struct manifest *m, uint32_t index)
+{
+    return (struct follow_piece){
+        .id = id_of_hash(manifest_piece_hash(m, index)), .index = index};
+}
+
+/* Tell the clock which pieces `t` lacks, once for each download. `arrived` has
+ * just been verified and still counts as missing; or it is BITFIELD_NONE. */
+static void note_download(struct follows *all, struct follow_wait *w,
+                          const struct transfer *t, uint32_t arrived)
+{
+    const struct manifest *m = transfer_manifest(t);
+    const uint64_t serial = transfer_queue_serial(t);
+    const uint64_t version = id_of_hash(m->hash);
+    const struct bitfield *have, *skipped;
+    struct follow_piece *pieces;
+    size_t count = 0;
+
+    if (serial == 0 || serial == w->download) {
+        return;
+    }
+    if (!m->has_base && w->clock.version != 0 && w->clock.version != version) {
+        /* It was withdrawn and shared again while p2ptui was not running. */
+        follow_waits_end(&all->waits, w);
+    }
+    have = content_verified(transfer_content(t));
+    skipped = storage_skipped(content_storage(transfer_content(t)));
+    pieces =
+        mem_calloc(m->piece_count - bitfield_count(have) + 1, sizeof *pieces);
+    if (arrived != BITFIELD_NONE) {
+        pieces[count++] = piece_of(m, arrived);
+    }
+    for (uint32_t n = bitfield_next_clear(have, 0); n != BITFIELD_NONE;
+         n = bitfield_next_clear(have, n + 1)) {
+        if (skipped == NULL || !bitfield_test(skipped, n)) {
+            pieces[count++] = piece_of(m, n);
+        }
+    }
+    /* The files that are not selected may be most of a folder. */
+    pieces = mem_resize(pieces, count + 1, sizeof *pieces);
+    follow_clock_expect(&w->clock, version, pieces, count);
+    w->download = serial;
+}
+
+/* The wait of the item whose main copy `t` downloads, or NULL. */
+static struct follow_wait *wait_of(const struct follows *all,
+                                   const struct transfer *t)
+{
+    const struct index_row *row = transfer_row(t);
+
+    if (row->role != INDEX_MAIN || map_count(all->waits.by_key) == 0) {
+        return NULL;
+    }
+    return follow_waits_find(&all->waits, row->group_id, row->by, row->name);
+}
+
+static void on_piece(void *follows, const struct transfer *t, uint32_t piece)
+{
+    struct follows *all = follows;
+    struct follow_wait *w = wait_of(all, t);
+
+    if (w == NULL || !follow_clock_has_begun(&w->clock)) {
+        return;
+    }
+    note_download(all, w, t, piece);
+    all->has_unsaved_time = true;
+    if (follow_clock_receive(&w->clock, loop_now_ms(all->core->loop),
+                             piece_of(transfer_manifest(t), piece).id)) {
+        w->is_dismissed = false;
+    }
+}
+
+/* The copy has all that it lacked, even if a newer version is listed by now. */
+static void on_complete(void *follows, const struct transfer *t)
+{
+    struct follows *all = follows;
+    struct follow_wait *w = wait_of(all, t);
+
+    if (w != NULL) {
+        follow_waits_end(&all->waits, w);
+    }
+}
+
+/* ---- Time --------------------------------------------------------------- */
+
+/* A pause with hours is no reason to stay behind: other hours are left. */
+static bool is_paused_by_limit(const struct follow_item *i,
+                               const struct index_row *row)
+{
+    const struct budget_rule *pause = budget_find_pause(
+        limits_budget(i->rule->all->core->limits), SPEED_DOWN, i->rule->group,
+        i->name, row != NULL ? row->publisher : NULL);
+
+    return pause != NULL && !speed_has_hours(&pause->speed);
+}
+
+static void set_entry(struct follow_wait *w, unsigned entry)
+{
+    w->is_dismissed &= entry == w->entry;
+    w->entry = entry;
+}
+
+/* An overdue item stays in its entry, so that a new cause sends no second
+ * alert. */
+static void choose_entry(struct follow_wait *w, enum follow_stall stall)
+{
+    const bool has_entry = stall < STALL_ENTRIES;
+
+    if (w->entry == 0) {
+        set_entry(w, 1 + (has_entry ? stall : STALL_OTHER));
+    } else if (has_entry && !follow_clock_is_overdue(&w->clock)) {
+        set_entry(w, 1 + stall);
+    }
+}
+
+/* Store at once when a problem begins or ends, or when a crash would lose too
+ * much. */
+static void note_change(struct follows *all, const struct follow_wait *w)
+{
+    const bool was_overdue = w->stored_ms >= STATUS_PATIENCE_MS;
+
+    if (was_overdue != follow_clock_is_overdue(&w->clock)) {
+        all->waits.is_outdated = true;
+        core_touch_status(all->core);
+    }
+    if (llabs(w->clock.waited_ms - w->stored_ms) >= UNSAVED_MS) {
+        all->waits.is_outdated = true;
+    }
+}
+
+static void advance_item(struct follow_item *i, int64_t now_ms)
+{
+    struct follows *all = i->rule->all;
+    struct follow_wait *w = i->wait;
+    const struct index_row *row = index_wanted(all->core->index, i->hash);
+    const enum follow_stall stall = follow_stall_find(i, row);
+    const bool is_intended = follow_stall_is_intended(i, row, stall);
+    enum follow_clock_mode mode = FOLLOW_CLOCK_RUNNING;
+
+    if (stall == STALL_NONE || stall == STALL_REMOVED) {
+        follow_waits_end(&all->waits, w);
+        return;
+    }
+    if (is_intended) {
+        set_entry(w, 0);
+    } else {
+        choose_entry(w, stall);
+    }
+    if (is_intended || w->is_dismissed || is_paused_by_limit(i, row)) {
+        mode = FOLLOW_CLOCK_STOPPED;
+    } else if (stall == STALL_QUEUED) {
+        mode = FOLLOW_CLOCK_QUEUED;
+    }
+    follow_clock_advance(&w->clock, now_ms, mode,
+                         transfer_queue_piece_ms(all->core));
+    if (row != NULL && row->transfer != NULL) {
+        note_download(all, w, row->transfer, BITFIELD_NONE);
+    }
+    all->has_unsaved_time |=
+        mode != FOLLOW_CLOCK_STOPPED && follow_waits_is_worth_storing(w);
+    note_change(all, w);
+}
+
+static void advance_rule(struct follow_rule *r, int64_t now_ms)
+{
+    struct follow_item *i;
+    size_t cursor = 0;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        /* The state of a dirty item is out of date. */
+        if (!i->is_dirty) {
+            advance_item(i, now_ms);
+        }
+    }
+}
+
+/* Whether a rule may yet find the item of `w`, because it has not seen all of
+ * its group's present list. */
+static bool may_be_listed(struct follows *all, const struct follow_wait *w)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &all->rules, link)
+    {
+        if (r->once != 0 ||
+            !follow_waits_is_of_group(w, follow_rule_group_id(r))) {
+            continue;
+        }
+        if (!r->is_walked || follow_rule_group(r) == NULL ||
+            !filelist_is_current(all->core->files, r->group)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Forget the waits of withdrawn items, so that a namesake inherits none. */
+static void delete_unused(struct follows *all)
+{
+    struct follow_wait *w;
+    size_t cursor = 0;
+
+    while (all->waits.unused > 0 &&
+           (w = map_next(all->waits.by_key, &cursor, NULL, NULL)) != NULL) {
+        if (w->users == 0 && !may_be_listed(all, w)) {
+            follow_waits_delete(&all->waits, w);
+        }
+    }
+}
+
+static void store(struct follows *all)
+{
+    follow_waits_store(&all->waits);
+    all->has_unsaved_time = false;
+    all->stored_ms = loop_now_ms(all->core->loop);
+}
+
+void follow_timing_advance(struct follows *all)
+{
+    const int64_t now_ms = loop_now_ms(all->core->loop);
+    struct follow_rule *r;
+
+    if (all->core->is_stopping) {
+        return; /* the rules have ended, but their waits must stay */
+    }
+    all->advanced_ms = now_ms;
+    TAILQ_FOREACH(r, &all->rules, link)
+    {
+        if (r->once == 0 && follow_rule_group(r) != NULL) {
+            advance_rule(r, now_ms);
+        }
+    }
+    delete_unused(all);
+    if (all->waits.is_outdated ||
+        (all->has_unsaved_time && now_ms - all->stored_ms >= UNSAVED_MS)) {
+        store(all);
+    }
+}
+
+/* ---- Dismissing --------------------------------------------------------- */
+
+static void dismiss_items(struct follow_rule *r, enum follow_stall stall)
+{
+    struct follow_item *i;
+    size_t cursor = 0;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        if (i->wait->entry == 1 + stall) {
+            i->wait->is_dismissed = r->all->waits.is_outdated = true;
+        }
+    }
+}
+
+void follow_timing_dismiss(struct follows *all, const char *id)
+{
+    struct follow_rule *r;
+
+    follow_timing_advance(all); /* the cause may be newer than the last tick */
+    TAILQ_FOREACH(r, &all->rules, link)
+    {
+        for (enum follow_stall stall = 0; stall < STALL_ENTRIES; stall++) {
+            char *own = follow_entry_id(stall, r->group, r->by, r->name);
+
+            if (strcmp(own, id) == 0) {
+                dismiss_items(r, stall);
+            }
+            free(own);
+        }
+    }
+    follow_timing_advance(all);
+}
+
+/* ---- Life --------------------------------------------------------------- */
+
+void follow_timing_open(struct follows *all)
+{
+    static const struct transfer_observer observer = {on_piece, on_complete};
+
+    follow_waits_open(&all->waits, profile_db(all->core->profile));
+    all->stored_ms = loop_now_ms(all->core->loop);
+    transfer_queue_observe(all->core, &observer, all);
+}
+
+void follow_timing_stop(struct follows *all)
+{
+    transfer_queue_observe(all->core, NULL, NULL);
+    if (all->waits.is_outdated || all->has_unsaved_time) {
+        store(all);
+    }
+}
+
+void follow_timing_close(struct follows *all)
+{
+    follow_waits_close(&all->waits);
+}
