@@ -262,6 +262,25 @@ char *plainanswer_quit(const struct plainanswer *run)
                         run->hosts ? _(" Your tracker stays on.") : "");
 }
 
+/* Whether the tracker says that nobody online has the item's newest version. */
+static bool lacks_seeder(const struct answer *a, const char *group,
+                         const char *name)
+{
+    struct command *c = command_new(COMMAND_COPIES, 0);
+    struct event *e;
+    bool lacks;
+
+    c->group = mem_strdup(group);
+    c->name = mem_strdup(name);
+    e = a->run->call(a->run->arg, c);
+    lacks = e->code == 0 && e->rows.kind == ROWS_COPIES;
+    for (size_t i = 0; lacks && i < e->rows.count; i++) {
+        lacks = !e->rows.copies[i].is_online;
+    }
+    event_free(e);
+    return lacks;
+}
+
 /* An item that is here already is updated where it lies. */
 static void word_follow_item(struct answer *a, const struct row_follow *f)
 {
@@ -275,7 +294,13 @@ static void word_follow_item(struct answer *a, const struct row_follow *f)
     e = a->run->call(a->run->arg, c);
     own = e->code == 0 ? rows_value(&e->rows, "path") : NULL;
     path = wording_path(own != NULL ? own : f->path);
-    if (own != NULL) {
+    if (f->coming > 0 && lacks_seeder(a, f->group, name)) {
+        SAY(a, _("Auto-download of *%s* is on, but waits for a seeder.\n"),
+            name);
+    } else if (f->coming > 0 && f->reason != NULL) {
+        SAY(a, _("Auto-download of *%s* is on, but gets nothing for now.\n"),
+            name);
+    } else if (own != NULL) {
         SAY(a, _("{Keeping} *%s* up to date.\n"), path);
     } else {
         SAY(a, _("{Keeping} %s up to date in *%s*.\n"), name, path);
