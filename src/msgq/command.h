@@ -229,6 +229,8 @@ enum {
 #define COMMAND_OPTION_DHT_ALWAYS  (1LL << 37) /* HOST_START: consent to net.dht = always */
 /* Bits 38 and 39 have another meaning for a running engine of 0.9. */
 #define COMMAND_OPTION_SWEPT       (1LL << 40) /* UPLOAD_FILE: one of several paths */
+#define COMMAND_OPTION_NO_MAX      (1LL << 41) /* FOLLOW: --max 0 ends the rule's limit */
+#define COMMAND_OPTION_AS_SHOWN    (1LL << 42) /* FOLLOW: the TUI's form gives every limit */
 /* The bit of EXACT, which an engine of another release expects for this too. */
 #define COMMAND_OPTION_AS_SETTING  (1LL << 8)  /* LIMIT_*: edit the first limit for all */
 /* clang-format on */

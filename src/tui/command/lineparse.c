@@ -175,6 +175,9 @@ static int set_number(struct command *c, const char *name, const char *word,
                        word);
     }
     *(strcmp(name, "SIZE") == 0 ? &c->bytes : &c->number) = (int64_t)value;
+    if (c->kind == COMMAND_FOLLOW && value == 0) {
+        c->options |= COMMAND_OPTION_NO_MAX;
+    }
     return 0;
 }
 

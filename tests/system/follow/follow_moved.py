@@ -80,13 +80,38 @@ def follow_first(a: Archive) -> None:
     a.step(0)
 
 
-def follow_meanwhile(a: Archive) -> None:
-    """As in a slow mv, or a copy without extended attributes that falls behind."""
+def copied(a: Archive) -> None:
+    """The old copy is intact, and the new one has no extended attributes and lacks a file."""
     subprocess.check_call(['cp', '-r', a.old, a.new])
-    check('Updates still go to' in a.step(1), 'follow says where updates go')
+    os.remove(a.new + '/album/5.jpg')
+    before = tree(a.old)
+    check('Updates still go to' not in a.step(1), 'the new copy takes over')
     arrives(a.bob, a.album.change(add=['meanwhile.jpg']))
-    check('meanwhile.jpg' in tree(a.old + '/album'), 'the old place stays the copy')
+    check(tree(a.old) == before, 'the old files stay as they are')
     shutil.rmtree(a.old)
+
+
+def lacks_kept_file(a: Archive) -> None:
+    subprocess.check_call(['cp', '-a', a.old, a.new])
+    os.remove(a.new + '/album/0.jpg')
+    message = a.bob.refused('follow club --into ' + a.new, 'exists')
+    check('0.jpg' in message and a.bob.do('follows')[0]['into'] == a.old, 'nothing has changed')
+    a.bob.do(re.search("'(get .*)'", message)[1])
+    a.step(1)
+    wait_for(lambda: len(a.bob.do('downloads --all')) == 1, 'the old copy to be forgotten')
+    shutil.rmtree(a.old)
+
+
+def leaves(what: str) -> Callable[[Archive], None]:
+    """A move that leaves something at the old place."""
+    def pace(a: Archive) -> None:
+        subprocess.check_call('cp -a "$O" "$N"; ' + what, shell=True,
+                              env=dict(os.environ, O=a.old, N=a.new))
+        a.step(1)
+        arrives(a.bob, a.album.change(add=['meanwhile.jpg']))
+        check('meanwhile.jpg' in tree(a.new + '/album'), what)
+        subprocess.check_call(['rm', '-r', a.old])
+    return pace
 
 
 def arrives_late(a: Archive) -> None:
@@ -120,7 +145,8 @@ def amid_downloads(a: Archive) -> None:
 
 def once_beside_the_rule(a: Archive) -> None:
     a.step(0)
-    a.bob.do('follow club --once --into ' + a.new)
+    a.bob.do('follow club --once --exclude raw --into ' + a.new)
+    a.step(1)
 
 
 def moves(pace: Callable[[Archive], None], disks: str,
@@ -144,7 +170,7 @@ def other_kinds(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('upload_file %s club' % song)
     anna.do('serve %s club' % served)
     os.mkdir(old)
-    get(bob, old + '/best --only 3.jpg')
+    get(bob, old + "/best --only '3.*'")
     bob.do('follow club --into ' + old)
     wait_for(lambda: set(tree(old)) == {'best/3.jpg', 'song', 'trip/a'}, 'the copies')
     wait_for(lambda: bob.do('follows')[0]['pending'] == 0, 'the rule to rest')
@@ -159,10 +185,10 @@ def other_kinds(lab: Lab, anna: Client, bob: Client) -> None:
 
 def stranger(lab: Lab, anna: Client, bob: Client) -> None:
     Album(lab, anna)
-    shutil.rmtree(get(bob))
-    before = tree(fill(lab.path('new/album'), {'0.jpg': 10}))
-    bob.do('follow club --into ' + lab.path('new'))
-    wait_for(lambda: [row for row in problems(bob) if row['cause'] == 'occupied'], 'the problem')
+    old = get(bob)
+    before = tree(fill(lab.path('new/album'), {'0.jpg': os.path.getsize(old + '/0.jpg')}))
+    check('other_place' in bob.ask('follow club --into ' + lab.path('new'))['warnings']
+          and bob.transfer('album')['path'] == old, 'the copy stays where it is')
     check(tree(lab.path('new/album')) == before, 'another folder of that name is left alone')
 
 
@@ -187,13 +213,10 @@ def unplugged(lab: Lab, anna: Client, bob: Client) -> None:
         subprocess.check_call(['cp', '-a', archive.old, new])
     finally:
         subprocess.check_call(['umount', '-l', point])
-    check('Updates still go to' in archive.step(1), 'an unplugged copy stays the copy')
-    archive.album.change(add=['meanwhile.jpg'])
-    bob.do('forget club album')
-    get(bob, new + '/ --keep')
-    arrives(bob, archive.album.change(delete=['2.jpg']))
-    check({'0.jpg', '2.jpg', 'meanwhile.jpg'} <= set(tree(new + '/album'))
-          and listed(bob)['album']['keep'], "the manual's advice moves it")
+    archive.step(1)
+    arrives(bob, archive.album.change(delete=['2.jpg'], add=['new.jpg']))
+    check({'0.jpg', '2.jpg', 'new.jpg'} <= set(tree(new + '/album'))
+          and listed(bob)['album']['keep'], 'the new disk takes over')
 
 
 @mounts
@@ -223,7 +246,10 @@ def main() -> None:
     check(len(STEPS) == 2, 'the manual has two steps')
     run_parts(moves(at_once, 'PA'), moves(at_once, 'AA', 'album'), moves(long_after, 'AP'),
               moves(while_stopped, 'PP', 'album'), moves(follow_first, 'PA', 'album'),
-              moves(follow_meanwhile, 'AP'), paused)
+              moves(copied, 'AP'), moves(lacks_kept_file, 'PP'), paused)
+    run_parts(moves(leaves('find "$O" -type f -delete'), 'AA'),
+              moves(leaves('rm -r "$O"; ln -s "$N" "$O"'), 'AA'),
+              moves(leaves('rm -r "$O/album"; ln -s "$N/album" "$O"'), 'AA', 'album'))
     run_parts(moves(arrives_late, 'PP'), moves(arrives_late, 'AA', 'album'),
               moves(amid_downloads, 'PP'), moves(amid_downloads, 'PA'),
               moves(once_beside_the_rule, 'PP'), other_kinds, stranger, unplugged, outgrown)

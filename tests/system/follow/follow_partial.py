@@ -26,7 +26,7 @@ def said(client: Client, line: str) -> str:
 
 def partial(lab: Lab, anna: Client, bob: Client) -> None:
     for name, selection, rule, count in (
-            ('peeked at', '--only a.jpg', "'peeked at'", 1),
+            ('peeked at', "--only 'a.*'", "'peeked at'", 1),
             ('typed', "--exclude '*.raw'", 'typed', 2),
             ('once', "--only '*.raw'", 'once --once', 1),
             ('in group', '--only day', '', 1)):
@@ -48,13 +48,21 @@ def partial(lab: Lab, anna: Client, bob: Client) -> None:
 def selected_by_rule(lab: Lab, anna: Client, bob: Client) -> None:
     """What the rule itself leaves out is no surprise, and the advice keeps it out."""
     publish(lab, anna, bob, 'album', ALBUM)
-    bob.do('download_file club album --only a.jpg')
+    bob.do("download_file club album --only 'a.*'")
     text = said(bob, "follow club album --exclude '*.raw'")
     said(bob, re.search(r'To get all: (get .*)', text)[1])
     check(set(tree(bob.home + '/album')) == {'a.jpg', 'b.jpg'}, 'the exclusion stays')
     for words in '', '--only a.jpg', "--only '' --exclude ''":
         check('partial_copy' not in bob.ask('follow club album ' + words).get('warnings', ()),
               'no warning for a rule with ' + words)
+
+
+def looked_at(lab: Lab, anna: Client, bob: Client) -> None:
+    for name, rule in ('named', 'named'), ('once', 'once --once'), ('in group', ''):
+        publish(lab, anna, bob, name, ALBUM)
+        bob.do("download_file club '%s' --only a.jpg --only day/c.raw" % name)
+        check(' of ' not in said(bob, 'follow club ' + rule), 'single files are no selection')
+        wait_for(lambda: tree(bob.home + '/' + name) == tree(lab.path(name)), 'all of ' + name)
 
 
 def originals(lab: Lab, anna: Client, bob: Client) -> None:
@@ -79,4 +87,4 @@ def originals(lab: Lab, anna: Client, bob: Client) -> None:
               'a mistyped word is named beside an original')
 
 
-run(lambda: run_parts(partial, selected_by_rule, originals))
+run(lambda: run_parts(partial, looked_at, selected_by_rule, originals))

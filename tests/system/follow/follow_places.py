@@ -112,8 +112,7 @@ def moved_directory(lab: Lab, anna: Client, bob: Client) -> None:
     os.rename(old, new)
     anna.do('upload_file %s/album club' % fill(source, {'album/a': 30}))
     bob.do('follow club --once --into ' + new)
-    check(tree(new + '/album') == tree(source + '/album') and os.listdir(new) == ['album'],
-          'a moved copy is updated, and a deleted one stays so')
+    check(tree(new) == tree(source), 'a moved copy is updated, and the rest arrives')
 
 
 def room_during_an_update(lab: Lab, anna: Client, bob: Client) -> None:

@@ -62,7 +62,7 @@ def rule_9_later_versions(lab, anna, bob, into):
     is_left(bob, 'would pass --max')
     write(top, 'x/.hook', 3)
     anna.do('upload_file %s club' % top)
-    bob.do('follow club')
+    bob.do('follow club --max 0')
     is_left(bob, '--hidden')
     check(sha256(into + '/album/a') == old and sorted(os.listdir(into + '/album')) == list('abc'),
           'neither version is taken')

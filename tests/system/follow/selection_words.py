@@ -91,7 +91,7 @@ def exceptions(lab: Lab, anna: Client, bob: Client) -> None:
             ("download_file club album --exclude '*.img'", False),
             ('download_file club album --exclude disk.img', True),
             ('download_file club album --exclude ./Disk.img', True),
-            ('follow club album --once --exclude disk.img', True)), 2):
+            ('follow club album --once --exclude disk.img', False)), 2):
         bob.do('download_file club album --only disk.img')
         bob.do(line)
         publish(anna, bob, top, {'disk.img': size})

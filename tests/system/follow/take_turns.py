@@ -154,7 +154,10 @@ def elsewhere(lab: Lab, anna: Client, bob: Client) -> None:
     desk, lap = computers(lab, anna)
     wait_listed(anna, lap.publish(a=None, n='n1'))
     reply = anna.ask('follow club docs --once --into ' + lab.path('backup'))
-    check(desk.read() == FIRST and 'own_original' in reply['warnings'], '--into elsewhere')
+    check(reply['ok'] and desk.read() == FIRST and Path(lab.path('backup', 'docs', 'n')).exists(),
+          '--once makes a copy elsewhere')
+    reply = anna.ask('follow club docs --into ' + lab.path('backup'))
+    check('own_original' in reply['warnings'], 'a stored rule does not')
     anna.do('follow club docs --max 1')
     check(is_behind(anna), 'wait does not wait for what passes --max')
     anna.do('unfollow club docs')

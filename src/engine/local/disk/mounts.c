@@ -75,6 +75,23 @@ uint64_t mounts_id(int dir, const char *path)
                : 0;
 }
 
+int64_t mounts_birth_ns(int dir, const char *path)
+{
+#ifdef STATX_BTIME
+    const int64_t second_ns = 1000000000;
+    struct statx x;
+
+    if (statx(dir, path, AT_SYMLINK_NOFOLLOW, STATX_BTIME, &x) == 0 &&
+        (x.stx_mask & STATX_BTIME) != 0 && x.stx_btime.tv_sec > 0 &&
+        x.stx_btime.tv_sec < INT64_MAX / second_ns) {
+        return x.stx_btime.tv_sec * second_ns + x.stx_btime.tv_nsec;
+    }
+#endif
+    (void)dir;
+    (void)path;
+    return 0;
+}
+
 uint64_t mounts_directory_id(int dir, const char *path)
 {
 #ifdef STATX_BTIME

@@ -21,6 +21,9 @@ enum mounts_match {
  * Blocks. */
 uint64_t mounts_id(int dir, const char *path);
 
+/* Returns the file's birth time, or 0 if the file system keeps none. */
+int64_t mounts_birth_ns(int dir, const char *path);
+
 /* Returns an id that distinguishes a directory from all others on its disk, and
  * survives renames. Inode numbers are reused, so it includes the birth time.
  * Returns 0 if the file system keeps none, or on failure. */

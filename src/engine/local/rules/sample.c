@@ -10,6 +10,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/crc32c.h"
 #include "engine/local/disk/exclusion.h"
+#include "engine/local/disk/mounts.h"
 #include "engine/local/disk/treewalk.h"
 #include "engine/local/rules/rules.h"
 #include "engine/local/store/storage_stamp.h"
@@ -21,7 +22,6 @@ enum {
     SUBDIRECTORY_FILES = 4, /* at most, from one subdirectory of the top */
     SAMPLE_DIRECTORIES = 64,
     HEAD_BYTES = 4096,
-    SECOND_NS = 1000000000,
 };
 
 struct sampler {
@@ -105,23 +105,6 @@ void sample_take(const char *top, struct buf *out)
     (void)treewalk_run(&s.walk, open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC));
 }
 
-/* Returns the file's birth time, or 0 if the file system keeps none. */
-static int64_t find_birth_ns(int dir, const char *path)
-{
-#ifdef STATX_BTIME
-    struct statx x;
-
-    if (statx(dir, path, AT_SYMLINK_NOFOLLOW, STATX_BTIME, &x) == 0 &&
-        (x.stx_mask & STATX_BTIME) != 0 && x.stx_btime.tv_sec > 0 &&
-        x.stx_btime.tv_sec < INT64_MAX / SECOND_NS) {
-        return x.stx_btime.tv_sec * SECOND_NS + x.stx_btime.tv_nsec;
-    }
-#endif
-    (void)dir;
-    (void)path;
-    return 0;
-}
-
 /* Whether `path` is still the sampled file. Inode numbers are reused, so the
  * file must also have existed at `ctime_ns`. */
 static bool is_same_inode(int dir, const char *path, uint64_t inode,
@@ -135,7 +118,7 @@ static bool is_same_inode(int dir, const char *path, uint64_t inode,
         return false;
     }
     storage_make_stamp(&status, &now);
-    birth_ns = find_birth_ns(dir, path);
+    birth_ns = mounts_birth_ns(dir, path);
     return birth_ns != 0 ? birth_ns <= ctime_ns : now.ctime_ns == ctime_ns;
 }
 

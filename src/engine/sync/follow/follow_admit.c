@@ -18,6 +18,7 @@
 #include "engine/local/update/diff.h"
 #include "engine/sync/follow/follow_examine.h"
 #include "engine/sync/follow/follow_known.h"
+#include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_room.h"
@@ -43,6 +44,7 @@ struct admission {
     struct bitfield *excluded;        /* or NULL */
     struct follow_place place;
     char author[CARD_ID_SIZE];
+    uint8_t ticket[INDEX_HASH];
     bool is_update, needs_known;
     uint64_t cost;
     struct err err;
@@ -158,8 +160,7 @@ static void submit_admission(struct admission *a);
 static void admission_done(void *arg)
 {
     struct admission *a = arg;
-    struct follow_item *i =
-        map_get(a->all->ordered, a->manifest->hash, INDEX_HASH);
+    struct follow_item *i = map_get(a->all->ordered, a->ticket, INDEX_HASH);
 
     if (a->place.aside != NULL && !a->all->core->is_stopping) {
         note_aside(a->all->core, &a->place);
@@ -239,14 +240,24 @@ static bool may_have_strays(struct follow_item *i, const struct listing *l)
     return has_strays;
 }
 
+static bool selects_nothing(const struct file_selection *s,
+                            const struct manifest *m)
+{
+    return m->file_count > 0 &&
+           selection_sum_excluded(s, m).files == m->file_count;
+}
+
 static void admit(void *follows, const struct pending_request *w,
                   const struct listing *l, const struct manifest *m,
                   pending_admitted_cb cb, void *arg)
 {
     struct follows *all = follows;
     struct core *c = all->core;
-    struct follow_item *i = map_get(all->ordered, m->hash, INDEX_HASH);
-    struct index_row *held = follow_examine_main_copy(c->index, l);
+    struct follow_item *i = map_get(all->ordered, w->ticket, INDEX_HASH);
+    struct index_row *main_copy = follow_examine_main_copy(c->index, l);
+    struct index_row *held = i != NULL && i->rule->is_confined
+                                 ? follow_once_copy(i->rule, l)
+                                 : main_copy;
     const struct choice_sum excluded = selection_sum_excluded(w->filter, m);
     struct admission *a;
 
@@ -254,7 +265,8 @@ static void admit(void *follows, const struct pending_request *w,
         word_check_add_item(i->rule->check, m);
         follow_rule_count_excluded(i, excluded.files, excluded.bytes);
         i->is_skipped =
-            excluded.files > 0 && excluded.files == m->file_count &&
+            selects_nothing(i->rule->once != 0 ? i->rule->words : w->filter,
+                            m) &&
             (!m->is_directory || (held == NULL && !may_have_strays(i, l)));
     }
     if (i != NULL && i->is_skipped) {
@@ -265,7 +277,7 @@ static void admit(void *follows, const struct pending_request *w,
      * for the copy that is being updated. */
     if (i == NULL || (!i->rule->takes_hidden && !w->takes_hidden &&
                       pending_hidden_needs_consent(m, w->filter) &&
-                      !original_is_mine(c, held))) {
+                      !original_is_mine(c, main_copy))) {
         if (i != NULL) {
             follow_order_ask_consent(i);
         }
@@ -288,6 +300,7 @@ static void admit(void *follows, const struct pending_request *w,
         .cb = cb,
         .arg = arg};
     memcpy(a->author, i->by, sizeof a->author);
+    memcpy(a->ticket, w->ticket, sizeof a->ticket);
     set_owner(&a->place, i->rule, l);
     a->place.has_namesake = has_namesake(c->index, &a->place, m);
     if (held != NULL && mounts_is_below(held->directory, i->rule->directory) &&
@@ -297,11 +310,11 @@ static void admit(void *follows, const struct pending_request *w,
     submit_admission(a);
 }
 
-static void on_end(void *follows, const uint8_t hash[32], int code,
+static void on_end(void *follows, const uint8_t ticket[32], int code,
                    const char *why)
 {
     struct follows *all = follows;
-    struct follow_item *i = map_remove(all->ordered, hash, INDEX_HASH);
+    struct follow_item *i = map_remove(all->ordered, ticket, INDEX_HASH);
 
     if (i == NULL) {
         return;
@@ -310,6 +323,7 @@ static void on_end(void *follows, const uint8_t hash[32], int code,
     i->failure = code;
     i->is_stuck &= code != 0;
     i->may_adopt &= code != 0;
+    i->was_widened |= i->needs_selection && code == 0;
     i->needs_selection &= code != 0;
     if (code != 0 && i->state != FOLLOW_HIDDEN && !i->is_skipped) {
         follow_order_fail(i, FOLLOW_FAILED,
@@ -318,12 +332,12 @@ static void on_end(void *follows, const uint8_t hash[32], int code,
     follow_rule_touch(i);
 }
 
-/* A command has taken over the rule's pending download. That is not a failure:
- * the rule waits for the command's download instead. */
-static void on_taken_over(void *follows, const uint8_t hash[32])
+/* Another download has taken over the rule's pending one. That is not a
+ * failure: the rule waits for that download instead. */
+static void on_taken_over(void *follows, const uint8_t ticket[32])
 {
     struct follows *all = follows;
-    struct follow_item *i = map_remove(all->ordered, hash, INDEX_HASH);
+    struct follow_item *i = map_remove(all->ordered, ticket, INDEX_HASH);
 
     if (i != NULL) {
         i->rule->is_counted = false;

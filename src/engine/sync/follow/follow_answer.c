@@ -71,20 +71,8 @@ static void count_items(const struct follow_rule *r, struct row_follow *row)
     }
 }
 
-/* Whether the copy was found again below the rule's directory. If it moved
- * during an update, the row of its previous version has the old path a little
- * longer. */
-static bool has_moved_here(struct follow_rule *r, const struct index_row *row)
-{
-    const struct follow_item *i =
-        follow_rule_item(r, row->by, row->name, false);
-
-    return i != NULL && i->moved_directory != NULL &&
-           mounts_is_below(i->moved_directory, r->directory);
-}
-
-/* Warn of copies outside the rule's directory: a copy is updated where it is,
- * whatever --into says. */
+/* Warn of copies outside the rule's directory, which has no copy that could
+ * take over. They are updated where they are. */
 static void warn_of_other_place(struct follow_rule *r, uint64_t request)
 {
     struct core *c = r->all->core;
@@ -94,8 +82,7 @@ static void warn_of_other_place(struct follow_rule *r, uint64_t request)
     for (size_t at = 0; (row = index_next(c->index, r->group, &at)) != NULL;) {
         if (!row->is_original && (!row->is_away || row->is_unmounted) &&
             !mounts_is_below(row->directory, r->directory) &&
-            follow_rule_covers(r, row->group_id, row->by, row->name) &&
-            !has_moved_here(r, row)) {
+            follow_rule_covers(r, row->group_id, row->by, row->name)) {
             first = count++ == 0 ? row : first;
         }
     }
@@ -104,8 +91,8 @@ static void warn_of_other_place(struct follow_rule *r, uint64_t request)
         char *some = status_first_of(path, count);
 
         core_warn(c, request, "other_place", r->group,
-                  _("Updates still go to %s. A copy in %s takes over only when "
-                    "the old one is moved or deleted."),
+                  _("Updates still go to %s. To change that, move or copy it "
+                    "to %s, and repeat this command."),
                   some, r->directory);
         free(some);
         free(path);

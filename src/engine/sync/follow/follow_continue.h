@@ -22,6 +22,13 @@ struct pending_follow {
     struct task task;
     char *usual;               /* the client's default download directory */
     struct handover *handover; /* state of --continue; or NULL */
+    bool has_into;             /* the user has named the directory */
+    struct listing item;       /* zeros for a whole group */
+    char *directory;           /* the rule's, once the item is known */
+    /* What a worker examines first: for --once, or for a move; or NULL. */
+    struct follow_directory *start;
+    struct follow_moves *moves;
+    struct profiledb *db;
 };
 
 /* Only `group`, `by` and `name` of `orphan` are valid. */

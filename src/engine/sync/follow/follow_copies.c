@@ -10,7 +10,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_examine.h"
-#include "engine/sync/follow/follow_order.h"
+#include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_room.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/word_check.h"
@@ -35,7 +35,7 @@ static bool order_all(struct follow_rule *r, const struct catalog_file *f,
                                 .words = f->name,
                                 .directory = row->directory,
                                 .only = SELECT_EVERYTHING,
-                                .filter = follow_order_selection(r),
+                                .filter = follow_rule_selection(r),
                                 .is_usual = true,
                                 .takes_hidden = r->takes_hidden};
     const uint64_t cost = row->size - row->chosen_size;
@@ -46,6 +46,22 @@ static bool order_all(struct follow_rule *r, const struct catalog_file *f,
     r->is_counted = false;
     selection_clear(&w.filter);
     return is_ordered;
+}
+
+/* Whether the partial copy gets all its files, because it was only a look or
+ * the user has chosen that in the TUI. --once orders them itself. */
+static bool gets_all(struct follow_rule *r, const struct command *command,
+                     const struct catalog_file *f, const struct index_row *row)
+{
+    bool wants_all;
+
+    if (r->once != 0) {
+        return r->asks_for_files || follow_once_may_widen(r, row);
+    }
+    wants_all = command_has(command, COMMAND_OPTION_AS_SHOWN)
+                    ? command_has(command, COMMAND_OPTION_ALL)
+                    : transfer_choice_is_look(row->transfer);
+    return wants_all && order_all(r, f, row);
 }
 
 static void check_copy(struct follow_rule *r, const struct command *command,
@@ -71,7 +87,7 @@ static void check_copy(struct follow_rule *r, const struct command *command,
      * its list of files. */
     if (t != NULL && !selection_has(r->words, SELECT_ONLY, NULL) &&
         (!r->has_new_selection || !transfer_choice_is_filter_only(t)) &&
-        !(command_has(command, COMMAND_OPTION_ALL) && order_all(r, f, row))) {
+        !gets_all(r, command, f, row)) {
         char *label = catalog_label(filelist_loaded(c->files, r->group), f);
         char *name = status_operand(label, f->hash);
         char *get = status_command(
@@ -99,7 +115,9 @@ void follow_copies_check(struct follow_rule *r, const struct command *command)
             !catalog_file_is_older(f)) {
             const struct listing l = catalog_listing(f);
             struct index_row *row =
-                follow_examine_main_copy(r->all->core->index, &l);
+                r->is_confined
+                    ? follow_once_copy(r, &l)
+                    : follow_examine_main_copy(r->all->core->index, &l);
 
             if (row != NULL && follow_rule_covers(r, l.group, l.by, l.name)) {
                 check_copy(r, command, f, row);

@@ -8,8 +8,9 @@
 struct command;
 struct follow_rule;
 
-/* Warns `command` of each such copy. With COMMAND_OPTION_ALL, which only the
- * TUI's form sets, partial copies get all files instead, if --max allows. */
+/* Warns `command` of each such copy. A copy that selects only single files was
+ * a look, and gets all files instead, if --max allows. In the TUI's form the
+ * user chooses that, with COMMAND_OPTION_ALL. */
 void follow_copies_check(struct follow_rule *r, const struct command *command);
 
 /* Returns the error of --once if one of its copies has stray files

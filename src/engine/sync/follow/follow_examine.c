@@ -11,6 +11,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/follow/follow_moved.h"
+#include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_room.h"
 #include "engine/sync/follow/follow_vanished.h"
@@ -23,6 +24,7 @@
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/hex.h"
@@ -113,9 +115,10 @@ bool follow_examine_is_checking(const struct index_row *row)
 static void inspect(struct follow_item *i, struct index_row *row,
                     struct follow_facts *facts)
 {
+    const bool is_own = row->is_original && facts->is_own;
     char *damage = NULL;
 
-    if (row->is_original && facts->is_own) {
+    if (is_own && !i->rule->is_confined) {
         return;
     }
     if (i->needs_look && row->state != INDEX_INCOMPLETE) {
@@ -187,6 +190,44 @@ static struct index_row *find_main(const struct follow_item *i,
         is_behind || (r->updates_original && facts->is_newest &&
                       same->state == INDEX_INCOMPLETE);
     return facts->is_newest ? same : follow_examine_main_copy(c->index, l);
+}
+
+/* Like find_main(), for the copy in the directory of a confined rule. */
+static struct index_row *find_confined(struct follow_item *i,
+                                       const struct listing *l,
+                                       struct follow_facts *facts)
+{
+    const struct follow_rule *r = i->rule;
+    struct core *c = r->all->core;
+    const struct index_row *same = follow_once_row(i);
+    struct index_row *held = follow_once_copy(r, l);
+
+    facts->is_ordered = same != NULL && same->order != NULL;
+    facts->is_newest = held != NULL && held == same;
+    facts->is_own = text_equal(i->by, profile_user_id(c->profile));
+    if (r->updates_original && held != NULL) {
+        facts->updates_original = facts->is_newest
+                                      ? held->state == INDEX_INCOMPLETE
+                                      : held == original_behind(c, l);
+    }
+    /* A version has one main copy, and that elsewhere must stay so. */
+    if (held != NULL && held->role == INDEX_MAIN && !held->is_original &&
+        !facts->is_newest && index_get(c->index, i->hash) != NULL &&
+        !transfer_is_going(held->transfer)) {
+        transfer_secondary_demote(c, held);
+    }
+    i->is_secondary = follow_once_is_secondary(i, l, held);
+    return held;
+}
+
+static bool is_declined(const struct follow_item *i, const struct listing *l)
+{
+    if (i->refills > 0) {
+        return false;
+    }
+    return i->rule->is_confined
+               ? follow_once_is_declined(i, l)
+               : follow_rule_is_declined(i->rule->all->core, l);
 }
 
 /* Fill in the facts that --max and --copies need. */
@@ -282,16 +323,23 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
                    const struct listing *l, bool has_turn)
 {
     struct follow_facts facts = {0};
-    struct index_row *held = find_main(i, l, &facts);
+    const struct follow_rule *r = i->rule;
+    struct index_row *held =
+        r->is_confined ? find_confined(i, l, &facts) : find_main(i, l, &facts);
     enum follow_state state;
 
     facts.held = held;
-    if (follow_moved_seek(i, held)) {
+    if (r->once != 0 && follow_once_refill(i, held)) {
+        i->state = FOLLOW_WANTED;
+        i->due_ms = follow_rule_now_ms(r);
+        return;
+    }
+    if (!r->is_confined && follow_moved_seek(i, held)) {
         i->state = FOLLOW_WANTED;
         i->due_ms = i->search_ms;
         return;
     }
-    if (follow_vanished_check(i, held)) {
+    if (!r->is_confined && follow_vanished_check(i, held)) {
         i->state = FOLLOW_WANTED;
         i->due_ms = follow_rule_now_ms(i->rule);
         return;
@@ -301,12 +349,14 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
         check_single_file(i, held);
     }
     check_replaced(i, &facts);
-    facts.is_declined =
-        held == NULL && follow_rule_is_declined(i->rule->all->core, l);
+    facts.is_declined = held == NULL && is_declined(i, l);
     weigh(i, f, &facts);
     state = follow_decide(&facts);
-    if (is_selection_due(i, &facts) &&
-        (state == FOLLOW_DONE || state == FOLLOW_COMING)) {
+    if (r->once != 0) {
+        i->needs_selection = false;
+        state = follow_once_judge(i, state, &facts, held);
+    } else if (is_selection_due(i, &facts) &&
+               (state == FOLLOW_DONE || state == FOLLOW_COMING)) {
         state = FOLLOW_WANTED;
     }
     trace(i, state);
@@ -340,8 +390,7 @@ void follow_examine(struct follow_item *i, bool has_turn)
     if (memcmp(hash, i->hash, sizeof hash) != 0) {
         follow_order_begin_version(i, hash);
     }
-    if (!i->is_skipped &&
-        map_get(i->rule->all->ordered, hash, sizeof hash) != i) {
+    if (!i->is_skipped && !follow_rule_has_order(i)) {
         decide(i, f, &l, has_turn);
     }
 }

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: MIT */
+/* Key in the table "follows":
+ *
+ *   "moved COPY"   the directory and name of the copy that takes over from the
+ *                  one with this key, and whether it lacks files (pack.h)
+ */
 #include "config.h"
 
 #include "engine/sync/follow/follow_moved.h"
@@ -7,31 +12,49 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "engine/core/state/copylock.h"
 #include "engine/local/disk/disk.h"
-#include "engine/local/disk/diskping.h"
 #include "engine/local/disk/mounts.h"
-#include "engine/local/disk/staging.h"
 #include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/index.h"
-#include "engine/local/store/place.h"
-#include "engine/sync/follow/follow_rule.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/follow/follow_search.h"
+#include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_view.h"
-#include "net/loop.h"
+#include "msgq/status.h"
+#include "util/buf.h"
+#include "util/err.h"
+#include "util/intl.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 
 /* A moved copy may appear long after it has vanished, so the search is repeated
  * with exponential backoff. */
 enum { SEARCH_MS = 1000, SEARCH_DOUBLINGS = 9 };
 
-struct moved_search {
-    struct follows *all;
-    struct index_key key;
-    char *directory, *name; /* of the missing copy */
-    char *staging; /* an unfinished first download has only this name */
-    char *top;     /* the rule's directory */
-    char *found;   /* the directory that has `name` now, or NULL */
+struct follow_moves {
+    char *top; /* the rule's directory */
+    struct follow_search *searches;
+    size_t count;
 };
+
+struct move_key {
+    char prefix[sizeof "moved"];
+    uint8_t copy[INDEX_HASH];
+};
+
+static struct move_key move_key(const uint8_t copy[INDEX_HASH])
+{
+    struct move_key key = {.prefix = "moved"};
+
+    memcpy(key.copy, copy, INDEX_HASH);
+    return key;
+}
 
 bool follow_moved_is_elsewhere(const struct index_row *row,
                                const char *directory)
@@ -41,115 +64,357 @@ bool follow_moved_is_elsewhere(const struct index_row *row,
                               : !mounts_is_below(row->directory, directory));
 }
 
-/* A served file may be in a subdirectory, so each suffix of the old directory's
- * path is tried below the rule's directory, the longest first. */
-static void search_work(void *arg)
-{
-    struct moved_search *s = arg;
+/* ---- Taking over -------------------------------------------------------- */
 
-    /* A folder that was only emptied also counts as away, but it has not
-     * moved. */
-    if (!diskping_answers(s->top, DISKPING_SPIN_UP) ||
-        !diskping_answers(s->directory, DISKPING_SPIN_UP) ||
-        place_exists(s->directory, s->name)) {
-        return;
+/* The old copy's row, if the search has found one that can take its place.
+ * Otherwise NULL. */
+static struct index_row *find_replaced(struct core *c,
+                                       const struct follow_search *s)
+{
+    struct index_row *row = index_find(c->index, &s->key);
+    const struct index_row *there;
+
+    if (s->found == NULL || row == NULL || row->role != INDEX_MAIN ||
+        transfer_is_going(row->transfer)) {
+        return NULL;
     }
-    for (const char *end = s->directory; s->found == NULL && end != NULL;
-         end = *end != '\0' ? strchrnul(end + 1, '/') : NULL) {
-        s->found = mem_printf("%s%s", s->top, end);
-        if (!place_exists(s->found, s->name) &&
-            !place_exists(s->found, s->staging)) {
-            mem_set_string(&s->found, NULL);
+    there = index_at_copy(c->index, s->found, s->name, NULL);
+    if (there != NULL && (there->is_original || memcmp(there->copy, row->copy,
+                                                       XATTR_TAG_ITEM) != 0)) {
+        return NULL;
+    }
+    return row;
+}
+
+static int refuse_kept(struct core *c, const struct index_row *row,
+                       const struct follow_search *s, struct err *e)
+{
+    char *item =
+        transfer_row_operand(c, filelist_loaded(c->files, row->group), row);
+    char *place = mem_join(s->found, s->name);
+    char *file = spelling_shown(s->lacking_kept);
+    char *get = status_inline(
+        status_command("get", row->group, item, place, "--keep", NULL));
+
+    (void)err_set(e, P2P_EEXIST,
+                  _("%s/%s has kept files that the new copy lacks, such as %s; "
+                    "%s copies them"),
+                  row->directory, row->file_name, file, get);
+    free(get);
+    free(file);
+    free(place);
+    free(item);
+    return P2P_EEXIST;
+}
+
+static int check_move(struct core *c, const struct index_row *row,
+                      const struct follow_search *s, struct err *e)
+{
+    if (s->lacking_kept != NULL) {
+        return refuse_kept(c, row, s, e);
+    }
+    if (copylocks_is_wanted(transfer_pool_locks(c), row->copy,
+                            COPYLOCK_FILES | COPYLOCK_RECORD | COPYLOCK_MAIN)) {
+        return err_set(e, P2P_EBUSY,
+                       _("another command is changing %s/%s; try again later"),
+                       row->directory, row->file_name);
+    }
+    return 0;
+}
+
+static void store_move(struct core *c, const struct follow_search *s)
+{
+    const struct move_key key = move_key(s->key.copy);
+    struct buf value;
+
+    buf_init(&value, PACK_MAX);
+    pack_text(&value, s->found);
+    pack_text(&value, s->name);
+    pack_number(&value, s->lacks_files);
+    profiledb_put(profile_db(c->profile), PROFILEDB_FOLLOWS, &key, sizeof key,
+                  buf_head(&value), buf_length(&value));
+    buf_close(&value);
+}
+
+/* Every rule drops its order for the old place, which would make that copy the
+ * main one again. */
+static void take_over(struct follows *all, struct index_row *row,
+                      const struct follow_search *s)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &all->rules, link)
+    {
+        if (follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            struct follow_item *i =
+                follow_rule_item(r, row->by, row->name, true);
+
+            follow_rule_cancel_order(i);
+            follow_rule_touch(i);
         }
     }
+    store_move(all->core, s);
+    follow_rule_decline(all->core, row->group_id, row->by, row->name, false);
+    transfer_secondary_demote(all->core, row);
+}
+
+/* ---- For `follow --into` ------------------------------------------------ */
+
+static void add_search(struct follow_moves *moves, const struct index_row *row)
+{
+    follow_search_init(&moves->searches[moves->count++], row);
+}
+
+static struct follow_moves *moves_new(const char *top, size_t most)
+{
+    const struct follow_moves moves = {
+        .top = mem_strdup(top),
+        .searches = mem_calloc(most + 1, sizeof(struct follow_search))};
+
+    return mem_dup(&moves, sizeof moves);
+}
+
+/* A withdrawn item cannot be downloaded at the new place, and a rule does not
+ * use a download whose item has an original here. */
+static bool may_move(struct index *x, const struct index_row *row)
+{
+    struct listing l;
+
+    indexrow_listing(row, &l);
+    return row->order == NULL && row->wish != INDEX_NOT_WANTED &&
+           index_main(x, &l, INDEX_ORIGINAL) == NULL;
+}
+
+struct follow_moves *follow_moved_list(struct core *c, const char *group,
+                                       const struct listing *item,
+                                       const char *top)
+{
+    struct follow_moves *moves = moves_new(top, index_count(c->index, group));
+    const struct index_row *row;
+
+    for (size_t at = 0; (row = index_next(c->index, group, &at)) != NULL;) {
+        if ((item == NULL || index_is_of(row, item)) &&
+            follow_moved_is_elsewhere(row, top) && may_move(c->index, row)) {
+            add_search(moves, row);
+        }
+    }
+    if (moves->count == 0) {
+        follow_moved_free(moves);
+        return NULL;
+    }
+    return moves;
+}
+
+void follow_moved_free(struct follow_moves *moves)
+{
+    if (moves == NULL) {
+        return;
+    }
+    for (size_t n = 0; n < moves->count; n++) {
+        follow_search_close(&moves->searches[n]);
+    }
+    free(moves->searches);
+    free(moves->top);
+    free(moves);
+}
+
+void follow_moved_search(struct follow_moves *moves, struct profiledb *db,
+                         bool adopts)
+{
+    for (size_t n = 0; n < moves->count && !disk_is_ending(); n++) {
+        follow_search_run(&moves->searches[n], db, moves->top, adopts);
+    }
+}
+
+int follow_moved_take_over(struct follows *all, struct follow_moves *moves,
+                           struct err *e)
+{
+    for (size_t n = 0; n < moves->count; n++) {
+        const struct follow_search *s = &moves->searches[n];
+        const struct index_row *row = find_replaced(all->core, s);
+
+        if (row != NULL && check_move(all->core, row, s, e) < 0) {
+            return e->code;
+        }
+    }
+    for (size_t n = 0; n < moves->count; n++) {
+        struct index_row *row = find_replaced(all->core, &moves->searches[n]);
+
+        if (row != NULL) {
+            take_over(all, row, &moves->searches[n]);
+        }
+    }
+    return 0;
+}
+
+/* ---- For a running rule ------------------------------------------------- */
+
+struct background_search {
+    struct follows *all;
+    struct profiledb *db;
+    struct follow_moves *moves; /* of one copy */
+};
+
+static void search_work(void *arg)
+{
+    const struct background_search *b = arg;
+
+    follow_moved_search(b->moves, b->db, false);
 }
 
 static void search_free(void *arg)
 {
-    struct moved_search *s = arg;
+    struct background_search *b = arg;
 
-    free(s->directory);
-    free(s->name);
-    free(s->staging);
-    free(s->top);
-    free(s->found);
-    free(s);
+    follow_moved_free(b->moves);
+    free(b);
 }
 
-/* Tell every rule that covers the item about the new location. A rule that
- * still had the old directory would download the item there again. */
-static void search_done(void *arg)
+/* Only a command may go back to a copy that has lost the main role. */
+static bool is_former_main(struct core *c, const struct index_row *row,
+                           const struct follow_search *s)
 {
-    struct moved_search *s = arg;
-    struct core *c = s->all->core;
-    struct index_row *row =
-        c->is_stopping ? NULL : index_find(c->index, &s->key);
-    const struct index_row *there =
-        s->found != NULL ? index_at_copy(c->index, s->found, s->name, NULL)
-                         : NULL;
-    const bool has_moved =
-        row != NULL && row->is_away && s->found != NULL &&
-        !transfer_is_going(row->transfer) &&
-        (there == NULL || memcmp(there->copy, row->copy, XATTR_TAG_ITEM) == 0);
+    struct index_row there = *row;
 
-    for (struct follow_rule *r = TAILQ_FIRST(&s->all->rules);
-         row != NULL && r != NULL; r = TAILQ_NEXT(r, link)) {
+    there.directory = s->found;
+    indexrow_copy_key(&there, there.copy);
+    return transfer_secondary_was_main(c, &there);
+}
+
+static void count_search(struct follows *all, const struct index_row *row)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &all->rules, link)
+    {
         struct follow_item *i =
             follow_rule_covers(r, row->group_id, row->by, row->name)
-                ? follow_rule_item(r, row->by, row->name, has_moved)
+                ? follow_rule_item(r, row->by, row->name, false)
                 : NULL;
 
-        if (i == NULL) {
-            continue;
+        if (i != NULL) {
+            i->searches++;
+            follow_rule_touch(i);
         }
-        if (has_moved) {
-            mem_set_string(&i->moved_directory, s->found);
-            mem_set_string(&i->moved_name, s->name);
+    }
+}
+
+static void search_done(void *arg)
+{
+    struct background_search *b = arg;
+    const struct follow_search *s = b->moves->searches;
+    struct core *c = b->all->core;
+    const struct index_row *row =
+        c->is_stopping ? NULL : index_find(c->index, &s->key);
+
+    if (row != NULL) {
+        count_search(b->all, row);
+    }
+    if (row != NULL && row->is_away && s->found != NULL &&
+        !is_former_main(c, row, s)) {
+        (void)follow_moved_take_over(b->all, b->moves, &(struct err){0});
+    }
+    search_free(b);
+}
+
+static void start_search(struct follow_item *i, const struct index_row *copy)
+{
+    struct follow_rule *r = i->rule;
+    struct core *c = r->all->core;
+    const struct background_search b = {.all = r->all,
+                                        .db = profile_db(c->profile),
+                                        .moves = moves_new(r->directory, 1)};
+
+    add_search(b.moves, copy);
+    i->search_ms = follow_rule_now_ms(r) +
+                   (SEARCH_MS << MIN(i->searches, SEARCH_DOUBLINGS));
+    disk_submit(c->port, &(struct disk_job){.work = search_work,
+                                            .done = search_done,
+                                            .drop = search_free,
+                                            .arg = mem_dup(&b, sizeof b),
+                                            .lane = r->all,
+                                            .class = DISK_NORMAL});
+}
+
+static bool is_sought(const struct follow_rule *r, const struct index_row *copy)
+{
+    if (copy == NULL || !copy->is_away || copy->is_unmounted) {
+        return false;
+    }
+    if (copy->is_paused && !copy->is_retired) {
+        return false;
+    }
+    return follow_moved_is_elsewhere(copy, r->directory) &&
+           !transfer_is_forbidden(copy->transfer);
+}
+
+/* Set the item's `moved_` fields if a move away from `row` is stored. */
+static void load_move(struct follow_item *i, const struct index_row *row)
+{
+    const struct move_key key = move_key(row->copy);
+    uint8_t *value = NULL;
+    size_t size = 0;
+
+    if (profiledb_get(profile_db(i->rule->all->core->profile),
+                      PROFILEDB_FOLLOWS, &key, sizeof key, &value,
+                      &size) == 0) {
+        struct unpack u = {.at = value, .left = size};
+
+        mem_set_string(&i->moved_directory, unpack_text(&u));
+        mem_set_string(&i->moved_name, unpack_text(&u));
+        i->moved_lacks_files = unpack_number(&u) != 0;
+        i->moved_from = row->key;
+    }
+    free(value);
+}
+
+static void find_move(struct follow_item *i)
+{
+    struct index *x = i->rule->all->core->index;
+    const struct index_row *row = NULL;
+
+    while (i->moved_directory == NULL && index_count_further(x) > 0 &&
+           (row = index_named_copy(x, i->name, row)) != NULL) {
+        if (row->role == INDEX_FURTHER && row->order == NULL &&
+            strcmp(row->by, i->by) == 0 &&
+            follow_rule_covers(i->rule, row->group_id, row->by, row->name)) {
+            load_move(i, row);
         }
-        i->searches++;
-        follow_rule_touch(i);
     }
-    if (has_moved) {
-        follow_rule_decline(c, row->group_id, row->by, row->name, false);
-        transfer_pool_forget(c, row, 0);
+}
+
+/* The item has a main copy again. The old one is forgotten only if the main
+ * copy is the one that took over. */
+static void end_move(struct follow_item *i, const struct index_row *copy)
+{
+    struct core *c = i->rule->all->core;
+    const struct move_key key = move_key(i->moved_from.copy);
+    struct index_row *old = index_find(c->index, &i->moved_from);
+
+    if (old != NULL && old->role == INDEX_FURTHER &&
+        !transfer_is_going(old->transfer) &&
+        strcmp(copy->directory, i->moved_directory) == 0) {
+        transfer_pool_forget(c, old, 0);
     }
-    search_free(s);
+    profiledb_delete(profile_db(c->profile), PROFILEDB_FOLLOWS, &key,
+                     sizeof key);
+    mem_set_string(&i->moved_directory, NULL);
+    mem_set_string(&i->moved_name, NULL);
 }
 
 bool follow_moved_seek(struct follow_item *i, const struct index_row *copy)
 {
-    struct follow_rule *r = i->rule;
-    struct core *c = r->all->core;
-
+    find_move(i);
     if (i->moved_directory != NULL && copy != NULL &&
-        transfer_is_going(copy->transfer)) {
-        return true;
+        copy->state != INDEX_INCOMPLETE) {
+        end_move(i, copy);
     }
-    if (copy == NULL || !copy->is_away || copy->is_unmounted ||
-        !follow_moved_is_elsewhere(copy, r->directory) ||
-        transfer_is_forbidden(copy->transfer) ||
-        (copy->is_paused && !copy->is_retired)) {
+    if (!is_sought(i->rule, copy)) {
         i->search_ms = i->searches = 0;
         return false;
     }
-    if (i->search_ms <= loop_now_ms(c->loop)) {
-        const struct moved_search s = {
-            .all = r->all,
-            .key = copy->key,
-            .directory = mem_strdup(copy->directory),
-            .name = mem_strdup(copy->file_name),
-            .staging = staging_name(copy->file_name, copy->group_id, copy->by,
-                                    copy->name),
-            .top = mem_strdup(r->directory)};
-
-        i->search_ms = loop_now_ms(c->loop) +
-                       (SEARCH_MS << MIN(i->searches, SEARCH_DOUBLINGS));
-        disk_submit(c->port, &(struct disk_job){.work = search_work,
-                                                .done = search_done,
-                                                .drop = search_free,
-                                                .arg = mem_dup(&s, sizeof s),
-                                                .lane = r->all,
-                                                .class = DISK_NORMAL});
+    if (i->search_ms <= follow_rule_now_ms(i->rule)) {
+        start_search(i, copy);
     }
     return i->searches == 0;
 }

@@ -5,15 +5,19 @@
 
 #include <string.h>
 
+#include "crypto/sha256.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
+#include "engine/local/store/item.h"
+#include "engine/sync/follow/follow_once.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/pending_hidden.h"
 #include "engine/sync/pending/word_check.h"
+#include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -59,88 +63,168 @@ void follow_order_ask_consent(struct follow_item *i)
         _("it has hidden names; allow them when you follow (--hidden)"));
 }
 
-struct file_selection *follow_order_selection(const struct follow_rule *r)
+/* A copy that takes over gets the selection of the old one, unless the rule has
+ * its own. */
+static struct file_selection *read_moved_selection(const struct follow_item *i)
 {
-    struct file_selection *changes = NULL;
+    struct core *c = i->rule->all->core;
+    const struct index_row *old = index_find(c->index, &i->moved_from);
+    struct item_record *record = NULL;
+    struct file_selection *words;
 
-    selection_add(&changes, SELECT_EXCLUDE, "");
-    selection_add(&changes, SELECT_ONLY, "");
-    selection_append(&changes, r->words);
+    if (old != NULL && old->transfer != NULL) {
+        return transfer_choice_filter(old->transfer);
+    }
+    (void)item_load(profile_db(c->profile), i->moved_from, &record, NULL);
+    words = record != NULL ? selection_copy(record->filter) : NULL;
+    item_record_free(record);
+    return words;
+}
+
+/* The changes to the copy's selection, or NULL; selection_clear(). */
+static struct file_selection *choose_selection(const struct follow_item *i,
+                                               const struct catalog_file *f,
+                                               const struct index_row *held)
+{
+    const struct follow_rule *r = i->rule;
+    struct file_selection *changes;
+
+    if (held != NULL && held->is_original) {
+        return NULL;
+    }
+    if (held == NULL && i->moved_directory != NULL &&
+        (r->once != 0 || r->words == NULL)) {
+        return read_moved_selection(i);
+    }
+    if (r->once != 0 && f->is_directory) {
+        return follow_once_selection(i, held);
+    }
+    if (r->words == NULL && !i->needs_selection) {
+        return NULL;
+    }
+    changes = follow_rule_selection(r);
+    if (i->needs_selection) {
+        selection_add(&changes, SELECT_END_EXCEPTION, r->typed_exclude);
+    }
     return changes;
+}
+
+/* The caller clears the result's `filter`. */
+static struct pending_request make_request(const struct follow_item *i,
+                                           const struct catalog_file *f,
+                                           const struct index_row *held)
+{
+    const struct follow_rule *r = i->rule;
+    struct pending_request w = {
+        .filter = choose_selection(i, f, held),
+        .group = r->group,
+        .words = i->name,
+        .directory = r->directory,
+        /* Adopt an existing copy only if its update was refused: adopting would
+         * bring back files that the user has deleted. */
+        .adopts = i->may_adopt && (held == NULL || i->failure == P2P_EOCCUPIED),
+        .updates_original = r->updates_original,
+        .takes_hidden = r->takes_hidden,
+        .is_followed = true,
+        .ticket = i->ticket,
+        /* What a folder lacks that is new to us has never arrived there. */
+        .restores = r->is_confined && held == NULL};
+
+    if (r->is_confined) {
+        w.scope =
+            i->is_secondary ? PENDING_SECONDARY_THERE : PENDING_COPY_THERE;
+    }
+    if (held != NULL) {
+        w.directory = held->directory;
+        w.file_name = held->file_name;
+    } else if (i->moved_directory != NULL) {
+        w.directory = i->moved_directory;
+        w.file_name = i->moved_name;
+        w.keep =
+            kept_choice(profile_db(r->all->core->profile), i->moved_from.copy);
+        w.restores = i->moved_lacks_files;
+    }
+    return w;
+}
+
+static void make_ticket(struct follow_item *i)
+{
+    uint8_t place[INDEX_HASH] = {0};
+
+    if (i->is_secondary) {
+        sha256_digest(i->rule->directory, strlen(i->rule->directory), place);
+    }
+    for (size_t n = 0; n < INDEX_HASH; n++) {
+        i->ticket[n] = i->hash[n] ^ place[n];
+    }
+}
+
+/* The manifest of `held`, if the order only changes its selection; else NULL.
+ * Such an order does not pass through follow_admit.c. */
+static const struct manifest *find_reselected(const struct follow_item *i,
+                                              const struct pending_request *w,
+                                              const struct index_row *held)
+{
+    struct core *c = i->rule->all->core;
+    const struct transfer *t;
+
+    if (w->filter == NULL || held == NULL ||
+        memcmp(held->hash, i->hash, INDEX_HASH) != 0) {
+        return NULL;
+    }
+    t = transfer_of(c, index_find(c->index, &held->key));
+    return t != NULL ? transfer_manifest(t) : NULL;
+}
+
+static void note_order(struct follow_item *i, const struct catalog_file *f,
+                       const struct index_row *held)
+{
+    struct follow_rule *r = i->rule;
+    struct follow_item *rival;
+
+    i->state = FOLLOW_COMING;
+    i->awaits_list =
+        r->words != NULL ||
+        (!r->takes_hidden && (f->is_directory || i->name[0] == '.'));
+    i->is_update = held != NULL || i->moved_directory != NULL;
+    i->held_size = held != NULL ? held->chosen_size : 0;
+    i->needs_look = false; /* the download examines each file */
+    i->due_ms = 0;
+    r->used += i->cost;
+    r->progress_ms = follow_rule_now_ms(r);
+    rival = map_put(r->all->ordered, i->ticket, INDEX_HASH, i);
+    /* If two rules order the same version, the later selection wins. Otherwise
+     * they would undo each other's selection for ever. */
+    if (rival != NULL && rival != i) {
+        rival->needs_selection = false;
+    }
 }
 
 static void order(struct follow_item *i, const struct catalog_file *f,
                   const struct index_row *held)
 {
     struct follow_rule *r = i->rule;
-    struct index_row *same = index_get(r->all->core->index, i->hash);
-    const bool selects = (r->words != NULL || i->needs_selection) &&
-                         (held == NULL || !held->is_original);
-    const bool has_moved = i->moved_directory != NULL;
-    struct pending_request w = {
-        .filter = selects ? follow_order_selection(r) : NULL,
-        .group = r->group,
-        .words = i->name,
-        .directory = held != NULL ? held->directory
-                     : has_moved  ? i->moved_directory
-                                  : r->directory,
-        .file_name = held != NULL ? held->file_name
-                     : has_moved  ? i->moved_name
-                                  : NULL,
-        /* Adopt an existing copy only if its update was refused: adopting would
-         * bring back files that the user has deleted. */
-        .adopts = i->may_adopt && (held == NULL || i->failure == P2P_EOCCUPIED),
-        .updates_original = r->updates_original,
-        .takes_hidden = r->takes_hidden,
-        .is_followed = true};
-    /* A new selection for the version that we have does not pass through
-     * follow_admit.c, so its manifest is checked here. */
-    const struct manifest *m = selects && same != NULL && same == held &&
-                                       transfer_of(r->all->core, same) != NULL
-                                   ? transfer_manifest(same->transfer)
-                                   : NULL;
-    struct follow_item *rival;
+    struct pending_request w = make_request(i, f, held);
+    const struct manifest *m = find_reselected(i, &w, held);
     struct err e = {0};
-    int rv;
 
-    if (m != NULL && same->lacks_consent && !r->takes_hidden &&
+    make_ticket(i);
+    if (m != NULL && held->lacks_consent && !r->takes_hidden &&
         pending_hidden_needs_consent(m, r->words)) {
         follow_order_ask_consent(i);
-        selection_clear(&w.filter);
-        return;
-    }
-    if (selects && i->needs_selection) {
-        selection_add(&w.filter, SELECT_END_EXCEPTION, r->typed_exclude);
-    }
-    rv = pending_enqueue(r->all->core, &w, f, &e);
-    selection_clear(&w.filter);
-    if (rv < 0) {
+    } else if (pending_enqueue(r->all->core, &w, f, &e) < 0) {
         follow_order_fail(i, FOLLOW_FAILED, e.text);
-        return;
+    } else {
+        note_order(i, f, held);
     }
-    i->state = FOLLOW_COMING;
-    i->awaits_list =
-        r->words != NULL ||
-        (!r->takes_hidden && (f->is_directory || i->name[0] == '.'));
-    if (m != NULL) {
+    if (m != NULL && i->state == FOLLOW_COMING) {
         const struct choice_sum sum = selection_sum_excluded(r->words, m);
 
         word_check_add_item(r->check, m);
         follow_rule_count_excluded(i, sum.files, sum.bytes);
-        r->may_unpark |= transfer_state(same->transfer) == TRANSFER_WAITING;
+        r->may_unpark |= transfer_state(held->transfer) == TRANSFER_WAITING;
     }
-    i->is_update = held != NULL || has_moved;
-    i->held_size = held != NULL ? held->chosen_size : 0;
-    i->needs_look = false; /* the download examines each file */
-    i->due_ms = 0;
-    r->used += i->cost;
-    r->progress_ms = follow_rule_now_ms(r);
-    rival = map_put(r->all->ordered, i->hash, INDEX_HASH, i);
-    /* If two rules order the same version, the later selection wins. Otherwise
-     * they would undo each other's selection for ever. */
-    if (rival != NULL && rival != i) {
-        rival->needs_selection = false;
-    }
+    selection_clear(&w.filter);
 }
 
 static uint64_t dice(const char *seed, const uint8_t hash[INDEX_HASH])
@@ -217,11 +301,7 @@ void follow_order_want(struct follow_item *i, const struct catalog_file *f,
 void follow_order_begin_version(struct follow_item *i,
                                 const uint8_t hash[INDEX_HASH])
 {
-    if (map_get(i->rule->all->ordered, i->hash, INDEX_HASH) == i) {
-        map_remove(i->rule->all->ordered, i->hash, INDEX_HASH);
-        pending_cancel_followed(i->rule->all->core, i->hash);
-        i->rule->is_counted = false;
-    }
+    follow_rule_cancel_order(i);
     memcpy(i->hash, hash, INDEX_HASH);
     i->state = FOLLOW_DONE;
     i->cost = i->failures = 0;
@@ -229,10 +309,24 @@ void follow_order_begin_version(struct follow_item *i,
     i->is_told = i->is_skipped = false;
 }
 
+struct index_row *follow_order_row(const struct follow_item *i)
+{
+    return i->rule->is_confined
+               ? follow_once_row(i)
+               : index_wanted(i->rule->all->core->index, i->hash);
+}
+
 bool follow_order_is_moving(const struct follow_item *i)
 {
     struct core *c = i->rule->all->core;
-    const struct index_row *row = index_wanted(c->index, i->hash);
+    const struct index_row *row = follow_order_row(i);
+    const struct index_row *active = index_active(c->index, i->hash);
+
+    /* Of two downloads of one version, one waits to copy from the other. */
+    if (row != NULL && row->is_standby && active != NULL &&
+        active->state == INDEX_INCOMPLETE && !active->is_paused) {
+        row = active;
+    }
 
     if (row != NULL && row->transfer != NULL) {
         return !transfer_queue_is_stalled(row->transfer) &&

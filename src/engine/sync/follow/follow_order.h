@@ -25,9 +25,9 @@ void follow_order_fail(struct follow_item *i, enum follow_state state,
 /* Put the item into FOLLOW_HIDDEN: it needs --hidden. */
 void follow_order_ask_consent(struct follow_item *i);
 
-/* Returns the changes (selection.h) that replace a copy's selection by the
- * rule's, but keep its exceptions. Free them with selection_clear(). */
-struct file_selection *follow_order_selection(const struct follow_rule *r);
+/* The copy of the item's version that the rule is concerned with, or else its
+ * pending download, or NULL. */
+struct index_row *follow_order_row(const struct follow_item *i);
 
 /* For an item in FOLLOW_COMING: whether its download is running or merely
  * queued, as opposed to stalled. */

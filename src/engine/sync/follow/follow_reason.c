@@ -102,8 +102,7 @@ static char *why_no_room(const struct follow_item *i)
 
 char *follow_reason_of_item(const struct follow_item *i)
 {
-    struct core *c = i->rule->all->core;
-    const struct index_row *row = index_wanted(c->index, i->hash);
+    const struct index_row *row = follow_order_row(i);
     char *why = NULL;
 
     switch (i->state) {

@@ -64,6 +64,19 @@ static uint64_t count_kept(struct follow_rule *r, const struct index_row *row,
     return bytes;
 }
 
+/* The item that has ordered the download of `row`, or NULL. */
+static const struct follow_item *find_orderer(struct follow_rule *r,
+                                              const struct index_row *row)
+{
+    const struct follow_item *i;
+
+    if (row->role == INDEX_MAIN) {
+        return map_get(r->all->ordered, row->hash, INDEX_HASH);
+    }
+    i = follow_rule_item(r, row->by, row->name, false);
+    return i != NULL && follow_rule_has_order(i) ? i : NULL;
+}
+
 uint64_t follow_room_count(struct follow_rule *r)
 {
     const bool refreshes = r->max > 0 && r->recount_ms <= follow_rule_now_ms(r);
@@ -77,12 +90,12 @@ uint64_t follow_room_count(struct follow_rule *r)
     if (refreshes) {
         r->recount_ms = follow_rule_now_ms(r) + RECOUNT_MS;
     }
-    while ((row = index_next(r->all->core->index, r->group, &cursor)) != NULL) {
+    while ((row = (r->is_confined ? index_next_copy : index_next)(
+                r->all->core->index, r->group, &cursor)) != NULL) {
         if (!row->is_original && (!row->is_away || row->is_unmounted) &&
             mounts_is_below(row->directory, r->directory) &&
             follow_rule_covers(r, row->group_id, row->by, row->name)) {
-            const struct follow_item *i =
-                map_get(r->all->ordered, row->hash, INDEX_HASH);
+            const struct follow_item *i = find_orderer(r, row);
 
             const uint64_t size = i != NULL && row->state < INDEX_COMPLETE
                                       ? i->cost

@@ -3,7 +3,8 @@
  *
  *   "rule GROUP_KEY [BY NAME]"   a rule, encoded with pack.h
  *   "group GROUP_ID"             no value; the group was followed at some time
- *   "removed GROUP_ID BY NAME"   no value; the user has removed the item
+ *   "removed GROUP_ID BY NAME"   the user has removed the item; empty, or the
+ *                                directory of a single file, and the time
  */
 #include "config.h"
 
@@ -20,12 +21,14 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
+#include "engine/sync/follow/follow_directory.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/word_check.h"
 #include "msgq/status.h"
 #include "net/loop.h"
 #include "util/buf.h"
+#include "util/clock.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -114,15 +117,26 @@ void follow_rule_count_excluded(struct follow_item *i, uint32_t files,
     i->awaits_list = false;
 }
 
+bool follow_rule_has_order(const struct follow_item *i)
+{
+    return map_get(i->rule->all->ordered, i->ticket, INDEX_HASH) == i;
+}
+
+void follow_rule_cancel_order(struct follow_item *i)
+{
+    if (follow_rule_has_order(i)) {
+        map_remove(i->rule->all->ordered, i->ticket, INDEX_HASH);
+        pending_cancel_followed(i->rule->all->core, i->hash, i->ticket);
+        i->rule->is_counted = false;
+    }
+}
+
 void follow_rule_drop_item(struct follow_item *i)
 {
     struct follow_rule *r = i->rule;
     char *key = mem_printf("%s%s", i->by, i->name);
 
-    if (map_get(r->all->ordered, i->hash, INDEX_HASH) == i) {
-        map_remove(r->all->ordered, i->hash, INDEX_HASH);
-        pending_cancel_followed(r->all->core, i->hash);
-    }
+    follow_rule_cancel_order(i);
     if (i->is_dirty) {
         TAILQ_REMOVE(&r->dirty, i, link);
     }
@@ -172,6 +186,7 @@ void follow_rule_free(struct follow_rule *r)
     follow_rule_drop_items(r);
     map_free(r->items, NULL);
     follow_known_unref(r->known);
+    follow_directory_free(r->start);
     free(r->key);
     free(r->group);
     free(r->by);
@@ -194,6 +209,16 @@ void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
     r->has_new_selection = changes != NULL || r->words != NULL ||
                            (model != NULL && model->has_new_selection);
     selection_clear(&changes);
+}
+
+struct file_selection *follow_rule_selection(const struct follow_rule *r)
+{
+    struct file_selection *changes = NULL;
+
+    selection_add(&changes, SELECT_EXCLUDE, "");
+    selection_add(&changes, SELECT_ONLY, "");
+    selection_append(&changes, r->words);
+    return changes;
 }
 
 /* ---- In the profile ----------------------------------------------------- */
@@ -319,16 +344,55 @@ void follow_rule_note_group(struct core *c, const char *group_id)
     set(c, mem_printf("group %s", group_id), "", 0);
 }
 
+static char *removal_key(const char *group_id, const char *by, const char *name)
+{
+    return mem_printf("removed %s %s %s", group_id, by, name);
+}
+
+void follow_rule_decline_copy(struct core *c, const struct index_row *row)
+{
+    struct buf value;
+
+    if (row->is_directory || row->state == INDEX_INCOMPLETE) {
+        follow_rule_decline(c, row->group_id, row->by, row->name, true);
+    } else if (has(c, mem_printf("group %s", row->group_id))) {
+        buf_init(&value, PACK_MAX);
+        pack_text(&value, row->directory);
+        pack_number(&value, (uint64_t)clock_wall_ms());
+        set(c, removal_key(row->group_id, row->by, row->name), buf_head(&value),
+            buf_length(&value));
+        buf_close(&value);
+    }
+}
+
+char *follow_rule_declined_at(struct core *c, const struct listing *l,
+                              int64_t *wall_ms)
+{
+    char *key = removal_key(l->group, l->by, l->name), *directory = NULL;
+    uint8_t *value = NULL;
+    size_t size = 0;
+
+    if (profiledb_get(profile_db(c->profile), PROFILEDB_FOLLOWS, key,
+                      strlen(key), &value, &size) == 0) {
+        struct unpack u = {.at = value, .left = size};
+
+        directory = mem_strdup(unpack_text(&u));
+        *wall_ms = (int64_t)unpack_number(&u);
+    }
+    free(value);
+    free(key);
+    return directory;
+}
+
 void follow_rule_decline(struct core *c, const char *group_id, const char *by,
                          const char *name, bool is_declined)
 {
     if (has(c, mem_printf("group %s", group_id))) {
-        set(c, mem_printf("removed %s %s %s", group_id, by, name),
-            is_declined ? "" : NULL, 0);
+        set(c, removal_key(group_id, by, name), is_declined ? "" : NULL, 0);
     }
 }
 
 bool follow_rule_is_declined(struct core *c, const struct listing *l)
 {
-    return has(c, mem_printf("removed %s %s %s", l->group, l->by, l->name));
+    return has(c, removal_key(l->group, l->by, l->name));
 }

@@ -24,8 +24,11 @@ struct follow_item {
     enum follow_state state;
     struct follow_wait *wait; /* shared with other rules' items; never NULL */
     uint8_t hash[INDEX_HASH]; /* the version being followed */
-    uint64_t cost;            /* bytes counted against --max */
-    uint64_t held_size;       /* size of the copy that the update replaces */
+    /* Its key in `all->ordered`: the hash, which for a secondary copy is mixed
+     * with the rule's directory. */
+    uint8_t ticket[INDEX_HASH];
+    uint64_t cost;      /* bytes counted against --max */
+    uint64_t held_size; /* size of the copy that the update replaces */
     /* When the item became FOLLOW_WANTED, and when to examine it again (0: not
      * scheduled). */
     int64_t since_ms, due_ms;
@@ -36,10 +39,19 @@ struct follow_item {
     unsigned failures;
     char *why; /* text of the last failure or obstacle */
     /* The search for a moved copy (follow_moved.h): the time of the next search
-     * or 0, the number of finished searches, and the new location or NULL. */
+     * or 0, and the number of finished searches. */
     int64_t search_ms;
     unsigned searches;
+    /* A move that awaits its download: the new location or NULL, the old copy,
+     * and whether that has files which the new one lacks. */
     char *moved_directory, *moved_name;
+    struct index_key moved_from;
+    bool moved_lacks_files;
+    /* For --once (follow_once.h): how often a lost copy was forgotten, and
+     * whether it was the main one; whether the download is for a secondary
+     * copy; whether it has added to the copy's selection. */
+    unsigned refills;
+    bool was_main, is_secondary, was_widened;
     bool is_dirty, is_update, is_told;
     bool needs_look;  /* --once must check the copy on disk first */
     bool may_adopt;   /* it was listed when --adopt was given */
@@ -70,6 +82,9 @@ struct follow_rule {
     /* With --once, the request that is answered when the rule ends. 0 for a
      * stored rule. */
     uint64_t once;
+    struct follow_directory *start; /* with --once, else NULL */
+    bool is_confined;               /* it has --once and --into */
+    bool asks_for_files; /* its command has --only, or clears the exclusions */
 
     /* The reply to `follow` waits briefly for manifests (follow_answer.h). */
     struct follow_answer *answer; /* NULL once it is sent */
@@ -109,7 +124,7 @@ struct follow_rule {
 struct follows {
     struct core *core;
     TAILQ_HEAD(, follow_rule) rules;
-    struct map *ordered; /* infohash -> the follow_item that ordered it */
+    struct map *ordered; /* ticket -> the follow_item that ordered it */
     struct follow_waits waits;
     /* When the clocks were last advanced and stored (follow_timing.h), and
      * whether they have run since. */
@@ -134,6 +149,9 @@ void follow_rule_free(struct follow_rule *r);
  * and `exclude` (one word per line). Each of the three may be NULL. */
 void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
                         const char *only, const char *exclude);
+/* Returns the changes (selection.h) that replace a copy's selection by the
+ * rule's, but keep its exceptions. Free them with selection_clear(). */
+struct file_selection *follow_rule_selection(const struct follow_rule *r);
 /* Write the rule to profile.db. */
 void follow_rule_store(const struct follow_rule *r);
 void follow_rule_delete(const struct follow_rule *r);
@@ -164,6 +182,12 @@ void follow_rule_note_group(struct core *c, const char *group_id);
 void follow_rule_decline(struct core *c, const char *group_id, const char *by,
                          const char *name, bool is_declined);
 bool follow_rule_is_declined(struct core *c, const struct listing *l);
+/* Decline the item of `row`. For a finished single file, also record where it
+ * lay and when; follow_rule_declined_at() returns that directory, for free(),
+ * or NULL. */
+void follow_rule_decline_copy(struct core *c, const struct index_row *row);
+char *follow_rule_declined_at(struct core *c, const struct listing *l,
+                              int64_t *wall_ms);
 
 /* Find the rule's follow_item. If there is none, creates it when `may_add` is
  * set, and otherwise returns NULL. */
@@ -171,6 +195,10 @@ struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
                                      const char *name, bool may_add);
 /* Queue the item to be examined again. NULL is allowed. */
 void follow_rule_touch(struct follow_item *i);
+/* Whether the item's own download is pending or running. */
+bool follow_rule_has_order(const struct follow_item *i);
+/* Cancel that download if it is pending. A running one goes on by itself. */
+void follow_rule_cancel_order(struct follow_item *i);
 /* Free the item, and cancel its pending download. */
 void follow_rule_drop_item(struct follow_item *i);
 void follow_rule_drop_items(struct follow_rule *r);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/group/catalog/catalog.h"
+#include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/follow/follow_examine.h"
@@ -185,7 +186,8 @@ void follow_run_on_row(void *follows, const struct index_row *row,
 
     TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
     {
-        if (follow_rule_covers(r, row->group_id, row->by, row->name)) {
+        if (!r->is_confined &&
+            follow_rule_covers(r, row->group_id, row->by, row->name)) {
             struct follow_item *i = follow_rule_item(
                 r, row->by, row->name,
                 is_gone || row->needs_details ||
@@ -210,6 +212,26 @@ void follow_run_on_row(void *follows, const struct index_row *row,
     }
 }
 
+void follow_run_on_copy(void *follows, const struct index_row *row,
+                        bool is_removed)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
+    {
+        if (!r->is_confined ||
+            !follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            continue;
+        }
+        if (r->keeps_deleted && !is_removed && !row->is_away &&
+            mounts_is_below(row->directory, r->directory)) {
+            pass_keeping(r, row);
+        }
+        r->is_counted &= !(is_removed || row->is_away) || row->order != NULL;
+        follow_rule_touch(follow_rule_item(r, row->by, row->name, true));
+    }
+}
+
 /* ---- Delayed work ------------------------------------------------------- */
 
 static int compare_urgency(const void *left, const void *right)
@@ -226,14 +248,14 @@ static void resume_failed(struct follow_item *i)
 {
     struct follow_rule *r = i->rule;
     struct core *c = r->all->core;
-    struct index_row *row = index_get(c->index, i->hash);
+    struct index_row *row = follow_order_row(i);
     const bool is_due = i->resume_ms != 0 || r->once != 0;
     unsigned doublings =
         i->failures < RESUME_DOUBLINGS ? i->failures : RESUME_DOUBLINGS;
 
-    if (i->resume_ms > follow_rule_now_ms(r) || row == NULL || row->is_away ||
-        row->state != INDEX_INCOMPLETE || row->is_paused ||
-        transfer_row_state(c, row) != TRANSFER_FAILED ||
+    if (i->resume_ms > follow_rule_now_ms(r) || row == NULL ||
+        row->order != NULL || row->is_away || row->state != INDEX_INCOMPLETE ||
+        row->is_paused || transfer_row_state(c, row) != TRANSFER_FAILED ||
         (is_due && transfer_must_wait(c, row))) {
         return;
     }

@@ -20,6 +20,11 @@ struct catalog;
 void follow_run_on_row(void *follows, const struct index_row *row,
                        bool is_removed);
 
+/* The same for index_observe_copies(), and for the confined rules
+ * (follow_once.h), which also see secondary copies. */
+void follow_run_on_copy(void *follows, const struct index_row *row,
+                        bool is_removed);
+
 /* For --adopt: let the items that are listed now reuse existing files at their
  * destinations. This is not stored, so that an item shared later never renames
  * a file that the user has put there. */

@@ -18,6 +18,7 @@
 #include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_copies.h"
 #include "engine/sync/follow/follow_examine.h"
+#include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_refill.h"
@@ -327,7 +328,7 @@ void follows_cancel(void *rule)
     size_t cursor = 0;
 
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        const struct index_row *row = index_get(r->all->core->index, i->hash);
+        const struct index_row *row = follow_order_row(i);
 
         if (i->state == FOLLOW_COMING && row != NULL && row->order == NULL &&
             !row->is_paused) {
@@ -591,6 +592,7 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c),
     all->tick = timer_new(c->loop, on_tick, all);
     pending_set_follower(c, &follow_admit_follower, all);
     index_observe(c->index, follow_run_on_row, all);
+    index_observe_copies(c->index, follow_run_on_copy, all);
     filelist_set_followed(c->files, is_followed, all);
     follow_timing_open(all);
     follow_rule_load_all(all);
@@ -611,6 +613,7 @@ void follows_close(struct core *c)
     struct follows *all = follows_of(c);
 
     if (all != NULL) {
+        index_unobserve(c->index, all); /* once for each observer */
         index_unobserve(c->index, all);
         pending_set_follower(c, NULL, NULL);
         map_free(all->ordered, NULL);

@@ -14,6 +14,7 @@
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/copywatch.h"
+#include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
@@ -21,6 +22,8 @@
 #include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_continue.h"
 #include "engine/sync/follow/follow_copies.h"
+#include "engine/sync/follow/follow_directory.h"
+#include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_run.h"
@@ -31,7 +34,6 @@
 #include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
-#include "net/loop.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -103,66 +105,150 @@ static void choose_keeping(struct follow_rule *r, enum keep_choice choice,
         return;
     }
     r->keeps_deleted = choice == KEEP_ON;
-    while ((row = index_next(c->index, r->group, &cursor)) != NULL) {
-        if ((!row->is_original || choice == KEEP_OFF) &&
+    while ((row = index_next_copy(c->index, r->group, &cursor)) != NULL) {
+        const bool is_of_rule =
+            r->is_confined ? mounts_is_below(row->directory, r->directory)
+                           : row->role == INDEX_MAIN;
+
+        if (is_of_rule && (!row->is_original || choice == KEEP_OFF) &&
             follow_rule_covers(r, row->group_id, row->by, row->name)) {
             kept_set_choice(profile_db(c->profile), row->copy, choice);
         }
     }
 }
 
-static void begin_rule(const struct pending_follow *p, const struct group *g,
-                       const struct catalog *k, const struct catalog_file *f)
+/* Limits that the command omits stay as `before` has them. --once does not
+ * inherit --copies, with which it would succeed without the data. */
+static void choose_limits(struct follow_rule *r, const struct command *command,
+                          const struct follow_rule *before)
 {
-    const struct command *command = p->task.command;
-    struct core *c = p->task.core;
-    const char *by = f != NULL ? f->by : NULL,
-               *name = f != NULL ? f->name : NULL;
-    struct follow_rule *before = find(c, g, by, name);
-    const struct index_row *own =
-        f != NULL ? original_of(c, (struct listing[]){catalog_listing(f)})
-                  : NULL;
-    const struct follow_rule *model =
-        before != NULL ? before : find(c, g, NULL, NULL);
-    char *directory = choose_directory(p, model), *exclude;
-    struct follow_rule *r =
-        follow_rule_new(follows_of(c), group_key(g), group_name(g), by, name);
+    r->max = (uint64_t)command->bytes;
+    r->goal =
+        command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
+    r->takes_hidden = command_has(command, COMMAND_OPTION_HIDDEN);
+    if (before == NULL || command_has(command, COMMAND_OPTION_AS_SHOWN)) {
+        return;
+    }
+    if (r->max == 0 && !command_has(command, COMMAND_OPTION_NO_MAX)) {
+        r->max = before->max;
+    }
+    if (r->goal == 0 && r->once == 0) {
+        r->goal = before->goal;
+    }
+    r->takes_hidden |= before->takes_hidden;
+}
 
-    r->directory = directory;
-    r->updates_original =
-        f != NULL && text_equal(by, profile_user_id(c->profile));
-    if (own != NULL && (command->path == NULL || is_place_of(directory, own))) {
+static void choose_selection(struct follow_rule *r,
+                             const struct command *command,
+                             const struct follow_rule *model)
+{
+    struct file_selection *typed = NULL;
+    char *exclude;
+
+    follow_rule_select(r, model, command->only, command->exclude);
+    r->has_new_selection &= r->once == 0;
+    r->typed_exclude = mem_strdup(command->exclude);
+    selection_add(&typed, SELECT_EXCLUDE, command->exclude);
+    r->asks_for_files =
+        command->only != NULL || selection_has(typed, SELECT_EXCLUDE, "");
+    /* A stored rule also gets warnings about the exclusions that it
+     * inherits. */
+    exclude = selection_words(r->words, SELECT_EXCLUDE);
+    r->check = word_check_new(command->only,
+                              r->once != 0 ? command->exclude : exclude);
+    free(exclude);
+    selection_clear(&typed);
+}
+
+/* A rule that names the user's own item updates its original, unless it is for
+ * another directory. */
+static void choose_original(struct follow_rule *r,
+                            const struct pending_follow *p)
+{
+    struct core *c = p->task.core;
+    const struct index_row *own =
+        r->name != NULL ? original_of(c, &p->item) : NULL;
+
+    r->updates_original = text_equal(r->by, profile_user_id(c->profile));
+    if (own == NULL) {
+        return;
+    }
+    if (p->task.command->path == NULL || is_place_of(r->directory, own)) {
         mem_set_string(&r->directory, own->directory);
-    } else if (own != NULL) {
-        r->updates_original = false;
-        core_warn(c, command->request, "own_original", group_name(g),
+        return;
+    }
+    r->updates_original = false;
+    if (!r->is_confined) {
+        core_warn(c, p->task.command->request, "own_original", r->group,
                   _("%s/%s is your original: a rule for another directory "
                     "neither updates nor copies it"),
                   own->directory, own->file_name);
     }
+}
+
+static bool names_item(const struct pending_follow *p)
+{
+    return p->item.name[0] != '\0';
+}
+
+/* The stored rule that the command repeats, or NULL. */
+static struct follow_rule *find_before(const struct pending_follow *p,
+                                       const struct group *g)
+{
+    return names_item(p) ? find(p->task.core, g, p->item.by, p->item.name)
+                         : find(p->task.core, g, NULL, NULL);
+}
+
+/* The rule whose directory, --keep and selection are the defaults, or NULL. */
+static const struct follow_rule *find_model(const struct pending_follow *p,
+                                            const struct group *g)
+{
+    const struct follow_rule *before = find_before(p, g);
+
+    return before != NULL ? before : find(p->task.core, g, NULL, NULL);
+}
+
+static struct follow_rule *make_rule(struct pending_follow *p,
+                                     const struct group *g)
+{
+    const struct command *command = p->task.command;
+    const struct follow_rule *before = find_before(p, g);
+    const struct follow_rule *model = find_model(p, g);
+    struct follow_rule *r = follow_rule_new(
+        follows_of(p->task.core), group_key(g), group_name(g),
+        names_item(p) ? p->item.by : NULL, names_item(p) ? p->item.name : NULL);
+
+    r->directory = mem_strdup(p->start != NULL ? follow_directory_top(p->start)
+                                               : p->directory);
+    r->once = p->start != NULL ? command->request : 0;
+    r->is_confined = r->once != 0 && p->has_into;
+    r->start = p->start;
+    p->start = NULL;
+    if (r->is_confined && model != NULL &&
+        strcmp(model->directory, r->directory) != 0) {
+        before = model = NULL; /* their options are for another directory */
+    }
+    choose_original(r, p);
+    choose_selection(r, command, model);
+    choose_limits(r, command, before);
     choose_keeping(r, pending_keep_choice(command), model);
-    follow_rule_select(r, model, command->only, command->exclude);
-    r->typed_exclude = mem_strdup(command->exclude);
-    /* A stored rule also gets warnings about the exclusions that it
-     * inherits. */
-    exclude = selection_words(r->words, SELECT_EXCLUDE);
-    r->check = word_check_new(
-        command->only,
-        command_has(command, COMMAND_OPTION_ONCE) ? command->exclude : exclude);
-    free(exclude);
-    r->max = (uint64_t)command->bytes;
-    r->goal =
-        command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
-    r->takes_hidden = (command->options & COMMAND_OPTION_HIDDEN) != 0;
-    r->progress_ms = loop_now_ms(c->loop);
+    r->progress_ms = follow_rule_now_ms(r);
+    return r;
+}
+
+static void begin_rule(struct pending_follow *p, const struct group *g)
+{
+    const struct command *command = p->task.command;
+    struct core *c = p->task.core;
+    struct follow_rule *before = find_before(p, g), *r = make_rule(p, g);
+
     follow_rule_note_group(c, group_roster(g)->group);
     follow_copies_check(r, command);
-    if ((command->options & COMMAND_OPTION_ADOPT) != 0) {
-        follow_run_adopt(r, k);
+    if (command_has(command, COMMAND_OPTION_ADOPT)) {
+        follow_run_adopt(r, filelist_catalog(c->files, r->group));
     }
-    if ((command->options & COMMAND_OPTION_ONCE) != 0) {
+    if (r->once != 0) {
         copywatch_distrust();
-        r->once = command->request;
         task_own(c, r->once, follows_cancel, r);
         follows_look(c, r, (struct rule_look){.begins = true});
         return;
@@ -170,8 +256,8 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     if (before != NULL) {
         follows_end_rule(before, 0, NULL);
     }
-    if (f != NULL) {
-        follow_rule_decline(c, group_roster(g)->group, by, name, false);
+    if (r->name != NULL) {
+        follow_rule_decline(c, group_roster(g)->group, r->by, r->name, false);
     }
     follow_rule_store(r);
     commit_wait_require(c, command->request);
@@ -182,6 +268,75 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     }
     follows_look(
         c, r, (struct rule_look){.request = command->request, .begins = true});
+}
+
+static void on_examined(void *task)
+{
+    struct pending_follow *p = task;
+    struct core *c = p->task.core;
+    const struct group *g = group_find(c, p->task.command->group);
+    struct err e = {0};
+
+    if (g == NULL) {
+        task_end(&p->task, P2P_EACCES, _("you are not in its group"));
+    } else if (p->moves != NULL &&
+               follow_moved_take_over(follows_of(c), p->moves, &e) < 0) {
+        task_end(&p->task, e.code, e.text);
+    } else {
+        begin_rule(p, g);
+        task_free(&p->task);
+    }
+}
+
+static void examine_work(void *task)
+{
+    struct pending_follow *p = task;
+
+    if (p->start != NULL) {
+        follow_directory_scan(p->start, p->db);
+    } else {
+        follow_moved_search(p->moves, p->db,
+                            command_has(p->task.command, COMMAND_OPTION_ADOPT));
+    }
+}
+
+static struct follow_directory *list_places(const struct pending_follow *p,
+                                            const struct group *g)
+{
+    struct follow_directory *d = follow_directory_new(p->directory);
+    const struct follow_rule *model = find_model(p, g);
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next_copy(p->task.core->index, group_name(g),
+                                  &cursor)) != NULL) {
+        if (!names_item(p) || index_is_of(row, &p->item)) {
+            follow_directory_add_copy(d, row);
+        }
+    }
+    if (model != NULL) {
+        follow_directory_add_rule(d, model->directory);
+    }
+    return d;
+}
+
+/* Examine the rule's directory if that is needed, and then begin the rule. */
+static void examine_directory(struct pending_follow *p, const struct group *g)
+{
+    p->directory = choose_directory(p, find_model(p, g));
+    p->db = profile_db(p->task.core->profile);
+    if (command_has(p->task.command, COMMAND_OPTION_ONCE)) {
+        p->start = list_places(p, g);
+    } else if (p->has_into) {
+        p->moves =
+            follow_moved_list(p->task.core, group_name(g),
+                              names_item(p) ? &p->item : NULL, p->directory);
+    }
+    if (p->start != NULL || p->moves != NULL) {
+        task_read(&p->task, DISK_NORMAL, examine_work, on_examined);
+    } else {
+        on_examined(p);
+    }
 }
 
 static bool needs_fresh_list(const struct command *command)
@@ -195,6 +350,9 @@ static void pending_clear(void *pending)
     struct pending_follow *p = pending;
 
     follow_continue_clear(p);
+    follow_directory_free(p->start);
+    follow_moved_free(p->moves);
+    free(p->directory);
     free(p->usual);
 }
 
@@ -264,6 +422,11 @@ static int check_original(struct core *c, const struct command *command,
     if (own == NULL) {
         return 0;
     }
+    if (command_has(command, COMMAND_OPTION_ONCE) && command->path != NULL &&
+        !place_is_same(own->directory, command->path) &&
+        !transfer_row_is_at(own, command->path)) {
+        return 0; /* it makes a secondary copy */
+    }
     if (command_has(command, COMMAND_OPTION_KEEP)) {
         return err_set(e, P2P_EINVAL,
                        _("--keep is for downloads, and this is an original"));
@@ -307,7 +470,9 @@ static void on_first_list(void *arg, int code, const char *text,
         return;
     } else {
         filelist_warn_if_old(c->files, command->group, command->request);
-        begin_rule(p, g, k, f);
+        p->item = f != NULL ? catalog_listing(f) : (struct listing){0};
+        examine_directory(p, g);
+        return;
     }
     task_free(&p->task);
 }
@@ -338,6 +503,7 @@ void follows_follow(struct core *c, const struct command *command)
     } else if (!core_refuse_without_tracker(c, command->request) &&
                !pending_refuse_options(c, command)) {
         p = task_new(c, command, &follow_task);
+        p->has_into = command->path != NULL;
         p->usual = mem_strdup(core_download_dir(c, command->request));
         follow_refill(follows_of(c), p->task.command->group,
                       p->task.command->name, p->task.command->path,
@@ -425,7 +591,7 @@ void follows_list(struct core *c, const struct command *command)
 static void decline(struct core *c, const struct index_row *row)
 {
     if (row != NULL) {
-        follow_rule_decline(c, row->group_id, row->by, row->name, true);
+        follow_rule_decline_copy(c, row);
     }
 }
 

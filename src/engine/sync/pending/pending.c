@@ -74,6 +74,11 @@ static struct pending_item *order_of(struct core *c,
     o->updates_original = w->updates_original;
     o->is_followed = w->is_followed;
     o->is_pinned = w->is_followed;
+    if (w->is_followed) {
+        memcpy(o->ticket, w->ticket, sizeof o->ticket);
+        o->scope = w->scope;
+        o->restores = w->restores;
+    }
     (void)pending_target_is_fresh(o->target, 0);
     return o;
 }
@@ -137,13 +142,15 @@ void *pending_follower_arg(const struct core *c)
     return pending_store_of(c)->follower_arg;
 }
 
-void pending_cancel_followed(struct core *c, const uint8_t hash[32])
+void pending_cancel_followed(struct core *c, const uint8_t hash[32],
+                             const uint8_t ticket[32])
 {
     struct pending_item *o = NULL;
 
     do {
         o = pending_store_next(pending_store_of(c), hash, o);
-    } while (o != NULL && !o->is_followed);
+    } while (o != NULL && !(o->is_followed &&
+                            memcmp(o->ticket, ticket, sizeof o->ticket) == 0));
     if (o != NULL) {
         pending_store_drop(o);
     }

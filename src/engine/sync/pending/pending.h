@@ -61,7 +61,8 @@ void *pending_follower_arg(const struct core *c);
 
 /* Drops a follow rule's pending download of this version. A download that
  * already has a transfer is not affected. */
-void pending_cancel_followed(struct core *c, const uint8_t hash[32]);
+void pending_cancel_followed(struct core *c, const uint8_t hash[32],
+                             const uint8_t ticket[32]);
 
 /* Re-examines the held downloads, because a tracker, a group or a disk may be
  * available again. */

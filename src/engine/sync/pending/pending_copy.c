@@ -112,8 +112,10 @@ static bool choose_place(struct pending_item *o, const struct index_row *older)
                               a->file_name);
         return there == NULL || !transfer_is_going(there->transfer);
     }
-    if (o->is_usual || o->is_followed) {
+    if (!pending_store_names_place(o)) {
         pending_copy_forget(o, there);
+    } else if (o->is_followed) { /* the retry builds on that copy */
+        pending_attempt_fail(o, P2P_EBUSY, _("another download has its path"));
     } else {
         mem_set_string(&o->file_name, a->file_name);
         timer_start(o->all->soon, 0);
@@ -133,7 +135,9 @@ static void choose_role(const struct pending_item *o,
         if (r->role == INDEX_FURTHER) {
             r->claim = a->claim;
         }
-    } else if (!o->is_usual && !o->is_followed &&
+    } else if (pending_store_stays_secondary(o)) {
+        r->role = INDEX_FURTHER;
+    } else if (pending_store_names_place(o) &&
                (a->claim == ITEM_CLAIM_NONE ||
                 pending_attempt_held(o) != NULL ||
                 index_main(o->all->core->index, &a->listing, INDEX_DOWNLOAD) !=
@@ -253,7 +257,8 @@ void pending_copy_start(struct pending_item *o, const struct index_row *older)
     r->is_original = is_original;
     /* A command vouches that the files at the path are the original. */
     r->is_adopted = is_original && !o->is_followed;
-    r->mode = o->is_followed || is_original ? ITEM_FOLLOW : ITEM_FETCH;
+    r->mode = (o->is_followed && !o->restores) || is_original ? ITEM_FOLLOW
+                                                              : ITEM_FETCH;
     r->chosen = choose_files(o, older);
     r->filter = pending_selection_changes(o, a->manifest, older);
     inherit_choice(o, r);

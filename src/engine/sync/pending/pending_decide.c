@@ -35,10 +35,14 @@ enum pending_verdict pending_decide(const struct pending_facts *f)
             return PENDING_LEAVE;
         }
         if (f->place == PLACE_UNMOUNTED && f->listed != NULL) {
-            return f->held->is_original ? PENDING_DOWNLOAD : PENDING_TAKE_OVER;
+            if (f->held->is_original) {
+                return PENDING_DOWNLOAD;
+            }
+            return f->has_rule ? PENDING_COPY : PENDING_TAKE_OVER;
         }
         if (f->place != PLACE_UNMOUNTED) {
-            return f->is_changed && f->is_on_same_disk && f->listed != NULL
+            return f->is_changed && f->is_on_same_disk && f->listed != NULL &&
+                           !f->has_rule
                        ? PENDING_TAKE_OVER
                        : PENDING_COPY;
         }

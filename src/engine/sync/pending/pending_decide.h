@@ -25,6 +25,7 @@ struct pending_facts {
     /* `held` is the user's original, and may be updated. */
     bool updates_original;
     bool is_followed;  /* by a follow rule, which restores no deleted copy */
+    bool has_rule;     /* a follow rule updates `held`, so it stays main */
     bool is_forbidden; /* `held` counts as missing for lack of permission */
 };
 

@@ -104,7 +104,7 @@ int pending_older_check(struct pending_item *o, const struct transfer *older,
                          "lists, and stays"),
                        o->name);
     }
-    row = pending_older(o);
+    row = transfer_row(older);
     if ((old->has_hidden && !row->lacks_consent) || row->is_original) {
         o->is_usual = false; /* dotfiles were accepted for this copy */
         o->takes_hidden = true;

@@ -84,6 +84,7 @@ static void ask_follower(struct pending_item *o, const struct index_row *older)
         pending_selection_filter(o, o->attempt->manifest, older);
     const struct pending_request w = {.directory = o->target->directory,
                                       .file_name = o->file_name,
+                                      .ticket = o->ticket,
                                       .filter = filter,
                                       .takes_hidden =
                                           o->attempt->copy_has_consent};
@@ -159,7 +160,8 @@ static bool is_checked(struct pending_item *o, const struct index_row *older,
 {
     struct pending_attempt *a = o->attempt;
     struct index_row *source = find_source(o);
-    const bool replaces_main = older != NULL && older->role == INDEX_MAIN;
+    const bool checks_older =
+        older != NULL && (older->role == INDEX_MAIN || o->is_followed);
     struct bitfield *files = NULL;
 
     if (a->manifest == NULL && source != NULL) {
@@ -172,10 +174,10 @@ static bool is_checked(struct pending_item *o, const struct index_row *older,
         inquiry_add(o->all->core, &a->listing, on_manifest,
                     pending_attempt_await(o, true));
         timer_start(o->all->soon, 0);
-    } else if (ready == NULL && (source == NULL || replaces_main)) {
+    } else if (ready == NULL && (source == NULL || checks_older)) {
         group_need(o->all->core, o->group, on_group,
                    pending_attempt_await(o, true));
-    } else if (replaces_main &&
+    } else if (checks_older &&
                pending_older_check(o, older->transfer, ready) < 0) {
         pending_attempt_refuse(o);
     } else if (source == NULL && !o->is_followed &&
@@ -189,7 +191,7 @@ static bool is_checked(struct pending_item *o, const struct index_row *older,
         pending_selection_warn(o, a->manifest);
         pending_attempt_refuse(o);
     } else {
-        a->copy_has_consent = replaces_main && o->takes_hidden &&
+        a->copy_has_consent = checks_older && o->takes_hidden &&
                               pending_hidden_needs_consent(
                                   transfer_manifest(older->transfer), NULL);
         bitfield_free(files);
@@ -289,7 +291,15 @@ static struct index_row *find_secondary(const struct pending_item *o,
  * destination, or else the main copy. May return NULL. */
 static struct index_row *find_row(struct pending_item *o)
 {
-    struct index_row *row = find_main(o), *further = NULL;
+    struct index_row *row, *further = NULL;
+
+    if (o->scope != PENDING_MAIN_COPY) {
+        return o->attempt->is_listed && o->file_name != NULL
+                   ? index_copy_at(o->all->core->index, &o->attempt->listing,
+                                   o->target->directory, o->file_name)
+                   : NULL;
+    }
+    row = find_main(o);
 
     if (row != NULL && row == pending_older(o)) {
         return row;
@@ -574,9 +584,12 @@ static struct pending_facts gather_facts(struct pending_item *o,
                   (!is_further || o->attempt->err.code == 0),
         .is_older = row != NULL && o->attempt->is_listed &&
                     memcmp(row->hash, o->hash, INDEX_HASH) != 0 &&
-                    (is_further || row == pending_older(o)),
+                    (is_further || o->scope != PENDING_MAIN_COPY ||
+                     row == pending_older(o)),
         .is_forbidden = row != NULL && transfer_is_forbidden(row->transfer),
         .is_followed = o->is_followed,
+        .has_rule = names_place && o->all->follower != NULL &&
+                    o->all->follower->has_rule(o->all->follower_arg, row),
         .updates_original =
             o->updates_original && original_is_mine(o->all->core, row),
     };
@@ -597,7 +610,7 @@ static void decide(struct pending_item *o, struct index_row *row,
     const bool is_further = row != NULL && row->role == INDEX_FURTHER;
     enum pending_verdict verdict;
 
-    if (is_further) {
+    if (is_further && !o->is_followed) {
         const bool returns =
             facts.listed != NULL &&
             transfer_secondary_may_return(o->all->core, row, facts.listed);

@@ -14,6 +14,14 @@ struct index_row;
 struct listing;
 struct manifest;
 
+/* Which copy a follow rule's download concerns. */
+enum pending_scope {
+    PENDING_MAIN_COPY, /* the main one, wherever it lies */
+    /* Only the one at the destination. A new one gets its role as for `get`. */
+    PENDING_COPY_THERE,
+    PENDING_SECONDARY_THERE, /* likewise, but it never becomes the main one */
+};
+
 /* All pointers are borrowed. */
 struct pending_request {
     const char *group; /* NULL: search all of the user's groups */
@@ -41,6 +49,12 @@ struct pending_request {
      * deleted. It is not stored in profile.db, and its result goes to on_end()
      * instead of a notice. */
     bool is_followed;
+    /* The rest is only for such a request. The 32 bytes of `ticket` identify it
+     * in the follower's callbacks. */
+    const uint8_t *ticket;
+    enum pending_scope scope;
+    bool
+        restores; /* download even the files that the copy seems to have lost */
 };
 
 /* The follower's answer to admit(). If `e->code` is 0, the item may be
@@ -60,11 +74,11 @@ struct pending_follower {
     /* Reports the result of a download. `code` is 0 on success, and
      * P2P_ECANCELED if the user removed the download or a newer version
      * replaced it. The callback may only record the result. */
-    void (*on_end)(void *arg, const uint8_t hash[32], int code,
+    void (*on_end)(void *arg, const uint8_t ticket[32], int code,
                    const char *why);
-    /* Called instead of on_end() when a command's download replaces the
+    /* Called instead of on_end() when another download replaces the
      * follower's. */
-    void (*on_taken_over)(void *arg, const uint8_t hash[32]);
+    void (*on_taken_over)(void *arg, const uint8_t ticket[32]);
     /* Whether a follow rule covers the item of `row`. */
     bool (*has_rule)(void *arg, const struct index_row *row);
 };

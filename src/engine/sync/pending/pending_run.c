@@ -183,7 +183,8 @@ static void begin_attempt(struct pending_item *o)
     pending_store_move(o, PENDING_STARTING);
     o->attempt = mem_calloc(1, sizeof *o->attempt);
     o->attempt->order = o;
-    o->attempt->claim = ITEM_CLAIM_VACANT;
+    o->attempt->claim = o->scope == PENDING_SECONDARY_THERE ? ITEM_CLAIM_NONE
+                                                            : ITEM_CLAIM_VACANT;
     o->attempt->begun_ms = loop_now_ms(o->all->core->loop);
     o->attempt->words = mem_strdup(o->name);
     pending_attempt_own(o);

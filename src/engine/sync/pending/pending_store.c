@@ -16,6 +16,7 @@
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
+#include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
@@ -220,6 +221,26 @@ void pending_store_hide(struct pending_item *o)
     }
 }
 
+bool pending_store_names_place(const struct pending_item *o)
+{
+    return o->is_followed ? o->scope != PENDING_MAIN_COPY : !o->is_usual;
+}
+
+/* A stored rule updates the main copy where it lies, so its own directory would
+ * never get the item. */
+bool pending_store_stays_secondary(const struct pending_item *o)
+{
+    const struct index_row *row = index_wanted(o->all->core->index, o->hash);
+    const struct pending_item *other = row != NULL ? row->order : NULL;
+
+    if (o->is_followed) {
+        return o->scope == PENDING_SECONDARY_THERE;
+    }
+    return !o->is_usual && other != NULL && other->is_followed &&
+           other->list != PENDING_ASIDE &&
+           !mounts_is_below(o->target->directory, other->target->directory);
+}
+
 /* The role of the pending row `own`. A named destination gets a secondary copy
  * only if the item has a main download at another path, and that is not
  * missing. */
@@ -229,8 +250,11 @@ static enum index_role role_of(const struct pending_item *o,
     const struct index_row *row;
     struct listing l;
 
-    if (o->is_usual || o->is_followed || o->by == NULL) {
+    if (o->by == NULL || !pending_store_names_place(o)) {
         return INDEX_MAIN;
+    }
+    if (pending_store_stays_secondary(o)) {
+        return INDEX_FURTHER;
     }
     indexrow_listing(own, &l);
     row = index_main(o->all->core->index, &l, INDEX_DOWNLOAD);
@@ -347,7 +371,7 @@ static void unstore(struct pending_item *o)
 static void tell_follower(struct pending_item *o, int code, const char *why)
 {
     if (o->is_followed && o->all->follower != NULL) {
-        o->all->follower->on_end(o->all->follower_arg, o->hash, code, why);
+        o->all->follower->on_end(o->all->follower_arg, o->ticket, code, why);
     }
     o->is_followed = false;
 }
@@ -446,8 +470,9 @@ static void replace_twin(struct pending_item *o)
     }
     unstore(twin);
     if (twin->request == 0) {
-        if (twin->is_followed && !o->is_followed && o->all->follower != NULL) {
-            o->all->follower->on_taken_over(o->all->follower_arg, twin->hash);
+        if (twin->is_followed && o->all->follower != NULL &&
+            memcmp(twin->ticket, o->ticket, sizeof o->ticket) != 0) {
+            o->all->follower->on_taken_over(o->all->follower_arg, twin->ticket);
         }
         pending_store_free(twin);
     } else if (twin->list == PENDING_ASIDE) {
@@ -471,7 +496,8 @@ static void keep(struct pending_item *o, struct index_row *row)
 bool pending_store_keep(struct pending_item *o, struct err *e)
 {
     struct index *x = o->all->core->index;
-    const struct index_row *there = index_wanted(x, o->hash);
+    const struct index_row *there =
+        o->scope == PENDING_SECONDARY_THERE ? NULL : index_wanted(x, o->hash);
     struct index_row row = row_of(o);
 
     if (index_find(x, &row.key) != NULL ||

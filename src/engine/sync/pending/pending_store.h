@@ -129,6 +129,8 @@ struct pending_item {
     char *detail;     /* the message of PENDING_FAILED, or NULL */
     uint64_t request; /* the command that waits for it, or 0 */
     struct pending_attempt *attempt;
+    uint8_t ticket[INDEX_HASH]; /* this and `scope`: see pending_request */
+    enum pending_scope scope;
     bool is_usual;    /* the user named no destination */
     bool is_pinned;   /* this version, not the newest */
     bool is_anew;     /* it goes to `anew_directory` */
@@ -138,6 +140,7 @@ struct pending_item {
     bool takes_hidden; /* consent to dotfiles (pending_hidden.h) */
     bool is_followed;  /* as in struct pending_request */
     bool is_for_link;  /* as in struct pending_request */
+    bool restores;     /* likewise */
     bool is_checked;   /* pending_selection_warn() has run */
     bool is_moved;     /* the user has set its position in the queue */
     bool is_stored;    /* has a row; also in profile.db unless followed */
@@ -192,6 +195,12 @@ void pending_store_make_ready(struct pending_item *o);
 /* Sets the item and version of `o` to those of `l`. A stored download is stored
  * again, with a new row. Does nothing if the hash is unchanged. */
 void pending_store_bind(struct pending_item *o, const struct listing *l);
+
+/* Whether `o` concerns the copy at its destination, and not the main copy. */
+bool pending_store_names_place(const struct pending_item *o);
+/* Whether a new copy for `o` is secondary even if the item has no main copy: by
+ * its scope, or because a follow rule is about to download one elsewhere. */
+bool pending_store_stays_secondary(const struct pending_item *o);
 
 /* Returns the twin of `o`, or NULL: another pending download that has a row,
  * and wants either the same version as the main copy, or the same item at the

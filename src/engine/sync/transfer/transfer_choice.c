@@ -76,6 +76,14 @@ bool transfer_choice_is_filter_only(const struct transfer *t)
            !selection_has(t->record->filter, SELECT_GET, NULL);
 }
 
+bool transfer_choice_is_look(const struct transfer *t)
+{
+    const struct item_record *r = t->record;
+
+    return !selection_is_filter(r->filter) &&
+           selection_names_only_files(r->filter, r->manifest);
+}
+
 void transfer_choice_note_consent(struct transfer *t)
 {
     t->record->lacks_consent = t->row->lacks_consent = false;
@@ -312,8 +320,9 @@ static void tell_further(const struct transfer *t)
 {
     const struct item_record *r = t->record;
 
-    if (transfer_find_source(t) == NULL ||
-        !transfer_is_awaited(t, GOAL_COMPLETE)) {
+    /* Orders without a command are told together. */
+    if (!transfer_is_awaited(t, GOAL_COMPLETE) ||
+        (transfer_has_command(t) && transfer_find_source(t) == NULL)) {
         core_notice(t->core, NOTICE_DONE, r->group, r->name,
                     _("%s is up to date in %s/%s; that is a secondary copy, "
                       "which changes only when you name it"),

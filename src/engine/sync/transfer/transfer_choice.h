@@ -29,6 +29,9 @@ void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened);
 /* Whether it selects every file that its filter does not exclude. */
 bool transfer_choice_is_filter_only(const struct transfer *t);
 
+/* Whether its selection only names single files, as `get` of one photo does. */
+bool transfer_choice_is_look(const struct transfer *t);
+
 /* Its user has now agreed to its hidden names. */
 void transfer_choice_note_consent(struct transfer *t);
 

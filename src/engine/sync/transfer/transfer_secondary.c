@@ -53,15 +53,21 @@ static struct demotion_key demotion_key(const struct index_row *row)
     return key;
 }
 
+bool transfer_secondary_was_main(struct core *c, const struct index_row *row)
+{
+    const struct demotion_key key = demotion_key(row);
+
+    return profiledb_get(profile_db(c->profile), PROFILEDB_META, &key,
+                         sizeof key, NULL, NULL) == 0;
+}
+
 bool transfer_secondary_may_return(struct core *c, const struct index_row *row,
                                    const struct listing *l)
 {
     struct profiledb *db = profile_db(c->profile);
-    const struct demotion_key key = demotion_key(row);
     const struct index_row *rival = index_main(c->index, l, INDEX_ANY_KIND);
 
-    return profiledb_get(db, PROFILEDB_META, &key, sizeof key, NULL, NULL) ==
-               0 &&
+    return transfer_secondary_was_main(c, row) &&
            (rival == NULL ||
             (!rival->is_original && rival->state != INDEX_INCOMPLETE &&
              place_is_missing(db, rival->directory, rival->file_name, NULL)));

@@ -26,6 +26,9 @@ void transfer_secondary_assign(struct core *c, struct role_change change);
 /* Make a main download secondary. An unfinished one is paused. */
 void transfer_secondary_demote(struct core *c, struct index_row *row);
 
+/* Whether the copy with the key of `row` has ever lost the main role. */
+bool transfer_secondary_was_main(struct core *c, const struct index_row *row);
+
 /* Whether `row`, a secondary copy of the item of `l`, may become main again: it
  * was the main copy once, and the item has either no main copy, or a completed
  * download whose path is missing. */

@@ -1,0 +1,449 @@
+/* SPDX-License-Identifier: MIT */
+/* Key in the table "follows":
+ *
+ *   "once GROUP_KEY BY PATH"   the words that --once last gave the folder PATH,
+ *                              which is the rule's directory and the item's
+ * name
+ */
+#include "config.h"
+
+#include "engine/sync/follow/follow_once.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/index.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/selection/selection.h"
+#include "engine/local/store/place.h"
+#include "engine/sync/follow/follow_directory.h"
+#include "engine/sync/pending/word_check.h"
+#include "engine/sync/transfer/transfer_choice.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "util/bitfield.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+/* Most times that a copy is forgotten in one run. An unfinished update takes
+ * two, since the version before it comes back. */
+enum { REFILLS_MAX = 3 };
+
+/* ---- Copies in the directory -------------------------------------------- */
+
+static size_t count_slashes(const char *path)
+{
+    size_t count = 0;
+
+    for (; *path != '\0'; path++) {
+        count += *path == '/';
+    }
+    return count;
+}
+
+/* Whether a single file whose name may stand for a served path is in its tree.
+ * `get` saves such a file under that name, in any directory. */
+static bool is_in_tree(const struct follow_rule *r, const struct index_row *row,
+                       const char *relative)
+{
+    char *name = manifest_served_name(relative, false);
+    bool is = strchr(relative, '/') != NULL && strcmp(name, row->name) == 0;
+    struct manifest *m = is ? NULL : transfer_read_manifest(r->all->core, row);
+
+    if (m != NULL) { /* names on the way may be escaped, or have a member's */
+        is = count_slashes(relative) ==
+             (m->served_path != NULL ? count_slashes(m->served_path) : 0);
+    }
+    manifest_free(m);
+    free(name);
+    return is;
+}
+
+/* Whether `row` lies where the rule would put it, or is the directory itself.
+ * A name such as "notes (bob)" is one that a rule gives. */
+static bool is_in_directory(const struct follow_rule *r,
+                            const struct index_row *row)
+{
+    char *path = mem_join(row->directory, row->file_name);
+    const char *rest = path + strnlen(path, strlen(r->directory));
+    bool is;
+
+    if (!mounts_is_below(path, r->directory)) {
+        is = false;
+    } else if (row->order != NULL || *rest == '\0') {
+        is = true;
+    } else if (!row->is_directory && strstr(row->name, "--") != NULL) {
+        is = is_in_tree(r, row, rest + (*rest == '/'));
+    } else {
+        is = strcmp(row->directory, r->directory) == 0 &&
+             (row->has_own_name || strstr(row->file_name, " (") != NULL);
+    }
+    free(path);
+    return is;
+}
+
+struct index_row *follow_once_copy(const struct follow_rule *r,
+                                   const struct listing *l)
+{
+    struct index_row *row = NULL, *newest = NULL;
+    uint8_t hash[INDEX_HASH] = {0};
+
+    (void)hex_decode(l->hash, hash, sizeof hash);
+    while ((row = index_named_copy(r->all->core->index, l->name, row)) !=
+           NULL) {
+        const bool is_same = memcmp(row->hash, hash, sizeof hash) == 0;
+
+        if (row->order != NULL || !(is_same || index_is_of(row, l)) ||
+            !is_in_directory(r, row)) {
+            continue;
+        }
+        if (is_same) {
+            return row;
+        }
+        if (newest == NULL || row->serial > newest->serial) {
+            newest = row;
+        }
+    }
+    return newest;
+}
+
+struct index_row *follow_once_row(const struct follow_item *i)
+{
+    const struct index *x = i->rule->all->core->index;
+    struct index_row *row = NULL, *ordered = NULL;
+
+    while ((row = index_with_hash(x, i->hash, row)) != NULL) {
+        if (is_in_directory(i->rule, row)) {
+            if (row->order == NULL) {
+                return row;
+            }
+            ordered = row;
+        }
+    }
+    return ordered;
+}
+
+/* The stored rule that is responsible for the item, or NULL. */
+static const struct follow_rule *stored_rule(const struct follow_rule *once,
+                                             const char *by, const char *name)
+{
+    const struct follow_rule *r, *found = NULL;
+
+    TAILQ_FOREACH(r, &once->all->rules, link)
+    {
+        if (r->once != 0 || strcmp(r->key, once->key) != 0) {
+            continue;
+        }
+        if (text_equal(r->name, name) && text_equal(r->by, by)) {
+            return r;
+        }
+        found = r->name == NULL ? r : found;
+    }
+    return found;
+}
+
+static bool has_rule_elsewhere(const struct follow_item *i)
+{
+    const struct follow_rule *stored = stored_rule(i->rule, i->by, i->name);
+
+    return stored != NULL && strcmp(stored->directory, i->rule->directory) != 0;
+}
+
+/* A stored rule updates the main copy where it lies. So a main copy here would
+ * be missing from that rule's own directory. */
+bool follow_once_is_secondary(const struct follow_item *i,
+                              const struct listing *l,
+                              const struct index_row *held)
+{
+    struct index *x = i->rule->all->core->index;
+    const struct index_row *other = index_wanted(x, i->hash);
+
+    if (held != NULL) {
+        return held->role == INDEX_FURTHER;
+    }
+    if (has_rule_elsewhere(i) && !i->was_main) {
+        return true;
+    }
+    other = other != NULL ? other : index_main(x, l, INDEX_ANY_KIND);
+    return other != NULL &&
+           (other->is_original || !other->is_away || other->is_unmounted);
+}
+
+bool follow_once_is_declined(const struct follow_item *i,
+                             const struct listing *l)
+{
+    const struct follow_rule *r = i->rule;
+    int64_t ms = 0;
+    char *directory = follow_rule_declined_at(r->all->core, l, &ms);
+    const bool is = directory != NULL &&
+                    mounts_is_below(directory, r->directory) &&
+                    !follow_directory_is_gone(r->start, ms * 1000000);
+
+    free(directory);
+    return is;
+}
+
+/* ---- A directory that is gone ------------------------------------------- */
+
+static bool is_lost(const struct follow_item *i, const struct index_row *held)
+{
+    const struct follow_rule *r = i->rule;
+
+    if (!held->is_away || held->is_unmounted || held->is_original ||
+        transfer_is_forbidden(held->transfer)) {
+        return false;
+    }
+    if (r->is_confined && held->state == INDEX_INCOMPLETE) {
+        return true; /* it has not arrived, so it is not excused */
+    }
+    return follow_directory_has_lost(r->start, held, r->is_confined);
+}
+
+bool follow_once_refill(struct follow_item *i, struct index_row *held)
+{
+    struct core *c = i->rule->all->core;
+
+    if (held == NULL || transfer_is_going(held->transfer)) {
+        return held != NULL && i->refills > 0;
+    }
+    if (!is_lost(i, held) || i->refills == REFILLS_MAX) {
+        return false;
+    }
+    i->refills++;
+    if (held->role == INDEX_MAIN) {
+        /* A stored rule must not take the gap for a new item of its own. */
+        follow_rule_decline(c, held->group_id, held->by, held->name,
+                            has_rule_elsewhere(i));
+        i->was_main = true;
+    }
+    transfer_pool_forget(c, held, 0);
+    return true;
+}
+
+/* ---- Selections --------------------------------------------------------- */
+
+static char *mark_key(const struct follow_rule *r, const char *by,
+                      const char *name)
+{
+    return mem_printf("once %s %s %s/%s", r->key, by, r->directory, name);
+}
+
+/* The words of `s` as one text, for comparison; free(). */
+static char *spell(const struct file_selection *s)
+{
+    char *only = selection_words(s, SELECT_ONLY);
+    char *exclude = selection_words(s, SELECT_EXCLUDE);
+    char *text = mem_printf("%s\n\n%s", only != NULL ? only : "",
+                            exclude != NULL ? exclude : "");
+
+    free(exclude);
+    free(only);
+    return text;
+}
+
+static void store_mark(const struct follow_item *i,
+                       const struct file_selection *s)
+{
+    char *key = mark_key(i->rule, i->by, i->name), *text = spell(s);
+
+    profiledb_put(profile_db(i->rule->all->core->profile), PROFILEDB_FOLLOWS,
+                  key, strlen(key), text, strlen(text));
+    free(text);
+    free(key);
+}
+
+/* Whether the copy still has the words that --once gave it. */
+static bool has_mark(const struct follow_rule *r, const struct index_row *copy,
+                     const struct file_selection *s)
+{
+    char *key = mark_key(r, copy->by, copy->name), *text = spell(s);
+    uint8_t *stored = NULL;
+
+    const bool has =
+        profiledb_get(profile_db(r->all->core->profile), PROFILEDB_FOLLOWS, key,
+                      strlen(key), &stored, NULL) == 0 &&
+        strcmp((char *)stored, text) == 0;
+
+    free(stored);
+    free(text);
+    free(key);
+    return has;
+}
+
+bool follow_once_may_widen(const struct follow_rule *r,
+                           const struct index_row *copy)
+{
+    const bool has_rule = copy->role == INDEX_MAIN &&
+                          stored_rule(r, copy->by, copy->name) != NULL;
+    struct file_selection *s = transfer_choice_filter(copy->transfer);
+    const bool may = transfer_choice_is_look(copy->transfer) ||
+                     (!has_rule && has_mark(r, copy, s));
+
+    selection_clear(&s);
+    return may;
+}
+
+/* As with `get`, --only adds to the copy's words. Words that no longer match
+ * are replaced, or the command could never succeed again. */
+static struct file_selection *widen(const struct follow_item *i,
+                                    const struct index_row *held)
+{
+    const struct file_selection *words = i->rule->words;
+    struct file_selection *own = transfer_choice_filter(held->transfer);
+    struct file_selection *changes = NULL, *result;
+
+    selection_add(&changes, SELECT_EXCLUDE, "");
+    if (selection_has(own, SELECT_GET, NULL)) {
+        char *only = selection_words(words, SELECT_ONLY);
+        char *exclude = selection_words(words, SELECT_EXCLUDE);
+
+        selection_add(&changes, SELECT_GET,
+                      only != NULL ? only : SELECT_EVERYTHING);
+        selection_add(&changes, SELECT_EXCLUDE, exclude);
+        free(exclude);
+        free(only);
+    } else {
+        if (!selection_has(words, SELECT_ONLY, NULL) ||
+            selection_has(own, SELECT_LOST, NULL)) {
+            selection_add(&changes, SELECT_ONLY, "");
+        }
+        selection_append(&changes, words);
+        result = selection_merge(own, changes);
+        store_mark(i, result);
+        selection_clear(&result);
+    }
+    selection_clear(&own);
+    return changes;
+}
+
+/* A new main copy that a stored rule will update gets that rule's selection. */
+struct file_selection *follow_once_selection(const struct follow_item *i,
+                                             const struct index_row *held)
+{
+    const struct follow_rule *r = i->rule;
+    const struct follow_rule *stored =
+        i->is_secondary ? NULL : stored_rule(r, i->by, i->name);
+
+    if (held != NULL && held->is_directory) {
+        return i->needs_selection && held->transfer != NULL ? widen(i, held)
+                                                            : NULL;
+    }
+    if (stored == NULL && r->words != NULL) {
+        store_mark(i, r->words);
+    }
+    r = stored != NULL ? stored : r;
+    return r->words != NULL ? follow_rule_selection(r) : NULL;
+}
+
+/* The number of files that the rule selects, and the copy does not. */
+static uint32_t count_unselected(const struct follow_rule *r,
+                                 const struct transfer *t)
+{
+    struct file_selection *own = transfer_choice_filter(t);
+    struct bitfield *asked = selection_files(r->words, transfer_manifest(t));
+    struct bitfield *selected = selection_files(own, transfer_manifest(t));
+    uint32_t count;
+
+    bitfield_subtract(asked, selected);
+    count = bitfield_count(asked);
+    bitfield_free(selected);
+    bitfield_free(asked);
+    selection_clear(&own);
+    return count;
+}
+
+static bool has_lost_word(const struct transfer *t)
+{
+    struct file_selection *own = transfer_choice_filter(t);
+    const bool has = selection_has(own, SELECT_LOST, NULL);
+
+    selection_clear(&own);
+    return has;
+}
+
+/* The verdict on a complete folder of the newest version. */
+static enum follow_state judge_selection(struct follow_item *i,
+                                         enum follow_state state,
+                                         struct index_row *held)
+{
+    const struct follow_rule *r = i->rule;
+    const struct transfer *t;
+    uint32_t count;
+
+    if (transfer_must_wait(r->all->core, held)) {
+        return FOLLOW_COMING; /* opening it changes the row */
+    }
+    t = transfer_of(r->all->core, held);
+    if (t == NULL) {
+        return state;
+    }
+    word_check_add_item(r->check, transfer_manifest(t));
+    count = count_unselected(r, t);
+    if (count == 0 && !has_lost_word(t)) {
+        return state;
+    }
+    if (!i->was_widened && follow_once_may_widen(r, held)) {
+        i->needs_selection = true;
+        return FOLLOW_WANTED;
+    }
+    if (count == 0 || !r->asks_for_files || state != FOLLOW_DONE) {
+        return state;
+    }
+    free(i->why);
+    i->why = mem_printf(
+        ngettext("the selection of %s/%s leaves out %u file that you ask for; "
+                 "change it with 'get', or give another --into",
+                 "the selection of %s/%s leaves out %u files that you ask for; "
+                 "change it with 'get', or give another --into",
+                 count),
+        held->directory, held->file_name, (unsigned)count);
+    return FOLLOW_DAMAGED;
+}
+
+/* ---- The verdict -------------------------------------------------------- */
+
+/* follow_decide() is content with the user's own original in any state. */
+static enum follow_state judge_original(struct follow_item *i,
+                                        const struct follow_facts *facts)
+{
+    const struct index_row *held = facts->held;
+
+    if (held->is_away) {
+        free(i->why);
+        i->why = place_missing_text(held->directory, held->file_name);
+        return FOLLOW_DAMAGED;
+    }
+    return facts->is_newest ? FOLLOW_DONE : FOLLOW_ORIGINAL;
+}
+
+enum follow_state follow_once_judge(struct follow_item *i,
+                                    enum follow_state state,
+                                    const struct follow_facts *facts,
+                                    struct index_row *held)
+{
+    const struct follow_rule *r = i->rule;
+    const bool is_settled = state == FOLLOW_DONE || state == FOLLOW_DAMAGED;
+
+    if (held == NULL) {
+        return state;
+    }
+    if (held->is_original) {
+        return r->is_confined && state == FOLLOW_DONE ? judge_original(i, facts)
+                                                      : state;
+    }
+    /* An unfinished secondary copy runs only while somebody waits for it. */
+    if (held->role == INDEX_FURTHER && held->state == INDEX_INCOMPLETE &&
+        state == FOLLOW_COMING && !facts->is_ordered) {
+        return FOLLOW_WANTED;
+    }
+    if (is_settled && facts->is_newest && held->is_directory &&
+        !held->is_away) {
+        return judge_selection(i, state, held);
+    }
+    return state;
+}

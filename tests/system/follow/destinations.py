@@ -1,0 +1,164 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""After status 0 of `get DEST` or `follow --once --into`, the data is there, and no copy elsewhere
+has changed."""
+import os
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+from backloglib import run_parts
+from clientlib import BUILD, DEADLINE, Client, Lab, check, run, wait_for
+from keeplib import arrives
+from placelib import fill, listed, tree
+from statuslib import script
+
+DATASET = {'a.csv': 10, 'b.json': 11, 'raw/c.csv': 12}
+
+
+def publish(lab: Lab, anna: Client, bob: Client, sizes: dict[str, int], name: str = 'set') -> str:
+    version = anna.do('upload_file %s club' % fill(lab.path('source', name), sizes))[0]['hash']
+    wait_for(lambda: listed(bob).get(name, {}).get('hash') == version, 'the version')
+    return version
+
+
+def once(member: Client, into: str, options: str = '') -> dict:
+    member.do('follow club --once --into %s %s' % (into, options))
+    return tree(into)
+
+
+def beside_an_archive(lab: Lab, anna: Client, bob: Client) -> None:
+    source, archive, job = lab.path('source'), lab.path('archive'), lab.path('job')
+    bob.do("follow club --exclude '*.tmp' --into " + archive)
+    arrives(bob, publish(lab, anna, bob, DATASET))
+    check(set(once(bob, job, "--only '*.csv' --keep")) == {'set/a.csv', 'set/raw/c.csv'},
+          'the job gets its own selection')
+    before = tree(job)
+    os.remove(source + '/set/a.csv')
+    arrives(bob, publish(lab, anna, bob, {'b.json': 20, 'd.csv': 13}))
+    check(tree(archive) == tree(source) and tree(job) == before,
+          "the archive has neither the job's selection nor its --keep, and the job is left alone")
+    check(set(once(bob, job, "--only '*.csv'")) == {*before, 'set/d.csv'}, 'the job is updated')
+    check('set/b.json' in once(bob, job, "--only '*.json'"), 'another selection gets its files')
+    bob.do('limit down 1K')
+    version = publish(lab, anna, bob, {'large.bin': 300000})
+    bob.send('follow club --once --into ' + lab.path('racing'))
+    check(subprocess.call(program(bob) + ['limit', 'down', 'none']) == 0, 'the limit ends')
+    check(bob.answer()['ok'] and tree(lab.path('racing')) == tree(source), 'both download at once')
+    arrives(bob, version)
+    check(tree(archive) == tree(source), 'the archive is complete too')
+
+
+def skipped_by_the_rule(lab: Lab, anna: Client, bob: Client) -> None:
+    archive = lab.path('archive')
+    bob.do('follow club --max 1 --into ' + archive)
+    publish(lab, anna, bob, DATASET)
+    check(set(once(bob, lab.path('job'), '--only a.csv')) == {'set/a.csv'}, 'no --max is inherited')
+    bob.do('follow club --max 1M')
+    wait_for(lambda: tree(archive) == tree(lab.path('source')), "the rule's own, whole copy")
+
+
+def foreign_selection(lab: Lab, anna: Client, bob: Client) -> None:
+    whole, part, look = (lab.path(name) for name in ('whole', 'part', 'look'))
+    publish(lab, anna, bob, DATASET)
+    for into, options in (whole, ''), (part, "--only '*.csv'"), (look, '--only a.csv'):
+        bob.do('download_file club set %s/ %s' % (into, options))
+    once(bob, whole, "--only '*.csv'")
+    check('leaves out 1 file' in bob.refused("follow club --once --only '*.json' --into " + part,
+                                             'io'), 'a file that the copy does not select')
+    publish(lab, anna, bob, {'d.json': 13, 'e.csv': 14})
+    check(once(bob, whole, "--only '*.csv'") == tree(lab.path('source')), 'a whole copy stays so')
+    check(set(once(bob, part)) == {'set/a.csv', 'set/raw/c.csv', 'set/e.csv'}, 'so does a part')
+    check(once(bob, look) == tree(lab.path('source')), 'one file was only a look')
+
+
+def cleaned(lab: Lab, anna: Client, bob: Client) -> None:
+    source, data = lab.path('source'), lab.path('data')
+    publish(lab, anna, bob, DATASET)
+    served = fill(lab.path('served'), {'one': 20, 'two': 21, 'run/1': 22, 'run/2': 23})
+    anna.do('serve %s club' % served)
+    wait_for(lambda: len(listed(bob)) == 5, 'the served files')
+    everything = {**tree(source), **tree(served)}
+    bob.do('download_file club run--1 %s/' % lab.path('look'))
+    bob.do('download_file club two')
+    bob.do('remove club two')
+    check(once(bob, data) == everything, 'files that lie, or were removed, elsewhere come too')
+    for name in 'one', 'run/1', 'set/a.csv':
+        os.remove(data + '/' + name)
+    check(len(once(bob, data)) == len(everything) - 3, 'deleted files are excused')
+    for name in 'run', 'set':
+        shutil.rmtree(data + '/' + name)
+    check(set(everything) - set(once(bob, data)) == {'one'}, 'deleted directories are filled')
+    shutil.rmtree(data)
+    check(once(bob, data) == everything, 'so is the whole directory')
+    bob.do('remove club two')
+    check('two' not in once(bob, data), 'a file that was removed here stays so')
+    shutil.rmtree(data)
+    if subprocess.check_output(['stat', '-c', '%W', source]).strip() != b'0':
+        os.makedirs(data + '/set')
+        once(bob, data, 'one')
+    check(once(bob, data) == everything, 'also if the directory was made again')
+    os.symlink(data, lab.path('link'))
+    copies = len(bob.do('downloads --all'))
+    once(bob, lab.path('link'))
+    check(len(bob.do('downloads --all')) == copies, 'a link leads to the same copies')
+    check(once(anna, lab.path('own')) == everything, 'the author gets her own files too')
+
+
+def get_elsewhere(lab: Lab, anna: Client, bob: Client) -> None:
+    archive, scratch = lab.path('archive', 'set'), lab.path('scratch', 'set')
+    bob.do('follow club --into ' + lab.path('archive'))
+    arrives(bob, publish(lab, anna, bob, DATASET))
+    fill(archive, {'a.csv': 30})
+    bob.do('download_file club set %s/' % lab.path('scratch'))
+    publish(lab, anna, bob, {'new': 13})
+    wait_for(lambda: 'new' in tree(archive), 'the update of the edited archive')
+    check(set(tree(scratch)) == set(DATASET), 'the rule leaves the new copy alone')
+
+
+def repeated(lab: Lab, anna: Client, bob: Client) -> None:
+    def limits(options: str) -> tuple:
+        rule, = bob.do('follow club ' + options)
+        return rule['max'], rule['copies'], rule['hidden']
+    first = limits('--max 1M --copies 2 --hidden')
+    check(first == (1 << 20, 2, True) and limits('--keep') == first, 'the limits are remembered')
+    check(limits('--max 2M') == (2 << 20, 2, True), 'one of them is changed')
+    check(limits('--max 0') == (0, 2, True), '0 ends a limit')
+    limits('--max 1M')
+    bob.do('unfollow club')
+    check(limits('') == (0, 0, False), 'unfollow starts afresh')
+
+
+def program(member: Client) -> list[str]:
+    return [os.path.abspath(BUILD + '/p2ptui'), '--config', member.lab.config,
+            '--state-dir', member.state]
+
+
+def makefile(lab: Lab, anna: Client, bob: Client) -> None:
+    manual = Path(os.environ.get('srcdir', '.'), 'docs/folders.md').read_text(encoding='utf-8')
+    work, scans = Path(bob.home), lab.path('source', 'scans')
+    rules = re.search(r'```make\n(.*?)```', manual, re.S)[1]
+    (work / 'Makefile').write_text(rules.replace(' lab ', ' club '), encoding='utf-8')
+    (work / 'bin').mkdir()
+    script(str(work / 'bin/p2ptui'), 'exec %s "$@"' % ' '.join(program(bob)))
+    environment = {key: value for key, value in os.environ.items() if 'MAKE' not in key}
+    environment['PATH'] = '%s/bin:%s' % (work, os.environ['PATH'])
+
+    def make(*targets: str) -> int:
+        return subprocess.call(['make', *targets], cwd=work, env=environment, timeout=DEADLINE)
+
+    def has_dataset() -> bool:
+        return tree(str(work / 'data/scans')) == {
+            path: root for path, root in tree(scans).items() if path.endswith('.csv')}
+    check(make() != 0, 'make fails without the dataset')
+    publish(lab, anna, bob, DATASET, 'scans')
+    check(make() == 0 and has_dataset(), 'make fetches the dataset')
+    check(make('clean') == 0 and not (work / 'data').exists(), 'make cleans')
+    check(make() == 0 and has_dataset(), 'make fetches it again')
+    publish(lab, anna, bob, {'a.csv': 20, 'd.csv': 21, 'e.json': 22}, 'scans')
+    check(make() == 0 and has_dataset(), 'make fetches the new version')
+
+
+run(lambda: run_parts(beside_an_archive, skipped_by_the_rule, foreign_selection, cleaned,
+                      get_elsewhere, repeated, makefile))
