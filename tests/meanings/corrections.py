@@ -166,6 +166,29 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'The first start converts the profile, and 0.9 then refuses it. To be able to go back, '
     'copy the profile first.':
         'system/compat/newer_format.py',
+    'follow --once --into DIR puts every selected file into DIR, also if the item lies '
+    'elsewhere, was removed elsewhere or is your own, and updates no copy outside DIR. It '
+    'inherits no option from a rule for another directory. To update copies where they lie, '
+    'leave out --into.':
+        'system/follow/destinations.py',
+    'follow --once fills its directory again if that was deleted, and with --into also a '
+    'deleted folder or served subdirectory. To process files only once, delete the files and '
+    'leave their directory.':
+        'system/follow/destinations.py',
+    "follow --once never narrows a copy's selection, and fails if a copy that it did not make "
+    'leaves out files that it asks for. Change that selection with get.':
+        'system/follow/destinations.py',
+    'get to another path no longer takes the main role from an edited or unplugged copy that '
+    'you follow. To move that copy, repeat follow with --into.':
+        'system/follow/destinations.py',
+    'Repeating follow keeps --max, --copies and --hidden. Give --max 0, or unfollow first.':
+        'system/follow/destinations.py',
+    'follow gets the whole of a folder whose copy selects only single files. To keep that '
+    'selection, give it to follow with --only.':
+        'system/follow/follow_partial.py',
+    'follow --into takes over a copy in that directory, even while the old one exists; it '
+    'fails if the new one lacks kept files. To go on updating the old copy, leave out --into.':
+        'system/follow/follow_moved.py',
     'Records of 0.1 are imported once. Those moved back from not-upgraded/ are not read; '
     'share or download their items again.':
         'system/compat/upgrade_profile.py',
