@@ -10,7 +10,7 @@ from pathlib import Path
 from backloglib import run_parts
 from clientlib import Client, Lab, check, make_file, run, wait_for
 from placelib import fill, listed, tree
-from statuslib import entries, restart, shell
+from statuslib import entries, restart
 
 SHOOT = {'a.jpg': 10, 'a.raw': 3000, 'raw/b.raw': 2000, 'raw/notes': 5, 'day/raw': 7}
 
