@@ -197,7 +197,7 @@ enum {
 #define COMMAND_OPTION_FRESH       (1LL << 5)  /* LIST_FILES: only the tracker's list */
 #define COMMAND_OPTION_ADOPT       (1LL << 6)  /* DOWNLOAD_FILE, FOLLOW: what lies there */
 #define COMMAND_OPTION_EMPTY       (1LL << 7)  /* TRASH: at `path` */
-#define COMMAND_OPTION_EXACT       (1LL << 8)  /* REVERT: other files go to the trash */
+#define COMMAND_OPTION_EXACT       (1LL << 8)  /* REVERT: trash the rest; FOLLOW: inherit no limit */
 #define COMMAND_OPTION_CONTINUE    (1LL << 9)  /* FOLLOW: in the continued item's folder */
 #define COMMAND_OPTION_OR_EARLIER  (1LL << 10) /* REVERT: if nobody has that version */
 #define COMMAND_OPTION_LATEST      (1LL << 11) /* DOWNLOAD_FILE: of several namesakes */
@@ -209,7 +209,7 @@ enum {
 #define COMMAND_OPTION_DELETE_ORIGINAL (1LL << 17) /* REMOVE */
 #define COMMAND_OPTION_USUAL_PLACE (1LL << 18) /* DOWNLOAD_FILE: nobody chose `path` */
 #define COMMAND_OPTION_IN_ORDER    (1LL << 19) /* DOWNLOAD_FILE: from beginning to end */
-#define COMMAND_OPTION_OFF         (1LL << 20) /* SEQUENTIAL */
+#define COMMAND_OPTION_OFF         (1LL << 20) /* SEQUENTIAL; FOLLOW: --max 0 */
 #define COMMAND_OPTION_KEEP_COPY   (1LL << 21) /* of the note, until it is written down */
 #define COMMAND_OPTION_STOLEN      (1LL << 22) /* PASSWD: renew the spare password too */
 #define COMMAND_OPTION_UPGRADE     (1LL << 23) /* LOGIN: claim an account from before 0.1 */
@@ -229,8 +229,6 @@ enum {
 #define COMMAND_OPTION_DHT_ALWAYS  (1LL << 37) /* HOST_START: consent to net.dht = always */
 /* Bits 38 and 39 have another meaning for a running engine of 0.9. */
 #define COMMAND_OPTION_SWEPT       (1LL << 40) /* UPLOAD_FILE: one of several paths */
-#define COMMAND_OPTION_NO_MAX      (1LL << 41) /* FOLLOW: --max 0 ends the rule's limit */
-#define COMMAND_OPTION_AS_SHOWN    (1LL << 42) /* FOLLOW: the TUI's form gives every limit */
 /* The bit of EXACT, which an engine of another release expects for this too. */
 #define COMMAND_OPTION_AS_SETTING  (1LL << 8)  /* LIMIT_*: edit the first limit for all */
 /* clang-format on */

@@ -178,7 +178,7 @@ TESTED_ELSEWHERE: dict[str, str] = {
     "follow --once never narrows a copy's selection, and fails if a copy that it did not make "
     'leaves out files that it asks for. Change that selection with get.':
         'system/follow/destinations.py',
-    'get to another path no longer takes the main role from an edited or unplugged copy that '
+    'get to another path no longer takes the main role from an edited or missing copy that '
     'you follow. To move that copy, repeat follow with --into.':
         'system/follow/destinations.py',
     'Repeating follow keeps --max, --copies and --hidden. Give --max 0, or unfollow first.':

@@ -456,7 +456,7 @@ static void a_folder_is_followed_where_it_lies(void **state)
     assert_int_equal(strncmp(c->path, "/data", 5), 0);
     assert_int_equal(c->bytes, 2048LL * MIB);
     assert_int_equal(c->number, 3);
-    assert_int_equal(c->options, COMMAND_OPTION_AS_SHOWN);
+    assert_int_equal(c->options, COMMAND_OPTION_EXACT);
     command_free(c);
     stage_close(&s);
 }
@@ -476,7 +476,7 @@ static void follow_form_sends_keep(void **state)
     assert_true(stage_shows_at(&s, 40, 24, "(o) keep"));
     stage_key(&s, KEY_RETURN);
     c = stage_take(&s, COMMAND_FOLLOW);
-    assert_true(c->options == (COMMAND_OPTION_KEEP | COMMAND_OPTION_AS_SHOWN));
+    assert_true(c->options == (COMMAND_OPTION_KEEP | COMMAND_OPTION_EXACT));
     command_free(c);
     stage_close(&s);
 }
@@ -498,8 +498,7 @@ static void hidden_names_are_allowed_at_40_columns(void **state)
     assert_true(stage_shows_at(&s, 40, 24, "skip  (o) download"));
     stage_key(&s, KEY_RETURN);
     c = stage_take(&s, COMMAND_FOLLOW);
-    assert_int_equal(c->options,
-                     COMMAND_OPTION_HIDDEN | COMMAND_OPTION_AS_SHOWN);
+    assert_int_equal(c->options, COMMAND_OPTION_HIDDEN | COMMAND_OPTION_EXACT);
     command_free(c);
     stage_close(&s);
 }

@@ -176,7 +176,7 @@ static int set_number(struct command *c, const char *name, const char *word,
     }
     *(strcmp(name, "SIZE") == 0 ? &c->bytes : &c->number) = (int64_t)value;
     if (c->kind == COMMAND_FOLLOW && value == 0) {
-        c->options |= COMMAND_OPTION_NO_MAX;
+        c->options |= COMMAND_OPTION_OFF;
     }
     return 0;
 }

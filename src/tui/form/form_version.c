@@ -99,7 +99,7 @@ static bool read_limits(struct dialog *d, struct command *c)
         return refuse(d, "max", _("Type a size such as 20G, or nothing."));
     }
     c->bytes = (int64_t)bytes;
-    c->options = read_keeping(d) | COMMAND_OPTION_AS_SHOWN;
+    c->options = read_keeping(d) | COMMAND_OPTION_EXACT;
     c->options |= dialog_chosen(d, "hidden") == 1 ? COMMAND_OPTION_HIDDEN : 0;
     c->options |= dialog_chosen(d, "files") == 0 ? COMMAND_OPTION_ALL : 0;
     c->number = strtol(copies, NULL, 10);

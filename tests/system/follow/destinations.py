@@ -73,6 +73,19 @@ def foreign_selection(lab: Lab, anna: Client, bob: Client) -> None:
     check(once(bob, look) == tree(lab.path('source')), 'one file was only a look')
 
 
+def renamed(lab: Lab, anna: Client, bob: Client) -> None:
+    home, job = lab.path('home'), lab.path('job')
+    publish(lab, anna, bob, DATASET)
+    for into in home, job:
+        once(bob, into, '--only raw')
+    os.rename(lab.path('source/set/raw'), lab.path('source/set/old'))
+    publish(lab, anna, bob, {})
+    for into in home, job, job:
+        bob.refused('follow club --once --only raw --into ' + into, 'not_found')
+    check(set(once(bob, job, '--only old')) == {'set/old/c.csv'},
+          'the new name ends the failure, whatever other copies have')
+
+
 def cleaned(lab: Lab, anna: Client, bob: Client) -> None:
     source, data = lab.path('source'), lab.path('data')
     publish(lab, anna, bob, DATASET)
@@ -115,6 +128,9 @@ def get_elsewhere(lab: Lab, anna: Client, bob: Client) -> None:
     publish(lab, anna, bob, {'new': 13})
     wait_for(lambda: 'new' in tree(archive), 'the update of the edited archive')
     check(set(tree(scratch)) == set(DATASET), 'the rule leaves the new copy alone')
+    shutil.rmtree(lab.path('archive'))
+    bob.do('download_file club set %s/' % lab.path('job'))
+    check(bob.transfer('set')['path'] == archive, 'even a deleted archive stays the main copy')
 
 
 def repeated(lab: Lab, anna: Client, bob: Client) -> None:
@@ -161,4 +177,4 @@ def makefile(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(beside_an_archive, skipped_by_the_rule, foreign_selection, cleaned,
-                      get_elsewhere, repeated, makefile))
+                      renamed, get_elsewhere, repeated, makefile))

@@ -357,5 +357,24 @@ static bool has_rule(void *follows, const struct index_row *row)
     return r != NULL;
 }
 
-const struct pending_follower follow_admit_follower = {admit, on_end,
-                                                       on_taken_over, has_rule};
+static bool is_outside_rules(void *follows, const struct index_row *row,
+                             const char *directory)
+{
+    const struct follow_rule *r;
+    bool is_covered = false;
+
+    TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
+    {
+        if (r->once == 0 &&
+            follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            if (mounts_is_below(directory, r->directory)) {
+                return false;
+            }
+            is_covered = true;
+        }
+    }
+    return is_covered;
+}
+
+const struct pending_follower follow_admit_follower = {
+    admit, on_end, on_taken_over, has_rule, is_outside_rules};

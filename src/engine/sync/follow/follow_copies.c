@@ -6,7 +6,6 @@
 #include <stdlib.h>
 
 #include "engine/group/catalog/catalog.h"
-#include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_examine.h"
@@ -58,7 +57,7 @@ static bool gets_all(struct follow_rule *r, const struct command *command,
     if (r->once != 0) {
         return r->asks_for_files || follow_once_may_widen(r, row);
     }
-    wants_all = command_has(command, COMMAND_OPTION_AS_SHOWN)
+    wants_all = command_has(command, COMMAND_OPTION_EXACT)
                     ? command_has(command, COMMAND_OPTION_ALL)
                     : transfer_choice_is_look(row->transfer);
     return wants_all && order_all(r, f, row);
@@ -129,10 +128,15 @@ void follow_copies_check(struct follow_rule *r, const struct command *command)
 static bool is_updated_by(const struct follow_rule *r,
                           const struct index_row *row)
 {
-    return !row->is_away &&
-           follow_rule_covers(r, row->group_id, row->by, row->name) &&
-           (row->role == INDEX_MAIN ||
-            mounts_is_below(row->directory, r->directory));
+    struct listing l;
+
+    if (row->is_away ||
+        !follow_rule_covers(r, row->group_id, row->by, row->name)) {
+        return false;
+    }
+    indexrow_listing(row, &l);
+    return r->is_confined ? row == follow_once_copy(r, &l)
+                          : row->role == INDEX_MAIN;
 }
 
 char *follow_copies_find_strays(const struct follow_rule *r)

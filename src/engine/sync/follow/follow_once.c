@@ -357,11 +357,19 @@ static uint32_t count_unselected(const struct follow_rule *r,
     return count;
 }
 
-static bool has_lost_word(const struct transfer *t)
+/* Whether the copy has a word that matches nothing now, and that the command no
+ * longer gives. */
+static bool has_dropped_word(const struct follow_rule *r,
+                             const struct transfer *t)
 {
     struct file_selection *own = transfer_choice_filter(t);
-    const bool has = selection_has(own, SELECT_LOST, NULL);
+    char *lost = selection_words(own, SELECT_LOST), *rest = lost;
+    bool has = false;
 
+    for (const char *word; (word = strsep(&rest, "\n")) != NULL;) {
+        has |= !selection_has(r->words, SELECT_ONLY, word);
+    }
+    free(lost);
     selection_clear(&own);
     return has;
 }
@@ -384,7 +392,7 @@ static enum follow_state judge_selection(struct follow_item *i,
     }
     word_check_add_item(r->check, transfer_manifest(t));
     count = count_unselected(r, t);
-    if (count == 0 && !has_lost_word(t)) {
+    if (count == 0 && !has_dropped_word(r, t)) {
         return state;
     }
     if (!i->was_widened && follow_once_may_widen(r, held)) {

@@ -126,10 +126,10 @@ static void choose_limits(struct follow_rule *r, const struct command *command,
     r->goal =
         command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
     r->takes_hidden = command_has(command, COMMAND_OPTION_HIDDEN);
-    if (before == NULL || command_has(command, COMMAND_OPTION_AS_SHOWN)) {
+    if (before == NULL || command_has(command, COMMAND_OPTION_EXACT)) {
         return;
     }
-    if (r->max == 0 && !command_has(command, COMMAND_OPTION_NO_MAX)) {
+    if (r->max == 0 && !command_has(command, COMMAND_OPTION_OFF)) {
         r->max = before->max;
     }
     if (r->goal == 0 && r->once == 0) {

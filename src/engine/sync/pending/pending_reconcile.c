@@ -712,6 +712,29 @@ static void on_lineage(void *arg, int code, const char *text,
     pending_reconcile(o, NULL);
 }
 
+/* Whether a command's new copy must leave the main role with a followed copy,
+ * even if that is missing: the rule would update the wrong directory from then
+ * on. Files at the destination may be that copy, which the user has moved. */
+static bool spares_followed_copy(const struct pending_item *o)
+{
+    const struct pending_set *all = o->all;
+    const struct index_row *row;
+
+    if (o->is_usual || o->is_followed || !o->attempt->is_listed ||
+        all->follower == NULL) {
+        return false;
+    }
+    row = index_main(all->core->index, &o->attempt->listing, INDEX_DOWNLOAD);
+    if (row == NULL || pending_is_at_target(o, row) ||
+        (!row->is_away && row == pending_attempt_held(o))) {
+        return false;
+    }
+    return all->follower->is_outside_rules(all->follower_arg, row,
+                                           o->target->directory) &&
+           !place_exists(o->target->directory,
+                         o->file_name != NULL ? o->file_name : row->file_name);
+}
+
 void pending_reconcile(struct pending_item *o, const struct group *ready)
 {
     struct pending_attempt *a = o->attempt;
@@ -719,6 +742,9 @@ void pending_reconcile(struct pending_item *o, const struct group *ready)
 
     if (!pending_replace_destination(o)) {
         return;
+    }
+    if (a->claim == ITEM_CLAIM_VACANT && spares_followed_copy(o)) {
+        a->claim = ITEM_CLAIM_NONE;
     }
     row = find_row(o);
     if (o->anew_directory != NULL && a->manifest == NULL && a->err.code == 0 &&

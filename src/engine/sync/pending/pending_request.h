@@ -81,6 +81,10 @@ struct pending_follower {
     void (*on_taken_over)(void *arg, const uint8_t ticket[32]);
     /* Whether a follow rule covers the item of `row`. */
     bool (*has_rule)(void *arg, const struct index_row *row);
+    /* Whether a stored rule covers that item, and `directory` lies outside the
+     * directories of all such rules. */
+    bool (*is_outside_rules)(void *arg, const struct index_row *row,
+                             const char *directory);
 };
 
 #endif /* P2P_ENGINE_PENDING_REQUEST_H */
