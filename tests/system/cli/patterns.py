@@ -29,7 +29,8 @@ def selection(anna: Client, bob: Shell) -> None:
           'a pattern that matches nothing is an error')
     for pattern, files in [('*.jpg', 'a.jpg 2019/b.jpg 2019/may/c.jpg'), ('/*.jpg', 'a.jpg'),
                            ('2019/*.jpg', '2019/b.jpg'), ('**/may', '2019/may/c.jpg'),
-                           ('202?/', '2020/d.raw'), ('why?', 'why? whys'), ('#*', '#1.txt'),
+                           ('202?/', '2020/d.raw'), ('why?', 'why? whys'),
+                           ('why\\?', 'why?'), ('#*', '#1.txt'),
                            ('!*', '!1.txt'), ('?.png', 'é.png')]:
         check(get(bob, 'mix', pattern) == set(files.split()), '--only ' + pattern)
         bob.do('remove', 'club', 'mix')

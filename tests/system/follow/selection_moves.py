@@ -84,6 +84,7 @@ def rule(lab: Lab, anna: Client, bob: Client) -> None:
           'the files move again, a deleted one goes, and the rest is updated')
     album.take_advice("Bob's trip")
     album.wait_has(files | {"Bob's trip/5.jpg"})
+    check(len(bob.do('follows')) == 1, 'the advice repeats the rule')
 
 
 def matches_again(lab: Lab, anna: Client, bob: Client) -> None:

@@ -26,7 +26,8 @@ static bool is_selected_by_rule(struct core *c, const struct index_row *row,
            follow_status_covers(c, row);
 }
 
-/* Returns the command that selects the stray files, or NULL; free(). */
+/* Returns the command that selects the stray files, or NULL; free(). It repeats
+ * the copy's rule, so that the limits of that rule go on applying. */
 static char *advise(struct core *c, const struct index_row *row, bool has_rule,
                     const struct selection_loss *loss)
 {
@@ -36,9 +37,10 @@ static char *advise(struct core *c, const struct index_row *row, bool has_rule,
         char *path = mem_join(row->directory, row->file_name);
         char *operand =
             transfer_row_operand(c, filelist_loaded(c->files, row->group), row);
-        char *head =
-            status_command(has_rule ? "follow" : "get", row->group, operand,
-                           row->role == INDEX_FURTHER ? path : "", NULL);
+        const bool names_item = !has_rule || follow_status_names_item(c, row);
+        char *head = status_command(
+            has_rule ? "follow" : "get", row->group, names_item ? operand : "",
+            row->role == INDEX_FURTHER ? path : "", NULL);
 
         command = mem_printf("%s %s", head, options);
         free(head);

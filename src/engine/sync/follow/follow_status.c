@@ -517,6 +517,19 @@ bool follow_status_covers(struct core *c, const struct index_row *row)
     return find_rule(c, row, false) != NULL;
 }
 
+bool follow_status_names_item(struct core *c, const struct index_row *row)
+{
+    const struct follow_rule *r = first_rule(c);
+
+    for (; r != NULL; r = TAILQ_NEXT(r, link)) {
+        if (is_stored(r) && r->name != NULL &&
+            follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool follow_status_updates(struct core *c, const struct index_row *original)
 {
     return find_rule(c, original, true) != NULL;
