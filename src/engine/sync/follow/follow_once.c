@@ -444,6 +444,10 @@ enum follow_state follow_once_judge(struct follow_item *i,
         return r->is_confined && state == FOLLOW_DONE ? judge_original(i, facts)
                                                       : state;
     }
+    if (state == FOLLOW_REMOVED && transfer_is_forbidden(held->transfer)) {
+        mem_set_string(&i->why, transfer_reason(held->transfer));
+        return FOLLOW_DAMAGED; /* it cannot be reached, but was not deleted */
+    }
     /* An unfinished secondary copy runs only while somebody waits for it. */
     if (held->role == INDEX_FURTHER && held->state == INDEX_INCOMPLETE &&
         state == FOLLOW_COMING && !facts->is_ordered) {
