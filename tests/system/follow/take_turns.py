@@ -40,6 +40,19 @@ def by_commands(lab: Lab, anna: Client, bob: Client) -> None:
     check(lap.read() == desk.read(), 'it is still an original, which "remove" leaves')
 
 
+def beside_edited_download(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna)
+    for n, way in enumerate((desk.download, 'follow club docs --once')):
+        lap.publish(n='n%d' % n)
+        scratch = Computer(anna, lab.path('scratch%d' % n, 'docs'))
+        anna.do('get club docs %s/' % lab.path('scratch%d' % n))
+        scratch.write(a='edited')
+        anna.ask('verify club docs --at ' + lab.path('scratch%d' % n, 'docs'))
+        anna.do(way)
+        check(desk.read() == lap.read(), 'the original is updated by ' + way)
+        check(scratch.read()['a'] == 'edited', 'and the download keeps its edit')
+
+
 def missed_versions(lab: Lab, anna: Client, bob: Client) -> None:
     desk, lap = computers(lab, anna)
     anna.stop()
@@ -211,7 +224,7 @@ def guest(lab: Lab, anna: Client, bob: Client) -> None:
 def main() -> None:
     run_parts(by_commands, missed_versions, unrelated, lost_laptop, apart)
     run_parts(ignored, additions, stranger, elsewhere, one_file)
-    run_parts(second_album, paused, guest)
+    run_parts(second_album, paused, guest, beside_edited_download)
 
 
 run(main)

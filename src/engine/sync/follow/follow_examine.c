@@ -184,7 +184,7 @@ static struct index_row *find_main(const struct follow_item *i,
 
     facts->is_ordered = same != NULL && same->order != NULL;
     facts->is_newest = same != NULL && !facts->is_ordered &&
-                       !(is_behind && same->state == INDEX_COMPLETE);
+                       !(is_behind && same->state != INDEX_INCOMPLETE);
     facts->is_own = text_equal(i->by, profile_user_id(c->profile));
     facts->updates_original =
         is_behind || (r->updates_original && facts->is_newest &&

@@ -233,7 +233,7 @@ static struct index_row *find_main(const struct pending_item *o)
     if (older != NULL &&
         (row == NULL ||
          ((!o->is_usual || pending_updates_original(o, older)) &&
-          row->state == INDEX_COMPLETE && !row->is_original &&
+          row->state != INDEX_INCOMPLETE && !row->is_original &&
           !index_is_at(older, row->directory, row->file_name)))) {
         return older;
     }
