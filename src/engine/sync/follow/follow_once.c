@@ -179,12 +179,11 @@ bool follow_once_is_declined(const struct follow_item *i,
 {
     const struct follow_rule *r = i->rule;
     int64_t ms = 0;
-    char *directory = follow_rule_declined_at(r->all->core, l, &ms);
-    const bool is = directory != NULL &&
-                    mounts_is_below(directory, r->directory) &&
+    char *path = follow_rule_declined_at(r->all->core, l, &ms);
+    const bool is = path != NULL && mounts_is_below(path, r->directory) &&
                     !follow_directory_is_gone(r->start, ms * 1000000);
 
-    free(directory);
+    free(path);
     return is;
 }
 

@@ -8,6 +8,8 @@
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
+#include "engine/sync/follow/follow_examine.h"
+#include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/transfer/filelist.h"
@@ -48,30 +50,69 @@ static char *why_stalled(const struct follow_item *i,
     return why;
 }
 
+static const struct catalog *catalog_of(const struct follow_item *i)
+{
+    return filelist_loaded(i->rule->all->core->files, i->rule->group);
+}
+
+/* The item's version in the catalog, or NULL. */
+static const struct catalog_file *find_listed(const struct follow_item *i)
+{
+    const struct catalog *k = catalog_of(i);
+    char hash[CARD_HASH_SIZE];
+
+    hex_encode(i->hash, INDEX_HASH, hash);
+    return k != NULL ? catalog_get(k, hash) : NULL;
+}
+
 char *follow_reason_operand(const struct follow_item *i)
 {
-    const struct follow_rule *r = i->rule;
-    const struct catalog *k = filelist_loaded(r->all->core->files, r->group);
-    const struct catalog_file *f;
+    const struct catalog_file *f = find_listed(i);
     char hash[CARD_HASH_SIZE], *label, *operand;
 
     hex_encode(i->hash, INDEX_HASH, hash);
-    f = k != NULL ? catalog_get(k, hash) : NULL;
-    label = f != NULL ? catalog_label(k, f) : mem_strdup(i->name);
+    label = f != NULL ? catalog_label(catalog_of(i), f) : mem_strdup(i->name);
     operand = status_operand(label, hash);
     free(label);
     return operand;
 }
 
-/* The advice names the rule's directory, since `get` uses the current one. */
+/* Where the rule's copy was, as a destination of `get`, for free(); or NULL. A
+ * served file lies in a subdirectory, under another name than its item's. */
+static char *former_place(const struct follow_item *i)
+{
+    const struct follow_rule *r = i->rule;
+    const struct catalog_file *f = find_listed(i);
+    const struct index_row *row;
+    struct listing l;
+
+    if (f == NULL) {
+        return NULL;
+    }
+    l = catalog_listing(f);
+    row = r->is_confined ? follow_once_copy(r, &l)
+                         : follow_examine_main_copy(r->all->core->index, &l);
+    if (row == NULL) {
+        return follow_rule_declined_at(r->all->core, &l, &(int64_t){0});
+    }
+    return mem_printf("%s/%s", row->directory,
+                      row->has_own_name ? "" : row->file_name);
+}
+
+/* The advice names a destination, since `get` uses the current directory. */
 static char *why_removed(const struct follow_item *i)
 {
+    const char *group = i->rule->group;
     char *operand = follow_reason_operand(i);
-    char *place = mem_printf("%s/", i->rule->directory);
-    char *command = status_inline(
-        status_command("get", i->rule->group, operand, place, NULL));
-    char *why = mem_printf(_("you removed it; %s brings it back"), command);
+    char *place = former_place(i);
+    char *command, *why;
 
+    if (place == NULL) {
+        place = mem_printf("%s/", i->rule->directory);
+    }
+    command = status_inline(status_command("get", group[0] == '-' ? "--" : "",
+                                           group, operand, place, NULL));
+    why = mem_printf(_("you removed it; %s brings it back"), command);
     free(command);
     free(place);
     free(operand);
@@ -92,8 +133,9 @@ static char *why_no_room(const struct follow_item *i)
     }
     command =
         status_inline(status_command("trash", "--empty", r->directory, NULL));
-    text = mem_printf(_("%s, of which the trash takes %s; %s frees that, "
-                        "except for your own work and held files"),
+    text = mem_printf(_("%s, of which the trash takes %s; %s frees that space, "
+                        "except for your own edits and files that --keep or a "
+                        "ransomware alarm protects"),
                       why, units_size(r->trash, trash), command);
     free(command);
     free(why);

@@ -4,7 +4,7 @@
  *   "rule GROUP_KEY [BY NAME]"   a rule, encoded with pack.h
  *   "group GROUP_ID"             no value; the group was followed at some time
  *   "removed GROUP_ID BY NAME"   the user has removed the item; empty, or the
- *                                directory of a single file, and the time
+ *                                path of a single file, and the time
  */
 #include "config.h"
 
@@ -356,8 +356,11 @@ void follow_rule_decline_copy(struct core *c, const struct index_row *row)
     if (row->is_directory || row->state == INDEX_INCOMPLETE) {
         follow_rule_decline(c, row->group_id, row->by, row->name, true);
     } else if (has(c, mem_printf("group %s", row->group_id))) {
+        char *path = mem_join(row->directory, row->file_name);
+
         buf_init(&value, PACK_MAX);
-        pack_text(&value, row->directory);
+        pack_text(&value, path);
+        free(path);
         pack_number(&value, (uint64_t)clock_wall_ms());
         set(c, removal_key(row->group_id, row->by, row->name), buf_head(&value),
             buf_length(&value));
@@ -368,7 +371,7 @@ void follow_rule_decline_copy(struct core *c, const struct index_row *row)
 char *follow_rule_declined_at(struct core *c, const struct listing *l,
                               int64_t *wall_ms)
 {
-    char *key = removal_key(l->group, l->by, l->name), *directory = NULL;
+    char *key = removal_key(l->group, l->by, l->name), *path = NULL;
     uint8_t *value = NULL;
     size_t size = 0;
 
@@ -376,12 +379,12 @@ char *follow_rule_declined_at(struct core *c, const struct listing *l,
                       strlen(key), &value, &size) == 0) {
         struct unpack u = {.at = value, .left = size};
 
-        directory = mem_strdup(unpack_text(&u));
+        path = mem_strdup(unpack_text(&u));
         *wall_ms = (int64_t)unpack_number(&u);
     }
     free(value);
     free(key);
-    return directory;
+    return path;
 }
 
 void follow_rule_decline(struct core *c, const char *group_id, const char *by,

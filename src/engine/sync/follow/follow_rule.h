@@ -183,8 +183,8 @@ void follow_rule_decline(struct core *c, const char *group_id, const char *by,
                          const char *name, bool is_declined);
 bool follow_rule_is_declined(struct core *c, const struct listing *l);
 /* Decline the item of `row`. For a finished single file, also record where it
- * lay and when; follow_rule_declined_at() returns that directory, for free(),
- * or NULL. */
+ * lay and when; follow_rule_declined_at() returns that path, for free(), or
+ * NULL. */
 void follow_rule_decline_copy(struct core *c, const struct index_row *row);
 char *follow_rule_declined_at(struct core *c, const struct listing *l,
                               int64_t *wall_ms);
