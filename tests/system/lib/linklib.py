@@ -9,6 +9,7 @@ from typing import NamedTuple, Optional
 from urllib.parse import unquote, urlsplit
 
 from clientlib import DEADLINE, Client
+from ownnet import check_host
 
 BROWSER = {'Accept': 'text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8'}
 
@@ -27,13 +28,19 @@ def trusting() -> ssl.SSLContext:
     return context
 
 
+def connection(url: str, timeout: float = DEADLINE) -> http.client.HTTPConnection:
+    parts = urlsplit(url)
+    check_host(parts.hostname)
+    if parts.scheme == 'https':
+        return http.client.HTTPSConnection(parts.netloc, timeout=timeout, context=trusting())
+    return http.client.HTTPConnection(parts.netloc, timeout=timeout)
+
+
 def begin(url: str, fields: Optional[dict[str, str]] = None, method: str = 'GET',
           body: Optional[bytes] = None, timeout: float = DEADLINE) -> http.client.HTTPResponse:
     """The answer with its body still to be read. The path is sent as it is."""
     parts = urlsplit(url)
-    conn = (http.client.HTTPSConnection(parts.netloc, timeout=timeout, context=trusting())
-            if parts.scheme == 'https'
-            else http.client.HTTPConnection(parts.netloc, timeout=timeout))
+    conn = connection(url, timeout)
     conn.request(method, url[url.index(parts.netloc) + len(parts.netloc):], body,
                  headers={'Connection': 'close', **(fields or {})})
     return conn.getresponse()
@@ -69,6 +76,7 @@ def crowd(url: str, count: int) -> list[socket.socket]:
     """Connections of four kinds: silent ones, idle ones after the handshake, those
     with half a request, and those that ask for `url` and read nothing."""
     parts = urlsplit(url)
+    check_host(parts.hostname)
     context = trusting()
     target = url.split(parts.netloc, 1)[1]
     head = ('GET %s HTTP/1.1\r\nHost: %s\r\n\r\n' % (target, parts.netloc)).encode()

@@ -30,7 +30,7 @@ import linklib
 import meetlib
 import placelib
 import trackerlib
-from clientlib import BUILD, DEADLINE, Client, Failure, HomeLab, Lab, check, wait_for
+from clientlib import BUILD, Client, Failure, HomeLab, Lab, check, wait_for
 
 TESTS = os.path.abspath(os.path.join(os.path.dirname(__file__), '../..'))
 SAMPLE = os.path.join(TESTS, 'data', 'release-0.1.tar.xz')
@@ -146,10 +146,10 @@ def upload_offset(upload: str) -> int:
     return int(linklib.get(upload, TUS, 'HEAD').fields['upload-offset'])
 
 
-def send_upload(upload: str, offset: int, size: int, data: bytes) -> http.client.HTTPSConnection:
+def send_upload(upload: str, offset: int, size: int, data: bytes) -> http.client.HTTPConnection:
     """`data` is the start, or all, of what a tus upload of `size` bytes lacks from `offset`."""
     parts = urlsplit(upload)
-    line = http.client.HTTPSConnection(parts.netloc, timeout=DEADLINE, context=linklib.trusting())
+    line = linklib.connection(upload)
     line.request('PATCH', parts.path + '?' + parts.query, data, {
         **TUS, 'Content-Type': 'application/offset+octet-stream', 'Upload-Offset': str(offset),
         'Content-Length': str(size - offset)})

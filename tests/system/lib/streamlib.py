@@ -3,13 +3,13 @@
 import http.client
 import urllib.parse
 
-from clientlib import DEADLINE
+from linklib import connection
 
 
 def request(url: str, first: int = 0, last: int | None = None) -> http.client.HTTPResponse:
     """The response, of which only the head is read. Closing it ends the connection."""
     parts = urllib.parse.urlsplit(url)
-    line = http.client.HTTPConnection(parts.netloc, timeout=DEADLINE)
+    line = connection(url)
     headers = {'Connection': 'close'}
     if first > 0 or last is not None:
         headers['Range'] = 'bytes=%d-%s' % (first, '' if last is None else last)

@@ -9,12 +9,12 @@ import subprocess
 import sys
 import time
 from contextlib import closing
-from http.client import HTTPConnection
 from pathlib import Path
 from urllib.parse import urlsplit
 
 from backloglib import run_parts
-from clientlib import DEADLINE, Client, Failure, Lab, check, run, wait_for
+from clientlib import Client, Failure, Lab, check, run, wait_for
+from linklib import connection
 from placelib import fill, listed
 from publishlib import changes, contents, version, wait_listed
 from statuslib import entries, restart, use_jumping_clock
@@ -147,7 +147,7 @@ def files_of_others(lab: Lab, anna: Client, bob: Client) -> None:
           'no file is taken that would stay unpublished')
     url = urlsplit(anna.do('link club top --upload --local')['url'])
     for name, status in ('a.raw', 400), ('a.jpg', 201):
-        with closing(HTTPConnection(url.netloc, timeout=DEADLINE)) as guest:
+        with closing(connection(url.geturl())) as guest:
             guest.request('PUT', url.path + name, b'new')
             check(guest.getresponse().status == status, 'a guest sends ' + name)
 

@@ -10,13 +10,13 @@ import sys
 import threading
 import time
 from contextlib import closing
-from http.client import HTTPConnection
 from pathlib import Path
 from typing import BinaryIO
 from urllib.parse import urlsplit
 
 from backloglib import run_parts
-from clientlib import DEADLINE, Client, Lab, check, run, wait_for
+from clientlib import Client, Lab, check, run, wait_for
+from linklib import connection
 from placelib import fill
 from publishlib import contents, wait_listed
 from statuslib import entries, jump, restart,  use_jumping_clock
@@ -175,7 +175,7 @@ def never_quiet(lab: Lab, anna: Client, bob: Client) -> None:
     anna.refused('wait club top --copies 1', 'busy')
     check('more/done' in contents(anna, 'top'), 'wait does not wait for a quiet directory')
     url = urlsplit(anna.do('link club top --upload --local')['url'])
-    with closing(HTTPConnection(url.netloc, timeout=DEADLINE)) as guest:
+    with closing(connection(url.geturl())) as guest:
         guest.request('PUT', url.path + 'guests/photo', b'new')
         check(guest.getresponse().status == 201, 'a guest sends a file')
     copy.switch_to([write(top / 'guests/busy', '')])

@@ -4,12 +4,12 @@
 import os
 import sys
 from contextlib import closing
-from http.client import HTTPConnection
 from pathlib import Path
 from urllib.parse import urlsplit
 
 from backloglib import run_parts
-from clientlib import DEADLINE, Client, Lab, check, run, wait_for
+from clientlib import Client, Lab, check, run, wait_for
+from linklib import connection
 from placelib import fill, listed
 from publishlib import contents, version, wait_listed
 from statuslib import entries, restart, shell
@@ -202,7 +202,7 @@ def files_of_others(lab: Lab, anna: Client, bob: Client) -> None:
     check(not (top / 'album/his.raw').exists(), 'an excluded file is not taken in')
     url = urlsplit(anna.do('link club top/album --upload --local')['url'])
     for name, status in ('a.raw', 400), ('a.jpg', 201):
-        with closing(HTTPConnection(url.netloc, timeout=DEADLINE)) as guest:
+        with closing(connection(url.geturl())) as guest:
             guest.request('PUT', url.path + name, b'new')
             check(guest.getresponse().status == status, 'a guest sends ' + name)
 
