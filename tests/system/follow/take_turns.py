@@ -7,6 +7,7 @@ from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
 from linklib import get
 from placelib import listed, wait_stalled
+from shelllib import Shell
 from turnlib import FIRST, Computer, computers
 
 
@@ -51,6 +52,20 @@ def beside_edited_download(lab: Lab, anna: Client, bob: Client) -> None:
         anna.do(way)
         check(desk.read() == lap.read(), 'the original is updated by ' + way)
         check(scratch.read()['a'] == 'edited', 'and the download keeps its edit')
+
+
+def beside_paused_download(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna)
+    for n, way in enumerate((desk.download, 'follow club docs --once')):
+        lap.publish(n='n%d' % n)
+        lap.client.do('unshare club docs')
+        Shell(lab, 'anna').expect(7, '--timeout', '1', 'get', 'club', 'docs', 'scratch%d/' % n)
+        wait_for(lambda: any('scratch%d' % n in row['path'] for row in anna.do('downloads --all')),
+                 'the download to begin')
+        anna.do('pause club docs')
+        lap.client.do('resume club docs')
+        anna.do(way)
+        check(desk.read() == lap.read(), 'the original is updated by ' + way)
 
 
 def missed_versions(lab: Lab, anna: Client, bob: Client) -> None:
@@ -224,7 +239,7 @@ def guest(lab: Lab, anna: Client, bob: Client) -> None:
 def main() -> None:
     run_parts(by_commands, missed_versions, unrelated, lost_laptop, apart)
     run_parts(ignored, additions, stranger, elsewhere, one_file)
-    run_parts(second_album, paused, guest, beside_edited_download)
+    run_parts(second_album, paused, guest, beside_edited_download, beside_paused_download)
 
 
 run(main)

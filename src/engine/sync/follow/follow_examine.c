@@ -171,6 +171,11 @@ static void check_replaced(struct follow_item *i, struct follow_facts *facts)
     }
 }
 
+static bool is_downloading(const struct index_row *row)
+{
+    return row->state == INDEX_INCOMPLETE && !row->is_paused;
+}
+
 /* Fill in the facts about the item's main copy, and return that copy or
  * NULL. */
 static struct index_row *find_main(const struct follow_item *i,
@@ -184,7 +189,7 @@ static struct index_row *find_main(const struct follow_item *i,
 
     facts->is_ordered = same != NULL && same->order != NULL;
     facts->is_newest = same != NULL && !facts->is_ordered &&
-                       !(is_behind && same->state != INDEX_INCOMPLETE);
+                       (!is_behind || is_downloading(same));
     facts->is_own = text_equal(i->by, profile_user_id(c->profile));
     facts->updates_original =
         is_behind || (r->updates_original && facts->is_newest &&

@@ -220,6 +220,18 @@ static void fetch(struct pending_item *o, const struct index_row *older,
 
 /* ---- What is here ------------------------------------------------------- */
 
+/* Whether `row`, the main copy of the wanted version, may become secondary so
+ * that an older copy can be updated. A running download is awaited instead, and
+ * a request without a destination resumes a paused one. */
+static bool may_lose_role(const struct pending_item *o,
+                          const struct index_row *row)
+{
+    if (row->is_original) {
+        return false;
+    }
+    return row->state != INDEX_INCOMPLETE || (row->is_paused && !o->is_usual);
+}
+
 /* Returns the main copy that the download concerns, of the wanted version or
  * one to update; or NULL. If the file list could not be fetched or lacks the
  * item, it may fall back on the local copy with the typed name. */
@@ -233,7 +245,7 @@ static struct index_row *find_main(const struct pending_item *o)
     if (older != NULL &&
         (row == NULL ||
          ((!o->is_usual || pending_updates_original(o, older)) &&
-          row->state != INDEX_INCOMPLETE && !row->is_original &&
+          may_lose_role(o, row) &&
           !index_is_at(older, row->directory, row->file_name)))) {
         return older;
     }
