@@ -155,22 +155,6 @@ static void follow_clock_expect_nightly_dump(void **state)
     assert_hours(73);
 }
 
-static void follow_clock_expect_one_replacement(void **state)
-{
-    (void)state;
-    expect(1, "ab");
-    pass(8);
-    expect(2, "cdefg");
-    for (int piece = 'c'; piece < 'g'; piece++) {
-        pass(48);
-        assert_false(follow_clock_is_overdue(&watch));
-        assert_true(receive(piece));
-    }
-    expect(3, "xy");
-    assert_hours(8 + 4 * 48);
-    assert_false(receive('x'));
-}
-
 /* Each photo arrives, but cannot be put into its directory. */
 static void follow_clock_expect_nothing_placed(void **state)
 {
@@ -269,7 +253,6 @@ int main(void)
         TEST(follow_clock_receive_growing_folder),
         TEST(follow_clock_receive_same_piece_again),
         TEST(follow_clock_expect_nightly_dump),
-        TEST(follow_clock_expect_one_replacement),
         TEST(follow_clock_expect_nothing_placed),
         TEST(follow_clock_expect_after_commands),
         TEST(follow_clock_expect_first_manifest_late),

@@ -61,20 +61,6 @@ static void renew_backlog(struct follow_clock *c)
     }
 }
 
-/* The download wants nothing of the backlog any more, and yet the copy is not
- * complete. A single edit must not make a problem of a long download, so the
- * new data takes the backlog's place once. If that is replaced as well, like a
- * nightly dump that never finishes, all the time since counts after all. */
-static void replace_backlog(struct follow_clock *c)
-{
-    if (!c->was_replaced && c->waited_ms < FOLLOW_CLOCK_REPLACED_MS) {
-        renew_backlog(c);
-    }
-    c->was_replaced = true;
-    c->waited_ms += c->excused_ms;
-    c->excused_ms = 0;
-}
-
 /* Sort the pieces, and drop those with the same content as another. Returns how
  * many are left. */
 static size_t sort_pieces(struct follow_piece *pieces, size_t count)
@@ -115,13 +101,8 @@ void follow_clock_expect(struct follow_clock *c, uint64_t version,
     c->count = count;
     c->backlog = backlog;
     c->newer = count - backlog;
-    if (backlog > 0) {
-        return;
-    }
-    if (is_first || is_users_doing) {
+    if (backlog == 0 && (is_first || is_users_doing)) {
         renew_backlog(c);
-    } else {
-        replace_backlog(c);
     }
 }
 
@@ -142,9 +123,6 @@ bool follow_clock_receive(struct follow_clock *c, int64_t now_ms, uint64_t id)
     p->state = FOLLOW_PIECE_ARRIVED;
     c->backlog--;
     follow_clock_advance(c, now_ms, c->mode, 0);
-    if (c->was_replaced) {
-        c->excused_ms += c->waited_ms;
-    }
     c->waited_ms = c->queued_ms = 0;
     renew_backlog(c);
     return true;
@@ -156,8 +134,6 @@ static void restart_in_queue(struct follow_clock *c, int64_t age_ms)
 {
     c->waited_ms = age_ms;
     c->queued_ms = MIN(c->queued_ms, age_ms);
-    c->was_replaced = false;
-    c->excused_ms = 0;
     renew_backlog(c);
 }
 
@@ -191,8 +167,6 @@ void follow_clock_pack(const struct follow_clock *c, struct buf *out)
 
     pack_number(out, (uint64_t)c->waited_ms);
     pack_number(out, (uint64_t)c->queued_ms);
-    pack_number(out, (uint64_t)c->excused_ms);
-    pack_number(out, c->was_replaced);
     pack_number(out, c->version);
     pack_number(out, c->backlog);
     for (size_t n = 0; n < c->count; n++) {
@@ -216,8 +190,6 @@ void follow_clock_unpack(struct follow_clock *c, struct unpack *u)
 
     c->waited_ms = unpack_time(u);
     c->queued_ms = unpack_time(u);
-    c->excused_ms = unpack_time(u);
-    c->was_replaced = unpack_number(u) != 0;
     c->version = unpack_number(u);
     count = unpack_number(u);
     u->has_failed |= count > u->left;

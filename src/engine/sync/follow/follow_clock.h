@@ -5,7 +5,8 @@
  * The "backlog" is the pieces that were missing when the clock began. Only a
  * piece of the backlog restarts the clock, so that a daily photo cannot hide a
  * missing one. Pieces are known by their hashes, which outlast new versions and
- * renames.
+ * renames. If the author replaces the whole backlog, as with a nightly dump
+ * that never finishes, only a complete copy ends the wait.
  */
 #ifndef P2P_ENGINE_FOLLOW_CLOCK_H
 #define P2P_ENGINE_FOLLOW_CLOCK_H
@@ -17,13 +18,9 @@
 struct buf;
 struct unpack;
 
-enum {
-    /* Time in the queue before other downloads' progress restarts the clock.
-     * Each start and each new version queues a stuck item briefly. */
-    FOLLOW_CLOCK_QUEUED_MS = 3600 * 1000,
-    /* A backlog that the author replaces within this time gets a successor. */
-    FOLLOW_CLOCK_REPLACED_MS = 86400 * 1000,
-};
+/* Time in the queue before other downloads' progress restarts the clock. Each
+ * start and each new version queues a stuck item briefly. */
+enum { FOLLOW_CLOCK_QUEUED_MS = 3600 * 1000 };
 
 enum follow_clock_mode {
     FOLLOW_CLOCK_RUNNING,
@@ -47,11 +44,7 @@ struct follow_piece {
 struct follow_clock {
     int64_t waited_ms; /* running time since the clock began or restarted */
     int64_t queued_ms; /* the part of it that was spent in the queue */
-    /* Whether the author has replaced the whole backlog before, and the time
-     * that restarts have taken off `waited_ms` since. */
-    bool was_replaced;
-    int64_t excused_ms;
-    uint64_t version; /* that of `pieces`; 0: no manifest has been seen */
+    uint64_t version;  /* that of `pieces`; 0: no manifest has been seen */
     struct follow_piece *pieces;  /* sorted by id */
     size_t count, backlog, newer; /* of all pieces, and of those two states */
     enum follow_clock_mode mode;

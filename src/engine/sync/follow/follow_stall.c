@@ -120,6 +120,12 @@ static enum follow_stall stall_of_download(const struct follow_item *i,
     return stall;
 }
 
+/* A download is also canceled when its version is replaced. */
+bool follow_stall_is_failing(const struct follow_item *i)
+{
+    return i->is_stuck && i->failure != P2P_ECANCELED;
+}
+
 static enum follow_stall stall_of_failure(int code)
 {
     switch (code) {
@@ -183,12 +189,14 @@ enum follow_stall follow_stall_find(const struct follow_item *i,
     case FOLLOW_DONE:
         return STALL_NONE;
     case FOLLOW_WANTED:
-        return i->is_stuck ? stall_of_failure(i->failure) : STALL_SILENT;
+        return follow_stall_is_failing(i) ? stall_of_failure(i->failure)
+                                          : STALL_SILENT;
     case FOLLOW_COMING:
-        return i->is_stuck ? stall_of_failure(i->failure)
-                           : stall_of_download(i, row);
+        return follow_stall_is_failing(i) ? stall_of_failure(i->failure)
+                                          : stall_of_download(i, row);
     case FOLLOW_FAILED:
-        return i->is_stuck ? stall_of_failure(i->failure) : STALL_OTHER;
+        return follow_stall_is_failing(i) ? stall_of_failure(i->failure)
+                                          : STALL_OTHER;
     case FOLLOW_AWAY:
         return STALL_AWAY;
     case FOLLOW_NO_ROOM:

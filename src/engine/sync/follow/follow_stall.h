@@ -22,6 +22,9 @@ bool follow_stall_is_intended(const struct follow_item *i,
                               const struct index_row *row,
                               enum follow_stall stall);
 
+/* Whether its downloads keep failing. */
+bool follow_stall_is_failing(const struct follow_item *i);
+
 /* The item's main copy, of any version, or NULL. */
 const struct index_row *follow_stall_copy(const struct follow_item *i);
 

@@ -113,7 +113,8 @@ static char *explain_download(enum follow_stall stall,
     struct rows rows;
     char *why;
 
-    if (row == NULL || i->state != FOLLOW_COMING || i->is_stuck) {
+    if (row == NULL || i->state != FOLLOW_COMING ||
+        follow_stall_is_failing(i)) {
         return NULL;
     }
     if (follow_clock_is_overdue(&i->wait->clock) &&

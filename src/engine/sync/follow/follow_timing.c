@@ -107,6 +107,7 @@ static void on_piece(void *follows, const struct transfer *t, uint32_t piece)
     if (follow_clock_receive(&w->clock, loop_now_ms(all->core->loop),
                              piece_of(transfer_manifest(t), piece).id)) {
         w->is_dismissed = false;
+        w->has_restarted = true;
     }
 }
 
@@ -207,6 +208,9 @@ static void advance_rule(struct follow_rule *r, int64_t now_ms)
     size_t cursor = 0;
 
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        if (i->wait->has_restarted) { /* its earlier failures are over */
+            i->wait->has_restarted = i->is_stuck = false;
+        }
         /* The state of a dirty item is out of date. */
         if (!i->is_dirty) {
             advance_item(i, now_ms);

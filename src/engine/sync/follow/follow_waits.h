@@ -20,6 +20,7 @@ struct follow_wait {
      * 0 for none; and whether the user has dismissed that entry. */
     unsigned entry;
     bool is_dismissed;
+    bool has_restarted; /* by a piece, since the clock was last advanced */
     enum follow_absence absence;
     bool is_checking;  /* a worker is finding out `absence` */
     unsigned users;    /* the follow_items that point to it */
