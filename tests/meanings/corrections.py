@@ -325,4 +325,14 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'get A B exits with 2 if B is an item too, and the warning item_as_place is gone. To save A '
     'under that name, write ./B.':
         'system/cli/guesses.py',
+    'Only data that was missing when a followed item fell behind restarts its three days, so '
+    'status exits with 8 if only newer files or versions arrive. Fix the cause, or dismiss the '
+    'entry; dismiss now stops that clock.':
+        'system/status/follow_backlog.py',
+    'A followed folder that has vanished, files whose directory has, and an outdated original '
+    'that a rule cannot update, are problems after three days. Use get to bring a copy back, or '
+    'forget to do without it.':
+        'system/status/follow_backlog.py',
+    'A followed first download whose .part was deleted starts again. Use remove to end it.':
+        'system/status/follow_backlog.py',
 }
