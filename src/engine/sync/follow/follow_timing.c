@@ -106,6 +106,7 @@ static void on_piece(void *follows, const struct transfer *t, uint32_t piece)
     all->has_unsaved_time = true;
     if (follow_clock_receive(&w->clock, loop_now_ms(all->core->loop),
                              piece_of(transfer_manifest(t), piece).id)) {
+        w->entry = 0; /* its cause has ended */
         w->is_dismissed = false;
         w->has_restarted = true;
     }
@@ -182,11 +183,6 @@ static void advance_item(struct follow_item *i, int64_t now_ms)
         follow_waits_end(&all->waits, w);
         return;
     }
-    if (is_intended) {
-        set_entry(w, 0);
-    } else {
-        choose_entry(w, stall);
-    }
     if (is_intended || w->is_dismissed || is_paused_by_limit(i, row)) {
         mode = FOLLOW_CLOCK_STOPPED;
     } else if (stall == STALL_QUEUED) {
@@ -194,6 +190,11 @@ static void advance_item(struct follow_item *i, int64_t now_ms)
     }
     follow_clock_advance(&w->clock, now_ms, mode,
                          transfer_queue_piece_ms(all->core));
+    if (is_intended) {
+        set_entry(w, 0);
+    } else {
+        choose_entry(w, stall);
+    }
     if (row != NULL && row->transfer != NULL) {
         note_download(all, w, row->transfer, BITFIELD_NONE);
     }
