@@ -636,8 +636,6 @@ void commands_check_reply(const struct core *c, enum command_kind kind,
     if (kind != COMMAND_REVERT) {
         return;
     }
-    world->has_reverted_share |=
-        r->is_local && e->code == 0 && sim_awaits(COMMAND_UPLOAD_FILE);
     if (!r->is_local && world->role == ROLE_AUTHOR &&
         (e->code == 0 || is_refusal(e->code))) {
         world->versions[r->version].open_reverts--;

@@ -20,6 +20,7 @@ static struct rows last, before_event;
 static int64_t last_ms = -1; /* when `last` was answered */
 static unsigned last_disturbances;
 static bool has_event;
+static bool was_behind; /* at the last rest, with an entry */
 
 static bool is_of_item(const struct row_status *entry)
 {
@@ -106,7 +107,15 @@ static void trace_entries(const struct rows *list)
     }
 }
 
-static void check_rule(const struct follow_rule *rule)
+/* No command explains a missing seeder or consent. */
+static bool may_be_stopped(const struct row_status *entry)
+{
+    return world->has_stopped_clock && !text_equal(entry->cause, "no_holder") &&
+           !text_equal(entry->cause, "hidden");
+}
+
+/* Returns whether its item is behind, so that its clock must run. */
+static bool check_rule(const struct follow_rule *rule)
 {
     const struct row_status *found = NULL;
 
@@ -120,6 +129,7 @@ static void check_rule(const struct follow_rule *rule)
     } else if (found != NULL) {
         counters_add(COUNT_BEHIND, 1);
         counters_add(COUNT_NO_CONSENT, text_equal(found->cause, "hidden"));
+        return !is_left_alone(rule) && !may_be_stopped(found);
     } else if (!world->has_dismissed_lag && !is_left_alone(rule) &&
                world->now_ms >= world->deletion_seen_ms) {
         sim_trace("rule for %s by %.8s in %s", rule->name, rule->by,
@@ -129,40 +139,28 @@ static void check_rule(const struct follow_rule *rule)
         sim_fail("invariant 4: a followed item is behind, and status has no "
                  "entry for it");
     }
+    return false;
 }
 
-/* If nothing has happened between two rests but a jump of the clock, an item
- * that had the same obstacle at both has received no piece. */
-static void check_overdue(const struct rows *list)
+static void check_overdue(void)
 {
-    if (last_ms < 0 || world->now_ms - last_ms < STATUS_PATIENCE_MS ||
-        world->disturbances > last_disturbances + 1) {
-        return;
+    if (status_count_problems(&last) == 0) {
+        sim_trace_rows();
+        trace_entries(&last);
+        sim_fail("invariant 4: three days behind, and status has no problem");
     }
-    for (size_t i = 0; i < list->count; i++) {
-        const struct row_status *entry = &list->status[i];
-        const struct row_status *before = status_find(&last, entry->id);
-
-        if (before == NULL || !text_equal(before->cause, entry->cause) ||
-            !(text_equal(entry->cause, "no_holder") ||
-              text_equal(entry->cause, "hidden"))) {
-            continue;
-        }
-        if (!entry->is_problem) {
-            trace_entries(list);
-            sim_fail("invariant 4: three days have made no problem of: %s",
-                     entry->message);
-        }
-        counters_add(COUNT_OVERDUE, 1);
-    }
+    counters_add(COUNT_OVERDUE, 1);
 }
 
 void following_check(const struct rows *list)
 {
     const struct follows *all = pending_follower_arg(sim_core());
     const struct follow_rule *rule;
+    /* Nothing has happened between two rests but a jump of the clock. */
+    const bool has_waited = world->now_ms - last_ms >= STATUS_PATIENCE_MS &&
+                            world->disturbances <= last_disturbances + 1;
+    bool is_behind = false;
 
-    check_overdue(list);
     rows_close(&last);
     rows_copy(&last, list);
     last_disturbances = world->disturbances;
@@ -171,8 +169,27 @@ void following_check(const struct rows *list)
     TAILQ_FOREACH(rule, &all->rules, link)
     {
         if (rule->once == 0) {
-            check_rule(rule);
+            is_behind |= check_rule(rule);
         }
+    }
+    if (is_behind && was_behind && has_waited) {
+        check_overdue();
+    }
+    was_behind = is_behind;
+}
+
+/* Only a command stops the clock. Sharing a download makes it an original,
+ * `revert --local` and Ctrl-C pause an update, and `clear` forgets. */
+void following_note_command(enum command_kind kind)
+{
+    static const enum command_kind stopping[] = {
+        COMMAND_PAUSE,  COMMAND_STOP_SHARE, COMMAND_CANCEL,
+        COMMAND_REVERT, COMMAND_REMOVE,     COMMAND_FORGET,
+        COMMAND_CLEAR,  COMMAND_DISMISS,    COMMAND_UPLOAD_FILE,
+        COMMAND_IMPORT};
+
+    for (size_t i = 0; i < sizeof stopping / sizeof *stopping; i++) {
+        world->has_stopped_clock |= kind == stopping[i];
     }
 }
 
@@ -189,8 +206,9 @@ void following_begin_event(void)
 }
 
 /* The user's edits and conflicts, an orphan's copy that was adopted for its
- * successor, the size of the trash, a missing seeder, a withdrawn namesake and
- * the number of copies on other computers have causes of their own. */
+ * successor, the size of the trash, a missing seeder, a withdrawn namesake,
+ * each word that no longer matches and the number of copies on other computers
+ * have causes of their own. */
 static bool is_of_event(const struct row_status *entry)
 {
     return is_of_item(entry) && entry->kind != STATUS_LARGE_ARCHIVE &&
@@ -199,6 +217,8 @@ static bool is_of_event(const struct row_status *entry)
            !text_equal(entry->cause, "no_holder") &&
            strstr(entry->message, "nobody online has") == NULL &&
            !text_equal(entry->cause, "unlisted") &&
+           !text_equal(entry->cause, "nothing_excluded") &&
+           !text_equal(entry->cause, "no_match") &&
            !text_equal(entry->cause, "conflict") &&
            !(entry->kind == STATUS_CHANGED &&
              (world->has_edited ||

@@ -392,15 +392,13 @@ bool places_have_open_revert(void)
     return false;
 }
 
-/* Three kinds of published files count as edits: those of the orphan, which the
- * user has adopted over its successor's copy; one that a selection has left
- * from a version that only a lost profile knew; and those that a local revert
- * has put into a folder that was just becoming an original. */
+/* Two kinds of published files count as edits: those of the orphan, which the
+ * user has adopted over its successor's copy, and one that a selection has left
+ * from a version that only a lost profile knew. */
 bool places_may_have_unknown_files(void)
 {
     return (world->has_adopted && world->orphan_versions > 0) ||
-           (world->has_lost_profile && world->has_selected) ||
-           world->has_reverted_share;
+           (world->has_lost_profile && world->has_selected);
 }
 
 bool places_keep_deletions(void)

@@ -142,7 +142,6 @@ struct world {
     /* The past, as far as the manual lets it change a result. */
     bool is_following, has_left_rule, has_edited, has_selected, has_adopted;
     bool has_excluded;
-    bool has_reverted_share; /* a local revert ended during a share */
     /* One bit for each place whose share may be unanswered, or was so at a
      * kill. The next engine may finish such a share. */
     unsigned open_shares, killed_shares;
@@ -193,7 +192,7 @@ struct world {
 
     /* Of months.c, author.c and following.c. */
     bool plays_months, has_hidden, has_stopped_keeping, has_dismissed_lag;
-    bool has_reverted;
+    bool has_reverted, has_stopped_clock;
     unsigned typed_exclusions; /* a bit for each path that was ever excluded */
     unsigned freed_path; /* the author has just deleted `freed_content` there */
     int freed_content;
@@ -357,6 +356,7 @@ void archive_move(unsigned from, unsigned to);
 /* ---- following.c ---- */
 
 void following_check(const struct rows *list); /* of `status`, at rest */
+void following_note_command(enum command_kind kind);
 void following_note_dismissal(enum status_kind kind);
 
 /* Around one event. Nothing is checked unless each call follows a rest. */

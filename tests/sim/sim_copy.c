@@ -47,7 +47,7 @@ static struct request {
     int code; /* or NO_ANSWER */
     enum command_kind kind;
     unsigned version, disturbances; /* when it was made */
-    bool names_stick;
+    bool names_stick, is_once;
 } requests[SIM_REQUESTS];
 static unsigned last_request, unanswered;
 
@@ -151,20 +151,30 @@ struct core *sim_core(void)
     return &core;
 }
 
-/* Unless something else has happened to the copy since the command, or it may
- * keep a selection. Files that were reverted during a share count as edits. */
-static void check_success(const struct request *r, const struct event *e)
+/* Every selection has the directory "d", unless that was excluded. */
+static unsigned find_unselected(void)
 {
+    unsigned paths = world->typed_exclusions;
+
+    for (unsigned i = 0; world->has_selected && i < SIM_PATHS; i++) {
+        paths |= (unsigned)(album_paths[i][0] != 'd') << i;
+    }
+    return paths;
+}
+
+/* Unless something else has happened to the copy since the command. */
+static void check_success(const struct request *r, const char *top)
+{
+    const bool may_lack =
+        places_keep_deletions() || (r->is_once && world->has_edited);
     unsigned version = r->version;
 
-    if (r->disturbances != world->disturbances || world->has_reverted_share) {
+    if (r->disturbances != world->disturbances) {
         return;
     }
-    while (!place_has(e->rows.transfers[0].path, version,
-                      places_keep_deletions())) {
+    while (!place_has_except(top, version, may_lack, find_unselected())) {
         if (++version == world->version_count) {
-            sim_fail("success, but %s is no version",
-                     e->rows.transfers[0].path);
+            sim_fail("success, but %s is no version", top);
         }
     }
     world->successes++;
@@ -190,7 +200,16 @@ static void take_reply(const struct event *e)
     if (e->code == 0 && r->kind == COMMAND_DOWNLOAD_FILE) {
         world->is_stick_known |=
             r->names_stick && r->disturbances == world->disturbances;
-        check_success(r, e);
+    }
+    /* A `get` of several names is answered at once, without a row. */
+    if (e->code == 0 && r->kind == COMMAND_DOWNLOAD_FILE && e->rows.count > 0) {
+        check_success(r, e->rows.transfers[0].path);
+    }
+    if (e->code == 0 && r->is_once && world->orphan_versions == 0) {
+        char *top = place_top(0); /* commands.c names no other */
+
+        check_success(r, top);
+        free(top);
     }
 }
 
@@ -253,14 +272,15 @@ unsigned sim_send(struct command command)
     }
     world->tally.sent[command.kind]++;
     world->disturbances++;
-    *r = (struct request){
-        .code = NO_ANSWER,
-        .kind = command.kind,
-        .names_stick =
-            command.path != NULL && strstr(command.path, "/stick") != NULL,
-        .version = world->version_count - 1,
-        .disturbances =
-            unanswered == 0 && !world->has_selected ? world->disturbances : 0};
+    *r = (struct request){.code = NO_ANSWER,
+                          .kind = command.kind,
+                          .names_stick = command.path != NULL &&
+                                         strstr(command.path, "/stick") != NULL,
+                          .is_once = command_has(&command, COMMAND_OPTION_ONCE),
+                          .version = world->version_count - 1,
+                          .disturbances = unanswered == 0 && !world->plays_lab
+                                              ? world->disturbances
+                                              : 0};
     unanswered++;
     world->open_removals += command.kind == COMMAND_REMOVE;
     world->open_undos += command.kind == COMMAND_UNDO;
@@ -270,6 +290,7 @@ unsigned sim_send(struct command command)
         (command.kind == COMMAND_REMOVE || command.kind == COMMAND_FORGET ||
          command.kind == COMMAND_CLEAR);
     world->has_reverted |= command.kind == COMMAND_REVERT;
+    following_note_command(command.kind);
     world->has_imported |= command.kind == COMMAND_IMPORT;
     if (world->keeps && !world->has_original && command.version == NULL &&
         !command_has(&command, COMMAND_OPTION_NO_KEEP) &&
@@ -707,7 +728,7 @@ static void check_place(unsigned place)
         !(places_keep_deletions() && code == P2P_EVERIFY)) {
         sim_fail("the last download to %s fails: %s", top, err_text(code));
     }
-    if (code == 0 && !world->has_reverted_share &&
+    if (code == 0 &&
         !place_has(top, world->version_count - 1, places_keep_deletions())) {
         sim_fail("%s is not the newest version", top);
     }

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "sim/lab/lab.h"
@@ -30,6 +31,14 @@ static path_set selection_of(const struct destination *d)
         d->is_whole ? LAB_ALL_PATHS : words_match(d->words.only);
 
     return only & ~words_match(d->words.exclude);
+}
+
+/* A file that the user has deleted stays so when the author moves it. */
+static void follow_deletions(struct destination *d)
+{
+    for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
+        d->deleted |= d->is_deleted[study_newest()[i]] ? lab_path(i) : 0;
+    }
 }
 
 path_set destinations_wanted(unsigned destination)
@@ -120,6 +129,20 @@ bool destinations_has_strays(unsigned destination)
     return (strays & ~d->named) != 0;
 }
 
+static bool may_have_strays(const struct destination *d, bool is_updated)
+{
+    bool has_others = false;
+
+    for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
+        has_others |= d->files.at[i] != CONTENT_NONE &&
+                      (selection_of(d) & lab_path(i)) == 0;
+    }
+    if (!is_updated && d->strays_until_ms == INT64_MAX) {
+        return true;
+    }
+    return words_unmatched(d->ever_typed) != 0 && (has_others || !is_updated);
+}
+
 /* `is_updated`: the copy has gone straight from the version of the last look to
  * the newest. Otherwise any of the named files may lie in its staging. */
 static void take_look(unsigned destination, bool is_updated)
@@ -129,6 +152,7 @@ static void take_look(unsigned destination, bool is_updated)
 
     files_read(destination, &now);
     check_named(destination, &now);
+    follow_deletions(d);
     if (is_updated) {
         check_strays_stay(destination, &now);
         note_words_of_files(d, &now);
@@ -148,6 +172,7 @@ static void take_look(unsigned destination, bool is_updated)
         }
     }
     d->files = now;
+    d->strays_until_ms = may_have_strays(d, is_updated) ? INT64_MAX : 0;
 }
 
 static void check_unchanged(unsigned destination)
@@ -203,7 +228,7 @@ static bool is_vacant(unsigned destination)
     const struct destination *d = &lab->destinations[destination];
 
     return !is_followed(destination) && !d->is_open && d->files.count == 0 &&
-           d->deleted == 0;
+           d->deleted == 0 && !d->has_copy;
 }
 
 /* Reduce the selection to what is certain even if the command is cut short.
@@ -213,6 +238,7 @@ static void begin_fetch(unsigned destination, bool is_once,
 {
     struct destination *d = &lab->destinations[destination];
 
+    follow_deletions(d);
     if (is_vacant(destination)) {
         d->words = (struct typed_words){0};
         d->is_whole = false;
@@ -232,6 +258,9 @@ static void begin_fetch(unsigned destination, bool is_once,
     }
     d->ever_typed |= typed.only;
     d->named |= words_select(typed);
+    if (is_once) { /* it does not inherit the exclusions of an earlier one */
+        d->named |= words_match(d->ever_typed) & ~words_match(typed.exclude);
+    }
     d->is_open = true;
 }
 
@@ -244,6 +273,13 @@ static bool must_succeed(unsigned destination, path_set expected)
            !(destination == LAB_ARCHIVE && troubles_affect_disk()) &&
            words_unmatched(d->ever_typed) == 0 &&
            (expected & study_paths()) != 0 && d->deleted == 0;
+}
+
+/* --once must not widen a selection of somebody else's, so it fails instead. */
+static bool asks_for_more(const struct destination *d, struct typed_words typed)
+{
+    return !d->is_made_by_once &&
+           (words_select(typed) & study_paths() & ~selection_of(d)) != 0;
 }
 
 static void check_answer(unsigned destination, int code, path_set expected)
@@ -282,8 +318,10 @@ void destinations_fetch(unsigned destination, enum command_kind kind,
         expected = LAB_ALL_PATHS;
     }
     expected &= ~words_match(d->words.exclude | typed.exclude);
-    expected &= is_once ? ~d->deleted : LAB_ALL_PATHS;
-    is_easy = must_succeed(destination, expected);
+    /* `get` restores the deleted files that it names. */
+    expected &= ~d->deleted | (is_once ? 0 : words_select(typed));
+    is_easy = must_succeed(destination, expected) &&
+              !(is_once && !is_new && asks_for_more(d, typed));
     code = run((struct command){.kind = kind,
                                 .path = mem_printf("%s/", directory),
                                 .options = is_once ? COMMAND_OPTION_ONCE : 0},
@@ -306,6 +344,7 @@ void destinations_fetch(unsigned destination, enum command_kind kind,
     }
     lab->is_filed_away &= destination != LAB_ARCHIVE || d->files.count == 0;
     d->is_open = code != 0;
+    d->has_copy |= code == 0 && !is_once;
     if (holds_archive) {
         lab_settle();
         check_unchanged(LAB_ARCHIVE);
@@ -352,12 +391,23 @@ void destinations_follow(struct typed_words typed, int64_t options)
 
 /* ---- Deletions ---------------------------------------------------------- */
 
-void destinations_accept_loss(unsigned destination)
+static void accept_loss(unsigned destination)
 {
     struct destination *d = &lab->destinations[destination];
 
     files_read(destination, &d->files);
     memset(d->selected_by, 0, sizeof d->selected_by);
+}
+
+void destinations_note_emptied(unsigned destination)
+{
+    struct destination *d = &lab->destinations[destination];
+
+    d->deleted = 0;
+    d->has_copy = false;
+    d->strays_until_ms = MIN(d->strays_until_ms, world->now_ms + LAB_SLICE_MS);
+    memset(d->is_deleted, 0, sizeof d->is_deleted);
+    accept_loss(destination);
 }
 
 void destinations_delete_file(unsigned destination)
@@ -373,8 +423,9 @@ void destinations_delete_file(unsigned destination)
     if (left > 0 && unlink(path) == 0) {
         sim_trace("the user deletes %s", path);
         d->deleted |= lab_path(i);
+        d->is_deleted[d->files.at[i]] = true;
         lab->is_filed_away |= destination == LAB_ARCHIVE && !world->is_folder;
-        destinations_accept_loss(destination);
+        accept_loss(destination);
     }
     free(path);
     free(top);
@@ -389,8 +440,7 @@ void destinations_delete(unsigned destination)
 
     sim_trace("the user deletes %s", path);
     places_delete_tree(path);
-    lab->destinations[destination].deleted = 0;
-    destinations_accept_loss(destination);
+    destinations_note_emptied(destination);
     counters_add(COUNT_CLEANED, 1);
     free(path);
 }

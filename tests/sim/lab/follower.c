@@ -120,16 +120,12 @@ static bool may_be_overdue(void)
 
 static bool may_have_strays(void)
 {
-    const struct destination *d = archive();
-    const path_set selected = destinations_wanted(LAB_ARCHIVE);
-    bool has_others = false;
+    bool may = false;
 
-    for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
-        has_others |=
-            d->files.at[i] != CONTENT_NONE && (selected & lab_path(i)) == 0;
+    for (unsigned n = 0; n < LAB_DESTINATIONS; n++) {
+        may |= world->now_ms < lab->destinations[n].strays_until_ms;
     }
-    return words_unmatched(d->ever_typed) != 0 &&
-           (has_others || lab->trouble != TROUBLE_NONE);
+    return may;
 }
 
 static bool is_emptied(void)

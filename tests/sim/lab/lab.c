@@ -300,8 +300,7 @@ void lab_run_seed(void)
     places_make_all();
     world->is_folder = story() != STORY_SINGLE_FILE;
     world->acts_left = story() == STORY_FIRST_DOWNLOAD ? 0 : ACTS;
-    /* The checks of the other modes know neither words nor deletions. */
-    world->has_selected = world->has_edited = world->has_stick = true;
+    world->has_stick = true;
     lab->is_on_stick = sim_chance(70);
     lab->is_killed = sim_chance(30);
     lab->names_item = sim_chance(50);

@@ -59,15 +59,20 @@ struct destination {
     struct typed_words words;
     bool is_whole;
     bool is_made_by_once;
+    bool has_copy;       /* `get` makes one even if it selects no file */
     word_set ever_typed; /* with --only */
     path_set named;      /* by any command */
     path_set deleted;    /* by the user, and not back yet */
+    bool is_deleted[SIM_CONTENTS];
 
     /* An interrupted download may go on there. */
     bool is_open;
     struct files files; /* at the last look */
     bool had[SIM_CONTENTS];
     word_set selected_by[SIM_CONTENTS];
+
+    /* Until when `status` may report files whose word matches nothing. */
+    int64_t strays_until_ms;
 };
 
 /* What the archive lacked at one moment. */
@@ -170,7 +175,7 @@ void destinations_fetch(unsigned destination, enum command_kind kind,
 void destinations_follow(struct typed_words typed, int64_t options);
 void destinations_delete_file(unsigned destination);
 void destinations_delete(unsigned destination);
-void destinations_accept_loss(unsigned destination); /* that the user caused */
+void destinations_note_emptied(unsigned destination);
 path_set destinations_wanted(unsigned destination);
 
 /* Whether files are there although their word no longer matches anything. */

@@ -109,9 +109,8 @@ void troubles_allow_writing(void)
 
 static void note_empty_archive(void)
 {
-    lab->destinations[LAB_ARCHIVE].deleted = 0;
     lab->is_filed_away = false;
-    destinations_accept_loss(LAB_ARCHIVE);
+    destinations_note_emptied(LAB_ARCHIVE);
     troubles_forget_pieces();
 }
 
@@ -123,7 +122,8 @@ static void delete_archive(void)
 
 static void get_archive(void)
 {
-    destinations_fetch(LAB_ARCHIVE, COMMAND_DOWNLOAD_FILE, lab->rule_words);
+    destinations_fetch(LAB_ARCHIVE, COMMAND_DOWNLOAD_FILE,
+                       (struct typed_words){0});
 }
 
 static void unplug(void)
