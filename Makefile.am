@@ -282,9 +282,10 @@ check-sim: tests/sim/sim_copy
 	tests/sim/sim_copy --keep 500
 	tests/sim/sim_copy --months --keep 300
 	tests/sim/sim_copy --months --all 300
+	tests/sim/sim_copy --lab 500
 	tests/sim/sim_copy --all $(SIM_SEEDS)
 	@$(new_seed) && tests/sim/sim_copy 125 $$seed && tests/sim/sim_copy --turns 50 $$seed && \
-		tests/sim/sim_copy --months --keep 150 $$seed && \
+		tests/sim/sim_copy --months --keep 150 $$seed && tests/sim/sim_copy --lab 125 $$seed && \
 		tests/sim/sim_copy --all $$((($(SIM_SEEDS) + 3) / 4)) $$seed
 
 run_python = $(SHELL) $(srcdir)/tests/run-test $(SHELL) $(srcdir)/tests/run-python

@@ -30,7 +30,7 @@ enum {
     TALLY_SEEDS = 300,  /* in so many, each command succeeds */
     KEEP_SEEDS = 20,    /* in so many of --keep, a file is kept */
     COUNTER_SEEDS = 30, /* in so many of --months --keep, no counter stays 0 */
-    LAB_SEEDS = 60,     /* the same for --lab */
+    LAB_SEEDS = 60,     /* the same for the first of --lab */
     OFF_VERSIONS = 24,  /* none is published between two lives after so many */
 };
 
@@ -144,9 +144,9 @@ static void (*choose_mode(void))(void)
 }
 
 /* Whether each event and check of this mode has happened, in a long run. */
-static bool check_counters(unsigned long seeds)
+static bool check_counters(unsigned long first, unsigned long seeds)
 {
-    if (world->plays_lab && seeds >= LAB_SEEDS) {
+    if (world->plays_lab && first == 0 && seeds >= LAB_SEEDS) {
         return counters_print(COUNT_APART, COUNTERS);
     }
     if (world->plays_months && world->keeps && seeds >= COUNTER_SEEDS) {
@@ -212,6 +212,6 @@ int main(int argc, char **argv)
         printf("%lu kept files checked\n", world->kept_count);
         failures += seeds >= KEEP_SEEDS && world->kept_count == 0;
     }
-    failures += !check_counters(seeds);
+    failures += !check_counters(first, seeds);
     return failures == 0 && world->successes > 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }

@@ -67,6 +67,7 @@ done
 "$sim" --months --all 2 1300001044 || exit
 # 804629259: get --only takes the folder of a forgotten original.
 "$sim" --months --all 2 804629259 || exit
+"$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 189

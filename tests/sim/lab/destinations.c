@@ -185,7 +185,6 @@ static void check_unchanged(unsigned destination)
         memcmp(now.at, before->at, sizeof now.at) != 0) {
         lab_fail("apart", "%s has changed, and no command named it",
                  name_of(destination));
-        take_look(destination, false);
     }
     counters_add(COUNT_APART, now.count > 0);
 }
@@ -243,8 +242,10 @@ static void begin_fetch(unsigned destination, bool is_once,
         d->words = (struct typed_words){0};
         d->is_whole = false;
         d->is_made_by_once = is_once;
+        d->is_named_by_get = false;
         d->ever_typed = 0;
     }
+    d->is_named_by_get |= !is_once;
     if (is_once && d->is_made_by_once && typed.only != 0) {
         d->words.only &= typed.only;
         d->is_whole = false;
@@ -278,7 +279,7 @@ static bool must_succeed(unsigned destination, path_set expected)
 /* --once must not widen a selection of somebody else's, so it fails instead. */
 static bool asks_for_more(const struct destination *d, struct typed_words typed)
 {
-    return !d->is_made_by_once &&
+    return (!d->is_made_by_once || d->is_named_by_get) &&
            (words_select(typed) & study_paths() & ~selection_of(d)) != 0;
 }
 
@@ -351,8 +352,8 @@ void destinations_fetch(unsigned destination, enum command_kind kind,
     }
 }
 
-/* A rule's words add up, and replace the copy's. A rule without words keeps the
- * copy's, unless those name only single files. */
+/* A rule's words add up, and replace the copy's. A rule without --only keeps
+ * the copy's, unless those name only single files. */
 void destinations_follow(struct typed_words typed, int64_t options)
 {
     struct destination *d = &lab->destinations[LAB_ARCHIVE];
@@ -363,11 +364,10 @@ void destinations_follow(struct typed_words typed, int64_t options)
 
     rule->only |= typed.only;
     rule->exclude |= typed.exclude;
-    if (rule->only != 0 || rule->exclude != 0) {
-        d->words = *rule;
-        d->is_whole = rule->only == 0;
-    } else {
-        d->is_whole = was_whole;
+    d->words.exclude |= typed.exclude;
+    d->is_whole = was_whole && rule->only == 0;
+    if (rule->only != 0) {
+        d->words.only = rule->only;
     }
     if (typed.only != 0 || typed.exclude != 0 || d->is_whole) {
         memset(d->selected_by, 0, sizeof d->selected_by);
@@ -405,6 +405,10 @@ void destinations_note_emptied(unsigned destination)
 
     d->deleted = 0;
     d->has_copy = false;
+    if (!is_followed(destination)) {
+        d->words.only = 0;
+        d->is_whole = false;
+    }
     d->strays_until_ms = MIN(d->strays_until_ms, world->now_ms + LAB_SLICE_MS);
     memset(d->is_deleted, 0, sizeof d->is_deleted);
     accept_loss(destination);

@@ -46,13 +46,9 @@ static enum story story(void)
 
 void lab_fail(const char *invariant, const char *format, ...)
 {
-    const char *only = getenv("SIM_INVARIANTS");
     char text[512];
     va_list args;
 
-    if (only != NULL && strstr(only, invariant) == NULL) {
-        return;
-    }
     va_start(args, format);
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
@@ -239,7 +235,6 @@ static void download_for_weeks(void)
 
         if (day > FIRST_DOWNLOAD_DAYS) {
             lab_fail("complete", "the first download does not end");
-            return;
         }
         if (day < 8 && sim_chance(5)) {
             troubles_delete_part();

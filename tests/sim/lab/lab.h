@@ -58,7 +58,7 @@ struct destination {
     /* What its selection has for certain. Without words, `is_whole` decides. */
     struct typed_words words;
     bool is_whole;
-    bool is_made_by_once;
+    bool is_made_by_once, is_named_by_get;
     bool has_copy;       /* `get` makes one even if it selects no file */
     word_set ever_typed; /* with --only */
     path_set named;      /* by any command */
@@ -131,7 +131,7 @@ static inline path_set lab_path(unsigned path)
 
 /* ---- lab.c ---- */
 
-void lab_fail(const char *invariant, const char *format, ...)
+_Noreturn void lab_fail(const char *invariant, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 void lab_settle(void); /* let the engine come to rest */
 void lab_check(void);  /* the same, and then check every invariant */
