@@ -14,6 +14,7 @@
 
 #include "engine/core/state/task.h"
 
+struct file_selection;
 struct follows;
 struct handover;
 
@@ -22,9 +23,12 @@ struct pending_follow {
     struct task task;
     char *usual;               /* the client's default download directory */
     struct handover *handover; /* state of --continue; or NULL */
-    bool has_into;             /* the user has named the directory */
-    struct listing item;       /* zeros for a whole group */
-    char *directory;           /* the rule's, once the item is known */
+    /* Those of the orphan's rule; or NULL. As text, one that release 0.9 has
+     * stored would begin to ignore case. */
+    struct file_selection *exclusions;
+    bool has_into;       /* the user has named the directory */
+    struct listing item; /* zeros for a whole group */
+    char *directory;     /* the rule's, once the item is known */
     /* What a worker examines first: for --once, or for a move; or NULL. */
     struct follow_directory *start;
     struct follow_moves *moves;

@@ -199,9 +199,10 @@ void follow_rule_free(struct follow_rule *r)
 }
 
 void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
+                        const struct file_selection *inherited,
                         const char *only, const char *exclude)
 {
-    struct file_selection *changes = NULL;
+    struct file_selection *changes = selection_copy(inherited);
 
     selection_add(&changes, SELECT_ONLY, only);
     selection_add(&changes, SELECT_EXCLUDE, exclude);

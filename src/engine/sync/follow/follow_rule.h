@@ -145,9 +145,11 @@ struct follow_rule *follow_rule_new(struct follows *all, const char *key,
  * stays. */
 void follow_rule_free(struct follow_rule *r);
 
-/* Set the rule's selection to that of `model`, changed by the command's `only`
- * and `exclude` (one word per line). Each of the three may be NULL. */
+/* Set the rule's selection to that of `model`, changed by `inherited` and the
+ * command's `only` and `exclude` (one word per line). Each of them may be NULL.
+ */
 void follow_rule_select(struct follow_rule *r, const struct follow_rule *model,
+                        const struct file_selection *inherited,
                         const char *only, const char *exclude);
 /* Returns the changes (selection.h) that replace a copy's selection by the
  * rule's, but keep its exceptions. Free them with selection_clear(). */

@@ -139,13 +139,15 @@ static void choose_limits(struct follow_rule *r, const struct command *command,
 }
 
 static void choose_selection(struct follow_rule *r,
-                             const struct command *command,
+                             const struct pending_follow *p,
                              const struct follow_rule *model)
 {
+    const struct command *command = p->task.command;
     struct file_selection *typed = NULL;
     char *exclude;
 
-    follow_rule_select(r, model, command->only, command->exclude);
+    follow_rule_select(r, model, p->exclusions, command->only,
+                       command->exclude);
     r->has_new_selection &= r->once == 0;
     r->typed_exclude = mem_strdup(command->exclude);
     selection_add(&typed, SELECT_EXCLUDE, command->exclude);
@@ -229,7 +231,7 @@ static struct follow_rule *make_rule(struct pending_follow *p,
         before = model = NULL; /* their options are for another directory */
     }
     choose_original(r, p);
-    choose_selection(r, command, model);
+    choose_selection(r, p, model);
     choose_limits(r, command, before);
     choose_keeping(r, pending_keep_choice(command), model);
     r->progress_ms = follow_rule_now_ms(r);
@@ -350,6 +352,7 @@ static void pending_clear(void *pending)
     struct pending_follow *p = pending;
 
     follow_continue_clear(p);
+    selection_clear(&p->exclusions);
     follow_directory_free(p->start);
     follow_moved_free(p->moves);
     free(p->directory);
@@ -361,10 +364,9 @@ static const struct task_type follow_task = {
 
 static void ask_first_list(void *arg);
 
-static void inherit_lines(char **typed, const struct follow_rule *old,
-                          enum selection_kind kind)
+static void inherit_only(char **typed, const struct follow_rule *old)
 {
-    char *lines = selection_words(old->words, kind), *later = *typed;
+    char *lines = selection_words(old->words, SELECT_ONLY), *later = *typed;
 
     if (lines != NULL) {
         *typed = later != NULL ? mem_printf("%s\n%s", lines, later)
@@ -391,8 +393,9 @@ static void on_continued(struct pending_follow *p, const struct listing *orphan)
         command->bytes =
             command->bytes != 0 ? command->bytes : (int64_t)old->max;
         command->options |= old->takes_hidden ? COMMAND_OPTION_HIDDEN : 0;
-        inherit_lines(&command->only, old, SELECT_ONLY);
-        inherit_lines(&command->exclude, old, SELECT_EXCLUDE);
+        inherit_only(&command->only, old);
+        p->exclusions = selection_copy(old->words);
+        selection_drop(&p->exclusions, SELECT_ONLY, NULL);
         if (old->keeps_deleted && pending_keep_choice(command) == KEEP_UNSET) {
             command->options |= COMMAND_OPTION_KEEP;
         }
