@@ -24,7 +24,7 @@ from statuslib import use_jumping_clock  # noqa: E402
 
 HALF = 10000 // int(os.environ.get('BENCH_SCALE', 1))
 PATIENCE = 3600  # seconds
-ROUNDS = 9
+ROUNDS = 7
 CALLS = 101
 
 
