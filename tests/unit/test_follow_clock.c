@@ -37,7 +37,7 @@ static void expect(uint64_t version, const char *letters)
     const size_t count = strlen(letters);
     struct follow_piece *pieces = mem_calloc(count + 1, sizeof *pieces);
 
-    for (size_t n = 0; n < count; n++) {
+    for (size_t n = 0; letters[n] != '\0'; n++) {
         pieces[n].id = (uint64_t)letters[n] << 56;
         pieces[n].index = (uint32_t)n;
     }
