@@ -67,6 +67,8 @@ done
 "$sim" --months --all 2 1300001044 || exit
 # 804629259: get --only takes the folder of a forgotten original.
 "$sim" --months --all 2 804629259 || exit
+# 500014: follow is repeated for an archive in which the user has deleted a file.
+"$sim" --lab 2 500014 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

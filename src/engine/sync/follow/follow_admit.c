@@ -310,6 +310,20 @@ static void admit(void *follows, const struct pending_request *w,
     submit_admission(a);
 }
 
+/* A stored rule has only given its selection to a finished copy, and was told
+ * that the user has changed a file there. That is no failed download; `status`
+ * has a note for it. */
+static bool has_met_edit(const struct follow_item *i, int code)
+{
+    const struct index_row *row = index_get(i->rule->all->core->index, i->hash);
+
+    if (code != P2P_EVERIFY && code != P2P_EEXIST) {
+        return false;
+    }
+    return i->rule->once == 0 && i->needs_selection && row != NULL &&
+           row->state == INDEX_DAMAGED;
+}
+
 static void on_end(void *follows, const uint8_t ticket[32], int code,
                    const char *why)
 {
@@ -318,6 +332,9 @@ static void on_end(void *follows, const uint8_t ticket[32], int code,
 
     if (i == NULL) {
         return;
+    }
+    if (has_met_edit(i, code)) {
+        code = 0;
     }
     i->rule->is_counted &= code == 0;
     i->failure = code;
