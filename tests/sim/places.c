@@ -460,6 +460,17 @@ bool place_has_adopted(const char *top)
     return has;
 }
 
+/* Every selection has the directory "d", unless that was excluded. */
+unsigned places_unselected(void)
+{
+    unsigned paths = world->typed_exclusions;
+
+    for (unsigned i = 0; world->has_selected && i < SIM_PATHS; i++) {
+        paths |= (unsigned)(album_paths[i][0] != 'd') << i;
+    }
+    return paths;
+}
+
 bool place_has(const char *top, unsigned version, bool may_lack)
 {
     return place_has_except(top, version, may_lack, 0);

@@ -497,6 +497,8 @@ bool place_has(const char *top, unsigned version, bool may_lack);
 bool place_has_except(const char *top, unsigned version, bool may_lack,
                       unsigned skipped); /* a bit for each path */
 
+unsigned places_unselected(void); /* the paths that a selection may lack */
+
 /* Whether an adopted file of the orphan differs from the newest version. */
 bool place_has_adopted(const char *top);
 void places_make_all(void);

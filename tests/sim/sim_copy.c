@@ -151,17 +151,6 @@ struct core *sim_core(void)
     return &core;
 }
 
-/* Every selection has the directory "d", unless that was excluded. */
-static unsigned find_unselected(void)
-{
-    unsigned paths = world->typed_exclusions;
-
-    for (unsigned i = 0; world->has_selected && i < SIM_PATHS; i++) {
-        paths |= (unsigned)(album_paths[i][0] != 'd') << i;
-    }
-    return paths;
-}
-
 /* Unless something else has happened to the copy since the command. */
 static void check_success(const struct request *r, const char *top)
 {
@@ -172,7 +161,7 @@ static void check_success(const struct request *r, const char *top)
     if (r->disturbances != world->disturbances) {
         return;
     }
-    while (!place_has_except(top, version, may_lack, find_unselected())) {
+    while (!place_has_except(top, version, may_lack, places_unselected())) {
         if (++version == world->version_count) {
             sim_fail("success, but %s is no version", top);
         }
