@@ -133,8 +133,10 @@ class Cell:
         return {} if is_unknown else self.disk.version
 
     def restores(self) -> bool:
-        """`follow` does not bring back what was deleted from a copy that it knows."""
-        return self.command != 'follow' or self.past not in HAS_ROW
+        """`follow` does not bring back files that were deleted from a copy that it knows. A folder
+        that is wholly gone is filled again."""
+        is_gone = not self.before and ITEM not in self.new
+        return self.command != 'follow' or self.past not in HAS_ROW or is_gone
 
     def is_either_code(self) -> bool:
         """Over a changed file 0.2 says 'verify' for the main copy, and 'exists' elsewhere."""
