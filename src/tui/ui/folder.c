@@ -244,7 +244,7 @@ char *folder_only_word(const char *path)
 {
     char *standin = NULL;
 
-    if (strpbrk(path, "*?") != NULL) {
+    if (path != NULL && strpbrk(path, "*?") != NULL) {
         name_escape_paths(&path, 1, 1, &standin);
     }
     return standin != NULL ? standin : mem_strdup(path);
