@@ -22,6 +22,41 @@ def is_io_error(s: Situation, fact: str, old: Any, new: Any) -> bool:
         ('status', 6), ('code', 'io'))
 
 
+def repeats_follow(s: Situation) -> bool:
+    """An earlier rule of this computer had an option that the step omits."""
+    earlier = {word for step in s.steps[:-1]
+               if step.computer == s.step.computer and 'follow' in step.words
+               and '--once' not in step.words for word in step.words}
+    return 'follow' in s.step.words and bool(earlier & {'--hidden', '--max'} - {*s.step.words})
+
+
+def catches_up_into(s: Situation) -> bool:
+    """This computer had the item elsewhere, or a rule, so the release looked at no copy there."""
+    return {'follow', '--once', '--into'} <= {*s.step.words} and any(
+        step.computer == s.step.computer
+        and {'download_file', 'get', 'follow', 'upload_file', 'share'} & {*step.words}
+        for step in s.steps[:-1])
+
+
+def is_in_destination(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    """A file that only the tree has in a directory of --once, or one elsewhere that it has left
+    alone; or a list that shows them."""
+    if not fact.startswith('files.'):
+        return fact != 'answer.status'
+    computer, _, path = fact.removeprefix('files.').partition('.')
+    places = [step.words[step.words.index('--into') + 1] + '/' for step in s.steps
+              if step.computer == computer and {'--once', '--into'} <= {*step.words}]
+
+    def is_inside(name: str) -> bool:
+        return any(place in name or place.startswith(name) for place in places)
+    if not path:  # the list of all paths
+        return {*old} <= {*new} and all(map(is_inside, {*new} - {*old}))
+    if old is ABSENT and is_inside(path):
+        return True
+    before = s.tree_outcomes[-2]['files'][computer].get(path.removesuffix('.content'), {})
+    return bool(places) and path.endswith('.content') and new == before.get('content', ABSENT)
+
+
 def empties_trash(s: Situation) -> bool:
     return 'trash' in s.step.words and '--empty' in s.step.words and any(
         is_without_expiry(s, fact, *values) for fact, values in s.differences.items())
@@ -146,6 +181,20 @@ CORRECTIONS: list[Correction] = [
         ['alice: write album/a album/b', 'alice: upload_file album club',
          'alice: remove club album --delete', 'alice: trash'],
         diverges=False),
+    Correction(
+        'Repeating follow keeps --max, --copies and --hidden. Give --max 0, or unfollow first.',
+        repeats_follow, is_in_result,
+        ['alice: write album/a', 'alice: upload_file album club', 'bob: follow club --hidden',
+         'bob: follow club']),
+    Correction(
+        'follow --once --into DIR puts every selected file into DIR, also if the item lies '
+        'elsewhere, was removed elsewhere or is your own, and updates no copy outside DIR. It '
+        'inherits no option from a rule for another directory. To update copies where they lie, '
+        'leave out --into.',
+        catches_up_into, is_in_destination,
+        ['alice: write album/a', 'alice: upload_file album club',
+         'bob: download_file club album ~/', 'bob: follow club --once --into all'],
+        is_in_destination),
 ]
 
 # Changes in which no random script differs, so they excuse nothing.
@@ -166,11 +215,6 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'The first start converts the profile, and 0.9 then refuses it. To be able to go back, '
     'copy the profile first.':
         'system/compat/newer_format.py',
-    'follow --once --into DIR puts every selected file into DIR, also if the item lies '
-    'elsewhere, was removed elsewhere or is your own, and updates no copy outside DIR. It '
-    'inherits no option from a rule for another directory. To update copies where they lie, '
-    'leave out --into.':
-        'system/follow/destinations.py',
     'follow --once fills its directory again if that was deleted, and with --into also a '
     'deleted folder or served subdirectory. To process files only once, delete the files and '
     'leave their directory.':
@@ -180,8 +224,6 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'system/follow/destinations.py',
     'get to another path no longer takes the main role from an edited or missing copy that '
     'you follow. To move that copy, repeat follow with --into.':
-        'system/follow/destinations.py',
-    'Repeating follow keeps --max, --copies and --hidden. Give --max 0, or unfollow first.':
         'system/follow/destinations.py',
     'follow gets the whole of a folder whose copy selects only single files. To keep that '
     'selection, give it to follow with --only.':
