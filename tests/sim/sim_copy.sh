@@ -69,6 +69,8 @@ done
 "$sim" --months --all 2 804629259 || exit
 # 500014: follow is repeated for an archive in which the user has deleted a file.
 "$sim" --lab 2 500014 || exit
+# 600134: --once for a folder whose only file the user has deleted.
+"$sim" --lab 2 600134 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

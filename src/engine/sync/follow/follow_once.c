@@ -447,6 +447,15 @@ enum follow_state follow_once_judge(struct follow_item *i,
         mem_set_string(&i->why, transfer_reason(held->transfer));
         return FOLLOW_DAMAGED; /* it cannot be reached, but was not deleted */
     }
+    /* A folder without any of its files cannot be opened, so it would get no
+     * new ones either. */
+    if (state == FOLLOW_REMOVED && r->is_confined && held->is_directory) {
+        free(i->why);
+        i->why = mem_printf(
+            _("all files of %s/%s were deleted; 'get' restores them"),
+            held->directory, held->file_name);
+        return FOLLOW_DAMAGED;
+    }
     /* An unfinished secondary copy runs only while somebody waits for it. */
     if (held->role == INDEX_FURTHER && held->state == INDEX_INCOMPLETE &&
         state == FOLLOW_COMING && !facts->is_ordered) {
