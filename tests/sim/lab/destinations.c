@@ -273,12 +273,16 @@ static bool must_succeed(unsigned destination, path_set expected)
     return !troubles_affect_link() &&
            !(destination == LAB_ARCHIVE && troubles_affect_disk()) &&
            words_unmatched(d->ever_typed) == 0 &&
-           (expected & study_paths()) != 0 && d->deleted == 0;
+           (expected & study_paths()) != 0;
 }
 
-/* --once must not widen a selection of somebody else's, so it fails instead. */
-static bool asks_for_more(const struct destination *d, struct typed_words typed)
+/* Deletions may look like ransomware. And --once must not widen a selection of
+ * somebody else's, so it fails instead. */
+static bool may_once_fail(const struct destination *d, struct typed_words typed)
 {
+    if (d->deleted != 0) {
+        return true;
+    }
     return (!d->is_made_by_once || d->is_named_by_get) &&
            (words_select(typed) & study_paths() & ~selection_of(d)) != 0;
 }
@@ -322,7 +326,7 @@ void destinations_fetch(unsigned destination, enum command_kind kind,
     /* `get` restores the deleted files that it names. */
     expected &= ~d->deleted | (is_once ? 0 : words_select(typed));
     is_easy = must_succeed(destination, expected) &&
-              !(is_once && !is_new && asks_for_more(d, typed));
+              !(is_once && !is_new && may_once_fail(d, typed));
     code = run((struct command){.kind = kind,
                                 .path = mem_printf("%s/", directory),
                                 .options = is_once ? COMMAND_OPTION_ONCE : 0},
