@@ -71,6 +71,8 @@ done
 "$sim" --lab 2 500014 || exit
 # 600134: --once for a folder whose only file the user has deleted.
 "$sim" --lab 2 600134 || exit
+# 800067: --once looks at a deleted copy while its transfer is busy.
+"$sim" --lab 2 800067 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -101,7 +101,7 @@ struct location_wait {
     struct location_probe probe;
     struct timer *timer;
     unsigned steps;
-    bool skips_files;
+    bool skips_files, probes_again;
     location_look_cb on_look;
     void (*on_seen)(void *arg);
     void *arg;
@@ -739,6 +739,8 @@ static void on_look_step(void *arg)
 
     if (row == NULL) {
         end_look(w, PLACE_HERE, NULL);
+    } else if (w->probes_again) {
+        submit_look(w, row);
     } else if (t != NULL &&
                (transfer_is_opening(t) ||
                 (transfer_is_being_looked_at(t) && w->steps++ < CHECK_STEPS))) {
@@ -759,6 +761,18 @@ static void look_work(void *arg)
     location_probe_take(&w->probe, w->db);
 }
 
+/* A busy transfer cannot take a probe's word that its files are gone. The row
+ * would then still say that they are there. */
+static bool has_missed_loss(const struct location_wait *w,
+                            const struct index_row *row)
+{
+    if (w->probe.state == PLACE_HERE || row == NULL || row->is_away) {
+        return false;
+    }
+    return row->transfer != NULL && row->state != INDEX_INCOMPLETE &&
+           !row->is_original && !transfer_is_going(row->transfer);
+}
+
 static void look_done(void *arg)
 {
     struct location_wait *w = arg;
@@ -766,7 +780,10 @@ static void look_done(void *arg)
     struct index_row *row = location_probe_row(&w->probe, c);
 
     (void)location_probe_apply(&w->probe, c);
-    if (w->probe.state != PLACE_HERE) {
+    w->probes_again = has_missed_loss(w, row) && w->steps++ < CHECK_STEPS;
+    if (w->probes_again) {
+        timer_start(w->timer, CHECK_STEP_MS);
+    } else if (w->probe.state != PLACE_HERE) {
         end_look(w, w->probe.state, w->probe.why);
     } else if (row != NULL && (row->is_directory || row->transfer != NULL ||
                                transfer_must_wait(c, row))) {
