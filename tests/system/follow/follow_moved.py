@@ -91,6 +91,19 @@ def copied(a: Archive) -> None:
     shutil.rmtree(a.old)
 
 
+def own_rule(a: Archive) -> None:
+    """The album has left under a rule of its own, and the group's rule is repeated."""
+    subprocess.check_call(['cp', '-a', a.old, a.new])
+    a.bob.do('follow club album --into ' + a.new)
+    arrives(a.bob, a.album.change(add=['meanwhile.jpg']))
+    before = tree(a.old)
+    a.bob.do('follow club --max 1G --into ' + a.old)
+    arrives(a.bob, a.album.change(add=['later.jpg']))
+    check('later.jpg' in tree(a.new + '/album') and tree(a.old) == before,
+          "the group's rule does not take the album back")
+    shutil.rmtree(a.old)
+
+
 def lacks_kept_file(a: Archive) -> None:
     subprocess.check_call(['cp', '-a', a.old, a.new])
     os.remove(a.new + '/album/0.jpg')
@@ -249,7 +262,8 @@ def main() -> None:
               moves(copied, 'AP'), moves(lacks_kept_file, 'PP'), paused)
     run_parts(moves(leaves('find "$O" -type f -delete'), 'AA'),
               moves(leaves('rm -r "$O"; ln -s "$N" "$O"'), 'AA'),
-              moves(leaves('rm -r "$O/album"; ln -s "$N/album" "$O"'), 'AA', 'album'))
+              moves(leaves('rm -r "$O/album"; ln -s "$N/album" "$O"'), 'AA', 'album'),
+              moves(own_rule, 'AA'))
     run_parts(moves(arrives_late, 'PP'), moves(arrives_late, 'AA', 'album'),
               moves(amid_downloads, 'PP'), moves(amid_downloads, 'PA'),
               moves(once_beside_the_rule, 'PP'), other_kinds, stranger, unplugged, outgrown)

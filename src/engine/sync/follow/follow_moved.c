@@ -185,16 +185,22 @@ static bool may_move(struct index *x, const struct index_row *row)
            index_main(x, &l, INDEX_ORIGINAL) == NULL;
 }
 
-struct follow_moves *follow_moved_list(struct core *c, const char *group,
+struct follow_moves *follow_moved_list(struct follows *all, const char *group,
                                        const struct listing *item,
                                        const char *top)
 {
+    struct core *c = all->core;
     struct follow_moves *moves = moves_new(top, index_count(c->index, group));
     const struct index_row *row;
 
     for (size_t at = 0; (row = index_next(c->index, group, &at)) != NULL;) {
-        if ((item == NULL || index_is_of(row, item)) &&
-            follow_moved_is_elsewhere(row, top) && may_move(c->index, row)) {
+        /* A rule for one item overrides the rule for its group. */
+        const bool is_of_rule = item != NULL
+                                    ? index_is_of(row, item)
+                                    : !follow_rule_names_item(all, row);
+
+        if (is_of_rule && follow_moved_is_elsewhere(row, top) &&
+            may_move(c->index, row)) {
             add_search(moves, row);
         }
     }

@@ -26,9 +26,10 @@ bool follow_moved_is_elsewhere(const struct index_row *row,
 
 /* ---- For `follow --into` ---- */
 
-/* List the main downloads of the group, or of its `item` unless that is NULL,
- * which lie elsewhere than in `top`. Returns NULL if there are none. */
-struct follow_moves *follow_moved_list(struct core *c, const char *group,
+/* List the main downloads of `item` that lie elsewhere than in `top`. With
+ * NULL, list those of the group's items that have no rule of their own. Returns
+ * NULL if there are none. */
+struct follow_moves *follow_moved_list(struct follows *all, const char *group,
                                        const struct listing *item,
                                        const char *top);
 void follow_moved_free(struct follow_moves *moves); /* NULL is allowed */

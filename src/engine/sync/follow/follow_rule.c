@@ -77,6 +77,23 @@ bool follow_rule_covers(const struct follow_rule *r, const char *group_id,
             (strcmp(r->name, name) == 0 && strcmp(r->by, by) == 0));
 }
 
+bool follow_rule_names_item(const struct follows *all,
+                            const struct index_row *row)
+{
+    const struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &all->rules, link)
+    {
+        const bool is_stored = r->once == 0 && follow_rule_is_mine(r);
+
+        if (is_stored && r->name != NULL &&
+            follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* ---- Items -------------------------------------------------------------- */
 
 struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,

@@ -172,6 +172,10 @@ const char *follow_rule_group_id(const struct follow_rule *r);
 /* Whether the user who is logged in made the rule. */
 bool follow_rule_is_mine(const struct follow_rule *r);
 
+/* Whether the user has a stored rule for just the item of `row`. */
+bool follow_rule_names_item(const struct follows *all,
+                            const struct index_row *row);
+
 /* Whether the rule is for this item or for its whole group. `group_id` is the
  * id that listings have. */
 bool follow_rule_covers(const struct follow_rule *r, const char *group_id,

@@ -522,13 +522,7 @@ bool follow_status_names_item(struct core *c, const struct index_row *row)
 {
     const struct follow_rule *r = first_rule(c);
 
-    for (; r != NULL; r = TAILQ_NEXT(r, link)) {
-        if (is_stored(r) && r->name != NULL &&
-            follow_rule_covers(r, row->group_id, row->by, row->name)) {
-            return true;
-        }
-    }
-    return false;
+    return r != NULL && follow_rule_names_item(r->all, row);
 }
 
 bool follow_status_updates(struct core *c, const struct index_row *original)

@@ -331,7 +331,7 @@ static void examine_directory(struct pending_follow *p, const struct group *g)
         p->start = list_places(p, g);
     } else if (p->has_into) {
         p->moves =
-            follow_moved_list(p->task.core, group_name(g),
+            follow_moved_list(follows_of(p->task.core), group_name(g),
                               names_item(p) ? &p->item : NULL, p->directory);
     }
     if (p->start != NULL || p->moves != NULL) {
