@@ -23,7 +23,10 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-enum { UNSAVED_MS = 3600 * 1000 /* most clock time that a crash may lose */ };
+enum {
+    UNSAVED_MS = 3600 * 1000, /* most clock time that a crash may lose */
+    STORED_PER_S = 100,       /* most waits that are written per second */
+};
 
 /* ---- Downloads ---------------------------------------------------------- */
 
@@ -155,7 +158,7 @@ static void choose_entry(struct follow_wait *w, enum follow_stall stall)
     }
 }
 
-/* Store at once when a problem begins or ends, or when a crash would lose too
+/* Store soon when a problem begins or ends, or when a crash would lose too
  * much. */
 static void note_change(struct follows *all, const struct follow_wait *w)
 {
@@ -260,6 +263,19 @@ static void store(struct follows *all)
     all->stored_ms = loop_now_ms(all->core->loop);
 }
 
+/* All waits share a row. Writing it for each item that arrives would make a
+ * large first download quadratic, so a large row is written less often. */
+static bool is_store_due(const struct follows *all, int64_t now_ms)
+{
+    const int64_t age_ms = now_ms - all->stored_ms;
+    const size_t pause_s = map_count(all->waits.by_key) / STORED_PER_S;
+
+    if (all->waits.is_outdated) {
+        return age_ms >= (int64_t)pause_s * 1000;
+    }
+    return all->has_unsaved_time && age_ms >= UNSAVED_MS;
+}
+
 void follow_timing_advance(struct follows *all)
 {
     const int64_t now_ms = loop_now_ms(all->core->loop);
@@ -276,8 +292,7 @@ void follow_timing_advance(struct follows *all)
         }
     }
     delete_unused(all);
-    if (all->waits.is_outdated ||
-        (all->has_unsaved_time && now_ms - all->stored_ms >= UNSAVED_MS)) {
+    if (is_store_due(all, now_ms)) {
         store(all);
     }
 }
@@ -313,6 +328,9 @@ void follow_timing_dismiss(struct follows *all, const char *id)
         }
     }
     follow_timing_advance(all);
+    if (all->waits.is_outdated) { /* a command's result does not wait */
+        store(all);
+    }
 }
 
 /* ---- Life --------------------------------------------------------------- */
