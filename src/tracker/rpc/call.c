@@ -163,12 +163,13 @@ static bool all_heed_withdrawal(struct cluster *cluster)
 void call_write(struct rpc *r, struct mutation *mutation, ledger_done_cb done,
                 void *arg)
 {
+    const bool needs_guard =
+        mutation->heeds_withdrawal || mutation->replaces[0] != '\0';
     struct err e = {0};
 
     mutation->has_raised_limits = true;
     mutation->heeds_withdrawal =
-        (mutation->heeds_withdrawal || mutation->replaces[0] != '\0') &&
-        (r->cluster == NULL || all_heed_withdrawal(r->cluster));
+        needs_guard && (r->cluster == NULL || all_heed_withdrawal(r->cluster));
     /* Without that field, the check must come before the log entry. */
     if (!mutation->heeds_withdrawal &&
         plan_listing_check_withdrawal(r->registry, mutation, &e) < 0) {

@@ -28,7 +28,7 @@ bool selection_is_mark(const struct file_selection *w);
 /* Whether `w` is a word of some --only. */
 bool selection_is_only(const struct file_selection *w);
 
-/* Whether the user would have to type something to get from `a` to `b`. */
+/* Whether the words of --only or --exclude differ. Marks do not count. */
 bool selection_words_differ(const struct file_selection *a,
                             const struct file_selection *b);
 

@@ -18,8 +18,8 @@
 #include "wire/ignore.h"
 #include "wire/manifest.h"
 
-/* A search for another spelling reads whole directories. After a rename, a
- * selection of many single files would need one for each. */
+/* Most searches for another spelling, each of which reads whole directories.
+ * After a rename, a selection of many files would need one for each file. */
 enum { SEARCHES_MAX = 64 };
 
 /* ---- Paths -------------------------------------------------------------- */

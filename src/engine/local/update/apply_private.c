@@ -64,7 +64,7 @@ static void make_directory(int home, const char *path)
 
 static bool reverts_original(const struct planner *p)
 {
-    return p->t->new->is_original &&apply_is_revert(p);
+    return apply_is_revert(p) && p->t->new->is_original;
 }
 
 bool apply_restores_deleted(const struct planner *p, const struct node *w)

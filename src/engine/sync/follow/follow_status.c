@@ -318,7 +318,7 @@ static bool are_many_filed(const struct follow_rule *r, json_int_t count)
     return count - base >= MASSCHANGE_MANY;
 }
 
-/* The entry that reports `stall`, which must not be STALL_NONE. */
+/* The entry that reports `stall`. */
 static enum follow_stall entry_of(enum follow_stall stall)
 {
     if (stall == STALL_FILED) {

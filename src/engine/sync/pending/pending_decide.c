@@ -41,10 +41,11 @@ enum pending_verdict pending_decide(const struct pending_facts *f)
             return f->has_rule ? PENDING_COPY : PENDING_TAKE_OVER;
         }
         if (f->place != PLACE_UNMOUNTED) {
-            return f->is_changed && f->is_on_same_disk && f->listed != NULL &&
-                           !f->has_rule
-                       ? PENDING_TAKE_OVER
-                       : PENDING_COPY;
+            const bool starts_afresh =
+                f->is_changed && f->is_on_same_disk && f->listed != NULL;
+
+            return starts_afresh && !f->has_rule ? PENDING_TAKE_OVER
+                                                 : PENDING_COPY;
         }
     }
     return f->listed != NULL ? PENDING_DOWNLOAD : PENDING_REFUSE;

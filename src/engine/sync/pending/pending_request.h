@@ -53,8 +53,7 @@ struct pending_request {
      * in the follower's callbacks. */
     const uint8_t *ticket;
     enum pending_scope scope;
-    bool
-        restores; /* download even the files that the copy seems to have lost */
+    bool restores; /* download even the files that the user has deleted */
 };
 
 /* The follower's answer to admit(). If `e->code` is 0, the item may be

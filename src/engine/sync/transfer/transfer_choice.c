@@ -118,9 +118,9 @@ bool transfer_choice_change_filter(struct transfer *t,
 {
     struct file_selection *before = transfer_choice_filter(t),
                           *after = selection_merge(before, changes);
-    const bool differs = (!selection_equal(before, after) ||
-                          lacks_selected(t->record, changes)) &&
-                         t->record->manifest->is_directory &&
+    const bool selects_other =
+        !selection_equal(before, after) || lacks_selected(t->record, changes);
+    const bool differs = selects_other && t->record->manifest->is_directory &&
                          !transfer_is_going(t);
 
     if (differs) {

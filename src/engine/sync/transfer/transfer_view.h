@@ -79,8 +79,8 @@ bool transfer_is_announced(const struct transfer *t); /* others may come */
 uint32_t transfer_pieces_have(const struct transfer *t);
 uint64_t transfer_bytes_left(const struct transfer *t);     /* of all files */
 struct content *transfer_content(const struct transfer *t); /* or NULL */
-const struct bitfield *
-transfer_chosen(const struct transfer *t); /* selection.h */
+/* Its choice of files (selection.h). */
+const struct bitfield *transfer_chosen(const struct transfer *t);
 /* Whether the user has selected with a pattern or an exclusion. */
 bool transfer_has_words(const struct transfer *t);
 
