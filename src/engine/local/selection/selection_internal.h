@@ -45,10 +45,6 @@ struct path_lookup {
     unsigned searches; /* for other spellings */
 };
 
-/* Returns the path in the manifest that `word` spells, or else the word as a
- * path; free(). */
-char *selection_path_of(struct path_lookup *lookup, const char *word);
-
 /* Whether `path` is a file of `m`. If so, `*file` is its index. */
 bool selection_find_file(const struct manifest *m, const char *path,
                          size_t *file);

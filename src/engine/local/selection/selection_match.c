@@ -77,7 +77,9 @@ static size_t find_files(const struct manifest *m, const char *path,
     return *path != '\0' ? choice_find(m, path, strlen(path), first) : 0;
 }
 
-char *selection_path_of(struct path_lookup *lookup, const char *word)
+/* Returns the path in the manifest that `word` spells, or else the word as a
+ * path; free(). */
+static char *path_of(struct path_lookup *lookup, const char *word)
 {
     char *typed = trim(word), *path = NULL;
 
@@ -289,7 +291,7 @@ static struct word_set *compile(const struct file_selection *s,
 
     for (; s != NULL; s = s->next) {
         if (counts_as(s, kind)) {
-            char *path = selection_path_of(&lookup, s->text);
+            char *path = path_of(&lookup, s->text);
 
             set = set != NULL ? set : set_new(patterns, any_case);
             set_add_path(set, path);
@@ -431,8 +433,7 @@ struct choice_sum selection_sum_excluded(const struct file_selection *s,
 struct word_match selection_word_open(struct path_lookup *lookup,
                                       const char *word)
 {
-    struct word_match w = {.m = lookup->m,
-                           .path = selection_path_of(lookup, word)};
+    struct word_match w = {.m = lookup->m, .path = path_of(lookup, word)};
     const bool is_pattern = choice_has_wildcard(word);
     const char *pattern = is_pattern ? word : NULL;
 
@@ -493,7 +494,7 @@ bool selection_pattern_matches(const char *pattern, const char *path)
 /* Returns the path of the file that `word` spells, or NULL; free(). */
 static char *file_of(struct path_lookup *lookup, const char *word, size_t *file)
 {
-    char *path = selection_path_of(lookup, word);
+    char *path = path_of(lookup, word);
 
     if (!selection_find_file(lookup->m, path, file)) {
         mem_set_string(&path, NULL);
@@ -530,7 +531,7 @@ void selection_respell(struct file_selection **changes,
         struct file_selection *typed = *changes;
 
         if (typed->kind == SELECT_END_EXCEPTION) {
-            char *path = selection_path_of(&lookup, typed->text);
+            char *path = path_of(&lookup, typed->text);
 
             *changes = NULL;
             *selection_push(changes, typed->kind, path) = typed->next;
