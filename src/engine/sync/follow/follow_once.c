@@ -3,7 +3,7 @@
  *
  *   "once GROUP_KEY BY PATH"   the words that --once last gave the folder PATH,
  *                              which is the rule's directory and the item's
- * name
+ *                              name
  */
 #include "config.h"
 
