@@ -119,6 +119,24 @@ def cleaned(lab: Lab, anna: Client, bob: Client) -> None:
     check(once(anna, lab.path('own')) == everything, 'the author gets her own files too')
 
 
+def swapped(lab: Lab, anna: Client, bob: Client) -> None:
+    source, current = lab.path('source'), lab.path('current')
+    first, second = lab.path('first'), lab.path('second')
+    for path in first, second:
+        os.makedirs(path)
+    publish(lab, anna, bob, DATASET)
+    anna.do('upload_file %s/one club' % fill(source, {'one': 20}))
+    wait_for(lambda: 'one' in listed(bob), 'the single file')
+    os.symlink(first, current)
+    everything = once(bob, current)
+    os.remove(current)
+    os.symlink(second, current)
+    check('one' in everything and once(bob, current) == everything,
+          'an older directory that the link now leads to is filled')
+    os.remove(second + '/one')
+    check('one' not in once(bob, current), 'a file that is deleted there is excused')
+
+
 def get_elsewhere(lab: Lab, anna: Client, bob: Client) -> None:
     archive, scratch = lab.path('archive', 'set'), lab.path('scratch', 'set')
     bob.do('follow club --into ' + lab.path('archive'))
@@ -177,4 +195,4 @@ def makefile(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(beside_an_archive, skipped_by_the_rule, foreign_selection, cleaned,
-                      renamed, get_elsewhere, repeated, makefile))
+                      renamed, swapped, get_elsewhere, repeated, makefile))

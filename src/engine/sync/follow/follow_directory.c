@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: MIT */
+/* Key in the table "follows":
+ *
+ *   "top PATH"   the directory that --once last found at PATH: its birth time
+ *                and real path, and when it replaced another one (pack.h)
+ */
 #include "config.h"
 
 #include "engine/sync/follow/follow_directory.h"
@@ -7,16 +12,22 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/xattr_tag.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
 #include "engine/local/store/place.h"
 #include "engine/sync/follow/follow_place.h"
+#include "util/buf.h"
+#include "util/clock.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 #define SECOND_NS INT64_C(1000000000)
 
@@ -146,6 +157,54 @@ static int64_t find_creation_ns(const struct known_directory *k)
     return ns;
 }
 
+/* When the directory `real` replaced the one stored under `key`, or 0. */
+static int64_t find_swap_ns(struct profiledb *db, const char *key,
+                            const char *real, int64_t birth_ns)
+{
+    uint8_t *value = NULL;
+    size_t size = 0;
+    int64_t ns = 0;
+
+    if (profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key), &value, &size) ==
+        0) {
+        struct unpack u = {.at = value, .left = size};
+        const bool has_same_birth = unpack_number(&u) == (uint64_t)birth_ns;
+        const bool has_same_path = text_equal(unpack_text(&u), real);
+
+        ns = has_same_birth && has_same_path ? (int64_t)unpack_number(&u)
+                                             : clock_wall_ms() * 1000000;
+    }
+    free(value);
+    return ns;
+}
+
+/* A changed link or a rename can put an older directory at the path. It counts
+ * as created when it was first seen there. */
+static void note_swap(struct known_directory *top, struct profiledb *db)
+{
+    char *key = mem_printf("top %s", top->path);
+    char *real = realpath(top->path, NULL);
+
+    if (real == NULL) {
+        profiledb_delete(db, PROFILEDB_FOLLOWS, key, strlen(key));
+    } else {
+        const int64_t birth_ns = mounts_birth_ns(AT_FDCWD, real);
+        const int64_t swap_ns = find_swap_ns(db, key, real, birth_ns);
+        struct buf value;
+
+        buf_init(&value, PACK_MAX);
+        pack_number(&value, (uint64_t)birth_ns);
+        pack_text(&value, real);
+        pack_number(&value, (uint64_t)swap_ns);
+        profiledb_put(db, PROFILEDB_FOLLOWS, key, strlen(key), buf_head(&value),
+                      buf_length(&value));
+        buf_close(&value);
+        top->created_ns = MAX(top->created_ns, swap_ns);
+    }
+    free(real);
+    free(key);
+}
+
 void follow_directory_scan(struct follow_directory *d, struct profiledb *db)
 {
     struct known_directory *k;
@@ -161,6 +220,7 @@ void follow_directory_scan(struct follow_directory *d, struct profiledb *db)
             k->created_ns = find_creation_ns(k);
         }
     }
+    note_swap(d->own, db);
 }
 
 /* ---- On the loop --------------------------------------------------------- */
