@@ -219,7 +219,7 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'deleted folder or served subdirectory. To process files only once, delete the files and '
     'leave their directory.':
         'system/follow/destinations.py',
-    "follow --once never narrows a copy's selection, and fails if a copy that it did not make "
+    'follow --once keeps the selection of a copy that it did not make, and fails if that '
     'leaves out files that it asks for. Change that selection with get.':
         'system/follow/destinations.py',
     'get to another path no longer takes the main role from an edited or missing copy that '
