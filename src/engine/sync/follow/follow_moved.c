@@ -110,6 +110,9 @@ static int refuse_kept(struct core *c, const struct index_row *row,
 static int check_move(struct core *c, const struct index_row *row,
                       const struct follow_search *s, struct err *e)
 {
+    if (s->is_kept_unknown) {
+        return err_set(e, P2P_EIO, _("cannot read %s"), "profile.db");
+    }
     if (s->lacking_kept != NULL) {
         return refuse_kept(c, row, s, e);
     }

@@ -145,7 +145,7 @@ static void compare_kept(struct follow_search *s, struct profiledb *db,
     const struct kept_file *f;
     size_t cursor = 0;
 
-    (void)kept_load(db, s->key.copy, list);
+    s->is_kept_unknown = kept_load(db, s->key.copy, list) < 0;
     while (s->lacking_kept == NULL &&
            (f = map_next(list, &cursor, NULL, NULL)) != NULL) {
         char *path = mem_join(s->name, f->path);

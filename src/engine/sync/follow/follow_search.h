@@ -17,9 +17,10 @@ struct follow_search {
     bool was_whole;
 
     /* The results. */
-    char *found;        /* the directory of the new copy, or NULL */
-    bool lacks_files;   /* the old copy has files that the new one lacks */
-    char *lacking_kept; /* the path of such a kept file, or NULL */
+    char *found;          /* the directory of the new copy, or NULL */
+    bool lacks_files;     /* the old copy has files that the new one lacks */
+    char *lacking_kept;   /* the path of such a kept file, or NULL */
+    bool is_kept_unknown; /* the list of kept files could not be read */
 };
 
 void follow_search_init(struct follow_search *s, const struct index_row *row);
