@@ -330,3 +330,32 @@ void item_base_expire(struct profiledb *db)
 
     (void)profiledb_each(db, PROFILEDB_COPIES, &prefix, 1, expire, db);
 }
+
+/* The key in the table meta that marks a copy as having lost the main role. */
+struct demotion_key {
+    char prefix[sizeof "was main"];
+    uint8_t copy[ITEM_COPY_KEY];
+};
+
+static struct demotion_key demotion_key(const uint8_t copy[ITEM_COPY_KEY])
+{
+    struct demotion_key key = {.prefix = "was main"};
+
+    memcpy(key.copy, copy, ITEM_COPY_KEY);
+    return key;
+}
+
+void item_base_note_demotion(struct profiledb *db,
+                             const uint8_t copy[ITEM_COPY_KEY])
+{
+    const struct demotion_key key = demotion_key(copy);
+
+    profiledb_put(db, PROFILEDB_META, &key, sizeof key, "", 0);
+}
+
+bool item_base_was_main(struct profiledb *db, const uint8_t copy[ITEM_COPY_KEY])
+{
+    const struct demotion_key key = demotion_key(copy);
+
+    return profiledb_get(db, PROFILEDB_META, &key, sizeof key, NULL, NULL) == 0;
+}

@@ -88,4 +88,11 @@ void item_forget_row(struct profiledb *db, struct index_key key);
  * unmounted disk stay. Worker. */
 void item_base_expire(struct profiledb *db);
 
+/* Record, or ask, whether the copy with this key has ever lost the main role.
+ * This outlasts its row. */
+void item_base_note_demotion(struct profiledb *db,
+                             const uint8_t copy[ITEM_COPY_KEY]);
+bool item_base_was_main(struct profiledb *db,
+                        const uint8_t copy[ITEM_COPY_KEY]);
+
 #endif /* P2P_ENGINE_ITEM_BASE_H */

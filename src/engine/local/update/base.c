@@ -290,13 +290,30 @@ static void choose_present(struct item_record *base, int dir)
     }
 }
 
+/* A mark names a version, not a copy, and the record that is found passes on
+ * its selection. So a present or former main copy is preferred, and the
+ * selection of a secondary copy never narrows a main one. */
 static const struct item_record *find_marked(const struct base_search *s,
                                              const struct xattr_tag *mark)
 {
+    const struct item_record *secondary = NULL;
+
     for (size_t i = 0; i < s->known_count; i++) {
-        if (s->known[i]->complete && is_version(mark, s->known[i])) {
-            return s->known[i];
+        const struct item_record *r = s->known[i];
+
+        if (!r->complete || !is_version(mark, r)) {
+            continue;
         }
+        if (r->role == INDEX_MAIN || item_base_was_main(s->db, r->copy)) {
+            return r;
+        }
+        if (secondary == NULL &&
+            (r->filter == NULL || s->wanted->role == INDEX_FURTHER)) {
+            secondary = r;
+        }
+    }
+    if (secondary != NULL) {
+        return secondary;
     }
     return is_version(mark, s->wanted) ? s->wanted : NULL;
 }

@@ -39,26 +39,9 @@
 
 /* ---- Roles -------------------------------------------------------------- */
 
-/* The key in the table meta that marks a copy as having lost the main role. */
-struct demotion_key {
-    char prefix[sizeof "was main"];
-    uint8_t copy[INDEX_HASH];
-};
-
-static struct demotion_key demotion_key(const struct index_row *row)
-{
-    struct demotion_key key = {.prefix = "was main"};
-
-    memcpy(key.copy, row->copy, INDEX_HASH);
-    return key;
-}
-
 bool transfer_secondary_was_main(struct core *c, const struct index_row *row)
 {
-    const struct demotion_key key = demotion_key(row);
-
-    return profiledb_get(profile_db(c->profile), PROFILEDB_META, &key,
-                         sizeof key, NULL, NULL) == 0;
+    return item_base_was_main(profile_db(c->profile), row->copy);
 }
 
 bool transfer_secondary_may_return(struct core *c, const struct index_row *row,
@@ -75,7 +58,6 @@ bool transfer_secondary_may_return(struct core *c, const struct index_row *row,
 
 void transfer_secondary_demote(struct core *c, struct index_row *row)
 {
-    const struct demotion_key key = demotion_key(row);
     const bool is_paused = row->state == INDEX_INCOMPLETE;
 
     if (is_paused && row->transfer != NULL) {
@@ -85,8 +67,7 @@ void transfer_secondary_demote(struct core *c, struct index_row *row)
                                 why);
         free(why);
     }
-    profiledb_put(profile_db(c->profile), PROFILEDB_META, &key, sizeof key, "",
-                  0);
+    item_base_note_demotion(profile_db(c->profile), row->copy);
     index_set_role(c->index, row, INDEX_FURTHER);
     if (row->transfer != NULL) {
         transfer_set_paused(row->transfer, is_paused);
