@@ -281,6 +281,31 @@ static bool lacks_seeder(const struct answer *a, const char *group,
     return lacks;
 }
 
+/* Whether all items that the group's rule is about to download lack a seeder.
+ * The rule does not name them, so they are counted. If it leaves items out,
+ * that count proves nothing while any missing item has a seeder. */
+static bool lacks_seeders(const struct answer *a, const struct row_follow *f)
+{
+    const bool takes_all =
+        f->only == NULL && f->exclude == NULL && f->untouched == 0;
+    struct command *c = command_new(COMMAND_LIST_FILES, 0);
+    struct event *e;
+    size_t seeded = 0, unseeded = 0;
+
+    c->group = mem_strdup(f->group);
+    e = a->run->call(a->run->arg, c);
+    for (size_t i = 0; e->rows.kind == ROWS_FILES && i < e->rows.count; i++) {
+        const struct row_file *item = &e->rows.files[i];
+
+        if (item->have < item->size) {
+            seeded += item->copies > 0;
+            unseeded += item->copies == 0;
+        }
+    }
+    event_free(e);
+    return unseeded >= f->coming && (takes_all || seeded == 0);
+}
+
 /* An item that is here already is updated where it lies. */
 static void word_follow_item(struct answer *a, const struct row_follow *f)
 {
@@ -326,6 +351,9 @@ static void word_follow(struct answer *a)
     } else if (f->copies > 0) {
         SAY(a, _("{Downloading} what has fewer than %u copies to *%s*.\n"),
             (unsigned)f->copies, path);
+    } else if (f->coming > 0 && lacks_seeders(a, f)) {
+        SAY(a, _("Auto-download of *%s* is on, but waits for a seeder.\n"),
+            f->group);
     } else if (f->coming > 0) {
         SAY(a,
             ngettext("{Downloading} %u item, and all new ones, to *%s*.\n",

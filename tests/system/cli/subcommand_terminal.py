@@ -207,6 +207,8 @@ def leading_on(ann: Shell, bob: Shell) -> None:
     wait_for(lambda: not any(row['online'] for row in bob.do('copies', 'late')), 'no seeder')
     says(bob, '^Auto-download of late is on, but waits for a seeder', 'follow', 'late')
     bob.do('unfollow', 'late')
+    says(bob, '^Auto-download of friends is on, but waits for a seeder', 'follow', 'friends')
+    bob.do('unfollow', 'friends')
     ann.do('unpublish', 'late')
     check('note' in bob.run('ls', '--fresh').stdout, 'they do')
     says(ann, r'^Unpublished note\. No copy is deleted: ', 'unpublish', 'note')
