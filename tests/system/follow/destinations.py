@@ -137,6 +137,20 @@ def swapped(lab: Lab, anna: Client, bob: Client) -> None:
     check('one' not in once(bob, current), 'a file that is deleted there is excused')
 
 
+def dotted(lab: Lab, anna: Client, bob: Client) -> None:
+    archive = lab.path('archive')
+    os.makedirs(archive)
+    bob.do('follow club --into %s/.' % archive)
+    arrives(bob, publish(lab, anna, bob, DATASET))
+    before = tree(archive)
+    os.remove(lab.path('source/set/a.csv'))
+    shutil.rmtree(lab.path('source/set/raw'))
+    arrives(bob, publish(lab, anna, bob, {}))
+    for name in 'a.csv', 'raw/.':
+        bob.do('restore %s/set/%s' % (archive, name))
+    check(tree(archive) == before, 'restore takes the path without the dot')
+
+
 def get_elsewhere(lab: Lab, anna: Client, bob: Client) -> None:
     archive, scratch = lab.path('archive', 'set'), lab.path('scratch', 'set')
     bob.do('follow club --into ' + lab.path('archive'))
@@ -195,4 +209,4 @@ def makefile(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(beside_an_archive, skipped_by_the_rule, foreign_selection, cleaned,
-                      renamed, swapped, get_elsewhere, repeated, makefile))
+                      renamed, swapped, dotted, get_elsewhere, repeated, makefile))

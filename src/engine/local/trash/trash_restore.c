@@ -161,6 +161,31 @@ static bool is_spelled(const char *path, const char *typed)
     return result;
 }
 
+/* Skip the components "" and "." at the start of an absolute path. */
+static const char *skip_dots(const char *path)
+{
+    while (strncmp(path, "//", 2) == 0 || strncmp(path, "/./", 3) == 0) {
+        path = strchr(path + 1, '/');
+    }
+    return strcmp(path, "/.") == 0 ? "" : path;
+}
+
+/* Like trash_below(), but `path` may have the components "" and ".", as it does
+ * after `follow --into .`. */
+static const char *find_rest(const char *path, const char *typed)
+{
+    path = skip_dots(path);
+    typed = skip_dots(typed);
+    while (*typed != '\0') {
+        if (*path != *typed) {
+            return NULL;
+        }
+        path = skip_dots(path + 1);
+        typed = skip_dots(typed + 1);
+    }
+    return *path == '/' || *path == '\0' ? path : NULL;
+}
+
 /* If `typed` matches nothing exactly, but is another spelling of just one path
  * in the trash, returns that path; otherwise `typed`. Takes over `typed`, and
  * the caller frees the result. */
@@ -171,7 +196,7 @@ static char *respell(const struct rows *rows, char *typed)
     for (size_t i = 0; i < rows->count; i++) {
         const struct row_trash *row = rows_at(rows, i);
 
-        if (trash_below(row->path, typed) != NULL) {
+        if (find_rest(row->path, typed) != NULL) {
             return typed;
         }
         if (is_spelled(row->path, typed)) {
@@ -222,7 +247,7 @@ static void choose_among(struct profiledb *db, const struct rows *rows,
     for (size_t i = 0; i < rows->count && *typed != '\0'; i++) {
         struct row_trash *row = rows_at(rows, i);
         const struct bin *b = find_bin(&list, row);
-        const char *rest = trash_below(row->path, typed);
+        const char *rest = find_rest(row->path, typed);
         char *place = mem_strdup(row->place);
 
         (void)place_resolve_parents(&place);
