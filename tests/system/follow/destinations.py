@@ -159,6 +159,7 @@ def get_elsewhere(lab: Lab, anna: Client, bob: Client) -> None:
     bob.do('download_file club set %s/' % lab.path('scratch'))
     publish(lab, anna, bob, {'new': 13})
     wait_for(lambda: 'new' in tree(archive), 'the update of the edited archive')
+    wait_for(lambda: not list(Path(archive).parent.glob('*.part')), 'the end of that update')
     check(set(tree(scratch)) == set(DATASET), 'the rule leaves the new copy alone')
     shutil.rmtree(lab.path('archive'))
     bob.do('download_file club set %s/' % lab.path('job'))
