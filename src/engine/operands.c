@@ -52,6 +52,9 @@ static void finish(struct operands *o)
     if ((o->traits & TRAIT_OWN_PATH) == 0) {
         (void)place_resolve_parents(&command->path);
     }
+    if ((o->traits & TRAIT_DOWNLOADS) != 0) { /* its path will be stored */
+        place_drop_dots(command->path);
+    }
     if ((o->traits & TRAIT_TEXT_PATH) != 0) {
         (void)place_resolve_parents(&command->text);
     }

@@ -414,6 +414,21 @@ bool place_resolve_parents(char **path)
     return has_changed;
 }
 
+void place_drop_dots(char *path)
+{
+    const char *last = path != NULL && *path == '/' ? strrchr(path, '/') : NULL;
+    bool names_directory;
+
+    if (last == NULL) {
+        return;
+    }
+    names_directory = strcmp(last, "/") == 0 || strcmp(last, "/.") == 0;
+    drop_empty_names(path);
+    if (names_directory) {
+        memcpy(path + strlen(path), "/", sizeof "/");
+    }
+}
+
 bool place_is_on_disk_of(const char *path, const char *other)
 {
     char *part = mem_strdup(path), *slash;

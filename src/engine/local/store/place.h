@@ -55,6 +55,11 @@ bool place_is_spelled_alike(const char *a, const char *b);
  * replaced. */
 bool place_resolve_parents(char **path);
 
+/* Remove the "." components and repeated slashes from `path`, if it is absolute
+ * (NULL is allowed). If it ended with either, it ends with one slash. Does not
+ * block. */
+void place_drop_dots(char *path);
+
 /* Whether `path`, or its deepest existing ancestor, is on the same file system
  * as `other`. */
 bool place_is_on_disk_of(const char *path, const char *other);
