@@ -148,7 +148,7 @@ static void word_download(struct answer *a)
     if (!is_old && t->givers != NULL) {
         answer_add_detail(&details, plainlive_senders(t->givers));
     }
-    /* The row of a local copy has the size of its source. */
+    /* The row of a local copy counts the files of its source. */
     if (!t->is_main &&
         (a->command->only != NULL || names_part(a->command, t)) &&
         a->command->version == NULL) {

@@ -83,12 +83,14 @@ void transfer_tell_own_files(struct core *c, const struct item_record *r,
 
 enum answer_kind { ANSWER_AT_ONCE, ANSWER_COMPLETE, ANSWER_DOWNLOAD };
 
-/* Scripts know the answer about a copy as the main row with another path. */
+/* Scripts know the answer about a copy as the main row with another path, and
+ * the size of the copy's own selection. */
 static void fill_further(const struct transfer *t, uint64_t request,
                          struct row_transfer *out)
 {
     const struct item_record *r = t->record;
     const struct index_row *source = transfer_find_source(t);
+    const struct choice_sum sum = transfer_sum(t);
     char *name, *path, *text;
 
     if (source == NULL) {
@@ -108,6 +110,8 @@ static void fill_further(const struct transfer *t, uint64_t request,
     mem_set_string(&out->name, r->name);
     mem_set_string(&out->path, path);
     out->is_main = false;
+    out->size = sum.bytes;
+    out->have = sum.bytes_here;
     free(text);
     free(path);
     free(name);
