@@ -128,13 +128,10 @@ def leaves(what: str) -> Callable[[Archive], None]:
 
 
 def arrives_late(a: Archive) -> None:
-    """The archive is at neither place when `follow` looks."""
+    """The archive is at neither place when the rule looks."""
+    a.step(1)
     shutil.move(a.old, a.lab.path('between'))
-    sh = Shell(a.lab, 'bob')
-    said = converse(sh.program + ['follow', 'club', *a.item.split(), '--into', a.new],
-                    sh.home, sh.environment, {})[1]
-    check('Keeping' not in said and 'Downloading 1' not in said and 'you removed it' in said,
-          'follow promises no update: ' + said)
+    wait_away(a.bob, 'album')
     shutil.move(a.lab.path('between'), a.lab.path('whole'))
     subprocess.check_call(['cp', '-a', a.lab.path('whole'), a.new + '.tmp'])
     os.rename(a.new + '.tmp', a.new)

@@ -32,6 +32,7 @@ struct pending_follow {
     /* What a worker examines first: for --once, or for a move; or NULL. */
     struct follow_directory *start;
     struct follow_moves *moves;
+    struct follow_losses *losses; /* for a stored rule with --into */
     struct profiledb *db;
 };
 

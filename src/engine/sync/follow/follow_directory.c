@@ -144,17 +144,22 @@ static bool lacks_mark(int dir)
 }
 
 /* A folder without our mark was not made by the download, but replaces it. */
-static int64_t find_creation_ns(const struct known_directory *k)
+static int64_t find_creation_ns(const char *path, bool is_item)
 {
-    const int dir = open(k->path, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    const int dir = open(path, O_PATH | O_DIRECTORY | O_CLOEXEC);
     int64_t ns;
 
     if (dir < 0) {
         return errno == ENOENT || errno == ENOTDIR ? INT64_MAX : 0;
     }
-    ns = k->is_item && lacks_mark(dir) ? INT64_MAX : mounts_birth_ns(dir, ".");
+    ns = is_item && lacks_mark(dir) ? INT64_MAX : mounts_birth_ns(dir, ".");
     fd_close(dir);
     return ns;
+}
+
+int64_t follow_directory_creation_ns(const char *path)
+{
+    return find_creation_ns(path, false);
 }
 
 /* When the directory `real` replaced the one stored under `key`, or 0. */
@@ -217,7 +222,7 @@ void follow_directory_scan(struct follow_directory *d, struct profiledb *db)
     }
     for (size_t at = 0; (k = map_next(d->known, &at, NULL, NULL)) != NULL;) {
         if (mounts_is_below(k->path, d->top)) {
-            k->created_ns = find_creation_ns(k);
+            k->created_ns = find_creation_ns(k->path, k->is_item);
         }
     }
     note_swap(d->own, db);
@@ -240,8 +245,7 @@ bool follow_directory_is_gone(const struct follow_directory *d, int64_t ns)
     return is_newer(d->own, ns);
 }
 
-/* The latest time at which the copy may have arrived. */
-static int64_t arrival_ns(const struct index_row *row)
+int64_t follow_directory_arrival_ns(const struct index_row *row)
 {
     if (row->stamp.ctime_ns > 0) {
         return row->stamp.ctime_ns;
@@ -255,7 +259,7 @@ bool follow_directory_has_lost(const struct follow_directory *d,
                                const struct index_row *row, bool or_inner)
 {
     char *path = directory_of(row);
-    const int64_t ns = arrival_ns(row);
+    const int64_t ns = follow_directory_arrival_ns(row);
     const bool has_lost =
         mounts_is_below(path, d->top) &&
         (is_newer(d->own, ns) ||

@@ -12,6 +12,12 @@ struct follow_directory;
 struct index_row;
 struct profiledb;
 
+/* When the directory at `path` was created: INT64_MAX if it does not exist, and
+ * 0 if that is unknown. Blocks. */
+int64_t follow_directory_creation_ns(const char *path);
+/* The latest time at which the copy may have arrived. */
+int64_t follow_directory_arrival_ns(const struct index_row *row);
+
 struct follow_directory *follow_directory_new(const char *top);
 void follow_directory_free(struct follow_directory *d); /* NULL is allowed */
 

@@ -10,6 +10,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/sync/follow/follow_lost.h"
 #include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_order.h"
@@ -334,7 +335,8 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     enum follow_state state;
 
     facts.held = held;
-    if (r->once != 0 && follow_once_refill(i, held)) {
+    if (r->once != 0 ? follow_once_refill(i, held)
+                     : follow_lost_is_going(i, held)) {
         i->state = FOLLOW_WANTED;
         i->due_ms = follow_rule_now_ms(r);
         return;

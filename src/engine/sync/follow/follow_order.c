@@ -143,6 +143,8 @@ static struct pending_request make_request(const struct follow_item *i,
         w.keep =
             kept_choice(profile_db(r->all->core->profile), i->moved_from.copy);
         w.restores = i->moved_lacks_files;
+    } else if (i->lost_serial != 0) {
+        w.keep = kept_choice(profile_db(r->all->core->profile), i->lost.copy);
     }
     return w;
 }

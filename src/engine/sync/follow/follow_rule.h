@@ -47,6 +47,11 @@ struct follow_item {
     char *moved_directory, *moved_name;
     struct index_key moved_from;
     bool moved_lacks_files;
+    /* The copy that has vanished with its directory (follow_lost.h), or zeros;
+     * `is_lost` until it is forgotten. */
+    struct index_key lost;
+    uint64_t lost_serial;
+    bool is_lost;
     /* For --once (follow_once.h): how often a lost copy was forgotten, and
      * whether it was the main one; whether the download is for a secondary
      * copy; whether it has added to the copy's selection. */

@@ -23,6 +23,7 @@
 #include "engine/sync/follow/follow_continue.h"
 #include "engine/sync/follow/follow_copies.h"
 #include "engine/sync/follow/follow_directory.h"
+#include "engine/sync/follow/follow_lost.h"
 #include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_refill.h"
@@ -258,6 +259,9 @@ static void begin_rule(struct pending_follow *p, const struct group *g)
     if (before != NULL) {
         follows_end_rule(before, 0, NULL);
     }
+    if (p->losses != NULL) {
+        follow_lost_forget(r, p->losses);
+    }
     if (r->name != NULL) {
         follow_rule_decline(c, group_roster(g)->group, r->by, r->name, false);
     }
@@ -296,7 +300,10 @@ static void examine_work(void *task)
 
     if (p->start != NULL) {
         follow_directory_scan(p->start, p->db);
-    } else {
+        return;
+    }
+    follow_lost_search(p->losses, p->db);
+    if (p->moves != NULL) {
         follow_moved_search(p->moves, p->db,
                             command_has(p->task.command, COMMAND_OPTION_ADOPT));
     }
@@ -333,8 +340,11 @@ static void examine_directory(struct pending_follow *p, const struct group *g)
         p->moves =
             follow_moved_list(follows_of(p->task.core), group_name(g),
                               names_item(p) ? &p->item : NULL, p->directory);
+        p->losses =
+            follow_lost_list(follows_of(p->task.core), group_name(g),
+                             names_item(p) ? &p->item : NULL, p->directory);
     }
-    if (p->start != NULL || p->moves != NULL) {
+    if (p->start != NULL || p->losses != NULL) {
         task_read(&p->task, DISK_NORMAL, examine_work, on_examined);
     } else {
         on_examined(p);
@@ -355,6 +365,7 @@ static void pending_clear(void *pending)
     selection_clear(&p->exclusions);
     follow_directory_free(p->start);
     follow_moved_free(p->moves);
+    follow_lost_free(p->losses);
     free(p->directory);
     free(p->usual);
 }

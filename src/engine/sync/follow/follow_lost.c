@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/follow/follow_lost.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "engine/local/disk/disk.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/disk/staging.h"
+#include "engine/local/index/index.h"
+#include "engine/local/store/place.h"
+#include "engine/sync/follow/follow_directory.h"
+#include "engine/sync/follow/follow_place.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "util/err.h"
+#include "util/mem.h"
+
+struct candidate {
+    struct index_key key;
+    char *directory, *name;
+    char *staging; /* NULL unless the copy is unfinished */
+    int64_t arrival_ns;
+    bool is_lost;
+};
+
+struct follow_losses {
+    char *top;
+    size_t count;
+    struct candidate candidates[];
+};
+
+/* A withdrawn item cannot be downloaded again, and a pause comes first. */
+static bool may_download(const struct index_row *row)
+{
+    return !row->is_original && row->order == NULL &&
+           row->wish != INDEX_NOT_WANTED &&
+           (!row->is_paused || row->is_retired);
+}
+
+static void add_candidate(struct follow_losses *losses,
+                          const struct index_row *row)
+{
+    losses->candidates[losses->count++] = (struct candidate){
+        .key = row->key,
+        .directory = mem_strdup(row->directory),
+        .name = mem_strdup(row->file_name),
+        .staging = row->state == INDEX_INCOMPLETE
+                       ? staging_name(row->file_name, row->group_id, row->by,
+                                      row->name)
+                       : NULL,
+        .arrival_ns = follow_directory_arrival_ns(row)};
+}
+
+struct follow_losses *follow_lost_list(struct follows *all, const char *group,
+                                       const struct listing *item,
+                                       const char *top)
+{
+    struct index *x = all->core->index;
+    struct follow_losses *losses = mem_calloc(
+        1, sizeof *losses + index_count(x, group) * sizeof(struct candidate));
+    const struct index_row *row;
+
+    losses->top = mem_strdup(top);
+    for (size_t at = 0; (row = index_next(x, group, &at)) != NULL;) {
+        const bool is_of_rule = item != NULL
+                                    ? index_is_of(row, item)
+                                    : !follow_rule_names_item(all, row);
+
+        if (is_of_rule && may_download(row)) {
+            add_candidate(losses, row);
+        }
+    }
+    return losses;
+}
+
+void follow_lost_free(struct follow_losses *losses)
+{
+    if (losses == NULL) {
+        return;
+    }
+    for (size_t n = 0; n < losses->count; n++) {
+        free(losses->candidates[n].directory);
+        free(losses->candidates[n].name);
+        free(losses->candidates[n].staging);
+    }
+    free(losses->top);
+    free(losses);
+}
+
+static bool is_missing(const struct candidate *k, struct profiledb *db)
+{
+    return place_is_missing(db, k->directory, k->name, k->staging);
+}
+
+/* A directory that is unmodified since its creation has never held a copy, so
+ * it counts as missing. That also decides for a copy whose time of arrival is
+ * not known exactly. */
+static int64_t creation_ns(const char *path)
+{
+    const int64_t ns = follow_directory_creation_ns(path);
+    struct stat st;
+    const bool is_unused =
+        ns != 0 && stat(path, &st) == 0 &&
+        st.st_mtim.tv_sec * INT64_C(1000000000) + st.st_mtim.tv_nsec == ns;
+
+    return is_unused ? INT64_MAX : ns;
+}
+
+void follow_lost_search(struct follow_losses *losses, struct profiledb *db)
+{
+    int64_t top_ns;
+
+    if (follow_place_check_top(db, losses->top, NULL, &(struct err){0}) ==
+        P2P_ENOENT) {
+        return;
+    }
+    top_ns = creation_ns(losses->top);
+    for (size_t n = 0; n < losses->count && !disk_is_ending(); n++) {
+        struct candidate *k = &losses->candidates[n];
+
+        if (mounts_is_below(k->directory, losses->top)) {
+            k->is_lost = top_ns > k->arrival_ns && is_missing(k, db);
+        } else if (is_missing(k, db)) { /* so its disk answers */
+            k->is_lost = creation_ns(k->directory) > k->arrival_ns;
+        }
+    }
+}
+
+static void forget(struct follow_item *i, struct index_row *row)
+{
+    struct core *c = i->rule->all->core;
+
+    i->is_lost = true;
+    i->lost = row->key;
+    i->lost_serial = row->serial;
+    follow_rule_decline(c, row->group_id, row->by, row->name, false);
+    transfer_pool_forget(c, row, 0);
+}
+
+void follow_lost_forget(struct follow_rule *r,
+                        const struct follow_losses *losses)
+{
+    for (size_t n = 0; n < losses->count; n++) {
+        const struct candidate *k = &losses->candidates[n];
+        struct index_row *row =
+            k->is_lost ? index_find(r->all->core->index, &k->key) : NULL;
+
+        /* A copy that was found at a new place has lost the main role. */
+        if (row != NULL && row->role == INDEX_MAIN &&
+            !transfer_is_going(row->transfer)) {
+            forget(follow_rule_item(r, row->by, row->name, true), row);
+        }
+    }
+}
+
+bool follow_lost_is_going(struct follow_item *i, struct index_row *copy)
+{
+    if (!i->is_lost || copy == NULL ||
+        memcmp(copy->copy, i->lost.copy, INDEX_HASH) != 0) {
+        i->is_lost = false;
+    } else if (transfer_is_going(copy->transfer)) {
+        return true;
+    } else if (copy->serial < i->lost_serial) {
+        /* Forgetting an unfinished update brings back the version before. */
+        forget(i, copy);
+    } else {
+        i->is_lost = false;
+    }
+    return i->is_lost;
+}
