@@ -217,11 +217,10 @@ void transfer_secondary_opened(struct transfer *t, bool is_download)
             : BITFIELD_NONE;
     if (t->to_fill == 0 && t->origin != FILEJOB_DISK && rival != NULL &&
         rival->state == INDEX_INCOMPLETE && !rival->is_paused) {
-        core_notice(
-            t->core, NOTICE_WARNING, r->group, r->name,
-            _("%s must first finish in %s, where its download began; to "
-              "download it only to %s, 'remove' it and try again"),
-            r->name, rival->directory, r->directory);
+        core_notice(t->core, NOTICE_WARNING, r->group, r->name,
+                    _("%s must first finish in %s, where its download began, "
+                      "and is then copied to %s"),
+                    r->name, rival->directory, r->directory);
     }
 }
 
