@@ -50,6 +50,41 @@ def beside_an_archive(lab: Lab, anna: Client, bob: Client) -> None:
     check(tree(archive) == tree(source), 'the archive is complete too')
 
 
+def job_first(lab: Lab, anna: Client, bob: Client) -> None:
+    source, archive, job = lab.path('source'), lab.path('archive'), lab.path('job')
+    publish(lab, anna, bob, DATASET)
+    publish(lab, anna, bob, {'look.csv': 20, 'other': 21}, 'small')
+    publish(lab, anna, bob, {'gone.csv': 22}, 'cleaned')
+    anna.do('upload_file %s/one.csv club' % fill(source, {'one.csv': 23}))
+    wait_for(lambda: 'one.csv' in listed(bob), 'the single file')
+    once(bob, lab.path('look'), 'small --only look.csv')
+    once(bob, job, "--only '*.csv'")
+    shutil.rmtree(job + '/cleaned')
+    before = tree(job)
+    bob.do('follow club --keep --into ' + archive)
+    wait_for(lambda: tree(archive) == tree(source), "the rule's own, whole copies")
+    os.remove(source + '/set/a.csv')
+    arrives(bob, publish(lab, anna, bob, {'d.csv': 13}))
+    check('set/d.csv' in tree(archive) and tree(job) == before and
+          set(tree(lab.path('look'))) == {'small/look.csv'}, 'the rule leaves the jobs alone')
+    check(once(bob, job, "--only '*.csv'") ==
+          {path: root for path, root in tree(source).items() if path.endswith('.csv')},
+          "the job's own command updates it, without the rule's --keep")
+
+
+def job_running(lab: Lab, anna: Client, bob: Client) -> None:
+    source, archive, job = lab.path('source'), lab.path('archive'), lab.path('job')
+    publish(lab, anna, bob, {'large.csv': 300000, 'b.json': 11})
+    bob.do('limit down 1K')
+    bob.send("follow club --once --only '*.csv' --into " + job)
+    wait_for(lambda: list(Path(job).glob('set*')), 'the start of the job')
+    for words in ['follow', 'club', '--into', archive], ['limit', 'down', 'none']:
+        check(subprocess.call(program(bob) + words) == 0, words[0])
+    check(bob.answer()['ok'], 'a new rule does not fail a running job')
+    wait_for(lambda: tree(archive) == tree(source), "the rule's own copy")
+    check(set(tree(job)) == {'set/large.csv'}, 'the job keeps its selection')
+
+
 def skipped_by_the_rule(lab: Lab, anna: Client, bob: Client) -> None:
     archive = lab.path('archive')
     bob.do('follow club --max 1 --into ' + archive)
@@ -209,5 +244,6 @@ def makefile(lab: Lab, anna: Client, bob: Client) -> None:
     check(make() == 0 and has_dataset(), 'make fetches the new version')
 
 
-run(lambda: run_parts(beside_an_archive, skipped_by_the_rule, foreign_selection, cleaned,
+run(lambda: run_parts(beside_an_archive, job_first, job_running,
+                      skipped_by_the_rule, foreign_selection, cleaned,
                       renamed, swapped, dotted, get_elsewhere, repeated, makefile))

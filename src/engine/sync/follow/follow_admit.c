@@ -17,6 +17,7 @@
 #include "engine/local/store/item_base.h"
 #include "engine/local/update/diff.h"
 #include "engine/sync/follow/follow_examine.h"
+#include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_order.h"
@@ -175,6 +176,9 @@ static void admission_done(void *arg)
     }
     if (i != NULL && a->err.code == 0 && !a->is_update) {
         tell_other_name(i, a);
+        if (follow_once_makes_job_copy(i)) {
+            follow_job_note(i, a->place.directory, a->place.file_name);
+        }
     }
     a->cb(a->arg, &a->err, a->place.directory, a->place.file_name);
     admission_free(a);

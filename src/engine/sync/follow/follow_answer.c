@@ -9,6 +9,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/pending/word_check.h"
@@ -82,7 +83,8 @@ static void warn_of_other_place(struct follow_rule *r, uint64_t request)
     for (size_t at = 0; (row = index_next(c->index, r->group, &at)) != NULL;) {
         if (!row->is_original && (!row->is_away || row->is_unmounted) &&
             !mounts_is_below(row->directory, r->directory) &&
-            follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            follow_rule_covers(r, row->group_id, row->by, row->name) &&
+            !follow_job_is_foreign(r, row)) {
             first = count++ == 0 ? row : first;
         }
     }

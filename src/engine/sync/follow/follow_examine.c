@@ -11,6 +11,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/follow/follow_lost.h"
+#include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_order.h"
@@ -397,7 +398,13 @@ void follow_examine(struct follow_item *i, bool has_turn)
     if (memcmp(hash, i->hash, sizeof hash) != 0) {
         follow_order_begin_version(i, hash);
     }
-    if (!i->is_skipped && !follow_rule_has_order(i)) {
+    if (i->is_skipped || follow_rule_has_order(i)) {
+        return;
+    }
+    if (follow_job_release(i->rule, &l)) {
         decide(i, f, &l, has_turn);
+    } else {
+        i->state = FOLLOW_WANTED;
+        i->due_ms = follow_rule_now_ms(i->rule);
     }
 }

@@ -174,6 +174,12 @@ bool follow_once_is_secondary(const struct follow_item *i,
            (other->is_original || !other->is_away || other->is_unmounted);
 }
 
+bool follow_once_makes_job_copy(const struct follow_item *i)
+{
+    return i->rule->is_confined && !i->is_secondary &&
+           stored_rule(i->rule, i->by, i->name) == NULL;
+}
+
 bool follow_once_is_declined(const struct follow_item *i,
                              const struct listing *l)
 {

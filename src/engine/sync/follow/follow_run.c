@@ -11,6 +11,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/follow/follow_examine.h"
+#include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_room.h"
@@ -173,7 +174,8 @@ static void pass_keeping(const struct follow_rule *r,
     indexrow_listing(row, &l);
     if (!row->is_original && row->order == NULL &&
         !follow_examine_yields(r, &l) &&
-        kept_choice(db, row->copy) == KEEP_UNSET) {
+        kept_choice(db, row->copy) == KEEP_UNSET &&
+        !follow_job_is_foreign(r, row)) {
         kept_set_choice(db, row->copy, KEEP_ON);
     }
 }

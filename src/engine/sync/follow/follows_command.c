@@ -24,6 +24,7 @@
 #include "engine/sync/follow/follow_copies.h"
 #include "engine/sync/follow/follow_directory.h"
 #include "engine/sync/follow/follow_lost.h"
+#include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_moved.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_refill.h"
@@ -112,7 +113,8 @@ static void choose_keeping(struct follow_rule *r, enum keep_choice choice,
                            : row->role == INDEX_MAIN;
 
         if (is_of_rule && (!row->is_original || choice == KEEP_OFF) &&
-            follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            follow_rule_covers(r, row->group_id, row->by, row->name) &&
+            !follow_job_is_foreign(r, row)) {
             kept_set_choice(profile_db(c->profile), row->copy, choice);
         }
     }
