@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""A typed `follow --into` fills a directory that is gone or new."""
+"""A typed `follow --into` fills a directory that is gone or new, or says why it cannot."""
 import os
 import shutil
 
 from backloglib import run_parts
-from clientlib import Client, Lab, check, make_file, run, wait_for
+from clientlib import Client, Lab, check, make_file, restart_without_privileges, run, wait_for
 from keeplib import Album, arrives
 from placelib import fill, tree
 
@@ -67,4 +67,16 @@ def amid_an_update(lab: Lab, anna: Client, bob: Client) -> None:
     fills(bob, top, {**files, 'album/large.jpg': tree(album.path)['large.jpg']})
 
 
-run(lambda: run_parts(deleted, afresh, amid_an_update))
+def read_only(lab: Lab, anna: Client, bob: Client) -> None:
+    if not restart_without_privileges(bob):
+        return
+    Album(lab, anna)
+    top = lab.path('locked')
+    os.mkdir(top, 0o555)
+    for into in top, top + '/not/yet':
+        message = bob.refused('follow club --into ' + into, 'io')
+        check('cannot write %s: Permission denied' % top in message, message)
+    check(not bob.do('follows'), 'no rule is stored')
+
+
+run(lambda: run_parts(deleted, afresh, amid_an_update, read_only))

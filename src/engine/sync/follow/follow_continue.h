@@ -13,6 +13,7 @@
 #define P2P_ENGINE_FOLLOW_CONTINUE_H
 
 #include "engine/core/state/task.h"
+#include "util/err.h"
 
 struct file_selection;
 struct follows;
@@ -33,6 +34,7 @@ struct pending_follow {
     struct follow_directory *start;
     struct follow_moves *moves;
     struct follow_losses *losses; /* for a stored rule with --into */
+    struct err unwritable;        /* likewise: why it is refused */
     struct profiledb *db;
 };
 

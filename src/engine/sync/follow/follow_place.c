@@ -149,6 +149,31 @@ int follow_place_check_top(struct profiledb *db, const char *directory,
                : 0;
 }
 
+int follow_place_check_writable(struct profiledb *db, const char *directory,
+                                const char *item, struct err *e)
+{
+    char *path;
+    int rv;
+
+    if (place_check_mounted(db, directory, &(struct err){0}) < 0 ||
+        (item != NULL && is_writable_folder(directory, item))) {
+        return 0;
+    }
+    path = mem_strdup(directory);
+    while ((rv = access(path, W_OK | X_OK)) < 0 && errno == ENOENT &&
+           strcmp(path, "/") != 0) {
+        char *slash = strrchr(path, '/');
+
+        slash[slash == path] = '\0';
+    }
+    if (rv < 0) {
+        (void)err_set_errno(e, errno, _("cannot write %s"), path);
+        rv = e->code = P2P_EIO;
+    }
+    free(path);
+    return rv;
+}
+
 static int check_disk(struct profiledb *db, const struct follow_place *p,
                       struct err *e)
 {

@@ -44,6 +44,11 @@ void follow_place_accept(struct profiledb *db, const char *directory);
 int follow_place_check_top(struct profiledb *db, const char *directory,
                            const char *item, struct err *e);
 
+/* For `follow --into`: returns P2P_EIO if `directory` can be neither written
+ * nor created, although its disk is mounted. `item` is as above. */
+int follow_place_check_writable(struct profiledb *db, const char *directory,
+                                const char *item, struct err *e);
+
 /* The next two functions return 0 or an error code: P2P_EOCCUPIED if files that
  * are not ours are in the way, or P2P_EAGAIN if the call must be repeated with
  * `p->known` set. Calls must not run concurrently. */

@@ -78,6 +78,10 @@ static char *choose_directory(const struct pending_follow *p,
     for (length = strlen(path); length > 1 && path[length - 1] == '/';) {
         path[--length] = '\0';
     }
+    /* Copies are stored under the earlier spelling, which may have dots. */
+    if (before != NULL && place_is_spelled_alike(path, before->directory)) {
+        mem_set_string(&path, before->directory);
+    }
     free(component);
     return path;
 }
@@ -287,6 +291,8 @@ static void on_examined(void *task)
 
     if (g == NULL) {
         task_end(&p->task, P2P_EACCES, _("you are not in its group"));
+    } else if (p->unwritable.code != 0) {
+        task_end(&p->task, p->unwritable.code, p->unwritable.text);
     } else if (p->moves != NULL &&
                follow_moved_take_over(follows_of(c), p->moves, &e) < 0) {
         task_end(&p->task, e.code, e.text);
@@ -302,6 +308,11 @@ static void examine_work(void *task)
 
     if (p->start != NULL) {
         follow_directory_scan(p->start, p->db);
+        return;
+    }
+    if (follow_place_check_writable(p->db, p->directory,
+                                    names_item(p) ? p->item.name : NULL,
+                                    &p->unwritable) < 0) {
         return;
     }
     follow_lost_search(p->losses, p->db);
