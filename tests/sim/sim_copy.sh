@@ -67,6 +67,8 @@ done
 "$sim" --months --all 2 1300001044 || exit
 # 804629259: get --only takes the folder of a forgotten original.
 "$sim" --months --all 2 804629259 || exit
+# 1181000052: a copy appears at the path that follow --once has just chosen.
+"$sim" --all 2 1181000052 || exit
 # 500014: follow is repeated for an archive in which the user has deleted a file.
 "$sim" --lab 2 500014 || exit
 # 600134: --once for a folder whose only file the user has deleted.

@@ -110,7 +110,14 @@ static bool choose_place(struct pending_item *o, const struct index_row *older)
     if (there == NULL) { /* a copy that is being removed must go first */
         there = index_copy_at(o->all->core->index, &a->listing, a->directory,
                               a->file_name);
-        return there == NULL || !transfer_is_going(there->transfer);
+        if (there == NULL || transfer_is_going(there->transfer)) {
+            return there == NULL;
+        }
+        /* With another scope, nobody has looked at this copy: it has appeared
+         * since the follow rule chose the path. */
+        if (o->scope == PENDING_MAIN_COPY) {
+            return true;
+        }
     }
     if (!pending_store_names_place(o)) {
         pending_copy_forget(o, there);
