@@ -219,6 +219,12 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'deleted folder or served subdirectory. To process files only once, delete the files and '
     'leave their directory.':
         'system/follow/destinations.py',
+    'get to a path outside the directory of a rule that covers the item makes a secondary '
+    'copy, even if it is the only one. To have it updated there, follow the item with --into.':
+        'system/follow/empty_places.py',
+    'In a script, get to another path no longer replaces a download that is waiting to begin, '
+    'but makes a secondary copy. To replace it, remove it first.':
+        'system/downloads/orders_disk.py',
     'follow --once keeps the selection of a copy that it did not make, and fails if that '
     'leaves out files that it asks for. Change that selection with get.':
         'system/follow/destinations.py',

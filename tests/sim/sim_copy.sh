@@ -75,6 +75,10 @@ done
 "$sim" --lab 2 600134 || exit
 # 800067: --once looks at a deleted copy while its transfer is busy.
 "$sim" --lab 2 800067 || exit
+# 600027: get for another place, while the rule selects nothing of the item.
+"$sim" --lab 2 600027 || exit
+# 800126: get for another place, while a get waits for the archive's disk.
+"$sim" --lab 2 800126 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -135,14 +135,6 @@ static unsigned choose_job(void)
     return 1 + sim_below(sim_chance(60) ? 2 : LAB_DESTINATIONS - 1);
 }
 
-/* The rule has no copy then, so `get` makes the main one, and the rule updates
- * that where it lies. */
-static bool is_item_skipped(void)
-{
-    return lab->has_rule && lab->destinations[LAB_ARCHIVE].files.count == 0 &&
-           (destinations_wanted(LAB_ARCHIVE) & study_paths()) == 0;
-}
-
 /* Half of the commands repeat the last one for their destination, as a script
  * does. */
 static void fetch(void)
@@ -156,9 +148,7 @@ static void fetch(void)
         s->typed = words_choose();
         s->is_written = true;
     }
-    if (s->kind != COMMAND_DOWNLOAD_FILE || !is_item_skipped()) {
-        destinations_fetch(n, s->kind, s->typed);
-    }
+    destinations_fetch(n, s->kind, s->typed);
 }
 
 static void delete_something(void)

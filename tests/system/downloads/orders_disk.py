@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """An order for a disk that is not mounted says so, also after a restart, and begins when the disk
-is back. One that is sent to another place says that."""
+is back. An order for another place leaves it as it is."""
 import os
 
 from clientlib import Lab, check, make_file, run, sha256, wait_for
@@ -27,13 +27,12 @@ def main() -> None:
             wait_for(lambda: causes.append(bob.transfer('song')['cause']) or causes[-1] == 'away',
                      'the cause')
             check('queue' not in causes, 'after a restart it waits: %s' % causes)
-            check(bob.log().count('instead of') == 1
-                  and 'to {0}/two/song instead of {0}/one/song'.format(point) in bob.log(),
-                  'the change of place is told')
+            check('instead of' not in bob.log(), 'no order is replaced')
             check(os.listdir(point) == [], 'the mount point stays empty')
             disk.plug(point)
-            wait_for(lambda: os.path.exists(point + '/two/song'), 'the download')
-            check(sha256(point + '/two/song') == sha256(lab.path('song')), 'it begins by itself')
+            for path in point + '/one/song', point + '/two/song':
+                wait_for(lambda: os.path.exists(path), 'the download')
+                check(sha256(path) == sha256(lab.path('song')), 'it begins by itself')
 
 
 enter_namespace()

@@ -76,6 +76,7 @@ void pending_copy_forget(struct pending_item *o, struct index_row *row)
         free(text);
     }
     a->forgotten = row->key;
+    a->has_forgotten_main |= row->role == INDEX_MAIN;
     a->look = (struct pending_look){0};
     transfer_pool_forget(o->all->core, row, 0);
     timer_start(o->all->soon, 0);

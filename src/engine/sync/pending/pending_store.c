@@ -226,19 +226,74 @@ bool pending_store_names_place(const struct pending_item *o)
     return o->is_followed ? o->scope != PENDING_MAIN_COPY : !o->is_usual;
 }
 
-/* A stored rule updates the main copy where it lies, so its own directory would
- * never get the item. */
-bool pending_store_stays_secondary(const struct pending_item *o)
+static const char *file_name_of(const struct pending_item *o)
+{
+    return o->file_name != NULL ? o->file_name : listing_name_in(o->name);
+}
+
+static bool has_same_place(const struct pending_item *a,
+                           const struct pending_item *b)
+{
+    return a->target == b->target &&
+           strcmp(file_name_of(a), file_name_of(b)) == 0;
+}
+
+static bool has_main_copy(const struct pending_item *o)
+{
+    struct index *x = o->all->core->index;
+
+    return index_get(x, o->hash) != NULL ||
+           index_version(x, o->group_id, o->by, o->name, NULL) != NULL;
+}
+
+/* Whether the main copy is moving to the destination of `o`. */
+static bool takes_main_role(const struct pending_item *o)
+{
+    return o->attempt != NULL && (o->attempt->has_forgotten_main ||
+                                  o->attempt->claim == ITEM_CLAIM_ALWAYS);
+}
+
+/* The download of the main copy that is waiting by itself, or NULL. */
+static const struct pending_item *find_waiting(const struct pending_item *o)
 {
     const struct index_row *row = index_wanted(o->all->core->index, o->hash);
     const struct pending_item *other = row != NULL ? row->order : NULL;
 
-    if (o->is_followed) {
+    return other != NULL && other != o && other->list != PENDING_ASIDE ? other
+                                                                       : NULL;
+}
+
+static bool is_outside_rules(const struct pending_item *o)
+{
+    const struct index_row item = {
+        .group_id = o->group_id, .by = o->by, .name = listing_name_in(o->name)};
+
+    return o->all->follower != NULL &&
+           o->all->follower->is_outside_rules(o->all->follower_arg, &item,
+                                              o->target->directory);
+}
+
+/* A stored rule updates the main copy where it lies, so its own directory would
+ * never get the item. */
+bool pending_store_stays_secondary(const struct pending_item *o)
+{
+    const struct pending_item *other = find_waiting(o);
+
+    if (o->is_followed || o->is_usual) {
         return o->scope == PENDING_SECONDARY_THERE;
     }
-    return !o->is_usual && other != NULL && other->is_followed &&
-           other->list != PENDING_ASIDE &&
-           !mounts_is_below(o->target->directory, other->target->directory);
+    if (other != NULL && other->is_followed) {
+        return !mounts_is_below(o->target->directory, other->target->directory);
+    }
+    if (takes_main_role(o)) {
+        return false;
+    }
+    if (!has_main_copy(o) && is_outside_rules(o)) {
+        return true;
+    }
+    /* Only on a terminal does a command replace a first download. */
+    return other != NULL && !has_same_place(o, other) &&
+           (!o->is_interactive || has_main_copy(o));
 }
 
 /* The role of the pending row `own`. A named destination gets a secondary copy
@@ -273,8 +328,7 @@ static struct index_row row_of(const struct pending_item *o)
         .name = listing_name_in(o->name),
         .publisher = "",
         .directory = o->target->directory,
-        .file_name =
-            o->file_name != NULL ? o->file_name : listing_name_in(o->name),
+        .file_name = file_name_of(o),
         .serial = o->serial,
         .size = o->size,
         .chosen_size = o->size,
@@ -438,12 +492,26 @@ static void tell_replaced(const struct pending_item *o,
 {
     const struct index_row now = row_of(o), before = row_of(twin);
 
-    if (o->target != twin->target ||
-        strcmp(now.file_name, before.file_name) != 0) {
+    if (!has_same_place(o, twin)) {
         core_notice(o->all->core, NOTICE_WARNING, o->group, now.name,
                     _("%s will be downloaded to %s/%s instead of %s/%s"),
                     now.name, now.directory, now.file_name, before.directory,
                     before.file_name);
+    }
+}
+
+static void take_options(struct pending_item *o,
+                         const struct pending_item *twin)
+{
+    o->keep = o->keep != KEEP_UNSET ? o->keep : twin->keep;
+    if (o->is_interactive && o->only != NULL && twin->request == 0 &&
+        !twin->is_followed &&
+        (twin->cause == PENDING_NO_ROOM || twin->cause == PENDING_NO_QUOTA)) {
+        task_set_text(
+            o->all->core, o->request,
+            _("This selection replaces that of the unfinished download"));
+    } else if (twin->cause != PENDING_FAILED) {
+        inherit(o, twin);
     }
 }
 
@@ -454,15 +522,9 @@ static void replace_twin(struct pending_item *o)
     if (twin == NULL) {
         return;
     }
-    o->keep = o->keep != KEEP_UNSET ? o->keep : twin->keep;
-    if (o->is_interactive && o->only != NULL && twin->request == 0 &&
-        !twin->is_followed &&
-        (twin->cause == PENDING_NO_ROOM || twin->cause == PENDING_NO_QUOTA)) {
-        task_set_text(
-            o->all->core, o->request,
-            _("This selection replaces that of the unfinished download"));
-    } else if (twin->cause != PENDING_FAILED) {
-        inherit(o, twin);
+    /* What was typed for one destination does not apply to another. */
+    if (o->is_usual || has_same_place(o, twin)) {
+        take_options(o, twin);
     }
     if (twin->cause != PENDING_FAILED && twin->request == 0 &&
         !twin->is_followed) {

@@ -78,6 +78,7 @@ struct pending_attempt {
     struct index_key forgotten; /* the last copy forgotten in its favour */
     struct index_key row;       /* row of the transfer that it waits for */
     enum item_claim claim;      /* whether a new copy becomes the main one */
+    bool has_forgotten_main;    /* one such copy was the main one */
     bool is_busy;               /* a callback is outstanding */
     bool asks_tracker;          /* that callback may wait for the tracker */
     bool is_listed;             /* `listing` is set */
@@ -199,7 +200,8 @@ void pending_store_bind(struct pending_item *o, const struct listing *l);
 /* Whether `o` concerns the copy at its destination, and not the main copy. */
 bool pending_store_names_place(const struct pending_item *o);
 /* Whether a new copy for `o` is secondary even if the item has no main copy: by
- * its scope, or because a follow rule is about to download one elsewhere. */
+ * its scope, or because a follow rule or a waiting download has another place
+ * for that. */
 bool pending_store_stays_secondary(const struct pending_item *o);
 
 /* Returns the twin of `o`, or NULL: another pending download that has a row,
