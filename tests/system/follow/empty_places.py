@@ -1,9 +1,45 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""An archive that is still empty does not lose its item to a job."""
+"""`follow --once --into` does not succeed with an emptied destination, and an archive that is still
+empty does not lose its item to a job."""
+import os
+import shutil
+
 from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
 from placelib import fill, listed, tree
+
+
+def emptied_directory(lab: Lab, anna: Client, bob: Client) -> None:
+    data = lab.path('data')
+    once = 'follow club --once --into ' + data
+    anna.do('serve %s club' % fill(lab.path('served'), {'one': 20, 'two': 21}))
+    wait_for(lambda: len(listed(bob)) == 2, 'the served files')
+    bob.do(once)
+    os.remove(data + '/one')
+    bob.do(once)
+    os.remove(data + '/two')
+    check('brings it back' in bob.refused(once, 'io'), 'no file is left')
+    bob.do('follow club one --once --into ' + data)
+    fill(lab.path('served'), {'three': 22})
+    wait_for(lambda: len(listed(bob)) == 3, 'a new file')
+    bob.do(once)
+    check(set(tree(data)) == {'three'}, 'only the new file arrives')
+    shutil.rmtree(data)
+    bob.do(once)
+    check(tree(data) == tree(lab.path('served')), 'a deleted directory is filled again')
+
+
+def emptied_folder(lab: Lab, anna: Client, bob: Client) -> None:
+    once = 'follow club --once --into ' + lab.path('data')
+    anna.do('upload_file %s club' % fill(lab.path('set'), {'a.csv': 10}))
+    wait_for(lambda: 'set' in listed(bob), 'the folder')
+    bob.do(once)
+    os.remove(lab.path('data/set/a.csv'))
+    check('were deleted' in bob.refused(once, 'io'), 'no file is left')
+    bob.do('download_file club set %s/' % lab.path('data'))
+    bob.do(once)
+    check(set(tree(lab.path('data'))) == {'set/a.csv'}, 'get restores it')
 
 
 def empty_archive(lab: Lab, anna: Client, bob: Client) -> None:
@@ -18,4 +54,4 @@ def empty_archive(lab: Lab, anna: Client, bob: Client) -> None:
     check(set(tree(job)) == {'set/a.csv'}, 'the job is left alone')
 
 
-run(lambda: run_parts(empty_archive))
+run(lambda: run_parts(emptied_directory, emptied_folder, empty_archive))
