@@ -179,12 +179,15 @@ def encrypted_mirror(lab: Lab, anna: Client, bob: Client, spared: int = 0) -> No
     bob.start()
     bob.do('dismiss ' + wait_problem(bob, 'damaged')['id'])
     bob.stop()
+    if not spared:
+        check(night(anna, bob, top, 'c') == 6, 'a folder with none of its files misses new ones')
+        check(shell(bob, 'p2ptui get club photos').returncode == 0, 'the advice fetches them')
     check([night(anna, bob, top, new) for new in 'cde'] == [0] * 3, 'a dismissal lasts')
+    check(Path(bob.home, 'photos/e').exists(), 'new files arrive')
 
 
 def partly_encrypted_mirror(lab: Lab, anna: Client, bob: Client) -> None:
     encrypted_mirror(lab, anna, bob, 1)
-    check(Path(bob.home, 'photos/e').exists(), 'new files arrive')
 
 
 PARTS = (hidden_move, revert_after_deletion, database_reader, first_place, unpacking_mirror,

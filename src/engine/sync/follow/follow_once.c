@@ -434,6 +434,14 @@ static enum follow_state judge_original(struct follow_item *i,
     return facts->is_newest ? FOLLOW_DONE : FOLLOW_ORIGINAL;
 }
 
+/* Whether every file of the newest version has arrived in the copy. A folder
+ * without any of its files cannot be opened, so it gets no others. */
+static bool has_had_all(const struct follow_facts *facts)
+{
+    return facts->is_newest && facts->held->state != INDEX_INCOMPLETE &&
+           !facts->held->is_partial;
+}
+
 enum follow_state follow_once_judge(struct follow_item *i,
                                     enum follow_state state,
                                     const struct follow_facts *facts,
@@ -453,9 +461,8 @@ enum follow_state follow_once_judge(struct follow_item *i,
         mem_set_string(&i->why, transfer_reason(held->transfer));
         return FOLLOW_DAMAGED; /* it cannot be reached, but was not deleted */
     }
-    /* A folder without any of its files cannot be opened, so it would get no
-     * new ones either. */
-    if (state == FOLLOW_REMOVED && r->is_confined && held->is_directory) {
+    if (state == FOLLOW_REMOVED && r->is_confined && held->is_directory &&
+        !has_had_all(facts)) {
         free(i->why);
         i->why = mem_printf(
             _("all files of %s/%s were deleted; 'get' restores them"),
