@@ -62,6 +62,8 @@ def short_tables(bob: Shell) -> None:
     bob.do('get', 'album/beach/sunset.jpg', './')
     check('1 of 3 files' in said(bob, 'ls'), 'ls counts the files of a partial copy')
     bob.do('follow', 'club', 'album')
+    wait_for(lambda: 'of 3 files' not in said(bob, 'ls') and not bob.do('follows')[0]['pending'],
+             'follow to fetch the rest')
     check(said(bob, 'follows').split()[:4] == ['GROUP', 'NAME', 'INTO', 'club'], 'no empty column')
     bob.do('follow', 'club', '--into', 'a directory with a long name', '--keep', '--max', '1G')
     for command, counter in (('follows', 'COPIES'), ('whoami', 'Handshakes'),
