@@ -36,8 +36,8 @@ struct waiting {
     uint64_t request; /* 0: a pending download or the engine wants it */
     enum transfer_goal goal;
     enum transfer_scope scope;
-    bool was_complete; /* when it came */
-    bool pauses;       /* its end pauses a download that nobody else awaits */
+    bool was_whole; /* every file was selected and complete when it came */
+    bool pauses;    /* its end pauses a download that nobody else awaits */
     struct transfer_ask ask; /* its members are owned */
     transfer_reply_fn reply; /* GOAL_SETTLED */
 };

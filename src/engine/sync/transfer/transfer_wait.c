@@ -370,12 +370,10 @@ void transfer_refuse_changed(struct waiting *w)
     const struct transfer *t = w->transfer;
     char *text = transfer_missing_changes(t);
 
-    transfer_waiter_refuse(w,
-                           w->was_complete && t->record->chosen == NULL &&
-                                   t->row->role == INDEX_MAIN
-                               ? P2P_EVERIFY
-                               : P2P_EEXIST,
-                           text);
+    transfer_waiter_refuse(
+        w,
+        w->was_whole && t->row->role == INDEX_MAIN ? P2P_EVERIFY : P2P_EEXIST,
+        text);
     free(text);
 }
 
@@ -515,7 +513,8 @@ struct waiting *transfer_waiter_add(struct transfer *t, enum transfer_goal goal,
     *w = (struct waiting){.transfer = t,
                           .request = request,
                           .goal = goal,
-                          .was_complete = t->record->complete};
+                          .was_whole =
+                              t->record->complete && t->record->chosen == NULL};
     if (goal != GOAL_SETTLED) { /* a wish cannot be taken back */
         task_own(t->core, request, cancel_wait, w);
     }
