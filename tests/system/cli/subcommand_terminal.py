@@ -199,6 +199,7 @@ def leading_on(ann: Shell, bob: Shell) -> None:
     ann.do('share', 'note')
     says(bob, 'needs --into, as in: p2ptui follow note --into notes/?$', 'follow', 'note', 'notes/',
          status=5)
+    wait_for(lambda: any(row['online'] for row in bob.do('copies', 'note')), 'a seeder')
     says(bob, r'^Keeping .*~/notes', 'follow', 'note', '--into', 'notes')
     says(ann, "Friends still see .*'unpublish'", 'remove', 'note')
     Path(ann.home, 'late').write_text('late')
