@@ -3,6 +3,7 @@
 """A followed item that gets no piece for three days is a problem, whatever happens meanwhile."""
 import json
 import os
+import re
 from pathlib import Path
 
 from backloglib import run_parts
@@ -122,6 +123,13 @@ def unfollow_ends_it(lab: Lab, anna: Client, bob: Client) -> None:
     check(not problems(bob), 'a rule that is made later has three days of its own')
 
 
+def count_overdue(member: Client) -> int:
+    """Items share an entry by their cause when they fell due, so one may be alone in it."""
+    found = [re.search(r'does not update \w+(?: and (\d+) more)?:', row['message'])
+             for row in problems(member)]
+    return sum(1 + int(match[1] or 0) for match in found if match)
+
+
 def queue_is_not_stuck(lab: Lab, anna: Client, bob: Client) -> None:
     use_jumping_clock(lab, bob)
     bob.do('set limit.downloads 1')
@@ -141,9 +149,7 @@ def queue_is_not_stuck(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('pause --all')
     wait_for(lambda: bob.transfer('long')['cause'] == 'their_pause', 'the queue to stop')
     pass_hours(bob, 73)
-    wait_for(lambda: sum(int(row['message'].split(' and ')[1].split()[0]) + 1
-                         for row in problems(bob) if ' more' in row['message']) == 21,
-             'a queue that stands to be a problem')
+    wait_for(lambda: count_overdue(bob) == 21, 'a queue that stands to be a problem')
 
 
 run(lambda: run_parts(author_paused, nothing_resets_it, own_pause_stops_it, unfollow_ends_it,
