@@ -219,9 +219,8 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'deleted folder or served subdirectory. To process files only once, delete the files and '
     'leave their directory.':
         'system/follow/destinations.py',
-    'follow --once --into fails for a folder whose files you have all deleted. For a group, it '
-    'also fails if you have deleted every file in DIR and none is new. A script that deletes '
-    'what it has processed should use a stored rule.':
+    'follow --once --into fails if a folder has none of its files left, and has a new version '
+    'or a selection. Restore it with get, or leave one file in it.':
         'system/follow/empty_places.py',
     'get to a path outside the directory of a rule that covers the item makes a secondary '
     'copy, even if it is the only one. To have it updated there, follow the item with --into.':

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""`follow --once --into` does not succeed with an emptied destination, and an archive that is still
-empty does not lose its item to a job."""
+"""`follow --once --into` excuses deleted files but misses no new one, and an archive that is
+still empty does not lose its item to a job."""
 import os
 import shutil
 
@@ -19,7 +19,8 @@ def emptied_directory(lab: Lab, anna: Client, bob: Client) -> None:
     os.remove(data + '/one')
     bob.do(once)
     os.remove(data + '/two')
-    check('brings it back' in bob.refused(once, 'io'), 'no file is left')
+    bob.do(once)
+    check(not tree(data), 'processed files stay away')
     bob.do('follow club one --once --into ' + data)
     fill(lab.path('served'), {'three': 22})
     wait_for(lambda: len(listed(bob)) == 3, 'a new file')
@@ -36,10 +37,12 @@ def emptied_folder(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: 'set' in listed(bob), 'the folder')
     bob.do(once)
     os.remove(lab.path('data/set/a.csv'))
-    check('were deleted' in bob.refused(once, 'io'), 'no file is left')
+    bob.do(once)
+    anna.do('upload_file %s club' % fill(lab.path('set'), {'b.csv': 11}))
+    check('were deleted' in bob.refused(once, 'io'), 'a new file is not missed in silence')
     bob.do('download_file club set %s/' % lab.path('data'))
     bob.do(once)
-    check(set(tree(lab.path('data'))) == {'set/a.csv'}, 'get restores it')
+    check(set(tree(lab.path('data'))) == {'set/a.csv', 'set/b.csv'}, 'get restores it')
 
 
 def empty_archive(lab: Lab, anna: Client, bob: Client) -> None:

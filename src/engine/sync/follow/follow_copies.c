@@ -130,7 +130,8 @@ static bool is_updated_by(const struct follow_rule *r,
 {
     struct listing l;
 
-    if (!follow_rule_covers(r, row->group_id, row->by, row->name)) {
+    if (row->is_away ||
+        !follow_rule_covers(r, row->group_id, row->by, row->name)) {
         return false;
     }
     indexrow_listing(row, &l);
@@ -147,7 +148,7 @@ char *follow_copies_find_strays(const struct follow_rule *r)
 
     while (text == NULL &&
            (row = index_next_copy(c->index, r->group, &at)) != NULL) {
-        if (row->has_marks && !row->is_away && is_updated_by(r, row)) {
+        if (row->has_marks && is_updated_by(r, row)) {
             struct file_selection *s = transfer_strays_load(c, row);
 
             text = transfer_strays_error(row, s);
@@ -155,29 +156,4 @@ char *follow_copies_find_strays(const struct follow_rule *r)
         }
     }
     return text;
-}
-
-uint32_t follow_copies_count_emptied(struct follow_rule *r)
-{
-    const struct index_row *row;
-    uint32_t count = 0;
-    size_t at = 0;
-
-    if (!r->is_confined || r->name != NULL) {
-        return 0;
-    }
-    while ((row = index_next_copy(r->all->core->index, r->group, &at)) !=
-           NULL) {
-        const struct follow_item *i;
-
-        if (!is_updated_by(r, row)) {
-            continue;
-        }
-        if (!row->is_away) {
-            return 0;
-        }
-        i = follow_rule_item(r, row->by, row->name, false);
-        count += i != NULL && i->state == FOLLOW_REMOVED;
-    }
-    return count;
 }

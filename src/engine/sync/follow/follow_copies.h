@@ -5,8 +5,6 @@
 #ifndef P2P_ENGINE_FOLLOW_COPIES_H
 #define P2P_ENGINE_FOLLOW_COPIES_H
 
-#include <stdint.h>
-
 struct command;
 struct follow_rule;
 
@@ -18,9 +16,5 @@ void follow_copies_check(struct follow_rule *r, const struct command *command);
 /* Returns the error of --once if one of its copies has stray files
  * (selection.h), or else NULL; free(). */
 char *follow_copies_find_strays(const struct follow_rule *r);
-
-/* For `follow GROUP --once --into`: the number of copies that the user has
- * deleted from the directory, if none is left there. Otherwise 0. */
-uint32_t follow_copies_count_emptied(struct follow_rule *r);
 
 #endif /* P2P_ENGINE_FOLLOW_COPIES_H */

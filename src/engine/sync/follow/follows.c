@@ -366,10 +366,7 @@ static bool is_settled(const struct follow_rule *r, int64_t now)
 
 static void end_once(struct follow_rule *r)
 {
-    const uint32_t pending = count_pending(r);
-    /* Deleted files are excused, but an empty directory is no success. */
-    const uint32_t count =
-        pending > 0 ? pending : follow_copies_count_emptied(r);
+    const uint32_t count = count_pending(r);
     struct event *e;
     char *reason;
 
@@ -393,7 +390,7 @@ static void end_once(struct follow_rule *r)
         follows_end_rule(r, 0, NULL);
         return;
     }
-    reason = follow_reason_of_rule(r, pending == 0);
+    reason = follow_reason_of_rule(r, false);
     e = event_new(EVENT_REPLY);
     e->request = r->once;
     e->code = P2P_EIO;
