@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* Key in the table "follows":
  *
- *   "top PATH"   the directory that --once last found at PATH: its birth time
- *                and real path, and when it replaced another one (pack.h)
+ *   "seen PATH"   the directory that --once last found at PATH: its birth time
+ *                 and real path, and when it replaced another one (pack.h)
  */
 #include "config.h"
 
@@ -187,7 +187,7 @@ static int64_t find_swap_ns(struct profiledb *db, const char *key,
  * as created when it was first seen there. */
 static void note_swap(struct known_directory *top, struct profiledb *db)
 {
-    char *key = mem_printf("top %s", top->path);
+    char *key = mem_printf("seen %s", top->path);
     char *real = realpath(top->path, NULL);
 
     if (real == NULL) {
