@@ -215,6 +215,9 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'The first start converts the profile, and 0.9 then refuses it. To be able to go back, '
     'copy the profile first.':
         'system/compat/newer_format.py',
+    'A stored rule no longer updates a copy that follow --once --into made for another '
+    'directory, but downloads its own. To have that copy updated, give the rule the same --into.':
+        'system/follow/destinations.py',
     'follow --once fills its directory again if that was deleted, and with --into also a '
     'deleted folder or served subdirectory. To process files only once, delete the files and '
     'leave their directory.':

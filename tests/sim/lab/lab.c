@@ -221,6 +221,8 @@ static void set_up(void)
         lab->trouble = sim_chance(50) ? TROUBLE_SLOW : TROUBLE_SEEDER_OFF;
     } else if (sim_chance(25)) {
         destinations_fetch(LAB_ARCHIVE, COMMAND_DOWNLOAD_FILE, words_choose());
+    } else if (sim_chance(35)) {
+        destinations_fetch(choose_job(), COMMAND_FOLLOW, words_choose());
     }
     destinations_follow(has_words ? words_choose() : none,
                         sim_chance(30) ? COMMAND_OPTION_KEEP : 0);

@@ -9,6 +9,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_examine.h"
+#include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_room.h"
 #include "engine/sync/pending/pending.h"
@@ -118,7 +119,8 @@ void follow_copies_check(struct follow_rule *r, const struct command *command)
                     ? follow_once_copy(r, &l)
                     : follow_examine_main_copy(r->all->core->index, &l);
 
-            if (row != NULL && follow_rule_covers(r, l.group, l.by, l.name)) {
+            if (row != NULL && follow_rule_covers(r, l.group, l.by, l.name) &&
+                !follow_job_is_foreign(r, row)) {
                 check_copy(r, command, f, row);
             }
         }
