@@ -231,6 +231,14 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'In a script, get to another path no longer replaces a download that is waiting to begin, '
     'but makes a secondary copy. To replace it, remove it first.':
         'system/downloads/orders_disk.py',
+    'follow --into downloads items again whose directory is gone. To leave one out, remove it'
+    ' first.':
+        'system/follow/follow_lost.py',
+    'follow --into fails if it cannot write the directory. Make it writable first.':
+        'system/follow/follow_lost.py',
+    "get and follow report paths without '.' components, and get reports a secondary copy's "
+    'own size.':
+        'system/follow/get_answer.py',
     'follow --once keeps the selection of a copy that it did not make, and fails if that '
     'leaves out files that it asks for. Change that selection with get.':
         'system/follow/destinations.py',
