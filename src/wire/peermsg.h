@@ -139,6 +139,7 @@ enum peermsg_extension {
     PEERMSG_EXT_DONTHAVE, /* lt_donthave, BEP 54 */
     PEERMSG_EXT_HISTORY,  /* p2p_history */
     PEERMSG_EXT_LACKS,    /* p2p_lacks */
+    PEERMSG_EXT_ZSTD,     /* p2p_zstd */
     PEERMSG_EXTENSIONS,
 };
 

@@ -12,6 +12,7 @@
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "wire/manifest.h"
+#include "wire/peermsg_zstd.h"
 
 uint8_t *peer_place(void *arg, uint32_t index, uint32_t begin, uint32_t length)
 {
@@ -72,6 +73,21 @@ static int take_block(struct peer *p, const struct peermsg *m)
     }
     p->ops->on_block(p->arg, p, &b);
     return 0;
+}
+
+static int take_compressed(struct peer *p, const struct peermsg *m)
+{
+    struct peermsg piece;
+    uint8_t *block;
+
+    if (peermsg_zstd_read(m->data, m->size, &piece) < 0) {
+        return P2P_EPROTO;
+    }
+    block = peer_place(p, piece.index, piece.begin, piece.length);
+    if (block == NULL || peermsg_zstd_expand(&piece, block) < 0) {
+        return P2P_EPROTO;
+    }
+    return take_block(p, &piece);
 }
 
 /* BEP 3: without the fast extension a choke drops all requests. */
@@ -193,6 +209,7 @@ static int (*const extensions[PEERMSG_EXTENSIONS])(struct peer *p,
     [PEERMSG_EXT_DONTHAVE] = take_donthave,
     [PEERMSG_EXT_HISTORY] = take_history,
     [PEERMSG_EXT_LACKS] = take_pieces,
+    [PEERMSG_EXT_ZSTD] = take_compressed,
 };
 
 static int take_extended(struct peer *p, const struct peermsg *m)
