@@ -114,7 +114,8 @@ def sha256(path):
 
 
 def make_file(path, size, seed=1):
-    """A file of `size` bytes that does not repeat itself, the same each time."""
+    """A file of `size` bytes, the same each time. Its blocks do not compress, so it takes
+    its full time on a slow link."""
     block = hashlib.sha512(str(seed).encode()).digest()
     with open(path, 'wb') as f:
         left = size
@@ -122,7 +123,8 @@ def make_file(path, size, seed=1):
         while left > 0:
             counter += 1
             base = hashlib.sha512(block + counter.to_bytes(8, 'big')).digest()
-            chunk = (base * 1024)[:min(left, 65536)]
+            noise = base + hashlib.shake_128(base).digest(min(left, 16384 - len(base)))
+            chunk = (noise * 4)[:min(left, 65536)]
             f.write(chunk)
             left -= len(chunk)
     return path
@@ -221,7 +223,8 @@ class Tracker:
         if not self.host and not self.port:
             self.port = reserve_port()
         self.process = subprocess.Popen(
-            self.prefix + [os.path.join(self.build or BUILD, 'p2p-tracker'),
+            self.prefix +
+            [os.path.join(self.build or BUILD, 'p2p-tracker'),
              '--config', self.lab.config, '--data-dir', self.data,
              '--listen', listen % self.port, '--http', self.http,
              *self.lab.options],
@@ -282,7 +285,8 @@ class Client:
                            HOME=self.home, LC_ALL='C.UTF-8')
         self.pending = b''
         self.process = subprocess.Popen(
-            self.prefix + [os.path.join(self.build or BUILD, 'p2ptui'), '--plain', '--json',
+            self.prefix +
+            [os.path.join(self.build or BUILD, 'p2ptui'), '--plain', '--json',
              '--config', self.lab.config,
              '--state-dir', self.state, '--download-dir', self.home]
             + self.lab.tracker_options() + self.listen + self.options,

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
 """Downloads that run while a test goes on, and their rates."""
+import hashlib
 import time
 
 from clientlib import wait_for
@@ -7,13 +8,14 @@ from profilelib import stored_items
 
 K = 1024
 M = 1024 * K
+NOISE = hashlib.shake_128().digest(16384) * 64  # zeros would not travel, and text would shrink
 
 
 def share(client, name, size, group='lab'):
     path = client.lab.path(name)
     with open(path, 'wb') as f:
-        for done in range(0, size, M):  # zeros would not travel
-            f.write(b'x' * min(M, size - done))
+        for done in range(0, size, M):
+            f.write(NOISE[:size - done])
     client.do('share %s %s 64K' % (path, group))
 
 
