@@ -25,7 +25,7 @@
 
 enum {
     STREAM_DISCARD = 65536, /* bytes thrown away in one call */
-    STREAM_BULK = 8192,     /* a write of so many bytes is no mere message */
+    STREAM_BULK = 1024,     /* a write of so many bytes may be a block */
     STREAM_PACKET = 2048,   /* fewer bytes probably arrive in one packet */
 };
 

@@ -26,8 +26,16 @@
 #include "util/err.h"
 #include "wire/manifest.h"
 #include "wire/peermsg.h"
+#include "wire/peermsg_bytes.h"
 
 enum { KIB = 1024, BLOCK = 16 * KIB, PIECE = 64 * KIB, PIECES = 16 };
+
+/* The zstd frame of a p2p_zstd message, sent `shift` bytes off the request. */
+struct bad_frame {
+    const char *bytes;
+    size_t size;
+    uint32_t shift;
+};
 
 /* A member that says what the test wrote for it, instead of what a peer says.
  * It remembers what came and whether it was cut off. */
@@ -42,6 +50,7 @@ struct actor {
     unsigned guests;
     bool was_cut;
     bool lies; /* answers requests with garbage, rejects hash requests */
+    const struct bad_frame *frame; /* if set, the garbage is sent as this */
 };
 
 static void answer(struct actor *a);
@@ -580,6 +589,20 @@ static uint32_t number(const uint8_t *at)
            (uint32_t)at[2] << 8 | at[3];
 }
 
+static void answer_compressed(struct actor *a, uint32_t piece, uint32_t begin)
+{
+    uint8_t payload[KIB] = {0};
+    struct buf b;
+
+    peermsg_set32(payload, piece);
+    peermsg_set32(payload + 4, begin + a->frame->shift);
+    memcpy(payload + 8, a->frame->bytes, a->frame->size);
+    buf_init(&b, BLOCK);
+    peermsg_put_extended(&b, PEERMSG_EXT_ZSTD, payload, sizeof payload);
+    conn_write(a->conn, buf_head(&b), buf_length(&b));
+    buf_close(&b);
+}
+
 /* One message of the other side: garbage for blocks, no hashes. */
 static void answer_message(struct actor *a, const uint8_t *at, size_t length)
 {
@@ -587,7 +610,9 @@ static void answer_message(struct actor *a, const uint8_t *at, size_t length)
     uint8_t header[PEERMSG_PIECE_HEADER];
     uint8_t reject[53];
 
-    if (at[4] == PEERMSG_REQUEST) {
+    if (at[4] == PEERMSG_REQUEST && a->frame != NULL) {
+        answer_compressed(a, number(at + 5), number(at + 9));
+    } else if (at[4] == PEERMSG_REQUEST) {
         peermsg_write_piece_header(header, number(at + 5), number(at + 9),
                                    number(at + 13));
         conn_write(a->conn, header, sizeof header);
@@ -794,6 +819,55 @@ static void peer_lies_and_hides_hashes(void **state)
     stage_close(&t);
 }
 
+/* Returns how often its sender was banned. An honest seeder joins after the
+ * sender has been cut off, and the download must come out right. */
+static unsigned bans_for(const struct bad_frame *frame)
+{
+    struct stage t;
+    unsigned bans;
+
+    stage_open(&t, say_i_have_all);
+    t.actor.lies = true;
+    t.actor.frame = frame;
+    assert_true(lab_run(t.lab, was_cut, &t.actor, 15000));
+    lab_connect(t.loader, lab_seeder(t.lab, "sara", NULL));
+    assert_true(lab_run(t.lab, lab_is_complete, t.loader, 15000));
+    assert_true(lab_is_same(t.loader));
+    bans = t.loader->bans;
+    stage_close(&t);
+    return bans;
+}
+
+/* RFC 8878: frame headers that state a length, and blocks of a repeated byte.
+ */
+#define MAGIC "\x28\xb5\x2f\xfd"
+#define STATES_BLOCK MAGIC "\x60\x00\x3f"
+#define RUN_OF_BLOCK "\x03\x00\x02x"
+#define RUN_OF_100 "\x23\x03\x00x"
+#define FRAME(text) text, sizeof(text) - 1
+
+static void peer_sends_blocks_that_expand_wrongly(void **state)
+{
+    static const struct bad_frame malformed[] = {
+        {FRAME(STATES_BLOCK "\x0b\x00\x02x"), 0}, /* a byte too long */
+        {FRAME(STATES_BLOCK RUN_OF_100), 0},      /* too short */
+        {FRAME(MAGIC "\x20\x64" RUN_OF_100), 0},  /* and says so */
+        {FRAME(MAGIC "\xa0\xff\xff\xff\xff" RUN_OF_BLOCK), 0}, /* says 4 GiB */
+        {FRAME(MAGIC "\x40\xa0\x00\x3f" RUN_OF_BLOCK), 0}, /* 1 GiB of window */
+        {FRAME(STATES_BLOCK "\x3d\x00\x00garbage"), 0}, /* as entropy tables */
+        {FRAME("no frame"), 0},
+        {FRAME(STATES_BLOCK RUN_OF_BLOCK), 1}, /* not requested */
+    };
+    static const struct bad_frame wrong_data = {
+        FRAME(STATES_BLOCK RUN_OF_BLOCK), 0};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof malformed / sizeof malformed[0]; i++) {
+        assert_int_equal(bans_for(&malformed[i]), 0); /* it got to no hash */
+    }
+    assert_int_equal(bans_for(&wrong_data), 1);
+}
+
 /* A holder that never unchokes is the reason that is told. */
 static void peer_chokes_for_ever(void **state)
 {
@@ -827,6 +901,7 @@ int main(void)
         cmocka_unit_test(peer_is_a_black_hole),
         cmocka_unit_test(peer_is_let_go_as_set),
         cmocka_unit_test(peer_lies_and_hides_hashes),
+        cmocka_unit_test(peer_sends_blocks_that_expand_wrongly),
         cmocka_unit_test(peer_chokes_for_ever),
     };
 

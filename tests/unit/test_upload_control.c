@@ -96,6 +96,22 @@ static void pacer_gives_turns_in_order(void **state)
     assert_int_equal(upload_control_allow(&y, &patient, 101, &due), 0);
 }
 
+static void pacer_counts_compressed_bytes(void **state)
+{
+    struct upload_control y = {.rate = 10 * UPLOAD_CONTROL_BLOCK};
+    struct upload_control_turn turn = {0};
+    int64_t due = 0;
+
+    (void)state;
+    assert_int_equal(upload_control_allow(&y, &turn, 0, &due),
+                     UPLOAD_CONTROL_BLOCK);
+    upload_control_spend(&y, &turn, UPLOAD_CONTROL_BLOCK);
+    upload_control_refund(&y, UPLOAD_CONTROL_BLOCK * 3 / 4);
+    assert_int_equal(y.sent, UPLOAD_CONTROL_BLOCK / 4);
+    assert_int_equal(upload_control_allow(&y, &turn, 0, &due), 0);
+    assert_in_range(due, 25, 26);
+}
+
 static void pacer_lets_a_block_follow_its_hashes(void **state)
 {
     struct upload_control y = {.rate = 10 * UPLOAD_CONTROL_BLOCK};
@@ -324,6 +340,7 @@ int main(void)
         cmocka_unit_test(pacer_throttles_when_all_are_delayed),
         cmocka_unit_test(pacer_ends_a_drain_at_a_pause),
         cmocka_unit_test(pacer_gives_turns_in_order),
+        cmocka_unit_test(pacer_counts_compressed_bytes),
         cmocka_unit_test(pacer_lets_a_block_follow_its_hashes),
         cmocka_unit_test(plain_tcp_fills_the_queue),
         cmocka_unit_test(pacer_keeps_the_queue_short),

@@ -25,6 +25,7 @@
 #include "util/ratelimit.h"
 #include "wire/manifest.h"
 #include "wire/peermsg.h"
+#include "wire/peermsg_zstd.h"
 
 struct upload_ask {
     uint32_t piece, begin, length;
@@ -41,6 +42,7 @@ struct send {
     unsigned count;
     size_t size;    /* bytes with headers */
     size_t bytes;   /* bytes of payload */
+    size_t saved;   /* bytes of both that compression has saved */
     uint32_t piece; /* read last, in vain when there is a code */
     int code;
     bool is_bad;    /* it was hashed, and does not fit */
@@ -73,6 +75,10 @@ struct upload {
     void *arg;
     const struct upload_gate *gate; /* or NULL */
     void *gate_arg;
+    const struct upload_compression *compression;
+    void *compression_arg;
+    uint8_t zstd_id; /* 0: the peer takes no compressed blocks */
+    struct compression_history history;
     bool fast, choked;
     unsigned head, count;
     struct upload_ask last; /* of those taken out of it; length 0: none yet */
@@ -361,7 +367,7 @@ static void run_released(void *arg)
     }
     runpool_give(u->pool, s->buffer, s->size);
     forget_run(u, s);
-    fit_runs(u, bytes);
+    fit_runs(u, bytes - s->saved);
     note_given(u, s);
     send_free(s);
     /* What is served earns the leaves of what will be asked next; what is
@@ -402,6 +408,43 @@ static void refuse_run(struct upload *u, struct send *s)
     upload_pump(u);
 }
 
+/* Compress the blocks in place, and close the gaps. Returns the bytes saved. */
+static size_t compress_blocks(struct upload *u, const struct send *s,
+                              enum compression_level level)
+{
+    uint8_t *from = s->buffer, *to = s->buffer;
+
+    for (unsigned i = 0; i < s->count; i++) {
+        const size_t length = s->asks[i].length;
+        const size_t plain = PEERMSG_PIECE_HEADER + length;
+        size_t size = plain;
+
+        if (compression_should_try(&u->history, length)) {
+            size = peermsg_zstd_compress(from, u->zstd_id, (int)level);
+            compression_note_result(&u->history, length, size < plain);
+        }
+        if (to != from) {
+            memmove(to, from, size);
+        }
+        from += plain;
+        to += size;
+    }
+    return (size_t)(from - to);
+}
+
+static void send_run(struct upload *u, struct send *s)
+{
+    if (u->zstd_id != 0) {
+        const enum compression_level level =
+            u->compression->choose(u->compression_arg);
+
+        s->saved = level != COMPRESSION_OFF ? compress_blocks(u, s, level) : 0;
+        u->compression->on_run(u->compression_arg, s->bytes, s->saved);
+    }
+    compression_note_sent(&u->history, s->bytes, s->bytes - s->saved);
+    conn_write_take(u->conn, s->buffer, s->size - s->saved, run_released, s);
+}
+
 static void run_done(void *arg)
 {
     struct send *s = arg;
@@ -414,7 +457,7 @@ static void run_done(void *arg)
         return;
     }
     if (s->code == 0) {
-        conn_write_take(u->conn, s->buffer, s->size, run_released, s);
+        send_run(u, s);
     } else {
         refuse_run(u, s);
     }
@@ -517,6 +560,14 @@ void upload_set_gate(struct upload *u, const struct upload_gate *gate,
 {
     u->gate = gate;
     u->gate_arg = arg;
+}
+
+void upload_set_compression(struct upload *u, uint8_t id,
+                            const struct upload_compression *ops, void *arg)
+{
+    u->zstd_id = id;
+    u->compression = ops;
+    u->compression_arg = arg;
 }
 
 /* ---- Requests ---------------------------------------------------------- */
@@ -796,6 +847,21 @@ uint64_t upload_begun(const struct upload *u)
         bytes += u->runs[i] != NULL ? u->runs[i]->bytes : 0;
     }
     return bytes;
+}
+
+uint64_t upload_pending_on_wire(const struct upload *u)
+{
+    uint64_t bytes = 0;
+
+    for (unsigned i = 0; i < UPLOAD_RUNS; i++) {
+        bytes += u->runs[i] != NULL ? u->runs[i]->bytes - u->runs[i]->saved : 0;
+    }
+    return bytes;
+}
+
+uint64_t upload_file_bytes(const struct upload *u, uint64_t wire_bytes)
+{
+    return compression_file_bytes(&u->history, wire_bytes);
 }
 
 uint64_t upload_total(const struct upload *u)

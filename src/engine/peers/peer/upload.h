@@ -15,6 +15,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "engine/peers/policy/compression.h"
+
 struct conn;
 struct content;
 struct disk_port;
@@ -77,6 +79,18 @@ struct upload_gate {
 void upload_set_gate(struct upload *u, const struct upload_gate *gate,
                      void *arg);
 
+/* The owner's part in compression. Both are called once for each run. */
+struct upload_compression {
+    enum compression_level (*choose)(void *arg);
+    /* The run has `bytes` of payload, of which compression has saved `saved`.
+     */
+    void (*on_run)(void *arg, size_t bytes, size_t saved);
+};
+/* `id` is the one that the peer gave to p2p_zstd; with 0 nothing is compressed.
+ */
+void upload_set_compression(struct upload *u, uint8_t id,
+                            const struct upload_compression *ops, void *arg);
+
 /* Choking rejects what waits. A new upload is choked. */
 void upload_set_choked(struct upload *u, bool choked);
 bool upload_is_lossy(const struct upload *u); /* as conn_is_lossy() */
@@ -109,6 +123,11 @@ size_t upload_waiting(const struct upload *u);
 uint32_t upload_waiting_piece(const struct upload *u, size_t i);
 uint64_t upload_total(const struct upload *u); /* bytes of payload */
 uint64_t upload_begun(const struct upload *u); /* with those being sent */
+
+/* The payload of the runs that are being read or sent, after compression. */
+uint64_t upload_pending_on_wire(const struct upload *u);
+/* As compression_file_bytes(). */
+uint64_t upload_file_bytes(const struct upload *u, uint64_t wire_bytes);
 
 /* The pieces of which something left lately. */
 void upload_fill_given(const struct upload *u, struct row_peer *row);

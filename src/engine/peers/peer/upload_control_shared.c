@@ -66,6 +66,16 @@ void upload_control_shared_spend(struct upload_control_shared_flow *f,
     pthread_mutex_unlock(&gate.lock);
 }
 
+void upload_control_shared_refund(struct upload_control_shared_flow *f,
+                                  size_t bytes)
+{
+    bytes = (size_t)MIN(bytes, f->sent - f->acked);
+    f->sent -= bytes;
+    pthread_mutex_lock(&gate.lock);
+    upload_control_refund(&gate.control, bytes);
+    pthread_mutex_unlock(&gate.lock);
+}
+
 bool upload_control_shared_is_holding(int64_t now_ms)
 {
     bool is_holding;

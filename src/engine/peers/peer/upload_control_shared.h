@@ -29,12 +29,14 @@ bool upload_control_shared_is_enabled(void);
  * the kernel. */
 bool upload_control_shared_applies(const char *address);
 
-/* As upload_control_allow(), upload_control_spend() and
- * upload_control_is_holding(). */
+/* As upload_control_allow(), upload_control_spend(), upload_control_refund()
+ * and upload_control_is_holding(). */
 size_t upload_control_shared_allow(struct upload_control_shared_flow *f,
                                    int64_t now_ms, int64_t *due_ms);
 void upload_control_shared_spend(struct upload_control_shared_flow *f,
                                  size_t bytes);
+void upload_control_shared_refund(struct upload_control_shared_flow *f,
+                                  size_t bytes);
 bool upload_control_shared_is_holding(int64_t now_ms);
 
 /* Report the flow's round-trip time (0: unknown), its minimum, and the

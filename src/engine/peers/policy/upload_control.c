@@ -499,6 +499,14 @@ void upload_control_spend(struct upload_control *c,
     }
 }
 
+void upload_control_refund(struct upload_control *c, size_t bytes)
+{
+    c->sent -= MIN(c->sent, bytes);
+    if (c->rate > 0) {
+        c->granted += (double)bytes;
+    }
+}
+
 bool upload_control_is_holding(const struct upload_control *c, int64_t now_ms)
 {
     return c->held > 0.5 && now_ms - c->samples[0].ms < PAUSE_MS;

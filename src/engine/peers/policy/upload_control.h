@@ -119,6 +119,9 @@ size_t upload_control_allow(struct upload_control *c,
 void upload_control_spend(struct upload_control *c,
                           struct upload_control_turn *t, size_t bytes);
 
+/* Give back `bytes` of what was spent, which compression has saved. */
+void upload_control_refund(struct upload_control *c, size_t bytes);
+
 /* Whether senders have mostly been waiting for their turns. */
 bool upload_control_is_holding(const struct upload_control *c, int64_t now_ms);
 

@@ -104,6 +104,7 @@ void loadmeter_leave(struct member *m)
     }
     m->meter.computer->requested -= (int64_t)pace_under_way(&m->pace);
     pthread_mutex_lock(&meter.lock);
+    m->meter.computer->backlog -= m->meter.backlog;
     if (--m->meter.computer->connections == 0 &&
         map_count(meter.peers) > LOADMETER_PEERS) {
         free(map_remove(meter.peers, name_of(m, name), sizeof name));
@@ -146,18 +147,75 @@ static double return_ms(const struct member *m, int64_t now_ms)
                : 0;
 }
 
+static enum compression_level choose_level(void *arg)
+{
+    const struct member *m = arg;
+    enum compression_level level;
+
+    pthread_mutex_lock(&meter.lock);
+    level = compression_choose(&m->meter.computer->compression,
+                               loop_now_ms(m->swarm->loop));
+    pthread_mutex_unlock(&meter.lock);
+    return level;
+}
+
+/* Only the delay-based pacer counts wire bytes. Limits and load reports go on
+ * counting file bytes. */
+static void on_run(void *arg, size_t bytes, size_t saved)
+{
+    struct member *m = arg;
+
+    if (m->meter.is_remote && saved > 0) {
+        upload_control_shared_refund(&m->meter.flow, saved);
+    }
+    pthread_mutex_lock(&meter.lock);
+    compression_spend(&m->meter.computer->compression, bytes - saved);
+    pthread_mutex_unlock(&meter.lock);
+}
+
+void loadmeter_enable_compression(struct member *m)
+{
+    static const struct upload_compression ops = {choose_level, on_run};
+
+    upload_set_compression(peer_upload(m->peer),
+                           peer_extensions(m->peer)->ids[PEERMSG_EXT_ZSTD],
+                           &ops, m);
+}
+
+static void observe_link(struct member *m, uint64_t backlog)
+{
+    const int64_t now_ms = loop_now_ms(m->swarm->loop);
+    struct loadmeter_peer *p = m->meter.computer;
+    struct compression_facts f = {.least_rtt_ms = p->least_rtt_us / 1000.0,
+                                  .is_paced = now_ms - m->meter.flow.held_ms <=
+                                              UPLOAD_CONTROL_SAMPLE_MS,
+                                  .is_relayed = m->way.kind == WAY_RELAY};
+
+    pthread_mutex_lock(&meter.lock);
+    p->backlog += backlog - m->meter.backlog;
+    f.backlog = p->backlog;
+    f.total_rate = meter.capacity.up;
+    f.is_paced = f.is_paced || meter.capacity.was_paced;
+    compression_observe(&p->compression, &f, now_ms);
+    pthread_mutex_unlock(&meter.lock);
+    m->meter.backlog = backlog;
+}
+
 /* On a full line most of the queue waits in the kernel, or in the router. */
 void loadmeter_count(struct member *m)
 {
     const struct upload *u = peer_upload(m->peer);
     uint64_t begun = upload_begun(u);
     uint64_t in_flight = begun - MIN(begun, m->meter.counts.acked);
+    uint64_t backlog = 0, on_wire;
 
     if (in_flight > 0) {
-        uint64_t unacked = peer_queued(m->peer) + peer_unacked(m->peer);
-
-        in_flight = MIN(in_flight, MAX(unacked, begun - upload_total(u)));
+        backlog = peer_queued(m->peer) + peer_unacked(m->peer);
+        in_flight = MIN(in_flight, MAX(upload_file_bytes(u, backlog),
+                                       begun - upload_total(u)));
     }
+    on_wire = MIN(in_flight, MAX(backlog, upload_pending_on_wire(u)));
+    observe_link(m, backlog);
     set_counts(&m->meter,
                (struct bandwidth_counts){
                    .queue = upload_waiting(u) * PICKER_BLOCK + in_flight,
@@ -173,7 +231,7 @@ void loadmeter_count(struct member *m)
 
         m->meter.flow.return_ms = return_ms(m, loop_now_ms(m->swarm->loop));
         upload_control_shared_observe(&m->meter.flow, least + delay, least,
-                                      in_flight, loop_now_ms(m->swarm->loop));
+                                      on_wire, loop_now_ms(m->swarm->loop));
     }
 }
 

@@ -16,6 +16,10 @@ struct member;
 void loadmeter_join(struct member *m);
 void loadmeter_leave(struct member *m);
 
+/* Let `m` get compressed blocks, if its extension handshake has offered that.
+ */
+void loadmeter_enable_compression(struct member *m);
+
 /* Update the upload counts of `m`. May query the kernel. */
 void loadmeter_count(struct member *m);
 

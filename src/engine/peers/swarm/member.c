@@ -376,6 +376,7 @@ static void on_extended(void *arg, struct peer *p)
 {
     struct member *m = arg;
 
+    loadmeter_enable_compression(m);
     heads_tell(m->swarm, m);
     /* A relay is spared like an origin: it brings what the others lack. */
     if (peer_extensions(p)->p2p_origin || m->way.kind == WAY_RELAY) {

@@ -7,6 +7,7 @@
 #include <sys/queue.h>
 
 #include "engine/peers/policy/upload_bandwidth.h"
+#include "engine/peers/policy/compression.h"
 #include "engine/peers/policy/origin.h"
 #include "engine/peers/policy/valve.h"
 #include "engine/peers/peer/upload_control_shared.h"
@@ -54,6 +55,10 @@ struct loadmeter_peer {
     _Atomic int64_t requested; /* bytes we await from it, of all items */
     _Atomic uint32_t least_rtt_us; /* 0: unknown */
     _Atomic int64_t first_sent_ms; /* 0: we have sent it nothing */
+    /* Its part of the wire bytes that are queued or unacknowledged, and whether
+     * to compress for it. Both are under the meter's lock. */
+    uint64_t backlog;
+    struct compression_link compression;
     /* The last load report that we sent to it, and the last one that it
      * sent. */
     struct loadmeter_report told, heard;
@@ -70,6 +75,7 @@ struct loadmeter_share {
     struct loadmeter_peer *computer; /* NULL before loadmeter_join() */
     struct bandwidth_counts counts;  /* as last added to the totals */
     uint64_t begun;                  /* upload_begun() at the last count */
+    uint64_t backlog;                /* as last added to the computer's */
     bool is_remote; /* outside the LAN, so `flow` paces its uploads */
     struct upload_control_shared_flow flow;
 };
