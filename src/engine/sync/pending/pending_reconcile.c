@@ -571,8 +571,9 @@ static struct pending_facts gather_facts(struct pending_item *o,
                                          struct index_row *row,
                                          enum place_state place)
 {
-    struct transfer *t =
-        place != PLACE_MISSING ? transfer_of(o->all->core, row) : NULL;
+    struct transfer *t = row != NULL && place != PLACE_MISSING
+                             ? transfer_of(o->all->core, row)
+                             : NULL;
     const bool is_further = row != NULL && row->role == INDEX_FURTHER;
     const bool names_place = row != NULL && !is_further && !o->is_usual;
 
