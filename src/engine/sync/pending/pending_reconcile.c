@@ -608,6 +608,16 @@ static struct pending_facts gather_facts(struct pending_item *o,
     };
 }
 
+/* Whether a stored rule covers the item of `row`, and the destination is not in
+ * its directory. A main copy there would take the rule's updates. */
+static bool is_outside_rules(const struct pending_item *o,
+                             const struct index_row *row)
+{
+    return o->all->follower != NULL &&
+           o->all->follower->is_outside_rules(o->all->follower_arg, row,
+                                              o->target->directory);
+}
+
 static void decide(struct pending_item *o, struct index_row *row,
                    enum place_state place, const struct group *ready)
 {
@@ -625,7 +635,7 @@ static void decide(struct pending_item *o, struct index_row *row,
 
     if (is_further && !o->is_followed) {
         const bool returns =
-            facts.listed != NULL &&
+            facts.listed != NULL && !is_outside_rules(o, row) &&
             transfer_secondary_may_return(o->all->core, row, facts.listed);
 
         o->attempt->claim = returns ? ITEM_CLAIM_ALWAYS : ITEM_CLAIM_NONE;
@@ -733,8 +743,7 @@ static bool spares_followed_copy(const struct pending_item *o)
     const struct pending_set *all = o->all;
     const struct index_row *row;
 
-    if (o->is_usual || o->is_followed || !o->attempt->is_listed ||
-        all->follower == NULL) {
+    if (o->is_usual || o->is_followed || !o->attempt->is_listed) {
         return false;
     }
     row = index_main(all->core->index, &o->attempt->listing, INDEX_DOWNLOAD);
@@ -742,8 +751,7 @@ static bool spares_followed_copy(const struct pending_item *o)
         (!row->is_away && row == pending_attempt_held(o))) {
         return false;
     }
-    return all->follower->is_outside_rules(all->follower_arg, row,
-                                           o->target->directory) &&
+    return is_outside_rules(o, row) &&
            !place_exists(o->target->directory,
                          o->file_name != NULL ? o->file_name : row->file_name);
 }
