@@ -41,6 +41,9 @@ enum selection_kind {
     SELECT_EXCEPTION = '=', /* a file that is selected despite the others */
     /* Only in a list of changes: removes the exception for that file. */
     SELECT_END_EXCEPTION = '!',
+    /* Only in a pending download: --only of a `get` that was merged with a
+     * request without one. It adds files, and narrows nothing. */
+    SELECT_MERGED = 'm',
 
     /* The rest are no words, but marks that selection_update() maintains. */
     /* An --only word that matches nothing now. Its stray files follow it. */

@@ -228,7 +228,8 @@ bool pending_copy_set_keep(struct pending_item *o, const struct index_row *row)
             _("--keep is for downloads, and this is an original"));
         return false;
     }
-    if (o->filter != NULL && !o->is_followed && row->is_original) {
+    if (selection_has(o->filter, SELECT_EXCLUDE, NULL) && !o->is_followed &&
+        row->is_original) {
         pending_attempt_fail(
             o, P2P_EINVAL,
             _("--exclude is for downloads, and this is an original"));

@@ -87,10 +87,16 @@ struct file_selection *pending_selection_changes(const struct pending_item *o,
         o->inherited_filter != NULL
             ? selection_merge(o->inherited_filter, o->filter)
             : selection_copy(o->filter);
+    char *merged = selection_words(o->filter, SELECT_MERGED);
     struct file_selection *filter;
 
+    selection_drop(&changes, SELECT_MERGED, NULL);
     selection_respell(&changes, m);
     filter = merge_into(row, changes, m);
+    selection_admit(&changes, m, filter, merged);
+    if (selection_has(filter, SELECT_GET, NULL)) {
+        selection_add(&changes, SELECT_GET, merged);
+    }
     if (o->is_for_link) { /* a guest's request types no word */
         selection_add(&changes, SELECT_GET,
                       o->only != NULL ? SELECT_NOTHING : NULL);
@@ -99,6 +105,7 @@ struct file_selection *pending_selection_changes(const struct pending_item *o,
         selection_add(&changes, SELECT_GET, o->only);
     }
     selection_clear(&filter);
+    free(merged);
     return changes;
 }
 

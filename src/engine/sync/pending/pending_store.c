@@ -467,6 +467,14 @@ void pending_store_inherit_place(struct pending_item *o)
     }
 }
 
+static void keep_words(struct file_selection **filter,
+                       const struct pending_item *o)
+{
+    if (!o->is_for_link) { /* a guest's request types no word */
+        selection_add(filter, SELECT_MERGED, o->only);
+    }
+}
+
 /* Merges the request of `twin` into `o`. Their file selections add up, as they
  * do for a running download. */
 static void inherit(struct pending_item *o, const struct pending_item *twin)
@@ -476,6 +484,12 @@ static void inherit(struct pending_item *o, const struct pending_item *twin)
                      : NULL;
     struct file_selection *filter = selection_copy(twin->filter);
 
+    /* A request without --only may still lack these files: a rule has words of
+     * its own, and an update keeps those of the copy. */
+    if (only == NULL) {
+        keep_words(&filter, twin);
+        keep_words(&filter, o);
+    }
     free(o->only);
     o->only = only;
     selection_append(&filter, o->filter);
