@@ -66,8 +66,15 @@ bool location_row_set_away(struct core *c, struct index_row *row,
     bool is_done;
 
     if (row->transfer == NULL) {
-        row->is_unmounted = state == PLACE_UNMOUNTED;
+        const bool is_unmounted = state == PLACE_UNMOUNTED;
+        const bool has_new_cause =
+            row->is_away && row->is_unmounted != is_unmounted;
+
+        row->is_unmounted = is_unmounted;
         transfer_pool_set_away(c, row, true);
+        if (has_new_cause) {
+            index_changed(c->index, row);
+        }
         return true;
     }
     text = why != NULL ? mem_strdup(why)
