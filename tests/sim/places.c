@@ -446,7 +446,7 @@ static bool is_adopted_from_orphan(const char *top, unsigned path, int content)
     return is && was_asked;
 }
 
-bool place_has_adopted(const char *top)
+bool place_has_other_content(const char *top)
 {
     const struct sim_version *v = &world->versions[world->version_count - 1];
     bool has = false;
@@ -455,7 +455,8 @@ bool place_has_adopted(const char *top)
         const int found = place_content(top, i);
 
         has |= found != CONTENT_NONE && found != v->contents[i] &&
-               is_adopted_from_orphan(top, i, found);
+               (v->contents[i] != CONTENT_NONE ||
+                is_adopted_from_orphan(top, i, found));
     }
     return has;
 }

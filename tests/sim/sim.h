@@ -499,8 +499,9 @@ bool place_has_except(const char *top, unsigned version, bool may_lack,
 
 unsigned places_unselected(void); /* the paths that a selection may lack */
 
-/* Whether an adopted file of the orphan differs from the newest version. */
-bool place_has_adopted(const char *top);
+/* Whether a file of the newest version, or one adopted from the orphan, is
+ * there with other content. */
+bool place_has_other_content(const char *top);
 void places_make_all(void);
 void places_delete_tree(const char *path);
 

@@ -682,9 +682,7 @@ static void forget_shared_download(unsigned place)
 
 static bool has_unknown_file(const char *top)
 {
-    return places_may_have_unknown_files() &&
-           (place_has_adopted(top) ||
-            !place_has(top, world->version_count - 1, true));
+    return places_may_have_unknown_files() && place_has_other_content(top);
 }
 
 /* A changed or once excluded file is named, and stays. A second download widens

@@ -69,6 +69,8 @@ done
 "$sim" --months --all 2 804629259 || exit
 # 1181000052: a copy appears at the path that follow --once has just chosen.
 "$sim" --all 2 1181000052 || exit
+# 1183000350: a lost profile leaves an old file unknown, after a local revert.
+"$sim" --all 2 1183000350 || exit
 # 500014: follow is repeated for an archive in which the user has deleted a file.
 "$sim" --lab 2 500014 || exit
 # 600134: --once for a folder whose only file the user has deleted.
@@ -79,6 +81,14 @@ done
 "$sim" --lab 2 600027 || exit
 # 800126: get for another place, while a get waits for the archive's disk.
 "$sim" --lab 2 800126 || exit
+# 1183000048: get names a job's copy that once was main, while the archive is gone.
+"$sim" --lab 2 1183000048 || exit
+# 1183000063: get --only is merged with the order of a rule that has other words.
+"$sim" --lab 2 1183000063 || exit
+# 1183000215: the disk of a file that was filed away is unplugged, and comes back.
+"$sim" --lab 2 1183000215 || exit
+# 1183000567: the author moves a word's only file, which the user has deleted.
+"$sim" --lab 2 1183000567 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

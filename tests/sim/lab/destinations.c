@@ -131,7 +131,9 @@ bool destinations_has_strays(unsigned destination)
 
 static bool may_have_strays(const struct destination *d, bool is_updated)
 {
-    bool has_others = false;
+    /* A word is lost even if the user has deleted its files: she may have
+     * processed them, and must learn that no more will come. */
+    bool has_others = (d->deleted & study_paths() & ~selection_of(d)) != 0;
 
     for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
         has_others |= d->files.at[i] != CONTENT_NONE &&
