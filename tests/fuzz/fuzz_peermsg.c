@@ -222,7 +222,7 @@ static void check_load(const uint8_t *data, size_t size)
     REQUIRE(peermsg_read_load(buf_head(&b) + 6, buf_length(&b) - 6, &y) == 0);
     REQUIRE(x.queue == y.queue && x.rate == y.rate && x.slots == y.slots);
     REQUIRE(x.limit == y.limit && x.held == y.held && x.held <= 100);
-    REQUIRE(x.own == y.own);
+    REQUIRE(x.own == y.own && x.is_urgent == y.is_urgent);
     REQUIRE(x.is_queued == y.is_queued && x.is_spreading == y.is_spreading);
     REQUIRE(x.line == y.line && x.use == y.use && x.use <= 100);
     REQUIRE(x.has_use == y.has_use && x.is_yielding == y.is_yielding);

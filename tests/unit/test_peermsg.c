@@ -797,7 +797,7 @@ static void peermsg_load_golden(void **state)
             P2P_EPROTO);
     }
     assert_memory_equal(&theirs, &ours, offsetof(struct peermsg_load, has_use));
-    assert_false(theirs.is_queued || theirs.is_spreading);
+    assert_false(theirs.is_queued || theirs.is_spreading || theirs.is_urgent);
 }
 
 static void peermsg_load_optional_keys(void **state)
@@ -805,13 +805,13 @@ static void peermsg_load_optional_keys(void **state)
     struct fixture *f = *state;
     static const char golden[] =
         "d4:linei8e3:owni7e5:queuei9e6:queuedi1e4:ratei1e5:slotsi0e"
-        "9:spreadingi1e3:usei0e8:yieldingi1ee";
+        "9:spreadingi1e6:urgenti1e3:usei0e8:yieldingi1ee";
     struct peermsg_load l;
     struct peermsg m;
 
     assert_int_equal(
         peermsg_read_load((const uint8_t *)golden, sizeof golden - 1, &l), 0);
-    assert_true(l.own == 7 && l.is_queued && l.is_spreading);
+    assert_true(l.own == 7 && l.is_queued && l.is_spreading && l.is_urgent);
     assert_true(l.line == 8 && l.has_use && l.use == 0 && l.is_yielding);
     assert_int_equal(peermsg_put_load(&f->b, 5, &l), 0);
     assert_int_equal(read_one(f, buf_head(&f->b), buf_length(&f->b), &m), 1);
