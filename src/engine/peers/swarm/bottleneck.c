@@ -5,11 +5,13 @@
 
 #include <stdio.h>
 
+#include "engine/peers/policy/picker.h"
 #include "engine/peers/swarm/loadmeter.h"
 #include "engine/peers/swarm/swarm.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "engine/peers/swarm/throttle.h"
 #include "net/loop.h"
+#include "util/bitfield.h"
 
 /* The disk is waited for in spells, and has no rest between them. */
 enum { BOTTLENECK_DISK = 25 /* percent */ };
@@ -77,14 +79,38 @@ static void rank_own_limits(const struct swarm *s, struct swarm_stats *out)
     }
 }
 
+/* The only peer that has some of the missing pieces, if we may ask it; or NULL.
+ * The others can pass on no more than it sends. */
+static const struct member *find_only_source(const struct swarm *s)
+{
+    const struct member *source = NULL;
+
+    if (s->picker == NULL || !picker_has_unheld(s->picker)) {
+        return NULL;
+    }
+    for (uint32_t i = 0; i < s->slots; i++) {
+        const struct member *m = s->members[i];
+
+        if (m == NULL || !m->in_picker ||
+            !bitfield_is_full(peer_have(m->peer))) {
+            continue;
+        }
+        if (source != NULL) {
+            return NULL;
+        }
+        source = m;
+    }
+    return weight_of(source) > 0 ? source : NULL;
+}
+
 static void rank_their_limits(const struct swarm *s, struct swarm_stats *out)
 {
-    const struct member *most = NULL;
+    const struct member *most = NULL, *source = find_only_source(s);
     double all = 0, held = 0;
 
     for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
-        double weight = weight_of(m);
+        double weight = source == NULL || m == source ? weight_of(m) : 0;
 
         all += weight;
         if (weight > 0 && m->load.limit > 0) {
@@ -108,7 +134,7 @@ static void rank_takers(const struct swarm *s, struct swarm_stats *out)
             m != NULL && m->was_active ? throttle_holds_taker(m) : NULL;
 
         if (r != NULL) {
-            rank_rule(out, r, m->throttle.held.percent);
+            rank_rule(out, r, throttle_held_percent(m));
         }
     }
 }
@@ -169,7 +195,7 @@ void bottleneck_find_pause(const struct swarm *s, struct swarm_stats *out)
 
 void bottleneck_find_yield(const struct swarm *s, struct swarm_stats *out)
 {
-    const struct member *most = NULL;
+    const struct member *most = NULL, *source = find_only_source(s);
 
     for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
@@ -183,6 +209,7 @@ void bottleneck_find_yield(const struct swarm *s, struct swarm_stats *out)
             out->reason = SWARM_REASON_OWN_YIELD;
         }
     }
+    most = source != NULL ? source : most;
     if (s->state.now == SWARM_LOADING && most != NULL &&
         (most->load.is_yielding || most->load.is_lossy)) {
         out->reason = most->load.is_lossy ? SWARM_REASON_THEIR_LOSS
