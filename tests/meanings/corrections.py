@@ -200,6 +200,9 @@ CORRECTIONS: list[Correction] = [
 # Changes in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    "A file's priority no longer weighs its uploads to members while it is downloading. To "
+    'favour those, set a limit on your other files.':
+        'system/peers/urgent_first.py',
     'Patterns of --only and --exclude ignore ASCII case, also a stored --only. A stored '
     '--exclude stays exact until you type it again. A word with * or ? is a pattern even if a '
     'file has that name; write \\* or \\? for the character.':

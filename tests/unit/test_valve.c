@@ -43,7 +43,7 @@ static void run(const struct budget_rule rules[2], int64_t ms, int step_ms,
 
     for (int i = 0; i < 2; i++) {
         valve_init(&f[i].valve, budget, SPEED_DOWN, "lab", f[i].name,
-                   UINT32_MAX);
+                   UINT32_MAX, budget_priority(budget, "lab", f[i].name));
     }
     for (int64_t now = 60000; now <= 60000 + ms;) {
         /* Timers run in the order in which they were due. */
@@ -122,7 +122,7 @@ static void close_gives_back(void **state)
 
     (void)state;
     for (int i = 0; i < 10; i++) {
-        valve_init(&v, budget, SPEED_DOWN, "lab", a, MIB);
+        valve_init(&v, budget, SPEED_DOWN, "lab", a, MIB, 1);
         assert_int_equal(valve_allow(&v, bob, 1, 0), 0);
         assert_int_equal(valve_due_ms(&v), 0);
         valve_close(&v);
@@ -137,7 +137,7 @@ static void due_never_without_limit(void **state)
     struct valve v;
 
     (void)state;
-    valve_init(&v, budget, SPEED_UP, "lab", a, MIB);
+    valve_init(&v, budget, SPEED_UP, "lab", a, MIB, 1);
     assert_int_equal(valve_allow(&v, bob, 1000, 0), 1000);
     assert_int_equal(valve_due_ms(&v), VALVE_NEVER);
     valve_close(&v);

@@ -50,7 +50,8 @@ static void open_valve(struct web_ratelimit *s)
 {
     if (s->all->budget != NULL) {
         valve_init(&s->valve, s->all->budget, s->all->direction, s->group,
-                   s->item->name, s->item->size);
+                   s->item->name, s->item->size,
+                   budget_priority(s->all->budget, s->group, s->item->name));
     }
 }
 

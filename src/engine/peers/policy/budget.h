@@ -16,6 +16,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "engine/peers/policy/urgency.h"
 #include "util/speed.h"
 
 enum {
@@ -42,6 +43,7 @@ struct budget_bucket {
 struct budget {
     atomic_uint refs;
     bool exempts_lan, holds_uploads;
+    struct urgency_ledger ledgers[URGENCY_LINKS]; /* atomic too */
     size_t count;
     struct budget_bucket buckets[];
 };

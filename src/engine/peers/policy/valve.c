@@ -19,10 +19,9 @@ static int64_t portion_of(uint64_t rate, unsigned priority, uint64_t size)
 }
 
 void valve_init(struct valve *v, struct budget *b, enum speed_direction d,
-                const char *group, const char *name, uint64_t size)
+                const char *group, const char *name, uint64_t size,
+                unsigned priority)
 {
-    unsigned priority = budget_priority(b, group, name);
-
     *v =
         (struct valve){.block = size > 0 && size < BUDGET_BLOCK ? (int64_t)size
                                                                 : BUDGET_BLOCK};
@@ -95,6 +94,25 @@ void valve_spend(struct valve *v, const char *user, uint64_t bytes,
             top_up(v, &v->accounts[i], now_ms);
         }
     }
+}
+
+bool valve_awaits_total(const struct valve *v, const char *user)
+{
+    bool awaits = false;
+
+    for (size_t i = 0; i < v->count; i++) {
+        const struct valve_account *a = &v->accounts[i];
+        const struct budget_rule *r = &a->bucket->rule;
+
+        if (!applies(a, user) || a->credit >= v->block) {
+            continue;
+        }
+        if (r->group != NULL || r->name != NULL || r->user != NULL) {
+            return false;
+        }
+        awaits = true;
+    }
+    return awaits;
 }
 
 int64_t valve_due_ms(const struct valve *v)

@@ -38,7 +38,8 @@ struct valve {
 
 /* The budget outlives it. */
 void valve_init(struct valve *v, struct budget *b, enum speed_direction d,
-                const char *group, const char *name, uint64_t size);
+                const char *group, const char *name, uint64_t size,
+                unsigned priority);
 void valve_close(struct valve *v);
 
 /* How many of `blocks` may go now; then pay for what goes. */
@@ -46,6 +47,10 @@ size_t valve_allow(struct valve *v, const char *user, size_t blocks,
                    int64_t now_ms);
 void valve_spend(struct valve *v, const char *user, uint64_t bytes,
                  int64_t now_ms);
+
+/* Whether the limit for all items and people is the only one that lacks credit.
+ */
+bool valve_awaits_total(const struct valve *v, const char *user);
 
 /* When the next portion is due, and take those that are. */
 int64_t valve_due_ms(const struct valve *v);

@@ -9,6 +9,7 @@
 
 #include "engine/peers/swarm/choke.h"
 #include "engine/peers/swarm/loadmeter.h"
+#include "engine/peers/swarm/stream_priority.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "engine/peers/swarm/throttle.h"
 #include "net/loop.h"
@@ -63,11 +64,25 @@ static bool is_item_news(const struct peermsg_load *l,
     /* Who waits for our limit hears each second that we are still there. */
     return l->is_spreading != b->told.is_spreading ||
            l->is_queued != b->told.is_queued ||
+           l->is_urgent != b->told.is_urgent ||
            l->is_paused != b->told.is_paused ||
            l->is_lossy != b->told.is_lossy ||
            (now_ms - b->told_ms >= SWARM_TICK_MS &&
             (l->limit > 0 || b->told.limit > 0 ||
              (l->slots == 0) != (b->told.slots == 0)));
+}
+
+/* Where we are a peer's only taker, the downloads that keep step with a higher
+ * priority are urgent too. The priorities then set the ratio, not the peer. */
+static bool is_urgent_at(const struct member *m)
+{
+    const struct swarm *s = m->swarm;
+
+    if (s->picker == NULL || s->is_queued) {
+        return false;
+    }
+    return s->throttle.priority > 1 || stream_priority_is_waiting(s) ||
+           (m->throttle.is_following && m->pace.others_ms <= 0);
 }
 
 static struct peermsg_load measure(const struct member *m, int64_t now_ms)
@@ -81,7 +96,8 @@ static struct peermsg_load measure(const struct member *m, int64_t now_ms)
                                            m->throttle.is_paused[SPEED_DOWN]) &&
                                           m->load.is_spreading,
                              .is_paused = m->throttle.is_paused[SPEED_UP],
-                             .is_spreading = m->swarm->is_spreading};
+                             .is_spreading = m->swarm->is_spreading,
+                             .is_urgent = is_urgent_at(m)};
     uint64_t limit = throttle_upload_limit(m);
     int use = bandwidth_use(&line, limit);
 
@@ -91,7 +107,7 @@ static struct peermsg_load measure(const struct member *m, int64_t now_ms)
     l.is_lossy = r == NULL && upload_is_lossy(peer_upload(m->peer));
     if (r != NULL) {
         l.limit = r->speed.rate;
-        l.held = m->throttle.held.percent;
+        l.held = throttle_held_percent(m);
         l.rate = MIN(l.rate, l.limit);
         l.line = l.limit;
         use = 100;
@@ -106,6 +122,9 @@ static bool is_of_use(const struct member *m)
 {
     if (peer_extensions(m->peer)->ids[PEERMSG_EXT_LOAD] == 0) {
         return false;
+    }
+    if (is_urgent_at(m) != m->busy.told.is_urgent) {
+        return true;
     }
     if (bitfield_is_full(peer_have(m->peer))) {
         return m->swarm->picker != NULL &&

@@ -15,6 +15,7 @@
 #include "wire/manifest.h"
 
 enum { CHOKE_LEFT_MS = 10000 /* what was sent before must be gone by then */ };
+enum { CHOKE_URGENT = 8 /* further urgent takers wait for turns */ };
 
 /* While we spread, our suggestions say who may ask, so turns are not needed. */
 static uint32_t count_places(const struct swarm *s)
@@ -68,6 +69,26 @@ static void end_paused_turns(struct swarm *s)
     }
 }
 
+static void serve_urgent(struct swarm *s)
+{
+    uint32_t count = 0;
+
+    for (uint32_t i = 0; i < s->slots; i++) {
+        struct member *m = s->members[i];
+
+        if (m == NULL || !m->was_active) {
+            continue;
+        }
+        m->skips_turns = m->load.is_urgent && peer_wants_us(m->peer) &&
+                         !m->throttle.is_paused[SPEED_UP] &&
+                         count < CHOKE_URGENT;
+        count += m->skips_turns;
+        if (m->skips_turns && upload_is_choked(peer_upload(m->peer))) {
+            begin_turn(s, m);
+        }
+    }
+}
+
 static size_t list_takers(const struct swarm *s, struct turns_taker *takers,
                           struct member **members, int64_t now_ms)
 {
@@ -78,7 +99,7 @@ static size_t list_takers(const struct swarm *s, struct turns_taker *takers,
         struct member *m = s->members[i];
         const struct upload *u = m != NULL ? peer_upload(m->peer) : NULL;
 
-        if (u != NULL && !m->throttle.is_paused[SPEED_UP]) {
+        if (u != NULL && !m->throttle.is_paused[SPEED_UP] && !m->skips_turns) {
             uint32_t its = bitfield_count(peer_have(m->peer));
 
             takers[count] = (struct turns_taker){
@@ -109,6 +130,7 @@ void choke_look(struct swarm *s)
     uint32_t places = count_places(s);
 
     end_paused_turns(s);
+    serve_urgent(s);
     count = list_takers(s, takers, members, now);
     i = turns_next(takers, count, places, now);
     while (i != TURNS_NOBODY) {

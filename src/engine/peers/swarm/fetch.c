@@ -138,7 +138,12 @@ static uint32_t wanted_requests(const struct member *m)
         want = MIN(want, pace_share(&m->pace, left, s->down.per_second) /
                              PICKER_BLOCK);
     }
-    if (!m->load.is_spreading) {
+    /* We go first only while requests wait there, and new ones are delayed by
+     * our own uploads. */
+    if (m->load.is_spreading && m->busy.told.is_urgent && !m->is_snubbed) {
+        want = 2 * want + PACE_START / PICKER_BLOCK;
+    }
+    if (!m->load.is_spreading && !m->busy.told.is_urgent) {
         const struct loadmeter_peer *c = m->meter.computer;
 
         want = MIN(want, pace_beside(&m->pace, c->requested, c->giving.peak) /

@@ -85,6 +85,7 @@ void member_end(struct swarm *s, struct member *m, bool failed)
     if (u != NULL) {
         tally_member(s, m, true);
         loadmeter_leave(m);
+        throttle_left(m);
         s->served -= !upload_is_choked(u);
     }
     s->members[m->slot] = NULL;
@@ -423,12 +424,16 @@ bool member_end_seed(struct swarm *s, struct member *m)
 static void on_load(void *arg, struct peer *p, const struct peermsg_load *l)
 {
     struct member *m = arg;
+    bool was_urgent = m->load.is_urgent;
 
     (void)p;
     busy_heard(m, l);
     m->swarm->others_changed++;
     if (l->is_queued) {
         spread_take_back(m->swarm, m);
+    }
+    if (l->is_urgent != was_urgent) {
+        choke_look(m->swarm);
     }
 }
 

@@ -35,6 +35,10 @@ struct throttle_member {
     bool is_exempt, is_following;
     bool is_paused[SPEED_DIRECTIONS]; /* by our limits, for this user */
     uint64_t followed; /* how much of the lead's progress is used up */
+    enum urgency_link link;
+    struct urgency_peer urgency;
+    int64_t refused_ms; /* a shared limiter last refused it an urgent block */
+    uint64_t acked;     /* bytes, as last added to the link's ledger */
 };
 
 /* The part of a load report that holds for all items. Both threads write it; a

@@ -75,7 +75,7 @@ void spread_has(struct swarm *s, struct member *m, uint32_t piece)
             s->spread_ms = superseed_mean_ms(
                 s->spread_ms, (double)(now - m->suggested_ms[i]));
             superseed_arrived(&m->recent, m->rtt_ms, m->is_far, now);
-            if (is_suggesting(s)) {
+            if (is_suggesting(s) && !m->load.is_urgent) {
                 superseed_arrived(&seeded.recent, m->rtt_ms, m->is_far, now);
             }
             is_collision = false;
@@ -219,18 +219,25 @@ static struct superseed_wait describe_wait(const struct member *m, uint32_t i,
         .is_requesting = m->meter.counts.queue > 0};
 }
 
-/* The path limits a far taker, so it takes no room from the others. */
+/* The path limits a far taker, and an urgent one has its own share of the line.
+ * Neither takes room from the others. */
+static bool is_in_line_window(const struct member *m)
+{
+    return !m->is_far && !m->load.is_urgent;
+}
+
 static int count_room(struct swarm *s, struct member *m, double queue_ms)
 {
     int room = superseed_taker_window(&m->recent, m->up.total > 0,
                                       loop_now_ms(s->loop));
 
-    room = MIN(room, SPREAD_KEPT);
+    /* An urgent taker gets a spare one, so that its requests never run out. */
+    room = MIN(room + m->load.is_urgent, SPREAD_KEPT);
     for (uint32_t i = 0; i < kept(m); i++) {
         if (!bitfield_test(s->seen, m->suggestions[i])) {
             struct superseed_wait w = describe_wait(m, i, queue_ms);
 
-            s->spread_open += !m->is_far && superseed_holds_line(&w);
+            s->spread_open += is_in_line_window(m) && superseed_holds_line(&w);
             room -= superseed_holds_taker(&w);
         }
     }
@@ -324,7 +331,20 @@ static void suggest_next(struct swarm *s, struct spread_takers *all)
     if (t != NULL) {
         suggest(s, t->member, next_piece(s));
         t->room--;
-        s->spread_open += !t->member->is_far;
+        s->spread_open += is_in_line_window(t->member);
+    }
+}
+
+/* Each new piece must leave once anyway, so it goes first to whoever waits. */
+static void suggest_to_urgent(struct swarm *s, struct spread_takers *all)
+{
+    for (size_t i = 0; i < all->count; i++) {
+        struct spread_taker *t = &all->at[i];
+
+        while (t->member->load.is_urgent && t->room > 0 && has_suggestions(s)) {
+            suggest(s, t->member, next_piece(s));
+            t->room--;
+        }
     }
 }
 
@@ -361,6 +381,7 @@ void spread_suggest(struct swarm *s)
     }
     s->has_more = has_suggestions(s);
     window = list_takers(s, &takers);
+    suggest_to_urgent(s, &takers);
     while ((next = draw_item(window, now)) != NULL) {
         if (next != s) {
             s = next;
@@ -372,7 +393,7 @@ void spread_suggest(struct swarm *s)
 
 /* Of those who have loaded all that was suggested to them the one who took most
  * from us, or NULL. */
-static struct member *find_free(const struct swarm *s)
+static struct member *find_free(const struct swarm *s, bool must_be_urgent)
 {
     struct member *best = NULL;
 
@@ -380,6 +401,7 @@ static struct member *find_free(const struct swarm *s)
         struct member *m = s->members[i];
 
         if (m != NULL && is_served(m) &&
+            (m->load.is_urgent || !must_be_urgent) &&
             (best == NULL || m->up.total > best->up.total) &&
             count_due(s, m) == 0) {
             best = m;
@@ -388,12 +410,16 @@ static struct member *find_free(const struct swarm *s)
     return best;
 }
 
-/* Everybody waits for what a slow taker was to bring. */
+/* Everybody waits for what a slow taker was to bring. An urgent taker does not
+ * wait until that is overdue. */
 static void suggest_again(struct swarm *s, double queue_ms, int64_t now_ms)
 {
+    struct member *urgent;
+
     if (bitfield_count(s->seen) == 0 || !bitfield_is_full(s->spread)) {
         return;
     }
+    urgent = find_free(s, true);
     for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
@@ -401,13 +427,21 @@ static void suggest_again(struct swarm *s, double queue_ms, int64_t now_ms)
             struct superseed_wait w = describe_wait(m, k, queue_ms);
             struct member *other;
 
-            if (bitfield_test(s->seen, m->suggestions[k]) ||
-                !superseed_is_overdue(&w)) {
+            if (bitfield_test(s->seen, m->suggestions[k])) {
                 continue;
             }
-            other = find_free(s);
-            if (other == NULL) {
-                return;
+            if (superseed_is_overdue(&w)) {
+                other = find_free(s, false);
+                if (other == NULL) {
+                    return;
+                }
+            } else if (urgent != NULL && !m->load.is_urgent) {
+                other = urgent;
+            } else {
+                continue;
+            }
+            if (other == urgent) {
+                urgent = NULL;
             }
             m->suggested_ms[k] = now_ms; /* both have their time now */
             suggest(s, other, m->suggestions[k]);

@@ -97,6 +97,20 @@ bool stream_priority_set(struct swarm *s, const void *who, uint64_t from,
     return has_jumped;
 }
 
+bool stream_priority_is_waiting(const struct swarm *s)
+{
+    for (size_t i = 0; i < s->reader_count; i++) {
+        const struct swarm_reader *r = &s->readers[i];
+        uint32_t piece = bitfield_next_clear(
+            content_verified(s->content), (uint32_t)(r->from / per_piece(s)));
+
+        if (piece != BITFIELD_NONE && (uint64_t)piece * per_piece(s) < r->end) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static size_t pick_between(struct swarm *s, const struct member *m,
                            const struct bitfield *offer, uint64_t from,
                            uint64_t end, struct picker_block *out, size_t max)

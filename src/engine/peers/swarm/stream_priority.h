@@ -18,6 +18,9 @@ struct swarm;
 bool stream_priority_set(struct swarm *s, const void *who, uint64_t from,
                          uint64_t end);
 
+/* Whether a reader's range has a missing piece. */
+bool stream_priority_is_waiting(const struct swarm *s);
+
 /* As picker_pick(), but only within the readers' ranges. Blocks nearest to a
  * reader's position come first, so the reader with the least data ahead is
  * served first. */

@@ -322,6 +322,7 @@ static void become_serving(struct swarm *s)
 {
     if (s->state.now == SWARM_FINISHING) {
         state_move(&s->state, SWARM_SERVING);
+        throttle_completed(s);
         swarm_end_dials(s);
         for (uint32_t i = 0; i < s->slots; i++) {
             struct member *m = s->members[i];
@@ -409,6 +410,7 @@ static void on_poll(void *arg)
 
         if (m != NULL && m->was_active) {
             loadmeter_count(m);
+            throttle_poll(m, now);
             if ((s->is_spreading && peer_wants_us(m->peer) &&
                  !m->load.is_queued) ||
                 m->meter.counts.queue > 0 || peer_requests(m->peer) > 0) {

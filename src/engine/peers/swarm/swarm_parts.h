@@ -151,8 +151,9 @@ struct member {
     int64_t suggested_ms[SPREAD_KEPT]; /* when */
     struct peermsg_load load;          /* what it told of itself */
     int64_t turn_ms;                   /* it is served, or waits, since then */
-    struct introduce told;             /* of other members */
-    uint32_t told_at; /* value of live_changed it is up to date with */
+    bool skips_turns;      /* it is urgent, and served beside the places */
+    struct introduce told; /* of other members */
+    uint32_t told_at;      /* value of live_changed it is up to date with */
 };
 
 /* A hash request for the leaves of a piece that is under way. */

@@ -4,6 +4,8 @@
 #include "engine/peers/swarm/throttle.h"
 
 #include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
 
 #include "engine/peers/member/membership.h"
 #include "engine/peers/swarm/loadmeter.h"
@@ -15,9 +17,10 @@
 #include "wire/manifest.h"
 
 enum {
-    THROTTLE_AHEAD_MS = 400,  /* of a limit are under way, and a round trip */
-    THROTTLE_LEAD_MS = 2000,  /* without a block: it leads no more */
-    THROTTLE_SAVED = 4 << 20, /* bytes that a follower may catch up */
+    THROTTLE_AHEAD_MS = 400,    /* of a limit are under way, and a round trip */
+    THROTTLE_LEAD_MS = 2000,    /* without a block: it leads no more */
+    THROTTLE_SAVED = 4 << 20,   /* bytes that a follower may catch up */
+    THROTTLE_REFUSED_MS = 1000, /* a refusal counts so long, unless repeated */
 };
 
 /* The download of the highest priority from one person. */
@@ -34,6 +37,7 @@ struct throttle {
     struct budget *budget;
     LIST_HEAD(, throttle_swarm) swarms;
     struct map *leads; /* by the name of the giver */
+    struct urgency_trial trials[URGENCY_LINKS];
 };
 
 static const char *user_of(const struct member *m)
@@ -158,26 +162,67 @@ static void spend(struct member *m, enum speed_direction d, uint64_t bytes)
 
 /* ---- Giving ------------------------------------------------------------ */
 
+static struct urgency_ledger *ledger_of(const struct member *m)
+{
+    return &m->swarm->throttle.owner->budget->ledgers[m->throttle.link];
+}
+
+static void pump_at(struct swarm *s, int64_t due_ms)
+{
+    if (s->throttle.paced_ms == 0 || due_ms < s->throttle.paced_ms) {
+        s->throttle.paced_ms = due_ms;
+    }
+    await_portion(s);
+}
+
+/* A turn that the pacer has booked is used, or the uplink would idle then. */
+static bool yields_to_urgent(struct member *m, int64_t now_ms)
+{
+    int delay_ms;
+
+    if (m->load.is_urgent || m->meter.flow.turn.bytes > 0) {
+        return false;
+    }
+    delay_ms = urgency_delay_ms(ledger_of(m), &m->throttle.urgency, now_ms);
+    if (delay_ms > 0) {
+        pump_at(m->swarm, now_ms + delay_ms);
+    }
+    return delay_ms > 0;
+}
+
+static void note_refusal(struct member *m, bool is_refused)
+{
+    m->throttle.refused_ms = loop_now_ms(m->swarm->loop);
+    urgency_set_refused(ledger_of(m), &m->throttle.urgency,
+                        is_refused && m->load.is_urgent);
+}
+
 static unsigned may_send(void *arg, unsigned blocks)
 {
     struct member *m = arg;
     const struct throttle *t = m->swarm->throttle.owner;
+    int64_t now = loop_now_ms(m->swarm->loop), due = 0;
 
     if ((t != NULL && t->budget->holds_uploads) ||
         m->throttle.is_paused[SPEED_UP]) {
         return 0;
     }
+    if (yields_to_urgent(m, now)) {
+        stopwatch_set(&m->throttle.held,
+                      ledger_of(m)->refused > 0 && !loadmeter_yields(m), now);
+        return 0;
+    }
     blocks = (unsigned)allow(m, SPEED_UP, blocks);
-    stopwatch_set(&m->throttle.held, blocks == 0, loop_now_ms(m->swarm->loop));
-    if (blocks > 0) {
-        struct throttle_swarm *own = &m->swarm->throttle;
-        int64_t due = 0;
-
-        blocks = loadmeter_allow(m, blocks, loop_now_ms(m->swarm->loop), &due);
-        if (blocks == 0 && (own->paced_ms == 0 || due < own->paced_ms)) {
-            own->paced_ms = due;
-        }
-        await_portion(m->swarm);
+    stopwatch_set(&m->throttle.held, blocks == 0, now);
+    if (blocks == 0) {
+        note_refusal(m, valve_awaits_total(&m->swarm->throttle.valves[SPEED_UP],
+                                           user_of(m)));
+        return 0;
+    }
+    blocks = loadmeter_allow(m, blocks, now, &due);
+    note_refusal(m, blocks == 0);
+    if (blocks == 0) {
+        pump_at(m->swarm, due);
     }
     return blocks;
 }
@@ -187,7 +232,30 @@ static void on_send(void *arg, size_t bytes)
     struct member *m = arg;
 
     loadmeter_spend(m, bytes, loop_now_ms(m->swarm->loop));
+    urgency_sent(ledger_of(m), &m->throttle.urgency, m->load.is_urgent, bytes);
     spend(m, SPEED_UP, bytes);
+}
+
+void throttle_poll(struct member *m, int64_t now_ms)
+{
+    struct throttle *t = m->swarm->throttle.owner;
+    struct throttle_member *own = &m->throttle;
+
+    if (t == NULL) {
+        return;
+    }
+    if (m->meter.counts.acked > own->acked) {
+        urgency_acked(ledger_of(m), m->load.is_urgent,
+                      m->meter.counts.acked - own->acked);
+        own->acked = m->meter.counts.acked;
+    }
+    if (upload_waiting(peer_upload(m->peer)) == 0 ||
+        now_ms - own->refused_ms >= THROTTLE_REFUSED_MS) {
+        urgency_set_refused(ledger_of(m), &own->urgency, false);
+    }
+    if (m->load.is_urgent && m->meter.counts.queue > BUDGET_BLOCK) {
+        urgency_poll(&t->trials[own->link], ledger_of(m), now_ms);
+    }
 }
 
 uint64_t throttle_upload_limit(const struct member *m)
@@ -199,11 +267,23 @@ uint64_t throttle_upload_limit(const struct member *m)
                      : 0;
 }
 
+/* While we super-seed, a taker waits for the item's limit also between its own
+ * requests, since all new pieces pass it. */
+unsigned throttle_held_percent(const struct member *m)
+{
+    const struct valve_account *a = throttle_tightest(m, SPEED_UP);
+
+    if (a != NULL && m->swarm->is_spreading) {
+        return MAX(m->throttle.held.percent, a->wait.percent);
+    }
+    return m->throttle.held.percent;
+}
+
 const struct budget_rule *throttle_holds_taker(const struct member *m)
 {
     const struct valve_account *a = throttle_tightest(m, SPEED_UP);
 
-    return a != NULL && m->throttle.held.percent >= STOPWATCH_MOSTLY
+    return a != NULL && throttle_held_percent(m) >= STOPWATCH_MOSTLY
                ? &a->bucket->rule
                : NULL;
 }
@@ -357,6 +437,15 @@ bool throttle_is_paused(const struct swarm *s, enum speed_direction d,
                              user) != NULL;
 }
 
+/* Those who share a ledger must be under the same limit for all. */
+static enum urgency_link link_of(const struct member *m, const struct budget *b)
+{
+    if (b->exempts_lan && b->count > 0) {
+        return m->throttle.is_exempt ? URGENCY_LAN : URGENCY_INTERNET;
+    }
+    return m->meter.is_remote ? URGENCY_INTERNET : URGENCY_LAN;
+}
+
 void throttle_joined(struct swarm *s, struct member *m)
 {
     static const struct upload_gate gate = {may_send, on_send};
@@ -370,6 +459,7 @@ void throttle_joined(struct swarm *s, struct member *m)
     b = s->throttle.owner->budget;
     m->throttle = (struct throttle_member){
         .held = old.held, /* for `why`, until it is measured anew */
+        .acked = old.acked,
         .is_exempt = b->exempts_lan && b->count > 0 &&
                      m->way.kind != WAY_RELAY &&
                      interfaces_are_near(peer_address(m->peer))};
@@ -379,7 +469,35 @@ void throttle_joined(struct swarm *s, struct member *m)
             timer_start(s->tick, 0); /* it chokes, and withdraws requests */
         }
     }
+    m->throttle.link = link_of(m, b);
     upload_set_gate(u, &gate, m);
+}
+
+void throttle_left(struct member *m)
+{
+    if (m->swarm->throttle.owner != NULL) {
+        urgency_leave(ledger_of(m), &m->throttle.urgency);
+    }
+}
+
+/* A download's priority is a wish to receive it. As the weight of its uploads,
+ * it would take the uplink from items that only we have. */
+static void open_valve(struct swarm *s, enum speed_direction d)
+{
+    bool is_weighed = d == SPEED_DOWN || s->state.now == SWARM_SERVING;
+
+    valve_close(&s->throttle.valves[d]);
+    valve_init(&s->throttle.valves[d], s->throttle.owner->budget, d,
+               membership_group(s->membership), s->m->name, s->m->size,
+               is_weighed ? s->throttle.priority : 1);
+}
+
+void throttle_completed(struct swarm *s)
+{
+    if (s->throttle.priority > 1) {
+        open_valve(s, SPEED_UP);
+        timer_start(s->throttle.timer, 0);
+    }
 }
 
 static void apply_budget(struct swarm *s)
@@ -389,8 +507,7 @@ static void apply_budget(struct swarm *s)
 
     s->throttle.priority = budget_priority(b, group, s->m->name);
     for (enum speed_direction d = 0; d < SPEED_DIRECTIONS; d++) {
-        valve_close(&s->throttle.valves[d]);
-        valve_init(&s->throttle.valves[d], b, d, group, s->m->name, s->m->size);
+        open_valve(s, d);
     }
     for (uint32_t i = 0; i < s->slots; i++) {
         if (s->members[i] != NULL && s->members[i]->was_active) {
@@ -475,6 +592,7 @@ static void on_budget(void *arg)
         return;
     }
     t->budget = next;
+    memset(t->trials, 0, sizeof t->trials); /* the ledgers begin anew */
     LIST_FOREACH(o, &t->swarms, link)
     {
         apply_budget(o->swarm);

@@ -7,6 +7,8 @@
  *
  * Priorities need no limit among downloads from one person, since those share a
  * line: the highest leads, and the others ask in step with what it gets.
+ *
+ * Uploads to urgent peers go first, by the rules of policy/urgency.h.
  */
 #ifndef P2P_ENGINE_THROTTLE_H
 #define P2P_ENGINE_THROTTLE_H
@@ -37,6 +39,9 @@ void throttle_set_budget(struct throttle *t, struct budget *b);
 void throttle_enter(struct swarm *s, struct throttle *t); /* NULL is allowed */
 void throttle_leave(struct swarm *s);
 void throttle_joined(struct swarm *s, struct member *m);
+void throttle_left(struct member *m);
+/* The download is complete, so its priority now weighs its uploads. */
+void throttle_completed(struct swarm *s);
 
 /* With this person; NULL: with everybody. */
 bool throttle_is_paused(const struct swarm *s, enum speed_direction d,
@@ -50,6 +55,9 @@ void throttle_asked(struct member *m, uint64_t bytes);
 void throttle_refused(struct member *m, uint64_t bytes);
 void throttle_came(struct member *m, uint64_t bytes);
 
+/* After each loadmeter_count() of a poll. */
+void throttle_poll(struct member *m, int64_t now_ms);
+
 /* Each second while something moves, and when nothing does any more. */
 void throttle_lap(struct swarm *s, int64_t begin_ms, int64_t now_ms);
 void throttle_rest(struct swarm *s);
@@ -60,6 +68,9 @@ const struct valve_account *throttle_tightest(const struct member *m,
 
 /* The limit for all uploads together, if it holds for `m`; else 0. */
 uint64_t throttle_upload_limit(const struct member *m);
+
+/* The percentage of the last lap in which a limit kept `m` waiting. */
+unsigned throttle_held_percent(const struct member *m);
 
 /* The limit that kept `m` waiting in the last lap, or NULL. */
 const struct budget_rule *throttle_holds_taker(const struct member *m);
