@@ -11,7 +11,7 @@ import time
 
 import peerlib
 from clientlib import DEADLINE, Failure, Lab, check, check_time, run, wait_for
-from limitlib import M, begin, share
+from limitlib import M, NOISE, begin, share
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 FULL, _, CLOCK, QUOTA, WRITE_MS, WALLED = range(6)  # of tests/lib/badhost.c
@@ -37,7 +37,7 @@ class Computer:
 
 class Holder(peerlib.Peer):
     """Has the whole file, behind a line of 50 blocks a second."""
-    byte = b'x'  # as limitlib.share() writes
+    data = NOISE[:peerlib.BLOCK]  # as limitlib.share() writes
 
     def __init__(self, member, taker):
         member.do('export_member lab ' + member.lab.path('pems'))
@@ -56,7 +56,7 @@ class Holder(peerlib.Peer):
                     self.put(peerlib.HASHES + 1, asked)  # rejected
                 elif kind == peerlib.REQUEST:
                     time.sleep(0.02)
-                    self.put(peerlib.PIECE, asked[:8] + self.byte * peerlib.BLOCK)
+                    self.put(peerlib.PIECE, asked[:8] + self.data)
         except peerlib.Ended:
             pass
 
@@ -131,7 +131,7 @@ def holders(alice, bob):
     # On a busy machine the disk may really be slow for a while.
     why = wait_for(lambda: (why := bob.do('why lab a'))['cause'] != 'disk_slow' and why, 'the disk')
     check(why['cause'] == 'none', 'below all limits: %s' % why)
-    holder.byte = b'y'
+    holder.data = b'y' * peerlib.BLOCK
     expect(bob, 'banned_source', 'member alice sent bad data')
 
 
