@@ -139,16 +139,24 @@ static void hold(struct urgency_trial *t, struct urgency_ledger *l,
 {
     uint64_t acked = l->acked;
     double expected = FULL * t->rate * (double)(now_ms - t->polled_ms) / 1000;
+    int64_t age_ms = now_ms - t->begun_ms;
     bool has_failed;
 
     t->idle = MAX(t->idle + expected - (double)(acked - t->acked), 0);
     t->acked = acked;
     has_failed = t->idle > t->rate * IDLE_MS / 1000 + TURN;
-    if (has_failed || now_ms - t->begun_ms >= HOLD_MS) {
-        t->failures = has_failed ? MIN(t->failures + 1, FAILURES_MOST) : 0;
-        l->trial_until_ms = 0;
-        begin_phase(t, l, false, now_ms);
+    if (!has_failed && age_ms < HOLD_MS) {
+        return;
     }
+    if (has_failed) {
+        /* A late failure may be a hiccup; an early one is a slow receiver. */
+        t->failures += age_ms < MEASURE_MS ? 2 : 1;
+        t->failures = MIN(t->failures, FAILURES_MOST);
+    } else {
+        t->failures = 0;
+    }
+    l->trial_until_ms = 0;
+    begin_phase(t, l, false, now_ms);
 }
 
 void urgency_poll(struct urgency_trial *t, struct urgency_ledger *l,

@@ -71,7 +71,7 @@ struct urgency_trial {
     uint64_t acked, acked_urgent;
     double rate;       /* bytes per second that were measured */
     double idle;       /* bytes by which the hold has fallen behind that rate */
-    unsigned failures; /* successive holds that left the link idle */
+    unsigned failures; /* a score of recent holds that left the link idle */
 };
 
 /* Call this about ten times a second while urgent requests wait. A hold ends by
