@@ -10,7 +10,9 @@
 #include "engine/core/state/copylock.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
+#include "engine/local/store/item_base.h"
 #include "engine/local/store/place.h"
 #include "engine/sync/location/location_monitor.h"
 #include "engine/sync/pending/inquiry.h"
@@ -735,9 +737,29 @@ static void on_lineage(void *arg, int code, const char *text,
     pending_reconcile(o, NULL);
 }
 
+/* Whether the files at the destination may be those of `row`, which the user
+ * has moved. They are not if another copy was made there, as by an interrupted
+ * job.
+ */
+static bool may_have_moved_here(const struct pending_item *o,
+                                const struct index_row *row)
+{
+    struct index_row here = {
+        .group_id = row->group_id,
+        .by = row->by,
+        .name = row->name,
+        .directory = o->target->directory,
+        .file_name = o->file_name != NULL ? o->file_name : row->file_name};
+
+    indexrow_copy_key(&here, here.copy);
+    return place_exists(here.directory, here.file_name) &&
+           item_base_load(profile_db(o->all->core->profile), here.copy, NULL) ==
+               P2P_ENOENT;
+}
+
 /* Whether a command's new copy must leave the main role with a followed copy,
  * even if that is missing: the rule would update the wrong directory from then
- * on. Files at the destination may be that copy, which the user has moved. */
+ * on. */
 static bool spares_followed_copy(const struct pending_item *o)
 {
     const struct pending_set *all = o->all;
@@ -751,9 +773,7 @@ static bool spares_followed_copy(const struct pending_item *o)
         (!row->is_away && row == pending_attempt_held(o))) {
         return false;
     }
-    return is_outside_rules(o, row) &&
-           !place_exists(o->target->directory,
-                         o->file_name != NULL ? o->file_name : row->file_name);
+    return is_outside_rules(o, row) && !may_have_moved_here(o, row);
 }
 
 void pending_reconcile(struct pending_item *o, const struct group *ready)
