@@ -152,6 +152,7 @@ static enum follow_stall stall_of_missing_copy(const struct follow_item *i)
     case ABSENCE_OF_COPY:
         return STALL_FILED;
     case ABSENCE_OF_DIRECTORY:
+    case ABSENCE_OF_ACCESS:
         return STALL_MOVED;
     default:
         return STALL_SILENT;

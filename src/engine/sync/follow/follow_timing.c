@@ -13,6 +13,7 @@
 #include "engine/local/store/storage.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/follow/follow_stall.h"
+#include "engine/sync/follow/follow_vanished.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -217,6 +218,7 @@ static void advance_rule(struct follow_rule *r, int64_t now_ms)
         }
         /* The state of a dirty item is out of date. */
         if (!i->is_dirty) {
+            follow_vanished_recheck(i);
             advance_item(i, now_ms);
         }
     }

@@ -17,11 +17,14 @@
 #include "engine/local/store/place.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_rule.h"
+#include "engine/sync/follow/follow_stall.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
+
+enum { RECHECK_MS = 10 * 60 * 1000 };
 
 struct directory_check {
     struct follows *all;
@@ -31,22 +34,27 @@ struct directory_check {
     char *directory, *name;
     char *staging; /* NULL unless the copy is unfinished */
     char *top;     /* the rule's directory */
-    bool is_usable, starts_again;
+    enum follow_absence absence;
+    bool starts_again;
 };
 
-static bool is_usable(const struct directory_check *d)
+static enum follow_absence find_absence(const struct directory_check *d)
 {
     char *path = mem_printf("%s/", d->directory); /* fails for a file */
-    const bool is_writable = diskping_answers(d->directory, DISKPING_SPIN_UP) &&
-                             access(path, W_OK | X_OK) == 0;
+    const bool is_there = diskping_answers(d->directory, DISKPING_SPIN_UP) &&
+                          access(path, F_OK) == 0;
+    const bool is_writable = is_there && access(path, W_OK | X_OK) == 0;
     struct err e = {0};
 
     free(path);
-    if (!is_writable || place_check_mounted(d->db, d->directory, &e) < 0) {
-        return false;
+    if (!is_there || place_check_mounted(d->db, d->directory, &e) < 0) {
+        return ABSENCE_OF_DIRECTORY;
     }
-    return !mounts_is_below(d->directory, d->top) ||
-           follow_place_check_top(d->db, d->top, NULL, &e) != P2P_ENOENT;
+    if (mounts_is_below(d->directory, d->top) &&
+        follow_place_check_top(d->db, d->top, NULL, &e) == P2P_ENOENT) {
+        return ABSENCE_OF_DIRECTORY;
+    }
+    return is_writable ? ABSENCE_OF_COPY : ABSENCE_OF_ACCESS;
 }
 
 /* An unfinished update has the complete version before it as its base. */
@@ -64,8 +72,9 @@ static void check_work(void *arg)
 {
     struct directory_check *d = arg;
 
-    d->is_usable = is_usable(d);
-    if (d->is_usable && d->staging != NULL && is_first_download(d)) {
+    d->absence = find_absence(d);
+    if (d->absence == ABSENCE_OF_COPY && d->staging != NULL &&
+        is_first_download(d)) {
         d->starts_again =
             place_is_missing(d->db, d->directory, d->name, d->staging);
     }
@@ -99,8 +108,8 @@ static void apply_check(const struct directory_check *d, struct follow_wait *w,
         transfer_pool_forget(c, copy, 0);
         return;
     }
-    w->absence = d->is_usable ? ABSENCE_OF_COPY : ABSENCE_OF_DIRECTORY;
-    d->all->waits.is_outdated = true;
+    d->all->waits.is_outdated |= w->absence != d->absence;
+    w->absence = d->absence;
     index_changed(c->index, copy);
 }
 
@@ -138,12 +147,19 @@ static void start_check(struct follow_item *i, const struct index_row *copy)
             staging_name(copy->file_name, copy->group_id, copy->by, copy->name);
     }
     i->wait->is_checking = true;
+    i->wait->checked_ms = follow_rule_now_ms(i->rule);
     disk_submit(all->core->port, &(struct disk_job){.work = check_work,
                                                     .done = check_done,
                                                     .drop = check_free,
                                                     .arg = d,
                                                     .lane = all,
                                                     .class = DISK_NORMAL});
+}
+
+static bool is_paused_by_user(const struct index_row *copy)
+{
+    return copy->state == INDEX_INCOMPLETE && copy->is_paused &&
+           !copy->is_retired;
 }
 
 bool follow_vanished_check(struct follow_item *i, const struct index_row *copy)
@@ -158,11 +174,27 @@ bool follow_vanished_check(struct follow_item *i, const struct index_row *copy)
         return false;
     }
     is_unfinished = copy->state == INDEX_INCOMPLETE;
-    if (is_unfinished && copy->is_paused && !copy->is_retired) {
+    if (is_paused_by_user(copy)) {
         return false; /* the user's pause comes first */
     }
     if (!w->is_checking && !transfer_is_going(copy->transfer)) {
         start_check(i, copy);
     }
     return is_unfinished;
+}
+
+void follow_vanished_recheck(struct follow_item *i)
+{
+    const struct follow_wait *w = i->wait;
+    const struct index_row *copy;
+
+    if (w->absence != ABSENCE_OF_ACCESS || w->is_checking ||
+        follow_rule_now_ms(i->rule) - w->checked_ms < RECHECK_MS) {
+        return;
+    }
+    copy = follow_stall_copy(i);
+    if (has_vanished(copy) && !is_paused_by_user(copy) &&
+        !transfer_is_going(copy->transfer)) {
+        start_check(i, copy);
+    }
 }

@@ -8,7 +8,8 @@
  * empty mount point, and nothing is written.
  *
  * The verdict is stored in the item's wait, and holds until the copy is back:
- * the next download may create the directory again.
+ * the next download may create the directory again. Only a directory that could
+ * not be written is examined anew.
  */
 #ifndef P2P_ENGINE_FOLLOW_VANISHED_H
 #define P2P_ENGINE_FOLLOW_VANISHED_H
@@ -22,5 +23,9 @@ struct index_row;
  * if it is due. Returns true while the item's download may yet start again; the
  * item is then examined again later. */
 bool follow_vanished_check(struct follow_item *i, const struct index_row *copy);
+
+/* Call at each tick. Repeats the check of an unwritable directory if that is
+ * due, since no event tells of a change in its permissions. */
+void follow_vanished_recheck(struct follow_item *i);
 
 #endif /* P2P_ENGINE_FOLLOW_VANISHED_H */

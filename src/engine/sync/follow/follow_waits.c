@@ -166,8 +166,7 @@ static bool read_wait(struct follow_waits *all, struct unpack *u)
     const uint64_t absence = unpack_number(u);
     struct follow_wait *w;
 
-    if (key == NULL || entry > STALL_ENTRIES ||
-        absence > ABSENCE_OF_DIRECTORY ||
+    if (key == NULL || entry > STALL_ENTRIES || absence > ABSENCE_OF_ACCESS ||
         map_get_text(all->by_key, key) != NULL) {
         return false;
     }
