@@ -7,10 +7,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/local/selection/selection.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/update/apply.h"
 #include "sim/sim.h"
 #include "util/bitfield.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -123,6 +125,21 @@ static void expect_deleted_to_stay(unsigned place, const struct item_record *r)
 
 WRAP(apply_update);
 
+/* A lost --only word keeps its files even if they move into an excluded
+ * directory. lab/destinations.c checks that nothing is fetched for it. */
+static bool is_stray(const struct apply_task *t, const char *path)
+{
+    struct map *strays = map_new();
+    bool is;
+
+    selection_list_strays(t->new->filter, SELECT_STRAY, strays);
+    selection_list_strays(t->old != NULL ? t->old->filter : NULL, SELECT_STRAY,
+                          strays);
+    is = map_get_text(strays, path) != NULL;
+    map_free(strays, NULL);
+    return is;
+}
+
 /* An update neither brings, changes nor removes an excluded file. */
 static int apply_checked(const struct apply_task *t,
                          const struct storage_stamp *built,
@@ -138,7 +155,8 @@ static int apply_checked(const struct apply_task *t,
     rv = real_apply_update(t, built, out, e);
     for (unsigned i = 0; i < SIM_PATHS; i++) {
         if (t->omitted == NULL &&
-            months_excludes(t->new->filter, album_paths[i])) {
+            months_excludes(t->new->filter, album_paths[i]) &&
+            !is_stray(t, album_paths[i])) {
             counters_add(COUNT_EXCLUDED, 1);
             if (place_content(top, i) != before[i]) {
                 sim_fail("an update has changed the excluded %s in %s",

@@ -89,6 +89,14 @@ done
 "$sim" --lab 2 1183000215 || exit
 # 1183000567: the author moves a word's only file, which the user has deleted.
 "$sim" --lab 2 1183000567 || exit
+# 1183000844: the files of a lost word move into an excluded directory.
+"$sim" --lab 2 1183000844 || exit
+# 1183000925: the directory of a file that was filed away becomes writable again.
+"$sim" --lab 2 1183000925 || exit
+# 1183000927: the author edits a lost word's file, of which there is a duplicate.
+"$sim" --lab 2 1183000927 || exit
+# 1184001011: get finds the files of a killed job, while the archive is gone.
+"$sim" --lab 2 1184001011 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -76,6 +76,23 @@ static void check_named(unsigned destination, const struct files *now)
     }
 }
 
+/* Whether the newest version's file at `path` once existed beside an equal one
+ * that the destination had. Then the latter has not moved there. */
+static bool is_duplicate(const struct destination *d, unsigned path)
+{
+    const int content = study_newest()[path];
+    bool is = false;
+
+    for (unsigned v = 0; v < world->version_count; v++) {
+        const int *then = world->versions[v].contents;
+
+        for (unsigned i = 0; then[path] == content && i < SIM_PATHS_MAX; i++) {
+            is |= i != path && then[i] == content && d->files.at[i] == content;
+        }
+    }
+    return is;
+}
+
 /* While a word matches nothing, its files stay wherever they were moved. */
 static void check_strays_stay(unsigned destination, const struct files *now)
 {
@@ -87,7 +104,7 @@ static void check_strays_stay(unsigned destination, const struct files *now)
         const int content = study_newest()[i];
 
         if ((d->selected_by[content] & lost) != 0 && !now->has[content] &&
-            (excluded & lab_path(i)) == 0) {
+            (excluded & lab_path(i)) == 0 && !is_duplicate(d, i)) {
             lab_fail("complete", "%s has lost a file that was moved to %s",
                      name_of(destination), album_paths[i]);
         }
