@@ -22,6 +22,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/update/apply_internal.h"
+#include "engine/local/update/base.h"
 #include "engine/local/update/leftovers.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
@@ -796,7 +797,7 @@ int apply_update(const struct apply_task *t, const struct storage_stamp *built,
         if (bitfield_count(out->missing) > 0) { /* no complete version yet */
             memset(mark.version, 0, sizeof mark.version);
         }
-        xattr_tag_write(p.home.fd, t->new->file_name, &mark);
+        base_write_mark(t->db, t->new, p.home.fd, &mark);
     }
     if (rv == 0 && bitfield_count(out->missing) == 0) {
         clean_up(&p);

@@ -15,6 +15,7 @@
 #include "engine/local/disk/naming.h"
 #include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
@@ -249,6 +250,50 @@ static bool find_files(const struct base_search *s, bool is_marked,
 
 /* ---- By its mark -------------------------------------------------------- */
 
+/* In the table "meta". Its value is the mark that has stayed. */
+static char *stale_mark_key(const struct item_record *r)
+{
+    return mem_printf("stale mark %s/%s", r->directory, r->file_name);
+}
+
+void base_write_mark(struct profiledb *db, const struct item_record *r, int dir,
+                     const struct xattr_tag *mark)
+{
+    char *key = stale_mark_key(r);
+    struct xattr_tag found;
+
+    xattr_tag_write(dir, r->file_name, mark);
+    if (xattr_tag_read(dir, r->file_name, &found) &&
+        memcmp(&found, mark, sizeof found) != 0) {
+        profiledb_put(db, PROFILEDB_META, key, strlen(key), &found,
+                      sizeof found);
+    } else {
+        profiledb_delete(db, PROFILEDB_META, key, strlen(key));
+    }
+    free(key);
+}
+
+bool base_read_mark(struct profiledb *db, const struct item_record *r, int dir,
+                    struct xattr_tag *out)
+{
+    uint8_t *stale = NULL;
+    size_t size = 0;
+    char *key;
+
+    if (!xattr_tag_read(dir, r->file_name, out)) {
+        return false;
+    }
+    key = stale_mark_key(r);
+    if (profiledb_get(db, PROFILEDB_META, key, strlen(key), &stale, &size) ==
+            0 &&
+        size == sizeof *out && memcmp(stale, out, size) == 0) {
+        memset(out->version, 0, sizeof out->version);
+    }
+    free(stale);
+    free(key);
+    return true;
+}
+
 static bool is_version(const struct xattr_tag *mark,
                        const struct item_record *r)
 {
@@ -366,7 +411,7 @@ int base_find(const struct base_search *s, struct item_record **out,
     bool was_removed;
 
     item_mark(r, &own);
-    (void)xattr_tag_read(s->dir, r->file_name, &mark);
+    (void)base_read_mark(s->db, r, s->dir, &mark);
     if (r->entry == ITEM_ENTER_COPY &&
         memcmp(&mark, &xattr_tag_of_checkout, sizeof mark) == 0) {
         return refuse(r, e);
@@ -559,7 +604,7 @@ struct item_record *base_identify(struct profiledb *db,
     if (s.dir < 0 || !place_exists(hint->directory, hint->file_name) ||
         plan_was_begun(db, hint)) {
         found = NULL;
-    } else if (!xattr_tag_read(s.dir, hint->file_name, &mark) ||
+    } else if (!base_read_mark(db, hint, s.dir, &mark) ||
                memcmp(mark.item, own.item, XATTR_TAG_ITEM) != 0) {
         found = find_best(&s);
     } else if (!is_version(&mark, hint) &&

@@ -14,6 +14,7 @@ struct err;
 struct item_record;
 struct map;
 struct profiledb;
+struct xattr_tag;
 
 struct base_search {
     struct profiledb *db;
@@ -47,6 +48,15 @@ int base_find(const struct base_search *s, struct item_record **out,
  * otherwise NULL. */
 struct item_record *base_identify(struct profiledb *db,
                                   const struct item_record *hint);
+
+/* Write or read the mark of the copy `r`, whose directory is open as `dir`. A
+ * mark that could not be replaced, as on a read-only folder, would pass for
+ * that of a restored backup. So it is noted, and then read as naming no
+ * version. */
+void base_write_mark(struct profiledb *db, const struct item_record *r, int dir,
+                     const struct xattr_tag *mark);
+bool base_read_mark(struct profiledb *db, const struct item_record *r, int dir,
+                    struct xattr_tag *out);
 
 /* Returns a new base record without any files, for the path of `wanted`. It is
  * not stored. */

@@ -225,7 +225,7 @@ static bool is_other_version(const struct opener *o)
 
     item_mark(o->base, &own);
     return o->base->complete && !o->base->is_original &&
-           xattr_tag_read(o->dir, o->r->file_name, &found) &&
+           base_read_mark(o->db, o->r, o->dir, &found) &&
            memcmp(found.item, own.item, XATTR_TAG_ITEM) == 0 &&
            memcmp(found.version, own.version, XATTR_TAG_VERSION) != 0 &&
            memcmp(found.version, unfinished, XATTR_TAG_VERSION) != 0 &&
