@@ -342,6 +342,12 @@ void destinations_fetch(unsigned destination, enum command_kind kind,
         expected = LAB_ALL_PATHS;
     }
     expected &= ~words_match(d->words.exclude | typed.exclude);
+    /* An emptied archive is unavailable, so it may lack the rule's latest words
+     * until this `get` has ended. follower_check() then expects their files. */
+    if (is_followed(destination) && !is_once && d->files.count == 0 &&
+        d->deleted != 0) {
+        expected &= typed.only != 0 ? words_match(typed.only) : d->deleted;
+    }
     /* `get` restores the deleted files that it names. */
     expected &= ~d->deleted | (is_once ? 0 : words_select(typed));
     is_easy = must_succeed(destination, expected) &&

@@ -24,6 +24,7 @@
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_secondary.h"
@@ -365,6 +366,12 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
         state = follow_once_judge(i, state, &facts, held);
     } else if (is_selection_due(i, &facts) &&
                (state == FOLLOW_DONE || state == FOLLOW_COMING)) {
+        /* The new selection could drop the files that a `get` waits for. */
+        if (transfer_choice_is_promised(held->transfer)) {
+            i->state = FOLLOW_WANTED;
+            i->due_ms = follow_rule_now_ms(r);
+            return;
+        }
         state = FOLLOW_WANTED;
     }
     trace(i, state);
