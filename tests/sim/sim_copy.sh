@@ -97,6 +97,12 @@ done
 "$sim" --lab 2 1183000927 || exit
 # 1184001011: get finds the files of a killed job, while the archive is gone.
 "$sim" --lab 2 1184001011 || exit
+# 1184000054, 1184000307: get --only for an emptied archive whose rule has new words.
+"$sim" --lab 2 1184000054 && "$sim" --lab 2 1184000307 || exit
+# 1184000082: get --only for another place, while the main copy is changed.
+"$sim" --lab 2 1184000082 || exit
+# 1184001263: files move in a read-only folder, whose mark cannot be replaced.
+"$sim" --lab 2 1184001263 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

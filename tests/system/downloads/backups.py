@@ -63,6 +63,11 @@ def same_disk(lab: Lab, anna: Client, bob: Client) -> None:
     publish(anna, source, {'a': 10, 'b': 20})
     bob.do('download_file club album')
     make_file(first + '/a', 11)
+    part = lab.path('part', 'album')
+    from_shell(bob, 'download_file club album %s/ --only b' % lab.path('part'))
+    check(os.listdir(part) == ['b'] and roles(bob) == {first: True, part: False},
+          '--only fetches nothing else, and leaves the main role where it is')
+    bob.do('forget club album --at ' + part)
     said = from_shell(bob, 'download_file club album %s/' % lab.path('second')).stderr
     check(said.count('the main copy is now ' + second) == 1,
           'on its own disk a changed copy is replaced, and the answer says so: ' + said)

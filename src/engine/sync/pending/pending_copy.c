@@ -155,32 +155,6 @@ static void choose_role(const struct pending_item *o,
     }
 }
 
-/* A new main copy selects at least the files of the modified copy that it
- * replaces. */
-static void inherit_choice(const struct pending_item *o, struct item_record *r)
-{
-    const struct index_row *held = pending_attempt_held(o);
-
-    if (r->chosen == NULL || o->attempt->claim != ITEM_CLAIM_ALWAYS ||
-        held == NULL || held->is_away || held->transfer == NULL ||
-        pending_is_abandoned(o, held)) {
-        return;
-    }
-    if (transfer_chosen(held->transfer) != NULL) {
-        struct file_selection *own = transfer_choice_filter(held->transfer);
-        char *only = selection_words(own, SELECT_GET);
-
-        choice_add(r->chosen, transfer_chosen(held->transfer));
-        selection_add(&r->filter, SELECT_GET, only);
-        free(only);
-        selection_clear(&own);
-    } else {
-        bitfield_free(r->chosen);
-        r->chosen = NULL;
-        selection_drop(&r->filter, SELECT_GET, NULL);
-    }
-}
-
 /* Whether a lock is in the way: on the chosen path, or on the main role if this
  * copy may get it. */
 static bool is_place_locked(const struct pending_item *o,
@@ -270,7 +244,6 @@ void pending_copy_start(struct pending_item *o, const struct index_row *older)
                                                               : ITEM_FETCH;
     r->chosen = choose_files(o, older);
     r->filter = pending_selection_changes(o, a->manifest, older);
-    inherit_choice(o, r);
     r->directory = mem_strdup(a->directory);
     r->file_name = mem_strdup(a->file_name);
     r->entry = older == NULL

@@ -41,8 +41,8 @@ enum pending_verdict pending_decide(const struct pending_facts *f)
             return f->has_rule ? PENDING_COPY : PENDING_TAKE_OVER;
         }
         if (f->place != PLACE_UNMOUNTED) {
-            const bool starts_afresh =
-                f->is_changed && f->is_on_same_disk && f->listed != NULL;
+            const bool starts_afresh = f->is_changed && f->is_on_same_disk &&
+                                       f->listed != NULL && !f->is_partial;
 
             return starts_afresh && !f->has_rule ? PENDING_TAKE_OVER
                                                  : PENDING_COPY;

@@ -20,8 +20,9 @@ struct pending_facts {
     const char *file_name;        /* NULL: any */
     bool is_changed; /* `held` is a download with changed or missing files */
     bool is_on_same_disk; /* `held` and the destination share a disk */
-    bool is_older; /* `held` is another version, to be replaced in place */
-    bool adopts;   /* --adopt, and `held` is at the destination */
+    bool is_older;   /* `held` is another version, to be replaced in place */
+    bool is_partial; /* the request has --only */
+    bool adopts;     /* --adopt, and `held` is at the destination */
     /* `held` is the user's original, and may be updated. */
     bool updates_original;
     bool is_followed;  /* by a follow rule, which restores no deleted copy */

@@ -602,6 +602,7 @@ static struct pending_facts gather_facts(struct pending_item *o,
                     (is_further || o->scope != PENDING_MAIN_COPY ||
                      row == pending_older(o)),
         .is_forbidden = row != NULL && transfer_is_forbidden(row->transfer),
+        .is_partial = o->only != NULL,
         .is_followed = o->is_followed,
         .has_rule = names_place && o->all->follower != NULL &&
                     o->all->follower->has_rule(o->all->follower_arg, row),
