@@ -103,6 +103,8 @@ done
 "$sim" --lab 2 1184000082 || exit
 # 1184001263: files move in a read-only folder, whose mark cannot be replaced.
 "$sim" --lab 2 1184001263 || exit
+# 1184001504: --once for an archive in which get has excluded files of the rule.
+"$sim" --lab 2 1184001504 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -345,17 +345,24 @@ struct file_selection *follow_once_selection(const struct follow_item *i,
     return r->words != NULL ? follow_rule_selection(r) : NULL;
 }
 
-/* The number of files that the rule selects, and the copy does not. */
+/* The number of files that the rule selects, and the copy does not. If `only`
+ * is not NULL, they must also match its words. */
 static uint32_t count_unselected(const struct follow_rule *r,
-                                 const struct transfer *t)
+                                 const struct transfer *t, const char *only)
 {
-    struct file_selection *own = transfer_choice_filter(t);
+    struct file_selection *own = transfer_choice_filter(t), *typed = NULL;
     struct bitfield *asked = selection_files(r->words, transfer_manifest(t));
     struct bitfield *selected = selection_files(own, transfer_manifest(t));
+    struct bitfield *others;
     uint32_t count;
 
+    selection_add(&typed, SELECT_ONLY, only);
+    others = selection_excluded(typed, transfer_manifest(t));
+    bitfield_subtract(asked, others);
     bitfield_subtract(asked, selected);
     count = bitfield_count(asked);
+    bitfield_free(others);
+    selection_clear(&typed);
     bitfield_free(selected);
     bitfield_free(asked);
     selection_clear(&own);
@@ -396,14 +403,15 @@ static enum follow_state judge_selection(struct follow_item *i,
         return state;
     }
     word_check_add_item(r->check, transfer_manifest(t));
-    count = count_unselected(r, t);
-    if (count == 0 && !has_dropped_word(r, t)) {
+    if (count_unselected(r, t, NULL) == 0 && !has_dropped_word(r, t)) {
         return state;
     }
     if (!i->was_widened && follow_once_may_widen(r, held)) {
         i->needs_selection = true;
         return FOLLOW_WANTED;
     }
+    /* Words that it inherits from a stored rule do not fail the command. */
+    count = count_unselected(r, t, r->typed_only);
     if (count == 0 || !r->asks_for_files || state != FOLLOW_DONE) {
         return state;
     }

@@ -209,6 +209,7 @@ void follow_rule_free(struct follow_rule *r)
     free(r->by);
     free(r->name);
     free(r->directory);
+    free(r->typed_only);
     free(r->typed_exclude);
     word_check_end(&r->check, r->all->core, (struct word_report){0});
     selection_clear(&r->words);

@@ -96,6 +96,7 @@ struct follow_rule {
     uint32_t excluded_files;      /* in the manifests received so far */
     uint64_t excluded_size;
     struct word_check *check; /* checks --only and --exclude; or NULL */
+    char *typed_only;         /* the command's --only; or NULL */
     char *typed_exclude;      /* the command's --exclude; or NULL */
     /* The new selection may resume a download that waits for disk space. */
     bool may_unpark;

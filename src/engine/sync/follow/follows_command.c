@@ -156,6 +156,7 @@ static void choose_selection(struct follow_rule *r,
     follow_rule_select(r, model, p->exclusions, command->only,
                        command->exclude);
     r->has_new_selection &= r->once == 0;
+    r->typed_only = mem_strdup(command->only);
     r->typed_exclude = mem_strdup(command->exclude);
     selection_add(&typed, SELECT_EXCLUDE, command->exclude);
     r->asks_for_files =
