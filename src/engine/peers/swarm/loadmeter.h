@@ -16,8 +16,7 @@ struct member;
 void loadmeter_join(struct member *m);
 void loadmeter_leave(struct member *m);
 
-/* Let `m` get compressed blocks, if its extension handshake has offered that.
- */
+/* Send `m` compressed blocks, if its extension handshake names p2p_zstd. */
 void loadmeter_enable_compression(struct member *m);
 
 /* Update the upload counts of `m`. May query the kernel. */
