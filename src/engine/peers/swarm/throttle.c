@@ -203,8 +203,7 @@ static unsigned may_send(void *arg, unsigned blocks)
     const struct throttle *t = m->swarm->throttle.owner;
     int64_t now = loop_now_ms(m->swarm->loop), due = 0;
 
-    if ((t != NULL && t->budget->holds_uploads) ||
-        m->throttle.is_paused[SPEED_UP]) {
+    if (t->budget->holds_uploads || m->throttle.is_paused[SPEED_UP]) {
         return 0;
     }
     if (yields_to_urgent(m, now)) {
