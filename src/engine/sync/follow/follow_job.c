@@ -16,6 +16,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -58,7 +59,7 @@ bool follow_job_is_foreign(const struct follow_rule *r,
     return is;
 }
 
-/* Demotion pauses an unfinished copy, which would fail a job that is running.
+/* Demotion pauses an unfinished copy, which would fail a running job or `get`.
  */
 static bool is_in_use(const struct follows *all, const struct index_row *row)
 {
@@ -72,6 +73,7 @@ static bool is_in_use(const struct follows *all, const struct index_row *row)
         }
     }
     return transfer_is_going(row->transfer) ||
+           transfer_choice_is_promised(row->transfer) ||
            copylocks_is_wanted(transfer_pool_locks(all->core), row->copy,
                                COPYLOCK_RECORD | COPYLOCK_MAIN);
 }
