@@ -685,6 +685,31 @@ static bool has_unknown_file(const char *top)
     return places_may_have_unknown_files() && place_has_other_content(top);
 }
 
+/* Whether the author has emptied "d", which every selection names. If he has
+ * moved its files, a download fails until the user changes the words. */
+static bool may_have_lost_word(void)
+{
+    const int *newest = world->versions[world->version_count - 1].contents;
+    bool may = world->has_selected;
+
+    for (unsigned i = 0; i < album_path_count(); i++) {
+        may &= album_paths[i][0] != 'd' || newest[i] == CONTENT_NONE;
+    }
+    return may;
+}
+
+static int download_everything(unsigned place)
+{
+    char all[] = "*";
+    const struct request *r =
+        send_command((struct command){.kind = COMMAND_DOWNLOAD_FILE,
+                                      .path = place_directory(place),
+                                      .only = all});
+
+    await_answers();
+    return r->code;
+}
+
 /* A changed or once excluded file is named, and stays. A second download widens
  * a selection. */
 static void check_place(unsigned place)
@@ -704,6 +729,9 @@ static void check_place(unsigned place)
          world->has_copied || world->has_edited || world->open_undos > 0 ||
          world->orphan_versions > 0 || places_have_open_revert())) {
         code = download_and_wait(place, true);
+    }
+    if (code == P2P_ENOENT && may_have_lost_word()) {
+        code = download_everything(place);
     }
     if (code == 0 && world->has_selected) {
         code = download_and_wait(place, false);

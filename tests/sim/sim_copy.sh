@@ -71,6 +71,10 @@ done
 "$sim" --all 2 1181000052 || exit
 # 1183000350: a lost profile leaves an old file unknown, after a local revert.
 "$sim" --all 2 1183000350 || exit
+# 1185000107: the last version moves the only file of the selection.
+"$sim" --all 2 1185000107 || exit
+# 1185000256: a rule for another directory meets a running get at a job's path.
+"$sim" --all 2 1185000256 || exit
 # 500014: follow is repeated for an archive in which the user has deleted a file.
 "$sim" --lab 2 500014 || exit
 # 600134: --once for a folder whose only file the user has deleted.
