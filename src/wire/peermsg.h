@@ -140,6 +140,7 @@ enum peermsg_extension {
     PEERMSG_EXT_HISTORY,  /* p2p_history */
     PEERMSG_EXT_LACKS,    /* p2p_lacks */
     PEERMSG_EXT_ZSTD,     /* p2p_zstd */
+    PEERMSG_EXT_SUMS,     /* p2p_sums */
     PEERMSG_EXTENSIONS,
 };
 

@@ -204,7 +204,8 @@ static const struct {
 } extensions[] = {
     {"lt_donthave", PEERMSG_EXT_DONTHAVE}, {"p2p_history", PEERMSG_EXT_HISTORY},
     {"p2p_lacks", PEERMSG_EXT_LACKS},      {"p2p_load", PEERMSG_EXT_LOAD},
-    {"p2p_peers", PEERMSG_EXT_PEERS},      {"p2p_zstd", PEERMSG_EXT_ZSTD},
+    {"p2p_peers", PEERMSG_EXT_PEERS},      {"p2p_sums", PEERMSG_EXT_SUMS},
+    {"p2p_zstd", PEERMSG_EXT_ZSTD},
 };
 enum { EXTENSIONS = sizeof extensions / sizeof extensions[0] };
 

@@ -75,8 +75,8 @@ static void fetch_work(void *arg)
     s->leaves =
         mem_calloc(s->manifest->piece_length / MERKLE_BLOCK, sizeof *s->leaves);
     if (storage_has_source(s->storage, (size_t)(f - s->manifest->files))) {
-        rv = storage_reuse_piece(s->storage, s->piece, s->leaves, false, blocks,
-                                 &s->err);
+        rv = storage_reuse_piece(s->storage, s->piece, NULL, s->leaves, false,
+                                 blocks, &s->err);
     }
     s->has_come = s->is_reused = rv > 0 && bitfield_is_full(blocks);
     if (rv >= 0 && !s->has_come && supply_of(f) == SUPPLY_NOW &&

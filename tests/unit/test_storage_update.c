@@ -433,9 +433,11 @@ static void storage_reuse_piece_of_a_plain_part(void **unused)
     scribble("top.part", 5, "mine", 4);
     want_file();
     assert_int_equal(open_download(), 0);
-    assert_true(storage_reuse_piece(s, 0, leaves, false, blocks, NULL) >= 0);
+    assert_true(storage_reuse_piece(s, 0, NULL, leaves, false, blocks, NULL) >=
+                0);
     assert_int_equal(bitfield_count(blocks), 0);
-    assert_int_equal(storage_reuse_piece(s, 1, leaves, false, blocks, NULL), 1);
+    assert_int_equal(
+        storage_reuse_piece(s, 1, NULL, leaves, false, blocks, NULL), 1);
     assert_true(bitfield_is_full(blocks));
     finish();
     assert_int_equal(size_of("top.part"), BIG);

@@ -28,6 +28,8 @@ struct item_record;
 struct manifest;
 struct err;
 struct iovec;
+struct shiftmap;
+struct stat;
 
 /* Prepare a download that is only renamed at its end, and knows nothing of what
  * lies at its place; update/storage_update.h does. Worker. */
@@ -112,6 +114,12 @@ int storage_write_next(struct storage *s, int *dir, uint32_t piece,
                        struct err *e);
 
 bool storage_has_source(const struct storage *s, size_t file);
+const struct storage_source *storage_source_of(const struct storage *s,
+                                               size_t file); /* it has one */
+
+/* Returns a descriptor for reading, or -1. Worker. */
+int storage_open_source(const struct storage_source *source,
+                        struct stat *status);
 
 /* For each file, the first wanted one with the same content, which may be
  * itself. NULL if all differ. Call it before any storage_reuse_piece(). */
@@ -120,10 +128,11 @@ const uint32_t *storage_find_twins(struct storage *s);
 /* Write the blocks of a piece that are zeros, or that the source or the twin of
  * its file has too, and set them in `blocks`. Unless `leaves` are known that is
  * all or none, and all sets the leaves. 1, or 0 when leaves would not help, or
- * a code. Worker. */
+ * a code. `shifts` (may be NULL) says where to look in the source. Worker. */
 int storage_reuse_piece(struct storage *s, uint32_t piece,
-                        uint8_t (*leaves)[32], bool knows_leaves,
-                        struct bitfield *blocks, struct err *e);
+                        const struct shiftmap *shifts, uint8_t (*leaves)[32],
+                        bool knows_leaves, struct bitfield *blocks,
+                        struct err *e);
 
 /* Share the extents that `from` has at the same place; false when the file
  * system cannot. */

@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <sys/uio.h>
 
@@ -15,6 +16,7 @@
 #include "crypto/random.h"
 #include "crypto/sha256.h"
 #include "engine/local/disk/beneath.h"
+#include "engine/local/store/shiftmap.h"
 #include "engine/local/store/storage_files.h"
 #include "engine/local/store/zeros.h"
 #include "util/bitfield.h"
@@ -25,7 +27,7 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-enum { CLONE_LEAST = 4 * MANIFEST_BLOCK };
+enum { CLONE_LEAST = 4 * MANIFEST_BLOCK, SOURCE_GUESSES = 4 };
 
 /* A guess at the content of a piece. It is hashed before any of it is used. */
 struct old_piece {
@@ -38,9 +40,20 @@ struct old_piece {
     merkle_hash *found; /* the block hashes (Merkle leaves) of `data` */
     uint64_t offset;
     uint32_t length; /* of the new piece; `data` is padded with zeros */
+    uint32_t blocks;
+    const struct shiftmap *map; /* or NULL */
+    int64_t *shifts; /* for each guess at the source, one for each block */
+    size_t tried;    /* such guesses */
 };
 
-static int open_source(const struct storage_source *source, struct stat *status)
+const struct storage_source *storage_source_of(const struct storage *s,
+                                               size_t file)
+{
+    return &s->sources[file];
+}
+
+int storage_open_source(const struct storage_source *source,
+                        struct stat *status)
 {
     int dir = open(source->directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
     int fd =
@@ -50,24 +63,40 @@ static int open_source(const struct storage_source *source, struct stat *status)
     return fd;
 }
 
-/* Read and hash the source from the offset `start`, which may be negative.
- * Bytes outside the file are zeros. Returns false if nothing could be read. */
-static bool read_old(struct old_piece *o, int64_t start)
+/* Read the blocks [first, end) of the piece from the source, `shift` bytes from
+ * their new place. Bytes outside the source are zeros. Returns false if nothing
+ * could be read. */
+static bool read_span(struct old_piece *o, uint32_t first, uint32_t end,
+                      int64_t shift)
 {
-    const int64_t low = start > 0 ? start : 0, end = start + o->length;
-    const int64_t high = end < o->status.st_size ? end : o->status.st_size;
+    const uint32_t from = first * MANIFEST_BLOCK;
+    const uint32_t size = MIN(end * MANIFEST_BLOCK, o->length) - from;
+    const int64_t start = (int64_t)o->offset + from + shift;
+    const int64_t low = MAX(start, 0);
+    const int64_t high = MIN(start + size, o->status.st_size);
 
-    if (o->fd < 0 || low >= high) {
-        return false;
+    memset(o->data + from, 0, size);
+    return low < high && fd_pread_all(o->fd, o->data + from + (low - start),
+                                      (size_t)(high - low), (uint64_t)low) == 0;
+}
+
+/* Read and hash the source with a shift for each block. */
+static bool read_old(struct old_piece *o, const int64_t *shifts)
+{
+    bool has_any = false;
+
+    o->is_in_place = true;
+    for (uint32_t first = 0, end = 0; first < o->blocks; first = end) {
+        while (end < o->blocks && shifts[end] == shifts[first]) {
+            end++;
+        }
+        has_any |= read_span(o, first, end, shifts[first]);
+        o->is_in_place &= shifts[first] == 0;
     }
-    memset(o->data, 0, o->length);
-    if (fd_pread_all(o->fd, o->data + (low - start), (size_t)(high - low),
-                     (uint64_t)low) < 0) {
-        return false;
+    if (has_any) {
+        sha256_leaves(o->data, o->length, o->found);
     }
-    o->is_in_place = start == (int64_t)o->offset;
-    sha256_leaves(o->data, o->length, o->found);
-    return true;
+    return has_any;
 }
 
 static bool guess_zeros(struct storage *s, struct old_piece *o)
@@ -143,20 +172,57 @@ static bool guess_twin(struct storage *s, struct old_piece *o)
     return true;
 }
 
+/* Guess that each block has moved like the nearest sample on one side. Without
+ * one, the file's ends stand in: its start has not moved, and its end has by
+ * the change in size. Returns false if that guess was tried before. */
+static bool guess_source(struct old_piece *o, const struct shiftmap *map,
+                         enum shiftmap_side side)
+{
+    int64_t *shifts = o->shifts + o->tried * o->blocks;
+    int64_t at_end = 0;
+
+    if (o->fd < 0) {
+        return false;
+    }
+    if (side == SHIFTMAP_AFTER) {
+        at_end = o->status.st_size - (int64_t)o->file->size;
+    }
+    for (uint32_t i = 0; i < o->blocks; i++) {
+        shifts[i] =
+            shiftmap_near(map, o->offset / MANIFEST_BLOCK + i, side, at_end);
+    }
+    for (size_t i = 0; i < o->tried; i++) {
+        if (memcmp(o->shifts + i * o->blocks, shifts,
+                   o->blocks * sizeof *shifts) == 0) {
+            return false;
+        }
+    }
+    o->tried++;
+    return read_old(o, shifts);
+}
+
+static bool guess_as_before(struct storage *s, struct old_piece *o)
+{
+    (void)s;
+    return guess_source(o, o->map, SHIFTMAP_BEFORE);
+}
+
+static bool guess_as_after(struct storage *s, struct old_piece *o)
+{
+    (void)s;
+    return guess_source(o, o->map, SHIFTMAP_AFTER);
+}
+
 static bool guess_in_place(struct storage *s, struct old_piece *o)
 {
     (void)s;
-    return read_old(o, (int64_t)o->offset);
+    return guess_source(o, NULL, SHIFTMAP_BEFORE);
 }
 
-/* After an insertion or a deletion, the rest of the file has moved by the
- * change in size. */
-static bool guess_shifted(struct storage *s, struct old_piece *o)
+static bool guess_resized(struct storage *s, struct old_piece *o)
 {
-    const int64_t shift = o->status.st_size - (int64_t)o->file->size;
-
     (void)s;
-    return shift != 0 && read_old(o, (int64_t)o->offset + shift);
+    return guess_source(o, NULL, SHIFTMAP_AFTER);
 }
 
 /* Try to reflink the span from the source instead of writing it. The clone has
@@ -229,19 +295,29 @@ static int write_matches(struct storage *s, const struct old_piece *o,
 }
 
 int storage_reuse_piece(struct storage *s, uint32_t piece,
-                        uint8_t (*leaves)[32], bool knows_leaves,
-                        struct bitfield *blocks, struct err *e)
+                        const struct shiftmap *shifts, uint8_t (*leaves)[32],
+                        bool knows_leaves, struct bitfield *blocks,
+                        struct err *e)
 {
-    static bool (*const guesses[])(struct storage *, struct old_piece *) = {
-        guess_zeros, guess_in_place, guess_shifted, guess_twin, NULL};
-    struct old_piece o = {.piece = piece, .fd = -1};
+    static bool (*const guesses[])(struct storage *,
+                                   struct old_piece *) = {guess_zeros,
+                                                          guess_as_before,
+                                                          guess_as_after,
+                                                          guess_in_place,
+                                                          guess_resized,
+                                                          guess_twin,
+                                                          NULL};
+    struct old_piece o = {.piece = piece, .fd = -1, .map = shifts};
     int rv = 0;
 
     o.file = manifest_piece(s->m, piece, &o.offset, &o.length);
     o.data = mem_alloc(o.length);
-    o.found = mem_calloc(bitfield_size(blocks), sizeof *o.found);
+    o.blocks = bitfield_size(blocks);
+    o.found = mem_calloc(o.blocks, sizeof *o.found);
+    o.shifts = mem_calloc(o.blocks, SOURCE_GUESSES * sizeof *o.shifts);
     if (storage_has_source(s, (size_t)(o.file - s->m->files))) {
-        o.fd = open_source(&s->sources[o.file - s->m->files], &o.status);
+        o.fd =
+            storage_open_source(&s->sources[o.file - s->m->files], &o.status);
     }
     for (size_t i = 0;
          guesses[i] != NULL && rv >= 0 && !bitfield_is_full(blocks); i++) {
@@ -252,5 +328,6 @@ int storage_reuse_piece(struct storage *s, uint32_t piece,
     fd_close(o.fd);
     free(o.data);
     free(o.found);
+    free(o.shifts);
     return rv;
 }

@@ -32,7 +32,7 @@ static int copy_piece(struct storage *s, uint32_t piece, uint8_t (*leaves)[32],
         manifest_piece(s->m, piece, &offset, &length);
     struct bitfield *blocks = bitfield_new((length - 1) / MANIFEST_BLOCK + 1);
     int rv = storage_has_source(s, (size_t)(f - s->m->files))
-                 ? storage_reuse_piece(s, piece, leaves, false, blocks, e)
+                 ? storage_reuse_piece(s, piece, NULL, leaves, false, blocks, e)
                  : 0;
 
     rv = rv < 0 ? rv : bitfield_is_full(blocks);

@@ -175,6 +175,11 @@ void hashes_unref(struct hashes *h)
     free(h);
 }
 
+const struct content *hashes_content(const struct hashes *h)
+{
+    return h->content;
+}
+
 /* Are all pieces offered whose leaves the request names? */
 static bool has_pieces(const struct hashes *h, const struct hash_tree *t,
                        const struct peermsg_hash_request *r)

@@ -41,6 +41,8 @@ struct hashes *hashes_new(struct content *c); /* references `c` */
 struct hashes *hashes_ref(struct hashes *h);  /* any thread */
 void hashes_unref(struct hashes *h);          /* NULL is allowed; any thread */
 
+const struct content *hashes_content(const struct hashes *h);
+
 /* Can the request be answered with the pieces that are verified now? Also
  * tells the work it costs, in hashes. */
 bool hashes_can_answer(const struct hashes *h,

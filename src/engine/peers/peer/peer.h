@@ -29,6 +29,8 @@ struct hashes;
 struct runpool;
 struct loop;
 struct peer;
+struct peermsg_sums;
+struct peermsg_sums_range;
 
 enum {
     PEER_ID = 20,
@@ -78,6 +80,8 @@ struct peer_ops {
     void (*on_hashes)(void *arg, struct peer *p,
                       const struct peermsg_hash_request *r, const uint8_t *data,
                       uint32_t count);
+    /* An answer or a rejection, which need not belong to a request. */
+    void (*on_sums)(void *arg, struct peer *p, const struct peermsg_sums *s);
     void (*on_unreadable)(void *arg, struct peer *p, uint32_t piece, int code,
                           const char *why);
     void (*on_sent)(void *arg, struct peer *p, size_t bytes); /* of blocks */
@@ -154,6 +158,7 @@ size_t peer_expected(const struct peer *p); /* of these, not canceled */
 uint32_t peer_first_requested(const struct peer *p); /* piece; there is one */
 /* 0, or P2P_EFULL when too many are under way. */
 int peer_ask_hashes(struct peer *p, const struct peermsg_hash_request *r);
+void peer_ask_sums(struct peer *p, const struct peermsg_sums_range *r);
 
 /* Once a second or less: keep-alives, silence, delayed answers. False when the
  * connection ended (on_closed was called). */

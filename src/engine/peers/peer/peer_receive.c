@@ -12,6 +12,7 @@
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "wire/manifest.h"
+#include "wire/peermsg_sums.h"
 #include "wire/peermsg_zstd.h"
 
 uint8_t *peer_place(void *arg, uint32_t index, uint32_t begin, uint32_t length)
@@ -163,6 +164,22 @@ static int take_history(struct peer *p, const struct peermsg *m)
     return rv < 0 ? rv : p->ops->on_history(p->arg, p, &h);
 }
 
+static int take_sums(struct peer *p, const struct peermsg *m)
+{
+    const uint8_t id = p->ext.ids[PEERMSG_EXT_SUMS];
+    struct peermsg_sums s;
+
+    if (id == 0 || peermsg_read_sums(m->data, m->size, &s) < 0) {
+        return P2P_EPROTO;
+    }
+    if (s.kind == PEERMSG_SUMS_REQUEST) {
+        return upload_sums_request(p->upload, id, &s.range,
+                                   loop_now_ms(p->loop));
+    }
+    p->ops->on_sums(p->arg, p, &s);
+    return 0;
+}
+
 static int take_donthave(struct peer *p, const struct peermsg *m)
 {
     uint32_t piece;
@@ -210,6 +227,7 @@ static int (*const extensions[PEERMSG_EXTENSIONS])(struct peer *p,
     [PEERMSG_EXT_HISTORY] = take_history,
     [PEERMSG_EXT_LACKS] = take_pieces,
     [PEERMSG_EXT_ZSTD] = take_compressed,
+    [PEERMSG_EXT_SUMS] = take_sums,
 };
 
 static int take_extended(struct peer *p, const struct peermsg *m)

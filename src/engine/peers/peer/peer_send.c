@@ -11,6 +11,7 @@
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/err.h"
+#include "wire/peermsg_sums.h"
 
 void peer_flush(struct peer *p)
 {
@@ -187,6 +188,16 @@ void peer_send_history(struct peer *p, const struct peermsg_history *h)
 {
     if (p->state.now == PEER_ACTIVE && p->ext.ids[PEERMSG_EXT_HISTORY] != 0) {
         (void)peermsg_put_history(&p->out, p->ext.ids[PEERMSG_EXT_HISTORY], h);
+        peer_flush(p);
+    }
+}
+
+void peer_ask_sums(struct peer *p, const struct peermsg_sums_range *r)
+{
+    const struct peermsg_sums s = {.kind = PEERMSG_SUMS_REQUEST, .range = *r};
+
+    if (p->state.now == PEER_ACTIVE && p->ext.ids[PEERMSG_EXT_SUMS] != 0) {
+        (void)peermsg_put_sums(&p->out, p->ext.ids[PEERMSG_EXT_SUMS], &s);
         peer_flush(p);
     }
 }

@@ -14,6 +14,7 @@
 #include "engine/local/store/storage.h"
 #include "engine/peers/peer/hashes.h"
 #include "engine/peers/peer/runpool.h"
+#include "engine/peers/peer/sums.h"
 #include "msgq/rows.h"
 #include "net/conn.h"
 #include "net/loop.h"
@@ -25,6 +26,7 @@
 #include "util/ratelimit.h"
 #include "wire/manifest.h"
 #include "wire/peermsg.h"
+#include "wire/peermsg_sums.h"
 #include "wire/peermsg_zstd.h"
 
 struct upload_ask {
@@ -50,7 +52,11 @@ struct send {
 };
 
 struct hash_ask {
-    struct peermsg_hash_request request;
+    union {
+        struct peermsg_hash_request request;
+        struct peermsg_sums_range sums;
+    };
+    uint8_t sums_id; /* 0: it asks for hashes */
     uint32_t cost;
     int64_t reject_ms; /* 0: can be answered */
 };
@@ -58,7 +64,7 @@ struct hash_ask {
 struct hash_job {
     struct upload *upload; /* NULL once nobody waits */
     struct hashes *hashes; /* referenced */
-    struct peermsg_hash_request request;
+    struct hash_ask ask;
     struct buf answer;
     int code;
     struct err err;
@@ -656,7 +662,30 @@ static void hash_work(void *arg)
 {
     struct hash_job *j = arg;
 
-    j->code = hashes_answer(j->hashes, &j->request, &j->answer, &j->err);
+    j->code = hashes_answer(j->hashes, &j->ask.request, &j->answer, &j->err);
+}
+
+static void sums_work(void *arg)
+{
+    struct hash_job *j = arg;
+    struct peermsg_sums s = {.kind = PEERMSG_SUMS_ANSWER, .range = j->ask.sums};
+
+    j->code = sums_compute(j->hashes, &s.range, s.sums)
+                  ? peermsg_put_sums(&j->answer, j->ask.sums_id, &s)
+                  : P2P_EVERIFY;
+}
+
+static void reject_hashes(struct upload *u, const struct hash_ask *a)
+{
+    if (a->sums_id != 0) {
+        const struct peermsg_sums s = {.kind = PEERMSG_SUMS_REJECT,
+                                       .range = a->sums};
+
+        (void)peermsg_put_sums(&u->out, a->sums_id, &s);
+    } else {
+        peermsg_put_hash(&u->out, PEERMSG_HASH_REJECT, &a->request);
+    }
+    flush(u);
 }
 
 static void hash_drop(void *arg)
@@ -677,8 +706,7 @@ static void hash_done(void *arg)
     if (j->code == 0) {
         conn_write(u->conn, buf_head(&j->answer), buf_length(&j->answer));
     } else {
-        peermsg_put_hash(&u->out, PEERMSG_HASH_REJECT, &j->request);
-        flush(u);
+        reject_hashes(u, &j->ask);
         u->hash_rejects++;
     }
     hash_job_free(j);
@@ -697,7 +725,11 @@ static void send_hash_job(struct upload *u, const struct hash_ask *a)
 
     j->upload = u;
     j->hashes = hashes_ref(u->hashes);
-    j->request = a->request;
+    j->ask = *a;
+    if (a->sums_id != 0) { /* it reads megabytes, so blocks go first */
+        job.work = sums_work;
+        job.class = DISK_NORMAL;
+    }
     buf_init(&j->answer, 64 * 1024);
     u->hash_job = j;
     disk_submit(u->port, &job);
@@ -707,14 +739,19 @@ static void send_hash_job(struct upload *u, const struct hash_ask *a)
 static void answer(struct upload *u, const struct hash_ask *a)
 {
     if (a->reject_ms != 0) {
-        peermsg_put_hash(&u->out, PEERMSG_HASH_REJECT, &a->request);
-        flush(u);
-    } else if (a->cost <= HASHES_NOW_COST &&
+        reject_hashes(u, a);
+    } else if (a->sums_id == 0 && a->cost <= HASHES_NOW_COST &&
                hashes_answer_now(u->hashes, &a->request, &u->out) == 0) {
         flush(u);
     } else {
         send_hash_job(u, a);
     }
+}
+
+static size_t answer_size(const struct hash_ask *a)
+{
+    return a->sums_id != 0 ? (size_t)a->sums.count * PEERMSG_SUM
+                           : (size_t)a->request.length * MANIFEST_HASH;
 }
 
 /* Answer, in order, what the limit and the delay of rejections allow. */
@@ -730,8 +767,7 @@ static void start_hashes(struct upload *u)
             return;
         }
         if (a.reject_ms == 0 && u->gate != NULL) {
-            u->gate->spend(u->gate_arg,
-                           (size_t)a.request.length * MANIFEST_HASH);
+            u->gate->spend(u->gate_arg, answer_size(&a));
         }
         u->waiting_count--;
         memmove(u->waiting, u->waiting + 1, u->waiting_count * sizeof a);
@@ -739,29 +775,41 @@ static void start_hashes(struct upload *u)
     }
 }
 
-int upload_hash_request(struct upload *u, const struct peermsg_hash_request *r,
+static int queue_hashes(struct upload *u, struct hash_ask a, bool can_answer,
                         int64_t now_ms)
 {
-    struct hash_ask *a = &u->waiting[u->waiting_count];
-    uint32_t cost = 0;
-
     u->now_ms = now_ms;
     if (u->waiting_count == UPLOAD_HASH_QUEUE) {
         return P2P_EPROTO;
     }
-    a->request = *r;
-    a->reject_ms = 0;
-    if (!hashes_can_answer(u->hashes, r, &cost)) {
+    if (!can_answer) {
         u->hash_rejects++;
         if (u->hash_rejects > UPLOAD_HASH_REJECTS) {
             return P2P_EPROTO;
         }
-        a->reject_ms = now_ms + UPLOAD_REJECT_MS;
+        a.reject_ms = now_ms + UPLOAD_REJECT_MS;
     }
-    a->cost = cost < UPLOAD_HASH_BURST ? cost : UPLOAD_HASH_BURST;
-    u->waiting_count++;
+    a.cost = a.cost < UPLOAD_HASH_BURST ? a.cost : UPLOAD_HASH_BURST;
+    u->waiting[u->waiting_count++] = a;
     start_hashes(u);
     return 0;
+}
+
+int upload_hash_request(struct upload *u, const struct peermsg_hash_request *r,
+                        int64_t now_ms)
+{
+    struct hash_ask a = {.request = *r};
+    const bool can_answer = hashes_can_answer(u->hashes, r, &a.cost);
+
+    return queue_hashes(u, a, can_answer, now_ms);
+}
+
+int upload_sums_request(struct upload *u, uint8_t id,
+                        const struct peermsg_sums_range *r, int64_t now_ms)
+{
+    const struct hash_ask a = {.sums = *r, .sums_id = id, .cost = r->count};
+
+    return queue_hashes(u, a, sums_can_answer(u->content, r), now_ms);
 }
 
 static void offer_again(struct upload *u)

@@ -23,6 +23,7 @@ struct disk_port;
 struct hashes;
 struct loop;
 struct peermsg_hash_request;
+struct peermsg_sums_range;
 struct row_peer;
 struct runpool;
 struct upload;
@@ -104,6 +105,11 @@ void upload_cancel(struct upload *u, uint32_t piece, uint32_t begin,
                    uint32_t length);
 int upload_hash_request(struct upload *u, const struct peermsg_hash_request *r,
                         int64_t now_ms);
+
+/* A request for rolling sums waits with those for hashes, and each sum costs as
+ * much as a hash. `id` is the one that the peer gave to p2p_sums. */
+int upload_sums_request(struct upload *u, uint8_t id,
+                        const struct peermsg_sums_range *r, int64_t now_ms);
 
 /* Go on: the connection's queue fell, or time passed. */
 void upload_pump(struct upload *u);

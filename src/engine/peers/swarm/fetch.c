@@ -19,6 +19,7 @@
 #include "engine/peers/swarm/stream_priority.h"
 #include "engine/peers/swarm/reuse.h"
 #include "engine/peers/swarm/room.h"
+#include "engine/peers/swarm/search.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "engine/peers/swarm/tally.h"
 #include "engine/peers/swarm/throttle.h"
@@ -389,6 +390,7 @@ void fetch_add(struct swarm *s, struct member *m)
     m->in_picker = true;
     m->joined_ms = loop_now_ms(s->loop);
     update_interest(s, m);
+    work_locally(s); /* a search may have waited for a peer */
     fetch_fill(s, m);
     fetch_fill_origins(s);
 }
@@ -400,6 +402,9 @@ void fetch_remove(struct swarm *s, struct member *m)
     s->others_changed++;
     if (s->intake != NULL) {
         intake_discard(s->intake, &m->landing);
+    }
+    if (s->search != NULL) {
+        search_forget(s->search, m);
     }
     if (s->picker == NULL) {
         return;

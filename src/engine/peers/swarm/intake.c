@@ -593,8 +593,8 @@ static void check_work(void *arg)
     c->dir = -1;
     if (c->reused != NULL) {
         int rv = storage_reuse_piece(
-            content_storage(c->content), c->whole->piece, c->whole->leaves,
-            c->whole->knows_leaves, c->reused, &c->err);
+            content_storage(c->content), c->whole->piece, c->shifts,
+            c->whole->leaves, c->whole->knows_leaves, c->reused, &c->err);
 
         c->has_old = rv > 0;
         c->code = rv < 0 ? rv : 0;
@@ -821,14 +821,22 @@ static void submit_whole(struct intake *in, struct intake_piece *ld)
     submit(in, c);
 }
 
-void intake_reuse(struct intake *in, uint32_t piece)
+void intake_reuse(struct intake *in, uint32_t piece,
+                  const struct shiftmap *shifts)
 {
     struct check *c = check_new(in);
 
     (void)intake_start(in, piece);
     c->whole = find(in, piece);
     c->whole->whole_busy = true;
+    c->shifts = shifts;
     c->reused = bitfield_new(c->whole->blocks);
+    c->whole->reused = 0; /* the blocks of an earlier try count again */
+    for (uint32_t i = 0; i < c->whole->blocks; i++) {
+        if (intake_has_block(in, piece, i)) {
+            (void)bitfield_set(c->reused, i);
+        }
+    }
     submit(in, c);
 }
 

@@ -26,6 +26,7 @@ struct disk_port;
 struct intake;
 struct loop;
 struct runpool;
+struct shiftmap;
 
 #define INTAKE_NOBODY UINT32_MAX /* no giver, or blocks of several givers */
 
@@ -69,10 +70,11 @@ bool intake_start(struct intake *in, uint32_t piece);
 bool intake_has(const struct intake *in, uint32_t piece);
 
 /* Take what fits of a piece from the old file (storage_reuse_piece()); nothing
- * of it may be requested meanwhile. Then: was a block taken, and how many
- * bytes?
+ * of it may be requested meanwhile, and `shifts` is borrowed until on_reused.
+ * Then: was a block taken, and how many bytes?
  */
-void intake_reuse(struct intake *in, uint32_t piece);
+void intake_reuse(struct intake *in, uint32_t piece,
+                  const struct shiftmap *shifts);
 bool intake_has_block(const struct intake *in, uint32_t piece, uint32_t block);
 uint32_t intake_reused(const struct intake *in, uint32_t piece);
 

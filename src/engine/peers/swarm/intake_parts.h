@@ -93,6 +93,7 @@ struct check {
     bool matches;                /* result: `whole` has the right hash */
     /* Result: the blocks of `whole` that were reused. NULL for other jobs. */
     struct bitfield *reused;
+    const struct shiftmap *shifts; /* of its file, or NULL */
     /* Result: storage_reuse_piece() returned 1, so leaf hashes may help. */
     bool has_old;
     size_t bytes;

@@ -16,6 +16,7 @@
 #include "engine/peers/swarm/heads.h"
 #include "engine/peers/swarm/loadmeter.h"
 #include "engine/peers/swarm/meet.h"
+#include "engine/peers/swarm/search.h"
 #include "engine/peers/swarm/spread.h"
 #include "engine/peers/swarm/swarm_dial.h"
 #include "engine/peers/swarm/swarm_parts.h"
@@ -552,6 +553,16 @@ static void on_hashes(void *arg, struct peer *p,
     fetch_hashes(m->swarm, m, r, data, count);
 }
 
+static void on_sums(void *arg, struct peer *p, const struct peermsg_sums *sums)
+{
+    struct member *m = arg;
+
+    (void)p;
+    if (m->swarm->search != NULL) {
+        search_take_sums(m->swarm->search, m, sums);
+    }
+}
+
 static void on_sent(void *arg, struct peer *p, size_t bytes)
 {
     (void)p;
@@ -610,6 +621,7 @@ static const struct peer_ops peer_calls = {
     .on_block = on_block,
     .on_reject = on_reject,
     .on_hashes = on_hashes,
+    .on_sums = on_sums,
     .on_unreadable = on_unreadable,
     .on_sent = on_sent,
     .on_turn = on_turn,

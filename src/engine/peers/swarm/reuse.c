@@ -8,7 +8,9 @@
 #include "engine/local/store/content.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/store/zeros.h"
+#include "engine/peers/peer/hashes.h"
 #include "engine/peers/swarm/hash_requests.h"
+#include "engine/peers/swarm/search.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "util/bitfield.h"
 #include "util/mem.h"
@@ -21,14 +23,31 @@ enum {
     ASKED_BYTES = 16 * 1024 * 1024, /* of their pieces */
     ASKED_LEAST = 2,
     ASKED_MOST = 32,
+    SEARCHED_LEAST = 8 * MANIFEST_BLOCK, /* a smaller file has little to gain */
+    DIFFERING_RUN = 4, /* pieces that begin a search at once */
+    MISSING_LEAST = 3, /* blocks; one edit spoils two at most */
+};
+
+/* A file is searched once: NONE -> (PLANNED ->) RUNNING -> OVER. A planned
+ * search begins when each piece has been hashed, to ask for few sums. */
+enum reuse_search { REUSE_NONE, REUSE_PLANNED, REUSE_RUNNING, REUSE_OVER };
+
+struct reuse_file {
+    enum reuse_search search;
+    struct shiftmap *shifts; /* its result, while pieces need it; or NULL */
 };
 
 struct reuse {
-    struct bitfield *held;      /* waiting, due, or with a worker */
+    struct bitfield *held;      /* waiting, due, parked, or with a worker */
     struct bitfield *waiting;   /* for their first twin */
     struct bitfield *due;       /* none before `first` */
     struct bitfield *differing; /* waiting for their leaves */
+    struct bitfield *parked;    /* waiting for the search of their file */
+    struct bitfield *differed;  /* a worker has found only a part, or nothing */
+    struct bitfield *compared;  /* only a search could find more of them */
+    struct bitfield *unguided;  /* last given to a worker without shifts */
     struct bitfield *scratch;
+    struct reuse_file *files;
     uint32_t first, jobs;
     uint64_t waiting_bytes;
     const uint32_t *twins; /* of storage_find_twins() */
@@ -122,7 +141,12 @@ void reuse_start(struct swarm *s)
     r->waiting = bitfield_new(s->m->piece_count);
     r->due = bitfield_new(s->m->piece_count);
     r->differing = bitfield_new(s->m->piece_count);
+    r->parked = bitfield_new(s->m->piece_count);
+    r->differed = bitfield_new(s->m->piece_count);
+    r->compared = bitfield_new(s->m->piece_count);
+    r->unguided = bitfield_new(s->m->piece_count);
     r->scratch = bitfield_new(s->m->piece_count);
+    r->files = mem_calloc(s->m->file_count, sizeof *r->files);
     bitfield_subtract(r->held, content_verified(s->content));
     if (storage_skipped(storage) != NULL) {
         bitfield_subtract(r->held, storage_skipped(storage));
@@ -141,9 +165,83 @@ void reuse_free(struct swarm *s)
         bitfield_free(s->reuse->waiting);
         free(s->reuse->next_twin);
         bitfield_free(s->reuse->differing);
+        bitfield_free(s->reuse->parked);
+        bitfield_free(s->reuse->differed);
+        bitfield_free(s->reuse->compared);
+        bitfield_free(s->reuse->unguided);
         bitfield_free(s->reuse->scratch);
+        for (size_t i = 0; i < s->m->file_count; i++) {
+            free(s->reuse->files[i].shifts);
+        }
+        free(s->reuse->files);
+        search_free(s->search);
+        s->search = NULL;
         free(s->reuse);
         s->reuse = NULL;
+    }
+}
+
+static uint32_t file_of(const struct swarm *s, uint32_t piece)
+{
+    return (
+        uint32_t)(manifest_piece(s->m, piece, &(uint64_t){0}, &(uint32_t){0}) -
+                  s->m->files);
+}
+
+static uint32_t count_in(const struct bitfield *pieces,
+                         const struct manifest_file *f)
+{
+    return bitfield_count_range(pieces, f->first_piece,
+                                f->first_piece + f->piece_count);
+}
+
+static void begin_search(struct swarm *s, uint32_t file)
+{
+    struct reuse *r = s->reuse;
+    const struct manifest_file *f = &s->m->files[file];
+
+    if (s->search == NULL) {
+        s->search = search_new(s);
+    }
+    for (uint32_t i = f->first_piece; i < f->first_piece + f->piece_count;
+         i++) {
+        if (bitfield_test(r->held, i) || bitfield_test(r->differing, i)) {
+            search_want(s->search, i);
+        }
+    }
+    r->files[file].search = REUSE_RUNNING;
+    search_begin(s->search, file);
+}
+
+/* Takes `shifts`. */
+static void end_search(struct swarm *s, uint32_t file, struct shiftmap *shifts)
+{
+    struct reuse *r = s->reuse;
+    const struct manifest_file *f = &s->m->files[file];
+
+    r->files[file] = (struct reuse_file){REUSE_OVER, shifts};
+    for (uint32_t i = f->first_piece; i < f->first_piece + f->piece_count;
+         i++) {
+        if (!bitfield_test(r->parked, i)) {
+            continue;
+        }
+        bitfield_clear(r->parked, i);
+        if (shifts == NULL && bitfield_test(r->compared, i)) {
+            bitfield_clear(r->held, i);
+        } else {
+            make_due(r, i);
+        }
+    }
+}
+
+static void work_on_searches(struct swarm *s)
+{
+    struct shiftmap *shifts;
+    uint32_t file;
+
+    search_ask(s->search);
+    while (search_take_result(s->search, &file, &shifts)) {
+        end_search(s, file, shifts);
     }
 }
 
@@ -151,24 +249,117 @@ void reuse_work(struct swarm *s)
 {
     struct reuse *r = s->reuse;
 
+    if (s->search != NULL) {
+        work_on_searches(s);
+    }
     while (r->jobs < REUSE_JOBS && bitfield_count(r->due) > 0) {
+        const struct reuse_file *file;
+
         r->first = bitfield_next_set(r->due, r->first);
         bitfield_clear(r->due, r->first);
+        file = &r->files[file_of(s, r->first)];
+        if (file->search == REUSE_RUNNING) {
+            (void)bitfield_set(r->parked, r->first);
+            continue;
+        }
+        if (file->shifts == NULL) {
+            (void)bitfield_set(r->unguided, r->first);
+        } else {
+            bitfield_clear(r->unguided, r->first);
+        }
         r->jobs++;
-        intake_reuse(s->intake, r->first);
+        intake_reuse(s->intake, r->first, file->shifts);
+    }
+}
+
+static bool may_search(const struct swarm *s, uint32_t file)
+{
+    const uint32_t *twins = s->reuse->twins;
+
+    return s->m->files[file].size >= SEARCHED_LEAST &&
+           storage_has_source(content_storage(s->content), file) &&
+           (twins == NULL || twins[file] == file);
+}
+
+static bool lacks_much(const struct swarm *s, uint32_t piece)
+{
+    uint32_t missing = 0;
+
+    for (uint32_t i = hashes_block_count(s->m, piece); i > 0; i--) {
+        missing += !intake_has_block(s->intake, piece, i - 1);
+    }
+    return missing >= MISSING_LEAST;
+}
+
+static bool ends_differing_run(const struct swarm *s, uint32_t file,
+                               uint32_t piece)
+{
+    return piece + 1 - s->m->files[file].first_piece >= DIFFERING_RUN &&
+           bitfield_count_range(s->reuse->differed, piece + 1 - DIFFERING_RUN,
+                                piece + 1) == DIFFERING_RUN;
+}
+
+/* A worker could not complete `piece`: decide whether to search its file. */
+static void consider_search(struct swarm *s, uint32_t file, uint32_t piece)
+{
+    struct reuse *r = s->reuse;
+
+    if (r->files[file].search >= REUSE_RUNNING || !may_search(s, file)) {
+        return;
+    }
+    if (ends_differing_run(s, file, piece)) {
+        begin_search(s, file);
+    } else if (bitfield_test(r->compared, piece) && lacks_much(s, piece)) {
+        r->files[file].search = REUSE_PLANNED;
+    }
+}
+
+static void take_incomplete(struct swarm *s, uint32_t file, uint32_t piece,
+                            bool needs_leaves)
+{
+    struct reuse *r = s->reuse;
+    const struct reuse_file *state = &r->files[file];
+
+    (void)bitfield_set(r->differed, piece);
+    if (!needs_leaves) {
+        (void)bitfield_set(r->compared, piece);
+    }
+    consider_search(s, file, piece);
+    if (state->search == REUSE_RUNNING ||
+        (state->search == REUSE_PLANNED && !needs_leaves)) {
+        (void)bitfield_set(r->parked, piece);
+    } else if (state->shifts != NULL && bitfield_test(r->unguided, piece)) {
+        make_due(r, piece); /* the search was quicker than the worker */
+    } else {
+        bitfield_clear(r->held, piece);
+        if (needs_leaves) {
+            (void)bitfield_set(r->differing, piece);
+        }
     }
 }
 
 void reuse_done(struct swarm *s, uint32_t piece, enum intake_reuse result)
 {
     struct reuse *r = s->reuse;
+    const uint32_t file = file_of(s, piece);
+    const struct manifest_file *f = &s->m->files[file];
+    struct reuse_file *state = &r->files[file];
 
     r->jobs--;
-    bitfield_clear(r->held, piece);
-    if (result == INTAKE_REUSE_LEAVES) {
-        (void)bitfield_set(r->differing, piece);
-    } else if (result == INTAKE_REUSE_FAILED) {
+    if (result == INTAKE_REUSE_FAILED) {
         make_due(r, piece);
+    } else if (bitfield_test(content_verified(s->content), piece)) {
+        bitfield_clear(r->held, piece);
+    } else {
+        take_incomplete(s, file, piece, result == INTAKE_REUSE_LEAVES);
+    }
+    if (state->search == REUSE_PLANNED &&
+        count_in(r->held, f) == count_in(r->parked, f)) {
+        begin_search(s, file);
+    } else if (state->shifts != NULL &&
+               count_in(r->held, f) + count_in(r->differing, f) == 0) {
+        free(state->shifts);
+        state->shifts = NULL;
     }
 }
 

@@ -10,6 +10,10 @@
  *    leaf hashes arrive -> due again -> the matching blocks are written, and
  *                                       the picker gets the rest
  *
+ * When several pieces in a row differ, or a piece still lacks several blocks,
+ * data has probably moved. The file's other pieces are then "parked" while it
+ * is searched (search.h), and are due again afterwards.
+ *
  * In any download, pieces of zeros and their neighbours take the same path. Of
  * files with equal content ("twins") only the first is requested. A piece of
  * the others is due when the same piece of the first is verified. A peer that
@@ -33,7 +37,7 @@ void reuse_free(struct swarm *s);
 
 /* The functions below require s->reuse, except reuse_twin_bytes() and
  * reuse_piece_to_request(). */
-void reuse_work(struct swarm *s); /* give due pieces to workers */
+void reuse_work(struct swarm *s); /* give due pieces to workers, and search */
 /* Ask `m` for the leaf hashes of pieces that differ from the old file. */
 void reuse_ask_leaves(struct swarm *s, struct member *m);
 /* Take a worker's result for `piece`. */

@@ -2,10 +2,10 @@
 /* swarm_parts: what a swarm is made of; for the files that make it up alone.
  * Calls go down: swarm (life), swarm_peers (whom the tracker names) and
  * swarm_view (numbers) > member (connections) > meet (who introduces whom) >
- * swarm_dial (whom to call) > fetch (what to ask whom) > reuse > hash_requests,
- * room, late > requestable, stream_priority, busy, heads > choke (whom we give
- * something) > spread, throttle > loadmeter > this. The other way go the calls
- * of struct swarm_above.
+ * swarm_dial (whom to call) > fetch (what to ask whom) > reuse > search >
+ * sum_requests, hash_requests, room, late > requestable, stream_priority, busy,
+ * heads > choke (whom we give something) > spread, throttle > loadmeter > this.
+ * The other way go the calls of struct swarm_above.
  */
 #ifndef P2P_ENGINE_SWARM_PARTS_H
 #define P2P_ENGINE_SWARM_PARTS_H
@@ -93,6 +93,7 @@ struct party {
     char user[SWARM_NAME], user_id[SWARM_NAME];
     char address[64], letter; /* its last ones */
     uint32_t bad_blocks;
+    uint32_t sum_failures; /* connections that left requests for sums open */
     bool banned;
     struct ratelimit names;           /* addresses it may still name */
     uint64_t spent[SPEED_DIRECTIONS]; /* of speed limits, lately */
@@ -131,7 +132,7 @@ struct member {
     struct busy_reports busy;
     /* fetch */
     struct intake_landing landing;
-    bool refuses_hashes, is_slow, is_snubbed;
+    bool refuses_hashes, refuses_sums, is_slow, is_snubbed;
     struct pace pace;
     uint32_t rtt_ms;       /* as it was at rtt_at_ms */
     bool is_far;           /* the path limits its rate, rather than an uplink */
@@ -257,8 +258,9 @@ struct swarm {
     /* fetch.c; picker and intake are NULL when it is complete. */
     struct picker *picker;
     struct intake *intake;
-    struct reuse *reuse; /* NULL unless it is an update */
-    bool is_flushed;     /* the journal is closed */
+    struct reuse *reuse;         /* NULL unless it is an update */
+    struct swarm_search *search; /* NULL until reuse.c looks for moved data */
+    bool is_flushed;             /* the journal is closed */
     struct leaf_ask *leaf_asks;
     struct swarm_reader *readers;
     size_t leaf_count, leaf_room, reader_count;
