@@ -109,6 +109,8 @@ done
 "$sim" --lab 2 1184001263 || exit
 # 1184001504: --once for an archive in which get has excluded files of the rule.
 "$sim" --lab 2 1184001504 || exit
+# 1186000010: the author edits a file that the user has deleted, and then moves it.
+"$sim" --lab 2 1186000010 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -33,9 +33,20 @@ static path_set selection_of(const struct destination *d)
     return only & ~words_match(d->words.exclude);
 }
 
-/* A file that the user has deleted stays so when the author moves it. */
+/* A file that the user has deleted stays so when the author edits or moves it.
+ */
 static void follow_deletions(struct destination *d)
 {
+    for (unsigned v = 1; v < world->version_count; v++) {
+        for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
+            const int content = world->versions[v].contents[i];
+
+            if ((d->deleted & lab_path(i)) != 0 && content != CONTENT_NONE &&
+                d->is_deleted[world->versions[v - 1].contents[i]]) {
+                d->is_deleted[content] = true;
+            }
+        }
+    }
     for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
         d->deleted |= d->is_deleted[study_newest()[i]] ? lab_path(i) : 0;
     }
