@@ -75,6 +75,8 @@ done
 "$sim" --all 2 1185000107 || exit
 # 1185000256: a rule for another directory meets a running get at a job's path.
 "$sim" --all 2 1185000256 || exit
+# 1186000129: follow --exclude, while a get waits for a stalled download.
+"$sim" --months --all 2 1186000129 || exit
 # 500014: follow is repeated for an archive in which the user has deleted a file.
 "$sim" --lab 2 500014 || exit
 # 600134: --once for a folder whose only file the user has deleted.

@@ -366,8 +366,10 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
         state = follow_once_judge(i, state, &facts, held);
     } else if (is_selection_due(i, &facts) &&
                (state == FOLLOW_DONE || state == FOLLOW_COMING)) {
-        /* The new selection could drop the files that a `get` waits for. */
-        if (transfer_choice_is_promised(held->transfer)) {
+        /* The new selection could drop the files that a `get` waits for. But
+         * for a stalled download it may be the remedy. */
+        if (transfer_choice_is_promised(held->transfer) &&
+            (state == FOLLOW_DONE || follow_order_is_moving(i))) {
             i->state = FOLLOW_WANTED;
             i->due_ms = follow_rule_now_ms(r);
             return;
