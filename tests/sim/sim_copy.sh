@@ -113,6 +113,8 @@ done
 "$sim" --lab 2 1184001504 || exit
 # 1186000010: the author edits a file that the user has deleted, and then moves it.
 "$sim" --lab 2 1186000010 || exit
+# 1186000640: a file belongs to two lost words, and one of them matches again.
+"$sim" --lab 2 1186000640 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -23,9 +23,10 @@ struct marking {
     const struct file_selection *words; /* for the new version; no marks */
     bool have_words_changed;
     struct map *marked; /* word -> its LOST or VANISHED_ONLY mark in the past */
-    /* The files of the new version that a word selects, or that are strays
-     * already. NULL until a word is lost. */
-    struct bitfield *settled;
+    /* The files of the new version that a word selects. NULL until a word is
+     * lost. */
+    struct bitfield *selected;
+    struct map *stray_files; /* a set: the paths in `strays` */
     struct file_selection *strays, **strays_end; /* of the word at hand */
     struct file_selection *marks, **marks_end;
 };
@@ -69,15 +70,20 @@ static char *place_of(const struct file_selection *mark)
                        : mem_strdup(mark->text);
 }
 
-/* Marks `file` of the new version, unless it is selected anyway. */
+/* Marks `file` of the new version, unless it is selected anyway. A file of
+ * several lost words is marked for each, so that it stays until all of them
+ * match. */
 static void add_stray(struct marking *k, enum selection_kind kind, size_t file,
                       const char *rest)
 {
-    if (k->settled == NULL) {
-        k->settled = selection_files(k->words, k->now.m);
+    const char *path = k->now.m->files[file].path;
+
+    if (k->selected == NULL) {
+        k->selected = selection_files(k->words, k->now.m);
     }
-    if (bitfield_set(k->settled, (uint32_t)file)) {
-        char *text = stray_text(k->now.m->files[file].path, rest);
+    if (!bitfield_test(k->selected, (uint32_t)file) &&
+        map_put_text(k->stray_files, path, k) == NULL) {
+        char *text = stray_text(path, rest);
 
         k->strays_end = selection_push(k->strays_end, kind, text);
         free(text);
@@ -178,6 +184,7 @@ static void mark_only(struct marking *k, const struct file_selection *w)
         return;
     }
     k->strays_end = &k->strays;
+    k->stray_files = map_new();
     if (mark == NULL) {
         follow_word(k, w->text, false);
         follow_word(k, w->text, true);
@@ -185,6 +192,7 @@ static void mark_only(struct marking *k, const struct file_selection *w)
         follow_strays(k, mark, false);
         follow_strays(k, mark, true);
     }
+    map_free(k->stray_files, NULL);
     if (k->strays != NULL) {
         add_mark(k, SELECT_LOST, w->text);
         *k->marks_end = k->strays;
@@ -255,7 +263,7 @@ struct file_selection *selection_update(const struct selection_past *past,
     selection_append(&words, k.marks);
     selection_clear(&k.marks);
     selection_clear(&old_marks);
-    bitfield_free(k.settled);
+    bitfield_free(k.selected);
     map_free(k.marked, NULL);
     return words;
 }
