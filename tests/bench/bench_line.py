@@ -27,10 +27,12 @@ import goals  # noqa: E402
 import limitlib  # noqa: E402
 import meetlib  # noqa: E402
 import netlab  # noqa: E402
+import samples  # noqa: E402
 from swarm_runs import LTSWARM  # noqa: E402
 
 WARM_S = 6      # from the first byte until measuring begins
 MEASURE_S = 15
+NOISE_MS = 10   # between the medians of two equal runs
 LAN_MBIT = 200
 RECOVER_S = 10  # after somebody else's upload has ended
 
@@ -44,6 +46,7 @@ class Scene:
     slow_mbit: float = 0    # the downlink of one more taker, who begins first
     bulk: str = ''          # somebody else's upload begins 'before' or 'after' ours
     to: str = 'member'      # or 'guest' of a link, or through our 'relay' or hosted 'tracker'
+    text: bool = False      # the upload is a log, which compresses
     udp: bool = False       # all routers are closed, so members meet on a UDP path
 
 
@@ -51,6 +54,7 @@ SCENES = {
     '2': Scene(2, 3),
     '2x5': Scene(2, 1, 5),
     '5': Scene(5, 1),
+    'text': Scene(5, text=True),
     '5x3': Scene(5, 0.3, 3),
     '40': Scene(40, 0.3),
     '40x5': Scene(40, 3, 5),
@@ -135,8 +139,11 @@ class Home:
     def make_file(self, number: int) -> str:
         """One for each taker, so that they cannot help each other."""
         os.makedirs('%s/%d' % (self.directory, number))
+        path = '%s/%d/f%d' % (self.directory, number, number)
         size = self.size // self.scene.takers * 3 // 2
-        return clientlib.make_file('%s/%d/f%d' % (self.directory, number, number), size, number)
+        if self.scene.text:
+            return samples.write_sample('log', path, 4 * size, number)
+        return clientlib.make_file(path, size, number)
 
     def shape(self) -> None:
         scene = self.scene
@@ -401,6 +408,9 @@ def main() -> None:
                       + '  '.join('%s %.2f' % pair for pair in figures.items()), flush=True)
     for name, runs in table.items():
         judge(name, runs)
+    if 'text' in table and '5' in table:
+        goals.at_most("text, median of added ms less random data's",
+                      table['text']['p2ptui']['median'] - table['5']['p2ptui']['median'], NOISE_MS)
     goals.finish()
 
 

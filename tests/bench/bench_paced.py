@@ -14,7 +14,6 @@ Environment:
 import contextlib
 import os
 import statistics
-import subprocess
 import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
@@ -27,12 +26,6 @@ from costlib import enter_own_network  # noqa: E402
 Contender = Ours | rivals.RsyncOverSsh
 ROUNDS = int(os.environ.get('BENCH_ROUNDS', 3))
 SECONDS = 8  # of each download
-
-
-def shape_loopback(mbit: int) -> None:
-    for command in ('ip link set lo mtu 1500 gso_max_segs 1',
-                    'tc qdisc replace dev lo root tbf rate %dmbit burst 3100 latency 40ms' % mbit):
-        subprocess.run(command.split(), check=True)
 
 
 def download(one: Contender, path: str) -> tuple[float, float]:
@@ -80,7 +73,7 @@ def main() -> None:
             for one in contenders:
                 one.share(large)
                 one.share(tiny)
-            shape_loopback(mbit)
+            rivals.shape_loopback(mbit)
             cpu = measure(mbit, contenders, large, tiny)
             if rivals.SSHD:
                 goals.at_most("downloader's CPU time at %d Mbit/s, against rsync over ssh" % mbit,

@@ -10,6 +10,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..', 'system/lib'))
 import goals  # noqa: E402
 import netlab  # noqa: E402
 from clientlib import Lab, run, wait_for  # noqa: E402
+from samples import write_random  # noqa: E402
 from streamlib import request  # noqa: E402
 
 M = 1024 * 1024
@@ -33,8 +34,7 @@ def main() -> None:
         alice = lab.member('alice', 'lab', host=line)
         home = net.host('bob')
         bob = lab.member('bob', 'lab', alice, host=home)
-        with open(lab.path('film.mkv'), 'wb') as f:
-            f.writelines(b'x' * M for _ in range(1024))
+        write_random(lab.path('film.mkv'), 1024 * M)
         alice.do('share %s lab 16M' % lab.path('film.mkv'))
         wait_for(lambda: bob.do('list_files lab'), 'the film to be listed')
         url = bob.do('link lab film.mkv --local')['url']

@@ -6,6 +6,12 @@ files. In the same interleaved rounds, where they are installed: release 0.9,
 rsync over ssh, Syncthing, libtorrent over TLS (large file), the rsync daemon
 (small files); and the floor (large file), see bench_conn.c.
 
+    bench_transfer.py [copies] [random] [text] [rewritten]
+
+"copies" is the above. The others compare only with release 0.9, at 512 MiB, where
+compression and rolling sums cannot help: random data, a log, and the update
+of a file that has nothing in common with its previous version.
+
 Environment:
   BENCH_SIZES   sizes of single files in MiB (default "2048 256")
   BENCH_FILES   how many files of 16 KiB (10000; 0: none)
@@ -19,7 +25,6 @@ Wall times depend on what else the machine does; CPU seconds and ratios are what
 to quote. Python's start (about 0.1 s of CPU) is inside libtorrent's rows.
 """
 import contextlib
-import filecmp
 import mmap
 import os
 import shutil
@@ -37,6 +42,7 @@ import goals  # noqa: E402
 from clientlib import Failure, Lab, make_file, run, wait_for  # noqa: E402
 from rivals import (SSHD, RsyncOverSsh, Syncthing, build_releases, cpu_of, free_port,  # noqa: E402
                     memory, reset_peak)
+from samples import write_random, write_sample  # noqa: E402
 
 SIZES = [int(word) for word in os.environ.get('BENCH_SIZES', '2048 256').split()]
 FILES = int(os.environ.get('BENCH_FILES', 10000))
@@ -45,6 +51,8 @@ RIVALS = os.environ.get('BENCH_RIVALS', '0.9 ssh syncthing floor libtorrent rsyn
 OTHER = os.environ.get('BENCH_OTHER')
 EQUAL = int(os.environ.get('BENCH_EQUAL', 1000))
 NO_AES = os.environ.get('BENCH_NO_AES') == '1'
+PARTS = 'copies', 'random', 'text', 'rewritten'
+GUARD_SIZE = 512 << 20
 LIBTORRENT_MIB = 512  # smaller files would measure Python's start
 
 
@@ -155,10 +163,11 @@ class Libtorrent:
 
 class Rsync:
     """Its daemon gives, as it is: no encryption, nothing synced."""
-    name = 'rsync'
 
-    def __init__(self, lab):
-        self.save = lab.path('rsync')
+    def __init__(self, lab, *options):
+        self.name = ' '.join(['rsync', *options])
+        self.options = options
+        self.save = lab.path(''.join(['rsync', *options]))
         self.settings = lab.path('rsyncd.conf')
         self.port = free_port()
 
@@ -180,7 +189,7 @@ class Rsync:
             wait_for(self.is_listening, 'rsync to listen')
             before = os.times()
             start = time.monotonic()
-            subprocess.run(['rsync', '-r', '-W', 'rsync://127.0.0.1:%d/m/%s'
+            subprocess.run(['rsync', '-r', '-W', *self.options, 'rsync://127.0.0.1:%d/m/%s'
                             % (self.port, os.path.basename(path)),
                             self.save + '/'], check=True)
             wall = time.monotonic() - start
@@ -198,11 +207,7 @@ class Rsync:
 
 
 def is_same(a, b):
-    if os.path.isfile(a):
-        return filecmp.cmp(a, b, shallow=False)
-    names = sorted(os.listdir(a))
-    return (names == sorted(os.listdir(b)) and
-            filecmp.cmpfiles(a, b, names, shallow=False)[0] == names)
+    return subprocess.call(['diff', '-rq', a, b]) == 0
 
 
 def settle(gib):
@@ -323,22 +328,67 @@ def compare(ours, others):
         judge(title, measure(title, path, FILES / 65536, [ours] + others + rivals))
 
 
+def guard(kind, builds):
+    """Interleaved rounds; which build goes first alternates."""
+    path = builds[0].lab.path(kind)
+    if kind == 'text':
+        write_sample('log', path, GUARD_SIZE)
+    else:
+        write_random(path, GUARD_SIZE)
+    for one in builds:
+        one.share(path)
+        if kind == 'rewritten':
+            one.load(path)
+    walls = {one.name: [] for one in builds}
+    for turn in range(ROUNDS):
+        if kind == 'rewritten':
+            write_random(path, GUARD_SIZE + 1000 * (turn + 1), turn + 2)
+            for one in builds:
+                one.share(path)
+        for one in builds[::-1] if turn % 2 else builds:
+            settle(GUARD_SIZE / 2**30)
+            wall, _, _, copy = one.load(path)
+            if not is_same(path, copy):
+                raise Failure('%s: the copy differs' % one.name)
+            walls[one.name].append(wall)
+            if kind != 'rewritten':
+                one.clear(path)
+                os.unlink(copy)
+    medians = {name: statistics.median(taken) for name, taken in walls.items()}
+    for name, taken in walls.items():
+        print('%-10s%-7s wall %.2f s (%.2f to %.2f)'
+              % (kind, name, medians[name], min(taken), max(taken)))
+    if '0.9' in medians:
+        goals.at_most('wall time of 512 MiB, %s, against 0.9' % kind,
+                      medians['p2ptui'] / medians['0.9'], 1.15 if kind == 'rewritten' else 1.05)
+
+
+def copies(stack, ours, others):
+    if has('ssh', shutil.which('rsync'), SSHD):
+        others.append(RsyncOverSsh(ours.lab.path('ssh')))
+    if has('syncthing', shutil.which('syncthing')):
+        others.append(stack.enter_context(Syncthing(ours.lab.path('syncthing'))))
+    compare(ours, others)
+    if EQUAL > 0:
+        measure_equal(ours)
+
+
 def main():
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # end what was started
     if NO_AES:
         os.environ['OPENSSL_ia32cap'] = '~0x200000200000000'
     builds = {**build_releases(RIVALS), 'other': OTHER}
-    with contextlib.ExitStack() as stack:
-        ours = stack.enter_context(Ours('p2ptui', clientlib.BUILD))
-        others = [stack.enter_context(Ours(name, build))
-                  for name, build in builds.items() if build]
-        if has('ssh', shutil.which('rsync'), SSHD):
-            others.append(RsyncOverSsh(ours.lab.path('ssh')))
-        if has('syncthing', shutil.which('syncthing')):
-            others.append(stack.enter_context(Syncthing(ours.lab.path('syncthing'))))
-        compare(ours, others)
-        if EQUAL > 0:
-            measure_equal(ours)
+    for part in sys.argv[1:] or PARTS:
+        if part not in PARTS:
+            sys.exit(__doc__)
+        with contextlib.ExitStack() as stack:
+            ours = stack.enter_context(Ours('p2ptui', clientlib.BUILD))
+            others = [stack.enter_context(Ours(name, build))
+                      for name, build in builds.items() if build]
+            if part == 'copies':
+                copies(stack, ours, others)
+            else:
+                guard(part, [ours] + others)
     goals.finish()
 
 

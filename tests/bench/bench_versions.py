@@ -2,13 +2,15 @@
 # SPDX-License-Identifier: MIT
 """What a change to a shared folder costs, beside release 0.9, rsync and Syncthing.
 
-    bench_versions.py [tree] [trickle] [file] [reuse] [followers]
+    bench_versions.py [tree] [trickle] [file] [reuse] [followers] [edits16] [edits256]
 
   tree       10,000, then 100,000 files of 1 KiB: first copy, one new file, 1,000 renames, restart
   trickle    100 new files among 100,000, each when the last has arrived: what one costs
   reuse      a tag grows at the front of ten photos; a sparse image
   file       512 MiB: 1 % overwritten, 100 scattered bytes, 1 MiB appended
   followers  what the publisher sends of a change of 50 MB to 20 followers
+  edits16    up to five edits that move data, in each kind of samples.py, at 16 MiB
+  edits256   the same at 256 MiB
 
 Bytes are those on the loopback of a network namespace of its own, in both directions and with
 the tracker's. rsync runs unencrypted, to its daemon.
@@ -26,12 +28,14 @@ import shutil
 import socket
 import subprocess
 import sys
+import tempfile
 import time
 from typing import Callable, Iterator, Optional, Protocol
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
 import goals  # noqa: E402
 import rivals  # noqa: E402
+import samples  # noqa: E402
 from clientlib import Lab, run, wait_for  # noqa: E402
 from costlib import enter_own_network, loopback_bytes  # noqa: E402
 from rivals import cpu_of  # noqa: E402
@@ -283,6 +287,17 @@ def large_file(pair: Pair, size: int) -> Figures:
     return figures
 
 
+def edits(pair: Pair, top: str) -> Figures:
+    """`top` has each kind of file in old/ and new/."""
+    shutil.copytree(top + '/old', pair.source)
+    carry(pair, pair.begin, list(samples.KINDS))
+    figures = {}
+    for kind in samples.KINDS:
+        os.replace(shutil.copy(top + '/new/' + kind, top), os.path.join(pair.source, kind))
+        figures[kind + ', MB'] = carry(pair, pair.changed, [kind])[0]
+    return figures | {'all kinds, MB': sum(figures.values())}
+
+
 def compare(story: Callable[[Pair, int], Figures], size: int) -> dict[str, Figures]:
     table = {}
     builds = {'p2ptui': None, **rivals.build_releases(RIVALS)}
@@ -330,6 +345,19 @@ def bench_file() -> None:
         goals.at_most(what, ours[what], most)
 
 
+def bench_edits(mib: int, most: float) -> None:
+    size = mib * MIB // SCALE
+    with tempfile.TemporaryDirectory(prefix='p2p-bench.') as top:
+        os.mkdir(top + '/old')
+        os.mkdir(top + '/new')
+        for kind in samples.KINDS:
+            samples.write_sample(kind, top + '/old/' + kind, size, edited_path=top + '/new/' + kind)
+        table = compare(lambda pair, _: edits(pair, top), size)
+    if 'rsync' in table:
+        goals.at_most("bytes of the edits at %d MiB against rsync's" % mib,
+                      table['p2ptui']['all kinds, MB'] / table['rsync']['all kinds, MB'], most)
+
+
 def bench_followers() -> None:
     size = 50000000 // SCALE
     with Lab() as lab:
@@ -356,7 +384,8 @@ def main() -> None:
     if not enter_own_network():
         return
     parts = {'tree': bench_tree, 'trickle': bench_trickle, 'file': bench_file,
-             'reuse': bench_reuse, 'followers': bench_followers}
+             'reuse': bench_reuse, 'followers': bench_followers,
+             'edits16': lambda: bench_edits(16, 2), 'edits256': lambda: bench_edits(256, 1.2)}
     for name in sys.argv[1:] or parts:
         print('-- ' + name, flush=True)
         parts[name]()

@@ -59,6 +59,13 @@ def free_port() -> int:
         return s.getsockname()[1]
 
 
+def shape_loopback(mbit: int) -> None:
+    """Only after costlib.enter_own_network()."""
+    for command in ('ip link set lo mtu 1500 gso_max_segs 1',
+                    'tc qdisc replace dev lo root tbf rate %dmbit burst 3100 latency 40ms' % mbit):
+        subprocess.run(command.split(), check=True)
+
+
 def reap(process: subprocess.Popen) -> float:
     """CPU seconds of a process and its children, once it has ended well."""
     _, status, usage = os.wait4(process.pid, 0)
@@ -191,7 +198,7 @@ class Syncthing:
         self.source = '%s/source-%s' % (self.directory, os.path.basename(path))
         os.mkdir(self.source)
         subprocess.run(['cp', '-al', path, self.source], check=True)
-        self.files = len(os.listdir(path)) if os.path.isdir(path) else 1
+        self.files = sum(len(names) for _, _, names in os.walk(self.source))
 
     def load(self, path: str) -> Row:
         self.round += 1
