@@ -143,14 +143,47 @@ def skipped_version(lab: Lab) -> None:
                   '%s gets "%s" from a member who skipped a version' % (asker.name, expected))
 
 
+def through_hub(lab: Lab, build: Optional[str] = None) -> None:
+    """Bob has an old version only, so he forwards the requests to alice."""
+    alice = member(lab, 'alice', build)
+    bob, eve = member(lab, 'bob'), member(lab, 'eve')
+    top = write_photos(lab.path('album'), 100)
+    versions = [publish(alice, top)]
+    bob.do('download_file lab album')
+    versions.append(publish(alice, top))
+    nina = member(lab, 'nina')
+    wait_for(lambda: 'nina' in str(bob.do('members lab')), 'bob to know nina')
+    for one in eve, nina, lab.tracker:
+        one.stop()
+    last = publish(alice, top)
+    wait_for(lambda: last in str(bob.ask('list_files lab')), 'bob to hear of the version')
+
+    def answer(caller: Client, base: str, **more: object) -> list[str]:
+        with contextlib.closing(dial(caller, bob)) as talk:
+            return list(talk.ask('item.get', hash=last, base=base, inline=True, forward=True,
+                                 **more))
+    check(answer(nina, versions[0], asker={'base': versions[0], 'joined': 0}) == ['info'],
+          'a hub gets a newcomer no patch from before she joined')
+    if build is None:
+        check(answer(nina, versions[1]) == ['patches'], 'but one for a version since then')
+        check(answer(eve, versions[0]) == ['patches'], 'and any for an old member')
+        with contextlib.closing(dial(nina, alice)) as talk:
+            claim = {'base': versions[0], 'joined': 0}
+            check(list(talk.ask('item.get', hash=last, inline=True, asker=claim)) == ['info'],
+                  'a newcomer gains nothing by posing as a hub')
+
+
 def main() -> None:
     if not enter_own_network():
         sys.exit(77)
-    for part in traffic, access, skipped_version:
+    for part in traffic, access, skipped_version, through_hub:
         with Lab() as lab:
             part(lab)
             lab.tracker.start()
     old = release_build()
+    with Lab() as lab:
+        through_hub(lab, old)
+        lab.tracker.start()
     for publisher, follower in (old, None), (None, old):
         with Lab() as lab:
             alice = member(lab, 'alice', publisher)

@@ -56,8 +56,8 @@ struct neighbour_patch_job {
     struct listing listing;
     struct manifest *manifest;
     uint8_t base[MANIFEST_HASH];
-    uint32_t joined; /* of the asker's struct roster_member */
-    json_t *whole;   /* the answer if there is no patch */
+    int64_t joined; /* of the asker's struct roster_member */
+    json_t *whole;  /* the answer if there is no patch */
     struct patch_bytes patch;
 };
 
@@ -502,10 +502,14 @@ static void patch_done(void *arg)
     patch_drop(j);
 }
 
-/* Takes `whole` and replies later, unless the request names no base. */
+/* Takes `whole` and replies later, unless the request names no base. A hub
+ * gets only a patch that both it and the member behind it may have. */
 static bool start_patch(struct neighbour *n, struct signed_manifest own,
-                        const char *base, json_t *whole)
+                        json_t *params, json_t *whole)
 {
+    json_t *behind = json_object_get(params, "asker");
+    const char *base = lanmsg_text(behind != NULL ? behind : params, "base");
+    const int64_t joined = core_json_integer(behind, "joined");
     const struct roster_member *asker =
         roster_find_key(group_roster(group_of(n, own.listing)), n->is.key);
     struct neighbour_patch_job j = {.asker = n, .listing = *own.listing};
@@ -515,7 +519,7 @@ static bool start_patch(struct neighbour *n, struct signed_manifest own,
     }
     j.db = profile_db(n->core->profile);
     j.manifest = manifest_ref(own.manifest);
-    j.joined = asker->joined;
+    j.joined = joined > asker->joined ? joined : asker->joined;
     j.whole = whole;
     n->job = mem_dup(&j, sizeof j);
     disk_submit(n->core->port, &(struct disk_job){.work = patch_work,
@@ -558,8 +562,8 @@ bool neighbour_answer(struct neighbour *n, const char *method, json_t *params)
         result = parts == 1 && json_is_true(json_object_get(params, "inline"))
                      ? pack_part(m, 0, "info")
                      : json_pack("{s:I}", "parts", (json_int_t)parts);
-        if (start_patch(n, (struct signed_manifest){&own.listing, m},
-                        lanmsg_text(params, "base"), result)) {
+        if (start_patch(n, (struct signed_manifest){&own.listing, m}, params,
+                        result)) {
             return true;
         }
     } else if (strcmp(method, "item.get_part") == 0 && part >= 0 &&

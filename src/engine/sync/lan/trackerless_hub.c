@@ -213,6 +213,29 @@ static void on_proxied(void *arg, int code, const char *text, json_t *result)
     free(p);
 }
 
+/* The request as the holder of `l` gets it. A patch names the files of earlier
+ * versions, so the holder must know since when the asker is a member. The base
+ * has another name here, since a holder that ignores `joined` must ignore it
+ * too. */
+static json_t *forwarded_request(const struct trackerless_conn *asker,
+                                 const struct listing *l, json_t *params)
+{
+    const struct group *g = group_find_id(asker->lan->core, l->group);
+    const struct roster_member *m =
+        roster_find_key(group_roster(g), asker->key);
+    const char *base = lanmsg_text(params, "base");
+    json_t *request = json_pack("{s:s,s:I,s:b}", "hash", l->hash, "part",
+                                (json_int_t)core_json_integer(params, "part"),
+                                "inline", true);
+
+    if (m != NULL && strlen(base) == strlen(l->hash)) {
+        json_object_set_new(request, "asker",
+                            json_pack("{s:s,s:I}", "base", base, "joined",
+                                      (json_int_t)m->joined));
+    }
+    return request;
+}
+
 /* Forward a manifest request to a peer who has the item. Returns false if we
  * serve the item ourselves, or no peer has it. Each item.get goes to the next
  * peer in turn, because the previous one may have sent false data. */
@@ -243,11 +266,11 @@ static bool proxy(struct trackerless_conn *asker, const char *method,
                                     timer_new(c->loop, on_silent_holder, p)};
     timer_start(p->patience, timeout_ms(TIMEOUT_REQUEST) / 2);
     asker->turn += strcmp(method, "item.get") == 0;
-    talk_call(holders[asker->turn % count]->other.talk, method,
-              json_pack("{s:s,s:I,s:b}", "hash", hash, "part",
-                        (json_int_t)core_json_integer(params, "part"), "inline",
-                        true),
-              on_proxied, p);
+    k = holders[asker->turn % count];
+    talk_call(
+        k->other.talk, method,
+        forwarded_request(asker, &offer_for(asker, k, hash)->listing, params),
+        on_proxied, p);
     return true;
 }
 
