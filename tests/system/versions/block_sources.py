@@ -6,7 +6,7 @@ import os
 import shutil
 import sqlite3
 
-from clientlib import Lab, check, make_file, run, wait_for
+from clientlib import Lab, Staging, check, make_file, run, wait_for
 
 SIZE = 300000
 
@@ -149,6 +149,95 @@ def bounds(anna, bob, carl):
     check(reused(bob, share(carl, 'third', 25)) == SIZE, 'a missing source yields to the next')
 
 
+class Move:
+    """Anna moves a video between two of her folders, both of which bob has."""
+
+    def __init__(self, anna, bob, seed, options=''):
+        self.anna, self.bob, self.seed = anna, bob, seed
+        self.names = self.old, self.new = 'inbox%d' % seed, 'archive%d' % seed
+        for name in self.names:
+            os.makedirs(self.path(name))
+            for note in 'abc':
+                make_file(self.path(name, note), 10, name + note)
+        write(self.path(self.old, 'video'), seed)
+        for name in self.names:
+            self.publish(name)
+            bob.do('download_file lab %s %s' % (name, options))
+        os.rename(self.path(self.old, 'video'), self.path(self.new, 'video'))
+
+    def path(self, *names):
+        return os.path.join(self.anna.home, 'own', *names)
+
+    def publish(self, name):
+        self.anna.do('upload_file %s lab' % self.path(name))
+
+    def update(self, name):
+        self.publish(name)
+        self.bob.do('download_file lab ' + name)
+
+    def is_reused(self):
+        self.publish(self.new)
+        return reused(self.bob, self.path(self.new)) >= SIZE
+
+
+def has_state(client, name, state):
+    return any((row['name'], row['state']) == (name, state) for row in client.do('show_downloads'))
+
+
+def moved_files(anna, bob, carl):
+    move = Move(anna, bob, 40)
+    check(move.is_reused(), 'a moved file does not travel if its new folder is updated first')
+
+    move = Move(anna, bob, 41)
+    move.update(move.old)
+    check(move.is_reused(), 'nor if it lies in the trash of its old folder')
+
+    move = Move(anna, bob, 42)
+    move.update(move.old)
+    restart(bob)
+    check(move.is_reused(), 'also after a restart')
+
+    move = Move(anna, bob, 43, '--keep')
+    move.update(move.old)
+    check(move.is_reused(), 'nor if its old folder keeps it')
+
+    move = Move(anna, bob, 44)
+    with open(move.path(move.old, 'slow'), 'wb') as f:
+        f.write(os.urandom(10 * SIZE))
+    anna.do('limit up 16K')
+    move.publish(move.old)
+    bob.do('follow lab %s --into %s' % (move.old, bob.home))
+    wait_for(lambda: has_state(bob, move.old, 'loading'), 'the update to begin')
+    check(move.is_reused(), 'nor while its old folder is being updated')
+    anna.do('limit up none')
+
+    move = Move(anna, bob, 45)
+    move.update(move.old)
+    check(reused(bob, share(carl, 'removed', 45)) == 0, 'the trash gives another author nothing')
+
+    move = Move(anna, bob, 46)
+    move.update(move.old)
+    bob.do('stop_share lab ' + move.old)
+    check(not move.is_reused(), 'and that of a stopped folder gives nothing')
+
+
+def source_goes_to_trash(anna, bob):
+    """The source has wrong blocks, so it is read again when anna returns with their hashes.
+    By then it is gone, and the trash of its folder has the content."""
+    move = Move(anna, bob, 47)
+    move.update(move.old)
+    shutil.copy(move.path(move.new, 'video'), move.path(move.old))
+    move.update(move.old)
+    source = write(os.path.join(bob.home, move.old, 'video'), 48)
+    move.publish(move.new)
+    anna.stop()
+    bob.do('follow lab %s --into %s' % (move.new, bob.home))
+    wait_for(lambda: os.path.exists(Staging(os.path.join(bob.home, move.new))), 'the update')
+    os.remove(source)
+    restart(anna)
+    check(move.is_reused(), 'a source that vanishes during a download is found in the trash')
+
+
 def signed_by_holders(lab, anna, bob, carl):
     dora = lab.member('dora', 'lab', anna)
     reused(bob, share(dora, 'source', 30))
@@ -174,6 +263,8 @@ def main():
         friends_copy(anna, carl, one_item(anna, bob))
         renamed_subfolder(lab, anna, bob)
         bounds(anna, bob, carl)
+        moved_files(anna, bob, carl)
+        source_goes_to_trash(anna, bob)
         signed_by_holders(lab, anna, bob, carl)
 
 

@@ -102,7 +102,8 @@ struct index_row {
     uint32_t bad_blocks;
     /* How the files on disk differ from this version (changes.h). */
     uint32_t files_new, files_changed, files_removed;
-    uint32_t files_own; /* files that the user has added to a download */
+    uint32_t files_own;    /* files that the user has added to a download */
+    uint32_t files_former; /* its former files in update/dedup_sources.c */
     uint16_t tracker; /* announce.c: number of the tracker announced to, or 0 */
     bool is_due;      /* announce.c: still to be announced */
     bool is_offered;  /* index_set_offered() */
@@ -116,11 +117,12 @@ struct index_row {
     bool shares_additions : 1; /* as last reported to a TUI */
     bool was_here : 1;         /* its path has been seen in this run */
     bool is_quiet : 1;         /* location_monitor.c: changes cause an event */
-    bool is_polled : 1;     /* location_monitor.c: it could not get a watch */
-    bool yields : 1;        /* stalled; lets another copy be active */
-    bool is_replaced : 1;   /* looks like ransomware (location/replaced.h) */
-    bool is_sibling : 1;    /* registered with update/dedup_sources.c */
-    bool is_taken_down : 1; /* withdrawn, but not from this computer */
+    bool is_polled : 1;   /* location_monitor.c: it could not get a watch */
+    bool yields : 1;      /* stalled; lets another copy be active */
+    bool is_replaced : 1; /* looks like ransomware (location/replaced.h) */
+    bool is_sibling : 1;  /* registered with update/dedup_sources.c */
+    bool was_unfinished_sibling : 1; /* the same, before it was complete */
+    bool is_taken_down : 1;          /* withdrawn, but not from this computer */
 };
 
 /* Returns the copy's path, quoted as the argument of --at in a suggested

@@ -38,9 +38,11 @@ struct filejob_wish {
     struct index_key *others;
     size_t other_count;
     bool has_moved;
-    bool is_by_author;   /* its listing; else it replaces no other version */
-    bool needs_staging;  /* to go on; else P2P_ECANCELED */
-    struct buf siblings; /* packed: root, directory and path of each source */
+    bool is_by_author;  /* its listing; else it replaces no other version */
+    bool needs_staging; /* to go on; else P2P_ECANCELED */
+    /* Packed, for each source: root, directory, path (NULL: it is in the
+     * trash), and `item` as in struct storage_source. */
+    struct buf siblings;
 };
 void filejob_wish_close(const struct filejob_wish *w);
 

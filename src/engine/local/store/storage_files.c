@@ -97,6 +97,7 @@ void storage_free(struct storage *s)
     for (size_t i = 0; s->sources != NULL && i < s->m->file_count; i++) {
         free(s->sources[i].directory);
         free(s->sources[i].path);
+        free(s->sources[i].item);
     }
     free(s->sources);
     free(s->twins);
@@ -442,6 +443,18 @@ static int open_source(const struct storage_source *from, struct stat *status)
     fd = dir >= 0 ? beneath_open_file(dir, from->path, O_RDONLY, status) : -1;
     fd_close(dir);
     return fd;
+}
+
+int storage_open_source_of(struct storage *s, size_t file, struct stat *status)
+{
+    const struct storage_source *source = &s->sources[file];
+    const int fd = open_source(source, status);
+
+    if (fd >= 0 || source->item == NULL) {
+        return fd;
+    }
+    source = s->ops->find_trashed(s, file, source->item);
+    return source != NULL ? open_source(source, status) : -1;
 }
 
 int storage_open_beneath(struct storage *s, int dir, size_t file, bool writable,

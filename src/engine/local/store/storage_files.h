@@ -51,6 +51,10 @@ struct storage_ops {
     /* A staged file of this size lacks our sign: copy it to the trash if
      * somebody else wrote it. -1 with errno. */
     int (*rescue)(struct storage *s, size_t file, uint64_t size);
+    /* Where the content of a file lies in the trash of the item `name`, or
+     * NULL. Valid as long as the storage. */
+    const struct storage_source *(*find_trashed)(struct storage *s, size_t file,
+                                                 const char *name);
     void (*free)(struct storage *s);
 };
 
@@ -118,6 +122,9 @@ void storage_free(struct storage *s); /* without asking for references */
 /* STAGING or NAME, and below it the file; free(). */
 char *storage_relative_path(const struct storage *s, size_t file);
 char *storage_final_path(const struct storage *s, size_t file); /* "NAME/..." */
+
+/* Open the source of a file that has one. Returns a descriptor, or -1. */
+int storage_open_source_of(struct storage *s, size_t file, struct stat *status);
 
 /* Does the file lie under its final name? */
 bool storage_is_placed(const struct storage *s, size_t file);

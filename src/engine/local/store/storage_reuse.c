@@ -316,8 +316,8 @@ int storage_reuse_piece(struct storage *s, uint32_t piece,
     o.found = mem_calloc(o.blocks, sizeof *o.found);
     o.shifts = mem_calloc(o.blocks, SOURCE_GUESSES * sizeof *o.shifts);
     if (storage_has_source(s, (size_t)(o.file - s->m->files))) {
-        o.fd =
-            storage_open_source(&s->sources[o.file - s->m->files], &o.status);
+        o.fd = storage_open_source_of(s, (size_t)(o.file - s->m->files),
+                                      &o.status);
     }
     for (size_t i = 0;
          guesses[i] != NULL && rv >= 0 && !bitfield_is_full(blocks); i++) {

@@ -20,6 +20,9 @@ struct storage_site {
 struct storage_source {
     char *directory;
     char *path; /* relative to `directory`; NULL: there is no source */
+    /* The name of the other item that has the file, if an update of that item
+     * may move it to the trash meanwhile; or NULL. */
+    char *item;
 };
 
 #endif /* P2P_ENGINE_STORAGE_SITE_H */

@@ -8,9 +8,12 @@
 
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/local/trash/trash.h"
 #include "engine/local/update/diff.h"
 #include "engine/local/update/planfile.h"
 #include "engine/local/update/storage_update.h"
@@ -28,7 +31,12 @@ enum {
     ITEM_COST = 16,
     /* A folder is entered by the log2 of its cost, in place of a size. */
     FOLDER_CLASSES = 32,
+    /* How often a search reads again because folders have changed meanwhile. */
+    REPEATS = 3,
 };
+
+/* The last two are former files. */
+enum source_kind { SOURCE_CURRENT, SOURCE_IN_FOLDER, SOURCE_IN_TRASH };
 
 /* An entry of the table: either a row whose manifest is unread, keyed by its
  * size, or one file of a row, keyed by its Merkle root. */
@@ -36,6 +44,7 @@ struct dedup_source {
     struct dedup_source *next;
     uint64_t key;
     struct index_key row;
+    enum source_kind kind;
     char path[]; /* "" or "/...", to append to the row's file name */
 };
 
@@ -48,6 +57,7 @@ struct dedup_sources {
     /* The number of entries, and an upper bound of those of removed rows. */
     size_t count, stale;
     unsigned searches; /* number of searches in progress */
+    unsigned folders;  /* how many were entered; may wrap */
 };
 
 struct dedup_search {
@@ -56,6 +66,9 @@ struct dedup_search {
     const struct manifest_file **files;
     size_t file_count;
     struct dedup_source *unread, *read;
+    struct index_key reading; /* the row that the worker is at */
+    unsigned folders,
+        repeats; /* the former as in `s`, when `unread` was taken */
     struct disk_port *port;
     struct profiledb *db;
     struct item_record *record;
@@ -84,7 +97,7 @@ static uint64_t cost_of(const struct index_row *row)
 }
 
 static void push(struct dedup_source **list, uint64_t key, struct index_key row,
-                 const char *path)
+                 enum source_kind kind, const char *path)
 {
     const size_t size = strlen(path) + 1;
     struct dedup_source *n = mem_alloc(sizeof *n + size);
@@ -92,6 +105,7 @@ static void push(struct dedup_source **list, uint64_t key, struct index_key row,
     n->next = *list;
     n->key = key;
     n->row = row;
+    n->kind = kind;
     memcpy(n->path, path, size);
     *list = n;
 }
@@ -124,9 +138,18 @@ static void clear(struct dedup_sources *s)
     index_unobserve(s->index, s);
 }
 
-static bool is_useful(const struct index_row *row)
+/* A folder is entered twice: for its former files while it is unfinished, and
+ * again when it is complete. */
+static bool needs_entry(const struct index_row *row)
 {
-    return row->state >= INDEX_COMPLETE && row->size > MANIFEST_BLOCK;
+    if (row->is_sibling) {
+        return false;
+    }
+    if (row->state >= INDEX_COMPLETE) {
+        return row->is_directory || row->size > MANIFEST_BLOCK;
+    }
+    return row->is_directory && row->order == NULL &&
+           !row->was_unfinished_sibling;
 }
 
 static void add_row(struct dedup_sources *s, struct index_row *row)
@@ -137,8 +160,10 @@ static void add_row(struct dedup_sources *s, struct index_row *row)
     key = size_key(secret, row->is_directory
                                ? 63 - (uint64_t)__builtin_clzll(cost_of(row))
                                : row->size);
-    push(&s->buckets[key % BUCKETS], key, row->key, "");
-    row->is_sibling = true;
+    push(&s->buckets[key % BUCKETS], key, row->key, SOURCE_CURRENT, "");
+    row->is_sibling = row->state >= INDEX_COMPLETE;
+    row->was_unfinished_sibling |= !row->is_sibling;
+    s->folders += row->is_directory;
     s->count++;
 }
 
@@ -146,9 +171,9 @@ static void on_row(void *siblings, const struct index_row *row, bool is_removed)
 {
     struct dedup_sources *s = siblings;
 
-    if (is_removed && row->is_sibling) {
-        s->stale += 1 + (size_t)row->files;
-    } else if (!is_removed && !row->is_sibling && is_useful(row)) {
+    if (is_removed && (row->is_sibling || row->was_unfinished_sibling)) {
+        s->stale += 2 + (size_t)row->files + row->files_former;
+    } else if (!is_removed && needs_entry(row)) {
         add_row(s, index_find(s->index, &row->key));
     }
 }
@@ -166,7 +191,8 @@ static void prepare(struct dedup_sources *s)
     if (s->buckets == NULL) {
         s->buckets = mem_calloc(BUCKETS, sizeof(struct dedup_source *));
         while ((row = index_next(s->index, NULL, &cursor)) != NULL) {
-            row->is_sibling = false;
+            row->is_sibling = row->was_unfinished_sibling = false;
+            row->files_former = 0;
             on_row(s, row, false);
         }
         index_observe(s->index, on_row, s);
@@ -233,6 +259,12 @@ static void take_unread(struct dedup_search *k, uint64_t size)
             (row != NULL &&
              index_is_at(row, k->record->directory, k->record->file_name))) {
             at = &(*at)->next;
+        } else if (row == NULL) {
+            struct dedup_source *gone = *at;
+
+            *at = gone->next;
+            s->count--;
+            free(gone);
         } else if (cost <= s->credit) {
             s->credit -= cost;
             s->count--;
@@ -243,33 +275,134 @@ static void take_unread(struct dedup_search *k, uint64_t size)
     }
 }
 
+static void take_unread_folders(struct dedup_search *k)
+{
+    k->folders = k->s->folders;
+    for (uint64_t class = 0; class < FOLDER_CLASSES; class ++) {
+        take_unread(k, class);
+    }
+}
+
+static void note_file(struct dedup_search *k, const uint8_t *root,
+                      enum source_kind kind, const char *path)
+{
+    push(&k->read, siphash(k->secret, root, MANIFEST_HASH), k->reading, kind,
+         path);
+}
+
+static void note_files(struct dedup_search *k, const struct item_record *r,
+                       enum source_kind kind)
+{
+    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
+        const struct planfile f = planfile_locate(r, i);
+
+        if (f.size > MANIFEST_BLOCK) {
+            note_file(k, f.root, kind, f.path + strlen(r->file_name));
+        }
+        planfile_close(&f);
+    }
+}
+
+static void note_trashed(void *search, const uint8_t *root, const char *place,
+                         const char *path)
+{
+    (void)place;
+    (void)path;
+    note_file(search, root, SOURCE_IN_TRASH, "");
+}
+
+/* In the order in which an update moves files, so that none is missed. */
+static void note_former_files(struct dedup_search *k,
+                              const struct item_record *r)
+{
+    struct map *kept = map_new();
+    const struct kept_file *f;
+    struct item_record *base;
+
+    if (!r->complete && item_base_load(k->db, r->copy, &base) == 0) {
+        note_files(k, base, SOURCE_IN_FOLDER);
+        item_record_free(base);
+    }
+    (void)kept_load(k->db, r->copy, kept);
+    for (size_t at = 0; (f = map_next(kept, &at, NULL, NULL)) != NULL;) {
+        char *path = mem_printf("/%s", f->path);
+
+        note_file(k, f->root, SOURCE_IN_FOLDER, path);
+        free(path);
+    }
+    map_free(kept, free);
+    trash_each_root(k->db, r, note_trashed, k);
+}
+
+/* While an update opens, its copy may still have the previous version's record.
+ */
+static void read_row(struct dedup_search *k, struct index_key key)
+{
+    struct item_record *r = item_load_at(k->db, key.copy, NULL);
+
+    if (r == NULL) {
+        return;
+    }
+    k->reading = key;
+    if (r->complete) {
+        const bool is_current =
+            memcmp(r->manifest->hash, key.hash, INDEX_HASH) == 0;
+
+        note_files(k, r, is_current ? SOURCE_CURRENT : SOURCE_IN_FOLDER);
+    }
+    if (r->manifest->is_directory) {
+        note_former_files(k, r);
+    }
+    item_record_free(r);
+}
+
 static void read_work(void *search)
 {
     struct dedup_search *k = search;
 
-    for (const struct dedup_source *n = k->unread; n != NULL; n = n->next) {
-        struct item_record *r;
-
-        if (disk_is_ending() || item_load(k->db, n->row, &r, NULL) < 0) {
-            continue;
-        }
-        for (uint32_t i = 0; i < r->manifest->file_count; i++) {
-            const struct planfile f = planfile_locate(r, i);
-
-            if (f.size > MANIFEST_BLOCK) {
-                push(&k->read, siphash(k->secret, f.root, sizeof f.root),
-                     n->row, f.path + strlen(r->file_name));
-            }
-            planfile_close(&f);
-        }
-        item_record_free(r);
+    for (const struct dedup_source *n = k->unread;
+         n != NULL && !disk_is_ending(); n = n->next) {
+        read_row(k, n->row);
     }
 }
 
-/* Add the sources of `f` to the wish. `judged` caches the rows that the judge
- * has accepted. */
+static bool has_same_author(const struct dedup_search *k,
+                            const struct index_row *row)
+{
+    return strcmp(row->by, k->record->listing.by) == 0;
+}
+
+/* The row that has the file `n`, or NULL. A former file belongs to one copy,
+ * and is only for its author's items. */
+static struct index_row *row_of(const struct dedup_search *k,
+                                const struct dedup_source *n)
+{
+    struct index_row *row;
+
+    if (n->kind == SOURCE_CURRENT) {
+        return index_get(k->s->index, n->row.hash);
+    }
+    row = index_find(k->s->index, &n->row);
+    return row != NULL && has_same_author(k, row) ? row : NULL;
+}
+
+static void add_to_wish(struct dedup_search *k, const uint8_t *root,
+                        const struct dedup_source *n,
+                        const struct index_row *row)
+{
+    char *path = mem_printf("%s%s", row->file_name, n->path);
+
+    pack_bytes(&k->wish.siblings, root, MANIFEST_HASH);
+    pack_text(&k->wish.siblings, row->directory);
+    pack_text(&k->wish.siblings, n->kind != SOURCE_IN_TRASH ? path : NULL);
+    pack_text(&k->wish.siblings, has_same_author(k, row) ? row->name : NULL);
+    free(path);
+}
+
+/* Add the sources of `f` that are of this kind to the wish. `judged` caches the
+ * rows that the judge has accepted. */
 static void find_file(struct dedup_search *k, const struct manifest_file *f,
-                      struct map *judged)
+                      enum source_kind kind, struct map *judged)
 {
     const struct dedup_sources *s = k->s;
     const uint64_t key = siphash(k->secret, f->root, sizeof f->root);
@@ -278,18 +411,14 @@ static void find_file(struct dedup_search *k, const struct manifest_file *f,
     for (const struct dedup_source *n = s->buckets[key % BUCKETS];
          n != NULL && tries > 0; n = n->next) {
         struct index_row *row =
-            n->key == key ? index_get(s->index, n->row.hash) : NULL;
+            n->key == key && n->kind == kind ? row_of(k, n) : NULL;
 
         tries -= row != NULL;
-        if (row != NULL && (map_get(judged, n->row.hash, INDEX_HASH) != NULL ||
-                            s->judge(s->arg, row, k->record))) {
-            char *path = mem_printf("%s%s", row->file_name, n->path);
-
-            (void)map_put(judged, n->row.hash, INDEX_HASH, row);
-            pack_bytes(&k->wish.siblings, f->root, sizeof f->root);
-            pack_text(&k->wish.siblings, row->directory);
-            pack_text(&k->wish.siblings, path);
-            free(path);
+        if (row != NULL &&
+            (map_get(judged, &row->key, sizeof row->key) != NULL ||
+             s->judge(s->arg, row, k->record))) {
+            (void)map_put(judged, &row->key, sizeof row->key, row);
+            add_to_wish(k, f->root, n, row);
         }
     }
 }
@@ -311,18 +440,57 @@ static void search_drop(void *search)
     search_free(k);
 }
 
+static void enter_files(struct dedup_search *k)
+{
+    struct dedup_sources *s = k->s;
+
+    for (; k->read != NULL; s->count++) {
+        if (k->read->kind != SOURCE_CURRENT) {
+            struct index_row *row = index_find(s->index, &k->read->row);
+
+            if (row != NULL) {
+                row->files_former++;
+            } else {
+                s->stale++;
+            }
+        }
+        move_first(&k->read, &s->buckets[k->read->key % BUCKETS]);
+    }
+    free_list(k->unread);
+    k->unread = NULL;
+}
+
+static void search_done(void *search);
+
+static void start_reading(struct dedup_search *k)
+{
+    disk_submit(k->port, &(struct disk_job){.work = read_work,
+                                            .done = search_done,
+                                            .drop = search_drop,
+                                            .arg = k,
+                                            .lane = k->s,
+                                            .class = DISK_NORMAL});
+}
+
 static void search_done(void *search)
 {
     struct dedup_search *k = search;
-    struct map *judged = map_new();
+    struct map *judged;
 
-    k->s->searches--;
-    for (; k->read != NULL; k->s->count++) {
-        move_first(&k->read, &k->s->buckets[k->read->key % BUCKETS]);
+    enter_files(k);
+    if (k->file_count > 0 && k->folders != k->s->folders &&
+        k->repeats++ < REPEATS) {
+        take_unread_folders(k);
+        start_reading(k);
+        return;
     }
+    k->s->searches--;
+    judged = map_new();
     buf_init(&k->wish.siblings, PACK_MAX);
     for (size_t i = 0; i < k->file_count; i++) {
-        find_file(k, k->files[i], judged);
+        find_file(k, k->files[i], SOURCE_CURRENT, judged);
+        find_file(k, k->files[i], SOURCE_IN_TRASH, judged);
+        find_file(k, k->files[i], SOURCE_IN_FOLDER, judged);
     }
     map_free(judged, NULL);
     filejob_open_download(k->port, k->db, k->record, &k->wish,
@@ -349,10 +517,10 @@ void dedup_sources_open_download(struct dedup_sources *s,
     if (k->file_count > 0) {
         prepare(s);
         group_secret(s, r->listing.group, k->secret);
-        for (size_t i = 0; i < k->file_count + FOLDER_CLASSES; i++) {
-            take_unread(k, i < k->file_count ? k->files[i]->size
-                                             : i - k->file_count);
+        for (size_t i = 0; i < k->file_count; i++) {
+            take_unread(k, k->files[i]->size);
         }
+        take_unread_folders(k);
     }
     /* Go through the worker if there are manifests to read, or to queue behind
      * an earlier search, which may be reading those that this one needs. */
@@ -360,10 +528,5 @@ void dedup_sources_open_download(struct dedup_sources *s,
         search_done(k);
         return;
     }
-    disk_submit(port, &(struct disk_job){.work = read_work,
-                                         .done = search_done,
-                                         .drop = search_drop,
-                                         .arg = k,
-                                         .lane = s,
-                                         .class = DISK_NORMAL});
+    start_reading(k);
 }

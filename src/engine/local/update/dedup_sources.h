@@ -7,6 +7,10 @@
  * manifest, once, when a download could match it: that of a single file if a
  * file of that size is wanted, and that of a folder for any download. Files of
  * at most one block are left out.
+ *
+ * A folder also has "former" files, which have left it or are about to: those
+ * in its trash, those that --keep holds, and during an update those of the
+ * previous version. Only an item of the same author gets them.
  */
 #ifndef P2P_ENGINE_DEDUP_SOURCES_H
 #define P2P_ENGINE_DEDUP_SOURCES_H

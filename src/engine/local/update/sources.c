@@ -33,6 +33,7 @@ struct source_search {
     void **twins;    /* for each file, the slot of the next with its root */
     char *directory; /* the path that `dir` is open on */
     int dir;
+    const char *item; /* for the sources that are offered now */
     /* Which first bytes occur in `roots`. This saves most lookups. */
     bool has_first[UINT8_MAX + 1];
 };
@@ -63,8 +64,8 @@ static bool offer(struct source_search *k, size_t file, const char *directory,
     if (s->sources == NULL) {
         s->sources = mem_calloc(s->m->file_count, sizeof *s->sources);
     }
-    s->sources[file] =
-        (struct storage_source){mem_strdup(directory), mem_strdup(path)};
+    s->sources[file] = (struct storage_source){
+        mem_strdup(directory), mem_strdup(path), mem_strdup(k->item)};
     return true;
 }
 
@@ -106,6 +107,21 @@ static void find_in_copy(struct source_search *k, const struct item_record *r)
     }
 }
 
+static void find_in_trash_of(struct source_search *k, const uint8_t *root,
+                             const char *item)
+{
+    void **twin = map_get(k->roots, root, MANIFEST_HASH);
+    const struct storage_source *found;
+
+    if (twin == NULL) {
+        return;
+    }
+    found = k->s->ops->find_trashed(k->s, (size_t)(twin - k->twins), item);
+    if (found != NULL) {
+        offer_root(k, root, found->directory, found->path);
+    }
+}
+
 static void find_in_siblings(struct source_search *k, const struct buf *found)
 {
     struct unpack u = {buf_head(found), buf_length(found), false};
@@ -115,10 +131,15 @@ static void find_in_siblings(struct source_search *k, const struct buf *found)
         const uint8_t *root = unpack_bytes(&u, &size);
         const char *directory = unpack_text(&u), *path = unpack_text(&u);
 
-        if (!u.has_failed) {
+        k->item = unpack_text(&u);
+        if (!u.has_failed && path != NULL) {
             offer_root(k, root, directory, path);
         }
+        if (!u.has_failed && k->item != NULL) {
+            find_in_trash_of(k, root, k->item);
+        }
     }
+    k->item = NULL;
 }
 
 static void find_by_path(struct source_search *k, int dir, const char *name)
@@ -144,8 +165,9 @@ void sources_find(struct storage *s, int dir, struct profiledb *db,
                   const struct item_record *const *copies, size_t count)
 {
     struct source_search k = {
-        s,    map_new(), mem_calloc(s->m->file_count + 1, sizeof(void *)),
-        NULL, -1,        {false}};
+        s,      map_new(), mem_calloc(s->m->file_count + 1, sizeof(void *)),
+        NULL,   -1,        NULL,
+        {false}};
     char *plain = staging_plain_name(s->name);
 
     for (size_t i = 0; i < s->m->file_count; i++) {

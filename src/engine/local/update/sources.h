@@ -5,7 +5,7 @@
  *
  *    a file with the same Merkle root in one of the given copies
  *    such a file in the item's trash
- *    such a file in another item of the group (dedup_sources.h)
+ *    such a file in another item of the group, or its trash (dedup_sources.h)
  *    the file at the same path in another program's plain NAME.part
  *    the file that it replaces
  */

@@ -18,6 +18,9 @@ struct storage_update {
     bool is_conflict;
     unsigned trashed;
     unsigned rescues; /* guarded by the storage's claim_lock */
+    /* The names of the items whose trash was read, and by root the
+     * struct storage_source of its files; or NULL. Guarded by claim_lock. */
+    struct map *searched_items, *trashed_sources;
     /* A value of profiledb_changes() that includes the copy's row. The database
      * must be durable up to it before the final rename. */
     uint64_t changes;

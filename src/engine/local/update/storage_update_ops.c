@@ -23,6 +23,7 @@
 #include "engine/local/store/storage.h"
 #include "engine/local/store/storage_files.h"
 #include "engine/local/store/storage_room.h"
+#include "engine/local/trash/trash.h"
 #include "engine/local/update/apply.h"
 #include "engine/local/update/base.h"
 #include "engine/local/update/leftovers.h"
@@ -32,6 +33,7 @@
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -238,6 +240,53 @@ static int rescue(struct storage *s, size_t file, uint64_t size)
     return rv;
 }
 
+static void note_trashed(void *sources, const uint8_t *root, const char *place,
+                         const char *path)
+{
+    if (map_get(sources, root, MANIFEST_HASH) == NULL) {
+        const struct storage_source found = {.directory = mem_strdup(place),
+                                             .path = mem_strdup(path)};
+
+        (void)map_put(sources, root, MANIFEST_HASH,
+                      mem_dup(&found, sizeof found));
+    }
+}
+
+/* The trash of each item is read once, and only what the download's author has
+ * published in its group. */
+static const struct storage_source *find_trashed(struct storage *s, size_t file,
+                                                 const char *name)
+{
+    struct storage_update *u = s->update;
+    const struct storage_source *found;
+
+    pthread_mutex_lock(&s->claim_lock);
+    if (u->searched_items == NULL) {
+        u->searched_items = map_new();
+        u->trashed_sources = map_new();
+    }
+    if (map_put_text(u->searched_items, name, u) == NULL) {
+        struct item_record other = {.listing = u->wanted->listing,
+                                    .group = u->wanted->group,
+                                    .name = mem_strdup(name)};
+
+        trash_each_root(u->db, &other, note_trashed, u->trashed_sources);
+        free(other.name);
+    }
+    found = map_get(u->trashed_sources, s->m->files[file].root, MANIFEST_HASH);
+    pthread_mutex_unlock(&s->claim_lock);
+    return found;
+}
+
+static void free_source(void *source)
+{
+    struct storage_source *from = source;
+
+    free(from->directory);
+    free(from->path);
+    free(from);
+}
+
 static void free_update(struct storage *s)
 {
     for (size_t i = 0; s->update->trashed_at != NULL && i < s->m->file_count;
@@ -245,6 +294,8 @@ static void free_update(struct storage *s)
         free(s->update->trashed_at[i]);
     }
     free(s->update->trashed_at);
+    map_free(s->update->searched_items, NULL);
+    map_free(s->update->trashed_sources, free_source);
     item_record_free(s->update->wanted);
     item_record_free(s->update->base);
     free(s->update->notice);
@@ -255,6 +306,7 @@ const struct storage_ops storage_update_ops = {.stage = stage,
                                                .clear = clear,
                                                .apply = apply,
                                                .rescue = rescue,
+                                               .find_trashed = find_trashed,
                                                .free = free_update};
 
 bool storage_update_is_done(const struct storage *s)

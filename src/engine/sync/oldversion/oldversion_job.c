@@ -124,8 +124,9 @@ static struct content *map_files(const struct oldversion_job *j,
                                  : NULL;
 
         if (f != NULL) {
-            s->sources[i] = (struct storage_source){mem_strdup(f->directory),
-                                                    mem_strdup(f->path)};
+            s->sources[i] =
+                (struct storage_source){.directory = mem_strdup(f->directory),
+                                        .path = mem_strdup(f->path)};
             (void)bitfield_set(here, i);
         }
     }
