@@ -156,9 +156,12 @@ void following_check(const struct rows *list)
 {
     const struct follows *all = pending_follower_arg(sim_core());
     const struct follow_rule *rule;
-    /* Nothing has happened between two rests but a jump of the clock. */
-    const bool has_waited = world->now_ms - last_ms >= STATUS_PATIENCE_MS &&
-                            world->disturbances <= last_disturbances + 1;
+    /* Nothing has happened between two rests but a jump of the clock. The
+     * played swarm may reuse a piece only after it, which is progress. */
+    const bool has_waited =
+        world->now_ms - last_ms >= STATUS_PATIENCE_MS &&
+        world->now_ms - world->piece_ms >= STATUS_PATIENCE_MS &&
+        world->disturbances <= last_disturbances + 1;
     bool is_behind = false;
 
     rows_close(&last);

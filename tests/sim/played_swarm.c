@@ -118,6 +118,7 @@ static void fetch_done(void *arg)
     s->is_busy = false;
     s->is_starved = !s->has_come && !world->plays_lab;
     if (s->has_come) {
+        world->piece_ms = world->now_ms;
         bitfield_set(s->verified, s->piece);
         logbook_add(s->logbook, s->piece, s->leaves, count_blocks(s),
                     s->length);

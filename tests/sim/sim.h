@@ -146,6 +146,7 @@ struct world {
      * kill. The next engine may finish such a share. */
     unsigned open_shares, killed_shares;
     bool has_moved, has_copied, has_lost_profile;
+    int64_t piece_ms; /* when a download last got a piece */
     bool has_adopted_orphan[SIM_PLACES];
     unsigned open_removals; /* in the end: those that a kill has cut short */
     unsigned open_undos;    /* the same; half a folder is no version */

@@ -77,6 +77,8 @@ done
 "$sim" --all 2 1185000256 || exit
 # 1186000129: follow --exclude, while a get waits for a stalled download.
 "$sim" --months --all 2 1186000129 || exit
+# 1186000186: a piece is reused just after a jump of the clock.
+"$sim" --months --all 2 1186000186 || exit
 # 500014: follow is repeated for an archive in which the user has deleted a file.
 "$sim" --lab 2 500014 || exit
 # 600134: --once for a folder whose only file the user has deleted.
@@ -115,6 +117,8 @@ done
 "$sim" --lab 2 1186000010 || exit
 # 1186000640: a file belongs to two lost words, and one of them matches again.
 "$sim" --lab 2 1186000640 || exit
+# 1186000350: a deleted file moves to the path of a kept one.
+"$sim" --lab 2 1186000350 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

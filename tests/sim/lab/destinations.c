@@ -197,7 +197,9 @@ static void take_look(unsigned destination, bool is_updated)
         if (!is_updated && (d->named & lab_path(i)) != 0) {
             d->had[study_newest()[i]] = true;
         }
-        if (now.at[i] != CONTENT_NONE) {
+        /* A kept file may lie where a deleted one has moved. */
+        if (now.at[i] != CONTENT_NONE && (now.at[i] == study_newest()[i] ||
+                                          !d->is_deleted[study_newest()[i]])) {
             d->deleted &= ~lab_path(i);
         }
     }
