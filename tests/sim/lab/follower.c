@@ -118,6 +118,14 @@ static bool may_be_overdue(void)
                STATUS_PATIENCE_MS - LAB_SLICE_MS;
 }
 
+/* The link is too slow for the dump, so pieces arrive and yet no revision does.
+ */
+static bool is_losing_race(void)
+{
+    return lab->trouble == TROUBLE_DUMP &&
+           world->now_ms - lab->complete_ms >= STATUS_PATIENCE_MS;
+}
+
 static bool may_have_strays(void)
 {
     bool may = false;
@@ -137,7 +145,7 @@ static bool is_emptied(void)
 static void check_healthy(const char *problem)
 {
     if (troubles_affect_disk() || may_be_overdue() || may_have_strays() ||
-        is_emptied()) {
+        is_emptied() || is_losing_race()) {
         return;
     }
     if (problem != NULL) {
@@ -182,6 +190,9 @@ void follower_check(void)
     }
     if (missing == 0 && lab->trouble == TROUBLE_NONE) {
         lab->current_version = world->version_count;
+    }
+    if (missing == 0) {
+        lab->complete_ms = world->now_ms;
     }
     note_lag(missing);
     check_overdue(missing, problem != NULL);

@@ -121,6 +121,7 @@ struct lab {
     struct lag lags[LAB_LAGS];
     unsigned lag_count;
     unsigned current_version; /* 1 + the last that the archive had in full */
+    int64_t complete_ms;      /* when the archive last lacked nothing */
 };
 extern struct lab *lab;
 
