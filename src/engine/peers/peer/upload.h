@@ -83,12 +83,10 @@ void upload_set_gate(struct upload *u, const struct upload_gate *gate,
 /* The owner's part in compression. Both are called once for each run. */
 struct upload_compression {
     enum compression_level (*choose)(void *arg);
-    /* The run has `bytes` of payload, of which compression has saved `saved`.
-     */
+    /* Compression has saved `saved` of the run's `bytes` of payload. */
     void (*on_run)(void *arg, size_t bytes, size_t saved);
 };
-/* `id` is the one that the peer gave to p2p_zstd; with 0 nothing is compressed.
- */
+/* `id` is the one that the peer gave to p2p_zstd; 0 turns compression off. */
 void upload_set_compression(struct upload *u, uint8_t id,
                             const struct upload_compression *ops, void *arg);
 
