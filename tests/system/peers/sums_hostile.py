@@ -4,12 +4,14 @@
 import random
 import signal
 import struct
+import threading
 from pathlib import Path
 from typing import Callable, Optional
 
 from clientlib import Client, Lab, check, freeze, reserve_port, run, wait_for
 from data_plane_access import Door, exported, port_of
-from peerlib import BLOCK, EXTENDED, HAVE_ALL, HAVE_NONE, Ended, Pems, bdecode
+from peerlib import (BITFIELD, BLOCK, EXTENDED, HASH_REQUEST, HAVE_ALL, HAVE_NONE, UNCHOKE, Ended,
+                     Pems, bdecode)
 
 SIZE, OUR_ID = 64 * BLOCK + 5, 9
 REQUEST, ANSWER, REJECT = range(3)
@@ -27,12 +29,12 @@ def rolling_sum(block: bytes) -> bytes:
 class Mock:
     """A member who speaks p2p_sums."""
 
-    def __init__(self, door: Door, pieces: int = HAVE_NONE) -> None:
+    def __init__(self, door: Door, pieces: int = HAVE_NONE, bits: bytes = b'') -> None:
         self.peer = door.open()
         self.peer.greet(door.info_hash)
         self.id = bdecode(self.hear(0))[0][b'm'][b'p2p_sums']
         self.peer.put(EXTENDED, b'\0d1:md8:p2p_sumsi%deee' % OUR_ID)
-        self.peer.put(pieces)
+        self.peer.put(pieces, bits)
 
     def hear(self, extension: int = OUR_ID) -> bytes:
         while True:
@@ -47,6 +49,15 @@ class Mock:
         self.say(REQUEST, blocks)
         answer = self.hear()
         return answer[17:] if answer[0] == ANSWER else None
+
+
+def connect(door: Door, pieces: int, bits: bytes = b'') -> Mock:
+    def attempt() -> Optional[Mock]:
+        try:
+            return Mock(door, pieces, bits)
+        except Ended:
+            return None
+    return wait_for(attempt, 'the download to open')
 
 
 def is_cut_off(door: Door, blocks: tuple[int, ...], times: int) -> bool:
@@ -107,19 +118,51 @@ def answering(lab: Lab, anna: Client, bob: Client, port: int, pems: Pems) -> Non
         wait_for(lambda: item['hash'] in [row['hash'] for row in bob.do('list_files lab')], 'it')
         freeze(anna.process)
         bob.send('download_file lab table %s' % copy)
-
-        def connect() -> Optional[Mock]:
-            try:
-                return Mock(Door(port, pems, item), HAVE_ALL)
-            except Ended:
-                return None
-        mock = wait_for(connect, 'the download to open')
+        mock = connect(Door(port, pems, item), HAVE_ALL)
         answer(mock, struct.unpack('>4I', mock.hear()[1:]), old)
         anna.process.send_signal(signal.SIGCONT)
         check(bob.answer()['ok'] and copy.read_bytes() == new, 'whole, though a peer ' + what)
         if what == 'is silent':
             wait_for(lambda: bob.transfer('table')['reused'] >= SIZE - 4 * BLOCK, "anna's sums")
         mock.peer.close()
+
+
+def dripping(lab: Lab, anna: Client, bob: Client, port: int, pems: Pems) -> None:
+    """The only peer with sums answers each request before its timeout. Another has the data."""
+    path, copy = Path(lab.path('log')), Path(bob.home, 'log')
+    path.write_bytes(dice.randbytes(SIZE))
+    anna.do('upload_file %s lab 64K' % path)
+    bob.do('download_file lab log %s' % copy)
+    path.write_bytes(dice.randbytes(SIZE))
+    item, = anna.do('upload_file %s lab' % path)
+    wait_for(lambda: item['hash'] in [row['hash'] for row in bob.do('list_files lab')], 'it')
+    freeze(anna.process)
+    bob.send('download_file lab log %s' % copy)
+    door = Door(port, pems, item)
+    slow = connect(door, BITFIELD, b'\xaa\xaa\0')  # every second piece: a request for each
+    requests = [struct.unpack('>4I', slow.hear()[1:]) for _ in range(8)]
+    is_over = threading.Event()
+
+    def drip() -> None:
+        while requests and not is_over.wait(5):
+            blocks = requests.pop(0)
+            slow.say(ANSWER, blocks, bytes(6 * blocks[3]))
+    dripper = threading.Thread(target=drip, daemon=True)
+    dripper.start()
+    plain = door.open()
+    plain.greet(door.info_hash)
+    plain.put(EXTENDED, b'\0d1:mdee')
+    plain.put(HAVE_ALL)
+    plain.put(UNCHOKE)
+    while plain.next()[0] != HASH_REQUEST:
+        pass
+    is_over.set()
+    dripper.join()
+    check(len(requests) > 0, 'a peer that drips sums does not hold back the others')
+    plain.close()
+    slow.peer.close()
+    anna.process.send_signal(signal.SIGCONT)
+    check(bob.answer()['ok'] and copy.read_bytes() == path.read_bytes(), 'and the copy is whole')
 
 
 def main() -> None:
@@ -130,6 +173,7 @@ def main() -> None:
         pems = exported(lab.member('eve', 'lab', anna), 'lab', lab.path('pems'))
         asking(lab, anna, bob, pems)
         answering(lab, anna, bob, port, pems)
+        dripping(lab, anna, bob, port, pems)
 
 
 run(main)

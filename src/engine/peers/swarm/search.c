@@ -183,7 +183,7 @@ static bool is_patient(struct swarm_search *k)
     return now < k->patient_until_ms;
 }
 
-/* Nobody can be asked for sums, so do not hold back what `m` could send. */
+/* No sums are to be expected soon, so do not hold back what `m` could send. */
 static void give_up_for(struct swarm_search *k, const struct member *m)
 {
     const struct bitfield *have = peer_have(m->peer);
@@ -205,15 +205,25 @@ static void give_up_for(struct swarm_search *k, const struct member *m)
 void search_ask(struct swarm_search *k)
 {
     const struct swarm *s = k->swarm;
+    bool is_asking;
 
     if (bitfield_count(k->waiting) == 0 ||
-        bitfield_count(k->ready) >= READY_MOST ||
-        sum_requests_send(k->requests)) {
+        bitfield_count(k->ready) >= READY_MOST) {
+        return;
+    }
+    is_asking = sum_requests_send(k->requests);
+    if (is_asking && !sum_requests_are_slow(k->requests)) {
         return;
     }
     for (uint32_t i = 0; i < s->slots; i++) {
-        if (sum_requests_is_usable(s->members[i])) {
-            give_up_for(k, s->members[i]);
+        const struct member *m = s->members[i];
+
+        if (!sum_requests_is_usable(m)) {
+            continue;
+        }
+        /* The slow peer's data would come no sooner than its sums. */
+        if (!is_asking || !sum_requests_is_able(m)) {
+            give_up_for(k, m);
         }
     }
 }

@@ -40,6 +40,8 @@ struct sum_requests {
     struct bitfield *scratch;
     struct sum_request open[REQUESTS_MOST];
     size_t count;
+    int64_t overdue_ms; /* for how long, in all, any request has been overdue */
+    int64_t counted_ms; /* when that was last updated */
 };
 
 struct sum_requests *sum_requests_new(struct swarm *s)
@@ -161,6 +163,21 @@ static void expire(struct sum_requests *q, int64_t now_ms)
     }
 }
 
+static bool has_overdue(const struct sum_requests *q)
+{
+    for (size_t i = 0; i < q->count; i++) {
+        if (q->open[i].is_overdue) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool sum_requests_are_slow(const struct sum_requests *q)
+{
+    return q->overdue_ms >= LEAF_WAIT_MS && has_overdue(q);
+}
+
 static bool has_room(const struct sum_requests *q, const struct member *m)
 {
     uint32_t requests = 0, sums = 0;
@@ -229,6 +246,10 @@ bool sum_requests_send(struct sum_requests *q)
     const int64_t now = loop_now_ms(s->loop);
 
     expire(q, now);
+    if (has_overdue(q)) {
+        q->overdue_ms += now - q->counted_ms;
+    }
+    q->counted_ms = now;
     for (uint32_t i = 0; i < s->slots && bitfield_count(q->unasked) > 0; i++) {
         struct member *m = s->members[i];
 

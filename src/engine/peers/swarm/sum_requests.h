@@ -33,6 +33,10 @@ bool sum_requests_is_able(const struct member *m);
  * is under way. */
 bool sum_requests_send(struct sum_requests *q);
 
+/* Whether an answer is overdue, and such delays have added up to a timeout. A
+ * peer can answer each request just in time, and so avoid its own timeout. */
+bool sum_requests_are_slow(const struct sum_requests *q);
+
 /* Take an answer or a rejection. Returns true if it has the sums of a request,
  * and some of them were lacking. */
 bool sum_requests_take(struct sum_requests *q, struct member *m,
