@@ -114,8 +114,8 @@ def sha256(path):
 
 
 def make_file(path, size, seed=1):
-    """A file of `size` bytes, the same each time. Its blocks do not compress, so it takes
-    its full time on a slow link."""
+    """A file of `size` bytes, the same each time. Its blocks neither compress nor repeat,
+    so each one has to travel, and takes its full time on a slow link."""
     block = hashlib.sha512(str(seed).encode()).digest()
     with open(path, 'wb') as f:
         left = size
@@ -123,8 +123,7 @@ def make_file(path, size, seed=1):
         while left > 0:
             counter += 1
             base = hashlib.sha512(block + counter.to_bytes(8, 'big')).digest()
-            noise = base + hashlib.shake_128(base).digest(min(left, 16384 - len(base)))
-            chunk = (noise * 4)[:min(left, 65536)]
+            chunk = (base + hashlib.shake_128(base).digest(min(left, 65536)))[:min(left, 65536)]
             f.write(chunk)
             left -= len(chunk)
     return path
