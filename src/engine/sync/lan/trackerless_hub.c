@@ -246,15 +246,19 @@ static bool proxy(struct trackerless_conn *asker, const char *method,
     const char *hash = lanmsg_text(params, "hash");
     const struct index_row *own = index_active_hex(c->index, hash);
     const struct trackerless_conn *k, *holders[LAN_TALKS];
+    const struct catalog_offer *offers[LAN_TALKS];
     struct trackerless_proxy *p;
-    size_t count = 0;
+    size_t count = 0, turn;
 
     if (own != NULL && transfer_row_is_announced(own) && !own->is_withdrawn) {
         return false;
     }
     TAILQ_FOREACH(k, &asker->lan->lines, link)
     {
-        if (count < LAN_TALKS && offer_for(asker, k, hash) != NULL) {
+        const struct catalog_offer *o = offer_for(asker, k, hash);
+
+        if (count < LAN_TALKS && o != NULL) {
+            offers[count] = o;
             holders[count++] = k;
         }
     }
@@ -266,11 +270,10 @@ static bool proxy(struct trackerless_conn *asker, const char *method,
                                     timer_new(c->loop, on_silent_holder, p)};
     timer_start(p->patience, timeout_ms(TIMEOUT_REQUEST) / 2);
     asker->turn += strcmp(method, "item.get") == 0;
-    k = holders[asker->turn % count];
-    talk_call(
-        k->other.talk, method,
-        forwarded_request(asker, &offer_for(asker, k, hash)->listing, params),
-        on_proxied, p);
+    turn = asker->turn % count;
+    talk_call(holders[turn]->other.talk, method,
+              forwarded_request(asker, &offers[turn]->listing, params),
+              on_proxied, p);
     return true;
 }
 
