@@ -152,7 +152,7 @@ def dripping(lab: Lab, anna: Client, bob: Client, port: int, pems: Pems) -> None
     plain = door.open()
     plain.greet(door.info_hash)
     plain.put(EXTENDED, b'\0d1:mdee')
-    plain.put(HAVE_ALL)
+    plain.put(BITFIELD, b'\0\x0f\0')  # the first pieces do not wait for the search
     plain.put(UNCHOKE)
     while plain.next()[0] != HASH_REQUEST:
         pass
