@@ -401,6 +401,9 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'that a rule cannot update, are problems after three days. Use get to bring a copy back, or '
     'forget to do without it.':
         'system/status/follow_backlog.py',
+    'A rule for an item that another member continues is a problem in status even without a '
+    "copy. Follow the new author's item.":
+        'system/follow/continue_orphan.py',
     'A followed first download whose .part was deleted starts again. Use remove to end it.':
         'system/status/follow_backlog.py',
 }

@@ -79,6 +79,11 @@ done
 "$sim" --months --all 2 1186000129 || exit
 # 1186000186: a piece is reused just after a jump of the clock.
 "$sim" --months --all 2 1186000186 || exit
+# 1187000117: follow --once --continue leaves the rule with the author who has left.
+# 1187000135, 1188000128: the author leaves before a first download has finished.
+for seed in 1187000117 1187000135 1188000128; do
+    "$sim" --months --all 2 $seed || exit
+done
 # 500014: follow is repeated for an archive in which the user has deleted a file.
 "$sim" --lab 2 500014 || exit
 # 600134: --once for a folder whose only file the user has deleted.

@@ -8,6 +8,7 @@ from clientlib import Client, Lab, check, run, wait_for
 from pastlib import Holder, keys
 from placelib import fill, tree
 from revertlib import publish
+from statuslib import problems, wait_problem
 
 
 def continue_from(lab: Lab, source: str) -> None:
@@ -114,12 +115,31 @@ def no_rule(lab: Lab) -> None:
           'who continues it himself gets no such advice')
 
 
+def no_copy(lab: Lab) -> None:
+    """Ben's rule names the album, but has selected nothing of it so far."""
+    ann = lab.member('ann', 'family')
+    ben, cat = (lab.member(name, 'family', ann) for name in ('ben', 'cat'))
+    album, hers = fill(lab.path('album'), {'kept': 10}), cat.home + '/album'
+    publish(ann, album)
+    ben.do('follow family ann/album --exclude kept --into ' + ben.home)
+    cat.do('follow family ann/album --into ' + cat.home)
+    wait_for(lambda: tree(hers) == tree(album), 'the album')
+    ann.do('replace_account ann2')
+    wait_for(lambda: 'ann2 removed ann' in cat.log(), 'the news')
+    cat.do('upload_file %s family --watch' % fill(hers, {'added': 30}))
+    check(wait_problem(ben, 'behind')['cause'] == 'unlisted', 'his rule has a problem')
+    check(not problems(cat), 'hers has none')
+    ben.do('follow family cat/album --into ' + ben.home)
+    wait_for(lambda: tree(ben.home + '/album') == tree(hers), 'her version')
+    wait_for(lambda: not problems(ben), 'the end of the problem')
+
+
 def main() -> None:
     os.environ['P2PTUI_NEW_PASSWORD'] = 'a new password of ann'
     for source in 'original', 'download', 'disk':
         with Lab() as lab:
             continue_from(lab, source)
-    for story in agree, no_rule:
+    for story in agree, no_rule, no_copy:
         with Lab() as lab:
             story(lab)
 

@@ -16,6 +16,7 @@
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/follow/follow_stall.h"
+#include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_queue.h"
@@ -234,6 +235,28 @@ static void add_stall(struct rows *list, enum follow_stall home,
     }
 }
 
+/* Whether another member continues the rule's item, and no stored rule gets
+ * those versions. */
+static bool misses_continuation(const struct follow_rule *r)
+{
+    struct core *c = r->all->core;
+    const struct catalog_file *f =
+        r->by != NULL ? continuation_find(c, r->group, r->by, r->name) : NULL;
+
+    if (f == NULL || text_equal(f->by, profile_user_id(c->profile))) {
+        return false;
+    }
+    for (const struct follow_rule *other = first_rule(c); other != NULL;
+         other = TAILQ_NEXT(other, link)) {
+        if (is_stored(other) && strcmp(other->key, r->key) == 0 &&
+            follow_rule_covers(other, follow_rule_group_id(r), f->by,
+                               f->name)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* For a rule that names one item: add an entry if the item is no longer listed,
  * because it was withdrawn or its signer has left. */
 static void add_unlisted(const struct follow_rule *r, struct rows *list)
@@ -258,6 +281,7 @@ static void add_unlisted(const struct follow_rule *r, struct rows *list)
                   .kind = STATUS_BEHIND,
                   .name = r->name,
                   .cause = "unlisted",
+                  .is_problem = misses_continuation(r),
                   .message = mem_printf(
                       _("Auto-download does not update %s: %s"), name,
                       _("it is no longer in the group's list"))},
