@@ -126,6 +126,8 @@ done
 "$sim" --lab 2 1186000350 || exit
 # 1187000456: partial data is deleted while no nightly dump gets complete.
 "$sim" --lab 2 1187000456 || exit
+# 1187000556: get --only for an archive that has vanished.
+"$sim" --lab 2 1187000556 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -488,6 +488,32 @@ static void explain_refusal(struct pending_item *o,
     }
 }
 
+/* Whether a stored rule covers the item of `row`, and the destination is not in
+ * its directory. A main copy there would take the rule's updates. */
+static bool is_outside_rules(const struct pending_item *o,
+                             const struct index_row *row)
+{
+    return o->all->follower != NULL &&
+           o->all->follower->is_outside_rules(o->all->follower_arg, row,
+                                              o->target->directory);
+}
+
+/* Whether `o` is a `get --only` for the place of the followed copy `row`. The
+ * rule would keep those words alone as the selection of the new copy. */
+static bool would_narrow_rule(const struct pending_item *o,
+                              const struct index_row *row)
+{
+    const struct pending_follower *follower = o->all->follower;
+
+    if (o->only == NULL || o->is_for_link || follower == NULL ||
+        row->role != INDEX_MAIN || row->is_original || !row->is_directory) {
+        return false;
+    }
+    return pending_is_at_target(o, row) &&
+           follower->has_rule(o->all->follower_arg, row) &&
+           !is_outside_rules(o, row);
+}
+
 /* Forgets the copy `row`, so that the item can be downloaded afresh. The
  * manifest is checked first, so that a refused command forgets nothing. Without
  * the tracker that check is skipped: the download must be stored to wait, which
@@ -506,7 +532,9 @@ static void replace(struct pending_item *o, struct index_row *row,
                            pending_attempt_held(o) == NULL
                        ? ITEM_CLAIM_VACANT
                        : a->claim;
-        if (o->adopts && pending_is_at_target(o, row)) {
+        if (would_narrow_rule(o, row)) {
+            pending_selection_refill(o, row);
+        } else if (o->adopts && pending_is_at_target(o, row)) {
             pending_selection_inherit(o, row);
         }
         pending_copy_forget(o, row);
@@ -609,16 +637,6 @@ static struct pending_facts gather_facts(struct pending_item *o,
         .updates_original =
             o->updates_original && original_is_mine(o->all->core, row),
     };
-}
-
-/* Whether a stored rule covers the item of `row`, and the destination is not in
- * its directory. A main copy there would take the rule's updates. */
-static bool is_outside_rules(const struct pending_item *o,
-                             const struct index_row *row)
-{
-    return o->all->follower != NULL &&
-           o->all->follower->is_outside_rules(o->all->follower_arg, row,
-                                              o->target->directory);
 }
 
 static void decide(struct pending_item *o, struct index_row *row,

@@ -8,7 +8,9 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
+#include "engine/local/store/item.h"
 #include "engine/local/update/reselect.h"
 #include "engine/sync/pending/pending_attempt.h"
 #include "engine/sync/pending/word_check.h"
@@ -90,6 +92,9 @@ struct file_selection *pending_selection_changes(const struct pending_item *o,
     char *merged = selection_words(o->filter, SELECT_MERGED);
     struct file_selection *filter;
 
+    if (selection_has(o->inherited_filter, SELECT_GET, SELECT_EVERYTHING)) {
+        selection_add(&changes, SELECT_GET, SELECT_EVERYTHING);
+    }
     selection_drop(&changes, SELECT_MERGED, NULL);
     selection_respell(&changes, m);
     filter = merge_into(row, changes, m);
@@ -126,6 +131,26 @@ void pending_selection_inherit(struct pending_item *o,
     selection_clear(&o->inherited_filter);
     o->inherited_filter = merge_into(row, NULL, NULL);
     selection_drop(&o->inherited_filter, SELECT_GET, NULL);
+}
+
+void pending_selection_refill(struct pending_item *o,
+                              const struct index_row *row)
+{
+    struct item_record *stored = NULL;
+
+    selection_clear(&o->inherited_filter);
+    if (row->transfer != NULL) {
+        o->inherited_filter = transfer_choice_filter(row->transfer);
+    } else if (item_load(profile_db(o->all->core->profile), row->key, &stored,
+                         NULL) == 0) {
+        o->inherited_filter = selection_copy(stored->filter);
+        item_record_free(stored);
+    } else {
+        return;
+    }
+    if (!selection_has(o->inherited_filter, SELECT_GET, NULL)) {
+        selection_add(&o->inherited_filter, SELECT_GET, SELECT_EVERYTHING);
+    }
 }
 
 void pending_selection_warn(struct pending_item *o, const struct manifest *m)

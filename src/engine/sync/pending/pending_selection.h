@@ -37,6 +37,11 @@ struct file_selection *pending_selection_filter(const struct pending_item *o,
 void pending_selection_inherit(struct pending_item *o,
                                const struct index_row *row);
 
+/* Gives the download all words of `row`, a missing copy that it replaces. Its
+ * own --only then only adds files, as if that copy were still there. */
+void pending_selection_refill(struct pending_item *o,
+                              const struct index_row *row);
+
 /* Warns the download's command of --only and --exclude arguments that are
  * probably mistakes (word_check.h), at most once. Does nothing if `m` is
  * NULL. */
