@@ -16,6 +16,12 @@ struct file_selection {
     char text[];
 };
 
+/* Two private kinds of marks. COVERED_WORD is an --only word that matches
+ * nothing now. Behind it, each COVERED_FILE is a file of that word which
+ * another word selects. It becomes a stray if it moves on. */
+#define SELECT_COVERED_WORD ((enum selection_kind)'w')
+#define SELECT_COVERED_FILE ((enum selection_kind)'c')
+
 /* ---- selection_words.c ---- */
 
 /* Appends an entry. Returns its `next` link, so that the caller can append more

@@ -23,11 +23,13 @@ struct marking {
     const struct file_selection *words; /* for the new version; no marks */
     bool have_words_changed;
     struct map *marked; /* word -> its LOST or VANISHED_ONLY mark in the past */
+    struct map *covers; /* word -> its COVERED_WORD mark in the past */
     /* The files of the new version that a word selects. NULL until a word is
      * lost. */
     struct bitfield *selected;
-    struct map *stray_files; /* a set: the paths in `strays` */
+    struct map *stray_files; /* a set: the paths in the next two lists */
     struct file_selection *strays, **strays_end; /* of the word at hand */
+    struct file_selection *covered, **covered_end;
     struct file_selection *marks, **marks_end;
 };
 
@@ -70,24 +72,29 @@ static char *place_of(const struct file_selection *mark)
                        : mem_strdup(mark->text);
 }
 
-/* Marks `file` of the new version, unless it is selected anyway. A file of
- * several lost words is marked for each, so that it stays until all of them
+/* Marks `file` of the new version, as covered if it is selected anyway. A file
+ * of several lost words is marked for each, so that it stays until all of them
  * match. */
 static void add_stray(struct marking *k, enum selection_kind kind, size_t file,
                       const char *rest)
 {
     const char *path = k->now.m->files[file].path;
+    char *text;
 
+    if (map_put_text(k->stray_files, path, k) != NULL) {
+        return;
+    }
     if (k->selected == NULL) {
         k->selected = selection_files(k->words, k->now.m);
     }
-    if (!bitfield_test(k->selected, (uint32_t)file) &&
-        map_put_text(k->stray_files, path, k) == NULL) {
-        char *text = stray_text(path, rest);
-
+    text = stray_text(path, rest);
+    if (!bitfield_test(k->selected, (uint32_t)file)) {
         k->strays_end = selection_push(k->strays_end, kind, text);
-        free(text);
+    } else if (kind == SELECT_STRAY) {
+        k->covered_end =
+            selection_push(k->covered_end, SELECT_COVERED_FILE, text);
     }
+    free(text);
 }
 
 /* Follows `file` of the old version to its new path. Returns false if it has
@@ -145,8 +152,9 @@ static bool is_stray(const struct file_selection *mark)
 static void follow_strays(struct marking *k, const struct file_selection *lost,
                           bool are_empty)
 {
-    for (const struct file_selection *s = lost->next; is_stray(s);
-         s = s->next) {
+    const struct file_selection *s = lost != NULL ? lost->next : NULL;
+
+    for (; is_stray(s); s = s->next) {
         char *path = selection_stray_path(s);
         size_t i;
 
@@ -155,6 +163,23 @@ static void follow_strays(struct marking *k, const struct file_selection *lost,
             !follow_file(k, s->kind, i, rest_of(s)) &&
             selection_find_file(k->now.m, path, &i)) {
             add_stray(k, SELECT_OUTDATED, i, rest_of(s));
+        }
+        free(path);
+    }
+}
+
+/* Follows the covered files behind the mark `cover`, which may be NULL. */
+static void follow_covered(struct marking *k,
+                           const struct file_selection *cover)
+{
+    const struct file_selection *s = cover != NULL ? cover->next : NULL;
+
+    for (; s != NULL && s->kind == SELECT_COVERED_FILE; s = s->next) {
+        char *path = selection_stray_path(s);
+        size_t i;
+
+        if (selection_find_file(k->before.m, path, &i)) {
+            (void)follow_file(k, SELECT_STRAY, i, rest_of(s));
         }
         free(path);
     }
@@ -178,19 +203,23 @@ static bool existed(struct marking *k, const char *word)
 static void mark_only(struct marking *k, const struct file_selection *w)
 {
     const struct file_selection *mark = map_get_text(k->marked, w->text);
+    const struct file_selection *cover = map_get_text(k->covers, w->text);
+    const bool is_new = mark == NULL && cover == NULL;
     const bool is_of_rule = w->kind == SELECT_ONLY || w->kind == SELECT_ALSO;
 
-    if (mark == NULL && !existed(k, w->text)) {
+    if (is_new && !existed(k, w->text)) {
         return;
     }
     k->strays_end = &k->strays;
+    k->covered_end = &k->covered;
     k->stray_files = map_new();
-    if (mark == NULL) {
+    if (is_new) {
         follow_word(k, w->text, false);
         follow_word(k, w->text, true);
     } else if (!k->have_words_changed) {
         follow_strays(k, mark, false);
         follow_strays(k, mark, true);
+        follow_covered(k, cover);
     }
     map_free(k->stray_files, NULL);
     if (k->strays != NULL) {
@@ -200,6 +229,12 @@ static void mark_only(struct marking *k, const struct file_selection *w)
         k->strays = NULL;
     } else if (is_of_rule) {
         add_mark(k, SELECT_VANISHED_ONLY, w->text);
+    }
+    if (k->covered != NULL) {
+        add_mark(k, SELECT_COVERED_WORD, w->text);
+        *k->marks_end = k->covered;
+        k->marks_end = k->covered_end;
+        k->covered = NULL;
     }
 }
 
@@ -252,9 +287,12 @@ struct file_selection *selection_update(const struct selection_past *past,
     k.words = words;
     k.have_words_changed = selection_words_differ(past->words, words);
     k.marked = map_new();
+    k.covers = map_new();
     for (struct file_selection *w = old_marks; w != NULL; w = w->next) {
         if (w->kind == SELECT_LOST || w->kind == SELECT_VANISHED_ONLY) {
             (void)map_put_text(k.marked, w->text, w);
+        } else if (w->kind == SELECT_COVERED_WORD) {
+            (void)map_put_text(k.covers, w->text, w);
         }
     }
     for (const struct file_selection *w = words; w != NULL; w = w->next) {
@@ -264,6 +302,7 @@ struct file_selection *selection_update(const struct selection_past *past,
     selection_clear(&k.marks);
     selection_clear(&old_marks);
     bitfield_free(k.selected);
+    map_free(k.covers, NULL);
     map_free(k.marked, NULL);
     return words;
 }

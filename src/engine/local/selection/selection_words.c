@@ -136,7 +136,7 @@ bool selection_is_mark(const struct file_selection *w)
     case SELECT_VANISHED_EXCLUDE:
         return true;
     default:
-        return false;
+        return w->kind == SELECT_COVERED_WORD || w->kind == SELECT_COVERED_FILE;
     }
 }
 
