@@ -130,6 +130,8 @@ done
 "$sim" --lab 2 1187000556 || exit
 # 1187000337: the files of a lost word pass through another word's directory.
 "$sim" --lab 2 1187000337 || exit
+# 1187000389: deleted partial data takes more than three days to arrive again.
+"$sim" --lab 2 1187000389 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -126,6 +126,15 @@ static bool is_losing_race(void)
            world->now_ms - lab->complete_ms >= STATUS_PATIENCE_MS;
 }
 
+/* Data that arrives a second time is no progress. Otherwise a program that
+ * deletes partial data every night would stop the archive unnoticed. */
+static bool is_refetching(void)
+{
+    return lab->trouble == TROUBLE_SLOW && lab->refetch.is_on &&
+           world->now_ms - lab->refetch.since_ms >=
+               STATUS_PATIENCE_MS - LAB_SLICE_MS;
+}
+
 static bool may_have_strays(void)
 {
     bool may = false;
@@ -145,7 +154,7 @@ static bool is_emptied(void)
 static void check_healthy(const char *problem)
 {
     if (troubles_affect_disk() || may_be_overdue() || may_have_strays() ||
-        is_emptied() || is_losing_race()) {
+        is_emptied() || is_losing_race() || is_refetching()) {
         return;
     }
     if (problem != NULL) {

@@ -122,6 +122,14 @@ struct lab {
     unsigned lag_count;
     unsigned current_version; /* 1 + the last that the archive had in full */
     int64_t complete_ms;      /* when the archive last lacked nothing */
+    /* Since the user has deleted partial data, no piece has arrived that was
+     * missing before. */
+    struct {
+        bool is_on;
+        int64_t since_ms;
+        int last_content;
+        unsigned pieces[SIM_CONTENTS]; /* those that she has deleted */
+    } refetch;
 };
 extern struct lab *lab;
 

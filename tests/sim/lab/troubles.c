@@ -50,6 +50,10 @@ void lab_note_sent(const char *directory, int content, unsigned piece)
         if ((lab->sent_pieces[content] >> piece & 1) == 0) {
             follower_note_piece(content);
         }
+        if (content <= lab->refetch.last_content &&
+            (lab->refetch.pieces[content] >> piece & 1) == 0) {
+            memset(&lab->refetch, 0, sizeof lab->refetch);
+        }
         lab->sent_pieces[content] |= 1U << piece;
     }
     free(archive);
@@ -152,6 +156,18 @@ static void follow_again(void)
     destinations_follow((struct typed_words){0}, 0);
 }
 
+static void begin_refetch(void)
+{
+    if (!lab->refetch.is_on) {
+        lab->refetch.is_on = true;
+        lab->refetch.since_ms = world->now_ms;
+        lab->refetch.last_content = world->last_content;
+    }
+    for (int content = 0; content <= world->last_content; content++) {
+        lab->refetch.pieces[content] |= lab->sent_pieces[content];
+    }
+}
+
 void troubles_delete_part(void)
 {
     char *top = files_top(LAB_ARCHIVE), *pattern = mem_printf("%s.*.part", top);
@@ -160,6 +176,7 @@ void troubles_delete_part(void)
     if (glob(pattern, 0, NULL, &found) == 0) {
         sim_trace("the user deletes %s", found.gl_pathv[0]);
         places_delete_tree(found.gl_pathv[0]);
+        begin_refetch();
         troubles_forget_pieces();
         counters_add(COUNT_PART_DELETED, 1);
         globfree(&found);
