@@ -6,6 +6,7 @@ import os
 import re
 import shutil
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from backloglib import run_parts
@@ -167,6 +168,22 @@ def hidden_rename(lab: Lab, anna: Client, bob: Client) -> None:
     check(has(bob, 'album') == {'misc/1.jpg'}, 'a rename brings no hidden name without consent')
 
 
+def stalled_get(lab: Lab, anna: Client, bob: Client) -> None:
+    """A rule gets its words while a `get` waits for other files of the same copy."""
+    publish(anna, bob, Path(lab.path('album')), TRIPS)
+    bob.do('download_file club album --only misc')
+    anna.kill()
+    with ThreadPoolExecutor() as pool:
+        get = pool.submit(shell, bob, 'p2ptui get club album --only 2024/spain')
+        wait_for(lambda: bob.transfer('album')['state'] == 'waiting', 'the stall')
+        bob.do('follow club album --only misc --only 2024/italy/1.jpg --into ' + bob.home)
+        wait_for(lambda: 'italy' in str(bob.do('info club album')), 'the words of the rule')
+        anna.start()
+        check(get.result().returncode == 0, 'get succeeds')
+    check('2024/spain/1.jpg' in has(bob, 'album'), 'and has brought its file')
+    wait_has(bob, {'misc/1.jpg', '2024/italy/1.jpg', '2024/spain/1.jpg'})
+
+
 PARTS = (get_words, follow_words, exceptions, vanished, vanished_exclusion, namesakes,
-         hidden_rename)
+         hidden_rename, stalled_get)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

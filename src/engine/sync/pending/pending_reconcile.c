@@ -404,6 +404,24 @@ static bool choose_at(struct pending_item *o, const struct index_row *row,
     return true;
 }
 
+/* A rule's --only replaces the words of the copy `row`. So each `get --only`
+ * that waits for it must ask again, or it would succeed without its files. */
+static void make_gets_repeat(const struct pending_item *rule,
+                             const struct index_row *row)
+{
+    struct pending_item *o;
+
+    if (!selection_has(rule->filter, SELECT_ONLY, NULL)) {
+        return;
+    }
+    TAILQ_FOREACH(o, &rule->all->lists[PENDING_RUNNING], link)
+    {
+        if (o->only != NULL && index_key_equal(&o->attempt->row, &row->key)) {
+            o->attempt->has_joined_rule = true;
+        }
+    }
+}
+
 /* Hands the download over to the existing transfer of `row`. If that transfer
  * is an update and there is no --only, its file selection stays as it is. */
 static void wait_for(struct pending_item *o, const struct index_row *row)
@@ -422,6 +440,9 @@ static void wait_for(struct pending_item *o, const struct index_row *row)
     if (!choose_at(o, row, &ask)) {
         bitfield_free(ask.files);
         return;
+    }
+    if (o->is_followed) {
+        make_gets_repeat(o, row);
     }
     if (o->is_sequential) {
         transfer_choice_in_order(t, 0);
