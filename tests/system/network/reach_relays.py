@@ -6,6 +6,7 @@ import concurrent.futures
 import contextlib
 import multiprocessing
 import os
+import random
 import select
 import socket
 import threading
@@ -18,6 +19,7 @@ from clusterlib import Cluster
 from reachlib import Player
 
 SECRET = b'nobody else reads this. '
+BLOCK = 16384
 
 
 def at_home(net, lab, name, kind, owner=None, options=()):
@@ -29,8 +31,11 @@ def at_home(net, lab, name, kind, owner=None, options=()):
 
 
 def share(giver, name, size=1 << 20):
+    """The data does not compress, so that all of it crosses the relay."""
+    rng = random.Random(name)
     with open(os.path.join(giver.home, name), 'wb') as f:
-        f.write(name.encode() + SECRET * (size // len(SECRET)))
+        for _ in range(size // BLOCK):
+            f.write(SECRET + rng.randbytes(BLOCK - len(SECRET)))
     giver.do('upload_file %s lab' % f.name)
 
 
