@@ -54,7 +54,7 @@ void lab_note_sent(const char *directory, int content, unsigned piece)
             (lab->refetch.pieces[content] >> piece & 1) == 0) {
             memset(&lab->refetch, 0, sizeof lab->refetch);
         }
-        lab->sent_pieces[content] |= 1U << piece;
+        lab->sent_pieces[content] |= (uint8_t)(1U << piece);
     }
     free(archive);
 }
