@@ -34,10 +34,12 @@ struct uplink {
 
 static bool may_send(struct uplink *u, int peer, int64_t now)
 {
-    if (now < u->ready_ms[peer] || (peer > 0 && now < u->others_from_ms)) {
+    const bool is_other = peer != 0;
+
+    if (now < u->ready_ms[peer] || (is_other && now < u->others_from_ms)) {
         return false;
     }
-    if (peer > 0) {
+    if (is_other) {
         u->ready_ms[peer] =
             now + urgency_delay_ms(&u->ledger, &u->peers[peer], now);
     }
