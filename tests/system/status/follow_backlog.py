@@ -38,6 +38,8 @@ def daily_photo_hides_no_gap(lab: Lab, anna: Client, bob: Client) -> None:
             check(not problems(bob), 'no problem on day %d' % day)
             pass_hours(bob, 25)
             anna.ask('upload_file %s club' % write(album, range(day + 2, day + 3), 1))
+    # A share fails once anna has noticed the unreadable photo, and she exits with her last status.
+    anna.do('show_downloads')
     wait_problem(bob, 'stalled')
 
 
