@@ -110,8 +110,12 @@ def words_change(lab: Lab, anna: Client, bob: Client) -> None:
     album.wait_has(below('trip'))
     album.move('trip', 'italy', {})
     album.problem('italy')
+    album.publish({'italy/1.jpg': 11})
+    album.fails('follow club album --once', 'italy')
     bob.do("follow club album --only '' --only misc")
     album.wait_has({'misc/4.jpg'})
+    check(any(row['path'].endswith('italy/1.jpg') for row in bob.do('trash')),
+          'a file that its author has changed since goes to the trash too')
     album.wait_healthy()
 
 
@@ -129,6 +133,8 @@ def get(lab: Lab, anna: Client, bob: Client) -> None:
     album.take_advice('italy')
     check({'italy/1.jpg', 'italy/5.jpg'} <= album.files() and 'italy/3.raw' not in album.files(),
           'the advice keeps the pattern')
+    check((album.copy / 'italy/1.jpg').stat().st_size == 11 and
+          not any('(kept' in path for path in album.files()), 'the changed file is replaced')
 
 
 def secondary(lab: Lab, anna: Client, bob: Client) -> None:

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/local/disk/beneath.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/index/kept.h"
@@ -266,6 +267,17 @@ static bool may_trust_events(const struct planner *p)
            p->home.has_ctimes;
 }
 
+static size_t count_outdated(const struct item_record *r)
+{
+    struct map *outdated = map_new();
+    size_t count;
+
+    selection_list_strays(r->filter, SELECT_OUTDATED, outdated);
+    count = map_count(outdated);
+    map_free(outdated, NULL);
+    return count;
+}
+
 void apply_load_held(struct planner *p)
 {
     struct item_record *ancestor =
@@ -286,6 +298,7 @@ void apply_load_held(struct planner *p)
     for (struct unpack all = u; planfile_unpack(&all, &s);) {
         count++;
     }
+    count += count_outdated(r); /* for hold_outdated() */
     apply_find_databases(p, r);
     apply_find_databases(p, p->t->new);
     p->held = mem_calloc(count + 1, sizeof *p->held);
@@ -339,6 +352,56 @@ void apply_load_held(struct planner *p)
     item_record_free(ancestor);
 }
 
+/* Hold the leftover at the path of old file `i`, unless it has been edited. It
+ * stays listed until a plan has dealt with it. */
+static void hold_leftover(struct planner *p, size_t i)
+{
+    struct planfile f = planfile_describe(p->t->old, p->t->old->file_name, i);
+    const struct kept_file *listed =
+        map_get_text(p->kept, strchr(f.path, '/') + 1);
+    struct storage_stamp now;
+    struct stat status;
+
+    if (listed != NULL && listed->leftover.is_set &&
+        beneath_stat(p->home.fd, f.path, &status) == 0) {
+        memcpy(f.root, listed->root, sizeof f.root);
+        f.size = listed->leftover.size;
+        f.mtime = status.st_mtime;
+        f.is_executable = (status.st_mode & S_IXUSR) != 0;
+        if (planfile_examine(&p->home, f.path, &f, STAMP_PROVEN, &now) ==
+            PLANFILE_FITS) {
+            f.stamp = now;
+            hold(p, &f);
+            p->held[p->held_count - 1].was_stray = true;
+            return;
+        }
+    }
+    planfile_close(&f);
+}
+
+/* An outdated stray file is a leftover only while a word is lost. Then it is
+ * replaced or removed like the other strays. */
+static void hold_outdated(struct planner *p)
+{
+    const struct item_record *old = p->t->old;
+    struct map *outdated;
+
+    if (!old->manifest->is_directory || apply_is_revert(p) ||
+        apply_updates_original(p) ||
+        selection_has(p->t->new->filter, SELECT_LOST, NULL)) {
+        return;
+    }
+    outdated = map_new();
+    selection_list_strays(old->filter, SELECT_OUTDATED, outdated);
+    for (size_t i = 0; map_count(outdated) > 0 && i < old->manifest->file_count;
+         i++) {
+        if (map_remove_text(outdated, old->manifest->files[i].path) != NULL) {
+            hold_leftover(p, i);
+        }
+    }
+    map_free(outdated, NULL);
+}
+
 int apply_load_kept(struct planner *p)
 {
     item_copy_key(p->t->old, p->copy);
@@ -354,5 +417,6 @@ int apply_load_kept(struct planner *p)
         }
     }
     apply_let_go_excluded(p, p->t->old);
+    hold_outdated(p);
     return 0;
 }

@@ -115,6 +115,16 @@ static char *choose_new_path(const struct planner *p, const char *path,
     return to;
 }
 
+/* Whether the plan itself deals with `f`, as with a former stray file. */
+static bool is_held(const struct planner *p, const struct kept_file *f)
+{
+    char *path = mem_join(p->t->old->file_name, f->path);
+    const struct node *h = map_get_text(p->paths, path);
+
+    free(path);
+    return h != NULL && h->fate != FATE_STAYS;
+}
+
 /* Plan to rename a kept file if the new version needs its name, or that of a
  * directory above it. The PLAN_REMOVE step only deletes empty directories. A
  * leftover that the user has edited leaves the list, and is then treated like
@@ -180,7 +190,9 @@ void apply_keep_deleted(struct planner *p, struct buf *steps, bool is_whole)
         }
     }
     for (size_t at = 0; (f = map_next(p->kept, &at, NULL, NULL)) != NULL;) {
-        make_way(p, f, renamed, steps);
+        if (!is_held(p, f)) {
+            make_way(p, f, renamed, steps);
+        }
     }
     /* Both paths are listed until the rename is known to be done. */
     for (size_t at = 0; (f = map_next(renamed, &at, NULL, NULL)) != NULL;) {
