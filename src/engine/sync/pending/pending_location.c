@@ -23,12 +23,33 @@
 #include "util/fd.h"
 #include "wire/manifest.h"
 
+/* Returns the copy that keeps `o` from this path, or NULL. A complete secondary
+ * copy does not, since its disk may have been replaced. But an unfinished one
+ * of another item goes on writing there without a command. */
+static const struct index_row *find_owner(const struct pending_item *o,
+                                          const char *directory,
+                                          const char *file_name)
+{
+    struct index *x = o->all->core->index;
+    const struct index_row *row = additions_find_owner(x, directory, file_name);
+
+    if (row != NULL) {
+        return row;
+    }
+    while ((row = index_at_copy(x, directory, file_name, row)) != NULL) {
+        if (row->state == INDEX_INCOMPLETE && !additions_is_row(row) &&
+            !index_is_of(row, &o->attempt->listing)) {
+            return row;
+        }
+    }
+    return NULL;
+}
+
 enum item_entry pending_location_entry(const struct pending_item *o,
                                        const char *directory,
                                        const char *file_name)
 {
-    const struct index_row *row =
-        additions_find_owner(o->all->core->index, directory, file_name);
+    const struct index_row *row = find_owner(o, directory, file_name);
     char *above = mem_strdup(directory), *slash;
 
     while (row == NULL && (slash = strrchr(above, '/')) != NULL) {
@@ -60,10 +81,8 @@ static char *with_tag(const char *name, bool is_directory, const char *tag)
 char *pending_location_new_name(const struct pending_item *o,
                                 const struct manifest *m)
 {
-    struct index *x = o->all->core->index;
     const char *usual = o->file_name != NULL ? o->file_name : naming_usual(m);
-    const struct index_row *there =
-        additions_find_owner(x, o->target->directory, usual);
+    const struct index_row *there = find_owner(o, o->target->directory, usual);
     char *name = mem_strdup(usual);
 
     if (there == NULL || strcmp(usual, naming_usual(m)) != 0) {
@@ -72,7 +91,7 @@ char *pending_location_new_name(const struct pending_item *o,
     if (strcmp(there->by, o->by) != 0) {
         free(name);
         name = with_tag(usual, m->is_directory, o->attempt->publisher);
-        there = additions_find_owner(x, o->target->directory, name);
+        there = find_owner(o, o->target->directory, name);
     }
     if (there != NULL && o->group != NULL && strcmp(there->by, o->by) == 0 &&
         !text_equal(there->group, o->group)) {
@@ -94,8 +113,7 @@ const char *pending_location_name(const struct pending_item *o,
     return strcmp(name, usual) == 0 &&
                    strcmp(o->target->directory, transfer_directory(t)) == 0 &&
                    (transfer_names_is_renamed(t) ||
-                    additions_find_owner(o->all->core->index,
-                                         o->target->directory, name) != NULL)
+                    find_owner(o, o->target->directory, name) != NULL)
                ? NULL
                : name;
 }
