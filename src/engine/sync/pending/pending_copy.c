@@ -91,15 +91,9 @@ static bool choose_place(struct pending_item *o, const struct index_row *older)
     struct index_row *there;
 
     if (older != NULL) {
-        struct index_key key = older->key;
-
         mem_set_string(&a->directory, older->directory);
         mem_set_string(&a->file_name, older->file_name);
-        /* A copy of the wanted version may still be being removed from this
-         * path. */
-        memcpy(key.hash, a->manifest->hash, sizeof key.hash);
-        there = index_find(o->all->core->index, &key);
-        return there == NULL || !transfer_is_going(there->transfer);
+        return true;
     }
     if (!o->is_followed) {
         mem_set_string(&a->directory, o->target->directory);

@@ -334,6 +334,24 @@ static struct index_row *find_row(struct pending_item *o)
     return further;
 }
 
+/* A copy has two rows while an update opens or is removed, and their roles may
+ * differ. Returns the row of the wanted version if that has a transfer, since a
+ * second one must not begin; otherwise `row`, which may be NULL. */
+static struct index_row *prefer_update(const struct pending_item *o,
+                                       struct index_row *row)
+{
+    struct index_row *wanted;
+    struct index_key key;
+
+    if (row == NULL || !o->attempt->is_listed) {
+        return row;
+    }
+    key = row->key;
+    memcpy(key.hash, o->hash, sizeof key.hash);
+    wanted = index_find(o->all->core->index, &key);
+    return wanted != NULL && wanted->transfer != NULL ? wanted : row;
+}
+
 static bool may_write(const struct pending_item *o, const struct index_row *row)
 {
     return copylocks_may_write(transfer_pool_locks(o->all->core), row->copy,
@@ -827,7 +845,7 @@ void pending_reconcile(struct pending_item *o, const struct group *ready)
     if (a->claim == ITEM_CLAIM_VACANT && spares_followed_copy(o)) {
         a->claim = ITEM_CLAIM_NONE;
     }
-    row = find_row(o);
+    row = prefer_update(o, find_row(o));
     if (o->anew_directory != NULL && a->manifest == NULL && a->err.code == 0 &&
         row != NULL && pending_attempt_held(o) == NULL) {
         inquiry_start(o->all->core, &a->listing, on_lineage,
