@@ -84,6 +84,12 @@ done
 for seed in 1187000117 1187000135 1188000128; do
     "$sim" --months --all 2 $seed || exit
 done
+# 1189000200: get meets an update that is opening, beside its demoted old row.
+"$sim" --all 2 1189000200 || exit
+# 1189000367: get for the place of another item's unfinished secondary copy.
+"$sim" --all 2 1189000367 || exit
+# 1189000632: a new selection has a lost word's file, which the author has edited.
+"$sim" --all 2 1189000632 || exit
 # 500014: follow is repeated for an archive in which the user has deleted a file.
 "$sim" --lab 2 500014 || exit
 # 600134: --once for a folder whose only file the user has deleted.
