@@ -138,6 +138,8 @@ done
 "$sim" --lab 2 1187000337 || exit
 # 1187000389: deleted partial data takes more than three days to arrive again.
 "$sim" --lab 2 1187000389 || exit
+# 1190900111: a piece arrives again after the second deletion since it first did.
+"$sim" --lab 2 1190900111 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -52,7 +52,7 @@ void lab_note_sent(const char *directory, int content, unsigned piece)
         }
         if (content <= lab->refetch.last_content &&
             (lab->refetch.pieces[content] >> piece & 1) == 0) {
-            memset(&lab->refetch, 0, sizeof lab->refetch);
+            lab->refetch.is_on = false;
         }
         lab->sent_pieces[content] |= (uint8_t)(1U << piece);
     }
