@@ -50,6 +50,8 @@ def deletions(lab: Lab, anna: Client, bob: Client) -> None:
     seen = {name for call in calls for name in re.findall(r'IMG_\d+', call)}
     # One file tells whether the folder is still the same one (renamed_item.c).
     check(calls and len(seen - {'IMG_000300'}) <= 1, 'no whole scan: %s' % sorted(seen))
+    check(not any(re.search(r'"\d+/\.p2pignore', call) for call in calls),
+          'a subfolder without a .p2pignore costs no lookup of it')
     check(sum('IMG_' in path for path in files) == FILES - 1, 'the others stay')
 
     for number in range(7):

@@ -6,6 +6,7 @@
 #include "engine/local/rules/misnamed.h"
 
 #include <dirent.h>
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,11 +15,15 @@
 #include "util/spelling.h"
 #include "wire/ignore.h"
 
+static bool is_any_spelling(const char *name)
+{
+    return spelling_is(name, IGNORE_FILE) ||
+           spelling_is(name, IGNORE_FILE ".txt");
+}
+
 static bool is_misnamed(const char *name)
 {
-    return name[0] == '.' && strcmp(name, IGNORE_FILE) != 0 &&
-           (spelling_is(name, IGNORE_FILE) ||
-            spelling_is(name, IGNORE_FILE ".txt"));
+    return is_any_spelling(name) && strcmp(name, IGNORE_FILE) != 0;
 }
 
 static int refuse(const char *directory, const char *name, struct err *e)
@@ -54,4 +59,22 @@ int misnamed_check(const char *directory, struct err *e)
     }
     closedir(entries);
     return rv;
+}
+
+bool misnamed_finds_no_spelling(const char *directory)
+{
+    DIR *entries = opendir(directory);
+    const struct dirent *entry;
+    bool has_none;
+
+    if (entries == NULL) {
+        return false;
+    }
+    do {
+        errno = 0;
+        entry = readdir(entries);
+    } while (entry != NULL && !is_any_spelling(entry->d_name));
+    has_none = entry == NULL && errno == 0;
+    closedir(entries);
+    return has_none;
 }

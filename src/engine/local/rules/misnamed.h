@@ -10,4 +10,8 @@
  * that renames it, if it has one under a slightly wrong name. Otherwise 0. */
 int misnamed_check(const char *directory, struct err *e);
 
+/* Whether `directory` was read completely, and has no .p2pignore under the
+ * right name or a wrong one. */
+bool misnamed_finds_no_spelling(const char *directory);
+
 #endif /* P2P_ENGINE_RULES_MISNAMED_H */

@@ -159,33 +159,33 @@ static void recall_nested(const struct rules *r, struct rules_directory *d)
     }
 }
 
-static void check_misnamed(const struct rules *r, struct rules_directory *d)
+static void read_nested(struct rules *r, struct rules_directory *d,
+                        const char *directory)
 {
-    char *path = mem_join(r->top, d->path);
+    char *inside = mem_join(d->path, IGNORE_FILE);
+    char *path = mem_join(r->top, inside);
+    const bool may_read =
+        r->fd >= 0 && r->nested_bytes <= IGNORE_FILES_TOTAL_MAX;
     struct err e = {0};
+    const int rv = may_read && may_exist(r, inside)
+                       ? ignorefile_read(path, &d->text, &e)
+                       : misnamed_check(directory, &e);
 
-    if (misnamed_check(path, &e) < 0) {
+    if (rv < 0) {
         d->problem = mem_strdup(e.text);
     }
+    r->nested_bytes += d->text != NULL ? strlen(d->text) : 0;
     free(path);
+    free(inside);
 }
 
 static void load_nested(struct rules *r, struct rules_directory *d)
 {
-    char *inside = mem_join(d->path, IGNORE_FILE);
+    char *directory = mem_join(r->top, d->path);
 
-    if (r->fd >= 0 && r->nested_bytes <= IGNORE_FILES_TOTAL_MAX &&
-        may_exist(r, inside)) {
-        char *path = mem_join(r->top, inside);
-        struct err e = {0};
-
-        if (ignorefile_read(path, &d->text, &e) < 0) {
-            d->problem = mem_strdup(e.text);
-        }
-        r->nested_bytes += d->text != NULL ? strlen(d->text) : 0;
-        free(path);
-    } else {
-        check_misnamed(r, d);
+    /* Most directories have no such file, and their listing alone shows it. */
+    if (!misnamed_finds_no_spelling(directory)) {
+        read_nested(r, d, directory);
     }
     if (r->nested_bytes > IGNORE_FILES_TOTAL_MAX && r->err.code != P2P_EIO) {
         (void)err_set(&r->err, P2P_ETOOBIG,
@@ -196,7 +196,7 @@ static void load_nested(struct rules *r, struct rules_directory *d)
     if (d->text == NULL) {
         recall_nested(r, d);
     }
-    free(inside);
+    free(directory);
 }
 
 struct rules_directory *patterns_load(struct rules *r,
