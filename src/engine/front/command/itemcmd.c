@@ -327,7 +327,7 @@ static void add_filter(struct rows *rows, const struct transfer *t)
         selection_sum_excluded(filter, transfer_manifest(t));
 
     add_filter_lines(rows, "only", _("Only"), filter, SELECT_ONLY);
-    add_filter_lines(rows, "also", _("Also"), filter, SELECT_ALSO);
+    add_filter_lines(rows, "also", _("Also selected"), filter, SELECT_ALSO);
     selection_drop(&filter, SELECT_GET, SELECT_NOTHING);
     add_filter_lines(rows, "only", _("Only"), filter, SELECT_GET);
     add_filter_lines(rows, "exclude", _("Exclude"), filter, SELECT_EXCLUDE);

@@ -93,8 +93,8 @@ static void warn_of_other_place(struct follow_rule *r, uint64_t request)
         char *some = status_first_of(path, count);
 
         core_warn(c, request, "other_place", r->group,
-                  _("Updates still go to %s. To change that, move or copy it "
-                    "to %s, and repeat this command."),
+                  _("Updates still go to %s. To get them in %s instead, move "
+                    "or copy those files there, and repeat this command."),
                   some, r->directory);
         free(some);
         free(path);

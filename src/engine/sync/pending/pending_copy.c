@@ -117,7 +117,8 @@ static bool choose_place(struct pending_item *o, const struct index_row *older)
     if (!pending_store_names_place(o)) {
         pending_copy_forget(o, there);
     } else if (o->is_followed) { /* the retry builds on that copy */
-        pending_attempt_fail(o, P2P_EBUSY, _("another download has its path"));
+        pending_attempt_fail(o, P2P_EBUSY,
+                             _("another download is using the destination"));
     } else {
         mem_set_string(&o->file_name, a->file_name);
         timer_start(o->all->soon, 0);
