@@ -184,6 +184,25 @@ def stalled_get(lab: Lab, anna: Client, bob: Client) -> None:
     wait_has(bob, {'misc/1.jpg', '2024/italy/1.jpg', '2024/spain/1.jpg'})
 
 
+def pending_refill(lab: Lab, anna: Client, bob: Client) -> None:
+    """`get --only` into a vanished archive has to wait, and the client is restarted."""
+    publish(anna, bob, Path(lab.path('album')), TRIPS)
+    bob.do('download_file club album --exclude 2024/spain')
+    bob.do('follow club --into ' + bob.home)
+    lab.tracker.stop()
+    anna.kill()
+    shutil.rmtree(bob.home + '/album')
+    for word in 'misc', '2024/italy/1.jpg':
+        reply = bob.ask('download_file club album %s/ --only %s' % (bob.home, word))
+        check('is kept' in str(reply), 'the download waits: %s' % reply)
+    bob.process.terminate()  # its status tells of those failures
+    bob.process.wait()
+    lab.tracker.start()
+    anna.start()
+    bob.start()
+    wait_has(bob, set(TRIPS) - {'2024/spain/1.jpg'})
+
+
 PARTS = (get_words, follow_words, exceptions, vanished, vanished_exclusion, namesakes,
-         hidden_rename, stalled_get)
+         hidden_rename, stalled_get, pending_refill)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

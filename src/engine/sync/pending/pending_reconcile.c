@@ -576,6 +576,9 @@ static void replace(struct pending_item *o, struct index_row *row,
         } else if (o->adopts && pending_is_at_target(o, row)) {
             pending_selection_inherit(o, row);
         }
+        if (o->is_stored && o->inherited_filter != NULL) {
+            (void)pending_store_keep(o, NULL);
+        }
         pending_copy_forget(o, row);
     }
 }

@@ -99,7 +99,8 @@ struct file_selection *pending_selection_changes(const struct pending_item *o,
     selection_respell(&changes, m);
     filter = merge_into(row, changes, m);
     selection_admit(&changes, m, filter, merged);
-    if (selection_has(filter, SELECT_GET, NULL)) {
+    if (selection_has(filter, SELECT_GET, NULL) ||
+        selection_has(o->inherited_filter, SELECT_GET, NULL)) {
         selection_add(&changes, SELECT_GET, merged);
     }
     if (o->is_for_link) { /* a guest's request types no word */

@@ -2,7 +2,8 @@
 /* A pending download is stored in the table "orders", under the `copy` key of
  * its row. The value (pack.h) has: the STORED_ flags, the typed name if it is
  * unresolved, `only`, the message of a failure, the row as indexrow.c encodes
- * it, `anew_directory`, and the filter. */
+ * it, `anew_directory`, the filter, and the inherited filter if there is one.
+ */
 #include "config.h"
 
 #include "engine/sync/pending/pending_store.h"
@@ -390,6 +391,9 @@ static void store(const struct pending_item *o, const struct index_row *row)
     pack_bytes(&value, encoded, size);
     pack_text(&value, o->anew_directory);
     selection_pack(&value, o->filter);
+    if (o->inherited_filter != NULL) {
+        selection_pack(&value, o->inherited_filter);
+    }
     profiledb_put(db_of(o->all), PROFILEDB_ORDERS, row->copy, INDEX_HASH,
                   buf_head(&value), buf_length(&value));
     buf_close(&value);
@@ -489,6 +493,10 @@ static void inherit(struct pending_item *o, const struct pending_item *twin)
     if (only == NULL) {
         keep_words(&filter, twin);
         keep_words(&filter, o);
+    }
+    /* A `get` without --only asks for more than the replaced copy had. */
+    if (o->inherited_filter == NULL && (o->only != NULL || o->is_followed)) {
+        o->inherited_filter = selection_copy(twin->inherited_filter);
     }
     free(o->only);
     o->only = only;
@@ -642,7 +650,8 @@ void pending_store_bind(struct pending_item *o, const struct listing *l)
 
 struct stored_pending {
     uint64_t flags;
-    const char *words, *only, *failure, *anew_directory, *filter; /* or NULL */
+    /* Each may be NULL. */
+    const char *words, *only, *failure, *anew_directory, *filter, *inherited;
     struct index_row row;
 };
 
@@ -674,6 +683,7 @@ static void restore(struct pending_set *all, struct stored_pending *s)
     }
     o->only = mem_strdup(s->only);
     o->filter = selection_parse(s->filter);
+    o->inherited_filter = selection_parse(s->inherited);
     o->anew_directory = mem_strdup(s->anew_directory);
     o->detail = mem_strdup(s->failure);
     o->cause = o->detail != NULL ? PENDING_FAILED : PENDING_NO_CAUSE;
@@ -700,6 +710,7 @@ static bool read_order(struct pending_set *all, const struct profiledb_row *r)
     encoded = unpack_bytes(&u, &size);
     s.anew_directory = unpack_text(&u);
     s.filter = unpack_text(&u);
+    s.inherited = u.left > 0 ? unpack_text(&u) : NULL;
     if (r->is_damaged || r->key_size != INDEX_HASH || u.has_failed ||
         !indexrow_decode(r->key, encoded, size, &s.row) ||
         s.row.state != INDEX_INCOMPLETE) {
