@@ -85,6 +85,22 @@ def job_running(lab: Lab, anna: Client, bob: Client) -> None:
     check(set(tree(job)) == {'set/large.csv'}, 'the job keeps its selection')
 
 
+def small_job(lab: Lab, anna: Client, bob: Client) -> None:
+    source, archive = lab.path('source'), lab.path('archive')
+    publish(lab, anna, bob, {'large.bin': 3000000, 'y.csv': 10, 'z.json': 11})
+    bob.do('limit down 10K')
+    bob.do('download_file club set %s/ --only y.csv' % archive)
+    bob.do('follow club --only large.bin --only y.csv --into ' + archive)
+    wait_for(lambda: bob.transfer('set')['state'] == 'loading', 'the start of the archive')
+    check(set(once(bob, lab.path('job'), '--only z.json')) == {'set/z.json'}, '--once goes first')
+    shutil.rmtree(lab.path('job'))
+    bob.do('download_file club set %s/ --only z.json' % lab.path('look'))
+    check('must first finish' not in bob.log(), 'so does get')
+    bob.do('limit down none')
+    wait_for(lambda: tree(archive).get('set/large.bin') == tree(source)['set/large.bin'],
+             'the rest of the archive')
+
+
 def skipped_by_the_rule(lab: Lab, anna: Client, bob: Client) -> None:
     archive = lab.path('archive')
     bob.do('follow club --max 1 --into ' + archive)
@@ -244,6 +260,6 @@ def makefile(lab: Lab, anna: Client, bob: Client) -> None:
     check(make() == 0 and has_dataset(), 'make fetches the new version')
 
 
-run(lambda: run_parts(beside_an_archive, job_first, job_running,
+run(lambda: run_parts(beside_an_archive, job_first, job_running, small_job,
                       skipped_by_the_rule, foreign_selection, cleaned,
                       renamed, swapped, dotted, get_elsewhere, repeated, makefile))

@@ -12,6 +12,7 @@
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
@@ -41,6 +42,7 @@ enum active_copy_rank {
     RANK_MAIN_PARKED,
     RANK_FURTHER_LOADING,
     RANK_MAIN_LOADING,
+    RANK_FURTHER_SMALL, /* transfer_secondary_goes_first() */
 };
 
 struct active_copy {
@@ -115,8 +117,13 @@ static enum active_copy_rank rank_of(const struct index_row *row,
     if (row->role == INDEX_MAIN) {
         return rank_main(row);
     }
+    if (needs_others(row) && row->yields) {
+        return RANK_FURTHER_STALLED;
+    }
     if (needs_others(row)) {
-        return row->yields ? RANK_FURTHER_STALLED : RANK_FURTHER_LOADING;
+        return transfer_secondary_goes_first(row->transfer)
+                   ? RANK_FURTHER_SMALL
+                   : RANK_FURTHER_LOADING;
     }
     return !row->is_offered || !may_offer ? RANK_NONE
            : transfer_row_is_whole(row)   ? RANK_FURTHER_WHOLE

@@ -196,6 +196,24 @@ static bool has_twin(const struct transfer *t)
     return row != NULL;
 }
 
+static uint64_t count_missing(const struct transfer *t)
+{
+    const struct choice_sum sum = transfer_sum(t);
+
+    return sum.bytes - sum.bytes_here;
+}
+
+bool transfer_secondary_goes_first(const struct transfer *t)
+{
+    const struct index_row *rival = index_get(t->core->index, t->hash);
+
+    if (rival == NULL || rival->transfer == NULL ||
+        !transfer_is_awaited(t, GOAL_COMPLETE)) {
+        return false;
+    }
+    return count_missing(t) < count_missing(rival->transfer) / 2;
+}
+
 void transfer_secondary_opened(struct transfer *t, bool is_download)
 {
     struct item_record *r = t->record;
@@ -216,7 +234,8 @@ void transfer_secondary_opened(struct transfer *t, bool is_download)
             ? 0
             : BITFIELD_NONE;
     if (t->to_fill == 0 && t->origin != FILEJOB_DISK && rival != NULL &&
-        rival->state == INDEX_INCOMPLETE && !rival->is_paused) {
+        rival->state == INDEX_INCOMPLETE && !rival->is_paused &&
+        !transfer_secondary_goes_first(t)) {
         core_notice(t->core, NOTICE_WARNING, r->group, r->name,
                     _("%s must first finish in %s, where its download began, "
                       "and is then copied to %s"),

@@ -44,6 +44,9 @@ void transfer_secondary_identify(struct transfer *t,
 /* Call when a copy of any role has been opened. Assigns the roles, and decides
  * whether a download is filled from local copies. */
 void transfer_secondary_opened(struct transfer *t, bool is_download);
+/* Whether the secondary download `t` gets the swarm before that of the main
+ * copy: it is awaited, and lacks less than half as much. */
+bool transfer_secondary_goes_first(const struct transfer *t);
 /* Call when a download of any role has become complete. Standby downloads of
  * the same version then search for local sources again. */
 void transfer_secondary_completed(struct transfer *t);
