@@ -5,8 +5,10 @@ Arguments name the parts to run."""
 import os
 import re
 import shutil
+import sqlite3
 import sys
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from pathlib import Path
 
 from backloglib import run_parts
@@ -203,6 +205,31 @@ def pending_refill(lab: Lab, anna: Client, bob: Client) -> None:
     wait_has(bob, set(TRIPS) - {'2024/spain/1.jpg'})
 
 
+def once_widens(lab: Lab, anna: Client, bob: Client) -> None:
+    top, once = Path(lab.path('album')), 'follow club --once --into %s ' % bob.home
+    publish(anna, bob, top, TRIPS)
+    bob.do(once + '--exclude 2024')
+    bob.do(once + '--only 2024/spain')
+    publish(anna, bob, top, {'misc/2.jpg': 1, '2024/spain/2.jpg': 2})
+    bob.do(once + '--only 2024/spain')
+    check(has(bob, 'album') == {'misc/1.jpg', 'misc/2.jpg', '2024/spain/1.jpg', '2024/spain/2.jpg'},
+          '--only adds its files to a copy that has only exclusions')
+    (top / '2024/spain/1.jpg').rename(top / '2024/spain/3.jpg')
+    publish(anna, bob, top, {})
+    bob.do(once + '--only 2024/spain')
+    check('2024/spain/3.jpg' in has(bob, 'album'), 'also one that was renamed')
+    for line, count in ('downloads', 1), ('remove club album', 0):
+        bob.do(line)
+        restart(bob)
+        bob.do('follow club --once --only none --exclude misc --exclude 2024 --into none')
+        bob.stop()
+        with closing(sqlite3.connect(next(Path(bob.state).rglob('profile.db')))) as db:
+            keys = [key for key, in db.execute('SELECT key FROM follows')]
+        check(sum(key.startswith(b'once ') and b'/none/' not in key for key in keys) == count,
+              'the words are remembered as long as the copy')
+        bob.start()
+
+
 PARTS = (get_words, follow_words, exceptions, vanished, vanished_exclusion, namesakes,
-         hidden_rename, stalled_get, pending_refill)
+         hidden_rename, stalled_get, pending_refill, once_widens)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

@@ -14,6 +14,7 @@
 
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
@@ -24,6 +25,7 @@
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/bitfield.h"
+#include "util/buf.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -280,6 +282,53 @@ static bool has_mark(const struct follow_rule *r, const struct index_row *copy,
     return has;
 }
 
+static bool is_at_or_in(const struct index_row *row, const char *directory)
+{
+    char *path = mem_join(row->directory, row->file_name);
+    const bool is = mounts_is_below(path, directory);
+
+    free(path);
+    return is;
+}
+
+/* Whether a copy is left to which the mark with this key can apply. Without
+ * --into, that may be a main copy in any directory. */
+static bool has_marked_copy(struct index *x, const char *key)
+{
+    const char *path = strstr(key, " /"), *name = strrchr(key, '/');
+    const struct index_row *row = NULL;
+    char *directory;
+
+    if (path == NULL) {
+        return false;
+    }
+    directory = mem_strndup(path + 1, (size_t)(name - path - 1));
+    do {
+        row = index_named_copy(x, name + 1, row);
+    } while (row != NULL && row->role != INDEX_MAIN &&
+             !is_at_or_in(row, directory));
+    free(directory);
+    return row != NULL;
+}
+
+static void delete_if_unused(void *core, const struct profiledb_row *mark)
+{
+    struct core *c = core;
+    char *key = mem_strndup((const char *)mark->key, mark->key_size);
+
+    if (!has_marked_copy(c->index, key)) {
+        profiledb_delete(profile_db(c->profile), PROFILEDB_FOLLOWS, mark->key,
+                         mark->key_size);
+    }
+    free(key);
+}
+
+void follow_once_delete_unused(struct core *c)
+{
+    (void)profiledb_each(profile_db(c->profile), PROFILEDB_FOLLOWS, "once ",
+                         strlen("once "), delete_if_unused, c);
+}
+
 bool follow_once_may_widen(const struct follow_rule *r,
                            const struct index_row *copy)
 {
@@ -293,6 +342,40 @@ bool follow_once_may_widen(const struct follow_rule *r,
     return may;
 }
 
+/* Returns an exception for each file that `words` select and the exclusions of
+ * `own` leave out. An --only word would exclude the rest of such a copy, and
+ * ending an exclusion would fetch files that nobody asked for. */
+static struct file_selection *
+make_exceptions(const struct file_selection *own,
+                const struct file_selection *words, const struct manifest *m)
+{
+    struct file_selection *plain = selection_copy(own), *changes = NULL;
+    struct bitfield *files = selection_files(words, m), *selected;
+    struct buf lines;
+
+    selection_drop(&plain, SELECT_EXCEPTION, NULL);
+    selection_drop(&plain, SELECT_STRAY, NULL);
+    selected = selection_files(plain, m);
+    bitfield_subtract(files, selected);
+    if (selection_has(own, SELECT_LOST, NULL)) {
+        selection_add(&changes, SELECT_EXCEPTION, "");
+    }
+    buf_init(&lines, PACK_MAX);
+    for (uint32_t n = 0; n < m->file_count; n++) {
+        if (bitfield_test(files, n)) {
+            (void)buf_printf(&lines, "\n%s", m->files[n].path);
+        }
+    }
+    if (buf_length(&lines) > 0 && buf_append(&lines, "", 1) == 0) {
+        selection_add(&changes, SELECT_EXCEPTION, (char *)buf_head(&lines) + 1);
+    }
+    buf_close(&lines);
+    bitfield_free(selected);
+    bitfield_free(files);
+    selection_clear(&plain);
+    return changes;
+}
+
 /* As with `get`, --only adds to the copy's words. Words that no longer match
  * are replaced, or the command could never succeed again. */
 static struct file_selection *widen(const struct follow_item *i,
@@ -302,17 +385,25 @@ static struct file_selection *widen(const struct follow_item *i,
     struct file_selection *own = transfer_choice_filter(held->transfer);
     struct file_selection *changes = NULL, *result;
 
-    selection_add(&changes, SELECT_EXCLUDE, "");
     if (selection_has(own, SELECT_GET, NULL)) {
         char *only = selection_words(words, SELECT_ONLY);
         char *exclude = selection_words(words, SELECT_EXCLUDE);
 
+        selection_add(&changes, SELECT_EXCLUDE, "");
         selection_add(&changes, SELECT_GET,
                       only != NULL ? only : SELECT_EVERYTHING);
         selection_add(&changes, SELECT_EXCLUDE, exclude);
         free(exclude);
         free(only);
+    } else if (selection_has(words, SELECT_ONLY, NULL) &&
+               !selection_has(own, SELECT_ONLY, NULL)) {
+        changes =
+            make_exceptions(own, words, transfer_manifest(held->transfer));
     } else {
+        selection_add(&changes, SELECT_EXCLUDE, "");
+        if (selection_has(own, SELECT_LOST, NULL)) {
+            selection_add(&changes, SELECT_EXCEPTION, "");
+        }
         if (!selection_has(words, SELECT_ONLY, NULL) ||
             selection_has(own, SELECT_LOST, NULL)) {
             selection_add(&changes, SELECT_ONLY, "");

@@ -58,4 +58,7 @@ bool follow_once_may_widen(const struct follow_rule *r,
 struct file_selection *follow_once_selection(const struct follow_item *i,
                                              const struct index_row *held);
 
+/* Delete what is stored about the selections of copies that were removed. */
+void follow_once_delete_unused(struct core *c);
+
 #endif /* P2P_ENGINE_FOLLOW_ONCE_H */

@@ -20,6 +20,7 @@
 #include "engine/sync/follow/follow_examine.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_place.h"
+#include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_room.h"
@@ -571,6 +572,7 @@ static void on_places_seen(void *core)
 
     if (!c->is_stopping) {
         follows_of(c)->has_seen_places = true;
+        follow_once_delete_unused(c);
         /* This refreshes the stored identities of the disks. */
         follows_look(c, NULL, (struct rule_look){0});
         follows_wake(c);
