@@ -137,6 +137,36 @@ def get(lab: Lab, anna: Client, bob: Client) -> None:
           not any('(kept' in path for path in album.files()), 'the changed file is replaced')
 
 
+def moved_and_edited(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(lab, anna, bob)
+    bob.do('follow club album --only trip --into ' + bob.home)
+    album.wait_has(below('trip'))
+    (album.top / 'trip/3.raw').unlink()
+    album.move('trip', 'italy', {'italy/1.jpg': 11, 'italy/5.jpg': 5})
+    album.fails('follow club album --once', 'italy')
+    check(album.files() == {'trip/1.jpg', 'italy/day/2.jpg', 'italy/empty'},
+          'the edited file stays where it was, and the deleted one goes')
+    album.move('italy', 'rome', {'rome/day/2.jpg': 21})
+    album.fails('follow club album --once', 'rome')
+    check(album.files() == {'trip/1.jpg', 'italy/day/2.jpg', 'rome/empty'}, 'so does a stray')
+    album.take_advice('rome')
+    album.wait_has({'trip/1.jpg', 'italy/day/2.jpg', 'rome/1.jpg', 'rome/day/2.jpg', 'rome/empty',
+                    'rome/5.jpg'})
+
+
+def all_edited(lab: Lab, anna: Client, bob: Client) -> None:
+    """Only the name tells where the file went. An older namesake tells nothing."""
+    album = Album(lab, anna, bob)
+    album.publish({'trip/top.txt': 60})
+    album.succeeds('get club album --only misc --only trip/top.txt')
+    (album.top / 'trip/top.txt').unlink()
+    album.move('misc', 'other', {'other/4.jpg': 41})
+    album.fails('get club album', '--only other')
+    check(album.files() == {'misc/4.jpg'}, 'the edited file stays, and the deleted one goes')
+    album.take_advice('other')
+    check((album.copy / 'other/4.jpg').stat().st_size == 41, 'the advice brings the new content')
+
+
 def secondary(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(lab, anna, bob, 'job')
     album.succeeds('get club album')
@@ -163,5 +193,6 @@ def nothing_grows(lab: Lab, anna: Client, bob: Client) -> None:
     check(album.files() == set(tree(str(album.top))), 'get of the same version adds the rest')
 
 
-PARTS = (rule, matches_again, words_change, get, secondary, nothing_grows)
+PARTS = (rule, matches_again, words_change, get, moved_and_edited, all_edited, secondary,
+         nothing_grows)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

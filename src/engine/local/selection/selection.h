@@ -52,6 +52,9 @@ enum selection_kind {
     SELECT_STRAY = 's',
     /* A stray file that its author has changed since. It is not updated. */
     SELECT_OUTDATED = 'o',
+    /* The former path of an OUTDATED file that was moved and changed in one
+     * version. The copy's file stays there. */
+    SELECT_FORMER_PATH = 'f',
     SELECT_VANISHED_ONLY = 'v',    /* a rule's word whose files were deleted */
     SELECT_VANISHED_EXCLUDE = 'x', /* an excluded path that no longer exists */
 };
@@ -112,7 +115,8 @@ struct file_selection *selection_update(const struct selection_past *past,
                                         const struct file_selection *changes,
                                         const struct manifest *m);
 
-/* Adds the paths of the STRAY or OUTDATED files of `s` to the set `paths`. */
+/* Adds the paths of the STRAY, OUTDATED or FORMER_PATH marks of `s` to the set
+ * `paths`. */
 void selection_list_strays(const struct file_selection *s,
                            enum selection_kind kind, struct map *paths);
 

@@ -30,6 +30,11 @@ struct marking {
     struct map *stray_files; /* a set: the paths in the next two lists */
     struct file_selection *strays, **strays_end; /* of the word at hand */
     struct file_selection *covered, **covered_end;
+    /* The word's files whose content and path are both gone, as marks. */
+    struct file_selection *missing, **missing_end;
+    /* Each tail of an added file's path -> that manifest_file. NULL until a
+     * file is missing. */
+    struct map *added;
     struct file_selection *marks, **marks_end;
 };
 
@@ -97,6 +102,17 @@ static void add_stray(struct marking *k, enum selection_kind kind, size_t file,
     free(text);
 }
 
+static void note_missing(struct marking *k, const char *path, const char *rest)
+{
+    char *text = stray_text(path, rest);
+
+    if (!selection_find_file(k->now.m, path, &(size_t){0})) {
+        k->missing_end =
+            selection_push(k->missing_end, SELECT_FORMER_PATH, text);
+    }
+    free(text);
+}
+
 /* Follows `file` of the old version to its new path. Returns false if it has
  * none. An empty file has no content to be recognized by, so it is looked for
  * at the place of the word's first stray. */
@@ -117,6 +133,8 @@ static bool follow_file(struct marking *k, enum selection_kind kind,
     }
     if (is_found) {
         add_stray(k, kind, next, rest);
+    } else {
+        note_missing(k, k->before.m->files[file].path, rest);
     }
     return is_found;
 }
@@ -148,17 +166,29 @@ static bool is_stray(const struct file_selection *mark)
            (mark->kind == SELECT_STRAY || mark->kind == SELECT_OUTDATED);
 }
 
+static bool belongs_to_lost(const struct file_selection *mark)
+{
+    return is_stray(mark) || (mark != NULL && mark->kind == SELECT_FORMER_PATH);
+}
+
+/* The entry behind `mark`, which may be NULL. */
+static const struct file_selection *
+first_behind(const struct file_selection *mark)
+{
+    return mark != NULL ? mark->next : NULL;
+}
+
 /* Follows the strays behind the mark `lost`: the empty ones or the others. */
 static void follow_strays(struct marking *k, const struct file_selection *lost,
                           bool are_empty)
 {
-    const struct file_selection *s = lost != NULL ? lost->next : NULL;
+    const struct file_selection *s = first_behind(lost);
 
-    for (; is_stray(s); s = s->next) {
+    for (; belongs_to_lost(s); s = s->next) {
         char *path = selection_stray_path(s);
         size_t i;
 
-        if (selection_find_file(k->before.m, path, &i) &&
+        if (is_stray(s) && selection_find_file(k->before.m, path, &i) &&
             (k->before.m->files[i].size == 0) == are_empty &&
             !follow_file(k, s->kind, i, rest_of(s)) &&
             selection_find_file(k->now.m, path, &i)) {
@@ -172,7 +202,7 @@ static void follow_strays(struct marking *k, const struct file_selection *lost,
 static void follow_covered(struct marking *k,
                            const struct file_selection *cover)
 {
-    const struct file_selection *s = cover != NULL ? cover->next : NULL;
+    const struct file_selection *s = first_behind(cover);
 
     for (; s != NULL && s->kind == SELECT_COVERED_FILE; s = s->next) {
         char *path = selection_stray_path(s);
@@ -180,6 +210,101 @@ static void follow_covered(struct marking *k,
 
         if (selection_find_file(k->before.m, path, &i)) {
             (void)follow_file(k, SELECT_STRAY, i, rest_of(s));
+        }
+        free(path);
+    }
+}
+
+/* ---- Files that were moved and changed at once -------------------------- */
+
+/* Indexes the files of the new version whose path and content are both new. */
+static struct map *index_added(const struct marking *k)
+{
+    const struct manifest *m = k->now.m;
+    struct bitfield *moved = bitfield_new((uint32_t)m->file_count);
+    struct map *added = map_new();
+
+    for (size_t i = 0; i < k->before.m->file_count; i++) {
+        if (k->past->successors[i] != UINT32_MAX) {
+            (void)bitfield_set(moved, k->past->successors[i]);
+        }
+    }
+    for (uint32_t i = 0; i < m->file_count; i++) {
+        const char *tail = m->files[i].path;
+
+        if (bitfield_test(moved, i) ||
+            selection_find_file(k->before.m, tail, &(size_t){0})) {
+            continue;
+        }
+        while (tail != NULL) {
+            const char *slash = strchr(tail, '/');
+
+            (void)map_put_text(added, tail, &m->files[i]);
+            tail = slash != NULL ? slash + 1 : NULL;
+        }
+    }
+    bitfield_free(moved);
+    return added;
+}
+
+/* Returns an added file with the name of the missing one, or NULL. One beside
+ * the word's other strays is preferred, and then one in the same subdirectory.
+ */
+static const struct manifest_file *
+find_namesake(struct marking *k, const struct file_selection *missing)
+{
+    const char *rest = rest_of(missing);
+    const struct manifest_file *f = NULL;
+
+    if (k->added == NULL) {
+        k->added = index_added(k);
+    }
+    if (k->strays != NULL) {
+        char *place = place_of(k->strays), *path = mem_join(place, rest);
+
+        f = map_get_text(k->added, path);
+        free(path);
+        free(place);
+    }
+    if (f == NULL) {
+        f = map_get_text(k->added, rest);
+    }
+    return f != NULL ? f : map_get_text(k->added, base_name(missing->text));
+}
+
+/* A missing file with a new namesake may have been moved and changed, so it is
+ * not treated as deleted. The namesake may be unrelated, so it is not fetched.
+ */
+static void follow_missing(struct marking *k)
+{
+    for (const struct file_selection *s = k->missing; s != NULL; s = s->next) {
+        const struct manifest_file *f = find_namesake(k, s);
+        const size_t file = f != NULL ? (size_t)(f - k->now.m->files) : 0;
+
+        if (f == NULL) {
+            continue;
+        }
+        add_stray(k, SELECT_OUTDATED, file, rest_of(s));
+        if (!bitfield_test(k->selected, (uint32_t)file)) {
+            k->strays_end =
+                selection_push(k->strays_end, SELECT_FORMER_PATH, s->text);
+        }
+    }
+    selection_clear(&k->missing);
+}
+
+/* Keeps the former paths behind the mark `lost` while the word has strays: the
+ * version that added them may not have been applied yet. */
+static void keep_former_paths(struct marking *k,
+                              const struct file_selection *lost)
+{
+    for (const struct file_selection *s = first_behind(lost);
+         k->strays != NULL && belongs_to_lost(s); s = s->next) {
+        char *path = selection_stray_path(s);
+
+        if (s->kind == SELECT_FORMER_PATH &&
+            !selection_find_file(k->now.m, path, &(size_t){0})) {
+            k->strays_end = selection_push(k->strays_end, s->kind, s->text);
         }
         free(path);
     }
@@ -212,14 +337,18 @@ static void mark_only(struct marking *k, const struct file_selection *w)
     }
     k->strays_end = &k->strays;
     k->covered_end = &k->covered;
+    k->missing_end = &k->missing;
     k->stray_files = map_new();
     if (is_new) {
         follow_word(k, w->text, false);
         follow_word(k, w->text, true);
+        follow_missing(k);
     } else if (!k->have_words_changed) {
         follow_strays(k, mark, false);
         follow_strays(k, mark, true);
         follow_covered(k, cover);
+        follow_missing(k);
+        keep_former_paths(k, mark);
     }
     map_free(k->stray_files, NULL);
     if (k->strays != NULL) {
@@ -302,6 +431,7 @@ struct file_selection *selection_update(const struct selection_past *past,
     selection_clear(&k.marks);
     selection_clear(&old_marks);
     bitfield_free(k.selected);
+    map_free(k.added, NULL);
     map_free(k.covers, NULL);
     map_free(k.marked, NULL);
     return words;

@@ -132,6 +132,7 @@ bool selection_is_mark(const struct file_selection *w)
     case SELECT_LOST:
     case SELECT_STRAY:
     case SELECT_OUTDATED:
+    case SELECT_FORMER_PATH:
     case SELECT_VANISHED_ONLY:
     case SELECT_VANISHED_EXCLUDE:
         return true;

@@ -77,6 +77,7 @@ void apply_let_go_excluded(struct planner *p, const struct item_record *old)
     outdated = map_new();
     selection_list_strays(old->filter, SELECT_STRAY, strays);
     selection_list_strays(words, SELECT_OUTDATED, outdated);
+    selection_list_strays(words, SELECT_FORMER_PATH, outdated);
     own_paths = map_new();
     for (size_t i = 0; old->layout != NULL && i < m->file_count; i++) {
         map_put_text(own_paths, layout_file(old->layout, m, i),
