@@ -7,7 +7,7 @@ import shlex
 from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
 from placelib import fill, listed, tree
-from statuslib import shell
+from statuslib import entries, shell
 
 ALBUM = {'a.jpg': 10, 'b.jpg': 11, 'day/c.raw': 12}
 
@@ -57,6 +57,19 @@ def selected_by_rule(lab: Lab, anna: Client, bob: Client) -> None:
               'no warning for a rule with ' + words)
 
 
+def status_tells(lab: Lab, anna: Client, bob: Client) -> None:
+    for name in 'album', 'by rule', 'unfollowed':
+        publish(lab, anna, bob, name, ALBUM)
+        bob.do("download_file club '%s' --only '*.jpg'" % name)
+    bob.do("follow club 'by rule' --only a.jpg")
+    bob.do('follow club album')
+    note, = wait_for(lambda: entries(bob, 'behind', 'partial_copy'), 'the note')
+    check(note['name'] == 'album' and not note['problem'], 'only for the rule that wants all')
+    said(bob, note['command'])
+    check(tree(bob.home + '/album') == tree(lab.path('album')), 'its command brings the rest')
+    wait_for(lambda: not entries(bob, 'behind', 'partial_copy'), 'the end of the note')
+
+
 def looked_at(lab: Lab, anna: Client, bob: Client) -> None:
     for name, rule in ('named', 'named'), ('once', 'once --once'), ('in group', ''):
         publish(lab, anna, bob, name, ALBUM)
@@ -87,4 +100,4 @@ def originals(lab: Lab, anna: Client, bob: Client) -> None:
               'a mistyped word is named beside an original')
 
 
-run(lambda: run_parts(partial, looked_at, selected_by_rule, originals))
+run(lambda: run_parts(partial, status_tells, looked_at, selected_by_rule, originals))

@@ -448,9 +448,7 @@ static void look_at(struct census_pass *p, const struct index_row *row)
         lag = LAGS;
     }
     count_row(&p->lags[lag], row);
-    if (row->has_marks) {
-        statusselection_add(p->core, row, p->list);
-    }
+    statusselection_add(p->core, row, p->list);
     if (row->is_original) {
         if (!row->is_withdrawn && !row->is_paused) {
             count_original(p, row);

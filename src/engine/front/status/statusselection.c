@@ -8,7 +8,9 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
+#include "engine/local/store/item.h"
 #include "engine/sync/follow/follow_status.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -97,8 +99,37 @@ static void add_note(struct rows *list, const struct index_row *row,
     free(lines);
 }
 
-void statusselection_add(struct core *c, const struct index_row *row,
-                         struct rows *list)
+/* Adds a note if `get --only` keeps a stored rule from downloading all of a
+ * folder. A rule's own --only replaces those words. */
+static void add_partial(struct core *c, const struct index_row *row,
+                        struct rows *list)
+{
+    struct file_selection *s = NULL;
+
+    (void)item_load_selection(profile_db(c->profile), row->key, &s);
+    if (selection_has(s, SELECT_GET, NULL) &&
+        !selection_has(s, SELECT_ONLY, NULL)) {
+        char *operand =
+            transfer_row_operand(c, filelist_loaded(c->files, row->group), row);
+
+        add_entry(
+            list, row,
+            (struct status_entry){
+                .kind = STATUS_BEHIND,
+                .cause = "partial_copy",
+                .message =
+                    mem_printf(_("Auto-download keeps only part of %s/%s up to "
+                                 "date: the files that you chose with 'get'."),
+                               row->directory, row->file_name),
+                .command = status_command("get", row->group, operand, "--only",
+                                          SELECT_EVERYTHING, NULL)});
+        free(operand);
+    }
+    selection_clear(&s);
+}
+
+static void add_marks(struct core *c, const struct index_row *row,
+                      struct rows *list)
 {
     struct file_selection *s =
         row->is_away ? NULL : transfer_strays_load(c, row);
@@ -120,4 +151,21 @@ void statusselection_add(struct core *c, const struct index_row *row,
     }
     add_note(list, row, s, SELECT_VANISHED_EXCLUDE);
     selection_clear(&s);
+}
+
+static bool is_partial_download(const struct index_row *row)
+{
+    return row->is_partial && row->role == INDEX_MAIN && !row->is_original &&
+           row->order == NULL && !row->is_away && !row->is_withdrawn;
+}
+
+void statusselection_add(struct core *c, const struct index_row *row,
+                         struct rows *list)
+{
+    if (row->has_marks) {
+        add_marks(c, row, list);
+    }
+    if (is_partial_download(row) && follow_status_wants_all(c, row)) {
+        add_partial(c, row, list);
+    }
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* statusselection: the entries of `status` about words of --only and --exclude
- * that have stopped matching. */
+ * that have stopped matching, or that narrow what a follow rule gets. */
 #ifndef P2P_ENGINE_STATUSSELECTION_H
 #define P2P_ENGINE_STATUSSELECTION_H
 

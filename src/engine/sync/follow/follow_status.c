@@ -542,6 +542,13 @@ bool follow_status_covers(struct core *c, const struct index_row *row)
     return find_rule(c, row, false) != NULL;
 }
 
+bool follow_status_wants_all(struct core *c, const struct index_row *row)
+{
+    const struct follow_rule *r = find_rule(c, row, false);
+
+    return r != NULL && !selection_has(r->words, SELECT_ONLY, NULL);
+}
+
 bool follow_status_names_item(struct core *c, const struct index_row *row)
 {
     const struct follow_rule *r = first_rule(c);

@@ -26,6 +26,9 @@ char *follow_status_names(struct core *c, const char *group);
 /* Whether one of the user's stored rules covers the item of `row`. */
 bool follow_status_covers(struct core *c, const struct index_row *row);
 
+/* Whether such a rule has no --only, and so asks for all of the item. */
+bool follow_status_wants_all(struct core *c, const struct index_row *row);
+
 /* Whether such a rule names the item, and is not for its whole group. */
 bool follow_status_names_item(struct core *c, const struct index_row *row);
 
