@@ -51,7 +51,7 @@ def dump_never_finishes(lab: Lab, anna: Client, bob: Client) -> None:
         publish(anna, bob, make_file(lab.path('dump'), 8 << 20, day))
         wait_piece(bob, 'dump')
         pass_hours(bob, 20)
-    wait_for(lambda: 'only newer data' in str(problems(bob)), 'the problem')
+    wait_for(lambda: 'does not finish' in str(problems(bob)), 'the problem')
     bob.do('limit down none')
     wait_for(lambda: not problems(bob), 'a complete dump to end it')
 

@@ -162,8 +162,9 @@ static void store_anew(struct profiledb *db, const char *top,
 int lastignore_refuse(const char *directory, struct err *e)
 {
     return err_set(e, P2P_EIO,
-                   _("%s has no .p2pignore, and its last patterns cannot be "
-                     "read from profile.db; give it one, which may be empty"),
+                   _("%s has no .p2pignore, and its remembered ignore patterns "
+                     "cannot be read from profile.db; create a .p2pignore "
+                     "there, even an empty one"),
                    directory);
 }
 
@@ -483,15 +484,17 @@ static int refuse_doubted(const char *top, const char *from, struct err *e)
     if (is_released(from)) {
         return err_set(
             e, P2P_EIO,
-            _("%s may have been %s, whose last patterns cannot be read "
-              "from profile.db; give it a .p2pignore, which may be empty"),
+            _("%s may have been moved or copied from %s, whose remembered "
+              "ignore patterns cannot be read from profile.db; create a "
+              ".p2pignore in the new folder, even an empty one"),
             top, from);
     }
     return err_set(
         e, P2P_EIO,
-        _("%s may have been %s, whose last patterns cannot be read from "
-          "profile.db; give it a .p2pignore, which may be empty. To end those "
-          "patterns for all folders, create an empty %s/.p2pignore"),
+        _("%s may have been moved or copied from %s, whose remembered ignore "
+          "patterns cannot be read from profile.db; create a .p2pignore in "
+          "the new folder, even an empty one. To discard those patterns for "
+          "all folders, create an empty %s/.p2pignore"),
         top, from, from);
 }
 

@@ -120,8 +120,8 @@ static char *explain_download(enum follow_stall stall,
     }
     if (follow_clock_is_overdue(&i->wait->clock) &&
         transfer_queue_is_receiving(row->transfer)) {
-        return mem_strdup(_("for three days only newer data has arrived, and "
-                            "no version is complete"));
+        return mem_strdup(_("data arrives, but none of what was missing three "
+                            "days ago, and the download does not finish"));
     }
     rows_init(&rows, ROWS_TRANSFERS);
     t = rows_add(&rows);

@@ -195,8 +195,9 @@ void follow_waits_open(struct follow_waits *all, struct profiledb *db)
     }
     if (!is_intact) {
         profiledb_report(db, "%s",
-                         _("The record of how long followed items have waited "
-                           "was damaged, so a problem may be reported late"));
+                         _("The record of how long each auto-download has been "
+                           "behind was damaged, so 'status' may report a stuck "
+                           "one up to three days late"));
         all->is_outdated = true;
     }
     free(value);
