@@ -321,6 +321,18 @@ bool swarm_awaits_blocks(const struct swarm *s, uint32_t *rtt_ms)
     return false;
 }
 
+/* The played swarm has no picker, so no piece can be requested first. */
+void swarm_read(struct swarm *s, const void *who, uint64_t from, uint64_t end)
+{
+    (void)s, (void)who, (void)from, (void)end;
+}
+
+bool swarm_is_available(const struct swarm *s, uint32_t piece)
+{
+    (void)s, (void)piece;
+    return false;
+}
+
 bool swarm_is_read(const struct swarm *s)
 {
     (void)s;

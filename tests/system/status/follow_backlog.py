@@ -73,6 +73,25 @@ def first_download_grows(lab: Lab, anna: Client, bob: Client) -> None:
         write(top, range(day, day + 1), 1)
 
 
+def huge_file_comes_late(lab: Lab, anna: Client, bob: Client) -> None:
+    """By chance alone, the little that was missing would come long after three days."""
+    use_jumping_clock(lab, bob)
+    top = fill(lab.path('films'), {'short': 60 << 10})
+    bob.do('limit down 1K')
+    bob.do('follow club --into ' + bob.home)
+    publish(anna, bob, top)
+    wait_for(lambda: bob.transfer('films')['pieces'], 'the first download')
+    pass_hours(bob, 1)
+    publish(anna, bob, fill(top, {'huge': 64 << 20}))
+    bob.do('limit down 256K')
+    wait_piece(bob, 'films')
+    pass_hours(bob, 25)
+    wait_for(lambda: bob.transfer('films')['files_here'], 'the short film')
+    check(bob.transfer('films')['have'] < 6 << 20, 'it goes first after a day')
+    pass_hours(bob, 50)
+    check(not problems(bob), 'the download is healthy')
+
+
 def copies_vanish(lab: Lab, anna: Client, bob: Client) -> None:
     use_jumping_clock(lab, bob)
     served = fill(lab.path('served'), {'bills/may': 10, 'raw/run1': 20})

@@ -25,8 +25,9 @@
 #include "wire/manifest.h"
 
 enum {
-    UNSAVED_MS = 3600 * 1000, /* most clock time that a crash may lose */
-    STORED_PER_S = 100,       /* most waits that are written per second */
+    UNSAVED_MS = 3600 * 1000,    /* most clock time that a crash may lose */
+    HURRY_MS = 24 * 3600 * 1000, /* then the backlog is requested first */
+    STORED_PER_S = 100,          /* most waits that are written per second */
 };
 
 /* ---- Downloads ---------------------------------------------------------- */
@@ -84,6 +85,46 @@ static void note_download(struct follows *all, struct follow_wait *w,
     pieces = mem_resize(pieces, count + 1, sizeof *pieces);
     follow_clock_expect(&w->clock, version, pieces, count);
     w->download = serial;
+}
+
+/* A piece of the backlog that somebody online has, or BITFIELD_NONE. */
+static uint32_t find_old_piece(const struct follow_clock *clock,
+                               const struct transfer *t)
+{
+    for (size_t n = 0; n < clock->count; n++) {
+        const struct follow_piece *p = &clock->pieces[n];
+
+        if (p->state == FOLLOW_PIECE_BACKLOG &&
+            transfer_queue_is_available(t, p->index)) {
+            return p->index;
+        }
+    }
+    return BITFIELD_NONE;
+}
+
+/* The picker chooses by rarity, so a huge new file could keep a small backlog
+ * waiting until the item is overdue. After a day, one piece of the backlog is
+ * therefore requested first, as for a reader. */
+static void hurry_backlog(const struct follows *all,
+                          const struct follow_wait *w, struct transfer *t)
+{
+    const uint64_t serial = transfer_queue_serial(t);
+    uint64_t from = 0, end = 0;
+
+    if (serial == 0 || serial != w->download) {
+        return;
+    }
+    if (w->clock.waited_ms >= HURRY_MS && w->clock.newer > 0 &&
+        transfer_queue_is_receiving(t)) {
+        const uint64_t length = transfer_manifest(t)->piece_length;
+        const uint32_t piece = find_old_piece(&w->clock, t);
+
+        if (piece != BITFIELD_NONE) {
+            from = piece * length;
+            end = from + length;
+        }
+    }
+    transfer_queue_read(t, all, from, end);
 }
 
 /* The wait of the item whose main copy `t` downloads, or NULL. */
@@ -201,6 +242,7 @@ static void advance_item(struct follow_item *i, int64_t now_ms)
     }
     if (row != NULL && row->transfer != NULL) {
         note_download(all, w, row->transfer, BITFIELD_NONE);
+        hurry_backlog(all, w, row->transfer);
     }
     all->has_unsaved_time |=
         mode != FOLLOW_CLOCK_STOPPED && follow_waits_is_worth_storing(w);
