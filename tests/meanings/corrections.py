@@ -397,6 +397,9 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'status exits with 8 if only newer files or versions arrive. Fix the cause, or dismiss the '
     'entry; dismiss now stops that clock.':
         'system/status/follow_backlog.py',
+    'A rule for one item is a problem in status if the item leaves the list before any version '
+    'has arrived. Use unfollow, or dismiss the entry.':
+        'system/status/follow_backlog.py',
     'A followed folder that has vanished, files whose directory has, and an outdated original '
     'that a rule cannot update, are problems after three days. Use get to bring a copy back, or '
     'forget to do without it.':

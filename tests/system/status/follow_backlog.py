@@ -10,7 +10,7 @@ from backloglib import run_parts
 from clientlib import (Client, Lab, check, make_file, restart_without_privileges, run, sha256,
                        wait_for)
 from clocklib import pass_hours, wait_behind, wait_piece
-from placelib import fill, tree
+from placelib import fill, listed, tree
 from statuslib import entries, problems, restart, use_jumping_clock, wait_problem, write
 
 
@@ -147,6 +147,25 @@ def dismissed_or_withdrawn(lab: Lab, anna: Client, bob: Client) -> None:
     check(not problems(bob), 'dismiss stops the clock')
 
 
+def withdrawn_before_it_arrived(lab: Lab, anna: Client, bob: Client) -> None:
+    for name in 'arrived', 'removed':
+        anna.do('upload_file %s club' % make_file(lab.path(name), 100, len(name) + ord(name[0])))
+        wait_for(lambda: name in listed(bob), name)
+        bob.do('follow club %s --into %s' % (name, bob.home))
+        wait_for(lambda: (bob.transfer(name) or {}).get('state') == 'sharing', name)
+    bob.do('remove club removed')
+    bob.do('limit down 1K')
+    anna.do('upload_file %s club' % make_file(lab.path('film'), 1 << 20))
+    wait_for(lambda: 'film' in listed(bob), 'the film')
+    bob.do('follow club film --into ' + bob.home)
+    for name in 'arrived', 'removed', 'film':
+        anna.do('unpublish club ' + name)
+    wait_for(lambda: len(entries(bob, 'behind', 'unlisted')) == 3, 'the notes')
+    check([entry['name'] for entry in problems(bob)] == ['film'], 'only the film never arrived')
+    bob.do('unfollow club film')
+    wait_for(lambda: not problems(bob), 'the problem to end')
+
+
 def part_is_deleted(lab: Lab, anna: Client, bob: Client) -> None:
     film, into = make_file(lab.path('film'), 3 << 20), bob.home + '/into'
     top = fill(lab.path('top'), {'a': 2 << 20})
@@ -181,5 +200,5 @@ def stall_ends_after_start(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(daily_photo_hides_no_gap, dump_never_finishes, first_download_grows,
-                      copies_vanish, dismissed_or_withdrawn, part_is_deleted,
-                      stall_ends_after_start))
+                      huge_file_comes_late, copies_vanish, dismissed_or_withdrawn,
+                      withdrawn_before_it_arrived, part_is_deleted, stall_ends_after_start))

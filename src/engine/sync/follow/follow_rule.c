@@ -414,7 +414,13 @@ void follow_rule_decline(struct core *c, const char *group_id, const char *by,
     }
 }
 
+bool follow_rule_declines(struct core *c, const char *group_id, const char *by,
+                          const char *name)
+{
+    return has(c, removal_key(group_id, by, name));
+}
+
 bool follow_rule_is_declined(struct core *c, const struct listing *l)
 {
-    return has(c, removal_key(l->group, l->by, l->name));
+    return follow_rule_declines(c, l->group, l->by, l->name);
 }

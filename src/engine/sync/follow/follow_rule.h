@@ -193,6 +193,8 @@ bool follow_rule_covers(const struct follow_rule *r, const char *group_id,
 void follow_rule_note_group(struct core *c, const char *group_id);
 void follow_rule_decline(struct core *c, const char *group_id, const char *by,
                          const char *name, bool is_declined);
+bool follow_rule_declines(struct core *c, const char *group_id, const char *by,
+                          const char *name);
 bool follow_rule_is_declined(struct core *c, const struct listing *l);
 /* Decline the item of `row`. For a finished single file, also record where it
  * lay and when; follow_rule_declined_at() returns that path, for free(), or

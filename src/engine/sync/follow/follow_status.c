@@ -9,9 +9,12 @@
 #include <string.h>
 
 #include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/jsonrow.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/selection/selection.h"
+#include "engine/local/store/item_base.h"
 #include "engine/local/update/masschange.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_rule.h"
@@ -257,6 +260,48 @@ static bool misses_continuation(const struct follow_rule *r)
     return true;
 }
 
+/* Whether no version of the rule's item has arrived, although the user wants
+ * it. An unfinished update has the version before it as its base. */
+static bool lacks_item(const struct follow_rule *r)
+{
+    struct core *c = r->all->core;
+    const char *group_id = group_roster(group_find(c, r->group))->group;
+    const struct index_row *row = NULL;
+
+    if (r->by == NULL || r->goal > 0 ||
+        follow_rule_declines(c, group_id, r->by, r->name)) {
+        return false;
+    }
+    while ((row = index_version(c->index, group_id, r->by, r->name, row)) !=
+           NULL) {
+        if (row->state != INDEX_INCOMPLETE ||
+            item_base_load(profile_db(c->profile), row->copy, NULL) == 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static struct status_entry describe_unlisted(const struct follow_rule *r)
+{
+    char *name = spelling_shown(r->name);
+    struct status_entry e = {.kind = STATUS_BEHIND,
+                             .name = r->name,
+                             .cause = "unlisted",
+                             .is_problem = true};
+
+    if (lacks_item(r)) {
+        e.message = mem_printf(_("%s is not downloaded: %s"), name,
+                               _("it is no longer in the group's list"));
+    } else {
+        e.is_problem = misses_continuation(r);
+        e.message = mem_printf(_("Auto-download does not update %s: %s"), name,
+                               _("it is no longer in the group's list"));
+    }
+    free(name);
+    return e;
+}
+
 /* For a rule that names one item: add an entry if the item is no longer listed,
  * because it was withdrawn or its signer has left. */
 static void add_unlisted(const struct follow_rule *r, struct rows *list)
@@ -264,7 +309,6 @@ static void add_unlisted(const struct follow_rule *r, struct rows *list)
     struct core *c = r->all->core;
     const struct catalog *k = filelist_loaded(c->files, r->group);
     const struct catalog_file *f = k != NULL ? catalog_named(k, r->name) : NULL;
-    char *name;
 
     while (f != NULL &&
            ((r->by != NULL && strcmp(f->by, r->by) != 0) ||
@@ -275,18 +319,7 @@ static void add_unlisted(const struct follow_rule *r, struct rows *list)
         is_told(list, r->group, r->name)) {
         return;
     }
-    name = spelling_shown(r->name);
-    add_entry(r,
-              (struct status_entry){
-                  .kind = STATUS_BEHIND,
-                  .name = r->name,
-                  .cause = "unlisted",
-                  .is_problem = misses_continuation(r),
-                  .message = mem_printf(
-                      _("Auto-download does not update %s: %s"), name,
-                      _("it is no longer in the group's list"))},
-              list);
-    free(name);
+    add_entry(r, describe_unlisted(r), list);
 }
 
 /* Whether the item is "filed": a single file that the user has moved or deleted
