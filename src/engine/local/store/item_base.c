@@ -3,6 +3,7 @@
 
 #include "engine/local/store/item_base.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -331,31 +332,33 @@ void item_base_expire(struct profiledb *db)
     (void)profiledb_each(db, PROFILEDB_COPIES, &prefix, 1, expire, db);
 }
 
-/* The key in the table meta that marks a copy as having lost the main role. */
-struct demotion_key {
-    char prefix[sizeof "was main"];
-    uint8_t copy[ITEM_COPY_KEY];
-};
-
-static struct demotion_key demotion_key(const uint8_t copy[ITEM_COPY_KEY])
+struct copy_row_key item_base_row_key(const char *prefix,
+                                      const uint8_t copy[ITEM_COPY_KEY])
 {
-    struct demotion_key key = {.prefix = "was main"};
+    const size_t size = strlen(prefix) + 1;
+    struct copy_row_key key = {.size = size + ITEM_COPY_KEY};
 
-    memcpy(key.copy, copy, ITEM_COPY_KEY);
+    assert(key.size <= sizeof key.bytes);
+    memcpy(key.bytes, prefix, size);
+    memcpy(key.bytes + size, copy, ITEM_COPY_KEY);
     return key;
 }
+
+/* In the table meta; marks a copy as having lost the main role. */
+#define DEMOTION_PREFIX "was main"
 
 void item_base_note_demotion(struct profiledb *db,
                              const uint8_t copy[ITEM_COPY_KEY])
 {
-    const struct demotion_key key = demotion_key(copy);
+    const struct copy_row_key key = item_base_row_key(DEMOTION_PREFIX, copy);
 
-    profiledb_put(db, PROFILEDB_META, &key, sizeof key, "", 0);
+    profiledb_put(db, PROFILEDB_META, key.bytes, key.size, "", 0);
 }
 
 bool item_base_was_main(struct profiledb *db, const uint8_t copy[ITEM_COPY_KEY])
 {
-    const struct demotion_key key = demotion_key(copy);
+    const struct copy_row_key key = item_base_row_key(DEMOTION_PREFIX, copy);
 
-    return profiledb_get(db, PROFILEDB_META, &key, sizeof key, NULL, NULL) == 0;
+    return profiledb_get(db, PROFILEDB_META, key.bytes, key.size, NULL, NULL) ==
+           0;
 }

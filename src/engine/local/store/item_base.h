@@ -95,4 +95,13 @@ void item_base_note_demotion(struct profiledb *db,
 bool item_base_was_main(struct profiledb *db,
                         const uint8_t copy[ITEM_COPY_KEY]);
 
+/* The key of a row about one copy, in a table with rows of other kinds: a short
+ * prefix with its NUL, then the copy's key. */
+struct copy_row_key {
+    uint8_t bytes[16 + ITEM_COPY_KEY];
+    size_t size;
+};
+struct copy_row_key item_base_row_key(const char *prefix,
+                                      const uint8_t copy[ITEM_COPY_KEY]);
+
 #endif /* P2P_ENGINE_ITEM_BASE_H */

@@ -20,6 +20,7 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/item_base.h"
 #include "engine/sync/follow/follow_search.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -43,18 +44,7 @@ struct follow_moves {
     size_t count;
 };
 
-struct move_key {
-    char prefix[sizeof "moved"];
-    uint8_t copy[INDEX_HASH];
-};
-
-static struct move_key move_key(const uint8_t copy[INDEX_HASH])
-{
-    struct move_key key = {.prefix = "moved"};
-
-    memcpy(key.copy, copy, INDEX_HASH);
-    return key;
-}
+#define MOVE_PREFIX "moved"
 
 bool follow_moved_is_elsewhere(const struct index_row *row,
                                const char *directory)
@@ -127,15 +117,15 @@ static int check_move(struct core *c, const struct index_row *row,
 
 static void store_move(struct core *c, const struct follow_search *s)
 {
-    const struct move_key key = move_key(s->key.copy);
+    const struct copy_row_key key = item_base_row_key(MOVE_PREFIX, s->key.copy);
     struct buf value;
 
     buf_init(&value, PACK_MAX);
     pack_text(&value, s->found);
     pack_text(&value, s->name);
     pack_number(&value, s->lacks_files);
-    profiledb_put(profile_db(c->profile), PROFILEDB_FOLLOWS, &key, sizeof key,
-                  buf_head(&value), buf_length(&value));
+    profiledb_put(profile_db(c->profile), PROFILEDB_FOLLOWS, key.bytes,
+                  key.size, buf_head(&value), buf_length(&value));
     buf_close(&value);
 }
 
@@ -360,12 +350,12 @@ static bool is_sought(const struct follow_rule *r, const struct index_row *copy)
 /* Set the item's `moved_` fields if a move away from `row` is stored. */
 static void load_move(struct follow_item *i, const struct index_row *row)
 {
-    const struct move_key key = move_key(row->copy);
+    const struct copy_row_key key = item_base_row_key(MOVE_PREFIX, row->copy);
     uint8_t *value = NULL;
     size_t size = 0;
 
     if (profiledb_get(profile_db(i->rule->all->core->profile),
-                      PROFILEDB_FOLLOWS, &key, sizeof key, &value,
+                      PROFILEDB_FOLLOWS, key.bytes, key.size, &value,
                       &size) == 0) {
         struct unpack u = {.at = value, .left = size};
 
@@ -397,7 +387,8 @@ static void find_move(struct follow_item *i)
 static void end_move(struct follow_item *i, const struct index_row *copy)
 {
     struct core *c = i->rule->all->core;
-    const struct move_key key = move_key(i->moved_from.copy);
+    const struct copy_row_key key =
+        item_base_row_key(MOVE_PREFIX, i->moved_from.copy);
     struct index_row *old = index_find(c->index, &i->moved_from);
 
     if (old != NULL && old->role == INDEX_FURTHER &&
@@ -405,8 +396,8 @@ static void end_move(struct follow_item *i, const struct index_row *copy)
         strcmp(copy->directory, i->moved_directory) == 0) {
         transfer_pool_forget(c, old, 0);
     }
-    profiledb_delete(profile_db(c->profile), PROFILEDB_FOLLOWS, &key,
-                     sizeof key);
+    profiledb_delete(profile_db(c->profile), PROFILEDB_FOLLOWS, key.bytes,
+                     key.size);
     mem_set_string(&i->moved_directory, NULL);
     mem_set_string(&i->moved_name, NULL);
 }
