@@ -157,6 +157,27 @@ bool destinations_has_strays(unsigned destination)
     return (strays & ~d->named) != 0;
 }
 
+static const char *last_name(unsigned path)
+{
+    const char *slash = strrchr(album_paths[path], '/');
+
+    return slash != NULL ? slash + 1 : album_paths[path];
+}
+
+/* Whether a lost word's file at `path` may have been moved and edited in one
+ * version. It then stays at its old path. */
+static bool is_left_behind(const struct destination *d, unsigned path)
+{
+    const word_set lost = words_unmatched(d->words.only);
+    bool has_namesake = false;
+
+    for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
+        has_namesake |= study_newest()[i] != CONTENT_NONE &&
+                        strcmp(last_name(i), last_name(path)) == 0;
+    }
+    return has_namesake && (words_match(lost) & lab_path(path)) != 0;
+}
+
 static bool may_have_strays(const struct destination *d, bool is_updated)
 {
     /* A word is lost even if the user has deleted its files: she may have
@@ -166,6 +187,9 @@ static bool may_have_strays(const struct destination *d, bool is_updated)
     for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
         has_others |= d->files.at[i] != CONTENT_NONE &&
                       (selection_of(d) & lab_path(i)) == 0;
+        if (d->files.at[i] != CONTENT_NONE || (d->deleted & lab_path(i)) != 0) {
+            has_others |= is_left_behind(d, i);
+        }
     }
     if (!is_updated && d->strays_until_ms == INT64_MAX) {
         return true;
