@@ -105,7 +105,7 @@ include src/module.am
 include man/module.am
 include docs/module.am
 include data/module.am
-include data/examples/module.am
+include examples/module.am
 include tests/module.am
 
 format:

@@ -8,7 +8,7 @@ import subprocess
 from pathlib import Path
 
 from boxlib import TOP
-from clientlib import BUILD, DEADLINE, HomeLab, check, run, skip_part
+from clientlib import BUILD, DEADLINE, Failure, HomeLab, check, run, skip_part
 
 
 def configuration_files(path):
@@ -23,6 +23,17 @@ def check_configuration(prefix, stage):
     subprocess.check_call(['make', '-s', '-j1', '-C', BUILD, 'install-man', 'install-data-hook',
                            'mandir=/man', 'sysconfdir=/etc', 'DESTDIR=%s' % stage])
     check(configuration_files(stage / page) == {b'/etc/p2p/p2p-tracker.conf'}, 'and of a package')
+
+
+def check_examples(docdir):
+    installed = {path.name for path in docdir.glob('examples/*')}
+    check({path.name for path in TOP.glob('examples/*')} - installed == {'module.am'},
+          'every recipe is installed')
+    check(list(docdir.rglob('examples')) == [docdir / 'examples'], 'in one folder')
+    for page in docdir.rglob('*.md'):
+        for link in re.findall(r'\]\((?!https?:)([^)#]+)', page.read_text(encoding='utf-8')):
+            if not (page.parent / link).exists():
+                raise Failure('in the installed %s, %s leads nowhere' % (page.name, link))
 
 
 def main():
@@ -44,6 +55,7 @@ def main():
         for name in 'man/man1/p2ptui.1', 'systemd/user/p2ptui.service':
             check(str(prefix) in (prefix / 'share' / name).read_text(), name + ' names the place')
         check((prefix / 'share/man/man5/p2ptui-json.5').exists(), 'the JSON page is installed')
+        check_examples(prefix / 'share/doc/p2ptui')
         check_configuration(prefix, Path(lab.path('stage')))
         check((prefix / 'share/bash-completion/completions/p2ptui').exists(), 'Tab is installed')
         if 'define ENABLE_NLS' in Path(BUILD, 'config.h').read_text():

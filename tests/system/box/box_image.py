@@ -19,7 +19,7 @@ def make_image(top: Path, machine: str, arch: str) -> bytes:
     name = 'p2ptui-9.1-linux-' + machine
     examples = top / name / 'share/doc/p2ptui/examples'
     examples.mkdir(parents=True)
-    shutil.copy(TOP / 'data/compose.yaml', examples)
+    shutil.copy(TOP / 'examples/compose.yaml', examples)
     (top / name / 'bin').mkdir()
     for program in 'p2ptui', 'p2p-tracker':
         (top / name / 'bin' / program).touch(0o755)
@@ -54,7 +54,7 @@ def examine(image: bytes, arch: str) -> None:
           'older Docker finds the same configuration and layer')
     [tag] = old['RepoTags']
     check(set(entry['annotations'].values()) == {tag}
-          and 'image: %s\n' % tag in (TOP / 'data/compose.yaml').read_text(),
+          and 'image: %s\n' % tag in (TOP / 'examples/compose.yaml').read_text(),
           'and the name that the compose file has')
     config = json.loads(config)
     check(config['rootfs']['diff_ids'] == [digest(gzip.decompress(layer))]

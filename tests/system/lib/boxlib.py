@@ -17,7 +17,7 @@ def blocks(page: str, language: str = '') -> list[str]:
 
 
 def example(name: str) -> str:
-    return (TOP / 'data/examples' / name).read_text(encoding='utf-8')
+    return (TOP / 'examples' / name).read_text(encoding='utf-8')
 
 
 def prompts(block: str) -> list[tuple[str, str]]:

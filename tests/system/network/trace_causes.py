@@ -11,7 +11,7 @@ from boxlib import TOP, blocks
 from clientlib import HomeLab, check, make_file, run, wait_for
 from pagelib import Computer
 
-SCRIPT = shlex.quote(str(TOP / 'data/examples/trace.sh'))
+SCRIPT = shlex.quote(str(TOP / 'examples/trace.sh'))
 START, COLLECT = blocks('network.md')[0].replace('trace.sh', SCRIPT).splitlines()
 
 # Who fails; what the answer says; what the trace shows.
