@@ -205,6 +205,7 @@ check-dist:
 	tar --quoting-style=literal -tf $(distdir).tar.xz | cut -d/ -f2- >check-dist-files.log
 	! git -C $(srcdir) -c core.quotePath=off ls-files ':!.ci' ':!*.git*' | \
 		grep -vxFf check-dist-files.log
+	$(run_each) '' building
 
 # The portable archive in an empty root, and ARM under qemu-user. A second build
 # in another folder must give the same bytes.

@@ -4,12 +4,14 @@
 the build itself are stand-ins, so this shows the commands and not that a system accepts them."""
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import tempfile
 from pathlib import Path
 
 from clientlib import check, run
+from manuallib import commands
 
 SOURCE = Path(__file__).resolve().parents[2]
 FEDORA, ARCH = 'ID=fedora', 'ID="manjaro"\nID_LIKE="arch"'
@@ -53,10 +55,13 @@ class System:
         (self.top / 'installed').write_text(''.join(name + '\n' for name in installed))
 
     def build(self, *arguments, **environment):
+        return self.quickstart('build', *arguments, **environment)
+
+    def quickstart(self, *arguments, **environment):
         """Its exit status, its output and the commands that it ran."""
         (self.top / 'calls').write_text('')
         done = subprocess.run(
-            ['sh', self.top / 'quickstart', 'build', *arguments], text=True,
+            ['sh', self.top / 'quickstart', *arguments], text=True,
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
             env=dict(os.environ, TOP=str(self.top), P2P_OS_RELEASE=str(self.top / 'os-release'),
                      PATH='%s/bin:%s' % (self.top, os.environ['PATH']), **environment))
@@ -110,6 +115,30 @@ def options_stay_whole(scratch):
           'configure gets each option as it was typed')
 
 
+def packages(scratch):
+    """check-portable, check-box and check-debs run the three scripts themselves."""
+    system = System(scratch, 'ID=debian')
+    (system.top / 'bin/dpkg').write_text('#!/bin/sh\necho amd64\n')
+    (system.top / 'bin/dpkg').chmod(0o755)
+    for name, script in (('portable', 'mkdir -p "$2/packages" "$2/portable/$1/stage/p2ptui-$1"'),
+                         ('image', ''), ('debs', '')):
+        (system.top / ('build-aux/make-' + name)).write_text(
+            'echo "make-%s ${1##*/}" >>"$TOP/calls"\n%s\n' % (name, script))
+
+    def made(line):
+        status, _, calls = system.quickstart(*shlex.split(line, comments=True))
+        check(status == 0, line)
+        return [call.removeprefix('make-') for call in calls if call.startswith('make-')]
+    archives = ['portable amd64', 'portable arm64']
+    check([made(line) for line in commands('install.md', 'Making packages', {'./quickstart': ''})]
+          == [archives + ['debs build'],
+              archives + ['image p2ptui-amd64.tar.gz', 'image p2ptui-arm64.tar.gz']],
+          "the manual's commands make what it says")
+    check(made('package armhf') == ['portable armhf'], 'and a 32-bit archive')
+    made('clean')
+    check(not (system.top / 'build/portable').exists(), 'clean removes the old libraries')
+
+
 def too_old(scratch):
     system = System(scratch, 'ID="almalinux"\nID_LIKE="rhel centos fedora"\nVERSION_ID="9.5"')
     (system.top / 'autogen.sh').write_text('#!/bin/sh\nexit 1\n')
@@ -139,6 +168,7 @@ def main():
         check("'sudo pacman -Syu'" in said, 'after a failure of pacman, an upgrade is advised')
         with_apt(scratch)
         options_stay_whole(scratch)
+        packages(scratch)
         too_old(scratch)
         status, said, calls = System(scratch, 'ID=opensuse-leap\nID_LIKE="suse opensuse"').build()
         check(status == 1 and 'Not found:' in said and 'libuv' in said and not calls,

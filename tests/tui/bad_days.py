@@ -9,6 +9,7 @@ import time
 
 from screenlib import Stage, clientlib, require_tmux
 from clientlib import Client, Failure, Lab, check, wait_for
+from manuallib import commands
 from placelib import tree
 from rescuelib import wait_holders
 from revertlib import operate, restore_tracker, write
@@ -32,8 +33,7 @@ def page(name: str) -> str:
 
 
 def printed(title: str) -> list:
-    section = re.search('## %s\n(.*?)\n## ' % title, page('lost-files.md'), re.S)[1]
-    return re.findall('^p2ptui (.*)', section, re.M)
+    return commands('lost-files.md', title, {'p2ptui ': ''})
 
 
 class Day:

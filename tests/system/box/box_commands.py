@@ -1,27 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """The command lines of docs/backups.md and docs/links.md work, in the order of the page."""
-import re
-
 import netlab
-from boxlib import TOP
 from clientlib import HomeLab, check, run, wait_for
+from manuallib import commands
 from pagelib import Computer
 
 FILES = ('photos/2019/a.jpg', 'photos/2019/beach.jpg', 'photos/2024/b.jpg', 'photos/blurred.jpg',
          'notes.txt', 'holiday.mp4')
-
-
-def commands(page, heading, values):
-    """Those of one section, with the test's values in place of the page's."""
-    text = (TOP / 'docs' / page).read_text(encoding='utf-8')
-    section = text.split('# %s\n' % heading)[1].split('\n#')[0]
-    for shown, typed in values.items():
-        section = section.replace(shown, typed)
-    blocks = re.findall(r'^```\n(?s:(.*?))^```|((?:^    .*\n)+)', section + '\n', re.M)
-    lines = ''.join(fenced + indented for fenced, indented in blocks).splitlines()
-    check(lines, '%s has commands' % heading)
-    return lines
 
 
 def follow(one, heading, values):
@@ -64,6 +50,9 @@ def links(alice):
     [play] = commands('links.md', 'Streaming a video while it downloads', {})
     check(alice.run(play.replace('mpv', "curl -fsS --noproxy '*'")) == 'holiday.mp4',
           'a player gets the video')
+    url = alice.result('p2ptui link family photos --upload --local')['url']
+    alice.run("echo 1 >IMG_1.jpg && curl -fsS --noproxy '*' -T IMG_1.jpg %sAnna/" % url)
+    check((alice.home / 'photos/Anna/IMG_1.jpg').exists(), 'curl adds a file')
 
 
 def main():

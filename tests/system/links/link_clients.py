@@ -11,6 +11,7 @@ from pathlib import Path
 
 import netlab
 from clientlib import Client, Lab, check, run, skip_part
+from manuallib import commands
 
 PATIENCE = 600  # seconds
 WEBKIT = '''
@@ -87,9 +88,10 @@ def java(lab: Lab, url: str, files: dict[str, bytes]) -> None:
 def rclone(lab: Lab, url: str, files: dict[str, bytes]) -> None:
     if not shutil.which('rclone'):
         return skip_part('no rclone')
-    to = Path(lab.path('copy'))
-    subprocess.check_call(['rclone', '-q', 'copy', '--http-url', url, ':http:', to],
-                          timeout=PATIENCE)
+    to = Path(lab.path('photos'))
+    for line in commands('links.md', 'What the friend gets',
+                         {'https://files.example.org:8443/TOKEN/': url}):
+        subprocess.check_call(line, shell=True, cwd=lab.dir, timeout=PATIENCE)
     check({str(one.relative_to(to)): one.read_bytes() for one in to.rglob('*') if one.is_file()}
           == files, 'rclone copies %d files' % len(files))
 

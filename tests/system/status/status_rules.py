@@ -8,6 +8,7 @@ import shutil
 
 from backloglib import run_parts
 from clientlib import Client, Lab, check, make_file, run, wait_for
+from manuallib import commands
 from placelib import tree, wait_tracker
 from statuslib import (add_lines, entries, jump, problems, restart, script, shell,
                        use_jumping_clock, wait_problem, write, write_essays)
@@ -151,7 +152,10 @@ def alert_programs(lab: Lab, anna: Client, bob: Client) -> None:
         got = lab.path(name + '.got')
         script(lab.path('bin/' + name), 'echo "$@" >%s; exec sleep 5' % got)
         member.prefix = ['env', 'PATH=%s:%s' % (lab.path('bin'), os.environ['PATH'])]
-        restart(member, '--set', 'status.command=' + script(lab.path(name), recipe))
+        restart(member)
+        os.mkdir(member.home + '/bin')
+        script(member.home + '/bin/p2ptui-alert', recipe)
+        check(shell(member, commands('status.md', 'Alerts', {})[0]).returncode == 0, 'it is set')
         member.do('logout')
         wait_for(lambda: os.path.exists(got) and 'p2ptui: %s is logged out' % member.name
                  in open(got).read(), name)

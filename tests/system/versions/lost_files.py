@@ -2,24 +2,20 @@
 # SPDX-License-Identifier: MIT
 """The commands of docs/lost-files.md, and files from the holders of older versions."""
 import os
-import re
 import shutil
 
 from clientlib import Client, Lab, check, run, wait_for
+from manuallib import commands
 from revertlib import dated, publish, write
 
-PAGE = os.path.join(os.path.dirname(__file__), '..', '..', '..', 'docs', 'lost-files.md')
 PASSWORD = 'a-new-long-password'
 
 
 def follow(title: str, client: Client, wanted: str, top: str) -> None:
-    with open(PAGE, encoding='utf-8') as f:
-        lines = re.search('## %s\n.*?```\n(.*?)```' % title, f.read(), re.S)[1]
-    for shown, typed in (('p2ptui ', ''), ('3fa9c1d2', wanted[:8]), ('~/photos', top),
-                         ('login alice', 'login alice ' + PASSWORD),
-                         ('passwd', 'passwd "password of alice" ' + PASSWORD)):
-        lines = lines.replace(shown, typed)
-    for line in lines.splitlines():
+    values = {'p2ptui ': '', '3fa9c1d2': wanted[:8], '~/photos': top,
+              'login alice': 'login alice ' + PASSWORD,
+              'passwd': 'passwd "password of alice" ' + PASSWORD}
+    for line in commands('lost-files.md', title, values):
         result = client.do(line)
         if line.startswith('versions'):
             check(wanted in [row['hash'] for row in result], title + ': the version is listed')
