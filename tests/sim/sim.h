@@ -140,6 +140,7 @@ struct world {
     bool is_own[SIM_CONTENTS]; /* the user wrote it, and has not undone that */
 
     /* The past, as far as the manual lets it change a result. */
+    bool has_removed; /* `remove` was sent */
     bool is_following, has_left_rule, has_edited, has_selected, has_adopted;
     bool has_excluded;
     /* One bit for each place whose share may be unanswered, or was so at a

@@ -154,8 +154,11 @@ struct core *sim_core(void)
 /* Unless something else has happened to the copy since the command. */
 static void check_success(const struct request *r, const char *top)
 {
+    /* `remove` is one way to delete a single file, which --once excuses. */
+    const bool has_deleted =
+        world->has_edited || (world->has_removed && !world->is_folder);
     const bool may_lack =
-        places_keep_deletions() || (r->is_once && world->has_edited);
+        places_keep_deletions() || (r->is_once && has_deleted);
     unsigned version = r->version;
 
     if (r->disturbances != world->disturbances) {
@@ -271,6 +274,7 @@ unsigned sim_send(struct command command)
                                               ? world->disturbances
                                               : 0};
     unanswered++;
+    world->has_removed |= command.kind == COMMAND_REMOVE;
     world->open_removals += command.kind == COMMAND_REMOVE;
     world->open_undos += command.kind == COMMAND_UNDO;
     /* No base is stored of an original, so its files then count as edits. */
