@@ -248,6 +248,9 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'follow --once keeps the selection of a copy that it did not make, and fails if that '
     'leaves out files that it asks for. Change that selection with get.':
         'system/follow/destinations.py',
+    "A waiting get or follow --once fails if another command takes its files out of the copy's "
+    'selection. Give it a destination of its own.':
+        'system/follow/selection_words.py',
     'get to another path no longer takes the main role from an edited or missing copy that '
     'you follow. To move that copy, repeat follow with --into.':
         'system/follow/destinations.py',

@@ -7,6 +7,7 @@ import re
 import shutil
 import sqlite3
 import sys
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from pathlib import Path
@@ -186,6 +187,26 @@ def stalled_get(lab: Lab, anna: Client, bob: Client) -> None:
     wait_has(bob, {'misc/1.jpg', '2024/italy/1.jpg', '2024/spain/1.jpg'})
 
 
+def narrowed(command: str, words: str) -> Callable[[Lab, Client, Client], None]:
+    """A rule takes files out of the selection while `command` waits for them.
+    The command has %s for its destination."""
+    def narrowed_wait(lab: Lab, anna: Client, bob: Client) -> None:
+        publish(anna, bob, Path(lab.path('album')), TRIPS)
+        bob.do('download_file club album --only misc/1.jpg')
+        anna.kill()
+        with ThreadPoolExecutor() as pool:
+            waiting = pool.submit(shell, bob, 'p2ptui ' + command % './')
+            wait_for(lambda: bob.transfer('album')['state'] == 'waiting', 'the stall')
+            bob.do('follow club album %s --into %s' % (words, bob.home))
+            result = waiting.result()
+        check(result.returncode != 0 and 'now leaves out 3 files' in result.stderr,
+              '%s fails after %s: %s' % (command, words, result.stderr))
+        anna.start()
+        check(shell(bob, 'p2ptui ' + command % 'own/').returncode == 0 and
+              '2024/spain/1.jpg' in has(bob, 'own/album'), 'it succeeds with its own destination')
+    return narrowed_wait
+
+
 def pending_refill(lab: Lab, anna: Client, bob: Client) -> None:
     """`get --only` into a vanished archive has to wait, and the client is restarted."""
     publish(anna, bob, Path(lab.path('album')), TRIPS)
@@ -231,5 +252,8 @@ def once_widens(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 PARTS = (get_words, follow_words, exceptions, vanished, vanished_exclusion, namesakes,
-         hidden_rename, stalled_get, pending_refill, once_widens)
+         hidden_rename, stalled_get, pending_refill, once_widens,
+         narrowed('get club album %s --only 2024', '--exclude 2024'),
+         narrowed('get club album %s', '--only misc'),
+         narrowed('follow club album --once --into %s', '--only misc'))
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

@@ -398,4 +398,5 @@ static bool is_outside_rules(void *follows, const struct index_row *row,
 }
 
 const struct pending_follower follow_admit_follower = {
-    admit, on_end, on_taken_over, has_rule, is_outside_rules};
+    admit,    on_end,          on_taken_over, follow_once_on_reselect,
+    has_rule, is_outside_rules};

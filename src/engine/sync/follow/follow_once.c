@@ -23,6 +23,7 @@
 #include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_promise.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
@@ -441,22 +442,15 @@ struct file_selection *follow_once_selection(const struct follow_item *i,
 static uint32_t count_unselected(const struct follow_rule *r,
                                  const struct transfer *t, const char *only)
 {
-    struct file_selection *own = transfer_choice_filter(t), *typed = NULL;
-    struct bitfield *asked = selection_files(r->words, transfer_manifest(t));
-    struct bitfield *selected = selection_files(own, transfer_manifest(t));
-    struct bitfield *others;
+    struct file_selection *typed = NULL;
+    struct bitfield *files;
     uint32_t count;
 
     selection_add(&typed, SELECT_ONLY, only);
-    others = selection_excluded(typed, transfer_manifest(t));
-    bitfield_subtract(asked, others);
-    bitfield_subtract(asked, selected);
-    count = bitfield_count(asked);
-    bitfield_free(others);
+    files = transfer_promise_unselected(t, r->words, typed);
+    count = bitfield_count(files);
+    bitfield_free(files);
     selection_clear(&typed);
-    bitfield_free(selected);
-    bitfield_free(asked);
-    selection_clear(&own);
     return count;
 }
 
@@ -477,6 +471,44 @@ static bool has_dropped_word(const struct follow_rule *r,
     return has;
 }
 
+static bool waits_for(const struct follow_rule *r, const struct index_row *row)
+{
+    if (r->once == 0 ||
+        !follow_rule_covers(r, row->group_id, row->by, row->name)) {
+        return false;
+    }
+    return r->is_confined ? is_in_directory(r, row) : row->role == INDEX_MAIN;
+}
+
+/* The last change may have been the item's own, which added files. So a promise
+ * that still holds gives way to the present selection. */
+static void renew_promise(struct follow_item *i, const struct transfer *t)
+{
+    char *broken = transfer_promise_error(t, i->promise, i->rule->words);
+
+    if (broken == NULL) {
+        selection_clear(&i->promise);
+        transfer_promise_note(&i->promise, t);
+    }
+    free(broken);
+}
+
+void follow_once_on_reselect(void *follows, const struct index_row *row)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
+    {
+        struct follow_item *i =
+            waits_for(r, row) ? follow_rule_item(r, row->by, row->name, false)
+                              : NULL;
+
+        if (i != NULL) {
+            renew_promise(i, row->transfer);
+        }
+    }
+}
+
 /* The verdict on a complete folder of the newest version. */
 static enum follow_state judge_selection(struct follow_item *i,
                                          enum follow_state state,
@@ -485,6 +517,7 @@ static enum follow_state judge_selection(struct follow_item *i,
     const struct follow_rule *r = i->rule;
     const struct transfer *t;
     uint32_t count;
+    char *broken;
 
     if (transfer_must_wait(r->all->core, held)) {
         return FOLLOW_COMING; /* opening it changes the row */
@@ -500,6 +533,12 @@ static enum follow_state judge_selection(struct follow_item *i,
     if (!i->was_widened && follow_once_may_widen(r, held)) {
         i->needs_selection = true;
         return FOLLOW_WANTED;
+    }
+    broken = transfer_promise_error(t, i->promise, r->words);
+    if (broken != NULL) {
+        free(i->why);
+        i->why = broken;
+        return FOLLOW_DAMAGED;
     }
     /* Words that it inherits from a stored rule do not fail the command. */
     count = count_unselected(r, t, r->typed_only);

@@ -160,6 +160,7 @@ void follow_rule_drop_item(struct follow_item *i)
     follow_waits_release(&r->all->waits, i->wait);
     map_remove_text(r->items, key);
     free(key);
+    selection_clear(&i->promise);
     free(i->why);
     free(i->moved_directory);
     free(i->moved_name);

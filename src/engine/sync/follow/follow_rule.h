@@ -57,6 +57,7 @@ struct follow_item {
      * copy; whether it has added to the copy's selection. */
     unsigned refills;
     bool was_main, is_secondary, was_widened;
+    struct file_selection *promise; /* see transfer_promise.h; or NULL */
     bool is_dirty, is_update, is_told;
     bool needs_look;  /* --once must check the copy on disk first */
     bool may_adopt;   /* it was listed when --adopt was given */

@@ -30,6 +30,7 @@
 #include "engine/sync/transfer/transfer_ask.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_promise.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_update.h"
@@ -422,21 +423,21 @@ static bool choose_at(struct pending_item *o, const struct index_row *row,
     return true;
 }
 
-/* A rule's --only replaces the words of the copy `row`. So each `get --only`
- * that waits for it must ask again, or it would succeed without its files. */
-static void make_gets_repeat(const struct pending_item *rule,
-                             const struct index_row *row)
+/* The selection of `row` may be about to change. Each command that waits for
+ * that copy notes what it has been promised. */
+static void note_promises(const struct pending_set *all,
+                          const struct index_row *row)
 {
     struct pending_item *o;
 
-    if (!selection_has(rule->filter, SELECT_ONLY, NULL)) {
-        return;
-    }
-    TAILQ_FOREACH(o, &rule->all->lists[PENDING_RUNNING], link)
+    TAILQ_FOREACH(o, &all->lists[PENDING_RUNNING], link)
     {
-        if (o->only != NULL && index_key_equal(&o->attempt->row, &row->key)) {
-            o->attempt->has_joined_rule = true;
+        if (o->request != 0 && index_key_equal(&o->attempt->row, &row->key)) {
+            transfer_promise_note(&o->promise, row->transfer);
         }
+    }
+    if (all->follower != NULL) {
+        all->follower->on_reselect(all->follower_arg, row);
     }
 }
 
@@ -459,8 +460,8 @@ static void wait_for(struct pending_item *o, const struct index_row *row)
         bitfield_free(ask.files);
         return;
     }
-    if (o->is_followed) {
-        make_gets_repeat(o, row);
+    if (ask.filter_changes != NULL) {
+        note_promises(o->all, row);
     }
     if (o->is_sequential) {
         transfer_choice_in_order(t, 0);

@@ -78,6 +78,8 @@ struct pending_follower {
     /* Called instead of on_end() when another download replaces the
      * follower's. */
     void (*on_taken_over)(void *arg, const uint8_t ticket[32]);
+    /* A request may be about to change the selection of this open copy. */
+    void (*on_reselect)(void *arg, const struct index_row *row);
     /* Whether a follow rule covers the item of `row`. */
     bool (*has_rule)(void *arg, const struct index_row *row);
     /* Whether a stored rule covers that item, and `directory` lies outside the

@@ -13,12 +13,14 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
+#include "engine/local/selection/selection.h"
 #include "engine/sync/pending/pending_attempt.h"
 #include "engine/sync/pending/pending_location.h"
 #include "engine/sync/pending/pending_reconcile.h"
 #include "engine/sync/pending/pending_search.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_promise.h"
 #include "engine/sync/transfer/transfer_secondary.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -256,6 +258,8 @@ static bool take_replacement(struct pending_item *o,
     if (row->wish != INDEX_NEWEST || transfer_is_going(row->transfer)) {
         return false;
     }
+    /* A rule may give the next version another selection. */
+    transfer_promise_note(&o->promise, row->transfer);
     return pending_run_replaced(o);
 }
 
@@ -299,6 +303,43 @@ static void grow_window(const struct pending_item *o)
     }
 }
 
+static void ask_again(struct pending_item *o)
+{
+    o->attempt->has = PENDING_HAS_WISH;
+    o->attempt->look = (struct pending_look){0};
+}
+
+/* Whether the finished copy `row` lacks files that were promised to the
+ * command. If so, the attempt is set to fail. Before that, --only is applied
+ * once more, since it adds files that a rule's --only has dropped. */
+static bool breaks_promise(struct pending_item *o, const struct index_row *row)
+{
+    struct file_selection *asked = NULL;
+    char *why;
+
+    selection_add(&asked, SELECT_ONLY, o->only);
+    why = transfer_promise_error(row->transfer, o->promise, asked);
+    selection_clear(&asked);
+    if (why == NULL) {
+        return false;
+    }
+    if (o->only != NULL && !o->has_repeated) {
+        o->has_repeated = true;
+        ask_again(o);
+    } else {
+        pending_attempt_set_error(o, P2P_ENOENT, why);
+    }
+    free(why);
+    return true;
+}
+
+/* Takes the download, and its command, back from the transfer. */
+static void take_back(struct pending_item *o)
+{
+    pending_attempt_own(o);
+    pending_store_move(o, PENDING_STARTING);
+}
+
 bool pending_run_take_end(struct pending_item *o, const struct index_row *row,
                           int code, const char *why)
 {
@@ -310,6 +351,10 @@ bool pending_run_take_end(struct pending_item *o, const struct index_row *row,
     }
     timer_start(o->all->soon, 0);
     if (code == P2P_ECANCELED && take_replacement(o, row)) {
+        return true;
+    }
+    if (code == 0 && has_command && breaks_promise(o, row)) {
+        take_back(o);
         return true;
     }
     if (code == 0 && o->attempt->is_update && o->anew_directory != NULL &&
@@ -337,8 +382,7 @@ bool pending_run_take_end(struct pending_item *o, const struct index_row *row,
     /* The command joined a follow rule's update, which restores no deleted
      * files. A command must restore them, so reconcile once more. */
     if (code == 0 && has_command && o->attempt->has_joined_rule) {
-        o->attempt->has = PENDING_HAS_WISH;
-        o->attempt->look = (struct pending_look){0};
+        ask_again(o);
     } else if (code == 0 || code == P2P_ECANCELED ||
                (has_command && !err_is_no_room(code))) {
         if (!has_command && code == 0) {
@@ -350,8 +394,7 @@ bool pending_run_take_end(struct pending_item *o, const struct index_row *row,
     } else {
         pending_attempt_set_error(o, code, why);
     }
-    pending_attempt_own(o);
-    pending_store_move(o, PENDING_STARTING);
+    take_back(o);
     return true;
 }
 

@@ -176,6 +176,7 @@ void pending_store_free(struct pending_item *o)
     free(o->only);
     selection_clear(&o->filter);
     selection_clear(&o->inherited_filter);
+    selection_clear(&o->promise);
     free(o->anew_directory);
     free(o->detail);
     free(o);

@@ -117,8 +117,9 @@ struct pending_item {
     char *file_name; /* NULL: the item's own name */
     char *only;      /* paths in a folder, one per line; NULL: all */
     struct file_selection *filter; /* changes to the copy's filter, or NULL */
-    /* The filter of the copy that --adopt replaces; or NULL. */
+    /* The filter of the copy that this download replaces; or NULL. */
     struct file_selection *inherited_filter;
+    struct file_selection *promise; /* see transfer_promise.h; or NULL */
     /* For a script's request without a destination, otherwise NULL: the
      * directory that the item goes to, instead of updating an older copy, if
      * its manifest names no base version. */
@@ -143,6 +144,7 @@ struct pending_item {
     bool is_for_link;  /* as in struct pending_request */
     bool restores;     /* likewise */
     bool is_checked;   /* pending_selection_warn() has run */
+    bool has_repeated; /* it has asked again for files of its promise */
     bool is_moved;     /* the user has set its position in the queue */
     bool is_stored;    /* has a row; also in profile.db unless followed */
 };
