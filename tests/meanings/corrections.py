@@ -410,6 +410,9 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'A rule for an item that another member continues is a problem in status even without a '
     "copy. Follow the new author's item.":
         'system/follow/continue_orphan.py',
+    "get does not use the path of another item's unfinished secondary copy, but a name like "
+    "'album (bob)'. To use that path, forget the other copy first.":
+        'sim/sim_copy.sh',
     'A followed first download whose .part was deleted starts again. Use remove to end it.':
         'system/status/follow_backlog.py',
 }
