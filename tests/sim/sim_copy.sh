@@ -90,6 +90,8 @@ done
 "$sim" --all 2 1189000367 || exit
 # 1189000632: a new selection has a lost word's file, which the author has edited.
 "$sim" --all 2 1189000632 || exit
+# 1190102242: --once for a forgotten single file that has a new version.
+"$sim" --all 2 1190102242 || exit
 # 500014: follow is repeated for an archive in which the user has deleted a file.
 "$sim" --lab 2 500014 || exit
 # 600134: --once for a folder whose only file the user has deleted.

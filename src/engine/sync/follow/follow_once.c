@@ -11,6 +11,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
@@ -183,6 +184,8 @@ bool follow_once_makes_job_copy(const struct follow_item *i)
            stored_rule(i->rule, i->by, i->name) == NULL;
 }
 
+/* Only a file that is gone is excused. One that was forgotten, and still lies
+ * there, must be current like any other. */
 bool follow_once_is_declined(const struct follow_item *i,
                              const struct listing *l)
 {
@@ -190,7 +193,8 @@ bool follow_once_is_declined(const struct follow_item *i,
     int64_t ms = 0;
     char *path = follow_rule_declined_at(r->all->core, l, &ms);
     const bool is = path != NULL && mounts_is_below(path, r->directory) &&
-                    !follow_directory_is_gone(r->start, ms * 1000000);
+                    !follow_directory_is_gone(r->start, ms * 1000000) &&
+                    lstat(path, &(struct stat){0}) < 0;
 
     free(path);
     return is;
