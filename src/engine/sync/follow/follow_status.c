@@ -290,7 +290,8 @@ static struct status_entry describe_unlisted(const struct follow_rule *r)
                              .cause = "unlisted",
                              .is_problem = true};
 
-    if (lacks_item(r)) {
+    if (lacks_item(r) &&
+        continuation_find(r->all->core, r->group, r->by, r->name) == NULL) {
         e.message = mem_printf(_("%s is not downloaded: %s"), name,
                                _("it is no longer in the group's list"));
     } else {
