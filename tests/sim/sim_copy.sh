@@ -92,6 +92,8 @@ done
 "$sim" --all 2 1189000632 || exit
 # 1190102242: --once for a forgotten single file that has a new version.
 "$sim" --all 2 1190102242 || exit
+# 1190302164: one version removes a file, and adds some that are not selected.
+"$sim" --months --all 2 1190302164 || exit
 # 500014: follow is repeated for an archive in which the user has deleted a file.
 "$sim" --lab 2 500014 || exit
 # 600134: --once for a folder whose only file the user has deleted.
