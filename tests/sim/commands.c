@@ -588,9 +588,11 @@ void commands_send_some(const struct core *c)
 
 /* ---- Answers ------------------------------------------------------------ */
 
-static bool is_refusal(int code)
+/* A revert that fails only at publishing says that it has restored files. */
+static bool is_refusal(int code, const char *text)
 {
-    return code == P2P_ENOENT || code == P2P_EINVAL || code == P2P_EBUSY;
+    return (code == P2P_ENOENT || code == P2P_EINVAL || code == P2P_EBUSY) &&
+           strstr(text, "Restored as") == NULL;
 }
 
 /* A share from another place drops the earlier original or main download, as
@@ -637,7 +639,7 @@ void commands_check_reply(const struct core *c, enum command_kind kind,
         return;
     }
     if (!r->is_local && world->role == ROLE_AUTHOR &&
-        (e->code == 0 || is_refusal(e->code))) {
+        (e->code == 0 || is_refusal(e->code, text))) {
         world->versions[r->version].open_reverts--;
     }
     if (row == NULL) {

@@ -152,19 +152,36 @@ void sharing_leave_command(struct sharecmd *s)
     }
 }
 
-/* Answer a stopped command: first what its earlier steps did, then why it
- * stopped. */
-static void answer_stop(const struct sharecmd *s, const char *text)
+/* A failure begins with what the command's earlier steps did, since a revert
+ * has changed the files by then. */
+static void answer_failure(const struct sharecmd *s, int code, const char *why)
 {
-    const struct err *verdict = &s->task->verdict;
     const char *done = task_text(s->core, s->request);
-    const char *why = verdict->code != 0 ? verdict->text : text;
-    char *both = done != NULL ? mem_printf("%s; %s", done, why) : NULL;
+    const char *cause = why != NULL ? why : _(err_text(code));
+    char *both = done != NULL ? mem_printf("%s; %s", done, cause) : NULL;
+    const char *text = both != NULL ? both : why;
 
-    core_reply(s->core, s->request,
-               verdict->code != 0 ? verdict->code : P2P_ECANCELED,
-               both != NULL ? both : why);
+    if (s->remedy != NULL) {
+        core_refuse(s->core, s->request, code, text, s->remedy);
+    } else {
+        core_reply(s->core, s->request, code, text);
+    }
     free(both);
+}
+
+static void answer(const struct sharecmd *s, int code, const char *text)
+{
+    const bool is_stopped = code == P2P_ECANCELED && s->task != NULL;
+
+    if (code == 0) {
+        core_reply(s->core, s->request, 0, text);
+    } else if (is_stopped && s->task->verdict.code != 0) {
+        answer_failure(s, s->task->verdict.code, s->task->verdict.text);
+    } else if (is_stopped && text == NULL) {
+        answer_failure(s, code, _("canceled"));
+    } else {
+        answer_failure(s, code, text);
+    }
 }
 
 void sharing_drop(struct sharecmd *s)
@@ -207,13 +224,7 @@ void sharing_end(struct sharecmd *s, int code, const char *text)
     char why[ERR_TEXT_MAX];
 
     if (on_end == NULL) {
-        if (code == P2P_ECANCELED && s->task != NULL) {
-            answer_stop(s, text != NULL ? text : _("canceled"));
-        } else if (s->remedy != NULL) {
-            core_refuse(s->core, s->request, code, text, s->remedy);
-        } else {
-            core_reply(s->core, s->request, code, text);
-        }
+        answer(s, code, text);
         sharing_drop(s);
         return;
     }
