@@ -146,6 +146,8 @@ done
 "$sim" --lab 2 1187000389 || exit
 # 1190900111: a piece arrives again after the second deletion since it first did.
 "$sim" --lab 2 1190900111 || exit
+# 1192000706: after a restart, a vanished copy is opened before it is missed.
+"$sim" --lab 2 1192000706 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -327,6 +327,18 @@ static void act(struct follow_item *i, const struct catalog_file *f,
     }
 }
 
+/* After a start, a finished copy counts as present until a probe or its opening
+ * misses it. A stored wait must not end on that assumption. */
+static bool is_unconfirmed(const struct follow_item *i,
+                           const struct index_row *held)
+{
+    if (i->rule->once != 0 || !i->wait->is_stored || held == NULL) {
+        return false;
+    }
+    return held->state != INDEX_INCOMPLETE && !held->is_away &&
+           held->transfer != NULL && transfer_is_opening(held->transfer);
+}
+
 static void decide(struct follow_item *i, const struct catalog_file *f,
                    const struct listing *l, bool has_turn)
 {
@@ -348,7 +360,8 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
         i->due_ms = i->search_ms;
         return;
     }
-    if (!r->is_confined && follow_vanished_check(i, held)) {
+    if (is_unconfirmed(i, held) ||
+        (!r->is_confined && follow_vanished_check(i, held))) {
         i->state = FOLLOW_WANTED;
         i->due_ms = follow_rule_now_ms(i->rule);
         return;
