@@ -248,6 +248,9 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'follow --once keeps the selection of a copy that it did not make, and fails if that '
     'leaves out files that it asks for. Change that selection with get.':
         'system/follow/destinations.py',
+    'get without --only downloads the whole folder into a copy that the --only of follow --once '
+    'has left empty. To get less, give --only.':
+        'system/follow/destinations.py',
     "A waiting get or follow --once fails if another command takes its files out of the copy's "
     'selection. Give it a destination of its own.':
         'system/follow/selection_words.py',

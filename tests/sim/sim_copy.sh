@@ -148,6 +148,8 @@ done
 "$sim" --lab 2 1190900111 || exit
 # 1192000706: after a restart, a vanished copy is opened before it is missed.
 "$sim" --lab 2 1192000706 || exit
+# 1192000724: get for a job's copy whose --only has left it empty.
+"$sim" --lab 2 1192000724 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -50,6 +50,23 @@ def beside_an_archive(lab: Lab, anna: Client, bob: Client) -> None:
     check(tree(archive) == tree(source), 'the archive is complete too')
 
 
+def emptied_job(lab: Lab, anna: Client, bob: Client) -> None:
+    source = lab.path('source')
+    publish(lab, anna, bob, DATASET)
+    current, outdated = lab.path('current'), lab.path('outdated')
+    for job in current, outdated:
+        once(bob, job, '--only a.csv')
+    os.remove(source + '/set/a.csv')
+    publish(lab, anna, bob, {'d.csv': 13})
+    for job in current, outdated:
+        check(not once(bob, job, '--only a.csv'), 'the job has no file left')
+    bob.do('download_file club set %s/' % current)
+    check(tree(current) == tree(source), 'get fills the empty copy')
+    publish(lab, anna, bob, {'e.csv': 14})
+    bob.do('download_file club set %s/' % outdated)
+    check(tree(outdated) == tree(source), 'also with a new version')
+
+
 def job_first(lab: Lab, anna: Client, bob: Client) -> None:
     source, archive, job = lab.path('source'), lab.path('archive'), lab.path('job')
     publish(lab, anna, bob, DATASET)
@@ -261,5 +278,5 @@ def makefile(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(beside_an_archive, job_first, job_running, small_job,
-                      skipped_by_the_rule, foreign_selection, cleaned,
+                      skipped_by_the_rule, foreign_selection, cleaned, emptied_job,
                       renamed, swapped, dotted, get_elsewhere, repeated, makefile))

@@ -81,6 +81,36 @@ int pending_selection_choose(const struct pending_item *o,
     return rv;
 }
 
+/* Whether `o` is a plain `get` for a copy that the --only of an ended rule has
+ * left without any file. With those words it would succeed and bring none. */
+static bool meets_empty_copy(const struct pending_item *o,
+                             const struct index_row *row)
+{
+    const struct pending_follower *follower = o->all->follower;
+    struct file_selection *own;
+    bool is_empty = false;
+
+    if (o->is_followed || o->is_for_link || o->only != NULL || row == NULL ||
+        row->transfer == NULL) {
+        return false;
+    }
+    if (row->role == INDEX_MAIN && follower != NULL &&
+        follower->has_rule(o->all->follower_arg, row)) {
+        return false;
+    }
+    own = transfer_choice_filter(row->transfer);
+    if (selection_has(own, SELECT_ONLY, NULL) &&
+        !selection_has(own, SELECT_LOST, NULL)) {
+        struct bitfield *files =
+            selection_files(own, transfer_manifest(row->transfer));
+
+        is_empty = bitfield_count(files) == 0;
+        bitfield_free(files);
+    }
+    selection_clear(&own);
+    return is_empty;
+}
+
 struct file_selection *pending_selection_changes(const struct pending_item *o,
                                                  const struct manifest *m,
                                                  const struct index_row *row)
@@ -94,6 +124,9 @@ struct file_selection *pending_selection_changes(const struct pending_item *o,
 
     if (selection_has(o->inherited_filter, SELECT_GET, SELECT_EVERYTHING)) {
         selection_add(&changes, SELECT_GET, SELECT_EVERYTHING);
+    }
+    if (meets_empty_copy(o, row)) {
+        selection_add(&changes, SELECT_ONLY, "");
     }
     selection_drop(&changes, SELECT_MERGED, NULL);
     selection_respell(&changes, m);
