@@ -150,6 +150,8 @@ done
 "$sim" --lab 2 1192000706 || exit
 # 1192000724: get for a job's copy whose --only has left it empty.
 "$sim" --lab 2 1192000724 || exit
+# 1193000331: the partial data of an update is deleted while its files are open.
+"$sim" --lab 2 1193000331 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

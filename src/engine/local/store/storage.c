@@ -470,10 +470,25 @@ int storage_read_cached(struct storage *s, uint32_t piece, uint32_t offset,
     return rv;
 }
 
+/* Writes to a deleted file succeed, so days of data could be lost unnoticed.
+ * Some file systems count no links, and on a network disk fstat() waits for all
+ * earlier writes. */
+static bool is_deleted(struct storage *s, size_t file,
+                       const struct filecache_file *f)
+{
+    struct stat status;
+
+    return !f->is_remote && fstat(f->fd, &status) == 0 &&
+           status.st_nlink == 0 && !name_is_same(s, file, &status);
+}
+
 /* The first of our writes that go on at the same time sees whether the file is
  * as the last one left it. */
 static int begin_write(struct storage *s, size_t file, struct filecache_file *f)
 {
+    if (is_deleted(s, file, f)) {
+        return P2P_ENOENT;
+    }
     pthread_mutex_lock(&s->lock);
     if (is_touched(s, file, f)) {
         pthread_mutex_unlock(&s->lock);
