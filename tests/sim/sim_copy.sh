@@ -152,6 +152,8 @@ done
 "$sim" --lab 2 1192000724 || exit
 # 1193000331: the partial data of an update is deleted while its files are open.
 "$sim" --lab 2 1193000331 || exit
+# 1193001508: as 1187000389, after a piece that had never arrived.
+"$sim" --lab 2 1193001508 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -39,6 +39,22 @@ enum supply lab_supply(int content)
     return is_link_slow() && lab->pieces_left == 0 ? SUPPLY_LATER : SUPPLY_NOW;
 }
 
+/* Whether a piece that the user has deleted is yet to arrive again. */
+static bool has_refetch_left(void)
+{
+    const int *had = lab->destinations[LAB_ARCHIVE].files.at;
+
+    for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
+        const int content = study_newest()[i];
+
+        if (content != had[i] &&
+            (lab->refetch.pieces[content] & ~lab->sent_pieces[content]) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A piece that is sent a second time is no progress. */
 void lab_note_sent(const char *directory, int content, unsigned piece)
 {
@@ -52,7 +68,8 @@ void lab_note_sent(const char *directory, int content, unsigned piece)
         }
         if (content <= lab->refetch.last_content &&
             (lab->refetch.pieces[content] >> piece & 1) == 0) {
-            lab->refetch.is_on = false;
+            lab->refetch.is_on &= has_refetch_left();
+            lab->refetch.since_ms = world->now_ms;
         }
         lab->sent_pieces[content] |= (uint8_t)(1U << piece);
     }
