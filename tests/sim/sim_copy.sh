@@ -154,6 +154,8 @@ done
 "$sim" --lab 2 1193000331 || exit
 # 1193001508: as 1187000389, after a piece that had never arrived.
 "$sim" --lab 2 1193001508 || exit
+# 1193001433: get for another place, while the archive is unwritable.
+"$sim" --lab 2 1193001433 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -25,8 +25,9 @@ const struct index_row *follow_stall_copy(const struct follow_item *i)
 
     do {
         row = index_named(i->rule->all->core->index, i->name, row);
-    } while (row != NULL && (strcmp(row->by, i->by) != 0 ||
-                             strcmp(row->group, i->rule->group) != 0));
+    } while (row != NULL &&
+             (row->order != NULL || strcmp(row->by, i->by) != 0 ||
+              strcmp(row->group, i->rule->group) != 0));
     return row;
 }
 
