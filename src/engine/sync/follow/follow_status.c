@@ -24,6 +24,7 @@
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
 #include "util/clock.h"
 #include "util/hex.h"
@@ -141,6 +142,19 @@ static char *explain_download(enum follow_stall stall,
     return why;
 }
 
+/* Why a copy is unavailable. The caller frees it. */
+static char *explain_absence(const struct index_row *copy)
+{
+    if (transfer_is_forbidden(copy->transfer) &&
+        transfer_reason(copy->transfer) != NULL) {
+        return mem_strdup(transfer_reason(copy->transfer));
+    }
+    return mem_printf(
+        _("its copy is no longer in %s; move it back, 'get' it again, or "
+          "repeat 'follow' with its new directory as --into"),
+        copy->directory);
+}
+
 /* The reason to show for the entry's first item. The caller frees it. */
 static char *explain(enum follow_stall stall, const struct stalled_items *s)
 {
@@ -151,10 +165,7 @@ static char *explain(enum follow_stall stall, const struct stalled_items *s)
         return mem_strdup(_("the rule's --max leaves no room"));
     }
     if (stall == STALL_MOVED) {
-        return mem_printf(
-            _("its copy is no longer in %s; move it back, 'get' it again, or "
-              "repeat 'follow' with its new directory as --into"),
-            follow_stall_copy(i)->directory);
+        return explain_absence(follow_stall_copy(i));
     }
     why = explain_download(stall, i);
     why = why != NULL ? why : follow_reason_of_item(i);
