@@ -156,6 +156,8 @@ done
 "$sim" --lab 2 1193001508 || exit
 # 1193001433: get for another place, while the archive is unwritable.
 "$sim" --lab 2 1193001433 || exit
+# 1193001979: a kill just after an update has made a first download's folder.
+"$sim" --lab 2 1193001979 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

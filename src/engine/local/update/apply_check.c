@@ -5,6 +5,7 @@
 
 #include "engine/local/update/apply_internal.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
@@ -168,6 +169,33 @@ static int check_original(struct planner *p)
                           r->directory, r->file_name);
 }
 
+/* Whether the folder is as a kill leaves it just after its creation: it is
+ * empty, and no file was ever placed there. It gets its mark only later. */
+static bool is_new_folder(const struct planner *p)
+{
+    const struct item_record *r = p->t->old;
+    const struct dirent *entry;
+    unsigned entries = 0;
+    DIR *dir;
+    int fd;
+
+    if (p->held_count > 0 || r->is_original || !r->manifest->is_directory) {
+        return false;
+    }
+    fd = beneath_open(p->home.fd, r->file_name, O_RDONLY | O_DIRECTORY, 0);
+    dir = fd >= 0 ? fdopendir(fd) : NULL;
+    if (dir == NULL) {
+        fd_close(fd);
+        return false;
+    }
+    while (entries == 0 && (entry = readdir(dir)) != NULL) {
+        entries +=
+            strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0;
+    }
+    closedir(dir);
+    return entries == 0;
+}
+
 /* Something that has neither our mark nor one of our files is not the copy. */
 int apply_check_top(struct planner *p)
 {
@@ -177,7 +205,8 @@ int apply_check_top(struct planner *p)
     int state = PLANFILE_ABSENT;
 
     if (p->t->is_sure || bitfield_count(p->out->in_place) > 0 ||
-        beneath_stat(p->home.fd, r->file_name, &status) < 0 || has_mark(p)) {
+        beneath_stat(p->home.fd, r->file_name, &status) < 0 || has_mark(p) ||
+        is_new_folder(p)) {
         return 0;
     }
     for (size_t i = 0; i < p->held_count && state != PLANFILE_FITS; i++) {
