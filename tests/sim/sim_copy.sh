@@ -158,6 +158,10 @@ done
 "$sim" --lab 2 1193001433 || exit
 # 1193001979: a kill just after an update has made a first download's folder.
 "$sim" --lab 2 1193001979 || exit
+# 1195000615: the disk is replaced after a single file was filed away.
+"$sim" --lab 2 1195000615 || exit
+# 1195003020: a job whose word has lost its files is deleted.
+"$sim" --lab 2 1195003020 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -228,7 +228,11 @@ static void take_look(unsigned destination, bool is_updated)
         }
     }
     d->files = now;
-    d->strays_until_ms = may_have_strays(d, is_updated) ? INT64_MAX : 0;
+    if (may_have_strays(d, is_updated)) {
+        d->strays_until_ms = INT64_MAX;
+    } else if (is_updated) { /* else a deletion may not have been noticed yet */
+        d->strays_until_ms = 0;
+    }
 }
 
 static void check_unchanged(unsigned destination)

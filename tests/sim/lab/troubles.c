@@ -130,7 +130,6 @@ void troubles_allow_writing(void)
 
 static void note_empty_archive(void)
 {
-    lab->is_filed_away = false;
     destinations_note_emptied(LAB_ARCHIVE);
     troubles_forget_pieces();
 }
@@ -167,8 +166,10 @@ static void replace_disk(void)
     note_empty_archive();
 }
 
+/* A file that was filed away stays excused until this command asks for it. */
 static void follow_again(void)
 {
+    lab->is_filed_away = false;
     stick_plug(true);
     destinations_follow((struct typed_words){0}, 0);
 }
