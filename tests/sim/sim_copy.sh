@@ -162,6 +162,8 @@ done
 "$sim" --lab 2 1195000615 || exit
 # 1195003020: a job whose word has lost its files is deleted.
 "$sim" --lab 2 1195003020 || exit
+# 1196000218: --once with a word that matches nothing, for a vanished archive.
+"$sim" --lab 2 1196000218 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -389,6 +389,12 @@ void destinations_fetch(unsigned destination, enum command_kind kind,
         d->deleted != 0) {
         expected &= typed.only != 0 ? words_match(typed.only) : d->deleted;
     }
+    /* A --once whose words match nothing does not wait for the rule's refill.
+     */
+    if (is_once && d->files.count == 0 && typed.only != 0 &&
+        (words_match(typed.only) & study_paths()) == 0) {
+        expected = 0;
+    }
     /* `get` restores the deleted files that it names. */
     expected &= ~d->deleted | (is_once ? 0 : words_select(typed));
     is_easy = must_succeed(destination, expected) &&
