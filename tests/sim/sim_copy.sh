@@ -92,6 +92,8 @@ done
 "$sim" --all 2 1189000632 || exit
 # 1192001473: remove comes between the two steps of a revert.
 "$sim" --all 2 1192001473 || exit
+# 1197001273: share --replace meets a download that is about to end there.
+"$sim" --all 2 1197001273 || exit
 # 1190102242: --once for a forgotten single file that has a new version.
 "$sim" --all 2 1190102242 || exit
 # 1190302164: one version removes a file, and adds some that are not selected.

@@ -20,9 +20,9 @@
  *   finished its disk work. Until the release the transfer opens, fills and
  *   removes nothing, and no download begins at the place.
  * - A share scans only when no command has the files at its place. From then
- *   until its row is stored, nobody else gets them. Shares do not wait for each
- *   other. While a share waits for the tracker, it holds up only those who need
- *   the stored version.
+ *   until its row is stored, nobody else gets them, and no download starts
+ *   there. Shares do not wait for each other. While a share waits for the
+ *   tracker, it holds up only those who need the stored version.
  * - Nobody holds COPYLOCK_FILES or COPYLOCK_MAIN while waiting for the network,
  *   or for the copy's transfer.
  */

@@ -531,7 +531,8 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
         mem_set_string(&s->task->command->group, group_name(g));
         snprintf(s->task->item.name, sizeof s->task->item.name, "%s",
                  sharing_name(s));
-        if (!sharing_await_writer(s, on_writer_done)) {
+        if (!sharing_await_writer(s, on_writer_done) &&
+            !sharing_stop_download(s, on_writer_done)) {
             start_hashing(s, group_root_pem(g));
         }
     }

@@ -130,6 +130,36 @@ bool sharing_await_writer(struct sharecmd *s, void (*then)(void *sharing))
     return writer != NULL;
 }
 
+static const struct index_row *find_download(const struct sharecmd *s)
+{
+    const struct index_row *row = NULL;
+
+    while ((row = index_named_copy(s->core->index, sharing_name(s), row)) !=
+           NULL) {
+        if (row->state == INDEX_INCOMPLETE && row->transfer != NULL &&
+            index_is_at(row, s->directory, s->name)) {
+            break;
+        }
+    }
+    return row;
+}
+
+bool sharing_stop_download(struct sharecmd *s, void (*then)(void *sharing))
+{
+    const struct index_row *row = find_download(s);
+
+    if (row == NULL || s->has_stopped_download) {
+        return false;
+    }
+    s->has_stopped_download = true;
+    sharing_reserve(s, COPYLOCK_FILES);
+    copylock_take(
+        transfer_pool_locks(s->core), &s->lock,
+        (struct copylock_target){row->copy, row->name, COPYLOCK_FILES}, then,
+        s);
+    return true;
+}
+
 void sharing_close_first(struct sharing_first *first)
 {
     if (first->leaves_path != NULL) {

@@ -84,8 +84,9 @@ struct sharecmd {
     struct copylock lock;  /* requested while a copy is busy */
     struct copylock place; /* COPYLOCK_SHARING on `path` */
     bool has_yielded;      /* it waited for a lock after the scan */
-    bool is_adopted;       /* the item's transfer answers the command */
-    bool resumes; /* the files are a stopped download that is still listed */
+    bool has_stopped_download;
+    bool is_adopted; /* the item's transfer answers the command */
+    bool resumes;    /* the files are a stopped download that is still listed */
     /* For a new version of an item. If `has_old`, `replaces` is the hash of the
      * local version that it follows. */
     uint8_t replaces[MANIFEST_HASH];
@@ -157,6 +158,11 @@ void sharing_reserve(struct sharecmd *s, unsigned holds_up);
 /* If another command is changing the files at the shared path, returns true and
  * queues `s->lock` behind it. `then` must release that lock. */
 bool sharing_await_writer(struct sharecmd *s, void (*then)(void *sharing));
+
+/* If a download is under way at the shared path, returns true and stops it
+ * until the share has ended, since it could replace the scanned files at any
+ * moment. `then` must release `s->lock`. A share does this only once. */
+bool sharing_stop_download(struct sharecmd *s, void (*then)(void *sharing));
 
 /* Free the contents of `first`, and delete its file of block hashes. */
 void sharing_close_first(struct sharing_first *first);

@@ -38,6 +38,9 @@ static enum transfer_step decide_queued(const struct transfer_facts *f)
     if (f->is_complete ? f->has_job : f->has_ending_swarm) {
         return STEP_NONE;
     }
+    if (!f->is_complete && f->waits_for_share) {
+        return STEP_NONE;
+    }
     if (!f->is_complete && (f->wants_fill || f->is_standby)) {
         return f->wants_fill && !f->has_job ? STEP_FILL : STEP_NONE;
     }

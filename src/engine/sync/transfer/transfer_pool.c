@@ -789,7 +789,7 @@ static void resume(struct core *c, const struct copylock *l)
         return;
     }
     while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
-        if (t->more != NULL) { /* only a reopening waits for a share */
+        if (transfer_heeds_shares(t)) {
             transfer_touch(t);
         }
     }

@@ -15,6 +15,14 @@
 #include "util/bitfield.h"
 #include "util/log.h"
 
+bool transfer_heeds_shares(const struct transfer *t)
+{
+    const bool may_start_download =
+        !t->record->complete && transfer_is_in(t, STAGE_QUEUED);
+
+    return may_start_download || t->more != NULL;
+}
+
 static enum transfer_step next_step(const struct transfer *t)
 {
     struct copylocks *locks = t->core->pool->locks;
@@ -37,7 +45,7 @@ static enum transfer_step next_step(const struct transfer *t)
         .is_standby = t->row->is_standby ||
                       copylocks_is_wanted(locks, copy, COPYLOCK_FILES),
         .is_back = t->comes_back,
-        .waits_for_share = t->more != NULL &&
+        .waits_for_share = transfer_heeds_shares(t) &&
                            !copylocks_may_write(locks, copy, COPYLOCK_RECORD,
                                                 w != NULL ? w->request : 0),
         .wants_run = !t->row->is_paused,
