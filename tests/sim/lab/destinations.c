@@ -322,6 +322,10 @@ static void begin_fetch(unsigned destination, bool is_once,
     if (is_once) { /* it does not inherit the exclusions of an earlier one */
         d->named |= words_match(d->ever_typed) & ~words_match(typed.exclude);
     }
+    /* `get` restores a deleted file also where its author has moved it. */
+    for (int content = 0; content <= world->last_content; content++) {
+        d->had[content] |= !is_once && d->is_deleted[content];
+    }
     d->is_open = true;
 }
 
