@@ -166,6 +166,12 @@ done
 "$sim" --lab 2 1195003020 || exit
 # 1196000218: --once with a word that matches nothing, for a vanished archive.
 "$sim" --lab 2 1196000218 || exit
+# 1197000442: --once repeats one of two words that have lost their files.
+"$sim" --lab 2 1197000442 || exit
+# 1197000690: --once for a copy whose earlier --only was wholly excluded.
+"$sim" --lab 2 1197000690 || exit
+# 1196101064: get restores a deleted file that its author has moved.
+"$sim" --lab 2 1196101064 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -169,6 +169,10 @@ void selection_pack(struct buf *out, const struct file_selection *s);
 struct bitfield *selection_files(const struct file_selection *s,
                                  const struct manifest *m);
 
+/* Whether `s` selects no file of `m`. */
+bool selection_is_void(const struct file_selection *s,
+                       const struct manifest *m);
+
 /* Return the files that `s` excludes, their totals, and the excluded symbolic
  * links and empty directories (extras). */
 struct bitfield *selection_excluded(const struct file_selection *s,

@@ -385,6 +385,15 @@ struct bitfield *selection_files(const struct file_selection *s,
     return files;
 }
 
+bool selection_is_void(const struct file_selection *s, const struct manifest *m)
+{
+    struct bitfield *files = selection_files(s, m);
+    const bool is = bitfield_count(files) == 0;
+
+    bitfield_free(files);
+    return is;
+}
+
 typedef struct tested_entry (*entry_fn)(const struct manifest *m, size_t i);
 
 static struct bitfield *find_excluded(const struct file_selection *s,

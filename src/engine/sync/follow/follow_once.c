@@ -382,7 +382,8 @@ make_exceptions(const struct file_selection *own,
 }
 
 /* As with `get`, --only adds to the copy's words. Words that no longer match
- * are replaced, or the command could never succeed again. */
+ * are replaced, or the command could never succeed again. So are those of an
+ * empty copy, which looks like a new place to the user. */
 static struct file_selection *widen(const struct follow_item *i,
                                     const struct index_row *held)
 {
@@ -410,7 +411,8 @@ static struct file_selection *widen(const struct follow_item *i,
             selection_add(&changes, SELECT_EXCEPTION, "");
         }
         if (!selection_has(words, SELECT_ONLY, NULL) ||
-            selection_has(own, SELECT_LOST, NULL)) {
+            selection_has(own, SELECT_LOST, NULL) ||
+            selection_is_void(own, transfer_manifest(held->transfer))) {
             selection_add(&changes, SELECT_ONLY, "");
         }
         selection_append(&changes, words);
@@ -458,21 +460,21 @@ static uint32_t count_unselected(const struct follow_rule *r,
     return count;
 }
 
-/* Whether the copy has a word that matches nothing now, and that the command no
- * longer gives. */
-static bool has_dropped_word(const struct follow_rule *r,
+/* Whether the copy has words that have lost their files, and the command gives
+ * none of them. While it gives one, it must fail and keep those files. */
+static bool drops_lost_words(const struct follow_rule *r,
                              const struct transfer *t)
 {
     struct file_selection *own = transfer_choice_filter(t);
     char *lost = selection_words(own, SELECT_LOST), *rest = lost;
-    bool has = false;
+    bool drops = lost != NULL;
 
     for (const char *word; (word = strsep(&rest, "\n")) != NULL;) {
-        has |= !selection_has(r->words, SELECT_ONLY, word);
+        drops &= !selection_has(r->words, SELECT_ONLY, word);
     }
     free(lost);
     selection_clear(&own);
-    return has;
+    return drops;
 }
 
 static bool waits_for(const struct follow_rule *r, const struct index_row *row)
@@ -531,7 +533,7 @@ static enum follow_state judge_selection(struct follow_item *i,
         return state;
     }
     word_check_add_item(r->check, transfer_manifest(t));
-    if (count_unselected(r, t, NULL) == 0 && !has_dropped_word(r, t)) {
+    if (count_unselected(r, t, NULL) == 0 && !drops_lost_words(r, t)) {
         return state;
     }
     if (!i->was_widened && follow_once_may_widen(r, held)) {

@@ -88,7 +88,7 @@ static bool meets_empty_copy(const struct pending_item *o,
 {
     const struct pending_follower *follower = o->all->follower;
     struct file_selection *own;
-    bool is_empty = false;
+    bool is_empty;
 
     if (o->is_followed || o->is_for_link || o->only != NULL || row == NULL ||
         row->transfer == NULL) {
@@ -99,14 +99,9 @@ static bool meets_empty_copy(const struct pending_item *o,
         return false;
     }
     own = transfer_choice_filter(row->transfer);
-    if (selection_has(own, SELECT_ONLY, NULL) &&
-        !selection_has(own, SELECT_LOST, NULL)) {
-        struct bitfield *files =
-            selection_files(own, transfer_manifest(row->transfer));
-
-        is_empty = bitfield_count(files) == 0;
-        bitfield_free(files);
-    }
+    is_empty = selection_has(own, SELECT_ONLY, NULL) &&
+               !selection_has(own, SELECT_LOST, NULL) &&
+               selection_is_void(own, transfer_manifest(row->transfer));
     selection_clear(&own);
     return is_empty;
 }
