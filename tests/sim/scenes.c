@@ -379,6 +379,35 @@ static void share_during_local_revert(void)
     free(top);
 }
 
+/* An update must not replace files that the share has scanned. */
+static void update_during_share(void)
+{
+    char *top = place_top(HOME);
+    struct manifest *published;
+    unsigned share;
+
+    download(HOME);
+    expect(sim_await(ask_share(HOME)) == 0, "it becomes an original");
+    user_write(HOME);
+    world->is_holder_off = true;
+    publish();
+    (void)ask_download(HOME);
+    sim_run_for(REST_MS);
+    share = ask_share(HOME);
+    run_steps(2 * moment);
+    sim_hang_jobs();
+    world->is_holder_off = false;
+    sim_run_for(REST_MS);
+    sim_resume_jobs();
+    expect(sim_await(share) == 0, "the share succeeds");
+    sim_run_for(REST_MS);
+    published = transfer_read_manifest(sim_core(), apart_row(sim_core(), HOME));
+    expect(place_equals(top, published),
+           "the original has the files that it has published");
+    manifest_free(published);
+    free(top);
+}
+
 /* The watch is one of additions, and so shares another item from that place. */
 static void local_revert_beside_watch(void)
 {
@@ -715,6 +744,7 @@ static void (*const scenes[])(void) = {
     new_original_fails_to_open,
     backup_beside_silent_tracker,
     share_during_local_revert,
+    update_during_share,
 };
 enum { SCENES = sizeof scenes / sizeof *scenes, MOMENTS = 24 };
 

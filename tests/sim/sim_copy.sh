@@ -92,8 +92,6 @@ done
 "$sim" --all 2 1189000632 || exit
 # 1192001473: remove comes between the two steps of a revert.
 "$sim" --all 2 1192001473 || exit
-# 1197001273: share --replace meets a download that is about to end there.
-"$sim" --all 2 1197001273 || exit
 # 1190102242: --once for a forgotten single file that has a new version.
 "$sim" --all 2 1190102242 || exit
 # 1190302164: one version removes a file, and adds some that are not selected.
@@ -175,4 +173,4 @@ done
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit
-"$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 189
+"$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 336

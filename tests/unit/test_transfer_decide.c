@@ -21,7 +21,7 @@ static void for_all_facts(rule_fn *rule)
         &f.has_job,      &f.has_ending_swarm, &f.asks_group,   &f.is_unchecked,
         &f.is_new_share, &f.is_standby,       &f.is_back,      &f.wants_run,
         &f.wants_files,  &f.wants_check,      &f.wants_repair, &f.wants_answer,
-        &f.wants_fill};
+        &f.wants_fill,   &f.waits_for_share};
     enum { FLAGS = sizeof flags / sizeof *flags };
 
     for (unsigned bits = 0; bits < (STAGE_FORGETTING + 1U) << FLAGS; bits++) {
@@ -64,6 +64,9 @@ static void wished_start(const struct transfer_facts *f,
         assert_false(f->is_unchecked || f->is_stopping || f->asks_group);
         assert_true(f->is_complete || !f->is_standby);
     }
+    if (step == STEP_START || step == STEP_FILL) {
+        assert_true(f->is_complete || !f->waits_for_share);
+    }
 }
 
 static void event_to_come(const struct transfer_facts *f,
@@ -76,7 +79,7 @@ static void event_to_come(const struct transfer_facts *f,
 
     if (step == STEP_NONE && has_work && !f->is_stopping) {
         assert_true(f->has_job || f->has_ending_swarm || f->asks_group ||
-                    f->is_standby);
+                    f->is_standby || f->waits_for_share);
     }
 }
 
