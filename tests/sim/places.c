@@ -529,7 +529,7 @@ static bool is_unpublished_addition(int content)
     for (unsigned i = 0; i < SIM_ADDED_FILES; i++) {
         is |= world->added[i] == content;
     }
-    return is && world->has_unpublished_additions;
+    return is && (world->has_unpublished_additions || world->open_takes > 0);
 }
 
 static char *older_file; /* the first by name, in any order of the walk */

@@ -151,6 +151,7 @@ struct world {
     bool has_adopted_orphan[SIM_PLACES];
     unsigned open_removals; /* in the end: those that a kill has cut short */
     unsigned open_undos;    /* the same; half a folder is no version */
+    unsigned open_takes;    /* the same; their files may lie unpublished */
     unsigned disturbances;
     /* When the periodic check has noticed a deleted single file. */
     int64_t deletion_seen_ms;

@@ -186,6 +186,7 @@ static void take_reply(const struct event *e)
     unanswered--;
     world->open_removals -= r->kind == COMMAND_REMOVE;
     world->open_undos -= r->kind == COMMAND_UNDO;
+    world->open_takes -= r->kind == COMMAND_TAKE_ADDED;
     world->tally.succeeded[r->kind] += e->code == 0;
     commands_check_reply(&core, r->kind, e,
                          r->disturbances == world->disturbances);
@@ -277,6 +278,7 @@ unsigned sim_send(struct command command)
     world->has_removed |= command.kind == COMMAND_REMOVE;
     world->open_removals += command.kind == COMMAND_REMOVE;
     world->open_undos += command.kind == COMMAND_UNDO;
+    world->open_takes += command.kind == COMMAND_TAKE_ADDED;
     /* No base is stored of an original, so its files then count as edits. */
     world->has_dropped_original |=
         world->has_original &&
