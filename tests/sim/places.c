@@ -363,6 +363,25 @@ void check_files_whole(void)
 
 /* What a revert has put back, and could not publish, counts as an edit. So does
  * what `revert --local` has, once the record of its steps is lost. */
+void places_note_kill(void)
+{
+    for (unsigned v = 0; v < world->version_count; v++) {
+        world->versions[v].was_cut_short |= world->versions[v].is_sent;
+    }
+}
+
+/* A killed share is finished from the tracker's manifest. If another computer
+ * replaces that version first, nothing proves that its files were published,
+ * and an update must keep them. */
+static bool is_unrecorded(unsigned version)
+{
+    const struct sim_version *v = &world->versions[version];
+
+    return v->was_cut_short && !v->was_here &&
+           version + 1 < world->version_count &&
+           !world->versions[version + 1].is_sent;
+}
+
 static bool is_published(int content)
 {
     bool is = false;
@@ -374,6 +393,9 @@ static bool is_published(int content)
             }
             if (world->versions[v].open_reverts > 0 ||
                 (world->versions[v].was_restored && world->has_lost_profile)) {
+                return false;
+            }
+            if (!is && is_unrecorded(v)) {
                 return false;
             }
             is = true;

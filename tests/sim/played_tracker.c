@@ -80,6 +80,7 @@ static void store(const struct publication *p, const struct manifest *m)
     if (disks_is_idle() && p->kind != PUBLICATION_RESTORE) {
         sim_fail("a computer whose user did nothing has published");
     }
+    world->versions[world->version_count].is_sent = true;
     world->versions[world->version_count++].listing = *l;
 }
 

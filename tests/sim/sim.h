@@ -64,6 +64,8 @@ struct sim_version {
     bool is_stored;        /* played_tracker.c has its manifest */
     bool was_here;         /* in the main copy */
     bool was_restored;     /* perhaps, by `revert --local` */
+    bool is_sent;          /* by this computer */
+    bool was_cut_short;    /* perhaps: a kill came after it was sent */
     unsigned open_reverts; /* to it; their files may lie unpublished */
 };
 
@@ -475,6 +477,7 @@ bool user_write_to(const char *path, int content);
 
 /* Otherwise a file of an older version may look like one of the user's. */
 bool places_know_past(void);
+void places_note_kill(void);
 bool places_may_have_unknown_files(void);
 
 /* No download brings back what its author has deleted from an original. */
