@@ -13,6 +13,9 @@ static void inherit(struct row_status *entry, const struct row_status *old,
                     const struct statuslist_step *step)
 {
     const bool goes_on = old != NULL && !old->has_ended;
+    /* Release 0.4 stored no count. */
+    const bool was_dismissed = goes_on && old->is_dismissed &&
+                               (old->count == 0 || entry->count <= old->count);
 
     entry->since = goes_on ? old->since : step->now;
     entry->is_alerted = old != NULL && old->is_alerted;
@@ -20,11 +23,11 @@ static void inherit(struct row_status *entry, const struct row_status *old,
         entry->lasted_ms = goes_on ? old->lasted_ms + step->elapsed_ms : 0;
         entry->is_problem = entry->lasted_ms >= STATUS_PATIENCE_MS;
     }
-    /* Release 0.4 stored no count. */
-    entry->is_dismissed = goes_on && old->is_dismissed &&
-                          status_can_dismiss(entry) &&
-                          (old->count == 0 || entry->count <= old->count);
-    if (entry->is_dismissed) { /* after a start it is counted up again */
+    /* A follow rule reports its own dismissals. */
+    entry->is_dismissed =
+        (entry->is_dismissed || was_dismissed) && status_can_dismiss(entry);
+    /* After a start it is counted up again. */
+    if (entry->is_dismissed && was_dismissed) {
         entry->count = MAX(entry->count, old->count);
     }
 }

@@ -51,7 +51,7 @@ struct stalled_items {
     const struct follow_item *first;
     enum follow_stall stall; /* of `first`, as is `weight` */
     enum weight weight;
-    unsigned count, filed;
+    unsigned count, filed, dismissed;
     uint64_t bytes;
 };
 
@@ -243,7 +243,13 @@ static void add_stall(struct rows *list, enum follow_stall home,
                                                    : describe(stall, s),
                   .command = advise(stall, s)},
               list);
-    if (list->count > n && stall != home) {
+    if (list->count == n) {
+        return;
+    }
+    /* The waits keep a dismissal while a new version is examined and the entry
+     * is absent. Their clocks stand still, so the entry must not return. */
+    list->status[n].is_dismissed = s->dismissed == s->count;
+    if (stall != home) {
         list->status[n].kind = follow_entry_get(stall)->kind;
         mem_set_string(&list->status[n].cause, follow_entry_get(stall)->cause);
     }
@@ -438,9 +444,11 @@ static void count_item(struct stalled_items entries[STALL_ENTRIES],
                        const struct follow_item *i, enum follow_stall stall)
 {
     const enum weight weight = weigh(i, stall);
-    struct stalled_items *s =
-        &entries[is_overdue(i) ? i->wait->entry - 1 : entry_of(stall)];
+    const enum follow_stall home =
+        is_overdue(i) ? i->wait->entry - 1 : entry_of(stall);
+    struct stalled_items *s = &entries[home];
 
+    s->dismissed += i->wait->is_dismissed && i->wait->entry == 1 + home;
     s->filed += weight == WEIGHT_FILED;
     s->bytes += i->cost;
     if (s->count++ == 0 || weight > s->weight) {
