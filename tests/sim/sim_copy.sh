@@ -96,6 +96,13 @@ done
 "$sim" --all 2 1190102242 || exit
 # 1190302164: one version removes a file, and adds some that are not selected.
 "$sim" --months --all 2 1190302164 || exit
+# 1197002158, 1198100343: new versions follow a dismissed entry.
+# 1197004069: another computer replaces the version of a killed share.
+for seed in 1197002158 1198100343 1197004069; do
+    "$sim" --months --all 2 $seed || exit
+done
+# 1198200382: a kill comes after additions are taken, and before their share.
+"$sim" --all 2 1198200382 || exit
 # 500014: follow is repeated for an archive in which the user has deleted a file.
 "$sim" --lab 2 500014 || exit
 # 600134: --once for a folder whose only file the user has deleted.
