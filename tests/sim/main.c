@@ -76,7 +76,7 @@ static void run_seed(void)
         check_nothing_lost();
         check_files_whole();
         apart_release_all();
-        if ((world->seed & 8) != 0 && sim_chance(15)) {
+        if (!world->plays_scenes && (world->seed & 8) != 0 && sim_chance(15)) {
             stick_plug(true);
             world->is_stick_known = false;
             user_lose_profile();
