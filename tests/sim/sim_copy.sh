@@ -177,6 +177,8 @@ done
 "$sim" --lab 2 1197000690 || exit
 # 1196101064: get restores a deleted file that its author has moved.
 "$sim" --lab 2 1196101064 || exit
+# 1200000340: a kill while --once adds words to its own copy.
+"$sim" --lab 2 1200000340 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

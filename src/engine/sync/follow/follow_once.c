@@ -3,7 +3,7 @@
  *
  *   "once GROUP_KEY BY PATH"   the words that --once last gave the folder PATH,
  *                              which is the rule's directory and the item's
- *                              name
+ *                              name; then a NUL, and the words before those
  */
 #include "config.h"
 
@@ -258,14 +258,21 @@ static char *spell(const struct file_selection *s)
     return text;
 }
 
+/* The mark is stored before the copy gets `next`. It names `present` too, since
+ * a kill between the two leaves the copy with those words. */
 static void store_mark(const struct follow_item *i,
-                       const struct file_selection *s)
+                       const struct file_selection *present,
+                       const struct file_selection *next)
 {
-    char *key = mark_key(i->rule, i->by, i->name), *text = spell(s);
+    char *key = mark_key(i->rule, i->by, i->name);
+    char *first = spell(next), *second = spell(present);
+    char *value = mem_printf("%s%c%s", first, '\0', second);
 
     profiledb_put(profile_db(i->rule->all->core->profile), PROFILEDB_FOLLOWS,
-                  key, strlen(key), text, strlen(text));
-    free(text);
+                  key, strlen(key), value, strlen(first) + 1 + strlen(second));
+    free(value);
+    free(second);
+    free(first);
     free(key);
 }
 
@@ -275,12 +282,14 @@ static bool has_mark(const struct follow_rule *r, const struct index_row *copy,
 {
     char *key = mark_key(r, copy->by, copy->name), *text = spell(s);
     uint8_t *stored = NULL;
+    size_t size = 0;
+    bool has = false;
 
-    const bool has =
-        profiledb_get(profile_db(r->all->core->profile), PROFILEDB_FOLLOWS, key,
-                      strlen(key), &stored, NULL) == 0 &&
-        strcmp((char *)stored, text) == 0;
-
+    (void)profiledb_get(profile_db(r->all->core->profile), PROFILEDB_FOLLOWS,
+                        key, strlen(key), &stored, &size);
+    for (size_t at = 0; at < size; at += strlen((char *)stored + at) + 1) {
+        has |= strcmp((char *)stored + at, text) == 0;
+    }
     free(stored);
     free(text);
     free(key);
@@ -417,7 +426,7 @@ static struct file_selection *widen(const struct follow_item *i,
         }
         selection_append(&changes, words);
         result = selection_merge(own, changes);
-        store_mark(i, result);
+        store_mark(i, own, result);
         selection_clear(&result);
     }
     selection_clear(&own);
@@ -437,7 +446,7 @@ struct file_selection *follow_once_selection(const struct follow_item *i,
                                                             : NULL;
     }
     if (stored == NULL && r->words != NULL) {
-        store_mark(i, r->words);
+        store_mark(i, r->words, r->words);
     }
     r = stored != NULL ? stored : r;
     return r->words != NULL ? follow_rule_selection(r) : NULL;
