@@ -179,6 +179,8 @@ done
 "$sim" --lab 2 1196101064 || exit
 # 1200000340: a kill while --once adds words to its own copy.
 "$sim" --lab 2 1200000340 || exit
+# 1201000046: a kill in the first minutes of a nightly dump.
+"$sim" --lab 2 1201000046 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -52,6 +52,17 @@ void follower_note_piece(int content)
     lab->lag_count = kept;
 }
 
+/* A clock is stored once an hour. One that began within the last hour begins
+ * again after a kill, with the data that is missing by then. */
+void follower_note_kill(void)
+{
+    lab->kills++;
+    while (lab->lag_count > 0 &&
+           world->now_ms - lab->lags[lab->lag_count - 1].since_ms < HOUR_MS) {
+        lab->lag_count--;
+    }
+}
+
 /* Whether the file at `path` is still missing in every revision since the lag
  * began. */
 static bool has_no_revision(const struct lag *lag, unsigned path)

@@ -304,7 +304,7 @@ void lab_run_seed(void)
     study_begin(story() == STORY_FIRST_DOWNLOAD);
     while ((status = sim_in_child(live)) == SIM_KILLED) {
         world->kills++;
-        lab->kills++;
+        follower_note_kill();
         troubles_forget_pieces();
     }
     world->kill_in = 0;

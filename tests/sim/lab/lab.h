@@ -194,6 +194,7 @@ void destinations_check(void);
 /* ---- follower.c ---- */
 
 void follower_check(void);
+void follower_note_kill(void);
 void follower_note_piece(int content); /* a new one has reached the archive */
 bool follower_is_current(void);        /* as of the last check */
 
