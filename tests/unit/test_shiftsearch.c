@@ -171,6 +171,39 @@ static void shiftsearch_step_swapped_halves(void **unused)
     assert_in_range(search(true_sums()), 0, 1);
 }
 
+static void insert_copy(size_t at, size_t from, size_t size)
+{
+    edit(at, 0, size);
+    memcpy(after.data + at, before.data + from, size);
+}
+
+/* As in an archive after one of its directories was copied twice. */
+static void shiftsearch_step_copied_stretches(void **unused)
+{
+    (void)unused;
+    make_files(SIZE);
+    insert_copy(SIZE / 4 * 3, SIZE / 8, SIZE / 4 + 5);
+    insert_copy(SIZE / 2, SIZE / 8, SIZE / 4 + 5);
+    assert_in_range(search(true_sums()), 0, 4);
+    assert_in_range(bytes_read, 1, 2 * SIZE);
+}
+
+/* Only the appended samples have sums; their data lies far from the end. */
+static void shiftsearch_step_appended_copy(void **unused)
+{
+    struct shiftmap *map;
+
+    (void)unused;
+    make_files(SIZE);
+    insert_copy(SIZE, 77, SIZE / 4);
+    map = true_sums();
+    for (uint32_t i = shiftmap_count_before(after.size, map->stride, SIZE);
+         i > 0; i--) {
+        map->samples[i - 1].state = SHIFTMAP_NO_SUM;
+    }
+    assert_int_equal(search(map), 0);
+}
+
 static void shiftsearch_step_unrelated_file_is_hardly_read(void **unused)
 {
     (void)unused;
@@ -211,6 +244,8 @@ int main(void)
         cmocka_unit_test(shiftsearch_step_edits_cost_two_blocks_each),
         cmocka_unit_test(shiftsearch_step_after_a_long_cut),
         cmocka_unit_test(shiftsearch_step_swapped_halves),
+        cmocka_unit_test(shiftsearch_step_copied_stretches),
+        cmocka_unit_test(shiftsearch_step_appended_copy),
         cmocka_unit_test(shiftsearch_step_unrelated_file_is_hardly_read),
         cmocka_unit_test(shiftsearch_step_lies_cost_linear_work),
         cmocka_unit_test(shiftsearch_step_old_file_shorter_than_a_block),

@@ -16,6 +16,7 @@ enum {
     STEP_BYTES = 8 * 1024 * 1024, /* read by one step, roughly */
     PATIENT_GAPS = 8,             /* without a match, before any is skipped */
     SKIP_MOST = 16,               /* gaps */
+    EXTRA_PASSES = 3,             /* each finds one more copy of a stretch */
     FILTER_BITS = 64,             /* for each wanted sum, at least */
 };
 
@@ -42,6 +43,8 @@ struct shiftsearch {
     int64_t at, end;   /* the offsets of the range that are left to try */
     int64_t missed;    /* offsets that were tried since the last match */
     uint32_t followed; /* the sample whose successor is expected */
+    unsigned extra_passes;
+    bool is_promising; /* another pass may find more */
     shiftsearch_read_cb read_old;
     void *arg;
     size_t step_bytes;
@@ -94,6 +97,8 @@ struct shiftsearch *shiftsearch_new(struct shiftmap *map, uint64_t old_size,
     k->is_everywhere = is_everywhere;
     k->followed = NO_SAMPLE;
     make_index(k);
+    /* Most samples need no sum, so the files are related. */
+    k->is_promising = k->index_count < map->count / 2;
     return k;
 }
 
@@ -162,6 +167,7 @@ static void take_match(struct shiftsearch *k, uint32_t sample, int64_t offset)
     k->followed = sample;
     k->at = offset + WINDOW;
     k->missed = 0;
+    k->is_promising = true;
 }
 
 /* The samples before a match may lie in gaps that were skipped. */
@@ -284,6 +290,34 @@ static void find_repeats(struct shiftsearch *k)
     }
 }
 
+/* Whether enough samples in a row are wanted for a pass that skips to meet one.
+ */
+static bool lacks_long_stretch(const struct shiftmap *map)
+{
+    uint32_t run = 0;
+
+    for (uint32_t i = 0; i < map->count && run < SKIP_MOST; i++) {
+        run = map->samples[i].state == SHIFTMAP_WANTED ? run + 1 : 0;
+    }
+    return run == SKIP_MOST;
+}
+
+/* A pass finds old data only once, and only in its ranges, but the new file may
+ * have further copies of it. Returns false if the search is over. */
+static bool begin_extra_pass(struct shiftsearch *k)
+{
+    if (!k->is_promising || k->extra_passes == EXTRA_PASSES ||
+        !lacks_long_stretch(k->map)) {
+        return false;
+    }
+    k->extra_passes++;
+    k->is_promising = false;
+    k->at = 0;
+    k->end = k->limit;
+    k->missed = 0;
+    return true;
+}
+
 bool shiftsearch_step(struct shiftsearch *k, shiftsearch_read_cb read_old,
                       void *arg)
 {
@@ -297,7 +331,9 @@ bool shiftsearch_step(struct shiftsearch *k, shiftsearch_read_cb read_old,
             roll(k);
         } else if (!begin_range(k)) {
             find_repeats(k);
-            return true;
+            if (!begin_extra_pass(k)) {
+                return true;
+            }
         }
     }
     return k->has_failed;
