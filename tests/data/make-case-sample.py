@@ -476,6 +476,7 @@ CASES = {'unfinished': unfinished_downloads,
 def main() -> None:
     if len(sys.argv) != 2 or sys.argv[1] not in CASES:
         sys.exit(__doc__)
+    clientlib.use_compressible_files()
     os.environ['P2PTUI_COMPUTER_NAME'] = 'desk'  # instead of the host name
     with sample.DiskLab() as lab:
         facts: dict = {'device': os.stat(lab.dir).st_dev}

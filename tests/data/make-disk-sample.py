@@ -522,6 +522,7 @@ def story(lab: 'DiskLab', release: str, facts: dict) -> None:
 def main() -> None:
     if len(sys.argv) != 2 or sys.argv[1] not in RELEASES:
         sys.exit(__doc__)
+    clientlib.use_compressible_files()
     release = sys.argv[1]
     os.environ['P2PTUI_COMPUTER_NAME'] = 'desk'  # instead of the host name
     with sample.DiskLab(build=releaselib.release_build(RELEASES[release])) as lab:

@@ -164,6 +164,7 @@ def write(lab, facts):
 
 
 def main():
+    clientlib.use_compressible_files()
     with sample.SampleLab(build=releaselib.release_build('ad7620d4')) as lab:
         for name, size in FILES.items():
             os.makedirs(os.path.dirname(lab.path('files', name)), exist_ok=True)

@@ -113,6 +113,15 @@ def sha256(path):
     return digest.hexdigest()
 
 
+files_compress = False
+
+
+def use_compressible_files():
+    """For the makers of samples, whose archives are committed and must stay small."""
+    global files_compress
+    files_compress = True
+
+
 def make_file(path, size, seed=1):
     """A file of `size` bytes, the same each time. Its blocks neither compress nor repeat,
     so each one has to travel, and takes its full time on a slow link."""
@@ -123,7 +132,9 @@ def make_file(path, size, seed=1):
         while left > 0:
             counter += 1
             base = hashlib.sha512(block + counter.to_bytes(8, 'big')).digest()
-            chunk = (base + hashlib.shake_128(base).digest(min(left, 65536)))[:min(left, 65536)]
+            length = min(left, 65536)
+            rest = base * 1024 if files_compress else hashlib.shake_128(base).digest(length)
+            chunk = (base + rest)[:length]
             f.write(chunk)
             left -= len(chunk)
     return path
