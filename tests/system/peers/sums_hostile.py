@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Rolling sums are given only of published data. Wrong or missing ones spoil no download."""
+"""Rolling sums are given only of data that the asker may download. Wrong or missing ones spoil
+no download."""
 import random
 import signal
 import struct
@@ -95,6 +96,49 @@ def asking(lab: Lab, anna: Client, bob: Client, pems: Pems) -> None:
     check(answer is None, 'but none of what was written since')
 
 
+def partial_holder(lab: Lab, anna: Client, bob: Client, port: int, pems: Pems) -> None:
+    """bob has the first blocks, and holes where the others will be."""
+    path, data = Path(lab.path('begun')), dice.randbytes(SIZE)
+    path.write_bytes(data)
+    item, = anna.do('upload_file %s lab 16K' % path)
+    bob.do('limit down 16K')
+    bob.send('download_file lab begun --sequential')
+    mock = connect(Door(port, pems, item), HAVE_NONE)
+    first = wait_for(lambda: mock.ask(0, 0, 1, 1), 'the first piece')
+    freeze(anna.process)
+    check(first == rolling_sum(data[:BLOCK]), 'a downloader gives sums')
+    check(mock.ask(40, 0, 1, 1) is None, 'but not of a piece that it lacks')
+    check(mock.ask(0, 0, 40, 2) is None, 'nor of a range with such a piece')
+    mock.peer.close()
+    anna.process.send_signal(signal.SIGCONT)
+    bob.kill()  # it still waits for the download
+    bob.start()
+
+
+def gets_sums(door: Door) -> bool:
+    try:
+        return Mock(door).ask(0, 0, 1, 1) is not None
+    except (Ended, ConnectionError):
+        return False
+
+
+def outsiders(lab: Lab, anna: Client, bob: Client) -> None:
+    path = Path(lab.path('private'))
+    path.write_bytes(dice.randbytes(SIZE))
+    item, = anna.do('upload_file %s lab' % path)
+    port = port_of(bob, 'lab', 'private')
+    anna.do('create_group den')
+    otto = lab.member('otto', 'den', anna)
+    anna.do('upload_file %s den' % path)
+    check(not gets_sums(Door(port, exported(otto, 'den', lab.path('den')), item)),
+          "a member of the holder's other group gets no sums")
+    door = Door(port, exported(lab.member('gone', 'lab', anna), 'lab', lab.path('gone-pems')), item)
+    check(gets_sums(door), 'a member does')
+    mock = Mock(door)
+    anna.do('remove_member lab gone')
+    check(mock.peer.is_ended() and not gets_sums(door), 'until he is removed')
+
+
 def lie(mock: Mock, blocks: tuple[int, ...], old: bytes) -> None:
     """Each sum is found in the old file, at a wrong place."""
     mock.say(ANSWER, blocks, b''.join(rolling_sum(old[i * 9001:][:BLOCK])
@@ -174,6 +218,8 @@ def main() -> None:
         asking(lab, anna, bob, pems)
         answering(lab, anna, bob, port, pems)
         dripping(lab, anna, bob, port, pems)
+        outsiders(lab, anna, bob)
+        partial_holder(lab, anna, bob, port, pems)
 
 
 run(main)
