@@ -203,7 +203,7 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'get --only to a new path fetches only those files, and makes a secondary copy, even if you '
     'have edited the main one. Leave out --only to replace that.':
         'system/downloads/backups.py',
-    "A file's priority no longer weighs its uploads to members while it is downloading. To "
+    "A file's priority no longer weighs its uploads while it is downloading. To "
     'favour those, set a limit on your other files.':
         'system/peers/urgent_first.py',
     'Patterns of --only and --exclude ignore ASCII case, also a stored --only. A stored '

@@ -4,6 +4,7 @@
 nobody else. Shares are counted in bytes."""
 import threading
 
+import linklib
 import streamlib
 from clientlib import Lab, check, run, wait_for
 from limitlib import M, begin, share, totals
@@ -68,10 +69,23 @@ def liar(alice, carol):
     peer.close()
 
 
+def beside_guest(bob, dave, linked, other):
+    """The bytes that dave gets of `other` while bob's guest reads 2 MiB of `linked`."""
+    dave.do('pause lab ' + linked)
+    with linklib.begin(bob.do('link lab ' + linked)['url']) as guest:
+        guest.read(M // 2)
+        before = dave.transfer(other)['total_down']
+        guest.read(2 * M)
+        got = dave.transfer(other)['total_down'] - before
+    print(got)
+    return got
+
+
 def passing_on(alice, bob, carol):
     """bob has much of a, and sends it on faster than alice sends the rest."""
     alice.do('limit up 16M')
     carol.do('pause')
+    linklib.get(bob.do('link lab a --local')['url'], {'Range': 'bytes=0-%d' % (4 * M)})
     wait_for(lambda: bob.transfer('a')['have'] > 24 * M, 'a head start')
     alice.do('limit up 32K')
     bob.do('limit up 1M')
@@ -82,6 +96,11 @@ def passing_on(alice, bob, carol):
     expect([dave], 'dave:own', 0.35, 0.65, "a download's priority does not weigh its upload")
     wait_for(lambda: 'limit that alice has set' in dave.do('why lab a')['reason'], 'the source')
     print('ok: why names the only source, not the member who passes pieces on')
+    bob.do('set link.address 127.0.0.1')
+    check(beside_guest(bob, dave, 'a', 'own') > M, 'nor its upload to a guest')
+    bob.do('priority lab own 9')
+    dave.do('resume lab a')
+    check(beside_guest(bob, dave, 'own', 'a') < M, "but a complete file's does")
 
 
 def main():

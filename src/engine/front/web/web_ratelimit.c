@@ -30,6 +30,7 @@ struct web_ratelimit {
     struct timer *timer;
     TAILQ_HEAD(, web_ratelimit_user) waiting;
     unsigned users;
+    bool is_complete; /* the item is known not to be downloading */
 };
 
 bool web_ratelimits_is_paused(const struct web_ratelimits *all,
@@ -46,13 +47,26 @@ static bool is_held(const struct web_ratelimit *s)
            web_ratelimits_is_paused(all, s->group, s->item->name);
 }
 
+static unsigned priority_of(const struct web_ratelimit *s)
+{
+    return budget_priority(s->all->budget, s->group, s->item->name);
+}
+
 static void open_valve(struct web_ratelimit *s)
 {
     if (s->all->budget != NULL) {
-        valve_init(&s->valve, s->all->budget, s->all->direction, s->group,
-                   s->item->name, s->item->size,
-                   budget_priority(s->all->budget, s->group, s->item->name));
+        valve_init(
+            &s->valve, s->all->budget, s->all->direction, s->group,
+            s->item->name, s->item->size,
+            budget_weight(priority_of(s), s->all->direction, s->is_complete));
     }
+}
+
+static void reopen_valve(struct web_ratelimit *s)
+{
+    valve_close(&s->valve);
+    open_valve(s);
+    timer_start(s->timer, 0);
 }
 
 /* Bytes that may go now. If none, the timer or a new budget will bring some. */
@@ -127,6 +141,17 @@ void web_ratelimit_join(struct web_ratelimits *all,
     }
     s->users++;
     u->valve = s;
+}
+
+void web_ratelimit_note_complete(const struct web_ratelimit_user *u)
+{
+    struct web_ratelimit *s = u->valve;
+    const bool was_complete = s->is_complete;
+
+    s->is_complete = true;
+    if (!was_complete && priority_of(s) > 1) {
+        reopen_valve(s);
+    }
 }
 
 void web_ratelimit_leave(struct web_ratelimit_user *u)
@@ -224,9 +249,7 @@ void web_ratelimits_set_budget(struct web_ratelimits *all,
     all->budget = budget;
     while (budget != before &&
            (s = map_next(all->by_item, &cursor, NULL, NULL)) != NULL) {
-        valve_close(&s->valve);
-        open_valve(s);
-        timer_start(s->timer, 0);
+        reopen_valve(s);
     }
     budget_unref(before);
 }

@@ -62,6 +62,8 @@ bool web_ratelimits_is_paused(const struct web_ratelimits *all,
 void web_ratelimit_join(struct web_ratelimits *all,
                         struct web_ratelimit_user *u, const char *group,
                         const struct listing *item);
+/* The item that `u` has joined is complete, so its priority weighs uploads. */
+void web_ratelimit_note_complete(const struct web_ratelimit_user *u);
 /* Detach `u` from its limiter. It need not have joined one, and may join
  * another afterwards. */
 void web_ratelimit_leave(struct web_ratelimit_user *u);

@@ -341,6 +341,9 @@ static int send_piece(struct webbody *b)
     }
     size = (size_t)got;
     web_ratelimit_spend(&b->limit, size);
+    if (websource_is_complete(b->source)) {
+        web_ratelimit_note_complete(&b->limit);
+    }
     b->left -= size;
     if (b->zip != NULL) {
         void *blocks = zip_content(b->zip, data, &size);

@@ -61,6 +61,7 @@ struct websource_turn {
     int64_t wanted_ms; /* no byte has come since; 0: one has */
     int64_t lent_ms;
     struct content *content;
+    bool is_complete;    /* when it was lent */
     uint32_t leaf_count; /* from the block at `offset` on */
     uint8_t leaves[SWARM_LEAVES][32];
     uint8_t *data; /* that a worker has read */
@@ -310,6 +311,7 @@ static int lend(struct websource *s, struct transfer *t)
     }
     content_unref(n->content);
     n->content = content_ref(content);
+    n->is_complete = transfer_was_complete(t);
     return 0;
 }
 
@@ -663,6 +665,11 @@ int websource_read(struct websource *s, void *data, size_t size)
         n->is_patient = true;
     }
     return rv;
+}
+
+bool websource_is_complete(const struct websource *s)
+{
+    return !s->is_busy && s->turn.is_complete;
 }
 
 void websource_seek(struct websource *s, size_t file, uint64_t offset,

@@ -81,6 +81,9 @@ void websource_seek(struct websource *s, size_t file, uint64_t offset,
  *    WEBSOURCE_EPAUSED  a pause here or at the seeders blocks the first byte */
 int websource_read(struct websource *s, void *data, size_t size);
 
+/* After a read that gave bytes: whether they came from a finished copy. */
+bool websource_is_complete(const struct websource *s);
+
 /* Check that the files below `path` are likely to be readable: connected peers
  * have all missing pieces, one of those arrives, and no stamp (size and times)
  * has changed. Use it instead of seeking and reading. The set of files

@@ -123,6 +123,12 @@ unsigned budget_priority(const struct budget *b, const char *group,
     return 1;
 }
 
+unsigned budget_weight(unsigned priority, enum speed_direction d,
+                       bool is_complete)
+{
+    return d == SPEED_DOWN || is_complete ? priority : 1;
+}
+
 uint64_t budget_lowest(const struct budget *b, enum speed_direction d,
                        const char *group, const char *name)
 {

@@ -82,6 +82,12 @@ unsigned budget_priority(const struct budget *b, const char *group,
 uint64_t budget_lowest(const struct budget *b, enum speed_direction d,
                        const char *group, const char *name);
 
+/* An item's share of a limit, relative to others. A download's priority is a
+ * wish to receive it. As the weight of its uploads, it would take the uplink
+ * from items that only we have. */
+unsigned budget_weight(unsigned priority, enum speed_direction d,
+                       bool is_complete);
+
 /* The rule that pauses this item with this person; or NULL. A NULL argument
  * stands for all: the rule must then cover them all. A rule without hours is
  * preferred, since it lasts longer. */

@@ -479,16 +479,13 @@ void throttle_left(struct member *m)
     }
 }
 
-/* A download's priority is a wish to receive it. As the weight of its uploads,
- * it would take the uplink from items that only we have. */
 static void open_valve(struct swarm *s, enum speed_direction d)
 {
-    bool is_weighed = d == SPEED_DOWN || s->state.now == SWARM_SERVING;
-
     valve_close(&s->throttle.valves[d]);
-    valve_init(&s->throttle.valves[d], s->throttle.owner->budget, d,
-               membership_group(s->membership), s->m->name, s->m->size,
-               is_weighed ? s->throttle.priority : 1);
+    valve_init(
+        &s->throttle.valves[d], s->throttle.owner->budget, d,
+        membership_group(s->membership), s->m->name, s->m->size,
+        budget_weight(s->throttle.priority, d, s->state.now == SWARM_SERVING));
 }
 
 void throttle_completed(struct swarm *s)
