@@ -4,11 +4,14 @@
 #include "wire/patch.h"
 
 #include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
 #include <zstd.h>
 
 #include "util/err.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
+#include "wire/peermsg_zstd.h"
 
 enum {
     RESULT_MAX = MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX,
@@ -19,6 +22,7 @@ enum {
     QUICK_RATE_LOG = 8, /* enough for a few changes, */
     QUICK_MAX = 2048,   /* whose patch has at most so many bytes */
     MATCH_TABLE_LOG_MAX = 22,
+    PART_LEVEL = 1, /* hashes are most of the result at any level */
 };
 
 struct patch_bytes patch_bytes_of(const struct manifest *m)
@@ -142,4 +146,25 @@ int patch_apply_to(struct patch_bytes base, struct patch_bytes patch,
     free(out->data);
     *out = (struct patch_bytes){data, size};
     return 0;
+}
+
+struct patch_bytes patch_compress(const void *part, size_t length)
+{
+    const size_t room = ZSTD_compressBound(length);
+    uint8_t *data = mem_alloc(room + PEERMSG_ZSTD_STEP);
+    const size_t size = ZSTD_compress(data, room, part, length, PART_LEVEL);
+
+    if (ZSTD_isError(size) || roundup(size, PEERMSG_ZSTD_STEP) >= length) {
+        free(data);
+        return (struct patch_bytes){NULL, 0};
+    }
+    /* zstd may have used the space behind the frame. */
+    memset(data + size, 0, PEERMSG_ZSTD_STEP);
+    return (struct patch_bytes){data, roundup(size, PEERMSG_ZSTD_STEP)};
+}
+
+int patch_expand(struct patch_bytes compressed, struct patch_bytes *out)
+{
+    return patch_apply_to((struct patch_bytes){NULL, 0},
+                          patch_at(compressed, 0, MANIFEST_PART), out, NULL);
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* patch: encodes a manifest as a binary difference from its base, the previous
  * version. A patch is one zstd frame with content size and checksum, compressed
- * with the base as prefix. No I/O, but large manifests belong on a worker
- * thread. */
+ * with the base as prefix. Without a base, it is a compressed manifest. No I/O,
+ * but large manifests belong on a worker thread. */
 #ifndef P2P_WIRE_PATCH_H
 #define P2P_WIRE_PATCH_H
 
@@ -53,5 +53,14 @@ int patch_apply(struct patch_bytes *bytes, struct patch_bytes patch,
  * `out` is freed and replaced. */
 int patch_apply_to(struct patch_bytes base, struct patch_bytes patch,
                    struct patch_bytes *out, struct err *e);
+
+/* Compress a manifest of one part, or a part. TLS does not hide lengths, so the
+ * result is padded like a compressed block. It is empty unless it is shorter.
+ */
+struct patch_bytes patch_compress(const void *part, size_t length);
+
+/* Expand that into at most MANIFEST_PART bytes, which replace the data of
+ * `out`. Returns 0, or P2P_EVERIFY with `out` unchanged. */
+int patch_expand(struct patch_bytes compressed, struct patch_bytes *out);
 
 #endif /* P2P_WIRE_PATCH_H */

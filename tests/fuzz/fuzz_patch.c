@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* A foreign patch gives the size that it claims, or leaves the base alone; and
- * a patch between the two halves of the input leads from one to the other. */
+ * a patch between the two halves of the input leads from one to the other. A
+ * compressed manifest expands to one part at most, and to what it was. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -8,7 +9,9 @@
 
 #include "tests/fuzz/fuzz.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
 #include "wire/patch.h"
+#include "wire/peermsg_zstd.h"
 
 static const char known_base[] =
     "d9:file treed5:a.txtd0:d6:lengthi0eee5:b.txtd0:d6:lengthi0eeee12:meta "
@@ -54,11 +57,35 @@ static void go_round(const uint8_t *data, size_t size)
     free(patch.data);
 }
 
+static void expand_foreign(const uint8_t *data, size_t size)
+{
+    struct patch_bytes bytes = copy(data, size);
+
+    if (patch_expand(bytes, &bytes) == 0) {
+        REQUIRE(bytes.size > 0 && bytes.size <= MANIFEST_PART);
+    }
+    free(bytes.data);
+}
+
+static void compress_and_expand(const uint8_t *data, size_t size)
+{
+    struct patch_bytes bytes = patch_compress(data, size);
+
+    if (bytes.size > 0) {
+        REQUIRE(bytes.size < size && bytes.size % PEERMSG_ZSTD_STEP == 0);
+        REQUIRE(patch_expand(bytes, &bytes) == 0);
+        REQUIRE(bytes.size == size && memcmp(bytes.data, data, size) == 0);
+    }
+    free(bytes.data);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     if (size >= 2 && size <= PATCH_MAX) {
         apply_foreign(data, size);
         go_round(data, size);
+        expand_foreign(data, size);
+        compress_and_expand(data, size);
     }
     return 0;
 }

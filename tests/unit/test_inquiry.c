@@ -16,7 +16,9 @@
 #include "util/err.h"
 #include "engine/sync/pending/inquiry.h"
 #include "util/hex.h"
+#include "util/mem.h"
 #include "wire/manifest.h"
+#include "wire/patch.h"
 
 static int outcome;
 
@@ -85,6 +87,28 @@ static void inquiry_start_in_parts(void **state)
     assert_int_equal(outcome, P2P_ECANCELED);
 }
 
+static void inquiry_start_bad_zstd(void **state)
+{
+    struct listing l = club_listing(the_club.bob, "song", 10);
+    uint8_t *zeros = mem_calloc(1, MANIFEST_PART + 1);
+    struct patch_bytes too_long = patch_compress(zeros, MANIFEST_PART + 1);
+    char *text = base64_encode(too_long.data, too_long.size);
+
+    (void)state;
+    assert_true(too_long.size > 0);
+    start(l);
+    corelab_answer(&lab, "item.get", 0, json_pack("{s:s}", "zstd", text));
+    assert_int_equal(outcome, P2P_EPROTO);
+    start(l);
+    corelab_answer(&lab, "item.get", 0, json_pack("{s:s}", "zstd", ""));
+    assert_int_equal(outcome, P2P_EPROTO);
+    start(l);
+    assert_int_equal(answer("item.get", "zstd", 10, 0, 0), P2P_EPROTO);
+    free(text);
+    free(too_long.data);
+    free(zeros);
+}
+
 static void on_counted(void *arg, int code, const char *text,
                        struct manifest *m)
 {
@@ -148,6 +172,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(inquiry_start_only_the_signed_one),
         TEST(inquiry_start_in_parts),
+        TEST(inquiry_start_bad_zstd),
         TEST(inquiry_start_many_take_few_requests),
         TEST(inquiry_flush_sends_all_together),
     };

@@ -24,6 +24,7 @@
 #include "util/text.h"
 #include "wire/jsonrpc.h"
 #include "wire/manifest.h"
+#include "wire/patch.h"
 
 enum {
     PARTS_MAX = (MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX) / MANIFEST_PART,
@@ -183,6 +184,7 @@ struct item_load {
     size_t part;                                /* if it has parts */
     struct record_item *more[JSONRPC_MANY_MAX]; /* copies */
     size_t more_count, more_bytes;
+    bool takes_zstd;
 };
 
 /* One that cannot be read is left out, and then asked for alone. */
@@ -225,6 +227,28 @@ static int read_part(struct item_load *l, struct record_blob *out)
     return rv;
 }
 
+/* Layers are hashes, and would not shrink. */
+static void write_answer(struct item_load *l, const char *name,
+                         const struct record_blob *info,
+                         const struct record_blob *layers)
+{
+    struct jsonrpc_bytes bytes[] = {{name, info->data, info->size},
+                                    {"layers", layers->data, layers->size}};
+    struct patch_bytes compressed = {NULL, 0};
+
+    if (l->takes_zstd) {
+        compressed = patch_compress(info->data, info->size);
+    }
+    if (compressed.size > 0) {
+        bytes[0] =
+            (struct jsonrpc_bytes){"zstd", compressed.data, compressed.size};
+    }
+    l->load.line = jsonrpc_write_result_bytes(
+        json_incref(l->load.id), json_incref(l->load.result), bytes,
+        layers->size > 0 ? 2 : 1, &l->load.length);
+    free(compressed.data);
+}
+
 static void read_manifest(struct worker_job *job)
 {
     struct item_load *l = (struct item_load *)job;
@@ -236,21 +260,11 @@ static void read_manifest(struct worker_job *job)
     }
     if (l->item->parts.size > 0) {
         if (read_part(l, &info) == 0) {
-            const struct jsonrpc_bytes data = {"data", info.data, info.size};
-
-            l->load.line = jsonrpc_write_result_bytes(
-                json_incref(l->load.id), json_incref(l->load.result), &data, 1,
-                &l->load.length);
+            write_answer(l, "data", &info, &layers);
         }
     } else if (reader_item(l->load.reader, l->item, &info, &layers,
                            &l->load.error) == 0) {
-        const struct jsonrpc_bytes bytes[] = {
-            {"info", info.data, info.size},
-            {"layers", layers.data, layers.size}};
-
-        l->load.line = jsonrpc_write_result_bytes(
-            json_incref(l->load.id), json_incref(l->load.result), bytes,
-            layers.size > 0 ? 2 : 1, &l->load.length);
+        write_answer(l, "info", &info, &layers);
     }
     record_drop_blob(&info);
     record_drop_blob(&layers);
@@ -317,6 +331,7 @@ static int load(struct call *c, const struct record_item *item, size_t part,
     l->load.job.done = on_manifest;
     l->item = record_copy(RECORD_ITEM, item);
     l->part = part;
+    l->takes_zstd = json_is_true(json_object_get(c->params, "zstd"));
     find_more(c, l);
     c->session->promised =
         (item->parts.size > 0 ? MANIFEST_PART

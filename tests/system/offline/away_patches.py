@@ -165,6 +165,7 @@ def through_hub(lab: Lab, build: Optional[str] = None) -> None:
     check(answer(nina, versions[0], asker={'base': versions[0], 'joined': 0}) == ['info'],
           'a hub gets a newcomer no patch from before she joined')
     if build is None:
+        check(answer(nina, '', zstd=True) == ['zstd'], 'the whole is compressed on request')
         check(answer(nina, versions[1]) == ['patches'], 'but one for a version since then')
         check(answer(eve, versions[0]) == ['patches'], 'and any for an old member')
         with contextlib.closing(dial(nina, alice)) as talk:

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """What travels between client and tracker for a version: patches, and the whole when they fail."""
+import base64
 import json
 import os
 
@@ -43,10 +44,15 @@ def whole_after_failure(lab, anna, bob, evil):
     def spoil(result):
         if 'patches' in result:
             result['patches'] *= 2
+    parts = []
     evil.changes['item.get'] = spoil
+    evil.changes['item.get_part'] = parts.append
     add_photo(lab, anna, evil, 'a-third')
     check(has(lab, bob, 'a-third') and calls(evil, 'bob', 'item.get_part'),
           'patches that do not fit cost the whole')
+    sizes = [len(base64.b64decode(part['zstd'])) for part in parts]
+    check(0 < sum(sizes) < 64 * FILES and all(size % 1024 == 0 for size in sizes),
+          'which is compressed, to whole KiB: %s' % sizes)
     evil.answers['item.publish'] = lambda params: (
         Refusal(-32013, 'verify', 'no') if 'patch' in params else None)
     add_photo(lab, anna, evil, 'a-fourth')

@@ -434,17 +434,23 @@ void neighbour_look(struct neighbour *n)
 }
 
 static json_t *pack_part(const struct manifest *m, size_t offset,
-                         const char *name)
+                         const char *name, bool takes_zstd)
 {
     size_t left = manifest_size(m) - offset;
     size_t size = left < MANIFEST_PART ? left : MANIFEST_PART;
     uint8_t *data = mem_alloc(size);
+    struct patch_bytes compressed = {NULL, 0};
     json_t *result;
     char *text;
 
     manifest_copy(m, offset, size, data);
-    text = base64_encode(data, size);
-    result = json_pack("{s:s}", name, text);
+    if (takes_zstd) {
+        compressed = patch_compress(data, size);
+    }
+    text = compressed.size > 0 ? base64_encode(compressed.data, compressed.size)
+                               : base64_encode(data, size);
+    result = json_pack("{s:s}", compressed.size > 0 ? "zstd" : name, text);
+    free(compressed.data);
     free(text);
     free(data);
     return result;
@@ -550,6 +556,7 @@ bool neighbour_answer(struct neighbour *n, const char *method, json_t *params)
     bool is_coming = transfer_must_wait(n->core, row);
     const struct transfer *t = is_coming ? NULL : transfer_of(n->core, row);
     const struct manifest *m = t != NULL ? transfer_manifest(t) : NULL;
+    const bool takes_zstd = json_is_true(json_object_get(params, "zstd"));
     int64_t part = core_json_integer(params, "part");
     int64_t parts =
         m != NULL ? (int64_t)(manifest_size(m) - 1) / MANIFEST_PART + 1 : 0;
@@ -560,7 +567,7 @@ bool neighbour_answer(struct neighbour *n, const char *method, json_t *params)
     }
     if (parts > 0 && strcmp(method, "item.get") == 0) {
         result = parts == 1 && json_is_true(json_object_get(params, "inline"))
-                     ? pack_part(m, 0, "info")
+                     ? pack_part(m, 0, "info", takes_zstd)
                      : json_pack("{s:I}", "parts", (json_int_t)parts);
         if (start_patch(n, (struct signed_manifest){&own.listing, m}, params,
                         result)) {
@@ -568,7 +575,7 @@ bool neighbour_answer(struct neighbour *n, const char *method, json_t *params)
         }
     } else if (strcmp(method, "item.get_part") == 0 && part >= 0 &&
                part < parts) {
-        result = pack_part(m, (size_t)part * MANIFEST_PART, "data");
+        result = pack_part(m, (size_t)part * MANIFEST_PART, "data", takes_zstd);
     }
     talk_reply(n->is.talk, result != NULL ? 0 : P2P_ENOENT, result);
     return true;

@@ -228,6 +228,9 @@ static json_t *forwarded_request(const struct trackerless_conn *asker,
                                 (json_int_t)core_json_integer(params, "part"),
                                 "inline", true);
 
+    if (json_is_true(json_object_get(params, "zstd"))) {
+        json_object_set_new(request, "zstd", json_true());
+    }
     if (m != NULL && strlen(base) == strlen(l->hash)) {
         json_object_set_new(request, "asker",
                             json_pack("{s:s,s:I}", "base", base, "joined",

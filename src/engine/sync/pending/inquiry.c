@@ -90,6 +90,7 @@ static void on_item(void *arg, int code, const char *text, json_t *result);
 static void call(struct inquiry *q, const char *method, json_t *params,
                  session_answer_cb cb)
 {
+    json_object_set_new(params, "zstd", json_true());
     if (q->holder != 0) {
         lan_call(q->core->lan, q->holder, method, params, cb, q);
     } else {
@@ -385,22 +386,32 @@ static void parse(struct inquiry *q, json_t *patches)
 
 /* ---- Read --------------------------------------------------------------- */
 
-/* Append the bytes of a member of the answer. */
+/* Append the bytes of a member of the answer; those of "zstd" are expanded. */
 static int take_bytes(struct inquiry *q, json_t *result, const char *name,
                       struct err *e)
 {
-    uint8_t *data = NULL;
-    size_t size = 0;
-    int rv = jsonrpc_get_base64(result, name, MANIFEST_PART, &data, &size, e);
+    struct patch_bytes b = {NULL, 0};
+    int rv =
+        jsonrpc_get_base64(result, name, MANIFEST_PART, &b.data, &b.size, e);
 
-    if (rv == 0 && buf_append(&q->data, data, size) < 0) {
+    if (rv == 0 && strcmp(name, "zstd") == 0 && patch_expand(b, &b) < 0) {
+        rv = err_set(e, P2P_EPROTO, "%s", _(err_text(P2P_EPROTO)));
+    }
+    if (rv == 0 && buf_append(&q->data, b.data, b.size) < 0) {
         rv = err_set(e, P2P_ETOOBIG,
                      _("the manifest is larger than the limit of %d MiB; ask "
                        "its publisher to share the folder in parts"),
                      INQUIRY_MAX >> 20);
     }
-    free(data);
+    free(b.data);
     return rv;
+}
+
+/* The member that has the info or the part: `plain`, unless it is compressed.
+ */
+static const char *member_for(json_t *result, const char *plain)
+{
+    return json_object_get(result, "zstd") != NULL ? "zstd" : plain;
 }
 
 static void on_part(void *arg, int code, const char *text, json_t *result);
@@ -424,7 +435,7 @@ static void on_part(void *arg, int code, const char *text, json_t *result)
     struct err e = {0};
 
     if (code == 0) {
-        code = take_bytes(q, result, "data", &e);
+        code = take_bytes(q, result, member_for(result, "data"), &e);
         text = e.text;
     }
     if (code < 0) {
@@ -443,7 +454,7 @@ static int take_item(struct inquiry *q, json_t *result, struct err *e)
                                    INQUIRY_MAX / MANIFEST_PART + 1, &q->parts,
                                    e);
     }
-    rv = take_bytes(q, result, "info", e);
+    rv = take_bytes(q, result, member_for(result, "info"), e);
     if (rv == 0 && json_object_get(result, "layers") != NULL) {
         rv = take_bytes(q, result, "layers", e);
     }
