@@ -549,3 +549,20 @@ void corelab_assert_waits(struct corelab *l, uint64_t request)
     read_events(l);
     assert_int_equal(l->replies[request].count, 0);
 }
+
+static void stop_loop(void *loop)
+{
+    loop_stop(loop);
+}
+
+void corelab_run(struct corelab *l)
+{
+    enum { TURNS = 4 };
+    struct timer *t = timer_new(l->core.loop, stop_loop, l->core.loop);
+
+    for (int i = 0; i < TURNS; i++) {
+        timer_start(t, 1);
+        loop_run(l->core.loop, "test");
+    }
+    timer_free(t);
+}

@@ -47,6 +47,9 @@ struct corelab {
 void corelab_init(struct corelab *l);
 void corelab_close(struct corelab *l);
 
+/* Run the loop for a few turns, in which it grants locks and fires timers. */
+void corelab_run(struct corelab *l);
+
 /* The oldest call that waits; it must be of this method. */
 const struct corelab_call *corelab_call(struct corelab *l, const char *method);
 

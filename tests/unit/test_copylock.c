@@ -11,9 +11,8 @@
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "lib/corelab.h"
-#include "net/loop.h"
 
-enum { HOME, STICK, OTHER_ITEM, COPIES, LOCKS = 3, TURNS = 4 };
+enum { HOME, STICK, OTHER_ITEM, COPIES, LOCKS = 3 };
 
 static const uint8_t copies[COPIES][INDEX_HASH] = {
     [STICK] = {[INDEX_HASH - 1] = 1}, [OTHER_ITEM] = {1}};
@@ -58,22 +57,6 @@ static int tear_down(void **state)
     return 0;
 }
 
-static void stop_loop(void *loop)
-{
-    loop_stop(loop);
-}
-
-static void run_loop(void)
-{
-    struct timer *t = timer_new(lab.core.loop, stop_loop, lab.core.loop);
-
-    for (int i = 0; i < TURNS; i++) {
-        timer_start(t, 1);
-        loop_run(lab.core.loop, "test");
-    }
-    timer_free(t);
-}
-
 static struct copylock_target target(int copy, unsigned scope)
 {
     return (struct copylock_target){copies[copy], "album", scope};
@@ -82,7 +65,7 @@ static struct copylock_target target(int copy, unsigned scope)
 static bool take(int lock, int copy, unsigned scope)
 {
     copylock_take(all, &locks[lock], target(copy, scope), ignore, NULL);
-    run_loop();
+    corelab_run(&lab);
     return locks[lock].is_held;
 }
 
@@ -94,7 +77,7 @@ static void copylock_take_keeps_the_order(void **state)
     assert_false(take(2, HOME, COPYLOCK_FILES));
     assert_true(take(0, HOME, COPYLOCK_FILES));
     copylock_release(&locks[0]);
-    run_loop();
+    corelab_run(&lab);
     assert_true(locks[1].is_held);
     assert_false(locks[2].is_held);
 }
@@ -107,7 +90,7 @@ static void copylock_take_passes_a_hung_copy(void **state)
     assert_true(take(1, HOME, COPYLOCK_FILES | COPYLOCK_MAIN));
     is_stick_hung = false;
     copylocks_wake(all);
-    run_loop();
+    corelab_run(&lab);
     assert_true(locks[0].is_held);
 }
 
@@ -157,7 +140,7 @@ static void await(int lock, uint64_t request, unsigned scope)
                    task_new(&lab.core, &(struct command){.request = request},
                             &task_stateless),
                    ignore);
-    run_loop();
+    corelab_run(&lab);
 }
 
 static void copylock_share_holds_up_the_place(void **state)
@@ -170,10 +153,10 @@ static void copylock_share_holds_up_the_place(void **state)
     assert_false(locks[1].is_held);
     assert_true(take(2, HOME, COPYLOCK_FILES)); /* as a share asks */
     copylock_release(&locks[0]);
-    run_loop();
+    corelab_run(&lab);
     assert_false(locks[1].is_held);
     copylock_release(&locks[2]);
-    run_loop();
+    corelab_run(&lab);
     assert_true(locks[1].is_held);
     task_end(locks[1].task, 0, NULL);
 }
@@ -185,7 +168,7 @@ static void copylock_share_narrows_to_its_version(void **state)
     await(1, 1, COPYLOCK_FILES | COPYLOCK_RECORD);
     await(2, 2, COPYLOCK_FILES);
     copylock_share(all, &locks[0], target(HOME, COPYLOCK_RECORD));
-    run_loop();
+    corelab_run(&lab);
     assert_false(locks[1].is_held);
     assert_true(locks[2].is_held);
     assert_false(

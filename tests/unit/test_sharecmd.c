@@ -257,6 +257,21 @@ bool transfer_is_being_created(const struct transfer *t)
 
 static struct copylocks *locks; /* which nobody takes */
 
+static bool yield(struct core *c, const struct copylock *l)
+{
+    (void)c;
+    (void)l;
+    return true;
+}
+
+static void resume(struct core *c, const struct copylock *l)
+{
+    (void)c;
+    (void)l;
+}
+
+static const struct copylocks_ops lock_ops = {.yield = yield, .resume = resume};
+
 struct copylocks *transfer_pool_locks(const struct core *c)
 {
     (void)c;
@@ -489,7 +504,7 @@ static int set_up(void **state)
     club_open();
     listed = club_listing(the_club.anna, "song", OLD);
     lab.core.shares = map_new();
-    locks = copylocks_new(&lab.core, NULL);
+    locks = copylocks_new(&lab.core, &lock_ops);
     return 0;
 }
 
@@ -580,6 +595,8 @@ static void share_what_is_here(void **state)
     assert_int_equal(here.answers, 1); /* it goes on */
     be_here(NEW, false);
     share();
+    assert_null(hashing.ops); /* it stops the download first */
+    corelab_run(&lab);
     hashed(NEW, 0);
     corelab_answer(&lab, "item.publish", 0, NULL);
     corelab_assert_reply(&lab, 1, P2P_EEXIST);
