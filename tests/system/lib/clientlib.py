@@ -416,6 +416,9 @@ class Lab:
                     client.stop()
                 self.tracker.stop()
         finally:
+            for client in self.clients:
+                if kind is not None and client.process.poll() is not None:
+                    print('%s had ended with %d' % (client.name, client.process.returncode))
             for one in self.clients + [self.tracker]:
                 if one is not None and one.process.poll() is None:
                     one.process.kill()
