@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
+#include "util/name_fold.h"
 #include "util/text.h"
 #include "wire/manifest_internal.h"
 
@@ -111,19 +112,8 @@ char *manifest_names_target(const struct map *names, char *target)
 char *manifest_served_name(const char *path, bool is_second)
 {
     char *hashed = is_second ? name_escape_hashed(path) : NULL;
-    const char *from = is_second ? hashed : path;
-    char *name = mem_alloc(2 * strlen(from) + 1);
-    char *to = name;
+    char *name = name_fold_flat(is_second ? hashed : path);
 
-    for (; *from != '\0'; from++) {
-        if (*from == '/') {
-            *to++ = '-';
-            *to++ = '-';
-        } else {
-            *to++ = *from;
-        }
-    }
-    *to = '\0';
     free(hashed);
     return name;
 }

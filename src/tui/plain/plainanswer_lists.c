@@ -10,6 +10,7 @@
 
 #include "msgq/command.h"
 #include "msgq/event.h"
+#include "msgq/rows_fold.h"
 #include "msgq/status.h"
 #include "tui/command/action.h"
 #include "tui/command/subcommand.h"
@@ -148,50 +149,105 @@ static char *describe_copies(const struct row_file *f)
     return text;
 }
 
-void answer_word_files(struct answer *a)
+static char *describe_part(const struct row_file *f)
+{
+    return mem_printf(ngettext("%u of %u file", "%u of %u files", f->files),
+                      f->files_here, f->files);
+}
+
+/* Size, author and day; free(). A directory may have several authors. */
+static char *describe_origin(const struct row_file *f, int width)
 {
     char size[UNITS_TEXT], when[WORDING_MAX];
-    struct rows list;
-    uint64_t sum = 0;
-    int width = 0; /* of sizes; they are aligned where lines are not wrapped */
+    char *details = f->publisher != NULL
+                        ? mem_printf(_("%*s from %s"), width,
+                                     units_size(f->size, size), f->publisher)
+                        : mem_printf("%*s", width, units_size(f->size, size));
 
-    rows_sort(&a->reply->rows, "name");
-    for (size_t i = 0; prose_columns(1) >= ANSWER_WIDE && i < a->rows->count;
-         i++) {
-        const int length =
-            (int)strlen(units_size(a->rows->files[i].size, size));
+    answer_add_detail(&details,
+                      mem_strdup(wording_day(f->time, clock_wall(), when)));
+    return details;
+}
+
+static void add_item(struct rows *list, struct row_file *f, int width)
+{
+    const bool is_part =
+        f->state == TRANSFER_SHARING && f->files_here < f->files;
+    char *details = describe_origin(f, width), percent[WORDING_MAX];
+
+    answer_add_detail(&details, is_part ? describe_part(f)
+                                        : describe_state(f, f->seeders));
+    if (f->have > 0 && f->have < f->size && !is_part) {
+        answer_add_detail(
+            &details, mem_strdup(wording_percent(f->have, f->size, percent)));
+    }
+    if (f->copies + f->copies_off > 0) { /* else perhaps nobody counts */
+        answer_add_detail(&details, describe_copies(f));
+    }
+    add_entry(list, spelling_shown(f->name), details);
+    if (f->state == TRANSFER_NONE) { /* no note is to say it again */
+        f->has_update = false;
+    }
+}
+
+static void add_directory(struct rows *list, const struct rows *files,
+                          const struct name_fold_entry *e, int width)
+{
+    const struct row_file sum = rows_fold_sum(files, e);
+    char *name = name_fold_label(rows_fold_name(&files->files[e->members[0]]),
+                                 0, e->end);
+    char *details = describe_origin(&sum, width);
+
+    if (sum.files_here > 0 && sum.files_here < sum.files) {
+        answer_add_detail(&details, describe_part(&sum));
+    } else {
+        answer_add_detail(
+            &details,
+            mem_printf(ngettext("%u file", "%u files", sum.files), sum.files));
+        answer_add_detail(&details, describe_state(&sum, 1));
+    }
+    add_entry(list, mem_printf("%s/", name), details);
+    free(name);
+}
+
+/* Of the sizes, which are aligned where lines are not wrapped. */
+static int measure_sizes(const struct rows *files, const struct name_fold *top)
+{
+    char size[UNITS_TEXT];
+    int width = 0;
+
+    for (size_t i = 0; prose_columns(1) >= ANSWER_WIDE && i < top->count; i++) {
+        const int length = (int)strlen(
+            units_size(rows_fold_sum(files, &top->entries[i]).size, size));
 
         width = length > width ? length : width;
     }
-    rows_init(&list, ROWS_FIELDS);
-    for (size_t i = 0; i < a->rows->count; i++) {
-        const struct row_file *f = &a->rows->files[i];
-        const bool is_part =
-            f->state == TRANSFER_SHARING && f->files_here < f->files;
-        char *details =
-            mem_printf(_("%*s from %s"), width, units_size(f->size, size),
-                       f->publisher != NULL ? f->publisher : "?");
+    return width;
+}
 
-        answer_add_detail(&details,
-                          mem_strdup(wording_day(f->time, clock_wall(), when)));
-        answer_add_detail(
-            &details, is_part ? mem_printf(ngettext("%u of %u file",
-                                                    "%u of %u files", f->files),
-                                           f->files_here, f->files)
-                              : describe_state(f, f->seeders));
-        if (f->have > 0 && f->have < f->size && !is_part) {
-            answer_add_detail(
-                &details, mem_strdup(wording_percent(f->have, f->size, when)));
+void answer_word_files(struct answer *a)
+{
+    struct rows *files = &a->reply->rows, list;
+    char size[UNITS_TEXT];
+    struct name_fold top;
+    uint64_t sum = 0;
+    int width;
+
+    rows_sort(files, "name");
+    rows_fold(&top, files, "");
+    width = measure_sizes(files, &top);
+    rows_init(&list, ROWS_FIELDS);
+    for (size_t i = 0; i < top.count; i++) {
+        const struct name_fold_entry *e = &top.entries[i];
+
+        if (e->end != 0) {
+            add_directory(&list, files, e, width);
+        } else {
+            add_item(&list, &files->files[e->members[0]], width);
         }
-        if (f->copies + f->copies_off > 0) { /* else perhaps nobody counts */
-            answer_add_detail(&details, describe_copies(f));
-        }
-        add_entry(&list, spelling_shown(f->name), details);
-        sum += f->size;
-        if (f->state == TRANSFER_NONE) { /* no note is to say it again */
-            a->reply->rows.files[i].has_update = false;
-        }
+        sum += rows_fold_sum(files, e).size;
     }
+    name_fold_close(&top);
     if (list.count == 0) {
         SAY(a, _("Nothing is shared in *%s* yet.\n"), a->command->group);
     } else {
