@@ -8,6 +8,8 @@
 #include <string.h>
 
 #include "engine/core/state/task.h"
+#include "engine/front/command/servedlist.h"
+#include "engine/front/command/servedpath.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/diskping.h"
 #include "engine/local/disk/xattr_tag.h"
@@ -23,6 +25,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/name_fold.h"
 #include "util/text.h"
 
 struct operands {
@@ -45,6 +48,31 @@ static void clear(void *task)
 static const struct task_type operands_task = {.size = sizeof(struct operands),
                                                .clear = clear};
 
+static void run(struct task *t, const struct served_directory *directory)
+{
+    const struct operands *o = (const struct operands *)t;
+
+    if (directory != NULL) {
+        servedlist_run(t->core, t->command, directory->prefix);
+    } else {
+        typedname_run(t->core, t->command, o->traits, o->handler);
+    }
+    task_free(t);
+}
+
+/* A plain `get` looks for a served path when it has the file list, so that it
+ * waits for the tracker only once (downloadcmd.c). */
+static bool may_be_served(const struct operands *o)
+{
+    const struct command *command = o->task.command;
+
+    if ((o->traits & TRAIT_NO_ITEM) != 0 ||
+        (command->kind == COMMAND_DOWNLOAD_FILE && command->version == NULL)) {
+        return false;
+    }
+    return servedpath_is_possible(o->task.core, command);
+}
+
 static void finish(struct operands *o)
 {
     struct command *command = o->task.command;
@@ -59,8 +87,11 @@ static void finish(struct operands *o)
         (void)place_resolve_parents(&command->text);
     }
     (void)place_resolve_parents(&command->at);
-    typedname_run(o->task.core, command, o->traits, o->handler);
-    task_free(&o->task);
+    if (may_be_served(o)) {
+        servedpath_resolve(&o->task, run);
+    } else {
+        run(&o->task, NULL);
+    }
 }
 
 /* ---- The path of a copy -------------------------------------------------- */
@@ -220,7 +251,8 @@ static void on_last_word(void *task, bool is_item)
     if (!task_resume(&o->task, 0, NULL)) {
         return;
     }
-    if (is_item) {
+    if (is_item || servedpath_has_file(o->task.core, o->task.command->group,
+                                       o->task.command->last_word)) {
         refuse_last_word(o);
     } else {
         resolve_item(o);
@@ -228,15 +260,17 @@ static void on_last_word(void *task, bool is_item)
 }
 
 /* Whether `word` is `item`, or one of its ends: the NAME of AUTHOR/NAME, or the
- * FOLDER of FOLDER/INSIDE. */
+ * FOLDER of FOLDER/INSIDE. A served path counts as its flat name. */
 static bool is_own_name(const char *item, const char *word)
 {
     char *whole = spelling_name_key(item), *key = spelling_name_key(word);
+    char *flat = name_fold_flat(key);
     const size_t length = strlen(key);
     const bool is_own =
-        text_equal(whole, key) || text_equal(listing_name_in(whole), key) ||
+        text_equal(whole, key) || text_equal(listing_name_in(whole), flat) ||
         (strncmp(whole, key, length) == 0 && whole[length] == '/');
 
+    free(flat);
     free(key);
     free(whole);
     return is_own;
@@ -320,7 +354,9 @@ static void resolve_group(struct operands *o)
         (o->first_group != NULL ||
          (command->group == NULL &&
           (command->version != NULL || find_copy(o, NULL) != NULL)))) {
-        pending_search_start(c, command->name, on_searched, o);
+        /* A group's name is never taken for a served directory. */
+        (o->first_group != NULL ? pending_search_items : pending_search_start)(
+            c, command->name, on_searched, o);
     } else {
         check_last_word(o);
     }

@@ -14,7 +14,8 @@
  *  3. The group is filled in for a download of an item that is on this
  *     computer or of an earlier version, and for "ls FOLDER" and
  *     "copies FILE". Any other download finds its group when it is queued.
- *  4. ".." is resolved in paths, and typedname.h corrects the names' spelling.
+ *  4. ".." is resolved in paths, servedpath.h turns a served path into its
+ *     item's name, and typedname.h corrects the names' spelling.
  *
  * Words that still name no item may be FOLDER/INSIDE, which the handlers of
  * `get` and `contents` look up in the group's file list.

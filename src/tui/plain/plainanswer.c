@@ -72,7 +72,7 @@ static bool names_part(const struct command *c, const struct row_transfer *t)
     const char *slash = typed != NULL ? strrchr(typed, '/') : NULL;
 
     return c->text != NULL ||
-           (slash != NULL && slash[1] != '\0' &&
+           (t->files > 0 && slash != NULL && slash[1] != '\0' &&
             !text_equal(slash + 1,
                         t->item_name != NULL ? t->item_name : t->name));
 }
@@ -168,6 +168,15 @@ static void word_download(struct answer *a)
     }
     free(path);
     free(details);
+}
+
+/* The answer to `get` of a served directory is that of `follow --once`. */
+static void word_directory(struct answer *a)
+{
+    char *path = wording_path(a->rows->follows->path);
+
+    SAY(a, _("{Saved} the selected files in *%s*.\n"), path);
+    free(path);
 }
 
 static void word_share(struct answer *a)
@@ -617,7 +626,12 @@ void plainanswer_prepare(struct plainanswer *run, struct command *c)
 bool plainanswer_success(struct plainanswer *run, const struct command *c,
                          struct event *e, struct buf *out)
 {
-    const struct wording_row *row = &answers[c->kind];
+    static const struct wording_row directory = {
+        .word = word_directory, .rows = ROWS_FOLLOWS, .needs_row = true};
+    const bool is_directory =
+        c->kind == COMMAND_DOWNLOAD_FILE && e->rows.kind == ROWS_FOLLOWS;
+    const struct wording_row *row =
+        is_directory ? &directory : &answers[c->kind];
     struct answer a = {run, c, e, &e->rows, out};
 
     if (row->word == NULL || (row->needs_row && e->rows.count == 0) ||

@@ -12,6 +12,7 @@
 
 #include "msgq/event.h"
 #include "msgq/link.h"
+#include "msgq/rows_fold.h"
 #include "msgq/rows_version.h"
 #include "tui/command/action.h"
 #include "tui/command/subcommand.h"
@@ -139,6 +140,62 @@ static void offer_commands(const struct shelltab *t, const char *first)
     }
 }
 
+/* Offer the entries of the directory `path`, which is "" or ends with a slash.
+ * A shell would put a space after a single offer, so a directory that is the
+ * only match is entered. */
+static void offer_directory(const struct shelltab *t, const struct rows *files,
+                            const char *path)
+{
+    const char *prefix = name_fold_flat(path), *typed = t->typed + t->kept;
+    const size_t from = strlen(prefix);
+    struct name_fold fold;
+    size_t count = 0;
+    char **words;
+
+    rows_fold(&fold, files, prefix);
+    words = mem_calloc(fold.count, sizeof *words);
+    for (size_t i = 0; i < fold.count; i++) {
+        const struct name_fold_entry *e = &fold.entries[i];
+        const struct row_file *f = &files->files[e->members[0]];
+        const char *name = rows_fold_name(f);
+
+        if (e->end != 0) {
+            words[count] =
+                mem_printf("%s%s/", path, name_fold_label(name, from, e->end));
+        } else {
+            words[count] =
+                mem_printf("%s%s", path, from > 0 ? name + from : f->name);
+        }
+        count += strncmp(words[count], typed, strlen(typed)) == 0;
+    }
+    if (count == 1 && words[0][strlen(words[0]) - 1] == '/') {
+        offer_directory(t, files, words[0]);
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (count > 1 || words[i][strlen(words[i]) - 1] != '/') {
+            offer_operand(t, words[i]);
+        }
+    }
+}
+
+/* Flat names are offered to a user who has begun to type one. */
+static void offer_files(const struct shelltab *t, const struct rows *files)
+{
+    const char *typed = t->typed + t->kept, *slash = strrchr(typed, '/');
+    const bool is_flat = strstr(typed, NAME_FOLD_SEPARATOR) != NULL;
+
+    if (slash != NULL) {
+        offer_directory(t, files,
+                        mem_strndup(typed, (size_t)(slash + 1 - typed)));
+    } else if (!is_flat) {
+        offer_directory(t, files, "");
+        return;
+    }
+    for (size_t i = 0; i < files->count; i++) {
+        offer_operand(t, files->files[i].name);
+    }
+}
+
 /* `at` has the group and the file that the line names so far. */
 static void offer_values(struct shelltab *t, const char *name,
                          struct command at)
@@ -170,8 +227,8 @@ static void offer_values(struct shelltab *t, const char *name,
         }
     } else if (text_equal(name, "FILE") && at.group != NULL) {
         r = ask(t, (struct command){COMMAND_LIST_FILES, .group = at.group});
-        for (size_t i = 0; r->kind == ROWS_FILES && i < r->count; i++) {
-            offer_operand(t, r->files[i].name);
+        if (r->kind == ROWS_FILES) {
+            offer_files(t, r);
         }
     } else if (text_equal(name, "VERSION") && at.name != NULL) {
         at.kind = COMMAND_VERSIONS;

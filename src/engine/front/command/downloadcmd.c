@@ -9,8 +9,11 @@
 
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
+#include "engine/front/command/servedpath.h"
 #include "engine/group/catalog/catalog.h"
+#include "engine/group/catalog/catalog_paths.h"
 #include "engine/local/selection/selection.h"
+#include "engine/sync/follow/follows.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -100,7 +103,9 @@ void downloadcmd_known(struct core *c, const struct command *command,
     free(directory);
 }
 
-static void place(struct core *c, const struct command *command)
+/* `on_path` is that of struct pending_request. */
+static void place(struct core *c, const struct command *command,
+                  pending_path_cb *on_path)
 {
     struct index_row *row;
     struct pending_request w;
@@ -116,9 +121,36 @@ static void place(struct core *c, const struct command *command)
         return;
     }
     directory = read_wish(c, command, &w);
+    w.command = on_path != NULL ? command : NULL;
+    w.on_path = on_path;
     pending_start(c, &w, command->request);
     selection_clear(&w.filter);
     free(directory);
+}
+
+/* ---- A served path ------------------------------------------------------ */
+
+static void on_resolved(struct task *t, const struct served_directory *d)
+{
+    if (d != NULL) {
+        follows_get_directory(t->core, t->command, d->prefix, d->path);
+    } else {
+        place(t->core, t->command, NULL);
+    }
+    task_free(t);
+}
+
+static void resolve_path(struct core *c, const struct command *command)
+{
+    servedpath_resolve(task_new(c, command, &task_stateless), on_resolved);
+}
+
+/* The TUI puts a directory's prefix (util/name_fold.h) into `text`. With
+ * `names`, that may be the top's. */
+static bool has_prefix(const struct command *command)
+{
+    return command->group != NULL && command->text != NULL &&
+           (command->names != NULL || catalog_paths_is_prefix(command->text));
 }
 
 /* ---- Many --------------------------------------------------------------- */
@@ -205,7 +237,7 @@ static void on_namesakes(void *arg, int code, const char *text,
         free(k->command->name);
         k->command->name = catalog_label(list, best);
     }
-    place(k->core, k->command);
+    place(k->core, k->command, NULL);
     task_free(k);
 }
 
@@ -220,6 +252,10 @@ void downloadcmd_run(struct core *c, const struct command *command)
         (command->path != NULL && command->path[0] != '/')) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("download_file needs a group and a file"));
+    } else if (has_prefix(command)) {
+        if (!core_refuse_without_tracker(c, command->request)) {
+            follows_get_directory(c, command, command->text, NULL);
+        }
     } else if (is_many) {
         if (!core_refuse_without_tracker(c, command->request)) {
             place_many(c, command);
@@ -229,6 +265,6 @@ void downloadcmd_run(struct core *c, const struct command *command)
         filelist_ask(c->files, command->group, command->name, on_namesakes,
                      task_new(c, command, &task_stateless));
     } else {
-        place(c, command);
+        place(c, command, resolve_path);
     }
 }

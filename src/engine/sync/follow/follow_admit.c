@@ -24,6 +24,7 @@
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_room.h"
 #include "engine/sync/follow/follow_run.h"
+#include "engine/sync/follow/follow_subtree.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/pending/pending_hidden.h"
 #include "engine/sync/pending/word_check.h"
@@ -272,6 +273,8 @@ static void admit(void *follows, const struct pending_request *w,
             selects_nothing(i->rule->once != 0 ? i->rule->words : w->filter,
                             m) &&
             (!m->is_directory || (held == NULL && !may_have_strays(i, l)));
+        i->is_skipped |=
+            !follow_subtree_admits(i->rule->subtree, c, i->rule->group, m);
     }
     if (i != NULL && i->is_skipped) {
         i->state = FOLLOW_DONE;

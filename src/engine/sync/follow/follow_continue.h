@@ -36,6 +36,7 @@ struct pending_follow {
     struct follow_losses *losses; /* for a stored rule with --into */
     struct err unwritable;        /* likewise: why it is refused */
     struct profiledb *db;
+    struct follow_subtree *subtree; /* for `get` of a directory; or NULL */
 };
 
 /* Only `group`, `by` and `name` of `orphan` are valid. */

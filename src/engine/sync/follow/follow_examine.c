@@ -230,7 +230,7 @@ static struct index_row *find_confined(struct follow_item *i,
 
 static bool is_declined(const struct follow_item *i, const struct listing *l)
 {
-    if (i->refills > 0) {
+    if (i->refills > 0 || i->rule->subtree != NULL) {
         return false;
     }
     return i->rule->is_confined

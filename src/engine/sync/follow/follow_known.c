@@ -10,11 +10,11 @@
 #include <sys/stat.h>
 
 #include "engine/group/catalog/catalog.h"
+#include "engine/group/catalog/catalog_paths.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/index/index.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/name_escape.h"
 #include "wire/manifest.h"
 
 struct follow_known {
@@ -140,12 +140,10 @@ static bool is_served(const struct search *s, const char *path, uint64_t size)
     bool result = is_staging(path);
 
     for (int is_second = 0; is_second < 2 && !result; is_second++) {
-        char *true_name = manifest_served_name(served, is_second);
-        char *name = name_escape_name(true_name);
+        char *name = catalog_paths_name(served, is_second);
 
         result = has(s->known->served, served_key(s->by, size, name));
         free(name);
-        free(true_name);
     }
     free(served);
     return result;

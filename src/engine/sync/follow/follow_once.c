@@ -21,6 +21,7 @@
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/place.h"
 #include "engine/sync/follow/follow_directory.h"
+#include "engine/sync/follow/follow_place.h"
 #include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -40,16 +41,6 @@ enum { REFILLS_MAX = 3 };
 
 /* ---- Copies in the directory -------------------------------------------- */
 
-static size_t count_slashes(const char *path)
-{
-    size_t count = 0;
-
-    for (; *path != '\0'; path++) {
-        count += *path == '/';
-    }
-    return count;
-}
-
 /* Whether a single file whose name may stand for a served path is in its tree.
  * `get` saves such a file under that name, in any directory. */
 static bool is_in_tree(const struct follow_rule *r, const struct index_row *row,
@@ -60,8 +51,8 @@ static bool is_in_tree(const struct follow_rule *r, const struct index_row *row,
     struct manifest *m = is ? NULL : transfer_read_manifest(r->all->core, row);
 
     if (m != NULL) { /* names on the way may be escaped, or have a member's */
-        is = count_slashes(relative) ==
-             (m->served_path != NULL ? count_slashes(m->served_path) : 0);
+        is = m->served_path != NULL ? follow_place_is_at(m, relative)
+                                    : strchr(relative, '/') == NULL;
     }
     manifest_free(m);
     free(name);
@@ -209,6 +200,9 @@ static bool is_lost(const struct follow_item *i, const struct index_row *held)
     if (!held->is_away || held->is_unmounted || held->is_original ||
         transfer_is_forbidden(held->transfer)) {
         return false;
+    }
+    if (r->subtree != NULL) {
+        return true; /* `get` restores deleted files */
     }
     if (r->is_confined && held->state == INDEX_INCOMPLETE) {
         return true; /* it has not arrived, so it is not excused */

@@ -397,6 +397,27 @@ char *follow_place_top_name(const struct manifest *m)
     return first_component(path_of(m));
 }
 
+bool follow_place_is_at(const struct manifest *m, const char *relative)
+{
+    const char *path = path_of(m);
+
+    for (const char *at = path;; at += strcspn(at, "/") + 1) {
+        char *name = first_component(at);
+        const size_t length = strlen(name), end = strcspn(relative, "/");
+        const bool is_same =
+            strncmp(relative, name, length) == 0 &&
+            (end == length ||
+             (at == path && strncmp(relative + length, " (", 2) == 0));
+        const bool is_last = strchr(at, '/') == NULL;
+
+        free(name);
+        if (!is_same || is_last || relative[end] == '\0') {
+            return is_same && is_last && relative[end] == '\0';
+        }
+        relative += end + 1;
+    }
+}
+
 int follow_place_prepare(struct profiledb *db, const struct manifest *m,
                          struct follow_place *p, struct err *e)
 {

@@ -64,6 +64,10 @@ int follow_place_check(struct profiledb *db, const struct manifest *m,
 int follow_place_prepare(struct profiledb *db, const struct manifest *m,
                          struct follow_place *p, struct err *e);
 
+/* Whether follow_place_prepare() may put the served file `m` at `relative`,
+ * below the rule's directory. */
+bool follow_place_is_at(const struct manifest *m, const char *relative);
+
 /* The name that a new item gets in the rule's directory, unless it is taken.
  * The caller frees it. */
 char *follow_place_top_name(const struct manifest *m);

@@ -23,6 +23,7 @@
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_directory.h"
 #include "engine/sync/follow/follow_known.h"
+#include "engine/sync/follow/follow_subtree.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/word_check.h"
 #include "msgq/status.h"
@@ -73,6 +74,7 @@ bool follow_rule_covers(const struct follow_rule *r, const char *group_id,
     const char *id = follow_rule_group_id(r);
 
     return strncmp(group_id, id, strlen(id)) == 0 &&
+           follow_subtree_covers(r->subtree, by, name) &&
            (r->name == NULL ||
             (strcmp(r->name, name) == 0 && strcmp(r->by, by) == 0));
 }
@@ -205,6 +207,7 @@ void follow_rule_free(struct follow_rule *r)
     map_free(r->items, NULL);
     follow_known_unref(r->known);
     follow_directory_free(r->start);
+    follow_subtree_free(r->subtree);
     free(r->key);
     free(r->group);
     free(r->by);

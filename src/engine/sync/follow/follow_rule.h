@@ -90,6 +90,7 @@ struct follow_rule {
     uint64_t once;
     struct follow_directory *start; /* with --once, else NULL */
     bool is_confined;               /* it has --once and --into */
+    struct follow_subtree *subtree; /* for `get` of a directory; else NULL */
     bool asks_for_files; /* its command has --only, or clears the exclusions */
 
     /* The reply to `follow` waits briefly for manifests (follow_answer.h). */

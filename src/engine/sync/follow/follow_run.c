@@ -15,6 +15,7 @@
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_room.h"
+#include "engine/sync/follow/follow_subtree.h"
 #include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/transfer/filelist.h"
@@ -48,6 +49,9 @@ static void touch_file(struct follow_rule *r, const struct catalog_file *f)
     }
     if (f->is_dropped) {
         r->has_dropped = true;
+        return;
+    }
+    if (!follow_subtree_covers(r->subtree, f->by, f->name)) {
         return;
     }
     if (f->is_directory) { /* notifies the user if it continues an orphan */

@@ -30,6 +30,13 @@ void follows_follow(struct core *c, const struct command *command);
 void follows_unfollow(struct core *c, const struct command *command);
 void follows_list(struct core *c, const struct command *command);
 
+/* Run a `get` of a served directory, as follow_subtree_new() describes it. The
+ * files go to their served paths below the command's `path`, as with
+ * `follow --once --into`, but deleted files are restored. If the command has
+ * `names`, only those items are fetched. */
+void follows_get_directory(struct core *c, const struct command *command,
+                           const char *prefix, const char *path);
+
 /* Call before any command runs. Records which items the user removes, so that
  * no rule downloads them again, and which groups the user is leaving. */
 void follows_note_command(struct core *c, const struct command *command);

@@ -3,6 +3,7 @@
  * for the rules. follows.c runs the rules that are made here. */
 #include "config.h"
 
+#include "engine/sync/follow/follow_subtree.h"
 #include "engine/sync/follow/follows.h"
 
 #include <stdlib.h>
@@ -234,6 +235,11 @@ static struct follow_rule *make_rule(struct pending_follow *p,
     r->is_confined = r->once != 0 && p->has_into;
     r->start = p->start;
     p->start = NULL;
+    r->subtree = p->subtree;
+    p->subtree = NULL;
+    if (r->subtree != NULL) {
+        before = model = NULL; /* `get` fetches all that it names */
+    }
     if (r->is_confined && model != NULL &&
         strcmp(model->directory, r->directory) != 0) {
         before = model = NULL; /* their options are for another directory */
@@ -380,6 +386,7 @@ static void pending_clear(void *pending)
     follow_directory_free(p->start);
     follow_moved_free(p->moves);
     follow_lost_free(p->losses);
+    follow_subtree_free(p->subtree);
     free(p->directory);
     free(p->usual);
 }
@@ -469,6 +476,16 @@ static int check_original(struct core *c, const struct command *command,
     return 0;
 }
 
+/* `f` is the item that the command names, or NULL. */
+static int check_target(struct pending_follow *p, const struct catalog *k,
+                        const struct catalog_file *f, struct err *e)
+{
+    if (p->subtree != NULL) {
+        return follow_subtree_choose(p->subtree, k, p->task.command->names, e);
+    }
+    return f != NULL ? check_original(p->task.core, p->task.command, f, e) : 0;
+}
+
 /* A whole group can be followed while its tracker is offline, except with
  * --once or --adopt. */
 static void on_first_list(void *arg, int code, const char *text,
@@ -490,7 +507,7 @@ static void on_first_list(void *arg, int code, const char *text,
     } else if (command->name != NULL &&
                (f = catalog_choose(k, command->name, &e)) == NULL) {
         core_reply(c, command->request, e.code, e.text);
-    } else if (f != NULL && check_original(c, command, f, &e) < 0) {
+    } else if (check_target(p, k, f, &e) < 0) {
         core_reply(c, command->request, e.code, e.text);
     } else if (f != NULL && (command->options & COMMAND_OPTION_CONTINUE) != 0) {
         follow_continue(p, follows_of(c),
@@ -537,6 +554,22 @@ void follows_follow(struct core *c, const struct command *command)
                       p->task.command->name, p->task.command->path,
                       ask_first_list, p);
     }
+}
+
+void follows_get_directory(struct core *c, const struct command *command,
+                           const char *prefix, const char *path)
+{
+    struct pending_follow *p = task_new(c, command, &follow_task);
+    struct command *once = p->task.command;
+
+    mem_set_string(&once->name, NULL);
+    once->options |= COMMAND_OPTION_ONCE;
+    if (!command_has(once, COMMAND_OPTION_USUAL_PLACE)) {
+        once->options |= COMMAND_OPTION_HIDDEN; /* as for any other `get` */
+    }
+    p->has_into = true;
+    p->subtree = follow_subtree_new(prefix, path);
+    ask_first_list(p);
 }
 
 /* Whether `unfollow` refers to this rule. The item may no longer be listed, or

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "engine/core/state/task.h"
+#include "engine/group/catalog/catalog_paths.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirrorplan.h"
@@ -142,7 +143,7 @@ void mirror_work_hold(struct mirror *s, const char *path,
 void mirror_work_release(struct mirror *s, const char *path)
 {
     struct mirror_hold *h = map_remove_text(s->held, path);
-    char *name = h != NULL ? mirrorplan_listed_name(path, false) : NULL;
+    char *name = h != NULL ? catalog_paths_name(path, false) : NULL;
     const struct index_row *row = NULL;
 
     while (h != NULL &&
@@ -503,7 +504,7 @@ static void on_left_out(void *arg, const struct leftout *l)
  * it. */
 static bool take_name(struct mirror *s, struct mirror_step *w)
 {
-    char *name = mirrorplan_listed_name(w->file.path, false);
+    char *name = catalog_paths_name(w->file.path, false);
     const struct index_row *row = NULL;
     bool is_free = map_get_text(s->names, name) == NULL;
     char path[PATH_MAX];

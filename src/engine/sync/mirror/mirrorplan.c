@@ -7,19 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/group/catalog/catalog_paths.h"
 #include "engine/local/disk/mounts.h"
 #include "util/err.h"
-#include "util/name_escape.h"
-#include "wire/manifest.h"
-
-char *mirrorplan_listed_name(const char *path, bool is_second)
-{
-    char *name = manifest_served_name(path, is_second);
-    char *standin = name_escape_name(name);
-
-    free(name);
-    return standin;
-}
 
 /* The usual case, without allocating: it is asked for every row at a start. */
 static bool is_joined(const char *path, const char *name)
@@ -41,7 +31,7 @@ bool mirrorplan_is_named(const char *path, bool is_second, const char *listed)
     if (!is_second && is_joined(path, listed)) {
         return true;
     }
-    name = mirrorplan_listed_name(path, is_second);
+    name = catalog_paths_name(path, is_second);
     is_same = strcmp(name, listed) == 0;
     free(name);
     return is_same;

@@ -9,9 +9,6 @@
 /* Is an item that is listed under this name that of `path`? */
 bool mirrorplan_is_named(const char *path, bool is_second, const char *listed);
 
-/* The name that the group lists; free(). */
-char *mirrorplan_listed_name(const char *path, bool is_second);
-
 /* The relative path of DIRECTORY/FILE_NAME in `top`; false when it lies
  * elsewhere. `out` has room for PATH_MAX bytes. */
 bool mirrorplan_path_in(const char *top, const char *directory,

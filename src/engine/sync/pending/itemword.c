@@ -99,7 +99,7 @@ void itemword_check(struct core *c, const char *group, const char *word,
     if (c->session == NULL) {
         end(w, false);
     } else if (group == NULL) {
-        pending_search_start(c, word, on_group, w);
+        pending_search_items(c, word, on_group, w);
     } else {
         on_group(w, 0, NULL, group);
     }

@@ -89,6 +89,8 @@ void pending_start(struct core *c, const struct pending_request *w,
     struct pending_item *o = order_of(c, w);
 
     o->request = request;
+    o->command = w->command != NULL ? command_copy(w->command) : NULL;
+    o->on_path = w->on_path;
     pending_run_begin(o);
 }
 

@@ -9,6 +9,8 @@
 
 #include "engine/local/index/kept.h"
 
+struct command;
+struct core;
 struct err;
 struct index_row;
 struct listing;
@@ -22,6 +24,9 @@ enum pending_scope {
     PENDING_SECONDARY_THERE, /* likewise, but it never becomes the main one */
 };
 
+/* Takes over a `get` whose words may be a served path. Its group is set. */
+typedef void pending_path_cb(struct core *c, const struct command *command);
+
 /* All pointers are borrowed. */
 struct pending_request {
     const char *group; /* NULL: search all of the user's groups */
@@ -33,6 +38,10 @@ struct pending_request {
      * admit() this is the complete filter instead. */
     struct file_selection *filter;
     enum keep_choice keep;
+    /* If the file list has a candidate for `words` as a served path, the
+     * download is dropped, and `on_path` gets `command`. Both may be NULL. */
+    const struct command *command;
+    pending_path_cb *on_path;
     bool is_usual; /* the user named no destination */
     /* The request does not come from the TUI. With `is_usual`, an item that was
      * shared anew (its manifest names no base version) then goes to

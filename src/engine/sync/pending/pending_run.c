@@ -11,6 +11,7 @@
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
+#include "engine/group/catalog/catalog_paths.h"
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
 #include "engine/local/selection/selection.h"
@@ -87,6 +88,32 @@ static bool take_inside(struct pending_item *o, const struct catalog *k)
     return length > 0;
 }
 
+/* If the typed name may be a served path, ends `o`, passes its command on and
+ * returns true. Only a name that `is_unknown` may be a directory. */
+static bool pass_on_path(struct pending_item *o, const struct catalog *k,
+                         bool is_unknown)
+{
+    struct core *c = o->all->core;
+    struct command *command = o->command;
+    pending_path_cb *on_path = o->on_path;
+    bool is_path = false;
+
+    o->command = NULL;
+    if (command != NULL && o->request != 0) {
+        is_path = is_unknown ? catalog_paths_has(k, o->name)
+                             : catalog_paths_has_file(k, o->name);
+    }
+    if (is_path) {
+        mem_set_string(&command->group, o->group);
+        task_disown(c, o->request, o);
+        o->request = 0;
+        pending_store_drop(o);
+        on_path(c, command);
+    }
+    command_free(command);
+    return is_path;
+}
+
 static void ask_list(struct pending_item *o);
 
 static void take_list(struct pending_item *o, const struct catalog *k,
@@ -94,6 +121,9 @@ static void take_list(struct pending_item *o, const struct catalog *k,
 {
     const struct catalog_file *f = k != NULL ? choose(o, k, e) : NULL;
 
+    if (k != NULL && pass_on_path(o, k, f == NULL)) {
+        return;
+    }
     if (f == NULL && k != NULL && e->code == P2P_ENOENT && take_inside(o, k)) {
         ask_list(o);
         return;

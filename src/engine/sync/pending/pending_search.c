@@ -8,6 +8,7 @@
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
+#include "engine/group/catalog/catalog_paths.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/groupowner.h"
 #include "engine/group/history/survey.h"
@@ -22,10 +23,11 @@ struct pending_search {
     struct core *core;
     char *words;
     char *group, *other_group; /* the best match, and one that ties with it */
-    unsigned fit;       /* 1: matched as FOLDER/PATH; else 1 + spelling_fit */
-    char *nearest;      /* a similar name to suggest, or NULL */
-    unsigned lists;     /* answers still to come */
-    struct err problem; /* why a list could not be read */
+    unsigned fit;              /* 1: matched as a path; else 1 + spelling_fit */
+    char *nearest;             /* a similar name to suggest, or NULL */
+    unsigned lists;            /* answers still to come */
+    struct err problem;        /* why a list could not be read */
+    bool takes_served;         /* served paths match too */
     pending_search_cb cb;
     void *arg;
 };
@@ -104,6 +106,12 @@ static void note_match(struct pending_search *s, const char *group,
     }
 }
 
+static bool has_path(const struct pending_search *s, const struct catalog *k)
+{
+    return catalog_folder_length(k, s->words) > 0 ||
+           (s->takes_served && catalog_paths_has(k, s->words));
+}
+
 static void on_known_list(void *arg, int code, const char *text,
                           const struct catalog *k)
 {
@@ -116,7 +124,7 @@ static void on_known_list(void *arg, int code, const char *text,
     if (k != NULL &&
         (catalog_find(k, s->words, &e) != NULL || e.code == P2P_EINVAL)) {
         note_match(s, g->group, 1 + catalog_fit(k, s->words));
-    } else if (k != NULL && catalog_folder_length(k, s->words) > 0) {
+    } else if (k != NULL && has_path(s, k)) {
         note_match(s, g->group, 1);
     } else if (k != NULL && s->nearest == NULL) {
         s->nearest = mem_strdup(catalog_nearest(k, s->words));
@@ -183,17 +191,30 @@ static void on_groups(void *arg, int code, const char *text, json_t *result)
     end_one(s);
 }
 
-void pending_search_start(struct core *c, const char *words,
-                          pending_search_cb cb, void *arg)
+static void start(struct core *c, const char *words, bool takes_served,
+                  pending_search_cb cb, void *arg)
 {
     struct pending_search *s = mem_calloc(1, sizeof *s);
 
     s->core = c;
     s->words = mem_strdup(words);
     s->lists = 1; /* the list of groups */
+    s->takes_served = takes_served;
     s->cb = cb;
     s->arg = arg;
     session_probe(c->session);
     survey_start(c, "group.list", json_pack("{s:b}", "mine", 1), "groups",
                  on_groups, s);
+}
+
+void pending_search_start(struct core *c, const char *words,
+                          pending_search_cb cb, void *arg)
+{
+    start(c, words, true, cb, arg);
+}
+
+void pending_search_items(struct core *c, const char *words,
+                          pending_search_cb cb, void *arg)
+{
+    start(c, words, false, cb, arg);
 }

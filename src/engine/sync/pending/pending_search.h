@@ -17,4 +17,8 @@ typedef void (*pending_search_cb)(void *arg, int code, const char *text,
 void pending_search_start(struct core *c, const char *words,
                           pending_search_cb cb, void *arg);
 
+/* The same, but served paths (catalog_paths.h) do not match. */
+void pending_search_items(struct core *c, const char *words,
+                          pending_search_cb cb, void *arg);
+
 #endif /* P2P_ENGINE_PENDING_SEARCH_H */

@@ -179,6 +179,7 @@ void pending_store_free(struct pending_item *o)
     selection_clear(&o->promise);
     free(o->anew_directory);
     free(o->detail);
+    command_free(o->command);
     free(o);
 }
 

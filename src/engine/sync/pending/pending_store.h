@@ -130,6 +130,9 @@ struct pending_item {
     enum pending_cause cause;
     char *detail;     /* the message of PENDING_FAILED, or NULL */
     uint64_t request; /* the command that waits for it, or 0 */
+    /* A copy of pending_request's, until the file list has been read. */
+    struct command *command;
+    pending_path_cb *on_path;
     struct pending_attempt *attempt;
     uint8_t ticket[INDEX_HASH]; /* this and `scope`: see pending_request */
     enum pending_scope scope;

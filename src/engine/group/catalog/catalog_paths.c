@@ -1,0 +1,271 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/group/catalog/catalog_paths.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "engine/group/catalog/catalog.h"
+#include "util/hex.h"
+#include "util/mem.h"
+#include "util/name_escape.h"
+#include "util/name_fold.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+enum {
+    MARK_LENGTH = 11, /* of "~5d1c0a93be" in a hashed name (name_escape.h) */
+    /* The longest escaped character. A name that was cut to fit is less than
+     * this below the limit. */
+    CUT_SLACK = 12,
+    ESCAPES_MAX = 2, /* a second name may be escaped once more */
+};
+
+static bool may_count(const struct catalog_file *f)
+{
+    return f->publisher != NULL || f->check < CATALOG_SIGNED;
+}
+
+/* ---- Files -------------------------------------------------------------- */
+
+char *catalog_paths_name(const char *path, bool is_second)
+{
+    char *name = manifest_served_name(path, is_second);
+    char *standin = name_escape_name(name);
+
+    free(name);
+    return standin;
+}
+
+static void add(struct catalog_candidates *all, const struct catalog_file *f)
+{
+    if (f->is_directory || !may_count(f)) {
+        return;
+    }
+    for (size_t i = 0; i < all->count; i++) {
+        if (all->files[i] == f) {
+            return;
+        }
+    }
+    all->files = mem_resize(all->files, all->count + 1,
+                            sizeof(const struct catalog_file *));
+    all->files[all->count++] = f;
+}
+
+static void add_alike(void *all, struct catalog_file *f)
+{
+    add(all, f);
+}
+
+/* Takes `path`. */
+static void add_named(struct catalog_candidates *all, const struct catalog *k,
+                      char *path)
+{
+    for (int is_second = 0; is_second < 2; is_second++) {
+        char *name = catalog_paths_name(path, is_second);
+
+        for (const struct catalog_file *f = catalog_named(k, name); f != NULL;
+             f = catalog_next_named(f)) {
+            add(all, f);
+        }
+        free(name);
+    }
+    free(path);
+}
+
+struct catalog_candidates catalog_paths_files(const struct catalog *k,
+                                              const char *path)
+{
+    struct catalog_candidates all = {0};
+    struct spelling_search s;
+    char *flat;
+
+    if (strchr(path, '/') == NULL) {
+        return all;
+    }
+    add_named(&all, k, mem_strdup(path));
+    add_named(&all, k, spelling_composed(path));
+    add_named(&all, k, spelling_decomposed(path));
+    flat = name_fold_flat(path);
+    spelling_search_init(&s, flat);
+    catalog_visit_alike(k, &s, add_alike, &all);
+    spelling_search_close(&s);
+    free(flat);
+    return all;
+}
+
+bool catalog_paths_has_file(const struct catalog *k, const char *path)
+{
+    const struct catalog_candidates all = catalog_paths_files(k, path);
+
+    free(all.files);
+    return all.count > 0;
+}
+
+/* ---- Directories -------------------------------------------------------- */
+
+static void unescape(char *text)
+{
+    const char *from = text;
+
+    while (*from != '\0') {
+        const int byte = *from == '%' ? hex_byte(from + 1) : -1;
+
+        if (byte > 0) {
+            *text++ = (char)byte;
+            from += 3;
+        } else {
+            *text++ = *from++;
+        }
+    }
+    *text = '\0';
+}
+
+/* Remove the hash from a name, and with it the end of one that may have been
+ * cut. Returns false if the name has no hash. */
+static bool remove_mark(char *name, bool *is_cut)
+{
+    char *mark = NULL;
+
+    for (char *at = name; (at = strchr(at, '~')) != NULL; at++) {
+        if (strspn(at + 1, "0123456789abcdef") == MARK_LENGTH - 1) {
+            mark = at;
+        }
+    }
+    if (mark == NULL) {
+        return false;
+    }
+    if (strlen(name) > TEXT_COMPONENT_MAX - CUT_SLACK &&
+        mark > name + CUT_SLACK) {
+        mark[-CUT_SLACK] = '\0'; /* with any half of an earlier hash */
+        *is_cut = true;
+    } else {
+        memmove(mark, mark + MARK_LENGTH, strlen(mark + MARK_LENGTH) + 1);
+    }
+    return true;
+}
+
+/* Try `name` as it is, and after undoing up to `escapes` stand-ins. */
+static bool reads_below(const char *name, const char *prefix, bool is_cut,
+                        int escapes)
+{
+    const size_t length = strlen(prefix);
+    char *before;
+    bool is;
+
+    if (strncmp(name, prefix, is_cut ? MIN(strlen(name), length) : length) ==
+        0) {
+        return true;
+    }
+    if (escapes == 0 || strpbrk(name, "%~") == NULL) {
+        return false;
+    }
+    before = mem_strdup(name);
+    unescape(before);
+    is = reads_below(before, prefix, is_cut, escapes - 1);
+    mem_set_string(&before, name);
+    if (!is && remove_mark(before, &is_cut)) {
+        unescape(before);
+        is = reads_below(before, prefix, is_cut, escapes - 1);
+    }
+    free(before);
+    return is;
+}
+
+bool catalog_paths_may_be_below(const char *name, const char *prefix)
+{
+    return reads_below(name, prefix, false, ESCAPES_MAX);
+}
+
+const struct catalog_file *catalog_paths_next_below(const struct catalog *k,
+                                                    const char *prefix,
+                                                    size_t *cursor)
+{
+    const struct catalog_file *f;
+
+    do {
+        f = catalog_next(k, cursor);
+    } while (f != NULL &&
+             !(may_count(f) && catalog_paths_may_be_below(f->name, prefix)));
+    return f;
+}
+
+bool catalog_paths_is_prefix(const char *words)
+{
+    const size_t length = strlen(words), end = strlen(NAME_FOLD_SEPARATOR);
+
+    return length > end &&
+           strcmp(words + length - end, NAME_FOLD_SEPARATOR) == 0;
+}
+
+static bool is_ascii(const char *text)
+{
+    while (*text != '\0' && (unsigned char)*text < 0x80) {
+        text++;
+    }
+    return *text == '\0';
+}
+
+/* The prefix of `name` that is displayed like `path`, or NULL; free(). */
+static char *prefix_shown_as(const char *name, const char *path)
+{
+    size_t end = name_fold_cut(name, 0);
+    char *prefix, *shown;
+
+    for (const char *at = path; end != 0 && (at = strchr(at, '/')) != NULL;
+         at++) {
+        end = name_fold_cut(name, end);
+    }
+    if (end == 0) {
+        return NULL;
+    }
+    prefix = mem_strndup(name, end);
+    shown = name_fold_path(prefix);
+    if (!spelling_is_equivalent(shown, path)) {
+        mem_set_string(&prefix, NULL);
+    }
+    free(shown);
+    return prefix;
+}
+
+char *catalog_paths_directory(const struct catalog *k, const char *words)
+{
+    char *flat = name_fold_flat(words);
+    char *prefix =
+        mem_printf("%s%s", flat,
+                   catalog_paths_is_prefix(words) ? "" : NAME_FOLD_SEPARATOR);
+    const struct catalog_file *f;
+    size_t cursor = 0;
+
+    free(flat);
+    if (words[0] != '\0' &&
+        catalog_paths_next_below(k, prefix, &cursor) != NULL) {
+        return prefix;
+    }
+    mem_set_string(&prefix, NULL);
+    /* The server may spell accents in another normalization or encoding. */
+    for (cursor = 0; prefix == NULL && !is_ascii(words) &&
+                     (f = catalog_next(k, &cursor)) != NULL;) {
+        if (may_count(f) &&
+            (!is_ascii(f->name) || strchr(f->name, '%') != NULL)) {
+            prefix = prefix_shown_as(f->name, words);
+        }
+    }
+    return prefix;
+}
+
+bool catalog_paths_has(const struct catalog *k, const char *words)
+{
+    char *prefix;
+    bool has;
+
+    if (catalog_paths_has_file(k, words)) {
+        return true;
+    }
+    prefix = catalog_paths_directory(k, words);
+    has = prefix != NULL;
+    free(prefix);
+    return has;
+}

@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/follow/follow_subtree.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/catalog/catalog_paths.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/name_fold.h"
+#include "wire/manifest.h"
+
+struct follow_subtree {
+    char *prefix;
+    char *path;         /* with a last slash; or NULL */
+    struct map *chosen; /* a set of "BY/NAME"; NULL: all */
+    bool has_told;
+};
+
+struct follow_subtree *follow_subtree_new(const char *prefix, const char *path)
+{
+    const struct follow_subtree s = {
+        .prefix = mem_strdup(prefix),
+        .path = path != NULL ? mem_printf("%s/", path) : NULL};
+
+    return mem_dup(&s, sizeof s);
+}
+
+void follow_subtree_free(struct follow_subtree *s)
+{
+    if (s != NULL) {
+        free(s->prefix);
+        free(s->path);
+        map_free(s->chosen, NULL);
+        free(s);
+    }
+}
+
+static int choose_named(struct follow_subtree *s, const struct catalog *k,
+                        const char *names, struct err *e)
+{
+    char *lines = mem_strdup(names);
+
+    s->chosen = map_new();
+    for (char *rest = lines; rest != NULL && e->code == 0;) {
+        const struct catalog_file *f =
+            catalog_choose(k, strsep(&rest, "\n"), e);
+
+        if (f != NULL) {
+            char *key = mem_join(f->by, f->name);
+
+            (void)map_put_text(s->chosen, key, s);
+            free(key);
+        }
+    }
+    free(lines);
+    return e->code;
+}
+
+int follow_subtree_choose(struct follow_subtree *s, const struct catalog *k,
+                          const char *names, struct err *e)
+{
+    const struct catalog_file *f;
+
+    if (names != NULL) {
+        return choose_named(s, k, names, e);
+    }
+    for (size_t at = 0; (f = catalog_next(k, &at)) != NULL;) {
+        if (f->publisher != NULL && follow_subtree_covers(s, f->by, f->name)) {
+            return 0;
+        }
+    }
+    return err_set(e, P2P_ENOENT, "%s",
+                   _("there is no such file; 'ls GROUP' shows all"));
+}
+
+static bool is_chosen(const struct follow_subtree *s, const char *by,
+                      const char *name)
+{
+    char *key = mem_join(by, name);
+    const bool is = map_get_text(s->chosen, key) != NULL;
+
+    free(key);
+    return is;
+}
+
+bool follow_subtree_covers(const struct follow_subtree *s, const char *by,
+                           const char *name)
+{
+    if (s == NULL) {
+        return true;
+    }
+    if (s->path != NULL) {
+        return catalog_paths_may_be_below(name, s->prefix);
+    }
+    return name_fold_is_below(name, s->prefix) &&
+           (s->chosen == NULL || is_chosen(s, by, name));
+}
+
+bool follow_subtree_admits(struct follow_subtree *s, struct core *c,
+                           const char *group, const struct manifest *m)
+{
+    if (s == NULL || s->path == NULL ||
+        (m->served_path != NULL &&
+         strncmp(m->served_path, s->path, strlen(s->path)) == 0)) {
+        return true;
+    }
+    if (!s->has_told && name_fold_is_below(m->name, s->prefix)) {
+        s->has_told = true;
+        core_notice(c, NOTICE_WARNING, group, m->name,
+                    _("%s is left out: it is not really in %s"), m->name,
+                    s->path);
+    }
+    return false;
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: MIT */
+/* follow_subtree: the part of a group that `get` of a served directory fetches.
+ * Such a `get` runs as a rule with --once and --into that covers only these
+ * items. No I/O. */
+#ifndef P2P_ENGINE_FOLLOW_SUBTREE_H
+#define P2P_ENGINE_FOLLOW_SUBTREE_H
+
+#include <stdbool.h>
+
+struct catalog;
+struct core;
+struct err;
+struct follow_subtree;
+struct manifest;
+
+/* The files whose manifests put them below `path`. If that is NULL, the items
+ * that lists show below `prefix` (util/name_fold.h). */
+struct follow_subtree *follow_subtree_new(const char *prefix, const char *path);
+void follow_subtree_free(struct follow_subtree *s); /* NULL is allowed. */
+
+/* Narrow `s` to the items `names`, one per line, unless that is NULL. Returns
+ * 0, or an error if one of them, or the whole directory, is not in `k`. */
+int follow_subtree_choose(struct follow_subtree *s, const struct catalog *k,
+                          const char *names, struct err *e);
+
+/* Whether the item may belong to `s`, by its name. NULL covers every item. */
+bool follow_subtree_covers(const struct follow_subtree *s, const char *by,
+                           const char *name);
+
+/* Whether the manifest of a covered item confirms that. A notice tells of the
+ * first item that lists show in the directory, but that lies elsewhere. */
+bool follow_subtree_admits(struct follow_subtree *s, struct core *c,
+                           const char *group, const struct manifest *m);
+
+#endif /* P2P_ENGINE_FOLLOW_SUBTREE_H */

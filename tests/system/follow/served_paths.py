@@ -1,0 +1,139 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Served files are found by their real paths, and a directory arrives as the server's tree."""
+import os
+import shutil
+
+from backloglib import run_parts
+from clientlib import Client, Lab, check, run, wait_for
+from placelib import fill, listed, tree
+from shelllib import Shell, converse
+
+DEEP = 'deep/' + 'd' * 130 + '/' + 'e' * 130
+AWKWARD = ['a--b.txt', 'a/b.txt', 'a/c--d', 'a/c/d', 'a--c/d', 'a-/x', 'a/-x', 'a/end-',
+           'a/v1.2/n--m', 'a/v1.2/n/m', 'a/README', 'a/Readme', 'a/two words', 'a/*', 'a/dot.',
+           'a/50%/x.', 'a/50%/y', 'a/caf\u00e9', 'a/cafe\u0301', 'e\u0301te\u0301/\u00e0',
+           'a/' + 'n' * 245 + '.txt', DEEP + '/f', DEEP + '/g', DEEP + '2/f', 'lone--x']
+
+
+def serve(lab: Lab, author: Client, reader: Client, paths: list[str]) -> dict:
+    before = len(listed(reader))
+    top = fill(lab.path(author.name + '-served'), dict.fromkeys(paths, 20))
+    author.do('serve %s club' % top)
+    wait_for(lambda: len(listed(reader)) == before + len(paths), 'the served files')
+    return tree(top)
+
+
+def below(files: dict, directory: str) -> dict:
+    return {path: digest for path, digest in files.items() if path.startswith(directory + '/')}
+
+
+def fetched(lab: Lab, user: Shell, *words: str) -> dict:
+    """What `get` puts into a new directory."""
+    into = lab.path('got', str(len(os.listdir(lab.path('got')))))
+    os.mkdir(into)
+    user.expect(0, 'get', *words, into + '/')
+    return tree(into)
+
+
+def shell(lab: Lab) -> Shell:
+    os.mkdir(lab.path('got'))
+    return Shell(lab, 'bob')
+
+
+def every_path(lab: Lab, anna: Client, bob: Client) -> None:
+    files, user = serve(lab, anna, bob, AWKWARD), shell(lab)
+    for path, digest in files.items():
+        check(list(fetched(lab, user, 'club', path).values()) == [digest], 'get %a' % path[:40])
+    check(list(fetched(lab, user, '\u00e9t\u00e9/\u00e0').values())
+          == [files['e\u0301te\u0301/\u00e0']], 'without a group, and with composed accents')
+    for path in 'a/readme', 'a/end/', 'a/../a/b.txt', 'a/v1.2/n/m/x':
+        check(user.run('get', 'club', path, 'none/').returncode != 0, '%s is no path' % path)
+    os.unlink(lab.path('anna-served', 'a/b.txt'))
+    wait_for(lambda: len(listed(bob)) == len(files) - 1, 'the withdrawal')
+    user.expect(5, 'get', 'club', 'a/b.txt', 'none/')
+    check('did you mean lone--x' in user.expect(5, 'get', 'club', 'lone/x', 'none/').stderr,
+          'a file that is really called lone--x does not stand in')
+    check(tree(user.home) == {}, 'refusals save nothing')
+    lab.tracker.stop()
+    check(list(tree(os.path.dirname(user.do('info', 'a/c/d')['path'])).values())
+          == [files['a/c/d']], 'a copy is found without the tracker')
+
+
+def directories(lab: Lab, anna: Client, bob: Client) -> None:
+    files, user = serve(lab, anna, bob, AWKWARD), shell(lab)
+    for path in 'a', 'a-', 'a/c', 'a--c', 'a/v1.2', 'a/50%', 'deep', DEEP:
+        check(fetched(lab, user, 'club', path) == below(files, path), 'the tree %.20s' % path)
+    check(fetched(lab, user, '\u00e9t\u00e9') == below(files, 'e\u0301te\u0301'), 'with accents')
+    user.expect(0, 'get', 'club', 'a/c/d', 'flat/here/')
+    user.expect(0, 'get', 'club', 'a/c/')
+    shutil.rmtree(user.home + '/flat')
+    check(tree(user.home) == below(files, 'a/c'), 'a flat copy below the destination is no tree')
+    os.unlink(user.home + '/a/c/d')
+    user.expect(0, 'get', 'club', 'a/c')
+    check(tree(user.home) == below(files, 'a/c'), 'a deleted file is restored')
+    fill(user.home, {'a/c/d': 5})
+    check(user.run('get', 'club', 'a/c').returncode != 0, 'an edited file is no success')
+    outside = lab.path('outside')
+    os.mkdir(outside)
+    os.symlink(outside, user.home + '/deep')
+    check(user.run('get', 'club', 'deep').returncode != 0 and not os.listdir(outside),
+          'no link leads out of the destination')
+    check(bob.do('follows') == [], 'no rule stays')
+
+
+def rivals(lab: Lab, anna: Client, bob: Client) -> None:
+    carl, user = lab.member('carl', 'club', anna), shell(lab)
+    annas = serve(lab, anna, bob, ['raw/both', 'raw/served', 'two/x', 'p/q', 'carl/note'])
+    carls = serve(lab, carl, bob, ['two/x', 'p--q'])
+    own = fill(lab.path('own'), {'raw/both': 30, 'raw/inside': 30, 'note': 30})
+    for name in 'raw', 'note':
+        carl.do('upload_file %s/%s club' % (own, name))
+    wait_for(lambda: 'note' in listed(bob), 'the items')
+    own_files = tree(own)
+    for path, digests in [('raw/served', [annas['raw/served']]), ('p/q', [annas['p/q']]),
+                          ('raw/inside', [own_files['raw/inside']])]:
+        check(list(fetched(lab, user, 'club', path).values()) == digests, path + ' has one meaning')
+    for path, digests in [('two/x', {annas['two/x'], carls['two/x']}),
+                          ('raw/both', {annas['raw/both'], own_files['raw/both']}),
+                          ('carl/note', {annas['carl/note'], own_files['note']})]:
+        said = user.run('get', 'club', path, 'none/').stderr.strip()
+        advice = said.split(' as in ')[1].split(' or ')
+        got = [set(fetched(lab, user, 'club', word).values()) for word in advice]
+        check(all(one & digests for one in got) and digests <= got[0] | got[1],
+              '%s is refused, and the advice gets each: %s' % (path, said))
+    check(fetched(lab, user, 'club', 'raw--') == below(annas, 'raw'), 'a prefix is the directory')
+    check(set(fetched(lab, user, 'club', 'two').values()) == {annas['two/x'], carls['two/x']},
+          "a directory has each member's file")
+    check('is an item too' in user.expect(2, 'get', 'club', 'p/q', 'raw/served').stderr,
+          'a second path is no destination')
+
+
+def commands(lab: Lab, anna: Client, bob: Client) -> None:
+    serve(lab, anna, bob, ['raw/2026/a.csv', 'raw/2026/b.csv', 'raw/notes', 'lone/x', 'club/y'])
+    user = Shell(lab, 'bob')
+
+    def on_terminal(*words: str) -> list[str]:
+        said = converse(user.program + list(words), user.home, user.environment, {})[1]
+        return [line.split()[0] for line in said.splitlines() if line.startswith('  ')]
+
+    def offered(typed: str) -> list[str]:
+        line = 'p2ptui --state-dir %s get club %s' % (user.state, typed)
+        return converse([user.program[0], '--complete', line], user.home, user.environment,
+                        {})[1].split()[1:]
+
+    check(on_terminal('ls') == ['club--y', 'lone--x', 'raw/'], 'ls folds on a terminal')
+    check(on_terminal('ls', 'raw') == ['2026', 'notes'], 'and enters a directory')
+    check('raw--2026--a.csv' in user.expect(0, 'ls').stdout, 'a pipe gets flat names')
+    check([(row['name'], row['item_name']) for row in bob.do('contents club raw/2026')]
+          == [('a.csv', 'raw--2026--a.csv'), ('b.csv', 'raw--2026--b.csv')], 'contents')
+    wait_for(lambda: sorted(offered('ra')) == ['raw/2026/', 'raw/notes'], 'Tab to offer paths')
+    wait_for(lambda: offered('raw--n') == ['raw--notes'], 'and flat names')
+    for verb in ['look', 'copies', 'get', 'info', 'verify', 'versions', 'pause', 'resume', 'follow',
+                 'unfollow', 'remove']:
+        user.expect(0, verb, 'club', 'raw/2026/a.csv')
+    anna.do('unpublish club raw/2026/b.csv')
+    check('raw--2026--b.csv' not in listed(anna), 'unpublish takes a path')
+
+
+run(lambda: run_parts(every_path, directories, rivals, commands))
