@@ -92,6 +92,7 @@ static const struct rowfield group_fields[] = {
     FIELD(BOOL, group, is_away, "away"),
     FIELD(TEXT, group, absence, "away_reason"),
     FIELD(BOOL, group, is_followed, NULL),
+    FIELD(TEXT, group, pinned_tracker, NULL),
     FIELD(BOOL, group, is_damaged, "damaged_history"),
     END,
 };
@@ -205,6 +206,7 @@ static const struct rowfield file_fields[] = {
     FIELD(BOOL, file, is_version, NULL),
     FIELD(BOOL, file, is_orphan, NULL),
     FIELD(BOOL, file, is_relisted, NULL),
+    FIELD(TEXT, file, credit, NULL),
     FIELD(BOOL, file, continues_copy, NULL),
     FIELD(BOOL, file, hides_namesakes, NULL),
     FIELD(U32, file, piece_count, "pieces"),
@@ -813,6 +815,11 @@ static struct row_field *find_field(const struct rows *r, const char *key)
         }
     }
     return NULL;
+}
+
+const char *rows_file_author(const struct row_file *f)
+{
+    return f->credit != NULL ? f->credit : f->publisher;
 }
 
 const char *rows_value(const struct rows *r, const char *key)

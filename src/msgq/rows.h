@@ -70,6 +70,7 @@ enum transfer_state {
 
 struct row_file {
     char *group, *name, *publisher;
+    char *credit;    /* "ben (left)" if the publisher only relists the item */
     char *item_name; /* without the "bob/" that a namesake adds to `name` */
     char *folder;    /* found inside a folder: the start of `name` that names
                         the folder; else NULL */
@@ -238,6 +239,9 @@ const char *rows_key(const struct rows *r, size_t n);
 
 /* Of all fields of a row, to see whether it has changed. */
 uint64_t rows_fingerprint(const struct rows *r, size_t n);
+
+/* The author of `f` as people are shown it, or NULL. */
+const char *rows_file_author(const struct row_file *f);
 
 /* The value under `key` in ROWS_FIELDS; NULL without one, or in other rows. */
 const char *rows_value(const struct rows *r, const char *key);

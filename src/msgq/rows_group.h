@@ -42,6 +42,7 @@ struct row_group {
     bool is_away;           /* its tracker is: it cannot be changed now */
     bool is_followed;       /* a follow rule covers all of it */
     char *tracker;          /* "host:port", or NULL */
+    char *pinned_tracker;   /* the same as "p2p:HOST/PIN", or NULL */
 };
 
 /* The name that people see, and may type. */

@@ -144,7 +144,7 @@ struct ui {
     const char *wants_prompt;      /* open the command line with this command */
     char *wants_copy;              /* owned; for the terminal's clipboard */
     const char *copy_name;         /* is said in its place, if it is a secret */
-    bool cannot_copy;              /* as the last try has shown */
+    bool cannot_copy;              /* no way to the clipboard is known */
     bool wants_demo;               /* after the end */
     char *wants_call; /* owned; somebody waits, or something failed: call the
                          user, who may look elsewhere */

@@ -188,6 +188,11 @@ struct core {
     /* backlog_fill_row(); may be NULL. */
     void (*fill_backlog)(struct core *c, const struct catalog_file *f,
                          struct row_file *out);
+    /* continuation_yields_name() and continuation_await(); may be NULL. */
+    bool (*yields_name)(struct core *c, const char *group,
+                        const struct catalog_file *f);
+    bool (*await_claims)(struct core *c, const char *group, const char *name,
+                         void (*then)(void *arg), void *arg);
     /* Add where others find the primary tracker if it runs here; or NULL. */
     void (*add_host_addresses)(const struct core *c, struct rows *fields);
     /* There was no session yet: open one to this tracker. */
