@@ -6,6 +6,7 @@ import os
 from screenlib import Screen, Stage, clientlib, require_tmux
 from clientlib import Client, Lab, check, wait_for
 from placelib import fill, tree
+from shelllib import Shell, converse
 import steps
 
 
@@ -30,8 +31,31 @@ def invited(stage: Stage, member: Client, line: str, album: dict) -> None:
                                if top.endswith('/album')], "an invitation's first download")
 
 
+def former_author(lab: Lab, stage: Stage) -> None:
+    """Cat keeps the folder listed, and is not taken for its author."""
+    eve = lab.member('eve', 'family')
+    ben, cat = (lab.member(name, 'family', eve) for name in ('benjamin', 'cat'))
+    fill(lab.path('results'), {'one.csv': 10})
+    ben.do('upload_file %s family' % lab.path('results'))
+    cat.do('download_file family results %s/' % cat.home)
+    ben.do('leave_group family')
+    wait_for(lambda: [f['publisher'] for f in eve.do('list_files family')] == ['cat'],
+             'cat to sign it')
+    shell = Shell(lab, 'eve')
+    for words in ['ls'], ['news'], ['search', 'one'], ['-c', 'list_files family']:
+        said = converse(shell.program + words, shell.home, shell.environment, {})[1]
+        check('benjamin (left)' in said and ' cat' not in said, 'the author is in ' + said)
+    check(' cat ' in shell.run('ls').stdout, 'a pipe has the publisher')
+    for member in eve, cat:
+        screen = open_files(stage, member)
+        screen.resize(130, 30)
+        print(screen.wait(r'results/.* benjamin \(left\) '))
+
+
 def main() -> None:
     require_tmux()
+    with Lab() as lab, Stage(lab) as stage:
+        former_author(lab, stage)
     os.environ['P2PTUI_NEW_PASSWORD'] = 'a new password of ann'
     with Lab() as lab, Stage(lab) as stage:
         old = tree(fill(lab.path('album'), {'one.jpg': 10}))

@@ -221,11 +221,11 @@ void detail_origin(const struct ui *ui, const struct main_item *item, bool wide,
         snprintf(out, size, "%s", main_state_group_name(ui));
     } else if (wide) {
         snprintf(out, size, _("%s, shared by %s, %s"),
-                 main_state_group_name(ui), f->publisher,
+                 main_state_group_name(ui), rows_file_author(f),
                  wording_day(f->time, ui_wall(ui), day));
     } else {
         snprintf(out, size, _("%s, shared by %s"), main_state_group_name(ui),
-                 f->publisher);
+                 rows_file_author(f));
     }
 }
 

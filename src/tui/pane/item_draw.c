@@ -39,7 +39,7 @@ void item_draw_about(const struct ui *ui, const struct main_item *item,
     if (f != NULL && f->publisher != NULL) {
         int used = canvas_text(c, 1, y, room, ROLE_TEXT, _("Shared by "));
 
-        draw_name(c, 1 + used, y, room - used, ROLE_TEXT, f->publisher);
+        draw_name(c, 1 + used, y, room - used, ROLE_TEXT, rows_file_author(f));
         y++;
     }
     if (f != NULL && !item_has_unknown_holders(ui, item)) {

@@ -211,10 +211,20 @@ static void draw_age(const struct spot *s)
 
 static void draw_person(const struct spot *s)
 {
-    const char *who = ((const struct row_file *)s->row)->publisher;
+    const char *who = rows_file_author(s->row);
 
     columns_put(s, ROLE_FRAME,
                 text_equal(who, model_user(&s->ui->model)) ? _("you") : who);
+}
+
+/* `f` may be NULL. The remark after a former author needs room of its own. */
+static int person_width(const struct row_file *f)
+{
+    if (f == NULL || f->publisher == NULL) {
+        return 0;
+    }
+    return MIN(cell_width(rows_file_author(f)),
+               f->credit != NULL ? 2 * FILES_PERSON : FILES_PERSON);
 }
 
 static bool is_heard(const struct ui *ui)
@@ -493,10 +503,8 @@ static void fit_column(const struct ui *ui, struct column *a, int look,
             say_now(ui, item, look > 0, &p);
         } else if (a->draw == draw_copies) {
             say_copies(ui, item->file, &p);
-        } else if (a->look[look].width > 0 && item->file != NULL &&
-                   item->file->publisher != NULL) {
-            phrase_add(&p, ROLE_TEXT, "%.*s", FILES_PERSON,
-                       item->file->publisher);
+        } else if (a->look[look].width > 0) {
+            p.width = person_width(item->file);
         }
         if (p.width > a->look[look].width) {
             a->look[look].width = (short)p.width;

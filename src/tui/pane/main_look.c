@@ -274,7 +274,7 @@ void main_look_about(const struct ui *ui, struct canvas *c)
     if (f != NULL && f->publisher != NULL) {
         age_note(ui, c, f->time);
         put_fact(c, &y, _("Shared"),
-                 mem_printf(_("by %s, %s"), f->publisher,
+                 mem_printf(_("by %s, %s"), rows_file_author(f),
                             wording_age(f->time, ui_wall(ui), text)));
     }
     if (item != NULL && item->transfer != NULL &&

@@ -159,10 +159,11 @@ static char *describe_part(const struct row_file *f)
 static char *describe_origin(const struct row_file *f, int width)
 {
     char size[UNITS_TEXT], when[WORDING_MAX];
-    char *details = f->publisher != NULL
-                        ? mem_printf(_("%*s from %s"), width,
-                                     units_size(f->size, size), f->publisher)
-                        : mem_printf("%*s", width, units_size(f->size, size));
+    char *details =
+        f->publisher != NULL
+            ? mem_printf(_("%*s from %s"), width, units_size(f->size, size),
+                         rows_file_author(f))
+            : mem_printf("%*s", width, units_size(f->size, size));
 
     answer_add_detail(&details,
                       mem_strdup(wording_day(f->time, clock_wall(), when)));
@@ -316,7 +317,7 @@ void plainanswer_found(struct plainanswer *run, const struct rows *rows,
         char *name = spelling_escaped(path), size[UNITS_TEXT];
         char *details =
             mem_printf(_("%s from %s in %s"), units_size(f->size, size),
-                       f->publisher, f->group);
+                       rows_file_author(f), f->group);
         const int gap = width - text_width(name);
 
         run->found_here += is_here(f);

@@ -196,6 +196,19 @@ static bool is_unused(const struct rows *r, const struct rowfield *f)
     return is_empty;
 }
 
+/* Scripts read the publisher where a person reads the author. free(). */
+static char *cell_text(const struct rows *r, const struct rowfield *f, size_t i)
+{
+    if (is_unlimited(r, f, i)) {
+        return mem_strdup("-");
+    }
+    if (text_equal(f->key, "publisher") && r->files[i].credit != NULL &&
+        terminal_columns() < INT_MAX) {
+        return text_safe_string(r->files[i].credit);
+    }
+    return rowtext_full(f, rows_at(r, i));
+}
+
 /* Cells are made first, so that columns get the width of their widest. The
  * first row is the header. */
 static void rows_table(struct buf *out, const struct rows *r)
@@ -213,11 +226,8 @@ static void rows_table(struct buf *out, const struct rows *r)
     cells = mem_calloc((r->count + 1) * count, sizeof(*cells));
     for (i = 0; i <= r->count; i++) {
         for (k = 0; k < count; k++) {
-            cells[i * count + k] =
-                i == 0 ? mem_strdup(_(columns[k]->heading))
-                : is_unlimited(r, columns[k], i - 1)
-                    ? mem_strdup("-")
-                    : rowtext_full(columns[k], rows_at(r, i - 1));
+            cells[i * count + k] = i == 0 ? mem_strdup(_(columns[k]->heading))
+                                          : cell_text(r, columns[k], i - 1);
             width = text_width(cells[i * count + k]);
             widths[k] = width > widths[k] ? width : widths[k];
         }

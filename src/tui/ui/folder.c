@@ -161,6 +161,7 @@ void folder_open(struct ui *ui, const struct main_item *item, const char *path)
 
     if (item->file != NULL) {
         self.publisher = mem_strdup(item->file->publisher);
+        self.credit = mem_strdup(item->file->credit);
         self.item_name = mem_strdup(item->file->item_name);
     }
     main_state_close_folder(v);

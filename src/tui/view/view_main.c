@@ -78,7 +78,7 @@ static int compare_by(int column, const struct main_item *a,
     case MAIN_BY_AGE:
         return compare_numbers((uint64_t)f->time, (uint64_t)g->time);
     case MAIN_BY_PERSON:
-        return text_compare(f->publisher, g->publisher);
+        return text_compare(rows_file_author(f), rows_file_author(g));
     case MAIN_BY_HERE:
         return main_item_percent(b) - main_item_percent(a);
     case MAIN_BY_NOW:

@@ -226,9 +226,16 @@ static void on_manifest(void *arg, int code, const char *text,
 
 static void take_transfer(struct looking *l, const struct transfer *t)
 {
+    struct core *c = l->task.core;
     struct lookjob *j = &l->job;
+    const struct catalog *k = filelist_loaded(c->files, j->item.group);
+    const struct catalog_file *f =
+        k != NULL ? catalog_get(k, transfer_listing(t)->hash) : NULL;
 
     mem_set_string(&j->item.publisher, transfer_publisher(t));
+    if (f != NULL && j->item.credit == NULL) {
+        j->item.credit = filelist_credit(c, j->item.group, f);
+    }
     j->item.state = transfer_state(t);
     l->held = *transfer_listing(t);
     j->chosen = choice_copy(transfer_chosen(t));
@@ -254,6 +261,8 @@ static void take_listed(struct looking *l, const struct catalog_file *f)
     }
     l->listed = listing;
     l->job.item.publisher = mem_strdup(f->publisher);
+    l->job.item.credit =
+        filelist_credit(l->task.core, l->task.command->group, f);
     l->job.item.time = f->time;
     l->job.item.seeders = is_old ? f->near_seeders : f->seeders;
     l->job.item.leechers = is_old ? f->near_leechers : f->leechers;

@@ -136,6 +136,7 @@ void lookjob_list(struct lookjob *j)
         *row = j->item;
         row->group = mem_strdup(j->item.group);
         row->publisher = mem_strdup(j->item.publisher);
+        row->credit = mem_strdup(j->item.credit);
         row->name = choice_shown(&j->m->files[i], skip, skip + length);
         row->item_name = mem_strdup(j->m->name);
         row->is_directory = path[skip + length] == '/';
@@ -300,5 +301,6 @@ void lookjob_close(struct lookjob *j)
     rows_close(&j->rows);
     free(j->item.group);
     free(j->item.publisher);
+    free(j->item.credit);
     free(j->path);
 }

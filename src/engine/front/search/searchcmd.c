@@ -195,6 +195,7 @@ static void take_results(struct searchcmd *s, const char *group,
         row->item_name = mem_strdup(f->name);
         row->group = mem_strdup(shown);
         row->publisher = mem_strdup(f->publisher);
+        row->credit = mem_strdup(item->credit);
         row->time = item->time;
         row->piece_length = item->piece_length;
         row->seeders = item->seeders;

@@ -19,6 +19,7 @@
 #include "engine/local/store/serials.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "net/loop.h"
+#include "trust/chronicle.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -711,6 +712,24 @@ struct filelist_count filelist_count(struct filelist *f, const char *group)
     return count;
 }
 
+char *filelist_credit(struct core *c, const char *group,
+                      const struct catalog_file *f)
+{
+    const struct group *g = f->is_relisted ? group_find(c, group) : NULL;
+    const struct deed *last =
+        g != NULL ? chronicle_last(group_chronicle(g), f->by) : NULL;
+
+    if (!f->is_relisted) {
+        return NULL;
+    }
+    if (last == NULL) {
+        return mem_strdup("?");
+    }
+    /* TRANSLATORS: an author who has left the group; keep it short. */
+    return f->is_orphan ? mem_printf(_("%s (left)"), last->about->name)
+                        : mem_printf("%s?", last->about->name);
+}
+
 static void fill_row(const struct group_list *list,
                      const struct catalog_file *f, struct row_file *row)
 {
@@ -723,6 +742,7 @@ static void fill_row(const struct group_list *list,
         transfer_row_label(s->core, s->catalog, s->group, &l, f->publisher);
     row->item_name = mem_strdup(l.name);
     row->publisher = mem_strdup(f->publisher);
+    row->credit = filelist_credit(s->core, s->group, f);
     row->hash = mem_strdup(f->hash);
     row->size = f->size;
     row->time = f->time;

@@ -92,6 +92,12 @@ void filelist_fill_row(struct filelist *f, const char *group,
                        const struct catalog_file *file, struct row_file *row);
 json_t *filelist_holders(struct filelist *f, const char *group);
 
+/* The author of an item that another member has signed, for people: "ben
+ * (left)"; "ben?" for a member whose present key has not signed it; or "?".
+ * NULL if its author has signed it. free(). */
+char *filelist_credit(struct core *c, const char *group,
+                      const struct catalog_file *f);
+
 /* Is it whole here, and on no other computer that is online? */
 bool filelist_is_only_here(struct filelist *f, const struct index_row *row);
 
