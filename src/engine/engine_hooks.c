@@ -44,6 +44,7 @@
 #include "engine/sync/lan/addressbook.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/mirror/mirrors.h"
+#include "engine/sync/oldversion/continuation.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/oldversion/oldversion.h"
 #include "engine/sync/transfer/announce.h"
@@ -538,4 +539,6 @@ void engine_set_hooks(struct core *c)
     c->on_served_moved = webcover_moved;
     c->on_unsigned = on_unsigned;
     c->fill_backlog = backlog_fill_row;
+    c->yields_name = continuation_yields_name;
+    c->await_claims = continuation_await;
 }

@@ -206,6 +206,9 @@ TESTED_ELSEWHERE: dict[str, str] = {
     "A file's priority no longer weighs its uploads while it is downloading. To "
     'favour those, set a limit on your other files.':
         'system/peers/urgent_first.py',
+    "Without a copy of a former member's item, its name means the item that continues it. "
+    'Write HASH/NAME for the old one.':
+        'system/follow/continue_orphan.py',
     'Patterns of --only and --exclude ignore ASCII case, also a stored --only. A stored '
     '--exclude stays exact until you type it again. A word with * or ? is a pattern even if a '
     'file has that name; write \\* or \\? for the character.':

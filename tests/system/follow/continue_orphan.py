@@ -134,12 +134,38 @@ def no_copy(lab: Lab) -> None:
     wait_for(lambda: not problems(ben), 'the end of the problem')
 
 
+def plain_name(lab: Lab) -> None:
+    """Ben and cat have the album and the notes. Cat continues the album, and ben shares other
+    notes."""
+    dan = lab.member('dan', 'family')
+    ann, ben, cat, eve = (lab.member(name, 'family', dan) for name in ('ann', 'ben', 'cat', 'eve'))
+    publish(ann, fill(lab.path('album'), {'kept': 10}), [ben, cat])
+    publish(ann, fill(lab.path('notes'), {'old': 10}), [cat])
+    ann.do('leave_group family')
+    wait_for(lambda: len([f for f in dan.do('list_files family') if f['publisher'] != 'ann']) == 2,
+             'holders to sign both')
+    wait_for(lambda: all('ann' not in str(one.do('members family')) for one in (ben, cat)),
+             'the news')
+    hers = fill(cat.home + '/album', {'added': 30})
+    cat.do('upload_file %s family' % hers)
+    ben.do('upload_file %s family' % fill(lab.path('other', 'notes'), {'new': 20}))
+
+    dan.do('download_file family album %s/' % dan.home)
+    check(tree(dan.home + '/album') == tree(hers), "the name means the successor's album")
+    dan.refused('unpublish family album', 'invalid')
+    dan.refused('download_file family notes', 'invalid')
+    ben.refused('download_file family album %s/' % lab.path('other'), 'invalid')
+    check(len(eve.do('contents family ALBUM')) == 2, 'also in another case, and for any command')
+    ben.do('upload_file %s family' % fill(ben.home + '/album', {'his': 40}))
+    eve.refused('download_file family album', 'invalid')
+
+
 def main() -> None:
     os.environ['P2PTUI_NEW_PASSWORD'] = 'a new password of ann'
     for source in 'original', 'download', 'disk':
         with Lab() as lab:
             continue_from(lab, source)
-    for story in agree, no_rule, no_copy:
+    for story in agree, no_rule, no_copy, plain_name:
         with Lab() as lab:
             story(lab)
 

@@ -36,7 +36,7 @@ static const struct task_type withdrawal_task = {.size =
 static const struct catalog_file *find(const struct catalog *k,
                                        const char *name, struct err *e)
 {
-    const struct catalog_file *f = catalog_find(k, name, e);
+    const struct catalog_file *f = catalog_find_only(k, name, e);
 
     if (e->code == P2P_EVERIFY) { /* what a former member left may go, too */
         f = catalog_named(k, name);

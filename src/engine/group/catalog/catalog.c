@@ -53,6 +53,8 @@ struct catalog {
     struct buf queues[QUEUES];  /* of pointers to files */
     unsigned readers;           /* a bit for each */
     struct catalog_file *freed; /* dropped, and given to a reader last */
+    catalog_yields_cb *yields;
+    void *yields_arg;
     bool wants_all, has_offers, is_in_whole_list;
 };
 
@@ -219,6 +221,17 @@ void catalog_visit_alike(const struct catalog *k,
 const struct catalog_totals *catalog_totals(const struct catalog *k)
 {
     return &k->totals;
+}
+
+void catalog_set_yields(struct catalog *k, catalog_yields_cb *cb, void *arg)
+{
+    k->yields = cb;
+    k->yields_arg = arg;
+}
+
+bool catalog_yields_name(const struct catalog *k, const struct catalog_file *f)
+{
+    return f->is_orphan && k->yields != NULL && k->yields(k->yields_arg, f);
 }
 
 static void copy_text(char *out, size_t size, const char *text)

@@ -148,6 +148,12 @@ bool catalog_is_gone(const struct catalog *k, const struct listing *l);
 
 const struct catalog_totals *catalog_totals(const struct catalog *k);
 
+/* Whether the plain name of the orphan `f` means the item that continues it.
+ * The catalog's owner knows that; without a callback no orphan yields. */
+typedef bool catalog_yields_cb(void *arg, const struct catalog_file *f);
+void catalog_set_yields(struct catalog *k, catalog_yields_cb *cb, void *arg);
+bool catalog_yields_name(const struct catalog *k, const struct catalog_file *f);
+
 /* Want those of a name, or like it, checked; NULL: all, also later ones. Up to
  * `max` that are wanted are taken to `out`; their results must be told. */
 void catalog_want(struct catalog *k, const char *name);
@@ -204,6 +210,10 @@ enum spelling_fit catalog_fit(const struct catalog *k, const char *words);
  * and P2P_ENOENT; P2P_EINVAL: several are; P2P_EVERIFY: it does not count. */
 const struct catalog_file *catalog_find(const struct catalog *k,
                                         const char *words, struct err *e);
+
+/* The same for withdrawing it: an orphan does not yield its plain name. */
+const struct catalog_file *catalog_find_only(const struct catalog *k,
+                                             const char *words, struct err *e);
 
 /* The same for loading it: one that is older than what was seen is refused with
  * P2P_EVERIFY, unless it is called by its hash. */

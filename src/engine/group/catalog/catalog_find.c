@@ -51,15 +51,17 @@ static bool is_by(const struct catalog_file *f, const char *words)
     return listing_is_by(&l, f->publisher, words);
 }
 
-/* "bob/photos" means bob's own, rather than an orphan that he keeps listed. */
+/* "bob/photos" means bob's own, rather than an orphan that he keeps listed.
+ * With `prefers_successor`, "photos" may mean what continues the orphan. */
 static bool yields(const struct catalog *k, const struct catalog_file *f,
-                   const char *words)
+                   const char *words, bool prefers_successor)
 {
     const struct catalog_file *o =
-        f->is_orphan && listing_name_in(words) != words
-            ? catalog_named(k, f->name)
-            : NULL;
+        f->is_orphan ? catalog_named(k, f->name) : NULL;
 
+    if (listing_name_in(words) == words) {
+        return prefers_successor && catalog_yields_name(k, f);
+    }
     while (o != NULL &&
            (o->is_orphan || o->publisher == NULL || !is_by(o, words))) {
         o = catalog_next_named(o);
@@ -68,7 +70,9 @@ static bool yields(const struct catalog *k, const struct catalog_file *f,
 }
 
 static const struct catalog_file *find_exact(const struct catalog *k,
-                                             const char *words, struct err *e)
+                                             const char *words,
+                                             bool prefers_successor,
+                                             struct err *e)
 {
     const struct catalog_file *f = catalog_named(k, listing_name_in(words));
     const struct catalog_file *found = NULL;
@@ -78,7 +82,7 @@ static const struct catalog_file *find_exact(const struct catalog *k,
     for (; f != NULL; f = catalog_next_named(f)) {
         if (f->publisher == NULL) {
             has_other = true;
-        } else if (is_by(f, words) && !yields(k, f, words)) {
+        } else if (is_by(f, words) && !yields(k, f, words, prefers_successor)) {
             if (found != NULL) {
                 refuse_several(k, f, found, e);
                 return NULL;
@@ -185,15 +189,16 @@ const char *catalog_nearest(const struct catalog *k, const char *words)
     return nearest;
 }
 
-const struct catalog_file *catalog_find(const struct catalog *k,
-                                        const char *words, struct err *e)
+static const struct catalog_file *find(const struct catalog *k,
+                                       const char *words,
+                                       bool prefers_successor, struct err *e)
 {
     const char *name = listing_name_in(words);
     const struct catalog_file *found = NULL;
     struct spelling_search s;
 
     if (catalog_named(k, name) != NULL) {
-        return find_exact(k, words, e);
+        return find_exact(k, words, prefers_successor, e);
     }
     spelling_search_init(&s, name);
     catalog_search(k, words, &s);
@@ -201,11 +206,23 @@ const struct catalog_file *catalog_find(const struct catalog *k,
         char *exact = mem_printf("%.*s%s", (int)(name - words), words,
                                  s.best != NULL ? s.best : name);
 
-        found = find_exact(k, exact, e);
+        found = find_exact(k, exact, prefers_successor, e);
         free(exact);
     }
     spelling_search_close(&s);
     return found;
+}
+
+const struct catalog_file *catalog_find(const struct catalog *k,
+                                        const char *words, struct err *e)
+{
+    return find(k, words, true, e);
+}
+
+const struct catalog_file *catalog_find_only(const struct catalog *k,
+                                             const char *words, struct err *e)
+{
+    return find(k, words, false, e);
 }
 
 const struct catalog_file *catalog_choose(const struct catalog *k,

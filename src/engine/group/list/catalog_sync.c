@@ -64,6 +64,7 @@ struct ask {
     STAILQ_ENTRY(ask) link;
     enum catalog_sync_need need;
     char *name;
+    bool lacks_claims;  /* the name is plain, and may mean a successor */
     catalog_sync_cb cb; /* NULL: forgotten */
     void *arg;
 };
@@ -79,7 +80,7 @@ struct catalog_sync {
     bool is_for_command;        /* somebody wants the newest history */
     bool is_early;      /* the first page was asked for before our announces */
     bool has_yielded;   /* for that reason, since the last round ended */
-    bool is_checking;   /* a job is under way */
+    bool is_checking;   /* a job, or a fetch of claims, is under way */
     bool is_unanswered; /* while CHECKING */
     unsigned pages, base; /* so far; catalog_number at the first */
     bool has_base;   /* the pages began with a whole list, or at our revision */
@@ -416,10 +417,43 @@ static bool start_job(struct catalog_sync *r)
     return true;
 }
 
+static void on_claims(void *arg)
+{
+    struct catalog_sync *r = arg;
+
+    r->is_checking = false;
+    catalog_sync_check(r);
+}
+
+/* What a plain name means may depend on the manifests of its namesakes. Returns
+ * whether a fetch of these has begun. Each question gets one try. */
+static bool fetch_claims(struct catalog_sync *r, const struct asks *asks)
+{
+    struct core *c = r->core;
+    struct ask *a;
+
+    if (c->await_claims == NULL || !(route_is_open(c, r->files->group) ||
+                                     groupfiles_has_neighbours(r->files))) {
+        return false;
+    }
+    for (a = STAILQ_FIRST(asks); a != NULL && !r->is_checking;
+         a = STAILQ_NEXT(a, link)) {
+        if (a->lacks_claims) {
+            a->lacks_claims = false;
+            r->is_checking =
+                c->await_claims(c, r->files->group, a->name, on_claims, r);
+        }
+    }
+    return r->is_checking;
+}
+
 void catalog_sync_check(struct catalog_sync *r)
 {
     groupfiles_tell(r->files);
-    if (r->is_checking || start_job(r)) {
+    if (r->is_checking || start_job(r) || fetch_claims(r, &r->stored)) {
+        return;
+    }
+    if (r->round.now == ROUND_CHECKING && fetch_claims(r, &r->present)) {
         return;
     }
     while (!r->is_checking && !STAILQ_EMPTY(&r->stored)) {
@@ -749,11 +783,12 @@ void catalog_sync_ask(struct catalog_sync *r, enum catalog_sync_need need,
     struct ask *a = mem_alloc(sizeof *a);
     struct asks refused = STAILQ_HEAD_INITIALIZER(refused);
 
-    *a = (struct ask){.need = need,
-                      .name = name != NULL ? mem_strdup(listing_name_in(name))
-                                           : NULL,
-                      .cb = cb,
-                      .arg = arg};
+    *a = (struct ask){
+        .need = need,
+        .name = name != NULL ? mem_strdup(listing_name_in(name)) : NULL,
+        .lacks_claims = name != NULL && listing_name_in(name) == name,
+        .cb = cb,
+        .arg = arg};
     if (r->core->is_stopping) {
         STAILQ_INSERT_TAIL(&refused, a, link);
         answer_all(r, &refused, P2P_ECANCELED, _("p2ptui is stopping"));

@@ -217,6 +217,14 @@ bool groupfiles_must_wait(struct groupfiles *s)
     return true;
 }
 
+static bool yields_name(void *files, const struct catalog_file *f)
+{
+    const struct groupfiles *s = files;
+
+    return s->core->yields_name != NULL &&
+           s->core->yields_name(s->core, s->group, f);
+}
+
 struct group *groupfiles_load(struct groupfiles *s)
 {
     struct group *g = groupfiles_open(s);
@@ -245,6 +253,7 @@ struct group *groupfiles_load(struct groupfiles *s)
         s->head.revision = -1;
         s->head.time = 0;
     }
+    catalog_set_yields(s->catalog, yields_name, s);
     if (s->store != NULL) {
         catalog_add_reader(s->catalog, CATALOG_FOR_STORE);
     }

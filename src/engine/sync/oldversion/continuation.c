@@ -15,8 +15,10 @@
 #include "engine/local/store/item_base.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
 #include "msgq/rows.h"
 #include "msgq/status.h"
+#include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
@@ -28,9 +30,17 @@
 #define CLAIM_KEY "continues %s/%s/%s" /* group id, by, name */
 enum { HASH_DIGITS = CARD_HASH_SIZE - 1 };
 
+/* A caller of continuation_await(). */
+struct claim_waiter {
+    unsigned fetches; /* that have not ended */
+    void (*then)(void *arg);
+    void *arg;
+};
+
 struct claim_fetch {
     struct core *core;
     struct listing listing;
+    struct claim_waiter *waiter; /* or NULL */
 };
 
 bool continuation_is_gone(struct core *c, const char *group, const char *by)
@@ -89,28 +99,41 @@ static void on_manifest(void *fetch, int code, const char *text,
         continuation_save_claim(f->core, group_name(g), &f->listing,
                                 m->continues != NULL ? m->continues : "");
     }
+    if (f->waiter != NULL && --f->waiter->fetches == 0) {
+        if (f->core->session != NULL) { /* else the caller is freed already */
+            f->waiter->then(f->waiter->arg);
+        }
+        free(f->waiter);
+    }
     manifest_free(m);
     free(f);
 }
 
-/* Whether `f` claims to continue an item by the author `by`. Only a listing
- * signed by its own author counts. Fetches the manifest if the stored claim is
- * missing or is for another version. */
-static bool claims(struct core *c, const char *group,
-                   const struct catalog_file *f, const char *by)
+/* Only a listing signed by its own author can make a claim. */
+static bool may_claim(const struct catalog_file *f)
 {
-    const struct claim_fetch fetch = {c, catalog_listing(f)};
+    return f->publisher != NULL && !f->is_relisted && !catalog_file_is_older(f);
+}
+
+static bool is_claim_of(const char *claim, const struct catalog_file *f)
+{
+    return claim != NULL && strncmp(claim, f->hash, HASH_DIGITS) == 0;
+}
+
+/* Whether `f` claims to continue an item by the author `by`. Fetches the
+ * manifest if the stored claim is missing or is for another version. */
+static bool claims(struct core *c, const struct catalog_file *f, const char *by)
+{
+    const struct claim_fetch fetch = {c, catalog_listing(f), NULL};
     char *claim;
     bool result = false;
 
-    if (f->publisher == NULL || catalog_file_is_older(f) ||
-        !listing_is_by_author(&fetch.listing,
-                              group_roster(group_find(c, group)))) {
+    if (!may_claim(f)) {
         return false;
     }
     claim = load_claim(c, &fetch.listing);
-    if ((claim == NULL || strncmp(claim, f->hash, HASH_DIGITS) != 0) &&
-        !c->is_stopping && !inquiry_is_running(c, f->hash)) {
+    if (!is_claim_of(claim, f) && !c->is_stopping &&
+        !inquiry_is_running(c, f->hash)) {
         inquiry_start(c, &fetch.listing, on_manifest,
                       mem_dup(&fetch, sizeof fetch));
     }
@@ -140,7 +163,7 @@ static const struct catalog_file *find_best(struct core *c, const char *group,
     const struct catalog_file *best = NULL;
 
     for (*count = 0; f != NULL; f = catalog_next_named(f)) {
-        if (claims(c, group, f, by) &&
+        if (claims(c, f, by) &&
             ((*count)++ == 0 || is_mine(c, f) ||
              (!is_mine(c, best) && f->serial > best->serial))) {
             best = f;
@@ -178,6 +201,83 @@ bool continuation_hides(struct core *c, const char *group,
                         const struct catalog_file *f)
 {
     return f->is_orphan && continuation_find(c, group, f->by, f->name) != NULL;
+}
+
+/* Whether the user may have a copy of `f`, in any version. */
+static bool is_held(struct core *c, const char *group,
+                    const struct catalog_file *f)
+{
+    struct index_row *row;
+
+    if (transfer_row_choose(c, group, f->name, &row, &(struct err){0}) == 0) {
+        return strcmp(row->by, f->by) == 0;
+    }
+    return row != NULL;
+}
+
+bool continuation_yields_name(struct core *c, const char *group,
+                              const struct catalog_file *f)
+{
+    return !is_held(c, group, f) && continuation_hides(c, group, f);
+}
+
+/* The first listed item that `name` means, however it is spelled; or NULL. */
+static const struct catalog_file *first_called(const struct catalog *k,
+                                               const char *name)
+{
+    const struct catalog_file *f = catalog_named(k, name);
+    struct spelling_search s;
+
+    if (f != NULL) {
+        return f;
+    }
+    spelling_search_init(&s, name);
+    catalog_search(k, name, &s);
+    f = s.best != NULL ? catalog_named(k, s.best) : NULL;
+    spelling_search_close(&s);
+    return f;
+}
+
+/* Whether `f`, or a namesake after it, is an orphan without a local copy. */
+static bool has_unheld_orphan(struct core *c, const char *group,
+                              const struct catalog_file *f)
+{
+    for (; f != NULL; f = catalog_next_named(f)) {
+        if (f->is_orphan && f->publisher != NULL && !is_held(c, group, f)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool continuation_await(struct core *c, const char *group, const char *name,
+                        void (*then)(void *arg), void *arg)
+{
+    const struct catalog *k = filelist_loaded(c->files, group);
+    const struct catalog_file *f = k != NULL ? first_called(k, name) : NULL;
+    struct claim_waiter *w;
+
+    if (c->is_stopping || c->session == NULL ||
+        !has_unheld_orphan(c, group, f)) {
+        return false;
+    }
+    w = mem_dup(&(struct claim_waiter){0, then, arg}, sizeof *w);
+    for (; f != NULL; f = catalog_next_named(f)) {
+        const struct claim_fetch fetch = {c, catalog_listing(f), w};
+        char *claim = load_claim(c, &fetch.listing);
+
+        if (may_claim(f) && !is_claim_of(claim, f)) {
+            w->fetches++;
+            inquiry_start(c, &fetch.listing, on_manifest,
+                          mem_dup(&fetch, sizeof fetch));
+        }
+        free(claim);
+    }
+    if (w->fetches == 0) {
+        free(w);
+        return false;
+    }
+    return true;
 }
 
 void continuation_fill_row(struct core *c, const struct catalog_file *f,

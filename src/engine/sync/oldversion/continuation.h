@@ -46,6 +46,17 @@ bool continuation_hides(struct core *c, const char *group,
 void continuation_fill_row(struct core *c, const struct catalog_file *f,
                            struct row_file *row);
 
+/* Whether the plain name of the orphan `f` means its continuation in commands.
+ * A user who has a copy of the orphan must say which one is meant. */
+bool continuation_yields_name(struct core *c, const char *group,
+                              const struct catalog_file *f);
+
+/* Fetch the claims on which the meaning of the typed `name` depends. Returns
+ * false if none is missing. Otherwise `then` is called later, also if a fetch
+ * fails, unless the engine is closed first. */
+bool continuation_await(struct core *c, const char *group, const char *name,
+                        void (*then)(void *arg), void *arg);
+
 /* A sentence on what the user can do about an orphan, with the command if there
  * is one; free(). NULL if the item is no orphan, or the user already continues
  * it. */
