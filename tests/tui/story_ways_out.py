@@ -26,7 +26,7 @@ def rename(screen, path):
     screen.wait('Cannot share', '> Another name <')
     screen.keys('Enter')
     screen.wait('New name')
-    screen.keys('C-u', 'second.txt', 'Enter')
+    screen.keys('second.txt', 'Enter')
     screen.wait('second.txt .*✓')
     check(os.listdir(os.path.dirname(path)) == [os.path.basename(path)],
           'it is shared under another name, and keeps its own')

@@ -186,6 +186,31 @@ static void typed_walk(void **state)
     typed_close(&h);
 }
 
+static void edit_propose_is_replaced_until_it_is_edited(void **state)
+{
+    struct edit e;
+
+    (void)state;
+    edit_init(&e, 6, false);
+    edit_propose(&e, "carol");
+    assert_false(edit_key(&e, KEY_TAB));
+    type(&e, "ann");
+    assert_string_equal(e.text, "ann");
+    edit_propose(&e, "carol");
+    assert_false(edit_insert(&e, "too long"));
+    assert_false(edit_insert(&e, "\n"));
+    assert_string_equal(e.text, "carol");
+    assert_true(edit_insert(&e, "bob"));
+    assert_string_equal(e.text, "bob");
+    edit_propose(&e, "carol");
+    edit_key(&e, KEY_ARROW_RIGHT);
+    type(&e, "a");
+    assert_string_equal(e.text, "carola");
+    edit_propose(&e, "~/");
+    type(&e, "a");
+    assert_string_equal(e.text, "~/a");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -193,6 +218,7 @@ int main(void)
         cmocka_unit_test(edit_key_erases_parts),
         cmocka_unit_test(edit_insert_at_the_limit),
         cmocka_unit_test(edit_insert_hostile),
+        cmocka_unit_test(edit_propose_is_replaced_until_it_is_edited),
         cmocka_unit_test(edit_secret_is_hidden_and_wiped),
         cmocka_unit_test(edit_draw_scrolls),
         cmocka_unit_test(typed_walk),

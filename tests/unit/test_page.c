@@ -177,6 +177,18 @@ static void page_join_offers_another_name(void **state)
     assert_string_equal(sent(COMMAND_JOIN)->user, "carol2");
 }
 
+static void page_join_replaces_proposed_names(void **state)
+{
+    (void)state;
+    pages_open(&s, "join");
+    pages_press(&s, "ann");
+    assert_true(stage_shows(&s, "[ann "));
+    pages_press(&s, "\n");
+    refuse(COMMAND_JOIN, P2P_EEXIST);
+    pages_press(&s, "bob\n");
+    assert_string_equal(sent(COMMAND_JOIN)->user, "bob");
+}
+
 static void page_join_asks_at_another_tracker(void **state)
 {
     (void)state;
@@ -614,6 +626,7 @@ int main(void)
         TEST(page_join_without_loading),
         TEST(page_join_chooses_a_group_that_was_listed),
         TEST(page_join_offers_another_name),
+        TEST(page_join_replaces_proposed_names),
         TEST(page_join_asks_at_another_tracker),
         cmocka_unit_test(page_status_mends_with_enter),
         TEST(page_join_goes_on_trying),

@@ -64,9 +64,20 @@ int64_t page_number(struct page *p, const char *name)
     return strtoll(page_get(p, name), NULL, 10);
 }
 
+/* The values of fields that pages fill in for the user. */
+static bool is_prefilled(const char *name)
+{
+    return strcmp(name, "user") == 0 || strcmp(name, "group") == 0 ||
+           strcmp(name, "address") == 0 || strcmp(name, "folder") == 0;
+}
+
 void page_set(struct page *p, const char *name, const char *text)
 {
-    edit_set(page_edit(p, name), text != NULL ? text : "");
+    if (is_prefilled(name)) {
+        edit_propose(page_edit(p, name), text);
+    } else {
+        edit_set(page_edit(p, name), text);
+    }
 }
 
 void page_give(struct page *p, const char *name, char *text)

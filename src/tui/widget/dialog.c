@@ -182,7 +182,7 @@ struct part *dialog_add_field(struct dialog *d, const char *name,
     p->name = name;
     p->edit = mem_alloc(sizeof(struct edit));
     edit_init(p->edit, max, false);
-    edit_set(p->edit, text);
+    edit_propose(p->edit, text);
     return p;
 }
 

@@ -89,6 +89,13 @@ void edit_set(struct edit *e, const char *text)
     e->length = size;
     e->cursor = size;
     e->left = 0;
+    e->is_proposal = false;
+}
+
+void edit_propose(struct edit *e, const char *text)
+{
+    edit_set(e, text);
+    e->is_proposal = e->length > 0 && e->text[e->length - 1] != '/';
 }
 
 bool edit_insert(struct edit *e, const char *text)
@@ -97,10 +104,13 @@ bool edit_insert(struct edit *e, const char *text)
     size_t at, fits = 0;
     int pass;
 
-    if (length > e->max - e->length) {
+    if (length > e->max - (e->is_proposal ? 0 : e->length)) {
         return false;
     }
     for (pass = 0; pass < 2; pass++) {
+        if (fits > 0 && e->is_proposal) {
+            edit_set(e, "");
+        }
         for (at = 0; at < length;) {
             uint32_t character;
             size_t bytes = text_decode(text + at, length - at, &character);
@@ -156,10 +166,8 @@ static bool edit_move(struct edit *e, int key)
     }
 }
 
-bool edit_key(struct edit *e, int key)
+static bool edit_erase(struct edit *e, int key)
 {
-    char bytes[4];
-
     switch (key) {
     case KEY_ERASE:
         erase_range(e, previous(e, e->cursor), e->cursor);
@@ -178,13 +186,23 @@ bool edit_key(struct edit *e, int key)
         erase_range(e, e->secret ? 0 : word_start(e), e->cursor);
         return true;
     default:
-        break;
+        return false;
     }
-    if (edit_move(e, key)) {
+}
+
+bool edit_key(struct edit *e, int key)
+{
+    char bytes[4];
+
+    if (edit_erase(e, key) || edit_move(e, key)) {
+        e->is_proposal = false;
         return true;
     }
     if (key < ' ' || key >= KEY_FIRST_NAMED || text_is_hostile((uint32_t)key)) {
         return false;
+    }
+    if (e->is_proposal) {
+        edit_set(e, "");
     }
     insert_bytes(e, bytes, text_encode((uint32_t)key, bytes));
     return true;
@@ -237,6 +255,10 @@ void edit_draw(struct edit *e, struct canvas *c, int x, int y, int width,
         }
     } else {
         canvas_text(c, x, y, width, ROLE_TEXT, e->text + e->left);
+    }
+    if (focused && e->is_proposal) {
+        canvas_highlight(c, x, y, shown_width(e, e->left, e->length),
+                         THEME_REVERSE);
     }
     if (focused) {
         canvas_cursor(c, x + shown_width(e, e->left, e->cursor), y, true);

@@ -20,6 +20,7 @@ struct edit {
     size_t max;              /* bytes accepted */
     size_t left;             /* first byte shown */
     bool secret;             /* shown as dots */
+    bool is_proposal;        /* the next typed or pasted text replaces it */
     bool revealed;           /* a secret that is shown for a while */
 };
 
@@ -29,6 +30,10 @@ void edit_close(struct edit *e);
 
 /* Replace the text (cut at the limit); the cursor goes behind it. */
 void edit_set(struct edit *e, const char *text);
+
+/* The same for a prefilled text. Typing replaces it, until another key has
+ * edited it or moved the cursor. A path that ends in a slash is continued. */
+void edit_propose(struct edit *e, const char *text);
 
 /* Insert at the cursor; newlines and what must not be shown are left out.
  * What does not fit is refused as a whole and false is returned. */
