@@ -236,10 +236,10 @@ static void settings_put_settles(void **state)
     free(expected);
 }
 
-static void steps_to(struct settings *s, enum setting_id id, int step,
+static void steps_to(struct settings *s, enum setting_id id,
                      const char *expected)
 {
-    char *value = settings_step(s, id, step);
+    char *value = settings_step(s, id);
 
     assert_string_equal(value, expected);
     free(value);
@@ -252,13 +252,14 @@ static void settings_step_goes_on(void **state)
 
     (void)state;
     settings_init(&s);
-    steps_to(&s, SETTING_THEME, 1, "dark");
-    steps_to(&s, SETTING_THEME, -1, "contrast");
-    steps_to(&s, SETTING_MOUSE, 1, "off");
-    steps_to(&s, SETTING_REFRESH, -1, "3");
+    steps_to(&s, SETTING_THEME, "dark");
+    settings_put(&s, SETTING_THEME, ORIGIN_SESSION, "contrast", NULL);
+    steps_to(&s, SETTING_THEME, "terminal");
+    steps_to(&s, SETTING_MOUSE, "off");
+    steps_to(&s, SETTING_REFRESH, "5");
     settings_put(&s, SETTING_REFRESH, ORIGIN_SESSION, "10", NULL);
-    steps_to(&s, SETTING_REFRESH, 1, "10");
-    assert_null(settings_step(&s, SETTING_LISTEN, 1));
+    steps_to(&s, SETTING_REFRESH, "10");
+    assert_null(settings_step(&s, SETTING_LISTEN));
     settings_close(&s);
 }
 

@@ -187,8 +187,8 @@ static void settings_view_changes(void **state)
     value_is(f, SETTING_THEME, "dark");
     file_is(f, "look.theme = dark\n");
     shows(f, "Saved in ~/p2ptui.conf");
-    stage_key(&f->s, KEY_ARROW_LEFT);
-    stage_key(&f->s, KEY_ARROW_LEFT);
+    stage_key(&f->s, KEY_ARROW_RIGHT);
+    stage_key(&f->s, KEY_ARROW_RIGHT);
     value_is(f, SETTING_THEME, "contrast");
     stage_type(&f->s, "d");
     value_is(f, SETTING_THEME, "terminal");
@@ -197,6 +197,8 @@ static void settings_view_changes(void **state)
     stage_key(&f->s, KEY_ARROW_RIGHT);
     value_is(f, SETTING_REFRESH, "5");
     shows(f, "< 5 a second >");
+    stage_type(&f->s, "\r2\r");
+    value_is(f, SETTING_REFRESH, "2");
     stage_type(&f->s, "q"); /* back, and not out */
     assert_int_equal(screen_ui(f->s.screen)->view_id, VIEW_MAIN);
 }
@@ -218,6 +220,30 @@ static void settings_view_sections(void **state)
     stage_key(&f->s, KEY_BACK_TAB);
     stage_key(&f->s, KEY_BACK_TAB);
     shows(f, "━ Keys and mouse");
+}
+
+static void settings_view_left_changes_nothing(void **state)
+{
+    struct fixture *f = *state;
+
+    stage_type(&f->s, "6");
+    shows(f, "━ Display");
+    stage_key(&f->s, KEY_ARROW_LEFT);
+    shows(f, "━ Settings");
+    stage_key(&f->s, KEY_ARROW_LEFT);
+    stage_type(&f->s, "j\r");
+    free(stage_draw(&f->s, 40, 12));
+    stage_key(&f->s, KEY_ARROW_LEFT);
+    shows(f, "━ Display");
+    assert_int_not_equal(access(f->settings.path, F_OK), 0);
+}
+
+static void settings_view_states_the_rule_of_the_queue(void **state)
+{
+    struct fixture *f = *state;
+
+    stage_type(&f->s, "6/limit.downloads\r");
+    shows(f, "Until you set it, each idle seeder");
 }
 
 /* What has to be typed is typed in a dialog, which keeps what is wrong. */
@@ -434,6 +460,8 @@ int main(void)
         T(settings_view_shows_every_setting),
         T(settings_view_changes),
         T(settings_view_sections),
+        T(settings_view_left_changes_nothing),
+        T(settings_view_states_the_rule_of_the_queue),
         T(settings_view_types),
         T(settings_view_answers_to_the_mouse),
         T(settings_are_set_by_commands),

@@ -210,7 +210,7 @@ static void turn_reader(struct ui *ui)
 
 static void change_setting(struct ui *ui)
 {
-    view_settings_change(ui, 1);
+    view_settings_change(ui);
 }
 
 static void tell_setting(struct ui *ui, enum setting_id id)
@@ -299,7 +299,7 @@ static const struct action rows[] = {
      ACTION_ANYWHERE, ACTION_LOCAL, .run = show_view, .value = VIEW_SETTINGS},
     {"setting.change", ACTION_MENU_NONE, N_("Change"), "Space", N_("Change"),
      NULL, NULL, "",
-     N_("change the chosen setting; Left and Right choose a value"),
+     N_("change the chosen setting; Right takes the next value"),
      ACTION_IN_SETTINGS, ACTION_LOCAL, .act = change_setting},
     {"setting.default", ACTION_MENU_NONE, N_("Default"), "d", N_("Default"),
      NULL, NULL, "",

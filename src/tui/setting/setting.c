@@ -468,28 +468,20 @@ char *settings_path(const struct settings *s, enum setting_id id)
     return pathname_absolute(path);
 }
 
-static char *step_number(const struct setting *a, long number, int step)
-{
-    number += step;
-    number = number < a->least ? a->least : number;
-    return mem_printf("%ld", number > a->most ? a->most : number);
-}
-
-char *settings_step(const struct settings *s, enum setting_id id, int step)
+char *settings_step(const struct settings *s, enum setting_id id)
 {
     const struct setting *a = setting_at(id);
-    int count;
+    long number;
 
     switch (a->type) {
     case SETTING_CHOICE:
-        count = choice_count(a);
         return mem_strdup(
-            a->choices[(settings_choice(s, id) + step % count + count) % count]
-                .word);
+            a->choices[(settings_choice(s, id) + 1) % choice_count(a)].word);
     case SETTING_BOOL:
         return mem_strdup(settings_on(s, id) ? "off" : "on");
     case SETTING_NUMBER:
-        return step_number(a, settings_number(s, id), step);
+        number = settings_number(s, id);
+        return mem_printf("%ld", number + (number < a->most));
     default:
         return NULL;
     }

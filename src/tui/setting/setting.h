@@ -199,9 +199,9 @@ long settings_number(const struct settings *s, enum setting_id id);
 /* A path in full; free(). NULL when it is empty. */
 char *settings_path(const struct settings *s, enum setting_id id);
 
-/* What the value becomes one step on or back: the next choice or number, the
+/* What the value becomes one step on: the next choice or number, the
  * other of on and off; free(). NULL when it has to be typed. */
-char *settings_step(const struct settings *s, enum setting_id id, int step);
+char *settings_step(const struct settings *s, enum setting_id id);
 
 /* "terminal colours", "[x]", "4 a second" are for the view; this is the value
  * alone in the words of the user's language; free(). */

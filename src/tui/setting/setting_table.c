@@ -212,7 +212,7 @@ static const struct setting table[SETTING_COUNT] = {
         NULL, SECTION_LIMITS, SETTING_BOOL, 0, 0, true},
     [SETTING_AT_ONCE] = {
         "limit.downloads", NULL, "4", N_("Downloads at once"), "",
-        N_("The others wait in a queue, except small ones. 0: no queue."),
+        N_("Others wait, unless small or streamed. Until you set it, each idle seeder adds one. 0: no limit."),
         NULL, SECTION_LIMITS, SETTING_NUMBER, 0, 1000, true},
     [SETTING_DSCP] = {
         "limit.dscp", NULL, "0", N_("Mark of packets (DSCP)"), "",

@@ -521,19 +521,30 @@ static void ask_for_value(struct ui *ui, enum setting_id id)
     free(text);
 }
 
-void view_settings_change(struct ui *ui, int step)
+/* A value without a next one is typed. */
+static void take_next_value(struct ui *ui)
 {
-    struct tables *v = state_of(ui);
-    char *value = settings_step(settings_of(ui), chosen(ui), step);
+    char *value = settings_step(settings_of(ui), chosen(ui));
 
-    if (v->focus == SETTINGS_SECTIONS && !is_stacked(ui)) {
-        v->focus = SETTINGS_LIST;
-    } else if (value == NULL) {
+    if (value == NULL) {
         ask_for_value(ui, chosen(ui));
     } else {
         adopt_change(ui, chosen(ui), value);
     }
     free(value);
+}
+
+void view_settings_change(struct ui *ui)
+{
+    struct tables *v = state_of(ui);
+
+    if (v->focus == SETTINGS_SECTIONS && !is_stacked(ui)) {
+        v->focus = SETTINGS_LIST;
+    } else if (setting_at(chosen(ui))->type == SETTING_NUMBER) {
+        ask_for_value(ui, chosen(ui));
+    } else {
+        take_next_value(ui);
+    }
 }
 
 void view_settings_default(struct ui *ui)
@@ -570,17 +581,20 @@ static bool press_section(struct ui *ui, int key)
 static bool press_setting(struct ui *ui, int key)
 {
     enum setting_type type = setting_at(chosen(ui))->type;
-    bool back = key == KEY_ARROW_LEFT || key == 'h';
 
     if (key == KEY_RETURN || key == KEY_SPACE) {
-        view_settings_change(ui, 1);
+        view_settings_change(ui);
         return true;
     }
-    if (!back && key != KEY_ARROW_RIGHT && key != 'l') {
+    if (key == KEY_ARROW_LEFT || key == 'h') {
+        next_pane(ui, -1);
+        return true;
+    }
+    if (key != KEY_ARROW_RIGHT && key != 'l') {
         return false;
     }
     if (type != SETTING_TEXT && type != SETTING_PATH && type != SETTING_LIST) {
-        view_settings_change(ui, back ? -1 : 1);
+        take_next_value(ui);
     }
     return true;
 }

@@ -10,9 +10,9 @@
 
 extern const struct view_ops view_settings;
 
-/* The chosen setting: one step on (1) or back (-1), or a dialog when it has to
- * be typed; and back to its default. */
-void view_settings_change(struct ui *ui, int step);
+/* The chosen setting: its next choice, or a dialog for a number or text; and
+ * back to its default. */
+void view_settings_change(struct ui *ui);
 void view_settings_default(struct ui *ui);
 
 /* Go to this setting. */
