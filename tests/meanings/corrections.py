@@ -209,6 +209,9 @@ TESTED_ELSEWHERE: dict[str, str] = {
     "Without a copy of a former member's item, its name means the item that continues it. "
     'Write HASH/NAME for the old one.':
         'system/follow/continue_orphan.py',
+    'join with a tracker address or HOST:PORT logs in there. For a group with such a name, '
+    'use join_group.':
+        'system/cli/subcommand_first.py',
     'Patterns of --only and --exclude ignore ASCII case, also a stored --only. A stored '
     '--exclude stays exact until you type it again. A word with * or ? is a pattern even if a '
     'file has that name; write \\* or \\? for the character.':

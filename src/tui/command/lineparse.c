@@ -13,6 +13,7 @@
 #include "tui/command/action.h"
 #include "tui/setting/pathname.h"
 #include "tui/ui/argument.h"
+#include "util/contact.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -828,6 +829,16 @@ static size_t join_invitation(char **words, size_t count)
     return first + count - end;
 }
 
+/* "HOST:PORT". A group may be called "lab.org" or "room:101". */
+static bool is_host_and_port(const char *word)
+{
+    struct contact at;
+
+    return contact_parse(word, &at, NULL) == 0 &&
+           (strpbrk(at.host, ".:") != NULL ||
+            strcmp(at.host, "localhost") == 0);
+}
+
 /* What is joined tells how: so an invitation never goes to a tracker as the
  * name of a group, or as a message. */
 static const struct action *find_action(char **words, size_t count,
@@ -837,6 +848,9 @@ static const struct action *find_action(char **words, size_t count,
 
     if (a == NULL || count == *used ||
         (a->kind != COMMAND_JOIN && a->kind != COMMAND_JOIN_GROUP)) {
+        return a;
+    }
+    if (a->kind == COMMAND_JOIN && is_host_and_port(words[*used])) {
         return a;
     }
     for (size_t i = *used; i < count; i++) {

@@ -416,6 +416,26 @@ static bool come_in(struct guide_talk *t, const struct rows *about, char *line)
     return true;
 }
 
+/* `address` names a tracker, and no group. */
+static bool sign_up(struct guide_talk *t, char *address)
+{
+    char *tracker = newcomer_named_tracker(address), *plan;
+
+    if (t->me != NULL) {
+        mem_set_string(&t->user, t->me);
+    }
+    plan = t->user != NULL
+               ? prose_format(_("Use the tracker %s as %s?"), tracker, t->user)
+               : prose_format(_("Use the tracker %s?"), tracker);
+    free(tracker);
+    if (!confirm(t, plan) || !ask_account(t) ||
+        !enter(t, COMMAND_JOIN, address)) {
+        return false;
+    }
+    say(t->last->text);
+    return true;
+}
+
 static bool join(struct guide_talk *t, const char *message)
 {
     char *line = mem_strdup(message);
@@ -433,6 +453,8 @@ static bool join(struct guide_talk *t, const char *message)
         is_in = t->guide->begin != NULL ? come_in(t, &about, line)
                                         : come_in_briefly(t, &about, line);
         rows_close(&about);
+    } else if (text_equal(rows_value(&t->last->rows, "remedy"), "sign_up")) {
+        is_in = sign_up(t, line);
     }
     mem_free_secret(line);
     return is_in;

@@ -515,7 +515,9 @@ static void word_join(struct answer *a)
         rows_value(a->rows, "spare") != NULL) {
         answer_put(a->out, guidesay_note(a->rows));
     }
-    SAY(a, _("See what is shared: `p2ptui %s`\n"), "ls");
+    if (rows_value(a->rows, "group") != NULL) {
+        SAY(a, _("See what is shared: `p2ptui %s`\n"), "ls");
+    }
 }
 
 static void word_note(struct answer *a)
@@ -586,7 +588,7 @@ static const struct wording_row {
     [COMMAND_UPLOAD_FILE] = {word_share, ROWS_TRANSFERS, true},
     [COMMAND_INVITE] = {.needs_group = true}, /* guide.h has its message */
     [COMMAND_CREATE_GROUP] = {word_new_group},
-    [COMMAND_JOIN] = {word_join, ROWS_FIELDS, true},
+    [COMMAND_JOIN] = {word_join, ROWS_FIELDS},
     [COMMAND_NOTE] = {word_note},
     [COMMAND_JOIN_GROUP] = {word_request},
     [COMMAND_LIST_FILES] = {answer_word_files, ROWS_FILES, false, true},

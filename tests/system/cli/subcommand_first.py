@@ -135,6 +135,22 @@ def without_questions(carol: Shell, dora: Shell) -> None:
     check(Path(dora.home, ALBUM, 'beach.jpg').exists(), 'the printed commands work')
 
 
+def with_a_tracker_address(carol: Shell, ida: Shell, joe: Shell, gus: Shell) -> None:
+    """Gus has an account at another tracker."""
+    host = carol.do('host')
+    said = on_terminal(ida, 'join', host['line'])
+    check(said.count(']: ') == 1 and 'Recovery note' in said, 'an address makes an account')
+    advice = re.search(r"'p2ptui (.*?)'", said)[1].replace('GROUP', 'lab').split()
+    joe.do('join', host['tracker'], 'joe')
+    gus.do('join', host['line'])
+    for shell in ida, joe, gus:
+        shell.do(*advice)
+    check(sorted(row['user'] for row in carol.do('requests')) == ['gus', 'ida', 'joe'],
+          'each has asked at that tracker')
+    check(gus.do('ls', 'friends'), 'the group at the other tracker stays')
+    check('no such' in joe.run('join', 'room:101').stderr, "a group's name is no address")
+
+
 def main() -> None:
     with HomeLab() as lab:
         alice, bob, carol, dora, erik, fay, gus, hal = (
@@ -146,6 +162,7 @@ def main() -> None:
             with_wrong_answers(erik, carol.do('host')['tracker'])
             with_several_files(fay, gus)
             with_a_notice(hal, carol.do('host')['tracker'])
+            with_a_tracker_address(carol, Shell(lab, 'ida'), Shell(lab, 'joe'), gus)
         finally:
             for host in alice, carol, fay, hal:
                 lab.operate(host, 'stop')

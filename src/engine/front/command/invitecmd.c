@@ -505,20 +505,75 @@ int invitecmd_read(const char *text, struct invitation *out, struct err *e)
     return 0;
 }
 
+/* ---- A tracker's address in place of an invitation ----------------------- */
+
+/* Without `pin` the tracker becomes the primary. */
+static void visit_tracker(struct errand *e, char *pin, errand_step next)
+{
+    const struct command *command = e->task.command;
+    struct contact at;
+
+    e->next = next;
+    if (e->line.is_tracker) {
+        trackercmd_visit(e->task.core, &e->line, command->request, pin,
+                         errand_resume, e);
+    } else {
+        (void)contact_parse(command->text, &at, NULL);
+        trackercmd_visit_address(e->task.core, &at, pin, errand_resume, e);
+    }
+}
+
+static void tell_account(struct errand *e)
+{
+    struct core *c = e->task.core;
+    struct err err = {0};
+
+    if (trackercmd_keep_primary(c, &err) < 0) {
+        task_end(&e->task, err.code, err.text);
+        return;
+    }
+    errand_end(e, 0,
+               _("You are %s at the tracker %s. Now ask to join a group: "
+                 "'p2ptui join_group GROUP'."),
+               profile_user(c->profile), session_tracker(c->session));
+}
+
+/* `join_group` asks at the primary. That changes only after the login, which
+ * may fail. */
+static void use_tracker(struct errand *e)
+{
+    visit_tracker(e, NULL, tell_account);
+}
+
+static void enter_tracker(struct errand *e)
+{
+    e->next = use_tracker;
+    login_ensure(e->task.core, e->pin, e->task.command, on_account, e);
+}
+
+static bool names_tracker(const struct errand *e)
+{
+    const char *text = e->task.command->text;
+
+    return e->line.is_tracker ||
+           (text != NULL &&
+            contact_parse(text, &(struct contact){0}, NULL) == 0);
+}
+
 void invitecmd_follow(struct core *c, const struct command *command)
 {
     struct errand *e = errand_new(c, command);
     struct err err = {0};
 
-    if (invitecmd_read(command->text, &e->line, &err) < 0) {
-        core_refuse(c, command->request, err.code, err.text,
-                    e->line.is_tracker && command->kind == COMMAND_INVITATION
-                        ? "sign_up"
-                        : NULL);
-        task_free(&e->task);
-    } else {
+    if (invitecmd_read(command->text, &e->line, &err) == 0) {
         e->next = read_group;
         trackercmd_visit(c, &e->line, command->request, e->pin, errand_resume,
                          e);
+    } else if (names_tracker(e) && command->kind == COMMAND_JOIN) {
+        visit_tracker(e, e->pin, enter_tracker);
+    } else {
+        core_refuse(c, command->request, err.code, err.text,
+                    names_tracker(e) ? "sign_up" : NULL);
+        task_free(&e->task);
     }
 }

@@ -29,7 +29,8 @@ const char *invitecmd_dht_news(void);
 void invitecmd_list(struct core *c, const struct command *command);
 void invitecmd_end(struct core *c, const struct command *command);
 
-/* Look at where a line leads, or join. */
+/* Look at where a line leads, or join. Joining with a tracker's address makes
+ * an account there; looking at one is refused with the remedy "sign_up". */
 void invitecmd_follow(struct core *c, const struct command *command);
 
 /* The invitation in a message, which may be NULL. */
