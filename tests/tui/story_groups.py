@@ -50,7 +50,7 @@ def owner_looks(alice, lab):
     alice.keys('3')
     alice.wait('━ All groups', '▌%s +owner' % GROUP, 'Key +[0-9A-F:]+')
     alice.keys('Tab')
-    alice.wait('━ Requests', 'Nobody waits to join')
+    alice.wait('━ Requests', 'Nobody waits to join', r'p2p:127\.0\.0\.1:\d+/')
 
 
 def people_ask(alice, lab):

@@ -77,7 +77,10 @@ const char *groups_state_address(const struct ui *ui)
     if (g == NULL || g->is_hidden || g->role < GROUP_ADMIN) {
         return NULL;
     }
-    return text_equal(g->tracker, v->tracker) ? v->address : g->tracker;
+    if (v->address != NULL && text_equal(g->tracker, v->tracker)) {
+        return v->address;
+    }
+    return g->pinned_tracker != NULL ? g->pinned_tracker : g->tracker;
 }
 
 enum group_role groups_state_role(const struct ui *ui)

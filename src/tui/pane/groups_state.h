@@ -21,8 +21,8 @@ struct groups_view {
     struct tables t;
     bool mine;           /* not all groups, only those I have to do with */
     const char *pending; /* id of the action that waits for a person, or NULL */
-    char *tracker,
-        *address; /* "host:port", and what others paste to reach it */
+    /* Of a tracker on this computer: "host:port", and what others paste. */
+    char *tracker, *address;
     bool seeks_other, seeks_managed; /* see groups_state_choose_other() */
 };
 

@@ -359,9 +359,9 @@ static void draw_tiny(struct ui *ui, struct canvas *c)
 /* The address that this computer uses may not work from elsewhere. */
 static void on_address(struct ui *ui, struct ui_request *r, struct event *e)
 {
-    const char *line =
-        rows_value(&e->rows, r->kind == COMMAND_HOST ? "line" : "tracker_line");
+    const char *line = rows_value(&e->rows, "line");
 
+    (void)r;
     if (line != NULL) {
         mem_set_string(&groups_state(ui)->tracker,
                        rows_value(&e->rows, "tracker"));
@@ -389,11 +389,9 @@ static void enter(struct ui *ui)
     if (model_is_logged_in(&ui->model)) {
         ui_refresh(ui, COMMAND_LIST_GROUPS, NULL);
         ui_refresh(ui, COMMAND_LIST_REQUESTS, NULL);
-        ui_send(ui,
-                command_new(ui->model.session->session.hosts ? COMMAND_HOST
-                                                             : COMMAND_WHOAMI,
-                            0),
-                on_address);
+        if (ui->model.session->session.hosts) {
+            ui_send(ui, command_new(COMMAND_HOST, 0), on_address);
+        }
     }
 }
 

@@ -127,6 +127,23 @@ bool session_dht_expect(struct session *s, const char *pin, const char *name)
     return is_listed(s, pin);
 }
 
+char *session_dht_pinned_address(const struct session *s, const char *pin)
+{
+    const char *address = session_address_at(s, pin);
+    char *with_name = session_dht_line(s, pin, address, NULL);
+    struct invitation line = {.tracker_count = 1, .is_tracker = true};
+    uint8_t whole[CONTACT_PIN_SIZE];
+    char text[INVITATION_MAX];
+
+    if (with_name != NULL || hex_decode(pin, whole, sizeof whole) < 0 ||
+        contact_parse(address, line.trackers, NULL) < 0) {
+        return with_name;
+    }
+    memcpy(line.pin, whole, sizeof line.pin);
+    invitation_write(&line, text);
+    return mem_strdup(text);
+}
+
 void session_dht_keep(struct session *s, const char *pin)
 {
     dht_dialer_keep(s->dht, pin);

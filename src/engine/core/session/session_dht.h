@@ -35,6 +35,10 @@ void session_dht_set(struct session *s, const char *setting,
 char *session_dht_line(const struct session *s, const char *pin,
                        const char *addresses, const char *name);
 
+/* The same for the tracker with `pin`, also if it has no DHT name. NULL if that
+ * tracker was forgotten. */
+char *session_dht_pinned_address(const struct session *s, const char *pin);
+
 /* As dht_dialer_retire(). */
 void session_dht_retire(struct session *s, const char *pin);
 

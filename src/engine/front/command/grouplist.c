@@ -9,6 +9,7 @@
 
 #include "engine/core/diary/diary.h"
 #include "engine/core/session/session.h"
+#include "engine/core/session/session_dht.h"
 #include "engine/core/session/uplinks.h"
 #include "engine/front/command/errand.h"
 #include "engine/front/command/newscmd.h"
@@ -113,6 +114,10 @@ static void add_own_group(const struct core *c, struct rows *rows,
         c->session != NULL
             ? mem_strdup(session_address_at(c->session, group_pin(g)))
             : NULL;
+    if (c->session != NULL) {
+        row->pinned_tracker =
+            session_dht_pinned_address(c->session, group_pin(g));
+    }
     row->is_hidden = group_is_hidden(g);
     row->is_followed = follows_has_group(c, g);
     row->is_damaged = groupdamage_text(c, row->name) != NULL;
