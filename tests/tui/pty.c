@@ -130,6 +130,7 @@ static void become(struct pty *p, const struct pty_run *run, int frames)
     setenv("P2PTUI_NOW", "1795269731", 1);
     unsetenv("NO_COLOR");
     unsetenv("TMUX");
+    unsetenv("VTE_VERSION");
     unsetenv("DISPLAY");
     unsetenv("WAYLAND_DISPLAY");
     unsetenv("COLUMNS");

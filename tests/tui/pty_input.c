@@ -314,6 +314,16 @@ static void copies_through_the_terminal(void **state)
     assert_true(pty_sent(&pty, "This terminal cannot copy; select it: F3"));
 }
 
+static void says_that_vte_cannot_copy(void **state)
+{
+    (void)state;
+    copy_with("xterm-256color", "VTE_VERSION=7006");
+    assert_true(pty_sent(&pty, "This terminal cannot copy; select it: F3"));
+    tear_down(NULL);
+    copy_with("xterm-kitty", "VTE_VERSION=7006");
+    assert_true(pty_sent(&pty, "Copied by the terminal"));
+}
+
 /* y in a list of files: what is chosen goes to the terminal. */
 static void copies_what_is_chosen(void **state)
 {
@@ -377,6 +387,7 @@ int main(void)
         TEST(calls_when_unfocused),
         TEST(bell_when_always),
         TEST(copies_through_the_terminal),
+        TEST(says_that_vte_cannot_copy),
         TEST(copies_what_is_chosen),
         TEST(copies_with_a_program),
     };

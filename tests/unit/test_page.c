@@ -610,6 +610,23 @@ static void typed_group_name_may_have_several_words(void **state)
     close_stage(state);
 }
 
+static void page_says_copied_only_if_it_can(void **state)
+{
+    static const char *const names[] = {"invite", "link-made", "asked", "note",
+                                        "help-back-line"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        pages_open(&s, names[i]);
+        screen_ui(s.screen)->cannot_copy = true;
+        stage_key(&s, strcmp(names[i], "note") == 0 ? KEY_CTRL_Y : 'y');
+        assert_true(stage_shows(&s, "cannot copy. Select the text"));
+        assert_false(stage_shows(&s, "Copied"));
+        stage_close(&s);
+    }
+    pages_open(&s, "first");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -635,6 +652,7 @@ int main(void)
         TEST(page_start_lists_no_names_for_a_field_it_left),
         TEST(page_invite_code_on_the_console),
         TEST(page_invite_shows_the_line),
+        TEST(page_says_copied_only_if_it_can),
         TEST(page_invite_replaces_its_line),
         TEST(page_invite_names_the_download_page),
         TEST(page_note_comes_before_logout),

@@ -100,7 +100,11 @@ static bool on_error(struct ui *ui, struct dialog *d, int button)
 
     if (button == FORM_COPY) {
         ui_copy(ui, r->report);
-        dialog_set_note(d, _("Copied. If not, open Details."));
+        if (ui->cannot_copy) {
+            form_notice(ui, _("Details"), r->report);
+        } else {
+            dialog_set_note(d, _("Copied. If not, open Details."));
+        }
     } else if (button == ERROR_DETAILS) {
         form_notice(ui, _("Details"), r->report);
     } else if (button == ERROR_LOG) {

@@ -241,6 +241,13 @@ void page_turn_to_invite(struct page *p);
 void page_draw_line(struct page *p, struct canvas *body, bool has_code);
 void page_show_alone(struct page *p, bool as_code);
 
+/* For a terminal that cannot copy: say so, and show `line` alone. */
+void page_show_to_select(struct ui *ui, const char *line);
+
+/* After ui_copy(): say `done`, unless the terminal cannot copy. Then `line` is
+ * shown alone; NULL if the page shows the text itself. */
+void page_say_copied(struct page *p, const char *done, const char *line);
+
 /* A friend is asked to host. Both sides copy the field "message" of an answer,
  * and have the keys l and c for page_show_alone(). */
 void page_host_ask(struct ui *ui, const char *group);

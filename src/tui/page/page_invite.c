@@ -200,7 +200,7 @@ static const struct page_line invite_lines[] = {
      .when = "line uncopied"},
     {.kind = PAGE_TEXT,
      N_("~The invitation is copied as soon as it is ready.~"),
-     .when = "!line"},
+     .when = "!line !uncopied"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
      "{people}",
@@ -275,8 +275,8 @@ static bool line_key(struct page *p, int key)
     switch (key) {
     case 'y':
         ui_copy(p->ui, page_get(p, "line"));
-        page_say(p, NOTICE_INFO, "%s",
-                 _("Copied only the invitation. If not, press l."));
+        page_say_copied(p, _("Copied only the invitation. If not, press l."),
+                        page_get(p, "line"));
         return true;
     case 'l':
     case 'c':

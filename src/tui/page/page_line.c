@@ -5,6 +5,7 @@
 #include "tui/page/page.h"
 
 #include "tui/terminal/cell.h"
+#include "tui/ui/ui.h"
 #include "tui/widget/qr.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -72,16 +73,42 @@ static const struct page_line alone_lines[] = {
     {.kind = PAGE_END},
 };
 
+static const struct page_table line_page = {alone_lines, .is_copied_from = true,
+                                            .enter = page_close,
+                                            .draw = draw_line_alone};
+
 void page_show_alone(struct page *p, bool as_code)
 {
-    static const struct page_table line = {alone_lines, .is_copied_from = true,
-                                           .enter = page_close,
-                                           .draw = draw_line_alone};
     static const struct page_table code = {alone_lines, .enter = page_close,
                                            .draw = draw_code_alone};
 
-    page_set(page_open(p->ui, as_code ? &code : &line), "line",
+    page_set(page_open(p->ui, as_code ? &code : &line_page), "line",
              as_code ? code_text(p) : page_get(p, "line"));
+}
+
+static void say_to_select(struct page *p)
+{
+    page_say(p, NOTICE_WARNING, "%s",
+             _("This terminal cannot copy. Select the text with the mouse."));
+}
+
+void page_show_to_select(struct ui *ui, const char *line)
+{
+    struct page *p = page_open(ui, &line_page);
+
+    page_set(p, "line", line);
+    say_to_select(p);
+}
+
+void page_say_copied(struct page *p, const char *done, const char *line)
+{
+    if (!p->ui->cannot_copy) {
+        page_say(p, NOTICE_INFO, "%s", done);
+    } else if (line != NULL) {
+        page_show_to_select(p->ui, line);
+    } else {
+        say_to_select(p);
+    }
 }
 
 /* The text gets the rows above the line. Beside a code the line gives way,

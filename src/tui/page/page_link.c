@@ -176,10 +176,13 @@ static bool made_key(struct page *p, int key)
                                      : NULL;
 
     if (value != NULL && page_has(p, value)) {
+        char *done =
+            mem_printf(_("Copied by the terminal, if it allows that: %s"),
+                       page_get(p, value));
+
         copy(p, value);
-        page_say(p, NOTICE_INFO,
-                 _("Copied by the terminal, if it allows that: %s"),
-                 page_get(p, value));
+        page_say_copied(p, done, page_get(p, value));
+        mem_free_secret(done);
     } else if (key == 'l' || key == 'c') {
         page_show_alone(p, key == 'c');
     } else if (key == 'm') {

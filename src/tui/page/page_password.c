@@ -261,9 +261,9 @@ static bool note_key(struct page *p, int key)
     ui_copy(p->ui, note);
     p->ui->copy_name = _("the recovery note");
     mem_free_secret(note);
-    page_say(
-        p, NOTICE_INFO, "%s",
-        _("Paste it into your password manager, then type the fourth word."));
+    page_say_copied(
+        p, _("Paste it into your password manager, then type the fourth word."),
+        NULL);
     return true;
 }
 

@@ -96,7 +96,7 @@ static bool asked_key(struct page *p, int key)
 {
     if (key == 'y') {
         ui_copy(p->ui, page_get(p, "numbers"));
-        page_say(p, NOTICE_INFO, "%s", _("Copied. If not, type the numbers."));
+        page_say_copied(p, _("Copied. If not, type the numbers."), NULL);
     } else if (key == 'x' && page_has(p, "owner")) {
         page_finish(p, page_command(p, COMMAND_LEAVE_GROUP, NULL));
     }

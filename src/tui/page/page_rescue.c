@@ -226,8 +226,8 @@ static bool help_key(struct page *p, int key)
     if (key == 'y') {
         ui_copy(p->ui, page_get(p, "line"));
         p->ui->copy_name = _("the message for your friend");
-        page_say(p, NOTICE_INFO, "%s",
-                 _("Copied only the invitation. If not, press l."));
+        page_say_copied(p, _("Copied only the invitation. If not, press l."),
+                        page_get(p, "line"));
     } else if (key == 'l') {
         page_show_alone(p, false);
     }

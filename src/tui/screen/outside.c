@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/page/page.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/osc.h"
 #include "tui/setting/setting.h"
@@ -15,6 +16,7 @@
 #include "tui/ui/rowset.h"
 #include "tui/ui/ui.h"
 #include "util/clock.h"
+#include "util/contact.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
@@ -170,30 +172,58 @@ void outside_tick(struct outside *o, int64_t now_ms)
 
 /* ---- Copying ---------------------------------------------------------- */
 
-/* Returns the program that got the text, or NULL. Unless it is set up for that,
- * tmux takes none by a sequence; its -w, which hands it on, came with 3.2. */
-static const char *run_copy(const char *text)
+struct copy_program {
+    const char *variable, *name, *command;
+    bool needs_terminal; /* to reach the clipboard */
+};
+
+/* NULL if there is none. Unless it is set up for that, tmux takes no text by a
+ * sequence; its -w, which hands it on, came with 3.2. */
+static const struct copy_program *find_copy_program(void)
 {
-    static const struct {
-        const char *variable, *program, *command;
-    } ways[] = {
-        {"WAYLAND_DISPLAY", "wl-copy", "wl-copy"},
-        {"DISPLAY", "xclip", "xclip -selection clipboard"},
-        {"TMUX", "tmux", "tmux load-buffer -w - || tmux load-buffer -"},
+    static const struct copy_program all[] = {
+        {"WAYLAND_DISPLAY", "wl-copy", "wl-copy", false},
+        {"DISPLAY", "xclip", "xclip -selection clipboard", false},
+        {"TMUX", "tmux", "tmux load-buffer -w - || tmux load-buffer -", true},
     };
 
-    for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
-        if (getenv(ways[i].variable) != NULL && spawn_exists(ways[i].program)) {
-            char shell[] = "/bin/sh", option[] = "-c";
-            char *line = mem_strdup(ways[i].command);
-            bool runs =
-                spawn_detached((char *[]){shell, option, line, NULL}, text);
-
-            free(line);
-            return runs ? ways[i].program : NULL;
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        if (getenv(all[i].variable) != NULL && spawn_exists(all[i].name)) {
+            return &all[i];
         }
     }
     return NULL;
+}
+
+static bool reaches_clipboard(const struct copy_program *program)
+{
+    if (program != NULL && !program->needs_terminal) {
+        return true;
+    }
+    return (program != NULL || is_understood()) && !osc_ignores_copy(getenv);
+}
+
+bool outside_can_copy(void)
+{
+    return reaches_clipboard(find_copy_program());
+}
+
+/* Returns the program that got the text, or NULL. */
+static const struct copy_program *run_copy(const char *text)
+{
+    const struct copy_program *program = find_copy_program();
+    char shell[] = "/bin/sh", option[] = "-c";
+    char *line;
+
+    if (program == NULL) {
+        return NULL;
+    }
+    line = mem_strdup(program->command);
+    if (!spawn_detached((char *[]){shell, option, line, NULL}, text)) {
+        program = NULL;
+    }
+    free(line);
+    return program;
 }
 
 /* The terminal is asked always, a program besides when there is one:
@@ -201,7 +231,8 @@ static const char *run_copy(const char *text)
 static void copy(struct outside *o, struct ui *ui, const char *text)
 {
     char *sequence = osc_copy(text);
-    const char *program = sequence != NULL ? run_copy(text) : NULL;
+    const struct copy_program *program =
+        sequence != NULL ? run_copy(text) : NULL;
     /* What is said here stays in the log. */
     char *shown = osc_text(ui->copy_name != NULL          ? ui->copy_name
                            : argument_is_invitation(text) ? _("the invitation")
@@ -213,15 +244,20 @@ static void copy(struct outside *o, struct ui *ui, const char *text)
                     "and redirect "
                     "its output."),
                   OSC_COPY_MAX >> 10);
-    } else if (program != NULL) {
-        ui_notice(ui, NOTICE_DONE, _("Copied with %s: %s"), program, shown);
-    } else if (is_understood()) {
-        ui_notice(ui, NOTICE_INFO,
-                  _("Copied by the terminal, if it allows that: %s"), shown);
-    } else {
+    } else if (!reaches_clipboard(program)) {
         ui->cannot_copy = true;
         ui_notice(ui, NOTICE_WARNING,
                   _("This terminal cannot copy; select it: %s"), shown);
+        /* In a pane an address is wrapped, and the mouse cannot select it. */
+        if (contact_is_line(text) && ui_dialog(ui) == NULL) {
+            page_show_to_select(ui, text);
+        }
+    } else if (program != NULL) {
+        ui_notice(ui, NOTICE_DONE, _("Copied with %s: %s"), program->name,
+                  shown);
+    } else {
+        ui_notice(ui, NOTICE_INFO,
+                  _("Copied by the terminal, if it allows that: %s"), shown);
     }
     if (sequence != NULL && is_understood()) {
         send(o, sequence);

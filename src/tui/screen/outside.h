@@ -41,6 +41,9 @@ void outside_init(struct outside *o, struct terminal *term,
                   const struct settings *settings);
 void outside_close(struct outside *o);
 
+/* Whether a copied text may reach the clipboard. */
+bool outside_can_copy(void);
+
 /* A frame was drawn: title, wishes to copy and calls of `ui` are followed. */
 void outside_follow(struct outside *o, struct ui *ui);
 

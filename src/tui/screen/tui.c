@@ -542,6 +542,7 @@ int tui_run(struct link *link, const struct tui_setup *setup, struct err *e)
                           nl_langinfo(CODESET), getenv("TERM")));
     screen_ui(t.screen)->frozen_wall =
         environment_number("P2PTUI_NOW", setup->now);
+    screen_ui(t.screen)->cannot_copy = !outside_can_copy();
     cells_init(&t.cells);
     outside_init(&t.outside, t.term, setup->settings);
     outside_key(&t.outside, clock_now_ms());

@@ -30,6 +30,25 @@ bool osc_is_understood(const char *term)
     return term != NULL && strcmp(term, "st") == 0;
 }
 
+static bool begins_with(const char *term, const char *start)
+{
+    return term != NULL && strncmp(term, start, strlen(start)) == 0;
+}
+
+bool osc_ignores_copy(char *(*variable)(const char *name))
+{
+    const char *term = variable("TERM");
+
+    if (begins_with(term, "gnome") || begins_with(term, "vte")) {
+        return true;
+    }
+    /* Terminals that were started from a VTE one inherit its variable, but most
+     * have a TERM of their own. */
+    return variable("VTE_VERSION") != NULL &&
+           (text_equal(term, "xterm") || text_equal(term, "xterm-256color") ||
+            begins_with(term, "tmux") || begins_with(term, "screen"));
+}
+
 bool osc_shows_progress(char *(*variable)(const char *name))
 {
     static const struct {

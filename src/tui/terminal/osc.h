@@ -20,6 +20,10 @@ enum osc_call { OSC_BELL, OSC_9, OSC_777, OSC_99 };
  * Others could print them. */
 bool osc_is_understood(const char *term);
 
+/* Whether the terminal is known to ignore OSC 52, as those built on GNOME's VTE
+ * do. */
+bool osc_ignores_copy(char *(*variable)(const char *name));
+
 /* Does it show progress in its tab (OSC 9;4)? Only those are believed that name
  * themselves in the environment: others make a notification of each step. */
 bool osc_shows_progress(char *(*variable)(const char *name));
