@@ -65,9 +65,8 @@ bool firstuse_mention_reboot(const struct options *o)
     if (is_due) {
         const bool is_default = strcmp(o->profile, "default") == 0;
 
-        prose_print(
-            2, _("To keep sharing after a reboot: `p2ptui%s%s autostart on`\n"),
-            is_default ? "" : " -p ", is_default ? "" : o->profile);
+        prose_print(2, _("To share after reboots: `p2ptui%s%s autostart on`\n"),
+                    is_default ? "" : " -p ", is_default ? "" : o->profile);
         (void)fd_create_file(path, "", 0, 0600);
     }
     free(path);

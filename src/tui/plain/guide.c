@@ -324,8 +324,8 @@ static void mention_boot(struct guide_talk *t)
 {
     if (t->hosts && CALL(t, COMMAND_HOST) &&
         rows_value(&t->last->rows, "boot") != NULL) {
-        prose_print(1, _("Your tracker starts at boot, until "
-                         "`'p2ptui host stop'`.\n"));
+        prose_print(1,
+                    _("Your tracker autostarts until `'p2ptui host stop'`.\n"));
     }
 }
 
@@ -588,6 +588,14 @@ static char *next_command(const struct guide_talk *t, const char *group)
                : friendline_get_all(&engine, group);
 }
 
+static enum guidesay_dht dht_consent(const struct guide_talk *t)
+{
+    if (!t->hosts) {
+        return GUIDESAY_DHT_KNOWN;
+    }
+    return t->agrees_to_dht ? GUIDESAY_DHT_ASKED : GUIDESAY_DHT_UNTOLD;
+}
+
 static bool invite(struct guide_talk *t, const struct command *c)
 {
     struct rows made;
@@ -607,7 +615,7 @@ static bool invite(struct guide_talk *t, const struct command *c)
         &made, next,
         advice != NULL && CALL(t, COMMAND_HOST) &&
             text_equal(advice, rows_value(&t->last->rows, "advice")),
-        t->hosts && !t->agrees_to_dht);
+        dht_consent(t));
     if (c->with_code) {
         char *code = plainout_code(field(&made, "line"), true);
 
@@ -708,7 +716,7 @@ static bool found_group(struct guide_talk *t, const struct lineparse *line,
     }
     t->agrees_to_dht = t->guide->may_use_dht && t->tracker == NULL;
     if (t->agrees_to_dht) {
-        say(_("Friends find you via BitTorrent's public DHT, which sees your "
+        say(_("Invitations use BitTorrent's public DHT, which sees your "
               "address."));
     }
     return confirm_share(t, line, *group) &&

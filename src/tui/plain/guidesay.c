@@ -60,13 +60,22 @@ static void add_word(char **line, const char *word)
 }
 
 static void say_reach(const struct rows *invitation, bool host_explains,
-                      bool announces_dht)
+                      enum guidesay_dht consent)
 {
+    const char *reach = rows_value(invitation, "reach");
     const char *dht = rows_value(invitation, "dht");
     const char *limit = rows_value(invitation, "limit");
     const char *advice = rows_value(invitation, "advice");
 
-    if (announces_dht && dht != NULL) {
+    /* The question has used up the words of a first share. */
+    if (consent == GUIDESAY_DHT_ASKED && host_explains) {
+        if (text_equal(reach, "home")) {
+            limit = _("Your own network only.");
+        } else if (text_equal(reach, "computer")) {
+            limit = _("This computer only.");
+        }
+    }
+    if (consent == GUIDESAY_DHT_UNTOLD && dht != NULL) {
         if (text_equal(dht, "published") || limit == NULL) {
             prose_print(1, "%s\n", rows_value(invitation, "dht_news"));
         } else {
@@ -92,7 +101,7 @@ static long long number(const struct rows *fields, const char *key)
 }
 
 void guidesay_invitation(const struct rows *invitation, const char *next,
-                         bool host_explains, bool announces_dht)
+                         bool host_explains, enum guidesay_dht consent)
 {
     const unsigned uses = (unsigned)number(invitation, "uses");
     char *day = newcomer_day(number(invitation, "until"));
@@ -112,7 +121,7 @@ void guidesay_invitation(const struct rows *invitation, const char *next,
                     uses, day);
     }
     prose_print(1, "\n    `%s`\n\n", line);
-    say_reach(invitation, host_explains, announces_dht);
+    say_reach(invitation, host_explains, consent);
     mem_free_secret(line);
     mem_free_secret(code);
     free(day);

@@ -19,6 +19,13 @@ struct guidesay_items {
     uint64_t size;
 };
 
+/* Whether the user knows that the tracker may use the DHT. */
+enum guidesay_dht {
+    GUIDESAY_DHT_KNOWN,  /* the tracker was not started just now */
+    GUIDESAY_DHT_ASKED,  /* the question before its start has named the DHT */
+    GUIDESAY_DHT_UNTOLD, /* no question has, so the invitation does */
+};
+
 /* Print a summary of `items` on standard output. */
 void guidesay_shared(const struct guidesay_items *items);
 
@@ -26,12 +33,9 @@ void guidesay_shared(const struct guidesay_items *items);
  * then runs `next`, followed by any limit on who can reach the tracker.
  *
  * With `host_explains`, refer to `p2ptui host`, which gives the same advice,
- * instead of printing the advice. With `announces_dht`, say that the tracker
- * uses the DHT: the user has just started it, and no question has mentioned the
- * DHT.
- */
+ * instead of printing the advice. */
 void guidesay_invitation(const struct rows *invitation, const char *next,
-                         bool host_explains, bool announces_dht);
+                         bool host_explains, enum guidesay_dht consent);
 
 /* The recovery note from the reply to COMMAND_NOTE, as styled text like that of
  * prose_format(). Release it with mem_free_secret(). */

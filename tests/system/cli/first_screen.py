@@ -70,7 +70,7 @@ def play(net: netlab.Net, columns: int) -> None:
         if has_systemd:
             ann.environment.update(mock_systemd(ann.home, ann.environment['PATH']))
         said = ann.begin(SHARE, 80)
-        check(("at boot, until 'p2ptui host stop'" in ' '.join(said.split()))
+        check(("autostarts until 'p2ptui host stop'" in ' '.join(said.split()))
               == has_systemd, 'it tells of a tracker that starts with the computer')
         sent = command_in(said)
         check(sent.replace(ann.host.name + '/', '') == JOIN.replace('INVITATION', sent.split()[2]),
@@ -109,10 +109,24 @@ def play_apart(net: meetlib.Internet) -> None:
         ann.type('p2ptui host stop')
 
 
+def play_without_dht(net: netlab.Net) -> None:
+    """The most is said: the question names the DHT, which then does not answer."""
+    with HomeLab() as lab:
+        ann = Person(lab, net.host('ann', behind=net.router('alone')), 80)
+        os.mkdir(ann.home + '/photos')
+        make_file(ann.home + '/photos/' + PHOTOS[0], 1000)
+        ann.environment.update(mock_systemd(ann.home, ann.environment['PATH']))
+        del ann.environment['P2PTUI_NET_ROUTER']
+        said = ann.begin(SHARE, 80)
+        check('public DHT' in said and 'own network' in said, 'she is told of both')
+        ann.type('p2ptui host stop')
+
+
 def main() -> None:
     with netlab.Net() as net:
         for columns in 80, 40:
             play(net, columns)
+        play_without_dht(net)
     with meetlib.Internet() as internet:
         play_apart(internet)
 
