@@ -41,6 +41,7 @@ struct row_file rows_fold_sum(const struct rows *files,
     const struct row_file *first = &files->files[directory->members[0]];
     struct row_file sum = {.group = first->group,
                            .publisher = first->publisher,
+                           .credit = first->credit,
                            .state = TRANSFER_NONE,
                            .is_directory = true};
 
@@ -52,8 +53,8 @@ struct row_file rows_fold_sum(const struct rows *files,
         sum.files += f->is_directory ? f->files : 1;
         sum.files_here += count_here(f);
         sum.time = MAX(sum.time, f->time);
-        if (!text_equal(sum.publisher, f->publisher)) {
-            sum.publisher = NULL;
+        if (!text_equal(rows_file_author(&sum), rows_file_author(f))) {
+            sum.publisher = sum.credit = NULL;
         }
         if (f->state == TRANSFER_LOADING) {
             sum.state = TRANSFER_LOADING;

@@ -14,7 +14,7 @@ void rows_fold(struct name_fold *out, const struct rows *files,
                const char *prefix);
 
 /* Returns the row of a subdirectory, without a name. Its `time` is the newest,
- * and its `publisher` is NULL if there are several. The texts are borrowed. */
+ * and it has no author if its files have several. The texts are borrowed. */
 struct row_file rows_fold_sum(const struct rows *files,
                               const struct name_fold_entry *directory);
 

@@ -22,6 +22,7 @@ static void add_directory(struct rows *out, const struct rows *items,
     *row = rows_fold_sum(items, e);
     row->group = mem_strdup(row->group);
     row->publisher = mem_strdup(row->publisher);
+    row->credit = mem_strdup(row->credit);
     row->name = name_fold_label(name, from, e->end);
     row->item_name = mem_strndup(name, e->end);
 }
