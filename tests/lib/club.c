@@ -214,6 +214,12 @@ bool group_is_parted(const struct group *g)
     return the_club.is_parted;
 }
 
+struct chronicle *group_chronicle(const struct group *g)
+{
+    (void)g;
+    return NULL;
+}
+
 struct membership *group_membership(const struct group *g)
 {
     (void)g;
