@@ -158,6 +158,8 @@ def plain_name(lab: Lab) -> None:
     check(len(eve.do('contents family ALBUM')) == 2, 'also in another case, and for any command')
     ben.do('upload_file %s family' % fill(ben.home + '/album', {'his': 40}))
     eve.refused('download_file family album', 'invalid')
+    for member in dan, eve:
+        check(len(member.do('list_files family')) == 5, 'all five items stay listed')
 
 
 def main() -> None:
