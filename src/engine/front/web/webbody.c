@@ -21,6 +21,7 @@
 #include "engine/front/web/websource.h"
 #include "engine/front/web/webthumb.h"
 #include "engine/front/web/web_ratelimit.h"
+#include "engine/front/web/webtree.h"
 #include "engine/front/web/webviewer.h"
 #include "engine/front/web/webwait.h"
 #include "engine/front/web/webzip.h"
@@ -509,12 +510,12 @@ static void start(struct webbody *b, size_t count)
     pump(b);
 }
 
-/* Of the whole group with NULL. */
+/* Of the group's top or directory with NULL. */
 static void send_zip(struct webbody *b, const struct webpath *p)
 {
     const struct webroute *r = b->route;
-    char *title = p != NULL ? webpath_name(r->items[0]->manifest, p)
-                            : mem_strdup(r->group);
+    char *title =
+        p != NULL ? webpath_name(r->items[0]->manifest, p) : webtree_name(r);
     char *name = mem_printf("%s.zip", title);
 
     b->layout =
@@ -591,7 +592,7 @@ static void send_file(struct webbody *b, const struct webpath *p)
 {
     const struct webroute_item *item = b->route->items[0];
     const struct manifest_file *f = &item->manifest->files[p->first];
-    char *name = webpath_name(item->manifest, p);
+    char *name = webtree_file_name(b->route, p);
     const char *type = webpath_type(name);
     bool is_inline = type != NULL && strcmp(b->request->query, "download") != 0;
     char etag[2 * sizeof f->root + 3] = "\"empty\"";
@@ -694,7 +695,7 @@ static void add_slash(struct webbody *b)
     finish(b);
 }
 
-/* The group's top with NULL. */
+/* The group's top or directory with NULL. */
 static void send_folder(struct webbody *b, const struct webpath *p)
 {
     if (b->route->wants_zip) {

@@ -14,9 +14,11 @@
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/webroute.h"
 #include "engine/front/web/websearch.h"
+#include "engine/front/web/webtree.h"
 #include "engine/front/web/webviewer.h"
 #include "util/bitfield.h"
 #include "util/mem.h"
+#include "util/name_fold.h"
 #include "wire/httpreq.h"
 #include "wire/manifest.h"
 
@@ -50,21 +52,15 @@ static char *form_of(const struct webroute *r, const char *language)
 static void fill_from_group(struct webcontents *c, const struct webroute *r,
                             struct websearch *search)
 {
-    size_t item = 0;
-
     c->page.sharer = r->maker;
-    c->page.entries = r->entries;
-    c->page.count = r->entry_count;
     c->page.left_out = r->left_out;
-    for (size_t i = 0; search != NULL && i < r->entry_count; i++) {
-        if (r->entries[i].is_folder) {
-            websearch_add_item(search, &r->entries[i], r->items[item]->manifest,
-                               r->changed[item]);
-            item++;
-        } else {
-            websearch_add_item(search, &r->entries[i], NULL, NULL);
-        }
+    if (search != NULL) {
+        webtree_search(r, search);
+        return;
     }
+    c->entries = webtree_list(r, true, &c->count);
+    c->page.entries = c->entries;
+    c->page.count = c->count;
 }
 
 static void fill_from_item(struct webcontents *c, const struct webroute *r,
@@ -143,19 +139,19 @@ bool webcontents_write_viewer(const struct webroute *r,
                               struct webviewer *v, struct buf *out)
 {
     const struct manifest *m = r->items[0]->manifest;
-    struct webpage page = {.language = webfields_language(request),
-                           .entries = r->entries,
-                           .count = r->entry_count};
-    struct webpath folder;
+    struct webpage page = {.language = webfields_language(request)};
     bool is_written;
 
     v->name = strrchr(request->path, '/') + 1;
     v->mtime = m->files[file].has_mtime ? m->files[file].mtime : 0;
-    if (!m->is_directory) { /* its neighbours are the group's items */
-        return webviewer_write(&page, v, out);
+    if (m->is_directory) {
+        const struct webpath folder = webpath_parent(m, file);
+
+        page.entries = webpath_list(m, &folder, r->changed[0], &page.count);
+    } else { /* folding would hide an item that the URL names flat */
+        page.entries = webtree_list(
+            r, strstr(v->name, NAME_FOLD_SEPARATOR) == NULL, &page.count);
     }
-    folder = webpath_parent(m, file);
-    page.entries = webpath_list(m, &folder, r->changed[0], &page.count);
     is_written = webviewer_write(&page, v, out);
     webpath_free_list(page.entries, page.count);
     return is_written;

@@ -116,7 +116,8 @@ static void put_row(const struct webhtml *w, const struct webpage_entry *e,
         webhtml_put(w, e->is_folder ? "<i class=\"folder\">" : "<i>");
         webhtml_icon(w, icon_of(e));
         /* The cover is transparent if the folder has no picture. */
-        if (e->file_count > 0 && e->is_folder && can_scale) {
+        if (e->file_count > 0 && e->is_folder && !e->has_no_cover &&
+            can_scale) {
             webhtml_url(w, "<img alt=\"\" loading=\"lazy\" src", e->name,
                         "/?thumb");
             webhtml_put(w, ">");

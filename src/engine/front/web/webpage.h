@@ -49,6 +49,7 @@ struct webpage_entry {
     uint64_t file_count; /* for a folder: number of files below it */
     int64_t mtime;       /* seconds since 1970; 0 when unknown */
     bool is_folder;
+    bool has_no_cover; /* for a folder: it has no ?thumb */
 };
 
 struct webpage {

@@ -27,6 +27,7 @@
 #include "util/clock.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/name_fold.h"
 #include "util/spelling.h"
 #include "wire/manifest.h"
 
@@ -394,11 +395,22 @@ static void note_labelled(void *arg, struct catalog_file *f)
     }
 }
 
-static const struct catalog_file *find_labelled(struct webroute *r,
-                                                const struct catalog *k)
+/* The URL's path up to `end`, as a flat name; free(). */
+static char *flat_path(const struct webroute *r, const char *end)
 {
-    size_t length = strcspn(r->path + 1, "/");
-    char *wanted = mem_strndup(r->path + 1, length);
+    char *path = mem_strndup(r->path + 1, (size_t)(end - (r->path + 1)));
+    char *flat = name_fold_flat(path);
+
+    free(path);
+    return flat;
+}
+
+/* The item that the URL's path up to `end` names, or NULL. */
+static const struct catalog_file *find_labelled(const struct webroute *r,
+                                                const struct catalog *k,
+                                                const char *end)
+{
+    char *wanted = flat_path(r, end);
     const char *open = strrchr(wanted, '(');
     struct label_search n = {r, k, .wanted = wanted};
 
@@ -410,9 +422,29 @@ static const struct catalog_file *find_labelled(struct webroute *r,
         visit_namesakes(&n, name, note_labelled);
         free(name);
     }
-    r->rest = r->path + 1 + length;
     free(wanted);
     return n.file;
+}
+
+/* The file that the URL's path names, or the folder that it leads into. Sets
+ * `r->rest` and `r->prefix` if there is one. */
+static const struct catalog_file *find_on_path(struct webroute *r,
+                                               const struct catalog *k)
+{
+    const char *at = r->path + 1;
+
+    while (*at != '\0' && at - r->path < WEBPAGE_NAME_MAX) {
+        const char *end = at + strcspn(at, "/");
+        const struct catalog_file *f = find_labelled(r, k, end);
+
+        if (f != NULL && (f->is_directory || *end == '\0')) {
+            r->rest = end;
+            r->prefix = flat_path(r, at);
+            return f;
+        }
+        at = end + (*end == '/');
+    }
+    return NULL;
 }
 
 /* The date of a single file, from this computer's copy; 0 for other items. The
@@ -507,6 +539,29 @@ static void note_pause(struct webroute *r, const struct catalog_file *f)
     }
 }
 
+static bool is_in_directory(const struct webroute *r, const struct catalog *k,
+                            const struct catalog_file *f)
+{
+    /* A label differs from the name only by escapes, or from a " (" on. */
+    const size_t same = strcspn(r->prefix, " ");
+    char *name;
+    bool is;
+
+    if ((strncmp(f->name, r->prefix, same) != 0 &&
+         strchr(f->name, '%') == NULL) ||
+        !is_covered(r, f)) {
+        return false;
+    }
+    if (r->prefix[0] == '\0') {
+        return true;
+    }
+    name = label(r, k, f);
+    is = name_fold_is_below(name, r->prefix);
+    free(name);
+    return is;
+}
+
+/* List the items below `r->prefix`. */
 static enum webroute_outcome list_group(struct webroute *r,
                                         const struct catalog *k)
 {
@@ -520,7 +575,7 @@ static enum webroute_outcome list_group(struct webroute *r,
     r->entries = mem_calloc(most, sizeof *r->entries);
     r->items = mem_calloc(needs_items ? most : 0, sizeof(void *));
     while (r->entry_count < most && (f = catalog_next(k, &cursor)) != NULL) {
-        if (!is_covered(r, f) || !add_entry(r, k, f)) {
+        if (!is_in_directory(r, k, f) || !add_entry(r, k, f)) {
             continue;
         }
         note_pause(r, f);
@@ -533,6 +588,30 @@ static enum webroute_outcome list_group(struct webroute *r,
     }
     return r->entry_count == 0 && r->left_out > 0 ? WEBROUTE_UNAVAILABLE
                                                   : WEBROUTE_GROUP;
+}
+
+/* For a path that names no item. Returns WEBROUTE_NO_FILE, with nothing listed,
+ * if it is no directory either. */
+static enum webroute_outcome list_directory(struct webroute *r,
+                                            const struct catalog *k)
+{
+    const char *end = r->path + strlen(r->path);
+    char *flat = flat_path(r, end);
+    enum webroute_outcome outcome;
+
+    r->prefix =
+        mem_printf("%s%s", flat, end[-1] == '/' ? "" : NAME_FOLD_SEPARATOR);
+    free(flat);
+    outcome = list_group(r, k);
+    if (outcome != WEBROUTE_GROUP || r->entry_count > 0) {
+        return outcome;
+    }
+    free(r->entries);
+    free(r->items);
+    r->entries = NULL;
+    r->items = NULL;
+    mem_set_string(&r->prefix, "");
+    return WEBROUTE_NO_FILE;
 }
 
 static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
@@ -550,10 +629,21 @@ static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
     r->is_at_home = r->all->setup.kind == WEBSERVER_HOME;
     r->is_of_group = scope.name == NULL;
     if (r->is_of_group && strlen(r->path) <= 1) {
+        r->prefix = mem_strdup("");
         return list_group(r, k);
     }
-    f = r->is_of_group ? find_labelled(r, k)
+    f = r->is_of_group ? find_on_path(r, k)
                        : find_named(r, k, scope.name, NULL);
+    if (f == NULL && r->is_of_group) {
+        const enum webroute_outcome outcome = list_directory(r, k);
+
+        if (outcome != WEBROUTE_NO_FILE) {
+            return outcome;
+        }
+        /* A file's name may be repeated after it (webpath_find()). */
+        r->rest = r->path + 1 + strcspn(r->path + 1, "/");
+        f = find_labelled(r, k, r->rest);
+    }
     if (f == NULL) {
         return r->is_of_group ? WEBROUTE_NO_FILE : WEBROUTE_NO_LINK;
     }
@@ -764,6 +854,7 @@ void webroute_end(struct webroute *r)
     free(r->address);
     free(r->group);
     free(r->top);
+    free(r->prefix);
     free(r->maker);
     webinbox_unref(r->upload.inbox);
     free(r->upload.top);

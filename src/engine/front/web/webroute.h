@@ -40,8 +40,9 @@ enum webroute_outcome {
     WEBROUTE_NO_FILE,
     WEBROUTE_UNAVAILABLE,
     WEBROUTE_TOO_MANY,
-    /* The group's top: `entries`. `items` has all of them for a ZIP, and the
-     * folders among them for a search, in the same order. */
+    /* The group's top, or a directory (webtree.h): `entries` has the items
+     * below it. `items` has all of them for a ZIP, and the folders among them
+     * for a search, in the same order. */
     WEBROUTE_GROUP,
     WEBROUTE_ITEM, /* the path `rest` below `top` in `items[0]` */
 };
@@ -69,7 +70,8 @@ struct webroute {
     enum webroute_outcome outcome;
     /* The group's name, and the link's path inside its item or "". */
     char *group, *top;
-    char *maker; /* name of the user who made the link */
+    char *prefix; /* of the directory in a group's link; else NULL */
+    char *maker;  /* name of the user who made the link */
     bool is_of_group, is_at_home;
     const char *rest; /* points into `path` */
     int64_t until;

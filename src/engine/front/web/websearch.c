@@ -178,7 +178,7 @@ static void search_entry(void *level, const struct webpage_entry *e,
         s->found++;
         keep(strcmp(key, s->key) == 0 ? &s->exact : &s->others, in->path, e);
     }
-    if (e->is_folder) {
+    if (e->is_folder && in->manifest != NULL) {
         char *path = mem_printf("%s%s/", in->path, e->name);
         char *path_key = mem_printf("%s%s/", in->key, key);
         struct search_level below = {s, in->manifest, in->left_out, path,
@@ -200,15 +200,18 @@ void websearch_add_folder(struct websearch *s, const struct manifest *m,
     webpath_visit(m, folder, left_out, search_entry, &top);
 }
 
-void websearch_add_item(struct websearch *s, const struct webpage_entry *item,
+void websearch_add_item(struct websearch *s, const char *path,
+                        const struct webpage_entry *item,
                         const struct manifest *m,
                         const struct bitfield *left_out)
 {
-    struct search_level top = {s, m, left_out, "", ""};
-    const struct webpath all = {.count = item->is_folder ? m->file_count : 0,
+    char *key = spelling_loose_key(path);
+    struct search_level in = {s, m, left_out, path, key};
+    const struct webpath all = {.count = m != NULL ? m->file_count : 0,
                                 .is_folder = item->is_folder};
 
-    search_entry(&top, item, &all);
+    search_entry(&in, item, &all);
+    free(key);
 }
 
 static void sort(const struct matches *kept)

@@ -33,9 +33,11 @@ void websearch_add_folder(struct websearch *s, const struct manifest *m,
                           const struct webpath *folder,
                           const struct bitfield *left_out);
 
-/* Search an entry of a group's page. If it is a folder, its files in `m` are
- * searched too; else the last two arguments are ignored. */
-void websearch_add_item(struct websearch *s, const struct webpage_entry *item,
+/* Search an entry of a group's page, in the directory `path`, which is "" or
+ * ends with a slash. Unless `m` is NULL, that folder's files are searched too.
+ */
+void websearch_add_item(struct websearch *s, const char *path,
+                        const struct webpage_entry *item,
                         const struct manifest *m,
                         const struct bitfield *left_out);
 

@@ -10,7 +10,9 @@
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/webroute.h"
 #include "util/bitfield.h"
+#include "util/map.h"
 #include "util/mem.h"
+#include "util/name_fold.h"
 #include "wire/manifest.h"
 #include "wire/zip.h"
 
@@ -139,6 +141,45 @@ static void add_folder(struct webzip *z, const struct webpath *p)
     add_span(z, p, slash != NULL ? slash + 1 : z->folder);
 }
 
+/* Whether an item of a group's ZIP can lie at its served `path`: that is how
+ * its unique `label` reads, and none of the `labels` is a directory of it. */
+static bool can_unfold(const char *label, const char *path,
+                       const struct map *labels)
+{
+    char *flat = name_fold_flat(path);
+    bool can = strcmp(flat, label) == 0;
+    size_t length = 0;
+
+    for (const char *at = path; can && *at != '\0'; at++) {
+        can = *at != '/' || map_get(labels, flat, length) == NULL;
+        length += *at == '/' ? strlen(NAME_FOLD_SEPARATOR) : 1;
+    }
+    free(flat);
+    return can;
+}
+
+static void add_items(struct webzip *z)
+{
+    const struct webroute *r = z->route;
+    struct map *labels = map_new();
+
+    for (size_t i = 0; i < r->item_count; i++) {
+        (void)map_put_text(labels, r->entries[i].name, labels);
+    }
+    for (size_t i = 0; i < r->item_count; i++) {
+        const struct manifest *m = r->items[i]->manifest;
+        const struct webpath all = {.count = m->file_count};
+        const char *name = r->entries[i].name;
+
+        if (m->served_path != NULL &&
+            can_unfold(name, m->served_path, labels)) {
+            name = m->served_path;
+        }
+        add_span(z, &all, name);
+    }
+    map_free(labels, NULL);
+}
+
 struct webzip *webzip_new(const struct webroute *r,
                           const struct webpath *folder, bool is_for_windows)
 {
@@ -149,12 +190,8 @@ struct webzip *webzip_new(const struct webroute *r,
                          .is_for_windows = is_for_windows};
     if (folder != NULL) {
         add_folder(z, folder);
-        return z;
-    }
-    for (size_t i = 0; i < r->item_count; i++) {
-        const struct webpath all = {.count = r->items[i]->manifest->file_count};
-
-        add_span(z, &all, r->entries[i].name);
+    } else {
+        add_items(z);
     }
     return z;
 }

@@ -1,0 +1,58 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A group's link shows served directories, and flat URLs keep working."""
+import io
+import zipfile
+from pathlib import Path
+from urllib.parse import quote
+
+from clientlib import Lab, check, run
+from linklib import BROWSER, get, rows, write
+
+ODD = '<b>"50% #1?'
+SERVED = ['raw/2026/a.txt', 'raw/2026/b.png', 'raw/2026/c.png', 'raw/notes', 'lone/x',
+          ODD + '/1', ODD + '/2', 'album/x', 'album/y']
+
+
+def walk(url: str) -> list[str]:
+    return [path for name in rows(url + '?page=1')
+            for path in ([name + below for below in walk(url + quote(name))]
+                         if name.endswith('/') else [name])]
+
+
+def zipped(url: str) -> dict[str, str]:
+    with zipfile.ZipFile(io.BytesIO(get(url + '?zip').body)) as archive:
+        return {name: archive.read(name).decode() for name in archive.namelist()}
+
+
+def main() -> None:
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        for path in SERVED:
+            write(Path(lab.path('served', path)), path)
+        anna.do('serve %s club' % lab.path('served'))
+        anna.do('upload_file %s club' % write(Path(lab.path('album', 'x')), 'folder').parent)
+        url = anna.do('link club --local')['url']
+        write(Path(lab.path('served', 'raw/later')), 'later')
+        anna.do('serve %s club' % lab.path('served'))
+
+        texts = {path: path for path in SERVED[:4] + SERVED[5:7]}
+        texts.update({'album/x': 'folder', 'album--x': 'album/x', 'album--y': 'album/y'})
+        check({path: get(url + quote(path)).body.decode() for path in walk(url)}
+              == {**texts, 'lone--x': 'lone/x'}, 'the pages lead to every file')
+        check(rows(url + 'raw/') == ['2026/', 'notes'], 'a directory has a page')
+        check(all(get(url + quote(path.replace('/', '--'))).body.decode() == path
+                  for path in SERVED), 'flat URLs work')
+        check([get(url + path).status for path in ('raw', 'raw/later', 'raw/none/', 'ra/')]
+              == [302, 404, 404, 404], 'other paths')
+        check(all(b'<b>"' not in get(page, BROWSER).body
+                  for page in (url, url + quote(ODD) + '/', url + '?q=50')), 'text stays text')
+        check(rows(url + 'raw/?q=2026+a.') == ['2026/a.txt'] and rows(url + '?q=raw') == ['raw/'],
+              'a search finds what the pages list')
+        check(all(get(url + path + '?view', BROWSER).status == 200
+                  for path in ('raw/2026/b.png', 'raw--2026--b.png')), 'the viewer')
+        check(zipped(url + 'raw/2026/') == {path: path for path in SERVED[:3]}, "a directory's ZIP")
+        check(zipped(url) == {**texts, 'lone/x': 'lone/x'}, "the group's ZIP")
+
+
+run(main)
