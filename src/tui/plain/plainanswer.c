@@ -173,9 +173,10 @@ static void word_download(struct answer *a)
 /* The answer to `get` of a served directory is that of `follow --once`. */
 static void word_directory(struct answer *a)
 {
-    char *path = wording_path(a->rows->follows->path);
+    const struct row_follow *f = a->rows->follows;
+    char *path = wording_path(f->path);
 
-    SAY(a, _("{Saved} the selected files in *%s*.\n"), path);
+    SAY(a, _("{Saved} *%s* in *%s*.\n"), f->name, path);
     free(path);
 }
 

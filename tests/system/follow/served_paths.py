@@ -132,6 +132,10 @@ def commands(lab: Lab, anna: Client, bob: Client) -> None:
     for verb in ['look', 'copies', 'get', 'info', 'verify', 'versions', 'pause', 'resume', 'follow',
                  'unfollow', 'remove']:
         user.expect(0, verb, 'club', 'raw/2026/a.csv')
+    for verb in 'follow', 'link':
+        check('served directory' in user.expect(5, verb, 'club', 'raw').stderr, verb + ' says why')
+    check('Saved raw/2026 in ' in converse(user.program + ['get', 'club', 'raw/2026/'], user.home,
+                                           user.environment, {})[1], 'get names the directory')
     anna.do('unpublish club raw/2026/b.csv')
     check('raw--2026--b.csv' not in listed(anna), 'unpublish takes a path')
 

@@ -69,6 +69,13 @@ static bool takes_directory(const struct command *command)
             command->text == NULL);
 }
 
+/* These need a listed item, so their words can mean nothing but the directory.
+ */
+static bool refuses_directory(const struct command *command)
+{
+    return command->kind == COMMAND_FOLLOW || command->kind == COMMAND_LINK;
+}
+
 static bool takes_inside(const struct command *command)
 {
     const enum command_kind kind = command->kind;
@@ -356,17 +363,35 @@ static void probe_directory(struct served_lookup *l)
     }
 }
 
+static void refuse_directory(struct served_lookup *l, const struct catalog *k)
+{
+    const char *words = l->task->command->name;
+    struct err e = {0};
+
+    if (catalog_folder_length(k, words) > 0 ||
+        count_below(k, l->directory.prefix) < NAME_FOLD_LEAST) {
+        give_up(l);
+        return;
+    }
+    err_set(&e, P2P_ENOENT,
+            _("%s is a served directory; name a file in it, or only the group"),
+            words);
+    finish(l, e.code, e.text);
+}
+
 static void try_directory(struct served_lookup *l)
 {
     const struct command *command = l->task->command;
     const struct catalog *k = list_of(l);
 
-    if (k != NULL && takes_directory(command) &&
+    if (k != NULL && (takes_directory(command) || refuses_directory(command)) &&
         !names_item(k, command->name)) {
         l->directory.prefix = catalog_paths_directory(k, command->name);
     }
     if (l->directory.prefix == NULL) {
         give_up(l);
+    } else if (refuses_directory(command)) {
+        refuse_directory(l, k);
     } else if (is_get(command)) {
         probe_directory(l);
     } else {
@@ -563,23 +588,30 @@ bool servedpath_has_file(struct core *c, const char *group, const char *path)
 bool servedpath_is_possible(struct core *c, const struct command *command)
 {
     const char *words = command->name;
+    const bool is_bare = words != NULL && strchr(words, '/') == NULL;
     const struct catalog *k;
+    bool may_be_new;
 
     if (words == NULL || words[0] == '/' || words[0] == '.') {
         return false; /* hidden names are not served */
     }
-    if ((strchr(words, '/') == NULL && !takes_directory(command)) ||
-        transfer_row_named(c, command->group, words) != NULL) {
+    if (is_bare && !takes_directory(command) && !refuses_directory(command)) {
+        return false;
+    }
+    if (transfer_row_named(c, command->group, words) != NULL) {
         return false;
     }
     k = stored_list(c, command->group);
+    /* A better refusal is not worth a second wait for the tracker. */
+    may_be_new = !is_bare || takes_directory(command);
     if (k == NULL) {
-        return true;
+        return may_be_new;
     }
     if (names_item(k, words)) {
         return false;
     }
-    return catalog_folder_length(k, words) == 0 || catalog_paths_has(k, words);
+    return (may_be_new && catalog_folder_length(k, words) == 0) ||
+           catalog_paths_has(k, words);
 }
 
 void servedpath_resolve(struct task *t, servedpath_cb *cb)

@@ -42,6 +42,12 @@ void follow_subtree_free(struct follow_subtree *s)
     }
 }
 
+char *follow_subtree_name(const struct follow_subtree *s)
+{
+    return s->path != NULL ? mem_strndup(s->path, strlen(s->path) - 1)
+                           : name_fold_path(s->prefix);
+}
+
 static int choose_named(struct follow_subtree *s, const struct catalog *k,
                         const char *names, struct err *e)
 {

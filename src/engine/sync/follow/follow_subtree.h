@@ -18,6 +18,9 @@ struct manifest;
 struct follow_subtree *follow_subtree_new(const char *prefix, const char *path);
 void follow_subtree_free(struct follow_subtree *s); /* NULL is allowed. */
 
+/* Returns the directory's path for display; free(). */
+char *follow_subtree_name(const struct follow_subtree *s);
+
 /* Narrow `s` to the items `names`, one per line, unless that is NULL. Returns
  * 0, or an error if one of them, or the whole directory, is not in `k`. */
 int follow_subtree_choose(struct follow_subtree *s, const struct catalog *k,

@@ -25,6 +25,7 @@
 #include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_room.h"
 #include "engine/sync/follow/follow_run.h"
+#include "engine/sync/follow/follow_subtree.h"
 #include "engine/sync/follow/follow_timing.h"
 #include "engine/sync/follow/follows_internal.h"
 #include "engine/sync/pending/pending.h"
@@ -110,7 +111,8 @@ static void add_row(struct rows *rows, struct follow_rule *r, bool is_new)
 {
     *(struct row_follow *)rows_add(rows) = (struct row_follow){
         .group = mem_strdup(r->group),
-        .name = mem_strdup(r->name),
+        .name = r->subtree != NULL ? follow_subtree_name(r->subtree)
+                                   : mem_strdup(r->name),
         .label = label_of(r),
         .path = mem_strdup(r->directory),
         .reason = follow_rule_group(r) == NULL
