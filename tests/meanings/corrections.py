@@ -200,6 +200,13 @@ CORRECTIONS: list[Correction] = [
 # Changes in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    "A group's link and its ZIP show served directories. Flat URLs still work; adjust scripts "
+    "that read the pages or the ZIP.":
+        'system/links/link_tree.py',
+    "FILE may be a served path. Words that are also FOLDER/INSIDE, or for get AUTHOR/NAME, "
+    "are refused; use a name from the error. Write a destination that is a served path as "
+    "./PATH.":
+        'system/follow/served_paths.py',
     'get --only to a new path fetches only those files, and makes a secondary copy, even if you '
     'have edited the main one. Leave out --only to replace that.':
         'system/downloads/backups.py',
