@@ -166,6 +166,11 @@ struct row_transfer {
     bool has_decayed; /* some of `changed` have, and are not published */
     bool is_original; /* shared from where it lies, not loaded */
     bool is_adopted;  /* a complete download that `remove` spares */
+    /* For a screen: whether a media player reads the item, and waits for data;
+     * the piece that it reads; and up to which percentage of its file it can go
+     * on without a gap. */
+    bool is_played, player_waits;
+    uint32_t played_piece, playable_percent;
     /* Of a folder that was shared here. The list (msgq/leftout.h) is only in
      * the answer to that command; else NULL. */
     char *left_out, *left_out_summary;

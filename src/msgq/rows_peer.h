@@ -31,6 +31,7 @@ struct row_peer {
      * percentage of its upload capacity in use. `own_use` occurs only in old
      * event recordings (tapes). */
     int32_t load, use, own_use;
+    int32_t last_use; /* for a screen: `use`, also while we ask for nothing */
     uint32_t queue;  /* our outstanding requests to it */
     int32_t rtt_ms;  /* -1 unknown */
     uint32_t pieces; /* how many pieces it has */

@@ -55,6 +55,7 @@ static const uint32_t characters[GLYPH_COUNT][GLYPH_TIERS] = {
     [GLYPH_SORTED_DOWN] = {0x25bc, 0x25bc, 'v'},
     [GLYPH_SORTED_UP] = {0x25b2, 0x25b2, '^'},
     [GLYPH_PAUSED] = {0x2551, 0x2551, '"'},
+    [GLYPH_PLAY] = {0x25b6, 0x25b6, '>'},
     [GLYPH_REUSED] = {0x2261, '%', '%'},
     [GLYPH_LIT] = {0x25cf, 0x2022, '*'},
     [GLYPH_HALF_LIT] = {0x25d0, '%', '%'},

@@ -63,6 +63,7 @@ enum glyph {
     GLYPH_SORTED_DOWN,
     GLYPH_SORTED_UP,
     GLYPH_PAUSED,
+    GLYPH_PLAY,   /* where a media player reads */
     GLYPH_REUSED, /* pieces that an older version gave */
     GLYPH_LIT,    /* a lamp: works, partly, not */
     GLYPH_HALF_LIT,

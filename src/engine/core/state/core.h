@@ -117,6 +117,7 @@ struct core {
     struct undo *undo;
     struct dedup_sources *dedup_sources;
     struct weblinks *web;
+    LIST_HEAD(, playback) playbacks;     /* the latest to read comes first */
     bool hosts, can_undo, is_double_nat; /* as in struct event_session */
     struct diary *diary;
     struct download_hook *download_hook;
