@@ -14,6 +14,7 @@
 #include "engine/front/command/grouplist.h"
 #include "engine/front/command/itemcmd.h"
 #include "engine/front/command/newscmd.h"
+#include "engine/front/web/playback.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/reach/reach_consent.h"
 #include "engine/local/disk/disk.h"
@@ -306,6 +307,7 @@ static void add_transfer(void *arg, const char *key, struct rows *rows)
         struct row_transfer *t = rows_add(rows);
 
         transfer_row_fill_listed(f->core, k, row, t);
+        playback_fill_row(f->core, row, t);
         t->places = transfer_row_places(f->core, k, row);
         t->is_only_here = filelist_is_only_here(f->core->files, row);
         t->is_orphan = continuation_is_gone(f->core, row->group, row->by);

@@ -68,6 +68,7 @@ struct webbody {
     uint64_t left, end;
     struct webpath scope; /* all that it may cause to be downloaded */
     bool needs_seek;
+    bool is_played; /* the reader seems to be a media player */
 
     /* Where that comes from, after a new version. */
     struct webrenewal *renewal; /* nothing is sent meanwhile */
@@ -248,6 +249,7 @@ static void open_item(struct webbody *b, size_t span, const struct webpath *p)
                                       .path = path,
                                       .is_patient = b->status == 0,
                                       .is_background = asks_for(b, "thumb"),
+                                      .is_played = b->is_played,
                                       .on_ready = pump,
                                       .arg = b});
         free(path);
@@ -613,6 +615,9 @@ static void send_file(struct webbody *b, const struct webpath *p)
     b->status = range.status;
     b->type = type != NULL ? type : "application/octet-stream";
     b->length = b->left = range.length;
+    /* Players know more formats than browsers, and ask for ranges. */
+    b->is_played = type != NULL ? is_inline && webpage_can_play(type)
+                                : b->request->range[0] != '\0';
     (void)buf_append_text(&b->fields, !is_inline ? WEBFIELDS_ATTACHMENT
                                       : webpage_can_play(type)
                                           ? WEBFIELDS_PLAYED

@@ -16,6 +16,7 @@
 
 #include "crypto/sha256.h"
 #include "engine/core/state/core.h"
+#include "engine/front/web/playback.h"
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/webpause.h"
 #include "engine/group/catalog/catalog.h"
@@ -86,7 +87,7 @@ struct websource {
     struct manifest *m;
     struct bitfield *left_out; /* of a look */
     uint32_t end_piece;        /* of the files below `path` */
-    bool is_background, is_local_only;
+    bool is_background, is_local_only, is_played;
     struct websource_turn turn;
 
     /* p2p-web */
@@ -96,6 +97,7 @@ struct websource {
 
     /* p2p-dl */
     LIST_ENTRY(websource) link;
+    struct playback playback;
     bool is_known, is_closed, is_waiting, has_ordered, was_held, saw_complete;
 };
 
@@ -419,6 +421,11 @@ static void try_answer(struct websource *s)
         rv = judge_wait(s, waited_ms);
     }
     s->is_waiting = rv == P2P_EAGAIN;
+    if (s->is_played) {
+        playback_move(s->all->core, &s->playback,
+                      &(struct playback_position){
+                          s->m, s->turn.file, s->turn.offset, s->is_waiting});
+    }
     if (!s->is_waiting) {
         s->turn.code = rv;
         mailbox_send(s->all->answers, ref(s));
@@ -463,6 +470,7 @@ static void forget(struct websource *s)
     if (t != NULL) {
         transfer_queue_read(t, s, 0, 0);
     }
+    playback_end(s->all->core, &s->playback);
     LIST_REMOVE(s, link);
     unref(s);
 }
@@ -731,6 +739,7 @@ struct websource *websource_open(struct websources *all,
     s->on_ready = setup->on_ready;
     s->arg = setup->arg;
     s->is_background = setup->is_background;
+    s->is_played = setup->is_played;
     s->is_local_only = setup->is_local_only;
     s->turn.is_patient = setup->is_patient;
     count = choice_find(s->m, s->path, strlen(s->path), &first);

@@ -56,6 +56,7 @@ struct websource_setup {
      * WEBSOURCE_FUTILE_MS nor WEBSOURCE_EPAUSED applies. */
     bool is_patient;
     bool is_background; /* do not give the range download priority */
+    bool is_played;     /* by a media player; see playback.h */
     bool is_local_only; /* fail with P2P_ENOENT instead of downloading */
     /* Called after P2P_EAGAIN, when the read should be repeated. It is never
      * called from inside a websource function. */

@@ -270,6 +270,7 @@ static void fill_use(const struct member *m, struct row_peer *row)
     const struct loadmeter_report *r = &m->meter.computer->heard;
 
     row->use = row->load >= 0 ? r->use : -1;
+    row->last_use = r->ms != 0 ? r->use : -1;
 }
 
 /* A digit for each of `parts` equal parts of `have`; free(). */
@@ -354,7 +355,7 @@ void swarm_get_peers(const struct swarm *s, struct rows *out)
             row->user = mem_strdup(y->user);
             row->address = mem_strdup(y->address);
             row->reason = mem_strdup(_("sent bad data and is banned"));
-            row->load = row->use = -1;
+            row->load = row->use = row->last_use = -1;
             row->rtt_ms = -1;
             row->bad_blocks = y->bad_blocks;
             row->way = WAY_NONE;

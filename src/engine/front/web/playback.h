@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: MIT */
+/* playback: where media players read, for the TUI. That is the position of the
+ * response, which is ahead of the picture by what the player has buffered. All
+ * functions run on p2p-dl. */
+#ifndef P2P_ENGINE_PLAYBACK_H
+#define P2P_ENGINE_PLAYBACK_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/queue.h>
+
+struct core;
+struct index_row;
+struct manifest;
+struct manifest_file;
+struct row_transfer;
+
+struct playback_position {
+    const struct manifest *manifest;  /* must live until playback_end() */
+    const struct manifest_file *file; /* of that manifest; not empty */
+    uint64_t offset;                  /* in the file, below its size */
+    bool is_waiting;                  /* for the data at `offset` */
+};
+
+/* One response to a player. A zeroed one has not begun. */
+struct playback {
+    LIST_ENTRY(playback) link;
+    struct playback_position at;
+};
+
+/* Begin `p` or move it. It must be ended before its memory is freed. */
+void playback_move(struct core *c, struct playback *p,
+                   const struct playback_position *at);
+void playback_end(struct core *c, struct playback *p); /* also if not begun */
+
+/* Set the fields of `out` that describe a player of this copy, if any. */
+void playback_fill_row(const struct core *c, const struct index_row *row,
+                       struct row_transfer *out);
+
+#endif /* P2P_ENGINE_PLAYBACK_H */
