@@ -16,6 +16,8 @@
 #include "util/mem.h"
 #include "util/text.h"
 
+enum { HASHES_MAX = 500 /* that one copy.list takes */ };
+
 bool keepers_is_other_member(const struct group *g, const char *user)
 {
     const struct roster *r = group_roster(g);
@@ -28,33 +30,26 @@ bool keepers_is_other_member(const struct group *g, const char *user)
     return false;
 }
 
-/* Of a seed in swarm.locate, or of a computer that is off in copy.list. */
-static const char *holder_of(const struct group *g, const json_t *one)
-{
-    const char *id = json_string_value(json_object_get(one, "user_id"));
-    const struct roster_member *m =
-        id != NULL ? roster_find(group_roster(g), id) : NULL;
-
-    if (json_is_true(json_object_get(one, "seed"))) {
-        return json_string_value(json_object_get(one, "user"));
-    }
-    return m != NULL && json_is_false(json_object_get(one, "online"))
-               ? m->card.name
-               : NULL;
-}
-
-/* One a line, each once, by the alphabet. */
-static char *names_of(const struct group *g, const json_t *peers)
+/* The other members in a list of copy.list that are online, or offline. One a
+ * line, each once, by the alphabet. */
+static char *names_of(const struct group *g, const json_t *copies,
+                      bool are_online)
 {
     char *lines = mem_strdup("");
     struct rows people;
 
     rows_init(&people, ROWS_MEMBERS);
-    for (size_t i = 0; i < json_array_size(peers) && i < KEEPERS_MAX; i++) {
-        const char *user = holder_of(g, json_array_get(peers, i));
+    for (size_t i = 0;
+         i < json_array_size(copies) && people.count < KEEPERS_MAX; i++) {
+        const json_t *copy = json_array_get(copies, i);
+        const char *id = json_string_value(json_object_get(copy, "user_id"));
+        const struct roster_member *m =
+            id != NULL ? roster_find(group_roster(g), id) : NULL;
 
-        if (keepers_is_other_member(g, user)) {
-            ((struct row_member *)rows_add(&people))->user = mem_strdup(user);
+        if (m != NULL && m != group_me(g) &&
+            json_is_true(json_object_get(copy, "online")) == are_online) {
+            ((struct row_member *)rows_add(&people))->user =
+                mem_strdup(m->card.name);
         }
     }
     rows_sort(&people, "user");
@@ -92,83 +87,133 @@ static char *own_computers(const struct core *c, const json_t *copies)
     return names;
 }
 
-/* A call to the tracker about a group. */
+/* A call of copy.list. */
 struct keepers_call {
     struct core *core;
-    char *group, *hash;
+    char *group;
+    json_t *hashes;
 };
 
-static void take_names(struct keepers_call *r, int code, const char *key,
-                       const json_t *list, const char *own)
+static void take_names(const struct core *c, const struct group *g,
+                       json_t *known, const json_t *copies)
 {
-    const struct group *g = code == 0 ? group_find(r->core, r->group) : NULL;
-    json_t *known =
-        g != NULL ? json_object_get(filelist_holders(r->core->files, r->group),
-                                    r->hash)
-                  : NULL;
+    char *online = names_of(g, copies, true), *off = names_of(g, copies, false);
+    char *own = own_computers(c, copies);
 
-    if (known != NULL) {
-        char *names = names_of(g, list);
-
-        json_object_set_new(known, key, json_string(names));
-        if (own != NULL) {
-            json_object_set_new(known, "own", json_string(own));
-        }
-        core_touch_file(r->core, r->group, r->hash);
-        free(names);
-    }
-    free(r->group);
-    free(r->hash);
-    free(r);
+    (void)json_object_del(known, "own");
+    json_object_update_new(known, json_pack("{s:s,s:s,s:s*}", "online", online,
+                                            "off", off, "own", own));
+    free(online);
+    free(off);
+    free(own);
 }
 
-static void on_peers(void *arg, int code, const char *text, json_t *result)
+static void take_answer(const struct keepers_call *r, const struct group *g,
+                        const json_t *lists)
 {
-    (void)text;
-    take_names(arg, code, "online", json_object_get(result, "peers"), NULL);
+    json_t *holders = filelist_holders(r->core->files, r->group);
+
+    for (size_t i = 0; i < json_array_size(r->hashes); i++) {
+        const char *hash = json_string_value(json_array_get(r->hashes, i));
+        json_t *known = json_object_get(holders, hash);
+
+        if (known == NULL) {
+            continue;
+        }
+        if (i < json_array_size(lists)) {
+            take_names(r->core, g, known, json_array_get(lists, i));
+        } else if (json_array_size(lists) > 0) {
+            /* The tracker cuts a long answer; the rest is asked for again. */
+            (void)json_object_del(known, "asked");
+        } else {
+            json_object_clear(known); /* the old names may be wrong */
+            json_object_set_new(known, "asked", json_true());
+        }
+        core_touch_file(r->core, r->group, hash);
+    }
 }
 
 static void on_copies(void *arg, int code, const char *text, json_t *result)
 {
     struct keepers_call *r = arg;
-    const json_t *list = json_array_get(json_object_get(result, "copies"), 0);
-    char *own = own_computers(r->core, list);
+    const json_t *lists = code == 0 ? json_object_get(result, "copies") : NULL;
+    const struct group *g =
+        r->core->is_stopping ? NULL : group_find(r->core, r->group);
 
     (void)text;
-    take_names(r, code, "off", list, own);
-    free(own);
+    if (g != NULL) {
+        take_answer(r, g, lists);
+    }
+    if (g != NULL && json_array_size(lists) > 0) {
+        keepers_ask(r->core);
+    }
+    json_decref(r->hashes);
+    free(r->group);
+    free(r);
 }
 
-static struct keepers_call *request_for(struct core *c, const char *group,
-                                        const char *hash)
+/* Add the hash of `f` (or NULL) to `hashes`, unless its names are current or
+ * under way. */
+static void add_if_unknown(json_t *holders, const struct catalog_file *f,
+                           json_t *hashes)
 {
-    const struct keepers_call call = {c, mem_strdup(group), mem_strdup(hash)};
+    json_t *known = f != NULL ? json_object_get(holders, f->hash) : NULL;
 
-    return mem_dup(&call, sizeof call);
+    if (f == NULL || f->piece_count == 0 ||
+        json_object_get(known, "asked") != NULL) {
+        return;
+    }
+    if (known == NULL && f->seeders + f->copies.off == 0) {
+        return;
+    }
+    if (known == NULL) {
+        known = json_object();
+        json_object_set_new(holders, f->hash, known);
+    }
+    json_object_set_new(known, "asked", json_true());
+    json_array_append_new(hashes, json_string(f->hash));
+}
+
+static json_t *unknown_hashes(struct core *c, const struct core_front *front)
+{
+    const struct catalog *k = filelist_loaded(c->files, front->group);
+    const struct group *g = group_find(c, front->group);
+    json_t *hashes = json_array(), *holders;
+    const struct catalog_file *f;
+    struct err e = {0};
+    size_t cursor = 0;
+
+    if (k == NULL || g == NULL) {
+        return hashes;
+    }
+    holders = filelist_holders(c->files, front->group);
+    if (front->name != NULL) {
+        add_if_unknown(holders, catalog_find(k, front->name, &e), hashes);
+    }
+    if (catalog_totals(k)->files > KEEPERS_FILES ||
+        group_roster(g)->member_count > KEEPERS_MEMBERS) {
+        return hashes;
+    }
+    while (json_array_size(hashes) < HASHES_MAX &&
+           (f = catalog_next(k, &cursor)) != NULL) {
+        add_if_unknown(holders, f, hashes);
+    }
+    return hashes;
 }
 
 static void ask_for(struct core *c, const struct core_front *front)
 {
-    const struct catalog *k = filelist_loaded(c->files, front->group);
-    json_t *known = filelist_holders(c->files, front->group);
-    struct err e = {0};
-    const struct catalog_file *f =
-        k != NULL ? catalog_find(k, front->name, &e) : NULL;
+    struct keepers_call call = {c, .hashes = unknown_hashes(c, front)};
 
-    if (f == NULL || f->seeders + f->copies.off == 0 || f->piece_count == 0 ||
-        json_object_get(known, f->hash) != NULL) {
+    if (json_array_size(call.hashes) == 0) {
+        json_decref(call.hashes);
         return;
     }
-    json_object_set_new(known, f->hash, json_object()); /* asked */
-    if (f->seeders > 0) {
-        route_call(c, front->group, "swarm.locate",
-                   json_pack("{s:s,s:i}", "hash", f->hash, "piece", 0),
-                   on_peers, request_for(c, front->group, f->hash));
-    }
+    call.group = mem_strdup(front->group);
     route_call(
         c, front->group, "copy.list",
-        json_pack("{s:s,s:[s]}", "group", front->group, "hashes", f->hash),
-        on_copies, request_for(c, front->group, f->hash));
+        json_pack("{s:s,s:O}", "group", front->group, "hashes", call.hashes),
+        on_copies, mem_dup(&call, sizeof call));
 }
 
 void keepers_ask(struct core *c)
@@ -176,7 +221,7 @@ void keepers_ask(struct core *c)
     for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
         const struct core_front *f = &c->fronts[i];
 
-        if (f->group != NULL && f->name != NULL && route_is_open(c, f->group)) {
+        if (f->group != NULL && route_is_open(c, f->group)) {
             ask_for(c, f);
         }
     }

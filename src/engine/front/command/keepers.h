@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* keepers: the names of who has all of a file that a screen shows. */
+/* keepers: the names of the members who have the files that a screen shows.
+ * One request covers many files, and is repeated only for those whose counts
+ * change. */
 #ifndef P2P_ENGINE_KEEPERS_H
 #define P2P_ENGINE_KEEPERS_H
 
@@ -8,7 +10,13 @@
 struct core;
 struct group;
 
-enum { KEEPERS_MAX = 50 };
+enum {
+    KEEPERS_MAX = 50, /* names for a file, online and offline each */
+    /* In a group with more files or members, only the selected file is asked
+     * for: the answer would be large, and a screen has no more initials. */
+    KEEPERS_FILES = 1000,
+    KEEPERS_MEMBERS = 26,
+};
 
 /* Ask the tracker for those that are not known; the rows of files tell them. */
 void keepers_ask(struct core *c);

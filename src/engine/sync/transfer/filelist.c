@@ -432,9 +432,9 @@ static void take_counts(struct group_list *s, json_t *notice)
     catalog_put_counts(s->files.catalog, notice);
     json_object_foreach(counts, hash, pair)
     {
-        if (json_object_del(s->fresh, hash) +
-                json_object_del(s->files.holders, hash) >
-            -2) {
+        /* The old names stay in sight until keepers.c has the new ones. */
+        (void)json_object_del(json_object_get(s->files.holders, hash), "asked");
+        if (json_object_del(s->fresh, hash) == 0) {
             core_touch_file(s->files.core, s->files.group, hash);
         }
     }
