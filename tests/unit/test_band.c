@@ -84,58 +84,170 @@ static int count_in(int side, enum theme_role role)
     return count;
 }
 
-static void band_closes_after_the_last_byte(void **state)
+/* The frames of the panes, and the titles of the file list's columns. */
+static char *skeleton(int width, int height)
+{
+    char *text = stage_draw(&s, width, height), *places = mem_strdup("");
+    const char *titles = strstr(text, "Name");
+    char *all;
+
+    for (int i = 0; i < width * height; i++) {
+        const uint32_t sign =
+            cells_at(&s.cells, i % width, i / width)->character;
+
+        if (sign == 0x256d || sign == 0x250f) { /* upper left corners */
+            char *before = places;
+
+            places = mem_printf("%s %d", before, i);
+            free(before);
+        }
+    }
+    assert_non_null(titles);
+    all = mem_printf("%s %.*s", places,
+                     (int)(strstr(titles, "Status") - titles), titles);
+    free(places);
+    free(text);
+    return all;
+}
+
+static void assert_skeleton(const char *expected, int width, int height)
+{
+    char *now = skeleton(width, height);
+
+    assert_string_equal(now, expected);
+    free(now);
+}
+
+static void panes_and_columns_keep_their_places(void **state)
+{
+    static const int sizes[][2] = {{80, 24}, {100, 30}, {120, 35}, {200, 50}};
+    struct event *files = fixture_files();
+
+    (void)state;
+    mem_set_string(&files->rows.files[5].name,
+                   "Wedding of Maria and Tom (all).mkv");
+    files->rows.files[4].is_directory = true;
+    stage_post(&s, files);
+    for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
+        const int width = sizes[i][0], height = sizes[i][1];
+        char *idle;
+
+        stage_post(&s, at_rest());
+        pass(BAND_LINGERS_MS);
+        idle = skeleton(width, height);
+        for (int now = TRANSFER_HASHING; now <= TRANSFER_PUBLISHING; now++) {
+            struct event *e = fixture_transfers(0);
+
+            e->rows.transfers[0].state = (enum transfer_state)now;
+            stage_post(&s, e);
+            stage_key(&s, now == TRANSFER_HASHING ? 'g' : 'j');
+            assert_skeleton(idle, width, height);
+        }
+        free(idle);
+    }
+}
+
+static void band_lingers_after_the_last_byte(void **state)
 {
     (void)state;
-    assert_int_equal(files_in_sight(120, 36), 9); /* the list is short */
-    assert_int_equal(files_in_sight(80, 20), 5);
-    assert_int_equal(files_in_sight(40, 12), 6);
     stage_post(&s, at_rest());
-    pass(5500);
-    assert_true(band_is_open(ui));
+    pass(BAND_LINGERS_MS - 500);
+    assert_true(band_is_live(ui));
     pass(500);
-    assert_int_equal(files_in_sight(120, 36), 19);
-    assert_int_equal(files_in_sight(80, 20), 8);
-    assert_int_equal(files_in_sight(40, 12), 9);
+    assert_false(band_is_live(ui));
     assert_int_equal(band_due_ms(ui), -1);
 }
 
-static void band_opens_but_not_for_a_moment(void **state)
+static void band_shows_the_file_under_the_cursor(void **state)
 {
-    struct event *e = at_rest();
-
-    (void)state;
-    stage_post(&s, at_rest());
-    pass(BAND_CLOSES_MS);
-    stage_key(&s, KEY_TAB);
-    pass(60000);
-    assert_true(band_is_open(ui));
-    stage_key(&s, KEY_BACK_TAB);
-    e->rows.transfers[2].rate_up =
-        e->rows.transfers[2].spark_up[ROWS_SPARK - 1] = 9000;
-    stage_post(&s, e);
-    assert_false(band_is_open(ui));
-    stage_type(&s, "kd");
-    pass(0);
-    assert_true(band_is_open(ui));
-}
-
-/* Keys that are pressed in it mean the file that it names. */
-static void band_tells_of_the_busiest(void **state)
-{
-    struct command *c;
-
     (void)state;
     stage_key(&s, 'g');
     assert_string_equal(ui->name, "dataset-v3.tar.zst");
     stage_key(&s, 'G');
-    assert_string_equal(ui->name, LOADED);
+    assert_string_equal(ui->name, "old-roadmap.odp");
+    assert_true(stage_shows(&s, "no complete copy online"));
+}
+
+/* Keys that are pressed in it mean the file that it names. */
+static void band_shows_the_busiest_without_a_file(void **state)
+{
+    struct command *c;
+
+    (void)state;
+    stage_key(&s, 'G');
+    stage_key(&s, KEY_ARROW_LEFT);
+    stage_post(&s, fixture_transfers(1));
+    assert_true(stage_shows_at(&s, 120, 36, "Pieces " LOADED));
+    stage_key(&s, KEY_ARROW_RIGHT);
+    stage_type(&s, ":filter nothing\r");
+    stage_post(&s, fixture_transfers(2));
     assert_true(stage_shows_at(&s, 120, 36, "Pieces " LOADED));
     stage_type(&s, "\tp");
     c = stage_take(&s, COMMAND_PAUSE);
     assert_non_null(c);
     assert_string_equal(c->name, LOADED);
     command_free(c);
+}
+
+static void typed_share_selects_its_file(void **state)
+{
+    struct event *e = fixture_files();
+
+    (void)state;
+    stage_type(&s, ":share /home/alice/minutes.txt dev_team\r");
+    assert_string_equal(main_state_file_name(ui), LOADED);
+    mem_set_string(&e->rows.files[5].name, "minutes.txt");
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "minutes.txt"));
+    assert_string_equal(ui->name, "minutes.txt");
+}
+
+static void grid_marks_the_player(void **state)
+{
+    (void)state;
+    for (int waits = 0; waits < 2; waits++) {
+        struct event *e = fixture_transfers(0);
+        struct row_transfer *t = e->rows.transfers;
+
+        t->is_played = true;
+        t->player_waits = waits;
+        t->played_piece = waits ? 560 : 400;
+        t->playable_percent = 41;
+        stage_post(&s, e);
+        assert_int_equal(stage_shows(&s, "▶ Playing, playable to 41%"), !waits);
+        assert_int_equal(stage_shows_at(&s, 120, 36, "▶ 8.4M waiting"), waits);
+    }
+    stage_assert_size(&s, "player", 40, 12);
+    stage_assert_size(&s, "player", 80, 24);
+    stage_assert_size(&s, "player", 120, 36);
+}
+
+static void uploader_counts_peers_that_wait(void **state)
+{
+    struct event *e = fixture_transfers(0), *peers = fixture_peers(0);
+
+    (void)state;
+    e->rows.transfers[0].state = TRANSFER_SHARING;
+    for (size_t i = 0; i < peers->rows.count; i++) {
+        peers->rows.peers[i].load = -1;
+    }
+    assert_int_equal(peers->rows.peers[5].rate_up, 0);
+    stage_post(&s, e);
+    stage_post(&s, peers);
+    assert_true(stage_shows(&s, "6 downloading"));
+}
+
+static void sender_keeps_its_load_while_nothing_is_asked(void **state)
+{
+    struct event *e = fixture_peers(0);
+    struct row_peer *bob = e->rows.peers;
+
+    (void)state;
+    bob->load = bob->use = -1;
+    bob->rate_down = 0;
+    bob->last_use = 77;
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "■  77% "));
 }
 
 static void band_new_pieces_glow_and_cool(void **state)
@@ -366,18 +478,6 @@ static void filter_has_the_cursor_at_its_end(void **state)
     assert_false(s.cells.cursor_shown);
 }
 
-static void band_at_rest_leaves_most_rows_to_the_files(void **state)
-{
-    (void)state;
-    stage_post(&s, at_rest());
-    pass(BAND_CLOSES_MS);
-    for (int height = 24; height <= 70; height++) {
-        assert_true(files_in_sight(height * 10 / 3, height) + 3 > height / 2);
-        assert_true(stage_shows_at(&s, height * 10 / 3, height, "─ Pieces"));
-        assert_true(stage_shows_at(&s, height * 10 / 3, height, "─ Peers"));
-    }
-}
-
 static void peers_without_a_known_capacity_have_a_low_load(void **state)
 {
     (void)state;
@@ -387,6 +487,7 @@ static void peers_without_a_known_capacity_have_a_low_load(void **state)
         for (size_t i = 0; i < e->rows.count; i++) {
             e->rows.peers[i].use = -1;
             e->rows.peers[i].load = load;
+            e->rows.peers[i].rate_down = e->rows.peers[i].total_down = 0;
         }
         stage_post(&s, e);
         assert_int_equal(stage_shows(&s, "■  low "), load == 0);
@@ -503,21 +604,18 @@ static void post_long_list(int step)
 
 static void long_list_with_folders_keeps_rows_for_the_preview(void **state)
 {
-    static const int sizes[][2] = {{80, 24}, {120, 35}, {159, 50}};
+    static const int sizes[][2] = {{80, 48}, {159, 50}};
 
     (void)state;
     post_long_list(3);
-    assert_true(band_is_open(ui));
-    assert_false(stage_shows_at(&s, 80, 24, "─ Preview"));
-    stage_post(&s, at_rest());
-    pass(BAND_CLOSES_MS);
+    assert_false(stage_shows_at(&s, 120, 35, "─ Preview"));
     for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
         const int width = sizes[i][0], height = sizes[i][1];
         int page;
 
         main_state_choose_file(ui, "item 20");
         page = files_in_sight(width, height);
-        assert_true(page >= 6);
+        assert_true(page >= 12);
         for (int n = 0; n < 6; n++) {
             stage_key(&s, KEY_ARROW_DOWN);
             assert_int_equal(files_in_sight(width, height), page);
@@ -526,15 +624,20 @@ static void long_list_with_folders_keeps_rows_for_the_preview(void **state)
         }
     }
     post_long_list(100);
-    assert_false(stage_shows_at(&s, 80, 24, "─ Preview"));
+    assert_false(stage_shows_at(&s, 159, 50, "─ Preview"));
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(band_closes_after_the_last_byte),
-        TEST(band_opens_but_not_for_a_moment),
-        TEST(band_tells_of_the_busiest),
+        TEST(panes_and_columns_keep_their_places),
+        TEST(band_lingers_after_the_last_byte),
+        TEST(band_shows_the_file_under_the_cursor),
+        TEST(band_shows_the_busiest_without_a_file),
+        TEST(typed_share_selects_its_file),
+        TEST(grid_marks_the_player),
+        TEST(uploader_counts_peers_that_wait),
+        TEST(sender_keeps_its_load_while_nothing_is_asked),
         TEST(band_new_pieces_glow_and_cool),
         TEST(band_few_of_many_glow),
         TEST(band_peer_keeps_its_colour),
@@ -549,7 +652,6 @@ int main(void)
         TEST(files_scroll_back_when_there_is_room),
         TEST(files_begin_with_the_newest),
         TEST(filter_has_the_cursor_at_its_end),
-        TEST(band_at_rest_leaves_most_rows_to_the_files),
         TEST(peers_without_a_known_capacity_have_a_low_load),
         TEST(band_explains_flashes_and_reused_pieces),
         TEST(long_names_take_the_room_of_other_columns),

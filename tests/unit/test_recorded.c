@@ -102,7 +102,7 @@ static void recorded_states(void **state)
     stage_type(&s, "\033");
     play(100, 10);
     assert_looks("", "real-giving");
-    while (screen_ui(s.screen)->main->band.is_open) {
+    while (screen_ui(s.screen)->main->band.is_live) {
         play(100, 10);
     }
     assert_looks("", "real-rest");

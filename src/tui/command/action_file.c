@@ -12,7 +12,6 @@
 #include "tui/form/form_past.h"
 #include "tui/form/form_turn.h"
 #include "tui/pane/transfers_panes.h"
-#include "tui/ui/band.h"
 #include "tui/ui/folder.h"
 #include "tui/ui/look.h"
 #include "tui/ui/main_state.h"
@@ -448,7 +447,6 @@ static void turn_pieces(struct ui *ui, const struct command *c)
 {
     if (c->text == NULL) {
         piecemap_turn(&ui->main->map);
-        band_open(ui);
     } else if (!piecemap_choose(&ui->main->map, c->text)) {
         ui_notice(ui, NOTICE_WARNING, "%s",
                   _("Pieces are shown by state, copies, sources or percent."));

@@ -12,7 +12,9 @@
 #include "tui/form/form.h"
 #include "tui/page/page.h"
 #include "tui/pane/groups_state.h"
+#include "tui/setting/pathname.h"
 #include "tui/ui/argument.h"
+#include "tui/ui/band.h"
 #include "tui/ui/batch.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/rowset.h"
@@ -378,6 +380,11 @@ static void run_typed(struct ui *ui, struct lineparse *p)
     if (a->kind == COMMAND_DOWNLOAD_FILE && g != NULL &&
         p->command->name != NULL) {
         choose_typed_file(ui, p->command);
+    }
+    if (a->kind == COMMAND_UPLOAD_FILE && p->command->path != NULL) {
+        band_await(ui, p->command->as != NULL
+                           ? p->command->as
+                           : pathname_base(p->command->path));
     }
     run(ui, a, is_asked_when_typed(ui, p), p->command);
     p->command = NULL;

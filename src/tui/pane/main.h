@@ -73,6 +73,9 @@ void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
 /* Why the transfer is slow, if the status line is free to say it; or NULL. */
 const char *main_pieces_status(const struct ui *ui);
 
+/* Add what a media player does with the band's file, if one reads it. */
+void main_pieces_say_player(const struct ui *ui, struct phrase *out);
+
 /* The map alone, from edge to edge. */
 void main_pieces_strip(struct ui *ui, struct canvas *c);
 

@@ -3,7 +3,9 @@
 
 #include "tui/pane/item_draw.h"
 #include "tui/pane/main.h"
+#include "tui/pane/main_copies.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,12 +28,17 @@
 #include "util/units.h"
 
 enum {
-    FILES_BAR = 10,     /* columns of a bar, */
-    FILES_PROGRESS = 8, /* of the progress without one, */
-    FILES_PERSON = 12,  /* of the sharer at most, */
-    FILES_AGED = 70,    /* of a list that has both ages and copies, */
-    FILES_RATE = 6,     /* and of a rate with its arrow */
-    FILES_WARNED = 4,   /* rows of a list that has room for a warning */
+    FILES_BAR = 10,        /* columns of a bar, */
+    FILES_PROGRESS = 8,    /* of the progress without one, */
+    FILES_PERSON = 12,     /* of the sharer at most, */
+    FILES_AGED = 70,       /* of a list that has both ages and copies, */
+    FILES_RATE = 6,        /* and of a rate with its arrow */
+    FILES_STATE = 10,      /* columns of a state's word, */
+    FILES_STATUS = 14,     /* of a rate with the time left, */
+    FILES_LENT = 5,        /* that a percentage leaves empty before Status, */
+    FILES_NAME = 30,       /* and that a name keeps beside members' initials */
+    FILES_MEASURED = 1000, /* rows; later ones count once they are in sight */
+    FILES_WARNED = 4,      /* rows of a list that has room for a warning */
 };
 
 /* A row as the columns take it. */
@@ -283,6 +290,15 @@ static void say_rate(const struct row_transfer *t, bool wide, struct phrase *p)
     bool up = t->state != TRANSFER_LOADING;
     char text[WORDING_MAX] = "";
 
+    if (t->player_waits && !up) {
+        phrase_sign(p, ROLE_WARNING, GLYPH_PLAY);
+        phrase_add(p, ROLE_WARNING, "%5s", units_short(t->rate_down, text));
+        if (wide) {
+            phrase_add(p, ROLE_WARNING, " %s",
+                       wording_state(TRANSFER_WAITING, 1));
+        }
+        return;
+    }
     phrase_sign(p, up ? ROLE_OUT : ROLE_HAVE, up ? GLYPH_UP : GLYPH_DOWN);
     phrase_add(p, up ? ROLE_OUT : ROLE_HAVE, "%5s",
                units_short(up ? t->rate_up : t->rate_down, text));
@@ -372,31 +388,9 @@ static void say_now(const struct ui *ui, const struct main_item *item,
     }
 }
 
-/* Computers that are off count too; the pane Peers says which. Only the author
- * is warned of a single copy, with a sign besides the colour. */
-static void say_copies(const struct ui *ui, const struct row_file *f,
-                       struct phrase *p)
-{
-    uint32_t all = f != NULL ? f->copies + f->copies_off : 0;
-    bool warns = all == 1 && text_equal(f->publisher, model_user(&ui->model));
-    enum theme_role role = warns ? ROLE_WARNING : ROLE_FRAME;
-
-    if (all > 0 && is_heard(ui)) {
-        phrase_add(p, role, ngettext("%u copy", "%u copies", all), all);
-        if (f->copies_off > 0) {
-            phrase_add(p, role, _(", %u offline"), f->copies_off);
-        }
-    } else if (all > 0) {
-        phrase_add(p, role, "%u%s", all, warns ? "!" : " ");
-    }
-}
-
 static void draw_copies(const struct spot *s)
 {
-    struct phrase p = {0};
-
-    say_copies(s->ui, item_at(s)->file, &p);
-    phrase_draw(&p, s->c, s->x + s->width - p.width, s->y, s->width);
+    main_copies_draw(s, item_at(s));
 }
 
 /* A screen without a column of sizes has them where nothing else stands. */
@@ -405,9 +399,17 @@ static void draw_now(const struct spot *s)
     const struct main_item *item = item_at(s);
     struct phrase p = {0};
     char size[UNITS_TEXT];
+    int lent = 0;
 
     say_now(s->ui, item, s->look > 0, &p);
-    phrase_draw(&p, s->c, s->x, s->y, s->width);
+    if (p.width > s->width && s->look > 0) {
+        p = (struct phrase){0};
+        say_now(s->ui, item, false, &p);
+    }
+    if (p.width > s->width && s->width < FILES_STATE && !s->right) {
+        lent = MIN(p.width - s->width, FILES_LENT);
+    }
+    phrase_draw(&p, s->c, s->x - lent, s->y, s->width + lent);
     if (s->right && p.width == 0 && main_item_state(item) == TRANSFER_NONE &&
         !is_nobodys(s->ui, item)) {
         uint64_t bytes = main_item_size(item);
@@ -487,97 +489,188 @@ static const struct column photo_columns[COLUMNS_MAX] = {
     {"have", .look = {{1, 4, true}}, draw_here},
 };
 
+/* ---- The widths --------------------------------------------------------- */
+
+/* A transfer's rate or state gets no room of its own, or the columns would move
+ * when it begins and ends. draw_now() makes it fit. */
+static int measure_status(const struct ui *ui, const struct main_item *item,
+                          bool wide)
+{
+    const enum transfer_state state = main_item_state(item);
+    const bool is_settled = state == TRANSFER_NONE ||
+                            state == TRANSFER_SHARING ||
+                            state == TRANSFER_OLDER;
+    const bool is_passing = !is_settled || main_item_rate(item) > 0;
+    const bool can_fit = ui->main->t.layout >= LAYOUT_NARROW && !is_heard(ui);
+    struct phrase p = {0};
+
+    say_now(ui, item, wide, &p);
+    if (is_passing && can_fit &&
+        p.width <= (wide ? FILES_STATUS + 2 : FILES_RATE + FILES_LENT)) {
+        p = (struct phrase){0};
+        say_automatic(ui, item, wide, &p);
+    }
+    return p.width;
+}
+
+static void measure_row(const struct ui *ui, const struct main_item *item,
+                        struct main_widths *w)
+{
+    const int name = cell_width(item->name) + main_item_is_folder(item);
+    const int copies = main_copies_number_width(ui, item);
+    const int status = measure_status(ui, item, w->look > 0);
+
+    w->name = MAX(w->name, name);
+    w->person = MAX(w->person, person_width(item->file));
+    w->copies = MAX(w->copies, copies);
+    w->status = MAX(w->status, status);
+}
+
+/* `lines` rows are in sight. */
+static void measure_list(struct ui *ui, const struct column *all, int look,
+                         int lines)
+{
+    const struct table *t = &ui->main->t.table[MAIN_FILES];
+    struct main_widths *w = &ui->main->widths;
+
+    if (w->columns != all || w->look != look ||
+        w->rows != main_state_count(ui)) {
+        *w = (struct main_widths){
+            .columns = all, .look = look, .rows = main_state_count(ui)};
+        for (int i = 0; i < MIN(t->count, FILES_MEASURED); i++) {
+            measure_row(ui, t->rows[i], w);
+        }
+    }
+    for (int y = 0; y < lines; y++) {
+        measure_row(ui, t->rows[t->list.top + y], w);
+    }
+}
+
+/* The columns of a list while they get their widths. */
+struct fitting {
+    const struct columns *k;
+    struct column *all; /* those of `k` */
+    int room;           /* for all of them */
+    int names;          /* the room that the names want */
+};
+
+/* 0 if the list has no column with this key. */
+static int width_of(const struct fitting *f, const char *key)
+{
+    for (const struct column *a = f->all; a->key != NULL; a++) {
+        if (strcmp(a->key, key) == 0) {
+            return a->look[f->k->look].width;
+        }
+    }
+    return 0;
+}
+
+static void resize(struct fitting *f, const char *key, int width)
+{
+    for (struct column *a = f->all; a->key != NULL; a++) {
+        if (strcmp(a->key, key) == 0) {
+            a->look[f->k->look].width = (short)width;
+        }
+    }
+}
+
+/* The room beyond what the names want; negative if they are cut. */
+static int spare_room(const struct fitting *f)
+{
+    struct columns trial = *f->k;
+
+    trial.least = INT_MIN;
+    columns_place(&trial, f->room);
+    return trial.width[0] - f->names;
+}
+
+/* Give cut names room of a column, which keeps `least`. */
+static void shrink(struct fitting *f, const char *key, int least)
+{
+    const int width = width_of(f, key), spare = spare_room(f);
+
+    if (spare < 0 && width > least) {
+        resize(f, key, MAX(width + spare, least));
+    }
+}
+
+/* Give a column room that the names leave, until it has `most`. */
+static void grow(struct fitting *f, const char *key, int most)
+{
+    const int width = width_of(f, key), spare = spare_room(f);
+
+    if (spare > 1 && width < most) {
+        resize(f, key, MIN(width + spare, most));
+    }
+}
+
+/* In a wide list, long names take half of the bars, then the time left. */
+static void shrink_for_names(struct fitting *f, int status)
+{
+    if (f->k->look > 0) {
+        shrink(f, "have", FILES_BAR / 2 + 5);
+        shrink(f, "state", MAX(FILES_STATE, status));
+    }
+}
+
+/* Widen Copies for the members' initials, unless that leaves the names too
+ * little room. Returns whether it did. */
+static bool fit_initials(const struct ui *ui, struct fitting *f)
+{
+    const int width = main_copies_initials_width(ui);
+    struct column all[COLUMNS_MAX];
+    struct columns k = *f->k;
+    struct fitting trial = {&k, all, f->room, MIN(f->names, FILES_NAME)};
+
+    if (ui->main->widths.copies == 0 || width <= width_of(f, "copies")) {
+        return false;
+    }
+    memcpy(all, f->all, sizeof(all));
+    k.all = all;
+    resize(&trial, "copies", width);
+    shrink_for_names(&trial, ui->main->widths.status);
+    if (k.look > 0) {
+        resize(&trial, "time", 0);
+    }
+    if (spare_room(&trial) < 0) {
+        return false;
+    }
+    resize(f, "copies", width);
+    return true;
+}
+
+static void fit_contents(const struct main_widths *w, struct fitting *f)
+{
+    resize(f, "state", MAX(width_of(f, "state"), w->status));
+    resize(f, "copies", w->copies);
+    if (width_of(f, "publisher") > 0) {
+        resize(f, "publisher", MAX(width_of(f, "publisher"), w->person));
+    }
+}
+
+/* Only a list with titles has room to give and take. */
+static void share_room(const struct ui *ui, struct fitting *f)
+{
+    const struct main_widths *w = &ui->main->widths;
+    bool has_initials;
+
+    if (w->copies > 0) {
+        resize(f, "copies", MAX(w->copies, cell_width(_("Copies"))));
+    }
+    if (w->copies > 0 && f->k->look == 0 && f->room + 1 < FILES_AGED) {
+        resize(f, "time", 0); /* names need the room */
+    }
+    has_initials = fit_initials(ui, f);
+    shrink_for_names(f, w->status);
+    if (f->k->look > 0 && spare_room(f) < 0 &&
+        (has_initials || spare_room(f) + width_of(f, "time") >= 0)) {
+        resize(f, "time", 0);
+    }
+    grow(f, "state", FILES_STATE);
+    grow(f, "have", FILES_BAR + 5);
+}
+
 /* ---- The list ----------------------------------------------------------- */
-
-/* The sharer, the copies and what happens get what the rows in sight need. */
-static void fit_column(const struct ui *ui, struct column *a, int look,
-                       int lines)
-{
-    const struct table *t = &ui->main->t.table[MAIN_FILES];
-
-    for (int y = 0; y < lines; y++) {
-        const struct main_item *item = t->rows[t->list.top + y];
-        struct phrase p = {0};
-
-        if (a->draw == draw_now) {
-            say_now(ui, item, look > 0, &p);
-        } else if (a->draw == draw_copies) {
-            say_copies(ui, item->file, &p);
-        } else if (a->look[look].width > 0) {
-            p.width = person_width(item->file);
-        }
-        if (p.width > a->look[look].width) {
-            a->look[look].width = (short)p.width;
-        }
-    }
-    if (a->draw == draw_copies && a->title != NULL && a->look[look].width > 0 &&
-        a->look[look].width < cell_width(_(a->title))) {
-        a->look[look].width = (short)cell_width(_(a->title));
-    }
-}
-
-/* A narrow list has short bars during a download, if its names leave room. */
-static void fit_bar(const struct ui *ui, struct columns *k, struct column *all,
-                    int room, int lines)
-{
-    const struct table *t = &ui->main->t.table[MAIN_FILES];
-    int spare = FILES_BAR + 5 - FILES_PROGRESS;
-    bool loads = false;
-
-    for (int y = 0; y < lines; y++) {
-        const struct main_item *item = t->rows[t->list.top + y];
-        const int name = cell_width(item->name) + 1;
-        const int left = k->width[0] - (name > k->least ? name : k->least);
-
-        loads |= main_item_state(item) == TRANSFER_LOADING;
-        spare = left < spare ? left : spare;
-    }
-    for (; all->key != NULL && loads && spare > 1; all++) {
-        if (all->draw == draw_here && all->look[k->look].width < FILES_BAR) {
-            all->look[k->look].width =
-                (short)(all->look[k->look].width + spare);
-            columns_place(k, room);
-        }
-    }
-}
-
-/* In a wide list, long names take the room that Status and Progress leave
- * unused, then half of the bars, and the ages if that makes them fit. */
-static void fit_names(const struct ui *ui, struct columns *k,
-                      struct column *all, int room, int lines)
-{
-    const struct table *t = &ui->main->t.table[MAIN_FILES];
-    struct column status = {.look[1].width = FILES_RATE, .draw = draw_now};
-    int lacking = 0, progress = FILES_PROGRESS;
-
-    for (int y = 0; y < lines; y++) {
-        const struct main_item *item = t->rows[t->list.top + y];
-
-        lacking = MAX(lacking, cell_width(item->name) +
-                                   main_item_is_folder(item) - k->width[0]);
-        if (main_item_state(item) != TRANSFER_NONE &&
-            main_item_percent(item) < 100) {
-            progress = FILES_BAR / 2 + 5;
-        }
-    }
-    if (lacking == 0) {
-        return;
-    }
-    fit_column(ui, &status, 1, lines);
-    for (int i = COLUMNS_MAX - 1; i > 0 && lacking > 0; i--) {
-        const int width = all[i].look[1].width;
-        const int needed = all[i].draw == draw_now    ? status.look[1].width
-                           : all[i].draw == draw_here ? MIN(progress, width)
-                                                      : width;
-        const int taken = all[i].draw == draw_age && lacking <= width
-                              ? width
-                              : MIN(lacking, width - needed);
-
-        all[i].look[1].width = (short)(width - taken);
-        lacking -= taken;
-    }
-    columns_place(k, room);
-}
 
 static void draw_way_back(const struct ui *ui, struct canvas *c, int y)
 {
@@ -740,6 +833,9 @@ void main_files_draw(struct ui *ui, int pane, struct canvas *c)
     int top = v->layout < LAYOUT_NARROW || look_is_beside(ui) ? 0 : 1, lines;
     const int end = c->height - draw_search_problem(ui, c);
     struct canvas rows = canvas_inside(c, 0, top, c->width, end - top);
+    const struct column *all = v->layout < LAYOUT_NARROW ? few_columns
+                               : top == 0                ? photo_columns
+                                                         : columns_of_list(ui);
     struct column fitted[COLUMNS_MAX];
     struct columns k = {ROWS_FILES,
                         fitted,
@@ -748,6 +844,7 @@ void main_files_draw(struct ui *ui, int pane, struct canvas *c)
                         .sorted = v->view->columns[v->sort],
                         .reverse = v->reverse,
                         .sorts = v->view->columns};
+    struct fitting fitting = {&k, fitted, .room = c->width - 1};
 
     if (tables_has_focus(ui, pane)) {
         canvas_cursor(c, 0, top, false);
@@ -758,27 +855,15 @@ void main_files_draw(struct ui *ui, int pane, struct canvas *c)
     }
     ui_visit(ui, ui->main->news.is_chosen ? NULL : main_state_group_name(ui));
     lines = tables_scroll(ui, pane, &rows);
-    memcpy(fitted,
-           v->layout < LAYOUT_NARROW ? few_columns
-           : top == 0                ? photo_columns
-                                     : columns_of_list(ui),
-           sizeof(fitted));
-    for (struct column *a = fitted; a->key != NULL; a++) {
-        if (a->draw == draw_now || a->draw == draw_person ||
-            a->draw == draw_copies) {
-            fit_column(ui, a, k.look, lines);
-        }
-        if (a->draw == draw_copies && a->look[0].width > 0 && top > 0 &&
-            c->width < FILES_AGED) {
-            fitted[MAIN_BY_AGE].look[0].width = 0; /* names need the room */
-        }
-    }
-    columns_place(&k, c->width - 1);
-    if (k.look > 0) {
-        fit_names(ui, &k, fitted, c->width - 1, lines);
-    }
+    measure_list(ui, all, k.look, lines);
+    memcpy(fitted, all, sizeof(fitted));
+    fitting.names = MAX(ui->main->widths.name, k.least);
+    fit_contents(&ui->main->widths, &fitting);
     if (top > 0) {
-        fit_bar(ui, &k, fitted, c->width - 1, lines);
+        share_room(ui, &fitting);
+    }
+    columns_place(&k, fitting.room);
+    if (top > 0) {
         columns_draw_titles(&k, c, ROLE_FRAME);
     }
     draw_rows(ui, &k, &rows, lines);

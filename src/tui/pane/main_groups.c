@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "tui/pane/main.h"
+#include "tui/pane/main_copies.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -265,9 +266,12 @@ static void draw_person(struct ui *ui, struct canvas *c, int y,
         text_equal(m->user, model_user(&ui->model)) ? _("you") : m->user;
     const struct participant *peer = people_find(&ui->main->people, m->user);
     bool up = m->rate_up > m->rate_down;
-    struct phrase p = {0};
+    struct phrase label = {0}, p = {0};
     char text[WORDING_MAX];
 
+    phrase_add(&label, is_online(m) ? ROLE_TEXT : ROLE_FRAME, "%s",
+               name != NULL ? name : "");
+    main_copies_say_initial(ui, m->user, &label);
     /* The rates of the shown transfer stand among its peers. */
     if ((up || m->rate_down > 0) && (peer == NULL || !peer->is_connected)) {
         phrase_sign(&p, up ? ROLE_OUT : ROLE_HAVE, up ? GLYPH_UP : GLYPH_DOWN);
@@ -282,12 +286,13 @@ static void draw_person(struct ui *ui, struct canvas *c, int y,
     } else if (m->role >= GROUP_ADMIN) {
         phrase_add(&p, ROLE_FRAME, "%s", rowtext_role(m->role));
     }
-    if (cell_width(name) + p.width + 5 > c->width) {
+    if (label.width + p.width + 5 > c->width) {
         p = (struct phrase){0};
     }
     canvas_sign(c, 1, y, is_online(m) ? GLYPH_LIT : GLYPH_UNLIT,
                 main_state_person_role(ui, m->user));
-    draw_line(c, 3, y, is_online(m) ? ROLE_TEXT : ROLE_FRAME, name, &p);
+    phrase_draw(&label, c, 3, y, c->width - 3);
+    phrase_draw(&p, c, c->width - 1 - p.width, y, p.width);
 }
 
 void main_people_draw(struct ui *ui, int pane, struct canvas *c)

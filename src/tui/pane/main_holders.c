@@ -8,13 +8,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/pane/main_copies.h"
 #include "tui/setting/pathname.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/age.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/rowtext.h"
 #include "tui/ui/ui.h"
-#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -30,19 +30,6 @@ enum {
 
 enum standing { HAS_IT, IS_BEHIND, IS_OFF, STANDINGS };
 
-static bool has_line(const char *lines, const char *name)
-{
-    while (lines != NULL && name != NULL && *lines != '\0') {
-        size_t length = strcspn(lines, "\n");
-
-        if (length == strlen(name) && memcmp(lines, name, length) == 0) {
-            return true;
-        }
-        lines += length + (lines[length] != '\0');
-    }
-    return false;
-}
-
 /* Somebody who is off may have it, too. */
 static bool stands(const struct ui *ui, const struct row_member *m,
                    enum standing standing)
@@ -50,10 +37,7 @@ static bool stands(const struct ui *ui, const struct row_member *m,
     const struct main_item *item = ui->main->band.item;
     const struct row_file *f = item->file;
     bool is_me = text_equal(m->user, model_user(&ui->model));
-    bool has_it =
-        is_me ? main_item_percent(item) == 100 && !version_has_update(item)
-              : has_line(f->holders, m->user) ||
-                    has_line(f->holders_off, m->user);
+    bool has_it = main_copies_of(ui, item, m->user) != MEMBER_COPY_NONE;
 
     if (standing == IS_BEHIND) {
         /* An author who stopped sharing is not waiting for a copy. */
@@ -95,6 +79,7 @@ static int draw_standing(const struct ui *ui, const struct rows *members,
                            ui->main->band.item->file->own_holders != NULL
                        ? _("this computer")
                        : _("you"));
+        main_copies_say_initial(ui, m->user, &p);
         if (standing == IS_OFF && m->seen > 0) {
             age_note(ui, c, m->seen);
         }

@@ -63,6 +63,14 @@ int main_peers_compare(const void *left, const void *right, int column)
     return order != 0 ? order : text_compare(a->address, b->address);
 }
 
+/* Nothing is awaited, and no graph has anything to show. */
+static bool is_at_rest(const struct ui *ui, const struct main_item *item)
+{
+    return item->transfer == NULL ||
+           (main_item_is_complete(item) &&
+            (ui->main->t.table[MAIN_PEERS].count == 0 || !band_is_live(ui)));
+}
+
 /* ---- In words ----------------------------------------------------------- */
 
 void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
@@ -73,11 +81,17 @@ void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
     const char *name = NULL;
 
     (void)pane;
+    if (ui->main->band.item == NULL || is_at_rest(ui, ui->main->band.item)) {
+        return;
+    }
     for (size_t i = 0; i < r->count; i++) {
-        busy += (giving ? r->peers[i].rate_up : r->peers[i].rate_down) > 0;
-        if (r->peers[i].load >= WORDING_BUSY) {
+        const struct row_peer *p = &r->peers[i];
+
+        /* A downloader counts also while it waits for its turn. */
+        busy += giving ? !p->is_seed && !p->banned : p->rate_down > 0;
+        if (p->load >= WORDING_BUSY) {
             overloaded++;
-            name = r->peers[i].user;
+            name = p->user;
         }
     }
     if (overloaded == 1 && name != NULL && cell_width(name) <= PEERS_NAME) {
@@ -88,7 +102,7 @@ void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
     } else if (giving && busy > 0) {
         snprintf(t->right, sizeof(t->right),
                  ngettext("%u downloading", "%u downloading", busy), busy);
-    } else if (!giving && r->count > 0 && band_is_open(ui)) {
+    } else if (!giving && r->count > 0) {
         snprintf(t->right, sizeof(t->right),
                  ngettext("%u of %zu sending", "%u of %zu sending", busy), busy,
                  r->count);
@@ -204,10 +218,13 @@ void main_peers_draw_load(const struct spot *s)
 {
     const struct row_peer *p = s->row;
     const bool is_busy = p->load >= WORDING_BUSY;
-    const int use = p->use < 100 ? p->use : 100,
-              meter = s->width - PEERS_NUMBER;
+    const bool is_sender =
+        p->rate_down > 0 || (p->total_down > 0 && !band_is_giving(s->ui));
+    /* A sender reports no load while it has no piece that we lack. */
+    const int told = p->load < 0 && is_sender ? p->last_use : p->use;
+    const int use = told < 100 ? told : 100, meter = s->width - PEERS_NUMBER;
 
-    if (use < 0 && p->load < 0) {
+    if (use < 0 && p->load < 0 && !is_sender) {
         columns_put(s, ROLE_FRAME, "-");
         return;
     }
@@ -518,15 +535,6 @@ void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
     graph_draw(&g, c);
 }
 
-/* Nothing is awaited, and no graph has anything to show. */
-static bool is_at_rest(const struct ui *ui, const struct main_item *item)
-{
-    return item->transfer == NULL ||
-           (main_item_is_complete(item) &&
-            (ui->main->t.table[MAIN_PEERS].count == 0 ||
-             (!band_is_open(ui) && main_item_rate(item) == 0)));
-}
-
 void main_peers_draw(struct ui *ui, int pane, struct canvas *c)
 {
     const struct main_item *item = ui->main->band.item;
@@ -554,7 +562,7 @@ void main_peers_draw(struct ui *ui, int pane, struct canvas *c)
     y = beside ? 0 : c->height - y > PEERS_GRAPH + 1 ? y + 1 : y;
     part = canvas_inside(c, x, y, c->width - x, c->height - y);
     if (ui->main->t.table[pane].count > 0 ||
-        (band_is_open(ui) && item->transfer->total_down > 0)) {
+        (band_is_live(ui) && item->transfer->total_down > 0)) {
         main_peers_graph(ui, item->transfer, &part);
     }
 }

@@ -127,7 +127,7 @@ static void say_origin(const struct row_transfer *t, bool in_full,
     }
 }
 
-/* The row of the file has the percentage, and on a wide screen the time. */
+/* The row of the file has the percentage, but not always room for the time. */
 static void say_count(const struct row_transfer *t, bool with_time,
                       struct phrase *p)
 {
@@ -168,8 +168,7 @@ void main_pieces_describe(const struct ui *ui, int pane, struct pane_title *t)
         return;
     }
     if (is_listed && item->transfer->state == TRANSFER_LOADING) {
-        say_count(item->transfer, !v->t.wide && v->t.layout > LAYOUT_NARROW,
-                  &t->figures);
+        say_count(item->transfer, v->t.layout > LAYOUT_NARROW, &t->figures);
     } else if (!main_item_is_complete(item)) {
         say_progress(item, v->t.alone, &t->figures);
     } else {
@@ -213,6 +212,22 @@ void main_pieces_summary(const struct ui *ui, bool in_full, struct phrase *out)
     } else {
         say_progress(item, in_full, out);
     }
+}
+
+void main_pieces_say_player(const struct ui *ui, struct phrase *out)
+{
+    const struct main_item *item = ui->main->band.item;
+    const struct row_transfer *t = item != NULL ? item->transfer : NULL;
+    enum theme_role role;
+
+    if (t == NULL || !t->is_played) {
+        return;
+    }
+    role = t->player_waits ? ROLE_WARNING : ROLE_TEXT;
+    phrase_sign(out, role, GLYPH_PLAY);
+    phrase_add(out, role, " %s, ",
+               t->player_waits ? _("Player waits") : _("Playing"));
+    phrase_add(out, ROLE_TEXT, _("playable to %u%%"), t->playable_percent);
 }
 
 /* ---- The map ------------------------------------------------------------ */
@@ -280,7 +295,7 @@ static void say_note(const struct ui *ui, int room, char *out, size_t size)
     if (reason_of(item) != NULL && main_pieces_status(ui) == NULL) {
         wording_sentence(reason_of(item), out, size);
     } else if (t->reused > 0 &&
-               (band_is_open(ui) || !main_item_is_complete(item))) {
+               (band_is_live(ui) || !main_item_is_complete(item))) {
         snprintf(out, size, _("%s reused"), units_size(t->reused, amount));
         if (t->total_down > 0) {
             snprintf(out + strlen(out), size - strlen(out),
@@ -298,7 +313,8 @@ static void say_note(const struct ui *ui, int room, char *out, size_t size)
     }
 }
 
-/* Under the map: the legend, and the cell at the cursor or a note. */
+/* Under the map: the player, the legend, and the cell at the cursor or a note.
+ */
 static void draw_with_note(struct ui *ui, bool focused, struct canvas *c)
 {
     const struct main_item *item = ui->main->band.item;
@@ -309,16 +325,20 @@ static void draw_with_note(struct ui *ui, bool focused, struct canvas *c)
                        ui->main->map.kind != GRID_STATE ||
                        !main_item_is_complete(item);
     char text[WORDING_SENTENCE] = "";
+    struct phrase player = {0};
     struct canvas map;
-    int rows;
+    int rows, below;
 
+    main_pieces_say_player(ui, &player);
     say_note(ui, c->width, text, sizeof(text));
     rows = focused ? 1 : draw_wrapped_lines(c->width, text);
     rows = rows < most ? rows : most;
-    map = canvas_inside(c, 0, 0, c->width, c->height - rows - legend);
+    below = c->height - rows - legend;
+    map = canvas_inside(c, 0, 0, c->width, below - (player.width > 0));
     main_pieces_strip(ui, &map);
+    phrase_draw(&player, c, 0, below - 1, c->width);
     if (legend > 0 && map.height > 0 && main_state_pieces(ui) != NULL) {
-        piecemap_legend(&ui->main->map, c, 0, map.height);
+        piecemap_legend(&ui->main->map, c, 0, below);
     }
     if (focused) {
         piecemap_describe(&ui->main->map, main_state_pieces(ui), text,

@@ -4,6 +4,7 @@
 #include "tui/ui/band.h"
 
 #include <stddef.h>
+#include <stdlib.h>
 
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
@@ -18,10 +19,9 @@ bool band_is_in_use(const struct ui *ui)
                                         ui->main->t.focus == MAIN_PEERS);
 }
 
-bool band_is_open(const struct ui *ui)
+bool band_is_live(const struct ui *ui)
 {
-    return band_is_in_use(ui) ||
-           (ui->main->band.is_open && ui->main->band.item != NULL);
+    return band_is_in_use(ui) || ui->main->band.is_live;
 }
 
 bool band_is_giving(const struct ui *ui)
@@ -56,7 +56,7 @@ static bool has_takers(const struct ui *ui)
 
     for (size_t i = 0; i < peers->count; i++) {
         if (peers->peers[i].map != NULL) {
-            return band_is_open(ui) && band_is_giving(ui);
+            return band_is_live(ui) && band_is_giving(ui);
         }
     }
     return false;
@@ -65,12 +65,19 @@ static bool has_takers(const struct ui *ui)
 struct piecemap *band_map(struct ui *ui)
 {
     struct main_view *v = ui->main;
+    const struct row_transfer *t =
+        v->band.item != NULL ? v->band.item->transfer : NULL;
 
+    v->map.is_played = t != NULL && t->is_played;
+    if (v->map.is_played) {
+        v->map.player_waits = t->player_waits;
+        v->map.played_piece = t->played_piece;
+    }
     v->map.style = (struct grid_style){.people = &v->people,
                                        .only = band_peer(ui),
                                        .takers_ms = ui->peers_ms,
                                        .now_ms = ui->now_ms};
-    if (v->band.moves || v->band.due_ms != 0) { /* a frame will end the flash */
+    if (v->band.is_live) { /* a frame will end the flash */
         v->map.style.glows = &ui->glows;
     }
     if (v->map.kind == GRID_STATE && has_takers(ui)) {
@@ -89,22 +96,17 @@ static bool is_shown(const struct main_band *b, const struct main_item *item)
 
 /* The one that is shown counts twice, or two of a speed would take turns. */
 static const struct main_item *find_busiest(const struct ui *ui,
-                                            const struct main_item **shown)
+                                            const struct main_item *shown)
 {
-    const struct main_view *v = ui->main;
     const struct main_item *busiest = NULL;
     const struct row_transfer *t;
     uint64_t most = 0;
 
-    if (v->folder.path != NULL) {
-        return main_item_rate(&v->folder.item) > 0 ? &v->folder.item : NULL;
-    }
-    *shown = main_state_named(ui, v->band.group, v->band.name);
     for (size_t i = 0; (t = model_moving_at(&ui->model, i)) != NULL; i++) {
         uint64_t rate = main_item_rate(&(struct main_item){.transfer = t});
         const struct main_item *item;
 
-        rate *= *shown != NULL && (*shown)->transfer == t ? 2 : 1;
+        rate *= shown != NULL && shown->transfer == t ? 2 : 1;
         if (rate > most && (item = main_state_item_of(ui, t)) != NULL) {
             most = rate;
             busiest = item;
@@ -113,91 +115,92 @@ static const struct main_item *find_busiest(const struct ui *ui,
     return busiest;
 }
 
-static const struct main_item *choose(const struct ui *ui,
-                                      const struct main_item *shown,
-                                      const struct main_item *busiest)
+static const struct main_item *choose(const struct ui *ui)
 {
-    const struct main_item *chosen = main_state_item(ui);
+    const struct main_band *b = &ui->main->band;
+    const struct main_item *selected = main_state_item(ui), *shown, *busiest;
 
-    shown = ui->main->band.stays && shown != NULL ? shown : chosen;
-    if (band_is_in_use(ui)) {
-        return shown;
+    if (ui->view_id != VIEW_MAIN || main_state_is_inside(ui)) {
+        return selected;
     }
-    if (ui->view_id != VIEW_MAIN || !ui->main->band.is_open ||
-        (chosen != NULL && chosen->transfer != NULL &&
-         (main_item_rate(chosen) > 0 || !main_item_is_complete(chosen)))) {
-        return chosen;
+    shown = main_state_named(ui, b->group, b->name);
+    if (band_is_in_use(ui) && b->stays && shown != NULL) {
+        return shown; /* the keys of these panes must not change their file */
     }
-    return busiest != NULL ? busiest : shown;
+    if (selected != NULL && ui->main->t.focus != MAIN_GROUPS) {
+        return selected;
+    }
+    busiest = find_busiest(ui, shown);
+    if (busiest != NULL) {
+        return busiest;
+    }
+    return b->is_live && shown != NULL ? shown : selected;
 }
 
-/* ---- Open or closed ----------------------------------------------------- */
-
-/* By the engine's history, so that a screen that has just come knows it too. */
-static bool has_moved_a_while(const struct row_transfer *t)
+void band_await(struct ui *ui, const char *name)
 {
-    const uint64_t *down = t->spark_down + ROWS_SPARK,
-                   *up = t->spark_up + ROWS_SPARK;
-
-    return down[-1] + up[-1] > 0 && down[-2] + up[-2] + down[-3] + up[-3] > 0;
+    mem_set_string(&ui->main->band.awaited, name);
+    ui->main->band.keys = ui->keys;
 }
 
-static void keep_time(struct main_band *b, const struct main_item *busiest,
-                      int64_t now_ms)
+static void select_awaited(struct ui *ui)
 {
-    bool is_over;
+    struct main_band *b = &ui->main->band;
+    char *name = b->awaited;
 
-    if (busiest != NULL || b->moves) {
+    if (name == NULL || b->keys != ui->keys) {
+        mem_set_string(&b->awaited, NULL);
+    } else if (!main_state_is_inside(ui) &&
+               main_state_named(ui, ui->main->group, name) != NULL) {
+        b->awaited = NULL; /* selecting calls band_follow() again */
+        main_state_choose_file(ui, name);
+        free(name);
+    }
+}
+
+static void keep_time(struct main_band *b, int64_t now_ms)
+{
+    const bool moves = b->item != NULL && main_item_rate(b->item) > 0;
+    bool lingers;
+
+    if (moves || b->moves) {
         b->moved_ms = now_ms;
     }
-    b->moves = busiest != NULL;
-    is_over = b->moved_ms == 0 || now_ms - b->moved_ms >= BAND_CLOSES_MS;
-    b->is_open =
-        !is_over && (b->is_open ||
-                     (busiest != NULL && has_moved_a_while(busiest->transfer)));
-    b->due_ms = is_over || b->moves ? 0 : now_ms + BAND_COOLS_MS;
+    lingers =
+        !moves && b->moved_ms != 0 && now_ms - b->moved_ms < BAND_LINGERS_MS;
+    b->moves = moves;
+    b->is_live = moves || lingers;
+    b->due_ms = lingers ? now_ms + BAND_COOLS_MS : 0;
 }
 
 void band_follow(struct ui *ui)
 {
     struct main_view *v = ui->main;
     struct main_band *b = &v->band;
-    const struct main_item *shown = NULL, *busiest = find_busiest(ui, &shown);
 
-    keep_time(b, busiest, ui->now_ms);
-    b->item = choose(ui, shown, busiest);
+    select_awaited(ui);
+    b->item = choose(ui);
     b->stays = true;
     if (!is_shown(b, b->item)) {
         mem_set_string(&b->group, b->item == NULL ? NULL : b->item->group);
         mem_set_string(&b->name, b->item == NULL ? NULL : b->item->name);
+        b->moves = false;
+        b->moved_ms = 0;
         piecemap_reset(&v->map);
         tables_forget(&v->t, MAIN_PEERS);
         tables_refill(ui, &v->t, MAIN_PEERS);
     }
+    keep_time(b, ui->now_ms);
     if (ui->view_id == VIEW_MAIN || ui->view_id == VIEW_DETAIL) {
         ui_watch(ui, b->group != NULL ? b->group : v->group, b->name);
         people_gather(&v->people, main_state_pieces(ui), main_state_peers(ui));
     }
 }
 
-void band_open(struct ui *ui)
-{
-    ui->main->band.is_open = true;
-    ui->main->band.due_ms = ui->main->band.moved_ms = ui->now_ms;
-}
-
 void band_tick(struct ui *ui)
 {
     struct main_band *b = &ui->main->band;
-    uint64_t known = b->request;
 
-    for (struct ui_request *r = ui->requests; r != NULL && r->id > known;
-         r = r->next) {
-        b->request = ui->requests->id;
-        if (r->kind == COMMAND_DOWNLOAD_FILE) {
-            band_open(ui);
-        }
-    }
     if (b->due_ms != 0 && ui->now_ms >= b->due_ms) {
         b->due_ms = 0;
         ui->stale = ui->dirty = true;

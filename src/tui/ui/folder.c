@@ -167,7 +167,6 @@ void folder_open(struct ui *ui, const struct main_item *item, const char *path)
     main_state_close_folder(v);
     rows_init(&v->folder.self, ROWS_FILES);
     *(struct row_file *)rows_add(&v->folder.self) = self;
-    v->band.is_open = v->band.is_open && text_equal(v->band.name, self.name);
     v->folder.key = mem_strdup(v->t.table[MAIN_FILES].key);
     v->folder.filter = mem_strdup(v->t.filter);
     v->folder.sort = v->t.sort;

@@ -490,7 +490,6 @@ static void change_group(struct main_view *v, const char *group)
     }
     v->t.filter = group == NULL ? NULL : map_remove_text(v->filters, group);
     v->t.is_typing = false;
-    v->band.is_open = false;
     v->news.is_chosen = text_equal(group, MAIN_NEWS);
     if (!v->news.is_chosen) {
         mem_set_string(&v->group, group);
@@ -540,6 +539,7 @@ void main_state_free(void *state)
     main_state_close_search(v);
     free(v->band.group);
     free(v->band.name);
+    free(v->band.awaited);
     free(v->items.slots);
     free(v->items.stamps);
     free(v->group);

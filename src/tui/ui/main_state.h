@@ -13,6 +13,7 @@
 #include "tui/widget/photo.h"
 #include "tui/widget/piecemap.h"
 
+struct column;
 struct ui;
 
 enum main_pane {
@@ -51,11 +52,22 @@ enum main_sort {
 struct main_band {
     char *group, *name; /* of the file that they tell about; or NULL */
     const struct main_item *item; /* that one */
-    bool is_open, moves;
-    bool stays;       /* with that file: no other was chosen since */
-    int64_t moved_ms; /* when something did last */
-    int64_t due_ms;   /* of the next look; 0: none is needed */
-    uint64_t request; /* the newest that was looked at */
+    bool moves;                   /* its data does now, */
+    bool is_live;                 /* or did within BAND_LINGERS_MS */
+    bool stays;         /* with that file: no other was chosen since */
+    int64_t moved_ms;   /* when its data moved last; 0: not yet */
+    int64_t due_ms;     /* of the next look; 0: none is needed */
+    char *awaited;      /* the file to select once it is listed, or NULL; */
+    unsigned long keys; /* unless ui->keys has gone beyond this */
+};
+
+/* The columns that the cells of the file list need. They only grow while the
+ * list stays the same, so that scrolling moves no column. */
+struct main_widths {
+    const struct column *columns; /* these three identify the list */
+    int look;
+    size_t rows;
+    int name, person, copies, status;
 };
 
 /* The item whose files are listed in place of the group's (folder.h). */
@@ -137,6 +149,7 @@ struct main_view {
     struct piecemap map;  /* of the band's file */
     struct people people; /* likewise */
     struct main_band band;
+    struct main_widths widths;
     struct main_folder folder;
     struct main_look look;
     struct map *filters; /* of the other groups, by name; or NULL */

@@ -9,7 +9,6 @@
 
 #include "tui/pane/item_draw.h"
 #include "tui/pane/main.h"
-#include "tui/pane/traffic_draw.h"
 #include "tui/setting/setting.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
@@ -30,13 +29,9 @@ enum {
     MAIN_SIDE = 18,         /* columns of groups and people, */
     MAIN_SIDE_WIDE = 25,    /* and on a wide screen */
     MAIN_PEOPLE_FROM = 3,   /* rows that the people need, with their title */
-    MAIN_PEOPLE_FEW = 5,    /* more of them take no rows from the pieces */
-    MAIN_BAND_PERCENT = 50, /* of the rows are for pieces and peers, */
-    MAIN_BAND_SPARE = 66,   /* or up to so many that the lists leave empty */
-    MAIN_REST_PERCENT = 33, /* the same at rest, */
-    MAIN_REST_MOST = 12,    /* but no more rows than these */
-    MAIN_BAND_LEAST = 6,
+    MAIN_BAND_LEAST = 6,    /* rows of Pieces and Peers */
     MAIN_LISTING_LEAST = 5, /* rows of a folder's preview, with its frame */
+    MAIN_LISTING_FROM = 12, /* files that stay in sight above that */
     MAIN_PEERS_BELOW = 8,   /* rows below a zoomed map */
     MAIN_LOOK_FROM = 160,   /* columns that have room for a look at the right */
     MAIN_ABOUT = 5,         /* rows below that */
@@ -281,53 +276,23 @@ static void draw_side(struct ui *ui, struct canvas *c, int width, int end)
     }
 }
 
-/* Rows that neither the files nor the side need. The filter does not count, so
- * that nothing moves while it is typed. */
-static int spare_rows(const struct ui *ui, const struct canvas *c)
+/* What stands below the list; returns its first row. That row depends on the
+ * terminal alone, so that neither a transfer nor a long notice moves it. */
+static int draw_band(struct ui *ui, struct canvas *c)
 {
-    const struct table *t = ui->main->t.table;
-    int people = t[MAIN_PEOPLE].count;
-    int side = t[MAIN_GROUPS].count + 1 +
-               (people < MAIN_PEOPLE_FEW ? people : MAIN_PEOPLE_FEW);
-    int files = main_state_count(ui) < (size_t)c->height
-                    ? (int)main_state_count(ui) + 1
-                    : c->height;
-
-    return c->height - 1 - PANES_FRAME - (files > side ? files : side);
-}
-
-/* The cause of a failure needs more than a line. */
-static bool has_failed(const struct main_item *item)
-{
-    return item != NULL && main_item_state(item) == TRANSFER_FAILED;
-}
-
-/* What stands below the list, which can do without `spare` rows; returns its
- * first row. */
-static int draw_band(struct ui *ui, struct canvas *c, int spare)
-{
-    bool is_open = band_is_open(ui) || has_failed(ui->main->band.item);
-    int rows =
-        c->height * (is_open ? MAIN_BAND_PERCENT : MAIN_REST_PERCENT) / 100;
-    int most = c->height * MAIN_BAND_SPARE / 100, y;
-    int left = (c->width / 2 - 1) | 1; /* odd, so that the grid is centred */
+    const int y = MIN(c->cells->height / 2, c->height - MAIN_BAND_LEAST);
+    const int rows = c->height - y;
+    const int left =
+        (c->width / 2 - 1) | 1; /* odd, so that the grid is centred */
 
     if (ui->main->look.is_open && c->width < MAIN_LOOK_FROM &&
         !band_is_in_use(ui)) {
-        y = c->height - c->height / 3 - 1;
-        panes_place(ui, MAIN_LOOK, c, 0, y, c->width, c->height - y);
+        panes_place(ui, MAIN_LOOK, c, 0, y, c->width, rows);
         return y;
     }
-    if (!is_open && main_state_count(ui) == 0) {
+    if (main_state_count(ui) == 0 && !band_is_in_use(ui)) {
         return c->height; /* the empty list has its own advice */
     }
-    if (!is_open) {
-        most = rows < MAIN_REST_MOST ? rows : MAIN_REST_MOST;
-    }
-    rows = rows > spare ? rows : spare;
-    rows = rows < most ? rows : most;
-    rows = rows > MAIN_BAND_LEAST ? rows : MAIN_BAND_LEAST;
-    y = c->height - rows;
     panes_place(ui, MAIN_PIECES, c, 0, y, left, rows);
     panes_place(ui, MAIN_PEERS, c, left, y, c->width - left, rows);
     return y;
@@ -354,13 +319,10 @@ static int draw_below_news(struct ui *ui, struct canvas *c, int x, int end)
 {
     int y = 2 + PANES_FRAME + ui->main->t.table[MAIN_FILES].count;
 
-    if (end <= MAIN_FILES_LEAST + MAIN_LATELY_LEAST) {
+    if (end - MAIN_LATELY_LEAST < MIN(y, 2 + PANES_FRAME + MAIN_FILES_LEAST)) {
         return end;
     }
-    if (traffic_draw_total(ui, WINDOW_DAY, false) +
-                traffic_draw_total(ui, WINDOW_DAY, true) >
-            0 &&
-        c->cells->height >= LAYOUT_TALL_FROM &&
+    if (c->cells->height >= LAYOUT_TALL_FROM &&
         end - y >= MAIN_LATELY_LEAST + MAIN_DAY_ROWS) {
         end -= MAIN_DAY_ROWS;
         panes_place(ui, MAIN_DAY, c, x, end, c->width - x, MAIN_DAY_ROWS);
@@ -370,27 +332,22 @@ static int draw_below_news(struct ui *ui, struct canvas *c, int x, int end)
     return y;
 }
 
-/* Without a column for the preview, a selected folder is listed in the rows
- * above `end` that the files leave empty. At rest, a long list with folders
- * gives up rows for every row's preview, so that the cursor does not resize it.
- * Returns the first row of the preview. */
+/* Without a column for the preview, a list with folders has one in the rows
+ * above `end` that it leaves empty or can spare. It is there for every row, so
+ * that the cursor does not resize the list. Returns its first row. */
 static int draw_listing(struct ui *ui, struct canvas *c, int x, int end)
 {
-    const struct main_item *row = tables_chosen(&ui->main->t, MAIN_FILES);
     int y = 2 + PANES_FRAME + (int)main_state_count(ui);
 
-    if (c->width >= MAIN_LOOK_FROM || ui->main->look.is_open) {
+    if (c->width >= MAIN_LOOK_FROM || ui->main->look.is_open ||
+        ui->main->t.table[MAIN_FILES].kept.shown_sum.folders == 0) {
         return end;
     }
     if (end - y < MAIN_LISTING_LEAST) {
         y = end - MAX(end / 3, MAIN_LISTING_LEAST);
-        if (band_is_open(ui) || y <= MAIN_FILES_LEAST + 1 ||
-            ui->main->t.table[MAIN_FILES].kept.shown_sum.folders == 0) {
+        if (y < 2 + PANES_FRAME + MAIN_LISTING_FROM) {
             return end;
         }
-    } else if (row == NULL || !main_item_is_folder(row) ||
-               text_equal(row->name, TABLES_UP)) {
-        return end;
     }
     panes_place(ui, MAIN_LOOK, c, x, y, c->width - x, end - y);
     return y;
@@ -403,9 +360,8 @@ static void draw_panes(struct ui *ui, struct canvas *c)
     bool has_side = v->layout > LAYOUT_NARROW || v->focus == MAIN_GROUPS;
     int x = !has_side ? 0 : v->wide ? MAIN_SIDE_WIDE : MAIN_SIDE;
     bool tells = ui->main->news.is_chosen && v->filter == NULL &&
-                 !band_is_open(ui) && !main_state_is_inside(ui) &&
-                 !ui->main->look.is_open;
-    int band = draw_band(ui, c, tells ? 0 : spare_rows(ui, c));
+                 !main_state_is_inside(ui) && !ui->main->look.is_open;
+    int band = draw_band(ui, c);
     int end = (tells ? draw_below_news : draw_listing)(ui, c, x, band);
 
     panes_place(ui, MAIN_FILES, c, x, 1,
@@ -492,7 +448,8 @@ static void draw_small_line(struct ui *ui, struct canvas *c, int y)
     struct phrase p = {0};
     char left[WORDING_MAX] = "";
 
-    if (main_item_rate(item) > 0) {
+    main_pieces_say_player(ui, &p);
+    if (p.width == 0 && item != NULL && main_item_rate(item) > 0) {
         wording_time_left(
             main_item_is_complete(item) ? -1 : item->transfer->eta, left);
         main_peers_brief(ui, c->width - cell_width(left) - 1, &p);
@@ -508,16 +465,16 @@ static void draw_small_line(struct ui *ui, struct canvas *c, int y)
 /* Below the files; returns the rows that it took. */
 static int draw_small_band(struct ui *ui, struct canvas *c)
 {
-    const struct main_item *item = ui->main->band.item;
-    int rows = !band_is_open(ui) ? 0 : c->height >= 16 ? 4 : 2;
+    const int rows = c->cells->height >= 18 ? 4 : 2;
     struct canvas map =
         canvas_inside(c, 0, c->height - 1 - rows, c->width, rows);
 
-    if (item == NULL || (rows == 0 && (item->transfer == NULL ||
-                                       item->transfer->reason == NULL))) {
+    if (main_state_count(ui) == 0) {
         return 0;
     }
-    main_pieces_strip(ui, &map);
+    if (ui->main->band.item != NULL) {
+        main_pieces_strip(ui, &map);
+    }
     draw_small_line(ui, c, c->height - 1);
     return rows + 1;
 }

@@ -5,6 +5,9 @@
  * theirs, or else a free one, in the order in which they joined, so that each
  * keeps the same colour in every view and on every computer. Anybody else gets
  * a colour that is still free within the transfer, if there is one.
+ *
+ * Initials are dealt in the same order, if the alphabet has one for every
+ * member. A member whose first letter is taken gets a later one of the name.
  */
 #ifndef P2P_TUI_PEOPLE_H
 #define P2P_TUI_PEOPLE_H
@@ -21,6 +24,7 @@ struct rows;
 enum {
     PEOPLE_MAX = 200, /* further ones count as unknown senders */
     PEOPLE_NAME = 65, /* bytes of a name, with its NUL */
+    PEOPLE_LETTERS = 26,
 };
 
 struct participant {
@@ -41,11 +45,17 @@ struct people {
     uint8_t of_source[UINT8_MAX + 1];
     /* The member who owns each hue; "" if the hue is free. */
     char members[THEME_PERSON_HUES][PEOPLE_NAME];
+    /* The member who owns each letter from 'a' on, likewise; and their number.
+     */
+    char letters[PEOPLE_LETTERS][PEOPLE_NAME];
+    int letter_count;
 };
 
-/* Reserve a colour for each of the earliest members in `members`
- * (ROWS_MEMBERS). */
+/* Reserve colours and initials for the members in `members` (ROWS_MEMBERS). */
 void people_set_members(struct people *p, const struct rows *members);
+
+/* The initial that is reserved for a member, a-z; or '\0'. */
+char people_member_initial(const struct people *p, const char *name);
 
 /* Rebuild the participants from the senders in `pieces` (may be NULL) and the
  * connected `peers`, sorted by name. */

@@ -89,6 +89,14 @@ static uint32_t cursor_cell(const struct piecemap *m)
                : grid_cell_of(m->cursor, m->first, m->count, m->cells);
 }
 
+/* The cell that a media player reads; `cells` if none that is shown. */
+static uint32_t played_cell(const struct piecemap *m)
+{
+    return m->is_played
+               ? grid_cell_of(m->played_piece, m->first, m->count, m->cells)
+               : m->cells;
+}
+
 static void go_to_cell(struct piecemap *m, uint32_t cell)
 {
     m->cursor = m->first + (uint32_t)((uint64_t)cell * m->count / m->cells);
@@ -181,6 +189,10 @@ static void draw_cells(struct piecemap *m, const struct event_pieces *p,
     grid_build(p, m->first, m->count, m->kind, &m->style, cells, m->cells);
     if (m->kind == GRID_STATE && m->count > m->cells) {
         dither(m, cells);
+    }
+    if (played_cell(m) < m->cells) {
+        cells[played_cell(m)] = (struct grid_cell){
+            0, GLYPH_PLAY, m->player_waits ? ROLE_WARNING : ROLE_TITLE, 100};
     }
     m->has_reused = p->source != NULL &&
                     memchr(p->source, EVENT_REUSED, p->piece_count) != NULL;

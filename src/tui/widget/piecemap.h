@@ -25,6 +25,8 @@ struct piecemap {
     } zooms[PIECEMAP_ZOOMS];
     int depth;               /* of zooms in use; 0: the whole item is shown */
     struct grid_style style; /* for the next drawing */
+    bool is_played, player_waits; /* likewise, as in struct row_transfer */
+    uint32_t played_piece;
     /* As drawn last. */
     bool has_reused, has_unknown, has_bad, has_unheld;
     uint32_t pieces, first, count; /* of the item; shown */

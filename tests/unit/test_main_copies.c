@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: MIT */
+/* The members' initials in the column Copies. */
+#include "config.h"
+
+#include <stdarg.h>
+#include <stddef.h>
+#include <setjmp.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <locale.h>
+#include <stdlib.h>
+
+#include "msgq/event.h"
+#include "tests/tui/fixture.h"
+#include "tests/tui/stage.h"
+#include "tui/screen/screen.h"
+#include "tui/ui/main_state.h"
+#include "tui/ui/ui.h"
+#include "util/mem.h"
+
+static void add_member(struct rows *members, char *name)
+{
+    struct row_member *m = rows_add(members);
+
+    *m = (struct row_member){.user = name,
+                             .role = GROUP_MEMBER,
+                             .online = true,
+                             .since = FIXTURE_NOW + (int64_t)members->count};
+}
+
+static void hold(struct row_file *f, uint32_t copies, const char *online,
+                 const char *offline)
+{
+    f->copies = copies;
+    f->holders = mem_strdup(online);
+    f->holders_off = mem_strdup(offline);
+}
+
+/* The fixture's five members, then anna, nick, and `more` whose names all begin
+ * with "x". Its user alice has the third and the fourth file. */
+static void open_club(struct stage *s, enum glyph_tier tier, int more)
+{
+    struct event *members = fixture_members(), *files = fixture_files();
+
+    stage_open(s, tier);
+    add_member(&members->rows, mem_strdup("anna"));
+    add_member(&members->rows, mem_strdup("nick"));
+    for (int i = 0; i < more; i++) {
+        add_member(&members->rows, mem_printf("x%d", i));
+    }
+    hold(&files->rows.files[0], 3, "bob\ncarol", "dave");
+    hold(&files->rows.files[2], 2, "anna", "");
+    hold(&files->rows.files[3], more > 0 ? 9 : 7,
+         "anna\nbob\ncarol\nerin\nnick\nx0\nx1", "dave");
+    hold(&files->rows.files[4], 1, "nick", "");
+    files->rows.files[1].copies = 2; /* whose, is not known yet */
+    stage_post(s, members);
+    stage_post(s, files);
+    main_state_choose_file(screen_ui(s->screen), "design-notes.pdf");
+}
+
+static void copies_give_each_member_a_place(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    for (enum glyph_tier tier = 0; tier < GLYPH_TIERS; tier++) {
+        open_club(&s, tier, 0);
+        stage_assert_size(&s, "club", 120, 36);
+        stage_close(&s);
+    }
+    open_club(&s, GLYPH_FULL, 0);
+    assert_true(stage_shows_at(&s, 120, 36, " ·BCd··· 3 "));
+    assert_true(stage_shows_at(&s, 120, 36, " A·····Z 2 "));
+    assert_true(stage_shows_at(&s, 120, 36, " ·····N· 1 "));
+    assert_true(stage_shows_at(&s, 120, 36, "● anna (Z)"));
+    stage_assert_size(&s, "club", 80, 24);
+    stage_assert_size(&s, "club", 200, 50);
+    stage_close(&s);
+}
+
+static void copies_list_only_holders_in_a_larger_group(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_club(&s, GLYPH_FULL, 19);
+    assert_true(stage_shows_at(&s, 120, 36, " BCd       3 "));
+    assert_true(stage_shows_at(&s, 120, 36, " ABCdENX+  9 "));
+    stage_close(&s);
+}
+
+static void copies_are_only_counted_beyond_the_alphabet(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_club(&s, GLYPH_FULL, 20);
+    assert_true(stage_shows_at(&s, 120, 36, "bob        3 "));
+    assert_false(stage_shows_at(&s, 120, 36, "anna ("));
+    stage_close(&s);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(copies_give_each_member_a_place),
+        cmocka_unit_test(copies_list_only_holders_in_a_larger_group),
+        cmocka_unit_test(copies_are_only_counted_beyond_the_alphabet),
+    };
+
+    setlocale(LC_ALL, "C.UTF-8");
+    setenv("TZ", "UTC", 1);
+    return cmocka_run_group_tests_name("tui/main_copies", tests, NULL, NULL);
+}
