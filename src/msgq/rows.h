@@ -155,22 +155,21 @@ struct row_transfer {
     int64_t eta;             /* seconds, -1 unknown */
     uint32_t peers, seeders; /* connected, and how many of them have all */
     uint32_t takers;         /* peers that get some of it now */
+    uint32_t played_piece;   /* with `is_played`: the piece that is read */
     int64_t finished;        /* when its download was complete; or 0 */
     int64_t took_ms;         /* for how long it was loading */
     char *givers;      /* "alice 64%, bob 36%", or one name; NULL: nobody */
     char *last_holder; /* who was last connected with all of it, or NULL; */
     int64_t last_held; /* and when */
     uint64_t reused;   /* bytes of `have` that an older version gave */
+    uint32_t playable_percent; /* of the played file, up to the next gap */
     uint32_t bad_blocks;
     bool is_origin;   /* of a directory that is served */
     bool has_decayed; /* some of `changed` have, and are not published */
     bool is_original; /* shared from where it lies, not loaded */
     bool is_adopted;  /* a complete download that `remove` spares */
-    /* For a screen: whether a media player reads the item, and waits for data;
-     * the piece that it reads; and up to which percentage of its file it can go
-     * on without a gap. */
+    /* For a screen: whether a media player reads it, and waits for data. */
     bool is_played, player_waits;
-    uint32_t played_piece, playable_percent;
     /* Of a folder that was shared here. The list (msgq/leftout.h) is only in
      * the answer to that command; else NULL. */
     char *left_out, *left_out_summary;

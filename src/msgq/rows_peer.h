@@ -32,9 +32,9 @@ struct row_peer {
      * event recordings (tapes). */
     int32_t load, use, own_use;
     int32_t last_use; /* for a screen: `use`, also while we ask for nothing */
-    uint32_t queue;  /* our outstanding requests to it */
-    int32_t rtt_ms;  /* -1 unknown */
-    uint32_t pieces; /* how many pieces it has */
+    uint32_t queue;   /* our outstanding requests to it */
+    int32_t rtt_ms;   /* -1 unknown */
+    uint32_t pieces;  /* how many pieces it has */
     /* Which pieces the peer has: one digit for each equal part of the item says
      * how complete that part is. `buckets` has ROWS_BUCKETS digits. `map` is
      * finer, and set only if the peer lacks pieces and we need none. Either may

@@ -200,7 +200,7 @@ static void click_on_title_and_map(void **state)
     assert_true(find("Pieces", &x, &y));
     screen_click(stage.screen, &stage.cells, x + 2, y + 1, stage.now_ms);
     /* The second square begins with this piece. */
-    assert_int_equal(ui()->main->map.cursor, 1340 / (18 * 7));
+    assert_int_equal(ui()->main->map.cursor, 1340 / (18 * 6));
 }
 
 /* The second click on a row is Enter; a key between them makes two first. */

@@ -7,13 +7,35 @@
 #include <sys/param.h>
 
 #include "engine/core/state/core.h"
+#include "engine/front/web/webpage.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/content.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/rows.h"
 #include "util/bitfield.h"
 #include "util/hex.h"
+#include "util/text.h"
+#include "wire/httpfield.h"
+#include "wire/httpreq.h"
 #include "wire/manifest.h"
+
+/* A browser's own page for a film that it cannot decode offers no way on. */
+bool playback_wants_page(const struct httpreq *r, const char *type)
+{
+    return webpage_can_play(type) && httpfield_is_browser(r) &&
+           r->range[0] == '\0' && strcmp(r->query, "download") != 0 &&
+           strcmp(r->query, "play") != 0;
+}
+
+/* Players know more formats than browsers, and ask for ranges. */
+bool playback_is_player(const struct httpreq *r, const char *type)
+{
+    if (strcmp(r->query, "download") == 0) {
+        return false;
+    }
+    return webpage_can_play(type) ||
+           (text_equal(type, "application/octet-stream") && r->range[0] != '\0');
+}
 
 static void tell_screens(struct core *c, const struct manifest *m)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* playback: where media players read, for the TUI. That is the position of the
- * response, which is ahead of the picture by what the player has buffered. All
- * functions run on p2p-dl. */
+/* playback: which requests come from media players, and where those read. The
+ * position is that of the response, which is ahead of the picture by what the
+ * player has buffered. */
 #ifndef P2P_ENGINE_PLAYBACK_H
 #define P2P_ENGINE_PLAYBACK_H
 
@@ -10,10 +10,20 @@
 #include <sys/queue.h>
 
 struct core;
+struct httpreq;
 struct index_row;
 struct manifest;
 struct manifest_file;
 struct row_transfer;
+
+/* Whether a browser that asks for a file of this media type (or NULL) should get
+ * our page with a player instead. */
+bool playback_wants_page(const struct httpreq *r, const char *type);
+
+/* Whether a response of this media type seems to go to a player. */
+bool playback_is_player(const struct httpreq *r, const char *type);
+
+/* The rest of this header is for p2p-dl. */
 
 struct playback_position {
     const struct manifest *manifest;  /* must live until playback_end() */

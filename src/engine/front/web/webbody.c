@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/front/web/playback.h"
 #include "engine/front/web/thumbchild.h"
 #include "engine/front/web/webcontents.h"
 #include "engine/front/web/webempty.h"
@@ -68,7 +69,6 @@ struct webbody {
     uint64_t left, end;
     struct webpath scope; /* all that it may cause to be downloaded */
     bool needs_seek;
-    bool is_played; /* the reader seems to be a media player */
 
     /* Where that comes from, after a new version. */
     struct webrenewal *renewal; /* nothing is sent meanwhile */
@@ -249,7 +249,7 @@ static void open_item(struct webbody *b, size_t span, const struct webpath *p)
                                       .path = path,
                                       .is_patient = b->status == 0,
                                       .is_background = asks_for(b, "thumb"),
-                                      .is_played = b->is_played,
+                                      .is_played = playback_is_player(b->request, b->type),
                                       .on_ready = pump,
                                       .arg = b});
         free(path);
@@ -567,14 +567,6 @@ static void send_html(struct webbody *b, struct buf *page, const char *script,
     finish(b);
 }
 
-/* A browser's own page for a film that it cannot decode offers no way on. */
-static bool wants_player(const struct httpreq *r, const char *type)
-{
-    return webpage_can_play(type) && httpfield_is_browser(r) &&
-           r->range[0] == '\0' && strcmp(r->query, "download") != 0 &&
-           strcmp(r->query, "play") != 0;
-}
-
 static void send_player(struct webbody *b, const struct webpage_entry *file)
 {
     const struct webpage_player player = {
@@ -601,7 +593,7 @@ static void send_file(struct webbody *b, const struct webpath *p)
     int64_t mtime = f->has_mtime ? f->mtime : item->time;
     struct httpfield_range range;
 
-    if (wants_player(b->request, type)) {
+    if (playback_wants_page(b->request, type)) {
         send_player(b, &(struct webpage_entry){
                            .name = name, .type = type, .size = f->size});
         free(name);
@@ -615,9 +607,6 @@ static void send_file(struct webbody *b, const struct webpath *p)
     b->status = range.status;
     b->type = type != NULL ? type : "application/octet-stream";
     b->length = b->left = range.length;
-    /* Players know more formats than browsers, and ask for ranges. */
-    b->is_played = type != NULL ? is_inline && webpage_can_play(type)
-                                : b->request->range[0] != '\0';
     (void)buf_append_text(&b->fields, !is_inline ? WEBFIELDS_ATTACHMENT
                                       : webpage_can_play(type)
                                           ? WEBFIELDS_PLAYED
