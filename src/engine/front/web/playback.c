@@ -34,7 +34,8 @@ bool playback_is_player(const struct httpreq *r, const char *type)
         return false;
     }
     return webpage_can_play(type) ||
-           (text_equal(type, "application/octet-stream") && r->range[0] != '\0');
+           (text_equal(type, "application/octet-stream") &&
+            r->range[0] != '\0');
 }
 
 static void tell_screens(struct core *c, const struct manifest *m)

@@ -16,8 +16,8 @@ struct manifest;
 struct manifest_file;
 struct row_transfer;
 
-/* Whether a browser that asks for a file of this media type (or NULL) should get
- * our page with a player instead. */
+/* Whether a browser that asks for a file of this media type (or NULL) should
+ * get our page with a player instead. */
 bool playback_wants_page(const struct httpreq *r, const char *type);
 
 /* Whether a response of this media type seems to go to a player. */

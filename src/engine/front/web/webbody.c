@@ -242,16 +242,17 @@ static void open_item(struct webbody *b, size_t span, const struct webpath *p)
                            &item->listing);
         b->source = websource_open(
             b->all->setup.sources,
-            &(struct websource_setup){.group = b->route->group,
-                                      .listing = &item->listing,
-                                      .publisher = item->publisher,
-                                      .manifest = item->manifest,
-                                      .path = path,
-                                      .is_patient = b->status == 0,
-                                      .is_background = asks_for(b, "thumb"),
-                                      .is_played = playback_is_player(b->request, b->type),
-                                      .on_ready = pump,
-                                      .arg = b});
+            &(struct websource_setup){
+                .group = b->route->group,
+                .listing = &item->listing,
+                .publisher = item->publisher,
+                .manifest = item->manifest,
+                .path = path,
+                .is_patient = b->status == 0,
+                .is_background = asks_for(b, "thumb"),
+                .is_played = playback_is_player(b->request, b->type),
+                .on_ready = pump,
+                .arg = b});
         free(path);
     }
 }
