@@ -129,10 +129,14 @@ def following(alice, dave):
 
 
 def serving(carol, dave):
-    write(dave, 'srv/archive', ['sub/file'])
-    [serve] = lines('Serving a directory')
+    write(dave, 'srv/archive', ['raw/2026/a.h5'])
+    serve, *by_path = lines('Serving a directory')
     with headless(dave, serve):
-        wait_for((carol.home / 'srv/lab/sub/file').exists, 'a follower to get the same tree')
+        wait_for((carol.home / 'srv/lab/raw/2026/a.h5').exists, 'a follower to get the same tree')
+        for line in by_path:
+            carol.run(line)
+    check(files(carol, 'raw') == {'2026/a.h5'} and (carol.home / 'raw--2026--a.h5').exists(),
+          'a directory and a file arrive by their paths')
 
 
 def two_computers(alice, laptop, bob):
