@@ -72,6 +72,9 @@ struct action {
     /* What it does. */
     int value; /* which one, for rows that share a function */
     enum action_marks marks;
+    /* What it does if a served directory's row is chosen. Without this, an
+     * action with `marks` asks about the files below, and no other applies. */
+    void (*on_directory)(struct ui *ui);
     /* What its key means for what is chosen; NULL: always the same. */
     const struct action *(*means)(const struct ui *ui,
                                   const struct selection *at);

@@ -12,6 +12,7 @@
 #include "tui/form/form_past.h"
 #include "tui/form/form_turn.h"
 #include "tui/pane/transfers_panes.h"
+#include "tui/ui/directory.h"
 #include "tui/ui/folder.h"
 #include "tui/ui/look.h"
 #include "tui/ui/main_state.h"
@@ -45,10 +46,21 @@ static bool is_item(const struct ui *ui, const struct selection *at,
            main_item_find(ui, at->group, at->name, out);
 }
 
+/* The same for a directory's row. */
+static bool is_directory(const struct ui *ui, const struct selection *at)
+{
+    return directory_is_selected(at) &&
+           !views_marked(ui, &(size_t){0}, &(struct selection){0});
+}
+
 static const char *why_not_here(const struct ui *ui, const struct selection *at)
 {
     struct main_item item;
 
+    if (is_directory(ui, at) && at->state == TRANSFER_NONE) {
+        return at->row->leads_up ? _("choose a file first")
+                                 : _("it is not on this computer");
+    }
     if (!is_item(ui, at, &item) || item.transfer != NULL) {
         return NULL;
     }
@@ -59,8 +71,12 @@ static const char *why_not_here(const struct ui *ui, const struct selection *at)
 
 static const char *why_not_stop(const struct ui *ui, const struct selection *at)
 {
-    return form_may_unpublish(ui, at->group, at->name) ? NULL
-                                                       : why_not_here(ui, at);
+    const bool may_unpublish =
+        is_directory(ui, at)
+            ? form_may_unpublish_file(ui, at->group, at->row->file)
+            : form_may_unpublish(ui, at->group, at->name);
+
+    return may_unpublish ? NULL : why_not_here(ui, at);
 }
 
 /* Of a folder some files may be complete. */
@@ -79,6 +95,12 @@ static const char *why_not_load(const struct ui *ui, const struct selection *at)
 {
     struct main_item item;
 
+    if (is_directory(ui, at) && at->row->leads_up) {
+        return _("choose a file first");
+    }
+    if (is_directory(ui, at) && main_item_is_complete(at->row)) {
+        return _("it is on this computer");
+    }
     return is_item(ui, at, &item) && item.transfer != NULL &&
                    !version_has_update(&item) &&
                    !text_equal(item.transfer->cause, "away") &&
@@ -152,12 +174,6 @@ static const char *why_not_pieces(const struct ui *ui,
 
 /* ---- What a key means now ----------------------------------------------- */
 
-static bool rests(enum transfer_state state)
-{
-    return state == TRANSFER_PAUSED || state == TRANSFER_STOPPED ||
-           state == TRANSFER_FAILED;
-}
-
 /* One of the rows below. */
 static const struct action *row_for(enum command_kind kind)
 {
@@ -176,12 +192,18 @@ static const struct action *pause_or_resume(const struct ui *ui,
     struct selection mark;
     size_t cursor = 0;
     struct main_item item;
-    bool rest = views_marked(ui, &cursor, &mark)
-                    ? rests(mark.state)
-                    : is_item(ui, at, &item) && rests(main_item_state(&item));
+    bool rest;
 
+    if (views_marked(ui, &cursor, &mark)) {
+        rest = main_transfer_rests(mark.state);
+    } else if (directory_is_selected(at)) {
+        rest = main_transfer_rests(at->state);
+    } else {
+        rest = is_item(ui, at, &item) &&
+               main_transfer_rests(main_item_state(&item));
+    }
     while (rest && views_marked(ui, &cursor, &mark)) {
-        rest = rests(mark.state);
+        rest = main_transfer_rests(mark.state);
     }
     return row_for(rest ? COMMAND_RESUME : COMMAND_PAUSE);
 }
@@ -371,10 +393,16 @@ static bool show_look(struct ui *ui, struct command *c)
     return true;
 }
 
+static void open_directory(struct ui *ui)
+{
+    (void)directory_enter(ui);
+}
+
 static const char *why_not_back(const struct ui *ui, const struct selection *at)
 {
     return at->inside != NULL ||
-                   (ui->view_id == VIEW_MAIN && ui->main->look.is_open)
+                   (ui->view_id == VIEW_MAIN &&
+                    (ui->main->look.is_open || directory_is_open(ui)))
                ? NULL
                : _("no folder is open");
 }
@@ -647,7 +675,7 @@ static const struct action rows[] = {
      "[GROUP] FILE [TO] [--only=INSIDE] [--exclude=PATTERN] [--sequential] [--adopt] [--keep] [--no-keep] [--version=VERSION]",
      N_("download a file from the members who have it"),
      ACTION_IN_FILES, COMMAND_DOWNLOAD_FILE, .why_not = why_not_load,
-     .form = download, .show = choose_place,
+     .form = download, .show = choose_place, .on_directory = form_download_now,
      .done = N_("%s is complete and verified"),
      .failed = N_("Cannot download %s"), .is_said = is_said},
     {"file.download_to", ACTION_MENU_FILE, N_("Download to..."), "D", NULL,
@@ -663,7 +691,8 @@ static const struct action rows[] = {
     {"file.info", ACTION_MENU_FILE, N_("Details"), "Enter", N_("Open"),
      "info", NULL, "[GROUP] FILE [--at=PATH]",
      N_("show a file's details"),
-     ACTION_IN_FILES, COMMAND_INFO, .show = show_details, .shows_rows = true},
+     ACTION_IN_FILES, COMMAND_INFO, .show = show_details, .shows_rows = true,
+     .on_directory = form_directory_details},
     {"file.contents", ACTION_MENU_NONE, N_("Look inside"), NULL, NULL,
      "contents", NULL, "GROUP FILE [INSIDE] [--version=VERSION]",
      N_("list what is in a folder, without downloading it"),
@@ -672,7 +701,8 @@ static const struct action rows[] = {
     {"file.look", ACTION_MENU_FILE, N_("Look inside"), NULL, NULL,
      "look", NULL, "GROUP FILE [INSIDE]",
      N_("show the beginning of a file, without downloading it"),
-     ACTION_IN_FILES, COMMAND_LOOK, .group_in_use = true, .show = show_look},
+     ACTION_IN_FILES, COMMAND_LOOK, .group_in_use = true, .show = show_look,
+     .on_directory = open_directory},
     {"file.back", ACTION_MENU_NONE, N_("Back"), "Backspace", N_("Back"),
      NULL, NULL, "",
      N_("close the preview, or leave a folder"),

@@ -205,6 +205,7 @@ static const struct action rows[] = {
      N_("download new files and new versions automatically"),
      ACTION_IN_GROUPS | ACTION_IN_FILES, COMMAND_FOLLOW, .group_in_use = true,
      .or_group = true, .why_not = action_why_not_read, .form = form_follow,
+     .on_directory = form_follow_directory,
      .done = N_("Auto-download is on for %s"), .failed = N_("Cannot auto-download %s")},
     {"file.unfollow", ACTION_MENU_NONE, N_("Stop auto-download"), NULL, NULL,
      "unfollow", NULL, "GROUP [FILE]",

@@ -16,6 +16,7 @@
 #include "tui/ui/argument.h"
 #include "tui/ui/band.h"
 #include "tui/ui/batch.h"
+#include "tui/ui/directory.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/rowset.h"
 #include "tui/ui/setup.h"
@@ -27,6 +28,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/name_fold.h"
 #include "util/spelling.h"
 #include "util/text.h"
 
@@ -36,6 +38,30 @@ static bool lacks_any_group(const struct ui *ui, const struct action *a)
 {
     return ui->main->t.table[MAIN_GROUPS].count == 0 && !a->any_group &&
            argument_has(a->arguments, "GROUP");
+}
+
+static bool is_about_group(const struct ui *ui, const struct action *a)
+{
+    return a->or_group && (tables_contexts(ui) & ACTION_IN_GROUPS) != 0;
+}
+
+/* Whether a directory's row is where the action expects its file. */
+static bool is_on_directory(const struct ui *ui, const struct action *a,
+                            const struct selection *at)
+{
+    return directory_is_selected(at) && argument_has(a->arguments, "FILE") &&
+           !is_about_group(ui, a);
+}
+
+/* A link must not fall back to the whole group, as it does without a file. */
+static bool takes_directory(const struct ui *ui, const struct action *a,
+                            const struct selection *at)
+{
+    if (a->marks == ACTION_MARKS_NONE) {
+        return a->on_directory != NULL;
+    }
+    return directory_is_meant(ui, at) ||
+           views_marked(ui, &(size_t){0}, &(struct selection){0});
 }
 
 static const char *why_not(const struct ui *ui, const struct action *a,
@@ -55,6 +81,9 @@ static const char *why_not(const struct ui *ui, const struct action *a,
     why = a->why_not == NULL || !trusts_rows ? NULL : a->why_not(ui, &at);
     if (why != NULL) {
         return why;
+    }
+    if (is_on_directory(ui, a, &at)) {
+        return takes_directory(ui, a, &at) ? NULL : _("choose a file first");
     }
     if (a->takes_away && at.inside != NULL &&
         argument_has(a->arguments, "FILE")) {
@@ -211,6 +240,25 @@ static bool run_on_marked(struct ui *ui, const struct action *a, bool asks)
     return all > 0;
 }
 
+/* False if it is about no directory. Its files were not picked one by one, so
+ * no setting skips the question. */
+static bool run_on_directory(struct ui *ui, const struct action *a)
+{
+    struct selection at;
+
+    views_chosen(ui, &at);
+    if (a->marks != ACTION_MARKS_NONE && directory_is_meant(ui, &at)) {
+        form_directory(ui, a->kind, _(a->bar != NULL ? a->bar : a->label),
+                       a->ask_about != NULL);
+        return true;
+    }
+    if (a->on_directory != NULL && is_on_directory(ui, a, &at)) {
+        a->on_directory(ui);
+        return true;
+    }
+    return false;
+}
+
 /* Go where people are chosen, when nobody is. */
 static bool lacks_person(struct ui *ui, const struct action *a,
                          struct command *c)
@@ -278,11 +326,11 @@ static void perform(struct ui *ui, const struct action *a, bool asks)
     asks = asks || is_asked(ui, meant) ||
            (meant != a && meant->kind == COMMAND_UNPUBLISH);
     a = meant;
-    if (run_on_marked(ui, a, asks)) {
+    if (run_on_directory(ui, a) || run_on_marked(ui, a, asks)) {
         return;
     }
     views_chosen(ui, &at);
-    if (a->or_group && (tables_contexts(ui) & ACTION_IN_GROUPS) != 0) {
+    if (is_about_group(ui, a)) {
         at.name = NULL;
     }
     c = command_for(a, &at);
@@ -337,16 +385,41 @@ static bool is_asked_when_typed(const struct ui *ui, const struct lineparse *p)
 }
 
 /* The grid and the peers are those of the file under the cursor. "ITEM/FILE"
- * chooses its item. */
-static void choose_typed_file(struct ui *ui, const struct command *c)
+ * chooses its item, and the path of a served file that file. */
+static void choose_typed_file(struct ui *ui, const char *group,
+                              const char *typed)
 {
-    char *item = mem_strndup(c->name, strcspn(c->name, "/"));
+    char *item = mem_strndup(typed, strcspn(typed, "/"));
+    char *flat = name_fold_flat(typed);
+    const struct row_file *f;
+    const char *name = typed;
 
-    main_state_choose_group(ui, c->group);
+    main_state_choose_group(ui, group);
     mem_set_string(&ui->main->t.filter, NULL);
-    main_state_choose_file(
-        ui, model_file(&ui->model, c->group, item) != NULL ? item : c->name);
+    f = model_file(&ui->model, group, item);
+    if (f != NULL) {
+        name = item;
+    }
+    if ((f == NULL || !f->is_directory) &&
+        model_file(&ui->model, group, flat) != NULL) {
+        name = flat;
+    }
+    main_state_choose_file(ui, name);
+    free(flat);
     free(item);
+}
+
+/* "get lab raw/2026/a.h5" was read as a file and its destination. */
+static void choose_typed_download(struct ui *ui, const struct command *c)
+{
+    const struct row_group *named = model_group(&ui->model, c->name);
+
+    if (c->path_as_name != NULL && named != NULL &&
+        model_file(&ui->model, c->group, c->name) == NULL) {
+        choose_typed_file(ui, named->name, c->path_as_name);
+    } else {
+        choose_typed_file(ui, c->group, c->name);
+    }
 }
 
 static void run_typed(struct ui *ui, struct lineparse *p)
@@ -379,7 +452,7 @@ static void run_typed(struct ui *ui, struct lineparse *p)
     }
     if (a->kind == COMMAND_DOWNLOAD_FILE && g != NULL &&
         p->command->name != NULL) {
-        choose_typed_file(ui, p->command);
+        choose_typed_download(ui, p->command);
     }
     if (a->kind == COMMAND_UPLOAD_FILE && p->command->path != NULL) {
         band_await(ui, p->command->as != NULL

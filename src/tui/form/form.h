@@ -5,11 +5,12 @@
 
 #include <stdbool.h>
 
+#include "msgq/command.h"
 #include "tui/widget/dialog.h"
 
 struct browser;
-struct command;
 struct event;
+struct row_file;
 struct rows;
 struct ui;
 struct ui_request;
@@ -54,9 +55,20 @@ bool form_is_only_here(const struct ui *ui, struct command *const *c,
                        size_t count);
 bool form_may_unpublish(const struct ui *ui, const char *group,
                         const char *name);
+/* The same by its row, which may be NULL. */
+bool form_may_unpublish_file(const struct ui *ui, const char *group,
+                             const struct row_file *f);
+
+/* Ask whether to send `kind` for the files of the marked or chosen directories.
+ * `removes`: with the question of form_remove(), and not by `verb`. */
+void form_directory(struct ui *ui, enum command_kind kind, const char *verb,
+                    bool removes);
+void form_directory_details(struct ui *ui); /* of the chosen one */
 
 /* Follow the folder that `c` names, or else its group; or change that rule. */
 void form_follow(struct ui *ui, struct command *c);
+/* The rule of the group; a new one selects only the chosen directory. */
+void form_follow_directory(struct ui *ui);
 /* Asks first where that would undo edits. */
 void form_repair(struct ui *ui, const struct command *about);
 /* Share the original that `about` names again, with COMMAND_OPTION_ bits. */

@@ -13,6 +13,8 @@
 #include "tui/setting/pathname.h"
 #include "tui/setting/setting.h"
 #include "tui/ui/batch.h"
+#include "tui/ui/directory.h"
+#include "tui/ui/dirtree.h"
 #include "tui/ui/folder.h"
 #include "tui/ui/look.h"
 #include "tui/ui/setup.h"
@@ -32,6 +34,7 @@ struct wanted {
     struct command **commands; /* owned */
     size_t count;
     uint64_t files, bytes;
+    bool is_copy; /* files that are here are wanted in another place */
 };
 
 static void wanted_free(void *data)
@@ -45,34 +48,94 @@ static void wanted_free(void *data)
     free(w);
 }
 
+/* Adds a command, and returns it. */
+static struct command *want_name(struct wanted *w, const char *group,
+                                 const char *name)
+{
+    struct command *c = command_new(COMMAND_DOWNLOAD_FILE, 0);
+
+    c->group = mem_strdup(group);
+    c->name = mem_strdup(name);
+    w->commands = mem_resize(w->commands, w->count + 1, sizeof(c));
+    w->commands[w->count++] = c;
+    return c;
+}
+
+static struct command *want_row(struct wanted *w, const struct main_item *row)
+{
+    w->files += main_item_files(row);
+    w->bytes += main_item_size(row);
+    return want_name(w, row->group, row->name);
+}
+
+/* The engine then takes the path from the file's manifest. */
+static void keep_served_path(struct command *c)
+{
+    c->text = mem_strdup("");
+    c->names = mem_strdup(c->name);
+}
+
+/* A file that is picked in a directory lands in that directory. One that is
+ * here already is resumed or updated where it lies. */
+static bool goes_into_tree(const struct main_item *row, bool is_copy)
+{
+    return row != NULL && row->is_nested && !main_item_is_folder(row) &&
+           (is_copy || row->transfer == NULL);
+}
+
+static void want_directory(struct wanted *w, const struct main_item *row)
+{
+    const char *path = row->directory->row->path;
+    struct command *c = want_row(w, row);
+
+    free(c->name);
+    c->name = mem_strndup(path, strlen(path) - 1);
+    c->text = mem_strdup(row->directory->prefix);
+}
+
 static void want(struct ui *ui, struct wanted *w, const struct selection *at)
 {
-    struct command *c;
     struct main_item item;
-    char *only = NULL;
+    char *only;
 
+    if (at->row != NULL && directory_has_mark_above(ui, at->row)) {
+        return;
+    }
+    if (at->row != NULL && at->row->directory != NULL) {
+        want_directory(w, at->row);
+        return;
+    }
     if (!main_item_find(ui, at->group, at->name, &item)) {
         return;
     }
     if (at->inside == NULL) {
-        w->files += main_item_files(&item);
-        w->bytes += main_item_size(&item);
-    } else if ((only = folder_marked(ui, &w->files, &w->bytes)) == NULL) {
-        return;
+        struct command *c = want_row(w, &item);
+
+        if (goes_into_tree(at->row, w->is_copy)) {
+            keep_served_path(c);
+        }
+    } else if ((only = folder_marked(ui, &w->files, &w->bytes)) != NULL) {
+        want_name(w, at->group, at->name)->only = only;
     }
-    c = command_new(COMMAND_DOWNLOAD_FILE, 0);
-    c->group = mem_strdup(at->group);
-    c->name = mem_strdup(at->name);
-    c->only = only;
-    w->commands = mem_resize(w->commands, w->count + 1, sizeof(c));
-    w->commands[w->count++] = c;
 }
 
-/* What is marked, or what is chosen when nothing is. NULL: nothing is, which
- * was said. */
-static struct wanted *wanted_new(struct ui *ui)
+/* In "What is new" a directory's row stands only for its new files. */
+static void want_news(const struct ui *ui, struct wanted *w)
 {
-    struct wanted *w = mem_calloc(1, sizeof(*w));
+    const struct main_item *row;
+    size_t cursor = 0;
+
+    while ((row = directory_next_item(ui, &cursor)) != NULL) {
+        struct command *c = want_row(w, row);
+
+        if (goes_into_tree(row, true)) {
+            keep_served_path(c);
+        }
+    }
+}
+
+static void want_marked_or_chosen(struct ui *ui, struct wanted *w)
+{
     struct selection at;
     size_t cursor = 0;
     bool any = false;
@@ -85,8 +148,28 @@ static struct wanted *wanted_new(struct ui *ui)
         views_chosen(ui, &at);
         want(ui, w, &at);
     }
+}
+
+/* What is marked, or what is chosen when nothing is. NULL: nothing is, which
+ * was said. */
+static struct wanted *wanted_new(struct ui *ui, bool is_copy)
+{
+    struct wanted *w = mem_calloc(1, sizeof(*w));
+    const char *why = _("Choose a file first.");
+    struct selection at;
+
+    w->is_copy = is_copy;
+    views_chosen(ui, &at);
+    if (!ui->main->news.is_chosen || !directory_is_meant(ui, &at)) {
+        want_marked_or_chosen(ui, w);
+    } else if (main_state_is_cut(ui)) {
+        why = _("Only the newest files are listed here. Choose the group to "
+                "download a directory.");
+    } else {
+        want_news(ui, w);
+    }
     if (w->count == 0) {
-        ui_notice(ui, NOTICE_INFO, "%s", _("Choose a file first."));
+        ui_notice(ui, NOTICE_INFO, "%s", why);
         wanted_free(w);
         return NULL;
     }
@@ -136,7 +219,7 @@ static bool on_download(struct ui *ui, struct dialog *d, int button)
 /* One that is loaded already is left alone by the engine. */
 void form_download_now(struct ui *ui)
 {
-    struct wanted *w = wanted_new(ui);
+    struct wanted *w = wanted_new(ui, false);
     char size[UNITS_TEXT], count[UNITS_TEXT];
 
     if (w == NULL) {
@@ -178,6 +261,9 @@ void form_download_shown(struct ui *ui)
     c->group = mem_strdup(row->group);
     c->name = mem_strdup(main_state_item(ui)->name);
     c->only = folder_only_word(ui->main->folder.chosen);
+    if (!main_state_is_inside(ui) && goes_into_tree(row, false)) {
+        keep_served_path(c);
+    }
     ui_send(ui, c, on_answer);
     ui_notice(ui, NOTICE_INFO, _("Downloading %s, %s"), name,
               units_size(main_item_size(row), size));
@@ -229,7 +315,7 @@ static void ask_where(struct ui *ui, struct wanted *w, const char *why)
 
 void form_download(struct ui *ui)
 {
-    struct wanted *w = wanted_new(ui);
+    struct wanted *w = wanted_new(ui, true);
 
     if (w != NULL) {
         ask_where(ui, w, NULL);
@@ -257,7 +343,7 @@ static void on_answer(struct ui *ui, struct ui_request *r, struct event *e)
     const struct selection at = {.group = r->group, .name = r->name};
     struct wanted *w;
 
-    if (e->code != P2P_EINVAL) {
+    if (e->code != P2P_EINVAL || r->again->text != NULL) {
         ui->answered(ui, r, e);
         return;
     }

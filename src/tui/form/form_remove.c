@@ -45,16 +45,22 @@ static const struct choice {
 
 enum { CHOICES = sizeof choices / sizeof choices[0] };
 
-bool form_may_unpublish(const struct ui *ui, const char *group,
-                        const char *name)
+bool form_may_unpublish_file(const struct ui *ui, const char *group,
+                             const struct row_file *f)
 {
     const struct row_group *g = model_group(&ui->model, group);
-    const struct row_file *f = model_file(&ui->model, group, name);
 
     /* The publisher is unknown outside the group that is shown. */
     return g != NULL && g->role >= GROUP_MEMBER &&
            (g->role >= GROUP_ADMIN || f == NULL ||
             text_equal(f->publisher, model_user(&ui->model)));
+}
+
+bool form_may_unpublish(const struct ui *ui, const char *group,
+                        const char *name)
+{
+    return form_may_unpublish_file(ui, group,
+                                   model_file(&ui->model, group, name));
 }
 
 static const struct row_transfer *transfer_of(const struct ui *ui,

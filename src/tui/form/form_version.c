@@ -11,6 +11,9 @@
 #include "tui/form/form_turn.h"
 #include "tui/setting/pathname.h"
 #include "tui/setting/setting.h"
+#include "tui/ui/directory.h"
+#include "tui/ui/dirtree.h"
+#include "tui/ui/folder.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/rowtext.h"
@@ -270,7 +273,9 @@ static void ask_to_follow(struct ui *ui, struct row_follow *rule, bool exists)
 
     rule->keeps_deleted |= f != NULL && f->keeps_deleted; /* by `get` */
     d = follow_new(rule);
-
+    if (!exists) { /* a proposed pattern counts as typed */
+        mem_set_string(&((struct command *)d->data)->only, NULL);
+    }
     if (rule->reason != NULL) {
         dialog_add_text(d, wording_sentence(rule->reason, text, sizeof(text)));
     }
@@ -296,13 +301,13 @@ static void ask_to_follow(struct ui *ui, struct row_follow *rule, bool exists)
 }
 
 /* Where a download would go; a folder that is here stays where it is. */
-static void propose_rule(struct ui *ui, char *group, char *name)
+static void propose_rule(struct ui *ui, char *group, char *name, char *only)
 {
     const struct row_transfer *t =
         name != NULL ? model_transfer(&ui->model, group, name) : NULL;
     char *usual = settings_path(ui->setup->settings, SETTING_DOWNLOAD_DIR);
     const char *base = usual != NULL ? usual : ui->setup->download_dir;
-    struct row_follow rule = {.group = group, .label = name};
+    struct row_follow rule = {.group = group, .label = name, .only = only};
 
     rule.path =
         t != NULL && t->path != NULL
@@ -330,7 +335,7 @@ static void on_rules(struct ui *ui, struct ui_request *r, struct event *e)
     if (found != NULL) {
         ask_to_follow(ui, found, true);
     } else {
-        propose_rule(ui, r->group, r->name);
+        propose_rule(ui, r->group, r->name, NULL);
     }
 }
 
@@ -359,18 +364,34 @@ void form_follow(struct ui *ui, struct command *c)
     if (item.file != NULL && item.file->continues_copy) {
         ask_to_continue(ui, item.file);
     } else if (version_is_behind(item.file)) {
-        propose_rule(ui, c->group, c->name);
+        propose_rule(ui, c->group, c->name, NULL);
     } else if ((g != NULL && g->is_followed) ||
                (item.file != NULL && item.file->is_followed)) {
         question = command_copy(c);
         question->kind = COMMAND_FOLLOWS;
+        mem_set_string(&question->only, NULL);
         ui_send(ui, question, on_rules);
     } else if (item.file != NULL && item.file->is_directory &&
                (item.transfer == NULL || !item.transfer->is_original)) {
-        propose_rule(ui, c->group, c->name);
+        propose_rule(ui, c->group, c->name, NULL);
     } else {
-        propose_rule(ui, c->group, NULL);
+        propose_rule(ui, c->group, NULL, c->only);
     }
+}
+
+void form_follow_directory(struct ui *ui)
+{
+    const struct main_item *row = directory_chosen(ui);
+    const char *path =
+        row->leads_up ? ui->main->directory.path : row->directory->row->path;
+    char *bare = mem_strndup(path, strlen(path) - 1);
+    struct command *c = command_new(COMMAND_FOLLOW, 0);
+
+    c->group = mem_strdup(main_state_group_name(ui));
+    c->only = folder_only_word(bare);
+    form_follow(ui, c);
+    command_free(c);
+    free(bare);
 }
 
 static bool on_follows(struct ui *ui, struct dialog *d, int button)

@@ -16,6 +16,8 @@
 #include "tui/terminal/key.h"
 #include "tui/ui/age.h"
 #include "tui/ui/columns.h"
+#include "tui/ui/directory.h"
+#include "tui/ui/dirtree.h"
 #include "tui/ui/look.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/setup.h"
@@ -24,6 +26,7 @@
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/name_fold.h"
 #include "util/text.h"
 #include "util/units.h"
 
@@ -38,6 +41,7 @@ enum {
     FILES_LENT = 5,        /* that a percentage leaves empty before Status, */
     FILES_NAME = 30,       /* and that a name keeps beside members' initials */
     FILES_MEASURED = 1000, /* rows; later ones count once they are in sight */
+    FILES_COUNT = 12,      /* columns for the count after a directory */
     FILES_WARNED = 4,      /* rows of a list that has room for a warning */
 };
 
@@ -89,7 +93,7 @@ static void count_files(const struct ui *ui, struct pane_title *t)
     } else if (main_state_is_cut(ui)) {
         snprintf(t->right, sizeof(t->right),
                  v->t.filter != NULL ? _("the first %s") : _("the newest %s"),
-                 units_count(main_state_count(ui), count));
+                 units_count(v->items.end, count));
     } else if (listed > 0) {
         snprintf(t->right, sizeof(t->right),
                  ngettext("%s file, %s", "%s files, %s", (unsigned long)listed),
@@ -112,6 +116,21 @@ static void name_folder(const struct ui *ui, struct pane_title *t)
     }
 }
 
+/* After the group, or after "new since Monday". */
+static void name_directory(const struct ui *ui, struct pane_title *t)
+{
+    const char *path = ui->main->directory.path;
+    const size_t used = strlen(t->more);
+    char sign[5] = "";
+
+    text_encode(glyph_character(ui->tier, GLYPH_INTO), sign);
+    if (ui->main->t.layout > LAYOUT_NARROW) {
+        snprintf(t->more + used, sizeof(t->more) - used, " %s %s", sign, path);
+    } else {
+        snprintf(t->more, sizeof(t->more), "%s", path);
+    }
+}
+
 void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
 {
     const struct tables *v = &ui->main->t;
@@ -129,12 +148,15 @@ void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
     }
     if (main_state_is_inside(ui)) {
         name_folder(ui, t);
+    } else if (directory_is_open(ui)) {
+        name_directory(ui, t);
     }
     if (v->filter != NULL || v->is_typing) {
         phrase_add(&t->after, ROLE_KEY, " / ");
         phrase_add(&t->after, ROLE_WARNING, "%s",
                    v->filter != NULL ? v->filter : "");
-    } else if (v->layout <= LAYOUT_NARROW && !main_state_is_inside(ui)) {
+    } else if (v->layout <= LAYOUT_NARROW && !main_state_is_inside(ui) &&
+               !directory_is_open(ui)) {
         phrase_add(&t->after, ROLE_FRAME, " ");
         phrase_sign(&t->after, ROLE_FRAME, GLYPH_SORTED_DOWN);
         if (g->news > 0) {
@@ -175,12 +197,38 @@ static void mark_words(const struct spot *s, const char *name, int used,
     free(words);
 }
 
+/* "/ 600 files, 12 new", as much of it as `room` takes. A narrow list counts
+ * only the files of directories. */
+static void say_contents(const struct spot *s, int room, struct phrase *p)
+{
+    const struct row_file *f = s->row;
+    const struct dirtree_node *directory = item_at(s)->directory;
+    const uint32_t news = directory != NULL ? directory->totals.files_new : 0;
+    struct phrase longer = *p;
+
+    if (f->files == 0 || (s->look == 0 && directory == NULL)) {
+        return;
+    }
+    phrase_add(&longer, ROLE_FRAME, ngettext(" %u file", " %u files", f->files),
+               f->files);
+    if (longer.width <= room) {
+        *p = longer;
+    }
+    if (news > 0 && news < f->files) {
+        phrase_add(&longer, ROLE_FRAME, ", ");
+        phrase_add(&longer, ROLE_WARNING, ngettext("%u new", "%u new", news),
+                   news);
+    }
+    if (longer.width <= room) {
+        *p = longer;
+    }
+}
+
 static void draw_file_name(const struct spot *s)
 {
     const struct row_file *f = s->row;
-    const char *name = f->hides_namesakes && f->item_name != NULL
-                           ? f->item_name
-                           : item_at(s)->name;
+    char label[DIRECTORY_LABEL];
+    const char *name = directory_label(s->ui, item_at(s), label);
     const char *filter = tables_filtered(s->ui);
     enum theme_role role =
         f->is_new || item_at(s) == tables_chosen(&s->ui->main->t, MAIN_FILES)
@@ -193,14 +241,10 @@ static void draw_file_name(const struct spot *s)
         phrase_add(&after, role, "/");
     }
     used = draw_name(s->c, s->x, s->y, s->width - after.width, role, name);
-    phrase_draw(&after, s->c, s->x + used, s->y, after.width);
-    if (f->is_directory && f->files > 0 && s->look > 0) {
-        phrase_add(&after, ROLE_FRAME,
-                   ngettext(" %u file", " %u files", f->files), f->files);
-        if (used + after.width <= s->width) {
-            phrase_draw(&after, s->c, s->x + used, s->y, after.width);
-        }
+    if (f->is_directory) {
+        say_contents(s, s->width - used, &after);
     }
+    phrase_draw(&after, s->c, s->x + used, s->y, after.width);
     mark_words(s, name, used, filter);
     if (f->is_new) {
         canvas_sign(s->c, s->x - 2, s->y, GLYPH_LIT, ROLE_WARNING);
@@ -516,7 +560,10 @@ static int measure_status(const struct ui *ui, const struct main_item *item,
 static void measure_row(const struct ui *ui, const struct main_item *item,
                         struct main_widths *w)
 {
-    const int name = cell_width(item->name) + main_item_is_folder(item);
+    char label[DIRECTORY_LABEL];
+    const int name = cell_width(directory_label(ui, item, label)) +
+                     main_item_is_folder(item) +
+                     (item->directory != NULL ? FILES_COUNT : 0);
     const int copies = main_copies_number_width(ui, item);
     const int status = measure_status(ui, item, w->look > 0);
 
@@ -672,6 +719,17 @@ static void share_room(const struct ui *ui, struct fitting *f)
 
 /* ---- The list ----------------------------------------------------------- */
 
+static bool is_just_below_group(const struct ui *ui)
+{
+    const struct main_view *v = ui->main;
+
+    if (directory_is_open(ui)) {
+        return !v->news.is_chosen && name_fold_parent(v->directory.prefix) == 0;
+    }
+    return v->folder.path[0] == '\0' && v->directory.prefix == NULL &&
+           text_equal(v->folder.item.group, v->group);
+}
+
 static void draw_way_back(const struct ui *ui, struct canvas *c, int y)
 {
     const struct main_folder *f = &ui->main->folder;
@@ -679,14 +737,16 @@ static void draw_way_back(const struct ui *ui, struct canvas *c, int y)
     struct phrase p = {0};
 
     phrase_add(&p, ROLE_TEXT, TABLES_UP " ");
-    if (f->path[0] == '\0' && text_equal(f->item.group, ui->main->group)) {
+    if (is_just_below_group(ui)) {
         phrase_add(&p, ROLE_FRAME, _("back to %s"),
-                   model_group_title(&ui->model, f->item.group));
+                   model_group_title(&ui->model, ui->main->group));
     } else {
         phrase_add(&p, ROLE_FRAME, "%s", _("back"));
     }
     phrase_draw(&p, c, x, y, c->width - x);
-    if (f->rows.kind == ROWS_NONE) {
+    if (directory_is_open(ui) && main_state_count(ui) == 1) {
+        draw_cut(c, x, y + 1, c->width - x, ROLE_FRAME, _("It is empty."));
+    } else if (main_state_is_inside(ui) && f->rows.kind == ROWS_NONE) {
         draw_cut(c, x, y + 1, c->width - x, ROLE_FRAME,
                  _("Asking what is in it..."));
     }
@@ -704,7 +764,7 @@ static void draw_rows(struct ui *ui, const struct columns *k, struct canvas *c,
             line.file = *line.item->file;
         }
         line.file.size = main_item_size(line.item);
-        if (main_state_is_inside(ui) && line.item->rank == 0) {
+        if (line.item->file == &main_up_file) {
             draw_way_back(ui, c, y);
         } else {
             columns_draw_row(k, ui, c, y, &line);

@@ -10,6 +10,7 @@
 #include "tui/pane/item_draw.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/band.h"
+#include "tui/ui/directory.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/rowtext.h"
 #include "tui/ui/ui.h"
@@ -361,15 +362,28 @@ static void draw_absent(struct ui *ui, struct canvas *c)
     phrase_draw(&state, c, 0, above.height, c->width);
 }
 
+/* A directory has no pieces of its own, so a bar stands for them. */
+static void draw_directory(const struct main_item *row, struct canvas *c)
+{
+    char *text = directory_describe(row);
+
+    draw_bar_in(c, 0, 0, c->width, main_item_percent(row), ROLE_HAVE);
+    draw_wrapped(c, 0, 1, c->width, 0, c->height - 1, ROLE_FRAME, text);
+    free(text);
+}
+
 void main_pieces_draw(struct ui *ui, int pane, struct canvas *c)
 {
     const struct main_item *item = ui->main->band.item;
+    const struct main_item *row = directory_chosen(ui);
     struct canvas inner = canvas_inside(c, 1, 0, c->width - 2, c->height);
 
     if (tables_has_focus(ui, pane)) {
         canvas_cursor(c, 1, 0, false);
     }
-    if (item == NULL) {
+    if (item == NULL && row != NULL && !row->leads_up) {
+        draw_directory(row, &inner);
+    } else if (item == NULL) {
         draw_wrapped(c, 1, 1, c->width - 2, 0, 3, ROLE_TEXT,
                      _("The pieces of the chosen file appear here."));
     } else if (item->transfer != NULL) {

@@ -100,7 +100,9 @@ static void add_files(struct complete *k, const struct ui *ui,
     size_t i;
 
     for (i = 0; i < ui->main->items.count; i++) {
-        add(k, ui->main->items.slots[i].name, prefix);
+        if (!main_item_is_directory(&ui->main->items.slots[i])) {
+            add(k, ui->main->items.slots[i].name, prefix);
+        }
     }
 }
 

@@ -105,6 +105,13 @@ static void send_next(struct ui *ui)
 
 /* ---- Sending ------------------------------------------------------------ */
 
+/* A served directory is named by its prefix, and so cannot share a command. */
+static bool is_download_by_name(const struct command *c)
+{
+    return c->kind == COMMAND_DOWNLOAD_FILE &&
+           (c->text == NULL || c->names != NULL);
+}
+
 /* Downloads of one group from the first on as one command; returns how many it
  * took. */
 static size_t add_downloads(struct ui_batch *b, struct command *const *c,
@@ -116,10 +123,12 @@ static size_t add_downloads(struct ui_batch *b, struct command *const *c,
 
     many->group = mem_strdup(c[0]->group);
     many->path = mem_strdup(c[0]->path);
+    many->text = mem_strdup(c[0]->text);
     many->options = c[0]->options;
     buf_init(&names, SIZE_MAX / 2);
-    while (n < count && n < BATCH_NAMES &&
-           text_equal(c[n]->group, many->group)) {
+    while (n < count && n < BATCH_NAMES && is_download_by_name(c[n]) &&
+           text_equal(c[n]->group, many->group) &&
+           text_equal(c[n]->text, many->text)) {
         (void)buf_printf(&names, "%s\n", c[n]->name); /* it has no limit */
         command_free(c[n++]);
     }
@@ -144,7 +153,7 @@ void batch_send(struct ui *ui, struct command *const *c, size_t count,
     b = mem_calloc(1, sizeof *b);
     b->commands = mem_calloc(count, sizeof(struct command *));
     for (size_t i = 0; i < count;) {
-        if (c[i]->kind == COMMAND_DOWNLOAD_FILE) {
+        if (is_download_by_name(c[i])) {
             i += add_downloads(b, c + i, count - i);
         } else {
             b->commands[b->count++] = c[i++];

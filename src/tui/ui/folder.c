@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/ui/directory.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
@@ -171,6 +172,7 @@ void folder_open(struct ui *ui, const struct main_item *item, const char *path)
     v->folder.filter = mem_strdup(v->t.filter);
     v->folder.sort = v->t.sort;
     v->folder.reverse = v->t.reverse;
+    v->folder.was_sorted = v->t.was_sorted;
     v->t.sort = MAIN_BY_NAME;
     v->t.reverse = false;
     go(ui,
@@ -204,6 +206,9 @@ bool folder_enter(struct ui *ui)
 {
     const struct main_item *row = tables_chosen(&ui->main->t, MAIN_FILES);
 
+    if (directory_enter(ui)) {
+        return true;
+    }
     if (row != NULL && !main_state_is_inside(ui) &&
         main_found_path(row->file) != NULL) {
         open_found(ui, row->file);
@@ -227,7 +232,7 @@ bool folder_leave(struct ui *ui)
     const char *path = ui->main->folder.path, *last;
 
     if (!main_state_is_inside(ui)) {
-        return false;
+        return directory_leave(ui);
     }
     if (path[0] == '\0') {
         close_folder(ui);

@@ -15,7 +15,8 @@ struct ui;
 /* List `path` (NULL: the top) of an item. */
 void folder_open(struct ui *ui, const struct main_item *item, const char *path);
 
-/* Into the chosen row, and one level out. False when there is no such way. */
+/* Into the chosen row, and one level out, also among served directories. False
+ * when there is no such way. */
 bool folder_enter(struct ui *ui);
 bool folder_leave(struct ui *ui);
 

@@ -3,11 +3,14 @@
 
 #include "tui/ui/look.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "tui/setting/setting.h"
+#include "tui/ui/directory.h"
+#include "tui/ui/dirtree.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
@@ -121,6 +124,10 @@ static char *name_cursor(const struct ui *ui)
     if (row == NULL) {
         return NULL;
     }
+    if (main_item_is_directory(row)) {
+        return mem_printf("%s\n%s/%" PRIu32 " %" PRIu64, row->group, row->name,
+                          row->file->files, row->file->size);
+    }
     return mem_printf(
         "%s\n%s\n%s\n%d %d %d", item->group,
         item->file != NULL && item->file->hash != NULL ? item->file->hash
@@ -198,6 +205,12 @@ void look_follow(struct ui *ui)
     clear(ui);
     l->cursor = cursor;
     if (row == NULL || text_equal(row->name, TABLES_UP)) {
+        return;
+    }
+    if (row->directory != NULL) {
+        l->name = mem_strdup(row->directory->row->path);
+        rows_init(&l->entries, ROWS_CONTENTS);
+        directory_list(ui, row->directory, &l->entries);
         return;
     }
     l->name = mem_strdup(row->name);

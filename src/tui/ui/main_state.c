@@ -5,8 +5,10 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "tui/terminal/draw.h"
+#include "tui/ui/dirtree.h"
 #include "tui/ui/rowset.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
@@ -18,6 +20,9 @@ enum {
     MAIN_LONG = 100,      /* files of a list that may come in parts */
     MAIN_GROWS_MS = 3000, /* between two of them at most */
 };
+
+static char dots[] = TABLES_UP;
+const struct row_file main_up_file = {.name = dots, .is_directory = true};
 
 /* ---- Items ------------------------------------------------------------ */
 
@@ -63,6 +68,11 @@ bool main_item_is_folder(const struct main_item *item)
                               : item->transfer->files > 0;
 }
 
+bool main_item_is_directory(const struct main_item *row)
+{
+    return row->directory != NULL || row->leads_up;
+}
+
 bool main_item_is_complete(const struct main_item *item)
 {
     return main_item_state(item) == TRANSFER_SHARING ||
@@ -75,6 +85,12 @@ bool main_transfer_has_all(const struct row_transfer *t)
     return t->have >= t->size &&
            (t->size > 0 || t->piece_length > 0 ||
             t->state == TRANSFER_SHARING || t->state == TRANSFER_STOPPED);
+}
+
+bool main_transfer_rests(enum transfer_state state)
+{
+    return state == TRANSFER_PAUSED || state == TRANSFER_STOPPED ||
+           state == TRANSFER_FAILED;
 }
 
 int main_item_percent(const struct main_item *item)
@@ -127,7 +143,7 @@ const char *main_found_path(const struct row_file *f)
 
 /* ---- The files of a group --------------------------------------------- */
 
-static void set_item(struct main_items *l, size_t slot, struct main_item item)
+void main_items_set(struct main_items *l, size_t slot, struct main_item item)
 {
     if (slot >= l->room) {
         l->room = 2 * slot + 2;
@@ -139,14 +155,24 @@ static void set_item(struct main_items *l, size_t slot, struct main_item item)
         l->stamps[l->count] = ++l->clock;
     }
     if (item.name != NULL || l->slots[slot].name != NULL) {
+        item.label = item.label != NULL ? item.label : item.name;
         l->slots[slot] = item;
         l->stamps[slot] = ++l->clock;
     }
 }
 
+struct rowlist_source main_items_source(const struct main_items *l)
+{
+    return (struct rowlist_source){l->slots, l->count, sizeof(struct main_item),
+                                   l->stamps, l->clock};
+}
+
 static void clear_items(struct main_view *v)
 {
-    v->items.count = 0;
+    dirtree_free(v->items.tree);
+    v->items.tree = NULL;
+    v->directory.node = NULL;
+    v->items.count = v->items.end = v->items.directories_at = 0;
     v->items.clock++;
     v->items.is_of_group = false;
     v->folder.is_listed = false;
@@ -252,16 +278,19 @@ static void follow_group(const struct ui *ui, struct main_view *v)
     files.count = listed_files(ui) != NULL ? files.count : 0;
     for (size_t n = rowlist_changed(&files, l->files_clock, 0); n < files.count;
          n = rowlist_changed(&files, l->files_clock, n + 1)) {
-        set_item(l, 2 * n,
-                 item_of_file(ui, (const struct row_file *)files.rows + n));
+        main_items_set(
+            l, 2 * n,
+            item_of_file(ui, (const struct row_file *)files.rows + n));
     }
     for (size_t n = rowlist_changed(&transfers, l->transfers_clock, 0);
          n < transfers.count;
          n = rowlist_changed(&transfers, l->transfers_clock, n + 1)) {
-        set_item(l, 2 * n + 1,
-                 item_of_transfer(
-                     ui, (const struct row_transfer *)transfers.rows + n));
+        main_items_set(
+            l, 2 * n + 1,
+            item_of_transfer(ui,
+                             (const struct row_transfer *)transfers.rows + n));
     }
+    l->end = MAX(l->end, 2 * MAX(files.count, transfers.count));
     l->files_clock = files.clock;
     l->transfers_clock = transfers.clock;
 }
@@ -284,6 +313,7 @@ void main_state_close_folder(struct main_view *v)
     v->t.filter = f->filter;
     v->t.sort = f->sort;
     v->t.reverse = f->reverse;
+    v->t.was_sorted = f->was_sorted;
     v->t.table[MAIN_FILES].count = 0;
     clear_items(v);
     tables_forget(&v->t, MAIN_FILES);
@@ -320,8 +350,6 @@ static void relabel_folder(const struct ui *ui, struct row_file *self)
 
 static void build_inside(const struct ui *ui, struct main_view *v)
 {
-    static char dots[] = TABLES_UP;
-    static const struct row_file up = {.name = dots, .is_directory = true};
     struct main_folder *f = &v->folder;
     const struct row_file *self = f->self.files;
 
@@ -335,14 +363,16 @@ static void build_inside(const struct ui *ui, struct main_view *v)
     f->is_listed = true;
     v->items.is_reversed = v->t.reverse;
     for (size_t i = 0; i <= f->rows.count; i++) {
-        const struct row_file *row = i == 0 ? &up : &f->rows.files[i - 1];
+        const struct row_file *row =
+            i == 0 ? &main_up_file : &f->rows.files[i - 1];
         int rank = i == 0 ? 0 : row->is_directory ? 1 : 2;
 
-        set_item(&v->items, i,
-                 (struct main_item){.name = row->name,
-                                    .group = self->group,
-                                    .file = row,
-                                    .rank = v->t.reverse ? -rank : rank});
+        main_items_set(&v->items, i,
+                       (struct main_item){.name = row->name,
+                                          .group = self->group,
+                                          .file = row,
+                                          .is_nested = true,
+                                          .rank = v->t.reverse ? -rank : rank});
     }
 }
 
@@ -361,27 +391,34 @@ static void build_mixed(const struct ui *ui, struct main_view *v)
         if (f->name != NULL &&
             (f->hash != NULL || main_found_path(f) != NULL) && g != NULL &&
             g->role >= GROUP_READER) {
-            set_item(&v->items, v->items.count,
-                     (struct main_item){.name = f->name,
-                                        .group = f->group,
-                                        .file = f,
-                                        .transfer = rowset_find(
-                                            ui->model.transfers, ROWSET_KEY,
-                                            f->hash, NULL, NULL),
-                                        .is_mixed = true});
+            main_items_set(
+                &v->items, v->items.count,
+                (struct main_item){.name = f->name,
+                                   .group = f->group,
+                                   .file = f,
+                                   .transfer = rowset_find(ui->model.transfers,
+                                                           ROWSET_KEY, f->hash,
+                                                           NULL, NULL),
+                                   .is_mixed = true});
         }
     }
+    v->items.end = v->items.count;
 }
 
+/* A directory's key ends in a newline, since an item may have its name. */
 char *main_state_file_key(const void *row)
 {
     const struct main_item *item = row;
+    const char *end = item->directory != NULL ? "\n" : "";
 
-    return item->is_mixed ? mem_printf("%s\n%s", item->group, item->name)
-                          : mem_strdup(item->name);
+    if (item->is_mixed) {
+        return mem_printf("%s\n%s%s", item->group, item->name, end);
+    }
+    return item->directory != NULL ? mem_printf("%s%s", item->name, end)
+                                   : mem_strdup(item->name);
 }
 
-struct rowlist_source main_state_files(const struct ui *ui)
+void main_state_list_files(const struct ui *ui)
 {
     struct main_view *v = ui->main;
 
@@ -391,20 +428,19 @@ struct rowlist_source main_state_files(const struct ui *ui)
     } else {
         (v->news.is_chosen ? build_mixed : follow_group)(ui, v);
     }
-    return (struct rowlist_source){v->items.slots, v->items.count,
-                                   sizeof(struct main_item), v->items.stamps,
-                                   v->items.clock};
 }
 
 /* A folder counts as its files; inside one, ".." has none. */
 struct rowlist_sum main_state_weigh(const struct ui *ui, const void *row)
 {
     const struct main_item *item = row;
-    bool holds = main_state_is_inside(ui) && item->file->is_directory;
+    bool holds = item->leads_up ||
+                 (main_state_is_inside(ui) && item->file->is_directory);
 
     return (struct rowlist_sum){
         holds ? item->file->files : main_item_files(item), main_item_size(item),
-        main_item_is_folder(item) && !text_equal(item->name, TABLES_UP)};
+        main_item_is_folder(item) && !text_equal(item->name, TABLES_UP),
+        item->directory != NULL};
 }
 
 bool main_state_is_cut(const struct ui *ui)
@@ -412,13 +448,13 @@ bool main_state_is_cut(const struct ui *ui)
     const struct main_view *v = ui->main;
 
     return v->news.is_chosen && !main_state_is_inside(ui) &&
-           main_state_count(ui) >= ROWS_NEWS_MAX &&
+           v->items.end >= ROWS_NEWS_MAX &&
            (v->t.filter != NULL || v->news.row.news > ROWS_NEWS_MAX);
 }
 
 size_t main_state_count(const struct ui *ui)
 {
-    return ui->main->t.table[MAIN_FILES].kept.order_count;
+    return ui->main->t.table[MAIN_FILES].kept.level_count;
 }
 
 /* In a group's list; either row may be NULL. */
@@ -446,7 +482,8 @@ const struct main_item *main_state_named(const struct ui *ui, const char *group,
             rowset_find(ui->model.transfers, ROWSET_NAME, name, group, NULL));
     }
     for (size_t i = 0; !l->is_of_group && i < l->count; i++) {
-        if (text_equal(l->slots[i].name, name) &&
+        if (l->slots[i].directory == NULL &&
+            text_equal(l->slots[i].name, name) &&
             text_equal(l->slots[i].group, group)) {
             return &l->slots[i];
         }
@@ -474,10 +511,34 @@ const struct main_item *main_state_item_of(const struct ui *ui,
 
 /* ---- The lists -------------------------------------------------------- */
 
+void main_state_set_directory(struct main_view *v, const char *group,
+                              const char *prefix)
+{
+    struct main_directory *d = &v->directory;
+
+    mem_set_string(&d->group, prefix != NULL ? group : NULL);
+    mem_set_string(&d->prefix, prefix);
+    free(d->path);
+    d->path = d->prefix != NULL ? dirtree_path(d->prefix) : NULL;
+    d->length = d->prefix != NULL ? strlen(d->prefix) : 0;
+    d->node = NULL;
+    v->t.table[MAIN_FILES].needs_sifting = true;
+    if (!v->t.was_sorted) {
+        v->t.sort = d->prefix != NULL ? MAIN_BY_NAME : MAIN_BY_AGE;
+    }
+}
+
+static void close_directory(struct main_view *v)
+{
+    main_state_close_folder(v);
+    main_state_set_directory(v, NULL, NULL);
+    mem_set_string(&v->directory.filter, NULL);
+}
+
 /* Each group has its own filter. */
 static void change_group(struct main_view *v, const char *group)
 {
-    main_state_close_folder(v);
+    close_directory(v);
     v->items.is_of_group = false;
     v->items.lacks_files = true;
     v->items.grew_to = 0;
@@ -503,7 +564,7 @@ void main_state_moved(struct ui *ui, int pane)
     const char *file = v->t.table[MAIN_FILES].key;
 
     if (pane == MAIN_FILES && v->news.is_chosen && file != NULL &&
-        !main_state_is_inside(ui)) {
+        !main_state_is_inside(ui) && !text_equal(file, TABLES_UP)) {
         free(v->group);
         v->group = mem_strndup(file, strcspn(file, "\n"));
     }
@@ -528,7 +589,9 @@ void main_state_free(void *state)
 {
     struct main_view *v = state;
 
-    main_state_close_folder(v);
+    close_directory(v);
+    free(v->directory.flat_filter);
+    dirtree_free(v->items.tree);
     rows_close(&v->look.rows);
     rows_close(&v->look.entries);
     free(v->look.photo.rgb);
@@ -619,7 +682,8 @@ static void begin_with_news(struct ui *ui)
 bool main_state_can_look_further(const struct ui *ui)
 {
     return ui->view_id == VIEW_MAIN && tables_has_focus(ui, MAIN_FILES) &&
-           tables_filtered(ui) != NULL && main_state_item(ui) == NULL &&
+           tables_filtered(ui) != NULL &&
+           tables_chosen(&ui->main->t, MAIN_FILES) == NULL &&
            !main_state_is_inside(ui);
 }
 
@@ -631,7 +695,7 @@ bool main_state_choose_news(struct ui *ui, const char *text)
         return false;
     }
     filter = mem_strdup(text);
-    main_state_close_folder(ui->main);
+    close_directory(ui->main);
     mem_set_string(&ui->main->t.filter, NULL);
     main_state_choose_group(ui, MAIN_NEWS);
     ui->main->t.filter = filter;
@@ -661,6 +725,7 @@ void main_state_choose_group(struct ui *ui, const char *name)
 
 void main_state_choose_file(struct ui *ui, const char *name)
 {
+    struct main_item item;
     char *key;
 
     if (main_state_is_inside(ui) &&
@@ -673,6 +738,9 @@ void main_state_choose_file(struct ui *ui, const char *name)
                              .name = name,
                              .group = ui->main->group,
                              .is_mixed = ui->main->news.is_chosen});
+    ui->main->directory.reveals =
+        !text_equal(key, ui->main->t.table[MAIN_FILES].key) &&
+        main_item_find(ui, ui->main->group, name, &item);
     tables_choose(ui, &ui->main->t, MAIN_FILES, key);
     free(key);
 }
@@ -684,6 +752,13 @@ const char *main_state_group_name(const struct ui *ui)
     return ui->main->group;
 }
 
+static bool is_key_of_directory(const char *key)
+{
+    const char *newline = strrchr(key, '\n');
+
+    return newline != NULL ? newline[1] == '\0' : text_equal(key, TABLES_UP);
+}
+
 const char *main_state_file_name(const struct ui *ui)
 {
     const char *key = ui->main->t.table[MAIN_FILES].key;
@@ -691,8 +766,10 @@ const char *main_state_file_name(const struct ui *ui)
     if (main_state_is_inside(ui)) {
         return ui->main->folder.self.files->name;
     }
-    return key != NULL && ui->main->news.is_chosen ? strchr(key, '\n') + 1
-                                                   : key;
+    if (key == NULL || is_key_of_directory(key)) {
+        return NULL;
+    }
+    return ui->main->news.is_chosen ? strchr(key, '\n') + 1 : key;
 }
 
 const struct row_group *main_state_group(const struct ui *ui)
@@ -702,8 +779,12 @@ const struct row_group *main_state_group(const struct ui *ui)
 
 const struct main_item *main_state_item(const struct ui *ui)
 {
-    return main_state_is_inside(ui) ? &ui->main->folder.item
-                                    : tables_chosen(&ui->main->t, MAIN_FILES);
+    const struct main_item *row = tables_chosen(&ui->main->t, MAIN_FILES);
+
+    if (main_state_is_inside(ui)) {
+        return &ui->main->folder.item;
+    }
+    return row != NULL && main_item_is_directory(row) ? NULL : row;
 }
 
 /* The engine tells no more of a file that was removed: what it told last is

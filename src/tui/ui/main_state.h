@@ -14,6 +14,8 @@
 #include "tui/widget/piecemap.h"
 
 struct column;
+struct dirtree;
+struct dirtree_node;
 struct ui;
 
 enum main_pane {
@@ -36,6 +38,13 @@ struct main_item {
     const struct row_transfer *transfer;
     int rank;      /* in a folder: "..", folders, files, whatever the order */
     bool is_mixed; /* in one list with files of other groups */
+
+    /* Only in the list of files (directory.h). */
+    bool is_nested;    /* in a directory or a folder */
+    bool leads_up;     /* the ".." of a directory */
+    const char *label; /* the end of `name` that its directory lists */
+    const struct dirtree_node *within;    /* its longest prefix, or NULL */
+    const struct dirtree_node *directory; /* that the row stands for, or NULL */
 };
 
 /* What the files can be sorted by. */
@@ -83,8 +92,22 @@ struct main_folder {
     uint64_t have, size;   /* of its transfer when that was sent */
     enum transfer_state state;
     bool is_listed; /* the items are made of `rows` */
-    int sort;       /* of the list outside, as the next */
-    bool reverse;
+    int sort;       /* of the list outside, as the next two */
+    bool reverse, was_sorted;
+};
+
+/* The served directory whose rows are listed (directory.h). It stays open when
+ * its files vanish, since a list that is sent anew lacks them for a while. */
+struct main_directory {
+    char *group, *prefix, *path;     /* NULL at the top */
+    size_t length;                   /* of `prefix` */
+    const struct dirtree_node *node; /* NULL if no name has the prefix */
+    bool reveals;      /* the next list opens the directory of the chosen row */
+    char *flat_filter; /* the filter with "--" for its slashes, or NULL */
+    /* The filter that found a directory, or NULL; the length of the prefix
+     * where it was typed, and of the one that it found. */
+    char *filter;
+    size_t filter_length, found_length;
 };
 
 /* The beginning of a file (look.h). */
@@ -132,7 +155,11 @@ struct main_items {
     struct main_item *slots;
     uint64_t *stamps, clock; /* see rowlist.h */
     size_t count, room;
-    bool is_of_group; /* as of these clocks of the model: */
+    size_t end;            /* of the items' slots */
+    size_t directories_at; /* "..", then the rows of `tree` by their number */
+    struct dirtree *tree;  /* or NULL */
+    uint64_t tree_clock;   /* `clock` when it was last updated */
+    bool is_of_group;      /* as of these clocks of the model: */
     uint64_t moves, files_clock, transfers_clock;
     bool lacks_files; /* the group's list has not come, or not all of it */
     int64_t grew_ms;  /* when some of it came last, */
@@ -151,6 +178,7 @@ struct main_view {
     struct main_band band;
     struct main_widths widths;
     struct main_folder folder;
+    struct main_directory directory;
     struct main_look look;
     struct map *filters; /* of the other groups, by name; or NULL */
     struct main_items items;
@@ -180,7 +208,13 @@ bool main_state_is_inside(const struct ui *ui); /* a folder */
 void main_state_close_folder(
     struct main_view *v); /* the list is made anew next */
 
-/* What is chosen, NULL without any. Inside a folder that is the folder. */
+/* List the directory with this prefix from the next update on; NULL: the top.
+ */
+void main_state_set_directory(struct main_view *v, const char *group,
+                              const char *prefix);
+
+/* What is chosen, NULL without any. Inside a folder that is the folder. A
+ * directory's row is no file. */
 const char *main_state_group_name(const struct ui *ui);
 const char *main_state_file_name(const struct ui *ui);
 const struct row_group *main_state_group(const struct ui *ui);
@@ -189,7 +223,7 @@ const struct main_item *main_state_item(const struct ui *ui);
 /* For panes that list groups I have to do with, the files of the chosen one
  * (struct main_item), and the peers of the band's file (tables.h). */
 bool main_state_is_mine(const struct ui *ui, const void *row);
-struct rowlist_source main_state_files(const struct ui *ui);
+void main_state_list_files(const struct ui *ui); /* into `items` */
 struct rowlist_sum main_state_weigh(const struct ui *ui, const void *row);
 const void *main_state_group_row(const struct ui *ui, size_t n);
 char *main_state_file_key(const void *row);
@@ -200,7 +234,7 @@ const struct rows *main_state_peers(const struct ui *ui);
 /* The colour of a member; the user's own is that of text. */
 enum theme_role main_state_person_role(const struct ui *ui, const char *name);
 
-/* How many files are listed without a filter; the one of them that has this
+/* How many rows are listed without a filter; the item that has this
  * name, or this transfer (NULL: none). */
 size_t main_state_count(const struct ui *ui);
 const struct main_item *main_state_named(const struct ui *ui, const char *group,
@@ -213,6 +247,12 @@ bool main_state_is_cut(const struct ui *ui);
 
 /* What is known of the pieces of the band's file; NULL: nothing. */
 const struct event_pieces *main_state_pieces(const struct ui *ui);
+
+/* The file of a row "..". */
+extern const struct row_file main_up_file;
+
+void main_items_set(struct main_items *l, size_t slot, struct main_item item);
+struct rowlist_source main_items_source(const struct main_items *l);
 
 /* What is known of an item of a group; false when nothing is. */
 bool main_item_find(const struct ui *ui, const char *group, const char *name,
@@ -227,8 +267,10 @@ uint32_t main_item_files(const struct main_item *item); /* at least 1 */
 uint64_t main_item_size(const struct main_item *item);
 uint64_t main_item_have(const struct main_item *item);
 bool main_item_is_folder(const struct main_item *item);
+bool main_item_is_directory(const struct main_item *row); /* or its ".." */
 bool main_item_is_complete(const struct main_item *item); /* what was wanted */
 bool main_transfer_has_all(const struct row_transfer *t);
+bool main_transfer_rests(enum transfer_state state);   /* it can be resumed */
 int main_item_percent(const struct main_item *item);   /* of all of it */
 uint64_t main_item_rate(const struct main_item *item); /* in and out */
 uint32_t main_item_sources(const struct main_item *item);

@@ -79,7 +79,8 @@ static size_t judge_slots(struct rowlist *l, const struct rowlist_rules *rules,
         } else {
             slot->is_fresh = false;
             if (rules->has_new_filter && slot->is_shown) {
-                slot->matches = rules->matches(rules->arg, row_in(l, n));
+                slot->matches = slot->is_outside = slot->is_folded = false;
+                rules->sift(rules->arg, row_in(l, n), slot);
             }
         }
         if (slot->is_shown && (slot->is_fresh || rules->has_new_order)) {
@@ -148,17 +149,21 @@ static void add(struct rowlist_sum *sum, const struct rowlist_slot *slot)
     sum->files += slot->weight.files;
     sum->bytes += slot->weight.bytes;
     sum->folders += slot->weight.folders;
+    sum->directories += slot->weight.directories;
 }
 
 void rowlist_collect(struct rowlist *l)
 {
-    l->count = l->marked_count = 0;
+    l->count = l->level_count = l->marked_count = 0;
     l->shown_sum = l->sum = l->marked_sum = (struct rowlist_sum){0};
     for (size_t i = 0; i < l->order_count; i++) {
         const struct rowlist_slot *slot = &l->slots[l->order[i]];
 
-        add(&l->shown_sum, slot);
-        if (slot->matches) {
+        if (!slot->is_outside) {
+            l->level_count++;
+            add(&l->shown_sum, slot);
+        }
+        if (slot->matches && !slot->is_folded) {
             l->rows[l->count++] = row_in(l, l->order[i]);
             add(&l->sum, slot);
         }

@@ -20,7 +20,8 @@ struct rowlist_source {
 
 struct rowlist_sum {
     uint64_t files, bytes;
-    uint32_t folders; /* rows that are folders */
+    uint32_t folders;     /* rows that are folders, */
+    uint32_t directories; /* and those of them that stand for other rows */
 };
 
 /* What the list remembers about the row in one slot. */
@@ -29,14 +30,17 @@ struct rowlist_slot {
     bool is_shown; /* the row is in the list, unless the filter hides it */
     /* Whether the row passes the filter, and whether the user has marked it. */
     bool matches, is_marked;
-    bool is_fresh; /* the last update found the row changed */
+    bool is_outside; /* it belongs to another level of a tree */
+    bool is_folded;  /* a listed row stands for it; its mark still counts */
+    bool is_fresh;   /* the last update found the row changed */
 };
 
 struct rowlist_rules {
     /* Evaluate a changed row: fill in all of the zeroed `slot` but
      * `is_fresh`. */
     void (*judge)(const void *arg, const void *row, struct rowlist_slot *slot);
-    bool (*matches)(const void *arg, const void *row);
+    /* Set `matches`, `is_outside` and `is_folded`, which are false. */
+    void (*sift)(const void *arg, const void *row, struct rowlist_slot *slot);
     /* Must be a total order. */
     int (*compare)(const void *arg, const void *a, const void *b);
     const void *arg;
@@ -53,11 +57,12 @@ struct rowlist {
     struct rowlist_slot *slots;
     uint32_t *order; /* the slots with `is_shown`, sorted */
     size_t order_count;
-    const void **rows; /* the shown rows that pass the filter */
+    size_t level_count; /* those of them that are not outside */
+    const void **rows;  /* the shown rows that pass the filter, unless folded */
     size_t count;
-    const void **marked; /* those of `rows` that are marked */
+    const void **marked; /* the marked rows that pass the filter */
     size_t marked_count;
-    /* The totals of `order`, `rows` and `marked`. */
+    /* The totals of the level, `rows` and `marked`. */
     struct rowlist_sum shown_sum, sum, marked_sum;
 };
 

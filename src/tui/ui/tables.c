@@ -105,10 +105,8 @@ static bool is_shown(const struct table_view *o, const void *row)
            (p->shows == NULL || p->shows(o->ui, row));
 }
 
-static bool passes_filter(const void *arg, const void *row)
+static bool passes_filter(const struct table_view *o, const void *row)
 {
-    const struct table_view *o = arg;
-
     return !o->pane->filtered || o->tables->filter == NULL ||
            matches(o->pane, row, o->tables->filter);
 }
@@ -204,6 +202,17 @@ static void refill_short(struct table_view *o, struct table *t)
     }
 }
 
+static void sift(const void *arg, const void *row, struct rowlist_slot *slot)
+{
+    const struct table_view *o = arg;
+
+    if (o->pane->sift != NULL) {
+        o->pane->sift(o->ui, row, slot);
+    } else {
+        slot->matches = passes_filter(o, row);
+    }
+}
+
 static void judge(const void *arg, const void *row, struct rowlist_slot *slot)
 {
     const struct table_view *o = arg;
@@ -212,7 +221,7 @@ static void judge(const void *arg, const void *row, struct rowlist_slot *slot)
     if (!slot->is_shown) {
         return;
     }
-    slot->matches = passes_filter(o, row);
+    sift(o, row, slot);
     slot->is_marked = tables_is_marked(
         o->tables, (int)(o->pane - o->tables->view->panes), row);
     if (o->pane->weigh != NULL) {
@@ -225,12 +234,13 @@ static void refill_long(const struct table_view *o, struct table *t)
     struct rowlist_source source = o->pane->source(o->ui);
     struct rowlist_rules rules = {
         .judge = judge,
-        .matches = passes_filter,
+        .sift = sift,
         .compare = compare_rows,
         .arg = o,
         .has_new_order =
             t->kept_sort != o->column || t->kept_reverse != o->reverse,
-        .has_new_filter = !text_equal(t->kept_filter, o->tables->filter)};
+        .has_new_filter =
+            t->needs_sifting || !text_equal(t->kept_filter, o->tables->filter)};
     int top = 0;
 
     /* Without a choice there is no row to follow. */
@@ -238,6 +248,7 @@ static void refill_long(const struct table_view *o, struct table *t)
                    t->key != NULL ? &t->list.row : &top);
     t->rows = t->kept.rows;
     t->count = (int)t->kept.count;
+    t->needs_sifting = false;
     t->kept_sort = o->column;
     t->kept_reverse = o->reverse;
     mem_set_string(&t->kept_filter, o->tables->filter);
@@ -246,7 +257,8 @@ static void refill_long(const struct table_view *o, struct table *t)
 bool tables_refill(const struct ui *ui, struct tables *v, int pane)
 {
     const struct pane *p = &v->view->panes[pane];
-    struct table_view o = {ui, v, p, p->sorted ? v->sort : -1,
+    const bool is_usual = p->has_usual_order && !v->was_sorted;
+    struct table_view o = {ui, v, p, p->sorted && !is_usual ? v->sort : -1,
                            p->sorted && v->reverse};
 
     if (p->source != NULL) {
@@ -698,5 +710,6 @@ void tables_sort(struct ui *ui, int column, bool reverse)
 {
     tables_of(ui)->sort = column;
     tables_of(ui)->reverse = reverse;
+    tables_of(ui)->was_sorted = true;
     ui->stale = true;
 }

@@ -63,6 +63,9 @@ struct pane {
     struct rowlist_source (*source)(const struct ui *ui);
     struct rowlist_sum (*weigh)(const struct ui *ui, const void *row);
     bool (*shows)(const struct ui *ui, const void *row);
+    /* For a long list, in place of the filter by `name` (rowlist.h). */
+    void (*sift)(const struct ui *ui, const void *row,
+                 struct rowlist_slot *slot);
     size_t name; /* offset of the text that is looked for and filtered by */
     size_t more; /* and of another; 0: none */
     char *(*key)(const void *row); /* tells it from all others, to be freed;
@@ -71,10 +74,11 @@ struct pane {
     bool placed;   /* newest first, and a place is chosen, not who is there */
     bool filtered; /* the view's filter is meant for this list */
     bool sorted;   /* and its order; without, `column` is -1 */
-    bool marked;   /* rows can be marked */
-    bool searched; /* whichever pane has the focus */
-    bool bold;     /* what is chosen is seen without the focus, too */
-    int sign_from; /* columns from which a sign stands before it */
+    bool has_usual_order; /* `column` is -1 until the user sorts */
+    bool marked;          /* rows can be marked */
+    bool searched;        /* whichever pane has the focus */
+    bool bold;            /* what is chosen is seen without the focus, too */
+    int sign_from;        /* columns from which a sign stands before it */
 
     /* Before the keys of a list. A pane that has neither moves the first. */
     bool (*press)(struct ui *ui, int key);
@@ -94,6 +98,7 @@ struct table {
     char *kept_filter, *kept_key;
     int kept_sort;
     bool kept_reverse;
+    bool needs_sifting; /* although the filter is the same */
 };
 
 /* The first member of a view's state. */
@@ -109,6 +114,7 @@ struct tables {
     bool is_typing; /* keys go into the filter */
     int sort;
     bool reverse;
+    bool was_sorted; /* by the user */
 };
 
 /* Make the state of a view, and free it. */

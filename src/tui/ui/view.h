@@ -15,6 +15,7 @@
 #include "tui/widget/layout.h"
 
 struct canvas;
+struct main_item;
 struct pane;
 struct ui;
 
@@ -55,7 +56,10 @@ struct selection {
     const char *inside;  /* a path in that item, whose files are listed */
     const char *user;    /* a member, who asks to join, or who is connected */
     const char *tracker; /* its address */
-    enum transfer_state state; /* of an item that is marked */
+    enum transfer_state state; /* of a directory, or an item that is marked */
+    /* Its row in the main view's list, outside folders. For a directory's row
+     * and its "..", `name` is NULL. */
+    const struct main_item *row;
 };
 
 /* What a view adds to its panes (tables.h). Only `name`, `size`, `panes`, their

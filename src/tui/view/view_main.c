@@ -13,6 +13,8 @@
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/band.h"
+#include "tui/ui/directory.h"
+#include "tui/ui/dirtree.h"
 #include "tui/ui/folder.h"
 #include "tui/ui/look.h"
 #include "tui/ui/main_state.h"
@@ -60,8 +62,8 @@ static int rank_now(const struct main_item *item)
                                        : 1;
 }
 
-static int compare_by(int column, const struct main_item *a,
-                      const struct main_item *b)
+static int compare_column(int column, const struct main_item *a,
+                          const struct main_item *b)
 {
     static const struct row_file unlisted = {.time = INT64_MAX};
     const struct row_file *f = a->file != NULL ? a->file : &unlisted;
@@ -83,6 +85,21 @@ static int compare_by(int column, const struct main_item *a,
     }
 }
 
+/* Until the user sorts, the top of a group is by age, and what is nested by
+ * name. One order serves both, so that opening a directory needs no sorting. */
+static int compare_by(int column, const struct main_item *a,
+                      const struct main_item *b)
+{
+    if (column >= 0) {
+        return compare_column(column, a, b);
+    }
+    if (a->is_nested != b->is_nested) {
+        return a->is_nested - b->is_nested;
+    }
+    return a->is_nested ? (b->directory != NULL) - (a->directory != NULL)
+                        : compare_column(MAIN_BY_AGE, a, b);
+}
+
 /* The order is total, so that rows do not jump between two drawings. */
 static int compare_items(const void *left, const void *right, int column)
 {
@@ -91,7 +108,8 @@ static int compare_items(const void *left, const void *right, int column)
         a->rank != b->rank ? a->rank - b->rank : compare_by(column, a, b);
 
     order = order != 0 ? order : list_compare_names(a->name, b->name);
-    return order != 0 ? order : text_compare(a->group, b->group);
+    order = order != 0 ? order : text_compare(a->group, b->group);
+    return order != 0 ? order : (b->directory != NULL) - (a->directory != NULL);
 }
 
 /* ---- Panes ------------------------------------------------------------ */
@@ -130,6 +148,9 @@ static const char *keys_of_files(const struct ui *ui)
 
     if (look_has_photos(ui) || look_offer(ui) != NULL) {
         return keys_of_look(ui);
+    }
+    if (directory_chosen(ui) != NULL) {
+        return "Enter d p Space Backspace /";
     }
     if (main_state_is_inside(ui) || ui->main->look.is_open) {
         return "Space d E Backspace e / Enter";
@@ -184,13 +205,15 @@ static const struct pane panes[MAIN_PANES] = {
                     .draw = main_files_draw,
                     .describe = main_files_describe,
                     .press = main_files_press,
-                    .source = main_state_files,
+                    .source = directory_source,
+                    .sift = directory_sift,
                     .weigh = main_state_weigh,
-                    .name = offsetof(struct main_item, name),
+                    .name = offsetof(struct main_item, label),
                     .key = main_state_file_key,
                     .compare = compare_items,
                     .filtered = true,
                     .sorted = true,
+                    .has_usual_order = true,
                     .marked = true,
                     .searched = true,
                     .bold = true},
@@ -509,6 +532,10 @@ static void draw_micro(struct ui *ui, struct canvas *c)
         item_draw_micro(ui, main_state_item(ui), c);
         return;
     }
+    if (directory_chosen(ui) != NULL) {
+        panes_bare(ui, c);
+        return;
+    }
     draw_wrapped(c, 0, 0, c->width, 0, c->height, ROLE_TEXT,
                  !model_is_logged_in(&ui->model) ? _("Not logged in.")
                  : tables_filtered(ui) != NULL   ? _("No match. Esc shows all.")
@@ -544,6 +571,12 @@ static void chosen(const struct ui *ui, struct selection *out)
     out->group = of_band ? b->group : main_state_group_name(ui);
     out->name = of_band ? b->name : main_state_file_name(ui);
     out->inside = of_band ? NULL : ui->main->folder.chosen;
+    if (!of_band && !main_state_is_inside(ui)) {
+        out->row = tables_chosen(&ui->main->t, MAIN_FILES);
+    }
+    if (directory_is_selected(out)) {
+        out->state = directory_state(out->row);
+    }
     if (tables_has_focus(ui, MAIN_PEERS) && p != NULL) {
         out->user = p->user;
     }
@@ -558,8 +591,9 @@ static bool marked(const struct ui *ui, size_t *cursor, struct selection *out)
 
     if (item != NULL) {
         out->group = item->group;
-        out->name = item->name;
-        out->state = main_item_state(item);
+        out->name = item->directory == NULL ? item->name : NULL;
+        out->state = directory_state(item);
+        out->row = item;
     }
     return item != NULL;
 }
@@ -569,6 +603,9 @@ static const char *copied(const struct ui *ui)
     struct selection at = {.group = NULL};
 
     chosen(ui, &at);
+    if (at.row != NULL && at.row->directory != NULL) {
+        at.name = at.row->directory->row->path;
+    }
     return tables_has_focus(ui, MAIN_GROUPS) ? at.group
            : at.user != NULL                 ? at.user
                                              : at.name;
@@ -624,8 +661,9 @@ static bool walks(struct ui *ui, int key)
            (folder_enter(ui) || look_at_chosen(ui));
 }
 
-/* Left goes up a folder and then to the groups, and Right into a folder. Among
- * photos they turn the pages instead. */
+/* Left goes up a folder and then to the groups, and Right into a folder, or to
+ * the directory of what a filter has found. Among photos they turn the pages
+ * instead. */
 static bool walks_sideways(struct ui *ui, int key)
 {
     const struct main_item *row = tables_chosen(&ui->main->t, MAIN_FILES);
@@ -637,8 +675,8 @@ static bool walks_sideways(struct ui *ui, int key)
     if (key == KEY_ARROW_LEFT && !look_close(ui) && !folder_leave(ui)) {
         ui->main->t.focus = MAIN_GROUPS;
     } else if (key == KEY_ARROW_RIGHT && row != NULL &&
-               !text_equal(row->name, TABLES_UP)) {
-        (void)folder_enter(ui);
+               !text_equal(row->name, TABLES_UP) && !folder_enter(ui)) {
+        directory_reveal(ui);
     }
     return key == KEY_ARROW_LEFT || key == KEY_ARROW_RIGHT;
 }
@@ -704,6 +742,7 @@ const struct view_ops view_main = {
     .fits_low = true,
     .says = says,
     .key = press,
+    .find = directory_find,
     .offers_login = true,
     .update = main_state_update,
     .contexts = contexts,
