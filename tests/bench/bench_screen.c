@@ -170,8 +170,10 @@ static void first_files(void)
 }
 
 /* The cursor goes to and fro between two rows. A frame that is being drawn
- * moves it about, so the column counts too. */
-static void key_to_screen(const char *what, const char *size)
+ * moves it about, so the column counts too. `first` are keys that lead to the
+ * upper row, and `shows` is on the screen then. */
+static void key_to_screen(const char *what, const char *size, const char *first,
+                          const char *shows)
 {
     int64_t us[KEYS];
     struct pty p;
@@ -180,6 +182,8 @@ static void key_to_screen(const char *what, const char *size)
 
     start(&p, size, "--flood");
     pty_wait_text(&p, "000 files", true);
+    pty_send(&p, first);
+    pty_wait_text(&p, shows, true);
     pty_wait_frames(&p, p.frames + 1);
     base = pty_cursor(&p);
     for (i = 0; i < KEYS; i++) {
@@ -222,6 +226,32 @@ static void keys_on_all_rows(void)
         report(steps[i].what, &us, 1, 500);
     }
     pty_close(&p);
+}
+
+/* Into a directory of 190,000 files and out again, during downloads. */
+static void open_directory(void)
+{
+    int64_t in[STARTS], out[STARTS];
+    struct pty p;
+
+    start(&p, "--served", "--flood");
+    pty_wait_text(&p, "200,000 files", true);
+    run_for(&p, SETTLE_MS);
+    pty_send(&p, "Gk");
+    pty_wait_text(&p, "7 of 8", true);
+    for (size_t i = 0; i < STARTS; i++) {
+        in[i] = -clock_now_us();
+        pty_send(&p, "\r");
+        pty_wait_text(&p, "1 of 190,000", true);
+        in[i] += clock_now_us();
+        out[i] = -clock_now_us();
+        pty_send(&p, "\177");
+        pty_wait_text(&p, "7 of 8", true);
+        out[i] += clock_now_us();
+    }
+    pty_close(&p);
+    report("200,000 served files: open a directory", in, STARTS, 100);
+    report("200,000 served files: go up", out, STARTS, 100);
 }
 
 /* Esc is only known when nothing follows it for a while. */
@@ -339,8 +369,15 @@ int main(void)
     first_frame("start to first frame", NULL);
     first_frame("start to first frame, 10,000 files", "--many");
     first_files();
-    key_to_screen("key to screen, 8 downloads, 1,000 events/s", "--many");
-    key_to_screen("the same, 200,000 files and transfers", "--huge");
+    key_to_screen("key to screen, 8 downloads, 1,000 events/s", "--many", "g",
+                  "1 of ");
+    key_to_screen("the same, 200,000 files and transfers", "--huge", "g",
+                  "1 of ");
+    key_to_screen("the same, served: on directories", "--served", "Gk",
+                  "7 of 8");
+    key_to_screen("the same, served: in a directory", "--served", "Gk\r",
+                  "1 of 190,000");
+    open_directory();
     keys_on_all_rows();
     escape_to_screen();
     measure("1,000 events a second", "--flood", NULL, 2, 20);

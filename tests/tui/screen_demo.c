@@ -2,8 +2,9 @@
 /* screen_demo: the full screen on a small engine of the imagination, for
  * looking at it and for tests that need a terminal.
  *
- *   screen_demo [--live | --flood] [--many | --huge] [--first-run]
- *               [--logged-out] [--log PATH] [--set KEY=VALUE ...]
+ *   screen_demo [--live | --flood] [--many | --huge | --served]
+ *               [--first-run] [--logged-out]
+ *               [--log PATH] [--set KEY=VALUE ...]
  */
 #include "config.h"
 
@@ -33,8 +34,9 @@ struct demo {
     struct link *link;
     int wake; /* an eventfd */
     bool live, flood, first_run;
-    bool many; /* 500 groups, 10,000 files, 8 of them loading */
-    bool huge; /* and 200,000 files, each with a transfer */
+    bool many;   /* 500 groups, 10,000 files, 8 of them loading */
+    bool huge;   /* and 200,000 files, each with a transfer */
+    bool served; /* and these lie in directories */
     unsigned step;
     atomic_bool logged_out, stopped;
 };
@@ -43,25 +45,39 @@ enum {
     MANY_GROUPS = 500,
     MANY_FILES = 10000,
     MANY_TRANSFERS = 9,
-    HUGE_FILES = 200000
+    HUGE_FILES = 200000,
+    SERVED_SORTED = 10000, /* of them in subdirectories, */
+    SERVED_RUNS = 100      /* of which there are so many */
 };
 
-static void add_file(struct rows *r, size_t n)
+/* Most served files lie in one directory, which is the worst case. */
+static char *name_of(const struct demo *d, size_t n)
+{
+    if (!d->served) {
+        return mem_printf("measurement-%05zu.dat", n);
+    }
+    return n < SERVED_SORTED
+               ? mem_printf("sorted--run-%zu--measurement-%05zu.dat",
+                            n % SERVED_RUNS, n)
+               : mem_printf("raw--measurement-%05zu.dat", n);
+}
+
+static void add_file(const struct demo *d, struct rows *r, size_t n)
 {
     struct row_file *f = rows_add(r);
 
     f->group = mem_strdup("dev_team");
-    f->name = mem_printf("measurement-%05zu.dat", n);
+    f->name = name_of(d, n);
     f->size = (n * 7919 % 4000 + 1) << 20;
     f->seeders = (uint32_t)(n % 9);
 }
 
-static void add_transfer(struct rows *r, size_t n)
+static void add_transfer(const struct demo *d, struct rows *r, size_t n)
 {
     struct row_transfer *t = rows_add(r);
 
     t->group = mem_strdup("dev_team");
-    t->name = mem_printf("measurement-%05zu.dat", n + 10);
+    t->name = name_of(d, n + 10);
     t->size = 1 << 30;
     if (n >= MANY_TRANSFERS) {
         t->state = TRANSFER_QUEUED;
@@ -73,9 +89,9 @@ static void add_transfer(struct rows *r, size_t n)
 }
 
 /* As large as people may have it. */
-static void enlarge(struct event *e, bool huge)
+static void enlarge(const struct demo *d, struct event *e)
 {
-    bool is_all = huge && e->part != EVENT_CHANGES;
+    bool is_all = d->huge && e->part != EVENT_CHANGES;
     struct rows *r = &e->rows;
     struct row_group *g;
 
@@ -88,12 +104,12 @@ static void enlarge(struct event *e, bool huge)
         g->members = (uint32_t)n;
     }
     while (r->kind == ROWS_FILES &&
-           r->count < (huge ? HUGE_FILES : MANY_FILES)) {
-        add_file(r, r->count);
+           r->count < (d->huge ? HUGE_FILES : MANY_FILES)) {
+        add_file(d, r, r->count);
     }
     while (r->kind == ROWS_TRANSFERS &&
            r->count < (is_all ? HUGE_FILES - 10 : MANY_TRANSFERS)) {
-        add_transfer(r, r->count);
+        add_transfer(d, r, r->count);
     }
     for (size_t n = 0; r->kind == ROWS_TRANSFERS && n < r->count; n++) {
         r->transfers[n].key = mem_strdup(r->transfers[n].name);
@@ -103,7 +119,7 @@ static void enlarge(struct event *e, bool huge)
 static void post(struct demo *d, struct event *e)
 {
     if (e != NULL && d->many) {
-        enlarge(e, d->huge);
+        enlarge(d, e);
     }
     if (e != NULL && !link_post(d->link, e)) {
         event_free(e);
@@ -237,7 +253,8 @@ int main(int argc, char **argv)
 
     package_use_locale();
     for (i = 1; i < argc; i++) {
-        d.huge = d.huge || strcmp(argv[i], "--huge") == 0;
+        d.served = d.served || strcmp(argv[i], "--served") == 0;
+        d.huge = d.huge || d.served || strcmp(argv[i], "--huge") == 0;
         d.many = d.many || d.huge || strcmp(argv[i], "--many") == 0;
         d.live = d.live || strcmp(argv[i], "--live") == 0;
         d.flood = d.flood || strcmp(argv[i], "--flood") == 0;
