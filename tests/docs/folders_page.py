@@ -128,14 +128,15 @@ def following(alice, dave):
                  == {'beach.jpg', 'raw/rejects/2.jpg', '4.jpg'}, 'the JPEGs outside drafts')
 
 
-def serving(carol, dave):
-    write(dave, 'srv/archive', ['raw/2026/a.h5'])
+def serving(bob, carol, dave):
+    write(dave, 'srv/archive', ['raw/2026/a.h5', 'raw/notes.txt'])
     serve, *by_path = lines('Serving a directory')
     with headless(dave, serve):
-        wait_for((carol.home / 'srv/lab/raw/2026/a.h5').exists, 'a follower to get the same tree')
+        wait_for(lambda: files(carol, 'srv/lab/raw') == {'2026/a.h5', 'notes.txt'},
+                 'a follower to get the same tree')
         for line in by_path:
-            carol.run(line)
-    check(files(carol, 'raw') == {'2026/a.h5'} and (carol.home / 'raw--2026--a.h5').exists(),
+            bob.run(line)
+    check(files(bob, 'raw') == {'2026/a.h5'} and (bob.home / 'raw--notes.txt').exists(),
           'a directory and a file arrive by their paths')
 
 
@@ -176,7 +177,7 @@ def main():
         keeping(alice, bob)
         destinations(alice, carol)
         following(alice, dave)
-        serving(carol, dave)
+        serving(bob, carol, dave)
         two_computers(alice, laptop, bob)
 
 
