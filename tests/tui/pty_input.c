@@ -336,6 +336,17 @@ static void copies_what_is_chosen(void **state)
     pty_wait_output(&pty, "\033]52;c;ZGF0YXNldC12My50YXIuenN0\a");
 }
 
+static void shows_what_cannot_be_copied(void **state)
+{
+    (void)state;
+    start("vt100", "notice.title=off");
+    pty_type(&pty, "y");
+    pty_wait_text(&pty, "Name    dataset-v3.tar.zst", true);
+    pty_type(&pty, "\r");
+    pty_wait_text(&pty, "Select the text with the mouse", true);
+    pty_wait_text(&pty, "dataset-v3.tar.zst", true);
+}
+
 /* With a display, a program keeps the text; it gets it on standard input. */
 static void copies_with_a_program(void **state)
 {
@@ -389,6 +400,7 @@ int main(void)
         TEST(copies_through_the_terminal),
         TEST(says_that_vte_cannot_copy),
         TEST(copies_what_is_chosen),
+        TEST(shows_what_cannot_be_copied),
         TEST(copies_with_a_program),
     };
 

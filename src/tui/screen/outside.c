@@ -16,7 +16,6 @@
 #include "tui/ui/rowset.h"
 #include "tui/ui/ui.h"
 #include "util/clock.h"
-#include "util/contact.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
@@ -226,6 +225,27 @@ static const struct copy_program *run_copy(const char *text)
     return program;
 }
 
+static bool is_ascii_line(const char *text)
+{
+    while (*text >= ' ' && *text <= '~') {
+        text++;
+    }
+    return *text == '\0';
+}
+
+/* The status line would cut an address or a hash, and the mouse cannot select
+ * there. A page gives its own advice. */
+static void offer_to_select(struct ui *ui, const char *text, const char *shown)
+{
+    ui->cannot_copy = true;
+    if (ui_dialog(ui) == NULL && is_ascii_line(text)) {
+        page_show_to_select(ui, text);
+    } else if (page_of(ui_dialog(ui)) == NULL) {
+        ui_notice(ui, NOTICE_WARNING,
+                  _("This terminal cannot copy; select it: %s"), shown);
+    }
+}
+
 /* The terminal is asked always, a program besides when there is one:
  * over SSH only the terminal knows where the user is. */
 static void copy(struct outside *o, struct ui *ui, const char *text)
@@ -245,13 +265,7 @@ static void copy(struct outside *o, struct ui *ui, const char *text)
                     "its output."),
                   OSC_COPY_MAX >> 10);
     } else if (!reaches_clipboard(program)) {
-        ui->cannot_copy = true;
-        ui_notice(ui, NOTICE_WARNING,
-                  _("This terminal cannot copy; select it: %s"), shown);
-        /* In a pane an address is wrapped, and the mouse cannot select it. */
-        if (contact_is_line(text) && ui_dialog(ui) == NULL) {
-            page_show_to_select(ui, text);
-        }
+        offer_to_select(ui, text, shown);
     } else if (program != NULL) {
         ui_notice(ui, NOTICE_DONE, _("Copied with %s: %s"), program->name,
                   shown);
