@@ -33,7 +33,7 @@
 enum {
     FILES_BAR = 10,        /* columns of a bar, */
     FILES_PROGRESS = 8,    /* of the progress without one, */
-    FILES_PERSON = 12,     /* of the sharer at most, */
+    FILES_PERSON = 20,     /* of the sharer at most, */
     FILES_AGED = 70,       /* of a list that has both ages and copies, */
     FILES_RATE = 6,        /* and of a rate with its arrow */
     FILES_STATE = 10,      /* columns of a state's word, */
@@ -268,14 +268,13 @@ static void draw_person(const struct spot *s)
                 text_equal(who, model_user(&s->ui->model)) ? _("you") : who);
 }
 
-/* `f` may be NULL. The remark after a former author needs room of its own. */
+/* `f` may be NULL. */
 static int person_width(const struct row_file *f)
 {
     if (f == NULL || f->publisher == NULL) {
         return 0;
     }
-    return MIN(cell_width(rows_file_author(f)),
-               f->credit != NULL ? 2 * FILES_PERSON : FILES_PERSON);
+    return MIN(cell_width(rows_file_author(f)), FILES_PERSON);
 }
 
 static bool is_heard(const struct ui *ui)
