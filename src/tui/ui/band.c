@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "tui/ui/main_state.h"
+#include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -143,6 +144,18 @@ void band_await(struct ui *ui, const char *name)
     ui->main->band.keys = ui->keys;
 }
 
+/* A recording has no keys, and the pieces of only one file at a time. */
+static void follow_recording(struct ui *ui)
+{
+    struct main_band *b = &ui->main->band;
+    const struct event *e = ui->model.pieces;
+
+    if (ui->setup->is_demo && e != NULL && !text_equal(e->name, b->recorded)) {
+        mem_set_string(&b->recorded, e->name);
+        band_await(ui, e->name);
+    }
+}
+
 static void select_awaited(struct ui *ui)
 {
     struct main_band *b = &ui->main->band;
@@ -178,6 +191,7 @@ void band_follow(struct ui *ui)
     struct main_view *v = ui->main;
     struct main_band *b = &v->band;
 
+    follow_recording(ui);
     select_awaited(ui);
     b->item = choose(ui);
     b->stays = true;

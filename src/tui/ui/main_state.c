@@ -603,6 +603,7 @@ void main_state_free(void *state)
     free(v->band.group);
     free(v->band.name);
     free(v->band.awaited);
+    free(v->band.recorded);
     free(v->items.slots);
     free(v->items.stamps);
     free(v->group);

@@ -66,6 +66,7 @@ struct main_band {
     bool stays;         /* with that file: no other was chosen since */
     int64_t moved_ms;   /* when its data moved last; 0: not yet */
     int64_t due_ms;     /* of the next look; 0: none is needed */
+    char *recorded;     /* the file that a recording showed last, or NULL */
     char *awaited;      /* the file to select once it is listed, or NULL; */
     unsigned long keys; /* unless ui->keys has gone beyond this */
 };
