@@ -118,7 +118,7 @@ static unsigned say_holders(const struct main_item *item, bool by_name,
                   main_item_percent(item) == 100;
     unsigned count = item->file->seeders - (am_one && item->file->seeders > 0);
 
-    if (names != NULL && names[0] != '\0') {
+    if (item->file->seeders > 0 && names != NULL && names[0] != '\0') {
         count = (unsigned)draw_wrapped_lines(CELL_SIDE_MAX, names);
     } else {
         by_name = false;
