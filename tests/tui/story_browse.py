@@ -26,7 +26,7 @@ def one_file_of_a_folder(screen: Screen, album: str, home: str) -> None:
     check(os.listdir(home + '/album') == ['000.txt'], 'one file')
     check(sha256(home + '/album/000.txt') == sha256(album + '/000.txt'), 'its content')
     screen.keys('Left')
-    screen.resize(200, 150)
+    screen.resize(200, 240)
     screen.wait('Preview album', '099.txt', 'and 50 more files')
     screen.resize(120, 35)
 
