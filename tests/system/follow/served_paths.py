@@ -109,6 +109,19 @@ def rivals(lab: Lab, anna: Client, bob: Client) -> None:
           'a second path is no destination')
 
 
+def chosen_names(lab: Lab, anna: Client, bob: Client) -> None:
+    """A name is never split into a path on disk: only a manifest gives one."""
+    names, user = ['up--..--..--x', 'up--..--..--y', 'up--~', 'up----etc--z'], shell(lab)
+    for name in names:
+        anna.do('upload_file %s/%s club' % (fill(lab.path('own'), {name: 9}), name))
+    wait_for(lambda: len(listed(bob)) == len(names), 'the items')
+    check(user.run('get', 'club', 'up/../../x', 'none/').returncode != 0, 'such a name is no path')
+    own = tree(lab.path('own'))
+    check(fetched(lab, user, 'club', 'up') == own, 'the folded names arrive as they are')
+    check(os.listdir(lab.path('got')) == ['0'] and not os.path.exists(lab.path('x')),
+          'and nowhere else')
+
+
 def commands(lab: Lab, anna: Client, bob: Client) -> None:
     serve(lab, anna, bob, ['raw/2026/a.csv', 'raw/2026/b.csv', 'raw/notes', 'lone/x', 'club/y'])
     user = Shell(lab, 'bob')
@@ -140,4 +153,4 @@ def commands(lab: Lab, anna: Client, bob: Client) -> None:
     check('raw--2026--b.csv' not in listed(anna), 'unpublish takes a path')
 
 
-run(lambda: run_parts(every_path, directories, rivals, commands))
+run(lambda: run_parts(every_path, directories, rivals, chosen_names, commands))
