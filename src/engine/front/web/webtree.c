@@ -68,7 +68,7 @@ static void add_item(struct tree_walk *w, const struct tree_level *level,
     struct webpage_entry e = r->entries[index];
 
     e.name += strlen(level->prefix);
-    if (w->search == NULL) {
+    if (w->list != NULL) {
         collect(w, e);
     } else if (e.is_folder) {
         websearch_add_item(w->search, level->path, &e,
@@ -96,7 +96,7 @@ static void add_directory(struct tree_walk *w, const struct tree_level *level,
         sum.file_count += e->is_folder ? e->file_count : 1;
         sum.mtime = MAX(sum.mtime, e->mtime);
     }
-    if (w->search == NULL) {
+    if (w->list != NULL) {
         collect(w, sum);
     } else {
         char *prefix =
@@ -164,8 +164,11 @@ static void walk_route(struct tree_walk *w, bool folds)
     size_t *members = mem_calloc(r->entry_count, sizeof *members);
     const struct tree_level top = {members, r->entry_count, r->prefix, ""};
 
-    for (size_t i = 0; i < r->entry_count; i++) {
+    w->item_of = mem_calloc(r->entry_count, sizeof *w->item_of);
+    for (size_t i = 0, folders = 0; i < r->entry_count; i++) {
         members[i] = i;
+        w->item_of[i] = folders;
+        folders += r->entries[i].is_folder;
         if (!folds) {
             add_item(w, &top, i);
         }
@@ -173,6 +176,7 @@ static void walk_route(struct tree_walk *w, bool folds)
     if (folds && top.count > 0) {
         walk(w, &top);
     }
+    free(w->item_of);
     free(members);
 }
 
@@ -190,15 +194,5 @@ struct webpage_entry *webtree_list(const struct webroute *r, bool folds,
 
 void webtree_search(const struct webroute *r, struct websearch *search)
 {
-    struct tree_walk w = {.route = r,
-                          .search = search,
-                          .item_of =
-                              mem_calloc(r->entry_count, sizeof(size_t))};
-
-    for (size_t i = 0, folders = 0; i < r->entry_count; i++) {
-        w.item_of[i] = folders;
-        folders += r->entries[i].is_folder;
-    }
-    walk_route(&w, true);
-    free(w.item_of);
+    walk_route(&(struct tree_walk){.route = r, .search = search}, true);
 }
