@@ -523,6 +523,7 @@ void main_state_set_directory(struct main_view *v, const char *group,
     d->length = d->prefix != NULL ? strlen(d->prefix) : 0;
     d->node = NULL;
     v->t.table[MAIN_FILES].needs_sifting = true;
+    v->widths.columns = NULL; /* another directory may have as many rows */
     if (!v->t.was_sorted) {
         v->t.sort = d->prefix != NULL ? MAIN_BY_NAME : MAIN_BY_AGE;
     }
