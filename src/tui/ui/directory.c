@@ -123,13 +123,18 @@ const char *directory_label(const struct ui *ui, const struct main_item *row,
 void directory_list(const struct ui *ui, const struct dirtree_node *node,
                     struct rows *out)
 {
-    const struct main_item *row;
+    const struct dirtree_node *const *parents = ui->main->items.parents;
+    const uint32_t *order = list_of(ui)->order;
+    const size_t count = list_of(ui)->order_count;
     uint64_t files = 0;
 
-    for (size_t n = 0; (row = row_in_order(ui, n)) != NULL; n++) {
-        if (dirtree_directory(row->within) != node) {
+    for (size_t n = 0; n < count; n++) {
+        const struct main_item *row;
+
+        if (parents[order[n]] != node) {
             continue;
         }
+        row = row_in_order(ui, n);
         *(struct row_file *)rows_add(out) =
             (struct row_file){.name = mem_strdup(row->label),
                               .size = main_item_size(row),

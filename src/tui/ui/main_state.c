@@ -149,6 +149,8 @@ void main_items_set(struct main_items *l, size_t slot, struct main_item item)
         l->room = 2 * slot + 2;
         l->slots = mem_resize(l->slots, l->room, sizeof(*l->slots));
         l->stamps = mem_resize(l->stamps, l->room, sizeof(*l->stamps));
+        l->parents =
+            mem_resize(l->parents, l->room, sizeof(struct dirtree_node *));
     }
     for (; l->count <= slot; l->count++) {
         l->slots[l->count] = (struct main_item){0};
@@ -157,6 +159,7 @@ void main_items_set(struct main_items *l, size_t slot, struct main_item item)
     if (item.name != NULL || l->slots[slot].name != NULL) {
         item.label = item.label != NULL ? item.label : item.name;
         l->slots[slot] = item;
+        l->parents[slot] = dirtree_directory(item.within);
         l->stamps[slot] = ++l->clock;
     }
 }
@@ -607,6 +610,7 @@ void main_state_free(void *state)
     free(v->band.recorded);
     free(v->items.slots);
     free(v->items.stamps);
+    free(v->items.parents);
     free(v->group);
 }
 

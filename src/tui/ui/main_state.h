@@ -155,6 +155,9 @@ struct main_search {
 struct main_items {
     struct main_item *slots;
     uint64_t *stamps, clock; /* see rowlist.h */
+    /* The directory that lists each. Apart from `slots`, so that a preview can
+     * search 200,000 of them between two keys. */
+    const struct dirtree_node **parents;
     size_t count, room;
     size_t end;            /* of the items' slots */
     size_t directories_at; /* "..", then the rows of `tree` by their number */
