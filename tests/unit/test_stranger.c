@@ -166,7 +166,7 @@ static void another_name_keeps_the_file(void **state)
     form_hashing(ui());
     refuse(COMMAND_UPLOAD_FILE, P2P_EEXIST, "there is an item called a");
     stage_key(&s, KEY_RETURN);
-    type_line("2");
+    type_line("a2");
     c = stage_take(&s, COMMAND_UPLOAD_FILE);
     assert_string_equal(c->path, old);
     assert_string_equal(c->as, "a2");
