@@ -67,8 +67,10 @@ def files_come_and_go(screen: Screen, server: str, home: str) -> None:
     make_file(server + '/raw/2025/added.h5', 3000, 99)
     screen.wait('added.h5 .*✓', row('old 1.h5', HERE))
     check_tree(server, home, '2025/')
-    os.unlink(server + '/raw/2025/old 2.h5')
-    screen.wait('raw/2025/', row('old 1.h5', HERE))
+    screen.keys('Left', 'Down', 'Right')
+    screen.wait(row('a--b.txt', NOT_HERE))
+    os.unlink(server + '/raw/2026/a--b.txt')
+    screen.wait('raw/2026/', '12 files', row('run1.h5', NOT_HERE))
 
 
 def main() -> None:
