@@ -222,6 +222,20 @@ static void grid_marks_the_player(void **state)
     stage_assert_size(&s, "player", 120, 36);
 }
 
+static void row_marks_a_player_that_lost_its_seeders(void **state)
+{
+    struct event *e = at_rest();
+    struct row_transfer *t = e->rows.transfers;
+
+    (void)state;
+    t->state = TRANSFER_WAITING;
+    t->is_played = t->player_waits = true;
+    stage_post(&s, e);
+    stage_key(&s, 'G');
+    assert_true(stage_shows(&s, "▶ waiting"));
+    assert_true(stage_shows_at(&s, 120, 36, "▶ waiting"));
+}
+
 static void uploader_counts_peers_that_wait(void **state)
 {
     struct event *e = fixture_transfers(0), *peers = fixture_peers(0);
@@ -636,6 +650,7 @@ int main(void)
         TEST(band_shows_the_busiest_without_a_file),
         TEST(typed_share_selects_its_file),
         TEST(grid_marks_the_player),
+        TEST(row_marks_a_player_that_lost_its_seeders),
         TEST(uploader_counts_peers_that_wait),
         TEST(sender_keeps_its_load_while_nothing_is_asked),
         TEST(band_new_pieces_glow_and_cool),

@@ -414,6 +414,9 @@ static void say_now(const struct ui *ui, const struct main_item *item,
     } else if (t != NULL && (state == TRANSFER_LOADING ||
                              (state == TRANSFER_SHARING && t->rate_up > 0))) {
         say_rate(t, wide, p);
+    } else if (state == TRANSFER_WAITING && t != NULL && t->player_waits) {
+        phrase_sign(p, ROLE_WARNING, GLYPH_PLAY);
+        phrase_add(p, ROLE_WARNING, " %s", wording_state(state, 1));
     } else if (state != TRANSFER_NONE && state != TRANSFER_SHARING) {
         say_state(state, wide, p);
     } else if (wide && t != NULL && t->is_partial) {
