@@ -236,6 +236,26 @@ static void row_marks_a_player_that_lost_its_seeders(void **state)
     assert_true(stage_shows_at(&s, 120, 36, "▶ waiting"));
 }
 
+static void large_square_has_one_mark_of_the_player(void **state)
+{
+    static const int sizes[][2] = {{120, 35}, {160, 45}, {200, 50}, {250, 70}};
+    struct event *e = fixture_transfers(0), *pieces = fixture_pieces(0);
+
+    (void)state;
+    e->rows.transfers[0].is_played = true;
+    e->rows.transfers[0].played_piece = 40;
+    pieces->pieces.piece_count = 96;
+    stage_post(&s, e);
+    stage_post(&s, pieces);
+    for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
+        char *text = stage_draw(&s, sizes[i][0], sizes[i][1]);
+
+        assert_ptr_equal(strstr(strstr(text, "▶") + 1, "▶"),
+                         strstr(text, "▶ Playing"));
+        free(text);
+    }
+}
+
 static void uploader_counts_peers_that_wait(void **state)
 {
     struct event *e = fixture_transfers(0), *peers = fixture_peers(0);
@@ -650,6 +670,7 @@ int main(void)
         TEST(band_shows_the_busiest_without_a_file),
         TEST(typed_share_selects_its_file),
         TEST(grid_marks_the_player),
+        TEST(large_square_has_one_mark_of_the_player),
         TEST(row_marks_a_player_that_lost_its_seeders),
         TEST(uploader_counts_peers_that_wait),
         TEST(sender_keeps_its_load_while_nothing_is_asked),

@@ -139,6 +139,10 @@ static void draw_large(const struct piecemap *m, const struct grid_cell *cell,
     const struct grid_cell empty = grid_square(&m->style, NULL, 0);
     const int side = m->pitch - 1, end = top + m->row_pitch - 1;
 
+    if (cell->sign == GLYPH_PLAY) { /* a mark, not a filling */
+        put_cell(c, left + (side - 1) / 2, (top + end) / 4, cell);
+        return;
+    }
     for (int y = top / 2; 2 * y < end; y++) {
         uint32_t block = 2 * y < top ? LOWER_HALF : BOTH_HALVES;
 
