@@ -102,12 +102,45 @@ static void copies_are_only_counted_beyond_the_alphabet(void **state)
     stage_close(&s);
 }
 
+static void news_of_the_only_group_show_who_has_what(void **state)
+{
+    struct event *news = event_new(EVENT_ROWS), *only = event_new(EVENT_ROWS);
+    struct row_file *f;
+    struct stage s;
+
+    (void)state;
+    rows_init(&news->rows, ROWS_NEWS);
+    f = rows_add(&news->rows);
+    *f = (struct row_file){.group = mem_strdup("dev_team"),
+                           .name = mem_strdup("Nosferatu.mkv"),
+                           .hash = mem_printf("%064d", 1),
+                           .publisher = mem_strdup("bob"),
+                           .time = FIXTURE_NOW - 60,
+                           .seeders = 2,
+                           .is_new = true};
+    hold(f, 3, "bob\ncarol", "dave");
+    open_club(&s, GLYPH_FULL, 0);
+    stage_post(&s, news);
+    assert_true(stage_shows_at(&s, 120, 36, " Group "));
+    assert_false(stage_shows_at(&s, 120, 36, "·BCd···"));
+
+    rows_init(&only->rows, ROWS_GROUPS);
+    *(struct row_group *)rows_add(&only->rows) = (struct row_group){
+        .name = mem_strdup("dev_team"), .role = GROUP_OWNER, .news = 1};
+    stage_post(&s, only);
+    assert_true(stage_shows_at(&s, 120, 36, "Files new to you"));
+    assert_false(stage_shows_at(&s, 120, 36, " Group "));
+    assert_true(stage_shows_at(&s, 120, 36, " ·BCd··· 3 "));
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(copies_give_each_member_a_place),
         cmocka_unit_test(copies_list_only_holders_in_a_larger_group),
         cmocka_unit_test(copies_are_only_counted_beyond_the_alphabet),
+        cmocka_unit_test(news_of_the_only_group_show_who_has_what),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -54,6 +54,7 @@ void main_news_of_item(const struct ui *ui, struct canvas *c);
 
 /* What is new: how its list is called, what happened, and the last day. */
 void main_news_name(const struct ui *ui, struct pane_title *t);
+bool main_news_mixes_groups(const struct ui *ui); /* false in only one group */
 void main_news_lately(struct ui *ui, int pane, struct canvas *c);
 void main_news_day(struct ui *ui, int pane, struct canvas *c);
 void main_news_describe_day(const struct ui *ui, int pane,

@@ -9,6 +9,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "tui/pane/main.h"
 #include "tui/setting/setting.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/phrase.h"
@@ -101,13 +102,13 @@ int main_copies_number_width(const struct ui *ui, const struct main_item *item)
     return p.width;
 }
 
-/* "What is new" mixes groups, and only one group's members are known. */
+/* Only one group's members are known, so a list of several has no initials. */
 int main_copies_initials_width(const struct ui *ui)
 {
     const int members = ui->main->people.letter_count;
     const int places = members <= COPIES_PLACES ? members : COPIES_LISTED;
 
-    if (members < 2 || is_heard(ui) || ui->main->news.is_chosen) {
+    if (members < 2 || is_heard(ui) || main_news_mixes_groups(ui)) {
         return 0;
     }
     return places + COPIES_NUMBER + (members > 9);

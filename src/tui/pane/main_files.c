@@ -867,7 +867,7 @@ static const struct column *columns_of_list(const struct ui *ui)
             return found_columns;
         }
     }
-    return mixed_columns;
+    return main_news_mixes_groups(ui) ? mixed_columns : columns;
 }
 
 /* Below the results, since the status line may be telling of the tracker.

@@ -35,6 +35,12 @@ void main_news_name(const struct ui *ui, struct pane_title *t)
     }
 }
 
+bool main_news_mixes_groups(const struct ui *ui)
+{
+    return ui->main->news.is_chosen &&
+           model_rows(&ui->model, ROWS_GROUPS)->count > 1;
+}
+
 static bool still_asks(const struct ui *ui, const struct row_lately *l)
 {
     const struct rows *r = model_rows(&ui->model, ROWS_REQUESTS);
