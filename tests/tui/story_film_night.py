@@ -37,7 +37,7 @@ def play(screen: Screen, ada: Client, url: str) -> None:
         check(text.count('▶') > 2, 'the grid has a mark')
         check(places(text) == idle, 'a download moves no pane and no column')
         screen.keys('Down')
-        text = screen.wait(row(SHORT, ''), r'Has it +○ cleo +● anton \(N\)', '▶.* waiting')
+        text = screen.wait(row(SHORT, ''), r'Has it +● anton \(N\) +○ cleo', '▶.* waiting')
         check(places(text) == idle, 'nor does the cursor')
         screen.keys('Left')
         screen.wait('Pieces Nosferatu', 'Player waits')

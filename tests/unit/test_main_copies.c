@@ -14,6 +14,7 @@
 #include "msgq/event.h"
 #include "tests/tui/fixture.h"
 #include "tests/tui/stage.h"
+#include "tui/pane/main.h"
 #include "tui/screen/screen.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
@@ -134,12 +135,37 @@ static void news_of_the_only_group_show_who_has_what(void **state)
     stage_close(&s);
 }
 
+static void holders_are_in_the_order_of_people(void **state)
+{
+    struct event *members = fixture_members();
+    struct stage s;
+
+    (void)state;
+    open_club(&s, GLYPH_FULL, 0);
+    add_member(&members->rows, mem_strdup("Zoe"));
+    add_member(&members->rows, mem_strdup("frank"));
+    stage_post(&s, members);
+    assert_true(stage_shows_at(&s, 120, 36, "● erin  ● frank  ● Zoe"));
+    stage_close(&s);
+}
+
+static void peers_are_sorted_whatever_their_case(void **state)
+{
+    char upper[] = "Fatima", lower[] = "bea";
+    const struct row_peer fatima = {.user = upper}, bea = {.user = lower};
+
+    (void)state;
+    assert_true(main_peers_compare(&bea, &fatima, -1) < 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(copies_give_each_member_a_place),
         cmocka_unit_test(copies_list_only_holders_in_a_larger_group),
         cmocka_unit_test(copies_are_only_counted_beyond_the_alphabet),
+        cmocka_unit_test(holders_are_in_the_order_of_people),
+        cmocka_unit_test(peers_are_sorted_whatever_their_case),
         cmocka_unit_test(news_of_the_only_group_show_who_has_what),
     };
 

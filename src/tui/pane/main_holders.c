@@ -103,6 +103,24 @@ static int draw_standing(const struct ui *ui, const struct rows *members,
     return y + 1;
 }
 
+static int compare_members(const void *left, const void *right)
+{
+    return main_people_compare(left, right, -1);
+}
+
+/* In the order of the pane People. The copy borrows the members' texts; free()
+ * its `members`. */
+static struct rows sort_members(const struct rows *members)
+{
+    struct rows sorted = *members;
+
+    sorted.members =
+        mem_dup(members->members, members->count * sizeof(*sorted.members));
+    qsort(sorted.members, sorted.count, sizeof(*sorted.members),
+          compare_members);
+    return sorted;
+}
+
 static int draw_holders(const struct ui *ui, const struct phrase *summary,
                         struct canvas *c)
 {
@@ -110,6 +128,7 @@ static int draw_holders(const struct ui *ui, const struct phrase *summary,
     const struct row_group *g = model_group(&ui->model, item->group);
     const struct rows *members =
         model_rows_of(&ui->model, ROWS_MEMBERS, item->group, NULL);
+    struct rows sorted;
     int y = 0, height;
 
     if (g == NULL || g->is_away || members->count == 0 || item->file == NULL ||
@@ -119,13 +138,15 @@ static int draw_holders(const struct ui *ui, const struct phrase *summary,
         return 1;
     }
     height = c->height - (item->file->own_holders != NULL);
+    sorted = sort_members(members);
     for (enum standing s = HAS_IT; s < STANDINGS; s++) {
         struct canvas rows = canvas_inside(c, 0, y, c->width,
                                            (height - y + (int)(IS_OFF - s)) /
                                                (int)(STANDINGS - s));
 
-        y += draw_standing(ui, members, s, &rows);
+        y += draw_standing(ui, &sorted, s, &rows);
     }
+    free(sorted.members);
     if (item->file->own_holders != NULL) {
         draw_format(c, 1, y++, c->width - 1, ROLE_TEXT,
                     _("Your copies elsewhere: %s"), item->file->own_holders);

@@ -59,6 +59,9 @@ int main_peers_compare(const void *left, const void *right, int column)
     if (column < 0 && roughly(a->total_down) != roughly(b->total_down)) {
         return a->total_down > b->total_down ? -1 : 1;
     }
+    if (order == 0 && a->user != NULL && b->user != NULL) {
+        order = list_compare_names(a->user, b->user);
+    }
     order = order != 0 ? order : text_compare(a->user, b->user);
     return order != 0 ? order : text_compare(a->address, b->address);
 }
