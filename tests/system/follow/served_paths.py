@@ -13,7 +13,8 @@ DEEP = 'deep/' + 'd' * 130 + '/' + 'e' * 130
 AWKWARD = ['a--b.txt', 'a/b.txt', 'a/c--d', 'a/c/d', 'a--c/d', 'a-/x', 'a/-x', 'a/end-',
            'a/v1.2/n--m', 'a/v1.2/n/m', 'a/README', 'a/Readme', 'a/two words', 'a/*', 'a/dot.',
            'a/50%/x.', 'a/50%/y', 'a/caf\u00e9', 'a/cafe\u0301', 'e\u0301te\u0301/\u00e0',
-           'a/' + 'n' * 245 + '.txt', DEEP + '/f', DEEP + '/g', DEEP + '2/f', 'lone--x']
+           'a/' + 'n' * 245 + '.txt', DEEP + '/f', DEEP + '/g', DEEP + '2/f', 'lone--x',
+           't' * 250 + '/f']
 
 
 def serve(lab: Lab, author: Client, reader: Client, paths: list[str]) -> dict:
@@ -62,7 +63,7 @@ def every_path(lab: Lab, anna: Client, bob: Client) -> None:
 
 def directories(lab: Lab, anna: Client, bob: Client) -> None:
     files, user = serve(lab, anna, bob, AWKWARD), shell(lab)
-    for path in 'a', 'a-', 'a/c', 'a--c', 'a/v1.2', 'a/50%', 'deep', DEEP:
+    for path in 'a', 'a-', 'a/c', 'a--c', 'a/v1.2', 'a/50%', 'deep', DEEP, 't' * 250:
         check(fetched(lab, user, 'club', path) == below(files, path), 'the tree %.20s' % path)
     check(fetched(lab, user, '\u00e9t\u00e9') == below(files, 'e\u0301te\u0301'), 'with accents')
     user.expect(0, 'get', 'club', 'a/c/d', 'flat/here/')

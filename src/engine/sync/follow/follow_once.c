@@ -32,6 +32,7 @@
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/name_fold.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
@@ -40,6 +41,16 @@
 enum { REFILLS_MAX = 3 };
 
 /* ---- Copies in the directory -------------------------------------------- */
+
+/* Shortening can remove every separator from a served file's name. */
+static bool may_be_served(const struct index_row *row)
+{
+    const bool may_be_shortened = strchr(row->name, '~') != NULL &&
+                                  strlen(row->name) > TEXT_COMPONENT_MAX / 2;
+
+    return !row->is_directory &&
+           (may_be_shortened || strstr(row->name, NAME_FOLD_SEPARATOR) != NULL);
+}
 
 /* Whether a single file whose name may stand for a served path is in its tree.
  * `get` saves such a file under that name, in any directory. */
@@ -72,7 +83,7 @@ static bool is_in_directory(const struct follow_rule *r,
         is = false;
     } else if (row->order != NULL || *rest == '\0') {
         is = true;
-    } else if (!row->is_directory && strstr(row->name, "--") != NULL) {
+    } else if (may_be_served(row)) {
         is = is_in_tree(r, row, rest + (*rest == '/'));
     } else {
         is = strcmp(row->directory, r->directory) == 0 &&
