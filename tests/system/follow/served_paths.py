@@ -104,8 +104,11 @@ def rivals(lab: Lab, anna: Client, bob: Client) -> None:
         check(all(one & digests for one in got) and digests <= got[0] | got[1],
               '%s is refused, and the advice gets each: %s' % (path, said))
     check(fetched(lab, user, 'club', 'raw--') == below(annas, 'raw'), 'a prefix is the directory')
-    check(set(fetched(lab, user, 'club', 'two').values()) == {annas['two/x'], carls['two/x']},
-          "a directory has each member's file")
+    check(set(fetched(lab, user, 'club', 'two--').values()) == {annas['two/x'], carls['two/x']},
+          "a prefix has each member's file")
+    for _ in 'first', 'again':
+        check('/both/two (' in user.expect(6, 'get', 'club', 'two', 'both/').stderr,
+              "a path fails if one member's files lie elsewhere, and says where")
     check('is an item too' in user.expect(2, 'get', 'club', 'p/q', 'raw/served').stderr,
           'a second path is no destination')
 

@@ -4,14 +4,18 @@
 #include "engine/sync/follow/follow_copies.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follow_examine.h"
 #include "engine/sync/follow/follow_job.h"
+#include "engine/sync/follow/follow_known.h"
 #include "engine/sync/follow/follow_once.h"
+#include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_room.h"
+#include "engine/sync/follow/follow_subtree.h"
 #include "engine/sync/pending/pending.h"
 #include "engine/sync/pending/word_check.h"
 #include "engine/sync/transfer/filelist.h"
@@ -23,6 +27,7 @@
 #include "msgq/status.h"
 #include "util/bitfield.h"
 #include "util/intl.h"
+#include "util/mem.h"
 #include "wire/manifest.h"
 
 /* Queue a download of all files of a partial copy. Returns false if that would
@@ -155,6 +160,53 @@ char *follow_copies_find_strays(const struct follow_rule *r)
 
             text = transfer_strays_error(row, s);
             selection_clear(&s);
+        }
+    }
+    return text;
+}
+
+/* If the served file `row` lies in a top directory that the rule has renamed,
+ * returns a message that says so; free(). */
+static char *describe_displaced(const struct follow_rule *r,
+                                const struct index_row *row)
+{
+    const char *below =
+        row->directory + strnlen(row->directory, strlen(r->directory));
+    struct manifest *m;
+    char *top, *text = NULL;
+
+    below += *below == '/';
+    top = mem_strndup(below, strcspn(below, "/"));
+    m = strstr(top, " (") != NULL ? transfer_read_manifest(r->all->core, row)
+                                  : NULL;
+    if (m != NULL && follow_subtree_contains(r->subtree, m)) {
+        char *name = follow_place_top_name(m);
+
+        if (strcmp(name, top) != 0) {
+            text = mem_printf(
+                _("%s from %s goes to %s/%s, since its name is taken"), name,
+                row->publisher, r->directory, top);
+        }
+        free(name);
+    }
+    manifest_free(m);
+    free(top);
+    return text;
+}
+
+char *follow_copies_find_displaced(const struct follow_rule *r)
+{
+    struct core *c = r->all->core;
+    const struct catalog *k = filelist_loaded(c->files, r->group);
+    const struct index_row *row;
+    char *text = NULL;
+    size_t at = 0;
+
+    while (text == NULL &&
+           (row = index_next_copy(c->index, r->group, &at)) != NULL) {
+        if (strstr(row->directory, " (") != NULL && is_updated_by(r, row) &&
+            (k == NULL || !follow_known_is_withdrawn(k, row))) {
+            text = describe_displaced(r, row);
         }
     }
     return text;

@@ -17,4 +17,9 @@ void follow_copies_check(struct follow_rule *r, const struct command *command);
  * (selection.h), or else NULL; free(). */
 char *follow_copies_find_strays(const struct follow_rule *r);
 
+/* For `get` of a served directory: returns a message if one of its files lies
+ * in "NAME (bob)", because another member has the top directory NAME; free().
+ */
+char *follow_copies_find_displaced(const struct follow_rule *r);
+
 #endif /* P2P_ENGINE_FOLLOW_COPIES_H */

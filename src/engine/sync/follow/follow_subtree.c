@@ -48,6 +48,11 @@ char *follow_subtree_name(const struct follow_subtree *s)
                            : name_fold_path(s->prefix);
 }
 
+bool follow_subtree_has_path(const struct follow_subtree *s)
+{
+    return s->path != NULL;
+}
+
 static int choose_named(struct follow_subtree *s, const struct catalog *k,
                         const char *names, struct err *e)
 {
@@ -109,12 +114,18 @@ bool follow_subtree_covers(const struct follow_subtree *s, const char *by,
            (s->chosen == NULL || is_chosen(s, by, name));
 }
 
+bool follow_subtree_contains(const struct follow_subtree *s,
+                             const struct manifest *m)
+{
+    return s == NULL || s->path == NULL ||
+           (m->served_path != NULL &&
+            strncmp(m->served_path, s->path, strlen(s->path)) == 0);
+}
+
 bool follow_subtree_admits(struct follow_subtree *s, struct core *c,
                            const char *group, const struct manifest *m)
 {
-    if (s == NULL || s->path == NULL ||
-        (m->served_path != NULL &&
-         strncmp(m->served_path, s->path, strlen(s->path)) == 0)) {
+    if (follow_subtree_contains(s, m)) {
         return true;
     }
     if (!s->has_told && name_fold_is_below(m->name, s->prefix)) {

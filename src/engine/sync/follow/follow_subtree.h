@@ -21,6 +21,9 @@ void follow_subtree_free(struct follow_subtree *s); /* NULL is allowed. */
 /* Returns the directory's path for display; free(). */
 char *follow_subtree_name(const struct follow_subtree *s);
 
+/* Whether `s` was made with a path. */
+bool follow_subtree_has_path(const struct follow_subtree *s);
+
 /* Narrow `s` to the items `names`, one per line, unless that is NULL. Returns
  * 0, or an error if one of them, or the whole directory, is not in `k`. */
 int follow_subtree_choose(struct follow_subtree *s, const struct catalog *k,
@@ -30,7 +33,11 @@ int follow_subtree_choose(struct follow_subtree *s, const struct catalog *k,
 bool follow_subtree_covers(const struct follow_subtree *s, const char *by,
                            const char *name);
 
-/* Whether the manifest of a covered item confirms that. A notice tells of the
+/* Whether the manifest of a covered item confirms that. */
+bool follow_subtree_contains(const struct follow_subtree *s,
+                             const struct manifest *m);
+
+/* The same for a download. A notice tells of the
  * first item that lists show in the directory, but that lies elsewhere. */
 bool follow_subtree_admits(struct follow_subtree *s, struct core *c,
                            const char *group, const struct manifest *m);

@@ -367,6 +367,23 @@ static bool is_settled(const struct follow_rule *r, int64_t now)
            !is_announcing(r, now);
 }
 
+/* A `get` of a served directory tells of files that are not at their paths. If
+ * the user has typed a path, that is a failure: the rule ends, and the result
+ * is true. */
+static bool fails_as_displaced(struct follow_rule *r)
+{
+    char *text = r->subtree != NULL ? follow_copies_find_displaced(r) : NULL;
+    const bool fails = text != NULL && follow_subtree_has_path(r->subtree);
+
+    if (fails) {
+        follows_end_rule(r, P2P_EIO, text);
+    } else if (text != NULL) {
+        core_notice(r->all->core, NOTICE_WARNING, r->group, NULL, "%s", text);
+    }
+    free(text);
+    return fails;
+}
+
 static void end_once(struct follow_rule *r)
 {
     const uint32_t count = count_pending(r);
@@ -382,6 +399,9 @@ static void end_once(struct follow_rule *r)
     if (reason != NULL) {
         follows_end_rule(r, P2P_ENOENT, reason);
         free(reason);
+        return;
+    }
+    if (count == 0 && fails_as_displaced(r)) {
         return;
     }
     if (count == 0) {
