@@ -58,6 +58,19 @@ size_t name_fold_cut(const char *name, size_t from)
     return name[end] != '\0' ? end : 0;
 }
 
+char *name_fold_unfold(const char *name)
+{
+    char *path = mem_alloc(strlen(name) + 1), *to = path;
+    size_t from = 0;
+
+    for (size_t end; (end = find_separator(name, from)) != 0; from = end) {
+        to = mempcpy(to, name + from, end - from - SEPARATOR_LENGTH);
+        *to++ = '/';
+    }
+    (void)stpcpy(to, name + from);
+    return path;
+}
+
 size_t name_fold_parent(const char *prefix)
 {
     size_t from = 0;

@@ -22,6 +22,10 @@ enum { NAME_FOLD_LEAST = 2 /* items that must share a prefix to be folded */ };
 /* Returns `path` with the separator in place of each slash. */
 char *name_fold_flat(const char *path);
 
+/* Returns a name or a prefix with a slash wherever it can be folded. Escapes
+ * stay as they are. */
+char *name_fold_unfold(const char *name);
+
 /* Whether `name` begins with `prefix`, and is longer. */
 bool name_fold_is_below(const char *name, const char *prefix);
 

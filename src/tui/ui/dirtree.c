@@ -192,21 +192,6 @@ bool dirtree_is_within(const struct dirtree_node *node,
     return node != NULL;
 }
 
-char *dirtree_path(const char *prefix)
-{
-    const size_t length = strlen(prefix);
-    char *path = mem_alloc(length + 1), *to = path;
-
-    for (size_t from = 0, end; from < length; from = end) {
-        end = name_fold_cut(prefix, from);
-        end = end != 0 ? end : length;
-        to = mempcpy(to, prefix + from, end - from - DIRTREE_SEPARATOR);
-        *to++ = '/';
-    }
-    *to = '\0';
-    return path;
-}
-
 /* ---- Items -------------------------------------------------------------- */
 
 bool dirtree_can_fold(const char *name)
@@ -385,7 +370,7 @@ static void add_row(struct dirtree *t, struct dirtree_node *n)
     n->row = mem_calloc(1, sizeof *n->row);
     n->row->number =
         unused->count > 0 ? unused->all[--unused->count] : ++t->last_row;
-    n->row->path = dirtree_path(n->prefix);
+    n->row->path = name_fold_unfold(n->prefix);
     n->row->file.name = mem_strndup(n->prefix, n->length - DIRTREE_SEPARATOR);
 }
 

@@ -101,8 +101,4 @@ const struct dirtree_node *dirtree_directory(const struct dirtree_node *node);
 bool dirtree_is_within(const struct dirtree_node *node,
                        const struct dirtree_node *above);
 
-/* Returns "raw/2026/" for the prefix "raw--2026--", still escaped as names
- * are. free() it. */
-char *dirtree_path(const char *prefix);
-
 #endif /* P2P_TUI_DIRTREE_H */

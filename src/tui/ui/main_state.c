@@ -14,6 +14,7 @@
 #include "tui/ui/ui.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/name_fold.h"
 #include "util/text.h"
 
 enum {
@@ -522,7 +523,7 @@ void main_state_set_directory(struct main_view *v, const char *group,
     mem_set_string(&d->group, prefix != NULL ? group : NULL);
     mem_set_string(&d->prefix, prefix);
     free(d->path);
-    d->path = d->prefix != NULL ? dirtree_path(d->prefix) : NULL;
+    d->path = d->prefix != NULL ? name_fold_unfold(d->prefix) : NULL;
     d->length = d->prefix != NULL ? strlen(d->prefix) : 0;
     d->node = NULL;
     v->t.table[MAIN_FILES].needs_sifting = true;

@@ -146,6 +146,9 @@ def commands(lab: Lab, anna: Client, bob: Client) -> None:
           == [('a.csv', 'raw--2026--a.csv'), ('b.csv', 'raw--2026--b.csv')], 'contents')
     wait_for(lambda: sorted(offered('ra')) == ['raw/2026/', 'raw/notes'], 'Tab to offer paths')
     wait_for(lambda: offered('raw--n') == ['raw--notes'], 'and flat names')
+    for words in '2026/a', 'RAW/2026/ a.csv', 'raw/*/a.*':
+        check([row['name'] for row in user.do('search', words)] == ['raw--2026--a.csv'],
+              'search finds the path by ' + words)
     for verb in ['look', 'copies', 'get', 'info', 'verify', 'versions', 'pause', 'resume', 'follow',
                  'unfollow', 'remove']:
         user.expect(0, verb, 'club', 'raw/2026/a.csv')

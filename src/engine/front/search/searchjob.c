@@ -11,6 +11,7 @@
 #include "util/bitfield.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/name_fold.h"
 #include "util/text.h"
 #include "wire/filetree.h"
 #include "wire/ignore.h"
@@ -119,8 +120,8 @@ static enum search_fit fit_name(const struct search_pattern *p,
     return fit;
 }
 
-enum search_fit search_pattern_fit_item(const struct search_pattern *p,
-                                        const char *name, bool is_directory)
+static enum search_fit fit_listed(const struct search_pattern *p,
+                                  const char *name, bool is_directory)
 {
     enum search_fit fit, escaped;
     char *true_key;
@@ -140,6 +141,21 @@ enum search_fit search_pattern_fit_item(const struct search_pattern *p,
                                           : SEARCH_FIT_NONE;
     free(true_key);
     return fit > escaped ? fit : escaped;
+}
+
+/* No item's name has a slash, so a pattern with one means a served path. */
+enum search_fit search_pattern_fit_item(const struct search_pattern *p,
+                                        const char *name, bool is_directory)
+{
+    enum search_fit fit = fit_listed(p, name, is_directory);
+
+    if (fit == SEARCH_FIT_NONE && p->has_slash && !is_directory) {
+        char *path = name_fold_unfold(name);
+
+        fit = fit_listed(p, path, false);
+        free(path);
+    }
+    return fit;
 }
 
 static enum search_fit fit_entry(const struct searchjob *j,
