@@ -79,6 +79,11 @@ static void draw_group(struct ui *ui, struct canvas *c, int y, int pane,
     struct phrase mark = {0};
 
     say_mark(&ui->model, g, c->width >= GROUPS_WORDS, &mark);
+    /* The groups below have their own counts, so the name comes first. */
+    if (g == &ui->main->news.row &&
+        cell_width(_("What is new")) + mark.width > c->width - 3) {
+        mark = (struct phrase){0};
+    }
     draw_line(c, 1, y, is_out ? ROLE_FRAME : ROLE_TEXT,
               g == &ui->main->news.row ? _("What is new") : rows_group_title(g),
               &mark);
