@@ -216,6 +216,16 @@ static bool on_download(struct ui *ui, struct dialog *d, int button)
     return true;
 }
 
+/* What a notice calls the item; free() it. */
+static char *shown_name(const struct ui *ui, const char *group,
+                        const char *name)
+{
+    const struct main_item *row = main_state_named(ui, group, name);
+    char path[DIRECTORY_LABEL];
+
+    return spelling_shown(row != NULL ? directory_path(row, path) : name);
+}
+
 /* One that is loaded already is left alone by the engine. */
 void form_download_now(struct ui *ui)
 {
@@ -231,7 +241,7 @@ void form_download_now(struct ui *ui)
         const struct command *c = w->commands[0];
         const struct row_transfer *t =
             model_transfer(&ui->model, c->group, c->name);
-        char *name = spelling_shown(c->name);
+        char *name = shown_name(ui, c->group, c->name);
         struct main_item item;
 
         /* Of a complete one the answer says whether it is still here. */
@@ -255,7 +265,7 @@ void form_download_shown(struct ui *ui)
 {
     const struct main_item *row = look_offer(ui);
     struct command *c = command_new(COMMAND_DOWNLOAD_FILE, 0);
-    char *name = spelling_shown(row->name);
+    char *name = shown_name(ui, row->group, row->name);
     char size[UNITS_TEXT];
 
     c->group = mem_strdup(row->group);

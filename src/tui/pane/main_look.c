@@ -11,6 +11,7 @@
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/age.h"
+#include "tui/ui/directory.h"
 #include "tui/ui/look.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/panes.h"
@@ -47,10 +48,13 @@ void main_look_describe(const struct ui *ui, int pane, struct pane_title *t)
                                         [LOOK_ARCHIVE] = N_("archive"),
                                         [LOOK_HEX] = N_("bytes")};
     const struct row_look *l = shown(ui);
-    char size[UNITS_TEXT];
+    const struct main_item *item = main_state_item(ui);
+    char size[UNITS_TEXT], path[DIRECTORY_LABEL];
 
     (void)pane;
-    if (ui->main->look.name != NULL) {
+    if (item != NULL && text_equal(item->name, ui->main->look.name)) {
+        snprintf(t->more, sizeof(t->more), "%s", directory_path(item, path));
+    } else if (ui->main->look.name != NULL) {
         snprintf(t->more, sizeof(t->more), "%s", ui->main->look.name);
     }
     if (ui->main->t.layout < LAYOUT_NARROW) {
@@ -260,7 +264,9 @@ static void put_fact(struct canvas *c, int *y, const char *label, char *value)
 
 void main_look_about(const struct ui *ui, struct canvas *c)
 {
-    const struct main_item *item = main_state_item(ui);
+    const struct main_item *directory = directory_chosen(ui);
+    const struct main_item *item =
+        directory != NULL ? directory : main_state_item(ui);
     const struct row_file *f = item != NULL ? item->file : NULL;
     struct pane_title t = {.title = ""};
     char text[WORDING_MAX];

@@ -158,7 +158,9 @@ void main_pieces_describe(const struct ui *ui, int pane, struct pane_title *t)
         return;
     }
     if (v->t.alone || item != main_state_item(ui)) {
-        snprintf(t->more, sizeof(t->more), "%s", item->name);
+        char path[DIRECTORY_LABEL];
+
+        snprintf(t->more, sizeof(t->more), "%s", directory_path(item, path));
     }
     if (item->transfer == NULL && main_item_have(item) == 0) {
         snprintf(t->right, sizeof(t->right), _("%s of %s"), "0",

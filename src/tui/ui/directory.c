@@ -96,10 +96,11 @@ void directory_sift(const struct ui *ui, const void *row,
                       passes_filter(v, parent->row->file.name);
 }
 
-const char *directory_label(const struct ui *ui, const struct main_item *row,
-                            char out[DIRECTORY_LABEL])
+/* The path of `row` from the directory `d`. */
+static const char *path_from(const struct main_directory *d,
+                             const struct main_item *row,
+                             char out[DIRECTORY_LABEL])
 {
-    const struct main_directory *d = &ui->main->directory;
     const struct dirtree_node *parent = dirtree_directory(row->within);
     const bool hides_namesakes = row->file != NULL &&
                                  row->file->hides_namesakes &&
@@ -118,6 +119,19 @@ const char *directory_label(const struct ui *ui, const struct main_item *row,
     (void)snprintf(out, DIRECTORY_LABEL, "%.*s%s%s", (int)(own - name), name,
                    between, own + cut);
     return out;
+}
+
+const char *directory_label(const struct ui *ui, const struct main_item *row,
+                            char out[DIRECTORY_LABEL])
+{
+    return path_from(&ui->main->directory, row, out);
+}
+
+const char *directory_path(const struct main_item *row,
+                           char out[DIRECTORY_LABEL])
+{
+    return row->is_nested ? path_from(&(struct main_directory){0}, row, out)
+                          : row->name;
 }
 
 void directory_list(const struct ui *ui, const struct dirtree_node *node,

@@ -49,6 +49,10 @@ bool directory_find(struct ui *ui, const char *text, int step);
 const char *directory_label(const struct ui *ui, const struct main_item *row,
                             char out[DIRECTORY_LABEL]);
 
+/* The same from the top, for titles and notices. */
+const char *directory_path(const struct main_item *row,
+                           char out[DIRECTORY_LABEL]);
+
 /* Add the first entries of a directory to `out`, in the list's order. */
 void directory_list(const struct ui *ui, const struct dirtree_node *node,
                     struct rows *out);
