@@ -40,7 +40,8 @@ def whole_directory_from_the_news(screen: Screen) -> None:
 def one_subdirectory(screen: Screen) -> None:
     open_group(screen)
     screen.keys('Right', 'Down')
-    screen.wait('lab › raw/ ', row('2026/', '13 files'), 'Preview raw/2026/', 'a--b.txt')
+    screen.wait('lab › raw/ ', row('2026/', '13 files'), 'Preview raw/2026/', 'a--b.txt',
+                'Has it .*server', 'Not yet .*you')
     screen.keys('d')
     screen.wait(row('2026/', HERE))
     screen.keys('Left')

@@ -9,6 +9,7 @@
 #include <stddef.h>
 
 struct canvas;
+struct main_item;
 struct pane_title;
 struct phrase;
 struct row_transfer;
@@ -48,6 +49,9 @@ int main_peers_compare(const void *left, const void *right, int column);
  * known. */
 void main_holders_draw(const struct ui *ui, const struct phrase *summary,
                        struct canvas *c);
+/* Who has all the files of a served directory's row. */
+void main_holders_draw_directory(const struct ui *ui,
+                                 const struct main_item *row, struct canvas *c);
 
 /* What happened last to the band's file, under a title. */
 void main_news_of_item(const struct ui *ui, struct canvas *c);

@@ -12,6 +12,7 @@
 #include "tui/setting/pathname.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/age.h"
+#include "tui/ui/dirtree.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/rowtext.h"
 #include "tui/ui/ui.h"
@@ -26,18 +27,76 @@ enum {
     HOLDERS_FIGURES = 5,
     HOLDERS_NEWS = 4,   /* rows of last changes that go before a blank one */
     HOLDERS_NAMED = 50, /* of more peers a tracker may name only some */
+    /* Two for each of 1,000 items; more are too slow to read in each frame. */
+    HOLDERS_SLOTS = 2000,
 };
 
 enum standing { HAS_IT, IS_BEHIND, IS_OFF, STANDINGS };
 
-/* Somebody who is off may have it, too. */
-static bool stands(const struct ui *ui, const struct row_member *m,
-                   enum standing standing)
+/* Returns the next item below the directory `row`, from `*slot` = 0 on. */
+static const struct main_item *
+next_below(const struct ui *ui, const struct main_item *row, size_t *slot)
 {
-    const struct main_item *item = ui->main->band.item;
+    const struct main_items *l = &ui->main->items;
+
+    while (*slot < l->end && *slot < l->count) {
+        const struct main_item *item = &l->slots[(*slot)++];
+
+        if (item->file != NULL &&
+            dirtree_is_within(item->within, row->directory)) {
+            return item;
+        }
+    }
+    return NULL;
+}
+
+/* Whether `user` has the file of `row`, or every file of its directory. */
+static bool has_all(const struct ui *ui, const struct main_item *row,
+                    const char *user)
+{
+    const struct main_item *item;
+    size_t slot = 0;
+
+    if (row->directory == NULL) {
+        return main_copies_of(ui, row, user) != MEMBER_COPY_NONE;
+    }
+    do {
+        item = next_below(ui, row, &slot);
+    } while (item != NULL &&
+             main_copies_of(ui, item, user) != MEMBER_COPY_NONE);
+    return item == NULL;
+}
+
+static bool names_holders(const struct row_file *f)
+{
+    return f != NULL &&
+           (f->holders != NULL || (f->seeders == 0 && f->holders_off != NULL));
+}
+
+static bool knows_holders(const struct ui *ui, const struct main_item *row)
+{
+    const struct main_item *item;
+    size_t slot = 0;
+
+    if (row->directory == NULL) {
+        return names_holders(row->file);
+    }
+    if (ui->main->items.end > HOLDERS_SLOTS) {
+        return false;
+    }
+    do {
+        item = next_below(ui, row, &slot);
+    } while (item != NULL && names_holders(item->file));
+    return item == NULL;
+}
+
+/* Somebody who is off may have it, too. */
+static bool stands(const struct ui *ui, const struct main_item *item,
+                   const struct row_member *m, enum standing standing)
+{
     const struct row_file *f = item->file;
     bool is_me = text_equal(m->user, model_user(&ui->model));
-    bool has_it = main_copies_of(ui, item, m->user) != MEMBER_COPY_NONE;
+    bool has_it = has_all(ui, item, m->user);
 
     if (standing == IS_BEHIND) {
         /* An author who stopped sharing is not waiting for a copy. */
@@ -49,8 +108,9 @@ static bool stands(const struct ui *ui, const struct row_member *m,
 }
 
 /* A title and as many names as fit into `c`; returns the rows that it took. */
-static int draw_standing(const struct ui *ui, const struct rows *members,
-                         enum standing standing, struct canvas *c)
+static int draw_standing(const struct ui *ui, const struct main_item *item,
+                         const struct rows *members, enum standing standing,
+                         struct canvas *c)
 {
     static const char *const titles[] = {NC_("member", "Has it"),
                                          NC_("member", "Not yet"),
@@ -68,15 +128,14 @@ static int draw_standing(const struct ui *ui, const struct rows *members,
         struct phrase p = {0};
         char age[WORDING_MAX];
 
-        if (m->user == NULL || !stands(ui, m, standing)) {
+        if (m->user == NULL || !stands(ui, item, m, standing)) {
             continue;
         }
         phrase_sign(&p, main_state_person_role(ui, m->user),
                     m->online ? GLYPH_LIT : GLYPH_UNLIT);
         phrase_add(&p, ROLE_TEXT, " %s",
                    !text_equal(m->user, model_user(&ui->model)) ? m->user
-                   : standing == IS_BEHIND &&
-                           ui->main->band.item->file->own_holders != NULL
+                   : standing == IS_BEHIND && item->file->own_holders != NULL
                        ? _("this computer")
                        : _("you"));
         main_copies_say_initial(ui, m->user, &p);
@@ -121,19 +180,17 @@ static struct rows sort_members(const struct rows *members)
     return sorted;
 }
 
-static int draw_holders(const struct ui *ui, const struct phrase *summary,
-                        struct canvas *c)
+static int draw_holders(const struct ui *ui, const struct main_item *item,
+                        const struct phrase *summary, struct canvas *c)
 {
-    const struct main_item *item = ui->main->band.item;
     const struct row_group *g = model_group(&ui->model, item->group);
     const struct rows *members =
         model_rows_of(&ui->model, ROWS_MEMBERS, item->group, NULL);
     struct rows sorted;
     int y = 0, height;
 
-    if (g == NULL || g->is_away || members->count == 0 || item->file == NULL ||
-        (item->file->holders == NULL &&
-         (item->file->seeders > 0 || item->file->holders_off == NULL))) {
+    if (g == NULL || g->is_away || members->count == 0 ||
+        !knows_holders(ui, item)) {
         phrase_draw(summary, c, 1, 0, c->width - 1);
         return 1;
     }
@@ -144,7 +201,7 @@ static int draw_holders(const struct ui *ui, const struct phrase *summary,
                                            (height - y + (int)(IS_OFF - s)) /
                                                (int)(STANDINGS - s));
 
-        y += draw_standing(ui, &sorted, s, &rows);
+        y += draw_standing(ui, item, &sorted, s, &rows);
     }
     free(sorted.members);
     if (item->file->own_holders != NULL) {
@@ -225,7 +282,7 @@ void main_holders_draw(const struct ui *ui, const struct phrase *summary,
 {
     const struct main_item *item = ui->main->band.item;
     const struct row_transfer *t = item->transfer;
-    int y = draw_local_name(t, c, draw_holders(ui, summary, c));
+    int y = draw_local_name(t, c, draw_holders(ui, item, summary, c));
     struct canvas below;
 
     if (t != NULL && t->places != NULL && y + 1 < c->height) {
@@ -245,4 +302,15 @@ void main_holders_draw(const struct ui *ui, const struct phrase *summary,
     y += c->height - y > HOLDERS_NEWS;
     below = canvas_inside(c, 0, y, c->width, c->height - y);
     main_news_of_item(ui, &below);
+}
+
+void main_holders_draw_directory(const struct ui *ui,
+                                 const struct main_item *row, struct canvas *c)
+{
+    struct phrase summary = {0};
+
+    if (row->file->publisher != NULL) {
+        phrase_add(&summary, ROLE_FRAME, _("from %s"), row->file->publisher);
+    }
+    (void)draw_holders(ui, row, &summary, c);
 }

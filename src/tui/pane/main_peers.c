@@ -11,6 +11,7 @@
 #include "tui/terminal/draw.h"
 #include "tui/ui/band.h"
 #include "tui/ui/columns.h"
+#include "tui/ui/directory.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
@@ -551,6 +552,11 @@ void main_peers_draw(struct ui *ui, int pane, struct canvas *c)
         canvas_cursor(c, 0, 0, false);
     }
     if (item == NULL) {
+        const struct main_item *row = directory_chosen(ui);
+
+        if (row != NULL && !row->leads_up) {
+            main_holders_draw_directory(ui, row, c);
+        }
         return;
     }
     if (is_at_rest(ui, item)) {
