@@ -256,6 +256,23 @@ static void large_square_has_one_mark_of_the_player(void **state)
     }
 }
 
+/* The recovery note takes the status line, so the reason is below the grid. */
+static void long_note_ends_with_a_whole_clause(void **state)
+{
+    struct event *e = fixture_transfers(0);
+
+    (void)state;
+    mem_set_string(&e->rows.transfers[0].reason,
+                   "nobody online has what is missing (21 MiB); it continues "
+                   "when a seeder comes online");
+    stage_post(&s, e);
+    e = fixture_session(true);
+    e->session.has_note = true;
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "│ (21 MiB) "));
+    assert_false(stage_shows(&s, "it continues"));
+}
+
 static void uploader_counts_peers_that_wait(void **state)
 {
     struct event *e = fixture_transfers(0), *peers = fixture_peers(0);
@@ -670,6 +687,7 @@ int main(void)
         TEST(band_shows_the_busiest_without_a_file),
         TEST(typed_share_selects_its_file),
         TEST(grid_marks_the_player),
+        TEST(long_note_ends_with_a_whole_clause),
         TEST(large_square_has_one_mark_of_the_player),
         TEST(row_marks_a_player_that_lost_its_seeders),
         TEST(uploader_counts_peers_that_wait),

@@ -334,6 +334,9 @@ static void draw_with_note(struct ui *ui, bool focused, struct canvas *c)
 
     main_pieces_say_player(ui, &player);
     say_note(ui, c->width, text, sizeof(text));
+    while (draw_wrapped_lines(c->width, text) > most &&
+           draw_drop_clause(text)) {
+    }
     rows = focused ? 1 : draw_wrapped_lines(c->width, text);
     rows = rows < most ? rows : most;
     below = c->height - rows - legend;

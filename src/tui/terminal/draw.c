@@ -404,15 +404,24 @@ void draw_chosen(struct canvas *c, int y, bool focused)
     canvas_choose(c, y, focused ? ROLE_ROW : ROLE_ROW_IDLE);
 }
 
+bool draw_drop_clause(char *text)
+{
+    char *end = strrchr(text, ';');
+
+    if (end == NULL || end[1] != ' ') {
+        return false;
+    }
+    *end = '\0';
+    return true;
+}
+
 int draw_clauses(struct canvas *c, int x, int y, int room, enum theme_role role,
                  const char *text)
 {
-    char *part = mem_strdup(text), *end;
+    char *part = mem_strdup(text);
     int used;
 
-    while (cell_width(part) > room && (end = strrchr(part, ';')) != NULL &&
-           end[1] == ' ') {
-        *end = '\0';
+    while (cell_width(part) > room && draw_drop_clause(part)) {
     }
     used = draw_cut(c, x, y, room, role, part);
     free(part);

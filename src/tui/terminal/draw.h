@@ -85,4 +85,7 @@ void draw_chosen(struct canvas *c, int y, bool focused);
 int draw_clauses(struct canvas *c, int x, int y, int room, enum theme_role role,
                  const char *text);
 
+/* Cut `text` before its last "; ". Returns false if it has none. */
+bool draw_drop_clause(char *text);
+
 #endif /* P2P_TUI_DRAW_H */
