@@ -66,6 +66,10 @@ def directories(lab: Lab, anna: Client, bob: Client) -> None:
     for path in 'a', 'a-', 'a/c', 'a--c', 'a/v1.2', 'a/50%', 'deep', DEEP, 't' * 250:
         check(fetched(lab, user, 'club', path) == below(files, path), 'the tree %.20s' % path)
     check(fetched(lab, user, '\u00e9t\u00e9') == below(files, 'e\u0301te\u0301'), 'with accents')
+    check(list(fetched(lab, user, 'club', 'a/c', '--only=a/c/d')) == ['a/c/d'], 'with --only')
+    check("--only '**/d'" in user.expect(5, 'get', 'club', 'a/c', '--only=d').stderr,
+          'an --only that selects nothing fails, with advice')
+    check(list(fetched(lab, user, 'club', 'a/c', '--only=**/d')) == ['a/c/d'], 'that works')
     user.expect(0, 'get', 'club', 'a/c/d', 'flat/here/')
     user.expect(0, 'get', 'club', 'a/c/')
     shutil.rmtree(user.home + '/flat')
@@ -73,6 +77,7 @@ def directories(lab: Lab, anna: Client, bob: Client) -> None:
     os.unlink(user.home + '/a/c/d')
     user.expect(0, 'get', 'club', 'a/c')
     check(tree(user.home) == below(files, 'a/c'), 'a deleted file is restored')
+    user.expect(0, 'get', 'club', 'a/c', '--only=a/c/d')  # it is there already
     fill(user.home, {'a/c/d': 5})
     check(user.run('get', 'club', 'a/c').returncode != 0, 'an edited file is no success')
     outside = lab.path('outside')

@@ -310,6 +310,7 @@ static void act(struct follow_item *i, const struct catalog_file *f,
         if (r->once == 0) {
             follow_waits_end(&r->all->waits, i->wait);
         }
+        i->rule->has_finished = true;
         follow_rule_drop_item(i);
     } else if ((has_failed || i->state == FOLLOW_HIDDEN) && facts->is_ordered) {
         /* Another download of this version is already pending, and counts as

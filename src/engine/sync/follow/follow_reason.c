@@ -4,6 +4,7 @@
 #include "engine/sync/follow/follow_reason.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
@@ -12,6 +13,7 @@
 #include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_run.h"
+#include "engine/sync/follow/follow_subtree.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "msgq/status.h"
@@ -230,5 +232,35 @@ char *follow_reason_of_rule(const struct follow_rule *r, bool with_removed)
         free(text);
         text = longer;
     }
+    return text;
+}
+
+static bool skips_all(const struct follow_rule *r)
+{
+    const struct follow_item *i;
+    size_t cursor = 0;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        if (!i->is_skipped) {
+            return false;
+        }
+    }
+    return !r->has_finished;
+}
+
+char *follow_reason_of_void_get(const struct follow_rule *r)
+{
+    char *directory, *word, *text;
+
+    if (r->subtree == NULL || r->typed_only == NULL || !skips_all(r)) {
+        return NULL;
+    }
+    directory = follow_subtree_name(r->subtree);
+    word = mem_strndup(r->typed_only, strcspn(r->typed_only, "\n"));
+    text = mem_printf(_("%s has no file that matches '%s'; "
+                        "'contents' shows what is in it"),
+                      directory, word);
+    free(word);
+    free(directory);
     return text;
 }

@@ -23,4 +23,8 @@ char *follow_reason_of_rule(const struct follow_rule *r, bool with_removed);
 /* A sentence that names the items which wait for --hidden; or NULL. */
 char *follow_reason_of_hidden(const struct follow_rule *r);
 
+/* The error for a `get` of a served directory whose --only has selected no
+ * file; otherwise NULL. */
+char *follow_reason_of_void_get(const struct follow_rule *r);
+
 #endif /* P2P_ENGINE_FOLLOW_REASON_H */

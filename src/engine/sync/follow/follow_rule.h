@@ -115,6 +115,7 @@ struct follow_rule {
      * item must be checked. */
     bool has_dropped;
     bool has_lost_item; /* its one item was withdrawn before it arrived */
+    bool has_finished;  /* an item has left `items` as up to date */
     bool is_listed;     /* the tracker has sent the file list */
     /* Whether an item is FOLLOW_WANTED, and whether the counts of copies have
      * just been refreshed. A volunteer orders only on fresh counts. */
