@@ -205,7 +205,7 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'system/links/link_tree.py',
     "FILE may be a served path. Words that are also FOLDER/INSIDE, or for get AUTHOR/NAME, "
     "are refused; use a name from the error. Write a destination that is a served path as "
-    "./PATH.":
+    "./PATH. search matches served paths too.":
         'system/follow/served_paths.py',
     'get --only to a new path fetches only those files, and makes a secondary copy, even if you '
     'have edited the main one. Leave out --only to replace that.':
