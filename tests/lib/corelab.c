@@ -300,6 +300,13 @@ char *session_dht_line(const struct session *s, const char *pin,
     return NULL;
 }
 
+char *session_dht_pinned_address(const struct session *s, const char *pin)
+{
+    (void)s;
+    (void)pin;
+    return NULL;
+}
+
 const char *session_dht_name_at(const struct session *s, const char *far_end)
 {
     (void)s;
