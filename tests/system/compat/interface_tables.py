@@ -141,7 +141,7 @@ def peer_messages(source: str) -> Iterator[str]:
 
 def link_queries(source: str) -> Iterator[str]:
     for query in re.findall(r'(?:cmp\([\w>-]*query|asks_for\(\w+), "([a-z=]+)"',
-                            read(source, 'engine/**/web*.c')):
+                            read(source, 'engine/front/web/*.c')):
         yield 'link-query ' + query
 
 
