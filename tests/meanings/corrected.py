@@ -23,9 +23,11 @@ def check_news(site):
     check({heading for heading, _ in sections(newer)} <= HEADINGS,
           'NEWS has no second list for scripts')
     news = changes_for_scripts(newer)
-    ours = [one.news for one in CORRECTIONS] + list(TESTED_ELSEWHERE)
-    check(sorted(news) == sorted(ours), 'NEWS has the same %d changes for scripts %s'
-          % (len(ours), sorted(set(news) ^ set(ours)) or ''))
+    phrases = [one.news for one in CORRECTIONS] + list(TESTED_ELSEWHERE)
+    unsaid = [phrase for phrase in phrases if not any(phrase in entry for entry in news)]
+    check(not unsaid, 'NEWS has the %d changes for scripts %s' % (len(phrases), unsaid or ''))
+    untested = [entry for entry in news if not any(phrase in entry for phrase in phrases)]
+    check(not untested, 'each of its entries has a test %s' % (untested or ''))
     for test in TESTED_ELSEWHERE.values():
         check(os.path.isfile(os.path.join(TESTS, test)), 'there is ' + test)
 
