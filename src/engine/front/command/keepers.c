@@ -13,6 +13,7 @@
 #include "engine/sync/transfer/filelist.h"
 #include "trust/roster.h"
 #include "util/err.h"
+#include "util/log.h"
 #include "util/mem.h"
 #include "util/text.h"
 
@@ -127,7 +128,7 @@ static void take_answer(const struct keepers_call *r, const struct group *g,
             (void)json_object_del(known, "asked");
         } else {
             json_object_clear(known); /* the old names may be wrong */
-            json_object_set_new(known, "asked", json_true());
+            json_object_set_new(known, "asked", json_null());
         }
         core_touch_file(r->core, r->group, hash);
     }
@@ -152,15 +153,23 @@ static void on_copies(void *arg, int code, const char *text, json_t *result)
     free(r);
 }
 
-/* Add the hash of `f` (or NULL) to `hashes`, unless its names are current or
- * under way. */
-static void add_if_unknown(json_t *holders, const struct catalog_file *f,
-                           json_t *hashes)
+/* Whether the names are current, under way, or not to be had. Only members are
+ * named, so "asked" holds the length of the group's history. */
+static bool is_settled(const struct group *g, const json_t *known)
+{
+    const json_t *asked = json_object_get(known, "asked");
+
+    return json_is_null(asked) ||
+           json_integer_value(asked) == group_roster(g)->count;
+}
+
+/* Add the hash of `f` (or NULL) to `hashes`, unless it is settled. */
+static void add_if_unknown(const struct group *g, json_t *holders,
+                           const struct catalog_file *f, json_t *hashes)
 {
     json_t *known = f != NULL ? json_object_get(holders, f->hash) : NULL;
 
-    if (f == NULL || f->piece_count == 0 ||
-        json_object_get(known, "asked") != NULL) {
+    if (f == NULL || f->piece_count == 0 || is_settled(g, known)) {
         return;
     }
     if (known == NULL && f->seeders + f->copies.off == 0) {
@@ -170,8 +179,25 @@ static void add_if_unknown(json_t *holders, const struct catalog_file *f,
         known = json_object();
         json_object_set_new(holders, f->hash, known);
     }
-    json_object_set_new(known, "asked", json_true());
+    json_object_set_new(known, "asked", json_integer(group_roster(g)->count));
     json_array_append_new(hashes, json_string(f->hash));
+}
+
+/* Names that nobody asks for again must not stay on the screen. */
+static void drop_outdated(struct core *c, const struct group *g,
+                          json_t *holders)
+{
+    const char *hash;
+    json_t *known;
+    void *next;
+
+    json_object_foreach_safe(holders, next, hash, known)
+    {
+        if (!is_settled(g, known)) {
+            core_touch_file(c, group_name(g), hash);
+            (void)json_object_del(holders, hash);
+        }
+    }
 }
 
 static json_t *unknown_hashes(struct core *c, const struct core_front *front)
@@ -188,15 +214,16 @@ static json_t *unknown_hashes(struct core *c, const struct core_front *front)
     }
     holders = filelist_holders(c->files, front->group);
     if (front->name != NULL) {
-        add_if_unknown(holders, catalog_find(k, front->name, &e), hashes);
+        add_if_unknown(g, holders, catalog_find(k, front->name, &e), hashes);
     }
     if (catalog_totals(k)->files > KEEPERS_FILES ||
         group_roster(g)->member_count > KEEPERS_MEMBERS) {
+        drop_outdated(c, g, holders);
         return hashes;
     }
     while (json_array_size(hashes) < HASHES_MAX &&
            (f = catalog_next(k, &cursor)) != NULL) {
-        add_if_unknown(holders, f, hashes);
+        add_if_unknown(g, holders, f, hashes);
     }
     return hashes;
 }
@@ -209,6 +236,8 @@ static void ask_for(struct core *c, const struct core_front *front)
         json_decref(call.hashes);
         return;
     }
+    log_trace("keepers", "asking who has %zu files",
+              json_array_size(call.hashes));
     call.group = mem_strdup(front->group);
     route_call(
         c, front->group, "copy.list",

@@ -544,7 +544,7 @@ static void end_list(struct catalog_sync *r, struct group *g)
     s->has_gap = false;
     r->has_sought &= is_read_only;
     groupfiles_set_confirmed(s, true);
-    groupfiles_clear(s, s->holders);
+    groupfiles_prune_holders(s);
     if (is_read_only) {
         groupfiles_take_offers(s);
     }
@@ -604,6 +604,7 @@ static void take_page(struct catalog_sync *r, json_t *page, bool is_last)
         s->head.revision = -1;
     }
     catalog_take(s->catalog, page);
+    groupfiles_expire_holders(s, page);
     s->is_nearby = false;
     s->has_checked_held &= !has_rows;
     if (is_last && r->has_base) {

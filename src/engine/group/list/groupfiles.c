@@ -353,6 +353,50 @@ void groupfiles_clear(struct groupfiles *s, json_t *by_hash)
     json_object_clear(by_hash);
 }
 
+/* ---- Holders ------------------------------------------------------------ */
+
+/* `hash` may be NULL. */
+static void expire(struct groupfiles *s, const char *hash)
+{
+    (void)json_object_del(json_object_get(s->holders, hash), "asked");
+}
+
+static const char *hash_in(const json_t *row)
+{
+    return json_string_value(json_object_get(row, "hash"));
+}
+
+void groupfiles_expire_holders(struct groupfiles *s, json_t *page_or_notice)
+{
+    const json_t *rows = json_object_get(page_or_notice, "items");
+    json_t *counts = json_object_get(page_or_notice, "counts"), *pair;
+    const char *hash;
+
+    expire(s, hash_in(page_or_notice));
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        expire(s, hash_in(json_array_get(rows, i)));
+    }
+    json_object_foreach(counts, hash, pair)
+    {
+        expire(s, hash);
+    }
+}
+
+void groupfiles_prune_holders(struct groupfiles *s)
+{
+    const char *hash;
+    json_t *known;
+    void *next;
+
+    json_object_foreach_safe(s->holders, next, hash, known)
+    {
+        if (catalog_get(s->catalog, hash) == NULL ||
+            json_is_null(json_object_get(known, "asked"))) {
+            (void)json_object_del(s->holders, hash);
+        }
+    }
+}
+
 /* ---- Neighbours --------------------------------------------------------- */
 
 const struct group *groupfiles_away(const struct groupfiles *s)

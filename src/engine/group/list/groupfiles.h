@@ -71,7 +71,9 @@ struct groupfiles {
     bool is_shown; /* TUIs have the list; send only changes */
     /* Whether the user has been warned that the list exceeds the limit. */
     bool has_told_cut;
-    /* By file hash: which members have that file. */
+    /* By file hash: {online, off, own?}, the names that keepers.c has got, and
+     * `asked`. That is missing if they are out of date, and null if the
+     * question has failed. */
     json_t *holders;
     struct timer *saving;
     /* Owned by the caller; fires when a worker has loaded the catalog. */
@@ -112,6 +114,13 @@ void groupfiles_set_confirmed(struct groupfiles *s, bool is_confirmed);
 /* Empty `by_hash`, a JSON object keyed by file hash, and mark those files as
  * changed for the front ends. */
 void groupfiles_clear(struct groupfiles *s, json_t *by_hash);
+
+/* Mark the holders of the files that the tracker mentions as out of date. Their
+ * names stay in sight until keepers.c has new ones. */
+void groupfiles_expire_holders(struct groupfiles *s, json_t *page_or_notice);
+
+/* Forget the holders of files that are gone, and the questions that failed. */
+void groupfiles_prune_holders(struct groupfiles *s);
 
 /* Returns the group if neighbours may replace its tracker now, because that is
  * offline or read-only. Otherwise NULL. */

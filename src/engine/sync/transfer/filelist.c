@@ -432,8 +432,6 @@ static void take_counts(struct group_list *s, json_t *notice)
     catalog_put_counts(s->files.catalog, notice);
     json_object_foreach(counts, hash, pair)
     {
-        /* The old names stay in sight until keepers.c has the new ones. */
-        (void)json_object_del(json_object_get(s->files.holders, hash), "asked");
         if (json_object_del(s->fresh, hash) == 0) {
             core_touch_file(s->files.core, s->files.group, hash);
         }
@@ -483,6 +481,7 @@ static void take_notice(struct group_list *s, const char *method,
     } else {
         s->files.has_gap = true;
     }
+    groupfiles_expire_holders(&s->files, params);
     if (is_counts) {
         take_counts(s, params);
         groupfiles_save_soon(&s->files);

@@ -85,8 +85,7 @@ const struct serials *filelist_seen(struct filelist *f, const char *group);
 bool filelist_must_wait(struct filelist *f, const char *group);
 
 /* Of a group that has a catalog, and borrowed like it: what was seen, the row
- * of a file that counts, and what such rows say of holders (hash -> {online,
- * off}; it is forgotten when they change). */
+ * of a file that counts, and what such rows say of holders (groupfiles.h). */
 struct visit *filelist_visit(struct filelist *f, const char *group);
 void filelist_fill_row(struct filelist *f, const char *group,
                        const struct catalog_file *file, struct row_file *row);
