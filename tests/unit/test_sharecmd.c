@@ -386,6 +386,14 @@ struct index_row *transfer_row_named(struct core *c, const char *group,
     return NULL;
 }
 
+int transfer_row_choose(struct core *c, const char *group, const char *name,
+                        struct index_row **out, struct err *e)
+{
+    (void)c, (void)group, (void)name, (void)e;
+    *out = NULL;
+    return P2P_ENOENT;
+}
+
 bool transfer_row_listing(struct core *c, const struct index_row *row,
                           struct listing *out)
 {
