@@ -610,6 +610,29 @@ static void share_what_is_here(void **state)
     corelab_assert_reply(&lab, 1, P2P_EEXIST);
 }
 
+/* A row has the escaped name of its item, which a renamed copy does not bear.
+ */
+static void share_stops_download_of_another_name(void **state)
+{
+    const struct index_row row = {.group = club,
+                                  .group_id = listed.group,
+                                  .by = listed.by,
+                                  .name = "song%2E",
+                                  .publisher = "anna",
+                                  .directory = "/there",
+                                  .file_name = "song",
+                                  .state = INDEX_INCOMPLETE};
+
+    (void)state;
+    index_put(lab.core.index, &row)->transfer =
+        (struct transfer *)(void *)&here;
+    share();
+    assert_null(hashing.ops);
+    corelab_run(&lab);
+    hashed(0, P2P_EIO);
+    corelab_assert_reply(&lab, 1, P2P_EIO);
+}
+
 static void share_canceled(void **state)
 {
     (void)state;
@@ -765,6 +788,7 @@ int main(void)
         TEST(share_what_cannot_be_read),
         TEST(share_what_is_published),
         TEST(share_what_is_here),
+        TEST(share_stops_download_of_another_name),
         TEST(share_canceled),
         TEST(share_ends_with_what_it_needs),
         TEST(share_canceled_while_publishing),

@@ -134,13 +134,10 @@ static const struct index_row *find_download(const struct sharecmd *s)
 {
     const struct index_row *row = NULL;
 
-    while ((row = index_named_copy(s->core->index, sharing_name(s), row)) !=
-           NULL) {
-        if (row->state == INDEX_INCOMPLETE && row->transfer != NULL &&
-            index_is_at(row, s->directory, s->name)) {
-            break;
-        }
-    }
+    do {
+        row = index_at_copy(s->core->index, s->directory, s->name, row);
+    } while (row != NULL &&
+             (row->state != INDEX_INCOMPLETE || row->transfer == NULL));
     return row;
 }
 
