@@ -34,8 +34,7 @@ char *transfer_strays_describe(const struct index_row *row,
     char *text = mem_printf(
         _("Nothing in %s/%s matches --only '%s' any more: its author has moved "
           "those files to %s. You keep the files that you have, but new files "
-          "in "
-          "that place are not downloaded."),
+          "in that place are not downloaded."),
         row->directory, row->file_name, loss->word, places);
 
     free(places);
