@@ -72,7 +72,6 @@ static void run_seed(void)
            SIM_KILLED) {
         world->kills++;
         world->killed_shares |= world->open_shares;
-        places_note_kill();
         check_nothing_lost();
         check_files_whole();
         apart_release_all();

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "engine/local/disk/staging.h"
+#include "engine/local/index/index.h"
 #include "sim/sim.h"
 #include "util/fd.h"
 #include "util/mem.h"
@@ -361,12 +362,17 @@ void check_files_whole(void)
     }
 }
 
-/* What a revert has put back, and could not publish, counts as an edit. So does
- * what `revert --local` has, once the record of its steps is lost. */
-void places_note_kill(void)
+void places_note_start(struct index *x)
 {
     for (unsigned v = 0; v < world->version_count; v++) {
-        world->versions[v].was_cut_short |= world->versions[v].is_sent;
+        struct sim_version *version = &world->versions[v];
+        const struct listing *l = &version->listing;
+        const struct index_row *row = NULL;
+
+        do {
+            row = index_version(x, l->group, l->by, l->name, row);
+        } while (row != NULL && row->serial < l->serial);
+        version->was_cut_short |= version->is_sent && row == NULL;
     }
 }
 
@@ -382,6 +388,8 @@ static bool is_unrecorded(unsigned version)
            !world->versions[version + 1].is_sent;
 }
 
+/* What a revert has put back, and could not publish, counts as an edit. So does
+ * what `revert --local` has, once the record of its steps is lost. */
 static bool is_published(int content)
 {
     bool is = false;

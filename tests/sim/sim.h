@@ -21,6 +21,7 @@ struct apply_task;
 struct core;
 struct event;
 struct file_selection;
+struct index;
 struct index_row;
 struct item_record;
 struct manifest;
@@ -65,7 +66,7 @@ struct sim_version {
     bool was_here;         /* in the main copy */
     bool was_restored;     /* perhaps, by `revert --local` */
     bool is_sent;          /* by this computer */
-    bool was_cut_short;    /* perhaps: a kill came after it was sent */
+    bool was_cut_short;    /* it was sent, but had no row at a start */
     unsigned open_reverts; /* to it; their files may lie unpublished */
 };
 
@@ -142,7 +143,7 @@ struct world {
     bool is_own[SIM_CONTENTS]; /* the user wrote it, and has not undone that */
 
     /* The past, as far as the manual lets it change a result. */
-    bool has_removed; /* `remove` was sent */
+    bool has_removed; /* `remove` was sent, and no `get` has undone it */
     bool is_following, has_left_rule, has_edited, has_selected, has_adopted;
     bool has_excluded;
     /* One bit for each place whose share may be unanswered, or was so at a
@@ -477,7 +478,7 @@ bool user_write_to(const char *path, int content);
 
 /* Otherwise a file of an older version may look like one of the user's. */
 bool places_know_past(void);
-void places_note_kill(void);
+void places_note_start(struct index *x); /* once its rows are loaded */
 bool places_may_have_unknown_files(void);
 
 /* No download brings back what its author has deleted from an original. */

@@ -136,6 +136,7 @@ static void start_engine(struct core *c)
     c->mirrors = mirrors_new(c);
     played_group_open(c);
     transfer_pool_load(c);
+    places_note_start(c->index);
     (void)location_monitor_open(c, 0);
     pending_load(c);
     follows_open(c, ignore_core, is_never_dismissed);
@@ -172,6 +173,17 @@ static void check_success(const struct request *r, const char *top)
     world->successes++;
 }
 
+/* A `get` for the place of --once ends the excuse of a removed file. */
+static void note_restored(const struct request *r, const char *top)
+{
+    char *home = place_top(0);
+
+    if (r->disturbances == world->disturbances && strcmp(top, home) == 0) {
+        world->has_removed = false;
+    }
+    free(home);
+}
+
 static void take_reply(const struct event *e)
 {
     struct request *r = &requests[e->request];
@@ -197,6 +209,7 @@ static void take_reply(const struct event *e)
     /* A `get` of several names is answered at once, without a row. */
     if (e->code == 0 && r->kind == COMMAND_DOWNLOAD_FILE && e->rows.count > 0) {
         check_success(r, e->rows.transfers[0].path);
+        note_restored(r, e->rows.transfers[0].path);
     }
     if (e->code == 0 && r->is_once && world->orphan_versions == 0) {
         char *top = place_top(0); /* commands.c names no other */
