@@ -150,8 +150,34 @@ def moved_and_edited(lab: Lab, anna: Client, bob: Client) -> None:
     album.fails('follow club album --once', 'rome')
     check(album.files() == {'trip/1.jpg', 'italy/day/2.jpg', 'rome/empty'}, 'so does a stray')
     album.take_advice('rome')
-    album.wait_has({'trip/1.jpg', 'italy/day/2.jpg', 'rome/1.jpg', 'rome/day/2.jpg', 'rome/empty',
-                    'rome/5.jpg'})
+    album.wait_has({'rome/1.jpg', 'rome/day/2.jpg', 'rome/empty', 'rome/5.jpg'})
+    trash = [row['path'] for row in bob.do('trash')]
+    check(all(any(path.endswith(old) for path in trash)
+              for old in ('trip/1.jpg', 'italy/day/2.jpg')), 'the old revisions are in the trash')
+    check(not (album.copy / 'trip').exists(), 'their directory is gone')
+
+
+def edited_then_moved(lab: Lab, anna: Client, bob: Client) -> None:
+    """An outdated file stays behind when its author moves it on. The user's own edit outlasts the
+    problem."""
+    album, line = Album(lab, anna, bob), 'get club album --only trip'
+    album.publish({'trip/odd.': 6})
+    album.succeeds(line)
+    album.move('trip', 'italy', {'italy/3.raw': 31, 'italy/odd.': 7, 'italy/empty': 1})
+    album.fails(line, 'italy')
+    album.publish({'italy/1.jpg': 11})
+    album.fails(line, 'italy')
+    album.move('italy', 'rome', {})
+    album.fails(line, 'rome')
+    check(album.files() == {'trip/3.raw', 'trip/odd.', 'trip/empty', 'italy/1.jpg',
+                            'rome/day/2.jpg'}, 'nothing is lost while the word matches nothing')
+    (album.copy / 'trip/empty').write_text('mine')
+    (album.top / 'rome/empty').unlink()
+    album.move('rome', 'trip', {})
+    album.succeeds(line)
+    check(album.files() == below('trip', 'odd.'), 'only the word counts: %s' % album.files())
+    check((album.copy / 'trip/3.raw').stat().st_size == 31, 'the old revision is replaced')
+    check((album.copy / 'trip/empty').read_text() == 'mine', "the user's edit stays")
 
 
 def all_edited(lab: Lab, anna: Client, bob: Client) -> None:
@@ -165,6 +191,7 @@ def all_edited(lab: Lab, anna: Client, bob: Client) -> None:
     check(album.files() == {'misc/4.jpg'}, 'the edited file stays, and the deleted one goes')
     album.take_advice('other')
     check((album.copy / 'other/4.jpg').stat().st_size == 41, 'the advice brings the new content')
+    check(album.files() == {'other/4.jpg'}, 'and the old content goes')
 
 
 def secondary(lab: Lab, anna: Client, bob: Client) -> None:
@@ -193,6 +220,6 @@ def nothing_grows(lab: Lab, anna: Client, bob: Client) -> None:
     check(album.files() == set(tree(str(album.top))), 'get of the same version adds the rest')
 
 
-PARTS = (rule, matches_again, words_change, get, moved_and_edited, all_edited, secondary,
-         nothing_grows)
+PARTS = (rule, matches_again, words_change, get, moved_and_edited, edited_then_moved, all_edited,
+         secondary, nothing_grows)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

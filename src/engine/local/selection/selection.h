@@ -52,8 +52,8 @@ enum selection_kind {
     SELECT_STRAY = 's',
     /* A stray file that its author has changed since. It is not updated. */
     SELECT_OUTDATED = 'o',
-    /* The former path of an OUTDATED file that was moved and changed in one
-     * version. The copy's file stays there. */
+    /* A former path of an OUTDATED file. The copy's file stays there while its
+     * word is lost. */
     SELECT_FORMER_PATH = 'f',
     SELECT_VANISHED_ONLY = 'v',    /* a rule's word whose files were deleted */
     SELECT_VANISHED_EXCLUDE = 'x', /* an excluded path that no longer exists */

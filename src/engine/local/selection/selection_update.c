@@ -102,13 +102,15 @@ static void add_stray(struct marking *k, enum selection_kind kind, size_t file,
     free(text);
 }
 
-static void note_missing(struct marking *k, const char *path, const char *rest)
+/* Appends a mark for `path` to the list that ends at `*end`, unless the new
+ * version still has that path. */
+static void add_former(const struct marking *k, struct file_selection ***end,
+                       const char *path, const char *rest)
 {
     char *text = stray_text(path, rest);
 
     if (!selection_find_file(k->now.m, path, &(size_t){0})) {
-        k->missing_end =
-            selection_push(k->missing_end, SELECT_FORMER_PATH, text);
+        *end = selection_push(*end, SELECT_FORMER_PATH, text);
     }
     free(text);
 }
@@ -131,12 +133,16 @@ static bool follow_file(struct marking *k, enum selection_kind kind,
         free(path);
         free(place);
     }
-    if (is_found) {
-        add_stray(k, kind, next, rest);
-    } else {
-        note_missing(k, k->before.m->files[file].path, rest);
+    if (!is_found) {
+        add_former(k, &k->missing_end, k->before.m->files[file].path, rest);
+        return false;
     }
-    return is_found;
+    add_stray(k, kind, next, rest);
+    /* The copy's file has older content, and so does not move along. */
+    if (kind == SELECT_OUTDATED && k->strays != NULL) {
+        add_former(k, &k->strays_end, k->before.m->files[file].path, rest);
+    }
+    return true;
 }
 
 /* Follows the files that `word` has selected in the old version: the empty ones

@@ -267,13 +267,22 @@ static bool may_trust_events(const struct planner *p)
            p->home.has_ctimes;
 }
 
+/* Returns the set of the paths at which a lost word may have left an outdated
+ * file. */
+static struct map *list_outdated(const struct item_record *r)
+{
+    struct map *paths = map_new();
+
+    selection_list_strays(r->filter, SELECT_OUTDATED, paths);
+    selection_list_strays(r->filter, SELECT_FORMER_PATH, paths);
+    return paths;
+}
+
 static size_t count_outdated(const struct item_record *r)
 {
-    struct map *outdated = map_new();
-    size_t count;
+    struct map *outdated = list_outdated(r);
+    const size_t count = map_count(outdated);
 
-    selection_list_strays(r->filter, SELECT_OUTDATED, outdated);
-    count = map_count(outdated);
     map_free(outdated, NULL);
     return count;
 }
@@ -352,31 +361,51 @@ void apply_load_held(struct planner *p)
     item_record_free(ancestor);
 }
 
-/* Hold the leftover at the path of old file `i`, unless it has been edited. It
- * stays listed until a plan has dealt with it. */
-static void hold_leftover(struct planner *p, size_t i)
+/* Hold `listed`, which may be NULL, if it is a leftover that has not been
+ * edited. It stays listed until a plan has dealt with it. */
+static void hold_leftover(struct planner *p, const struct kept_file *listed)
 {
-    struct planfile f = planfile_describe(p->t->old, p->t->old->file_name, i);
-    const struct kept_file *listed =
-        map_get_text(p->kept, strchr(f.path, '/') + 1);
+    struct planfile f = {.has_mtime = true};
     struct storage_stamp now;
     struct stat status;
 
-    if (listed != NULL && listed->leftover.is_set &&
-        beneath_stat(p->home.fd, f.path, &status) == 0) {
-        memcpy(f.root, listed->root, sizeof f.root);
-        f.size = listed->leftover.size;
-        f.mtime = status.st_mtime;
-        f.is_executable = (status.st_mode & S_IXUSR) != 0;
-        if (planfile_examine(&p->home, f.path, &f, STAMP_PROVEN, &now) ==
-            PLANFILE_FITS) {
-            f.stamp = now;
-            hold(p, &f);
-            p->held[p->held_count - 1].was_stray = true;
-            return;
-        }
+    if (listed == NULL || !listed->leftover.is_set) {
+        return;
     }
-    planfile_close(&f);
+    f.path = f.own_path = mem_join(p->t->old->file_name, listed->path);
+    f.size = listed->leftover.size;
+    memcpy(f.root, listed->root, sizeof f.root);
+    if (beneath_stat(p->home.fd, f.path, &status) < 0 ||
+        planfile_examine(&p->home, f.path, &f, STAMP_PROVEN, &now) !=
+            PLANFILE_FITS) {
+        planfile_close(&f);
+        return;
+    }
+    f.mtime = status.st_mtime;
+    f.is_executable = (status.st_mode & S_IXUSR) != 0;
+    f.stamp = now;
+    hold(p, &f);
+    p->held[p->held_count - 1].was_stray = true;
+}
+
+/* Hold the leftovers at `paths`, which no longer are in the manifest. So their
+ * local names are escaped again for the comparison. */
+static void hold_former(struct planner *p, struct map *paths)
+{
+    const struct kept_file *f;
+    size_t at = 0;
+
+    while (map_count(paths) > 0 &&
+           (f = map_next(p->kept, &at, NULL, NULL)) != NULL) {
+        const char *local = f->path;
+        char *escaped = NULL;
+
+        name_escape_paths(&local, 1, 1, &escaped);
+        if (map_remove_text(paths, escaped != NULL ? escaped : local) != NULL) {
+            hold_leftover(p, f);
+        }
+        free(escaped);
+    }
 }
 
 /* An outdated stray file is a leftover only while a word is lost. Then it is
@@ -384,22 +413,22 @@ static void hold_leftover(struct planner *p, size_t i)
 static void hold_outdated(struct planner *p)
 {
     const struct item_record *old = p->t->old;
-    struct map *outdated;
+    const struct manifest *m = old->manifest;
+    struct map *paths;
 
-    if (!old->manifest->is_directory || apply_is_revert(p) ||
-        apply_updates_original(p) ||
+    if (!m->is_directory || apply_is_revert(p) || apply_updates_original(p) ||
         selection_has(p->t->new->filter, SELECT_LOST, NULL)) {
         return;
     }
-    outdated = map_new();
-    selection_list_strays(old->filter, SELECT_OUTDATED, outdated);
-    for (size_t i = 0; map_count(outdated) > 0 && i < old->manifest->file_count;
-         i++) {
-        if (map_remove_text(outdated, old->manifest->files[i].path) != NULL) {
-            hold_leftover(p, i);
+    paths = list_outdated(old);
+    for (size_t i = 0; map_count(paths) > 0 && i < m->file_count; i++) {
+        if (map_remove_text(paths, m->files[i].path) != NULL) {
+            hold_leftover(
+                p, map_get_text(p->kept, layout_file(old->layout, m, i)));
         }
     }
-    map_free(outdated, NULL);
+    hold_former(p, paths);
+    map_free(paths, NULL);
 }
 
 int apply_load_kept(struct planner *p)
