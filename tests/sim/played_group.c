@@ -31,6 +31,7 @@
 #include "lib/people.h"
 #include "msgq/rows.h"
 #include "sim/sim.h"
+#include "trust/chronicle.h"
 #include "util/hex.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -39,6 +40,7 @@
 struct group {
     struct person *owner, *author, *first_author;
     struct history *history;
+    struct chronicle *chronicle;
     struct core *core;
     struct catalog *catalog;
     char *key;
@@ -53,6 +55,7 @@ void played_group_init(void)
     family.author = person_new("bob");
     family.first_author = person_new("carl");
     family.history = history_new();
+    family.chronicle = chronicle_new(family.history);
     if (people_create(family.history, user) < 0 ||
         people_add(family.history, user->key, family.author, "member") < 0 ||
         (world->sends_all && people_add(family.history, user->key,
@@ -494,6 +497,7 @@ ALWAYS(const char *group_name(const struct group *g), SIM_GROUP)
 ALWAYS(const char *group_key(const struct group *g), g->key)
 ALWAYS(const char *group_root_pem(const struct group *g), SIM_ROOT_PEM)
 ALWAYS(const struct history *group_history(const struct group *g), g->history)
+ALWAYS(struct chronicle *group_chronicle(const struct group *g), g->chronicle)
 /* Only tested against NULL. */
 ALWAYS(struct membership *group_membership(const struct group *g),
        world->sends_all ? (struct membership *)(void *)&family : NULL)

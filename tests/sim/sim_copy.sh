@@ -103,6 +103,8 @@ for seed in 1197002158 1198100343 1197004069; do
 done
 # 1198200382: a kill comes after additions are taken, and before their share.
 "$sim" --all 2 1198200382 || exit
+# 1300100021: the author of an orphan is named.
+"$sim" --all 2 1300100021 || exit
 # 500014: follow is repeated for an archive in which the user has deleted a file.
 "$sim" --lab 2 500014 || exit
 # 600134: --once for a folder whose only file the user has deleted.
