@@ -370,6 +370,41 @@ static void news_that_is_cut_downloads_no_directory(void **state)
     assert_true(stage_shows(&s, "Choose the group"));
 }
 
+static void notice(const char *name, const char *text)
+{
+    struct event *e = event_new(EVENT_NOTICE);
+
+    e->level = NOTICE_INFO;
+    e->group = mem_strdup("dev_team");
+    e->name = mem_strdup(name);
+    e->text = mem_strdup(text);
+    stage_post(&s, e);
+}
+
+static void assert_notice(const char *name, const char *text, const char *shown)
+{
+    notice(name, text);
+    assert_string_equal(model_notice(&ui->model, 0)->text, shown);
+}
+
+static void served_files_are_called_by_their_paths(void **state)
+{
+    (void)state;
+    assert_notice("raw--2026--new.h5", "carol shared raw--2026--new.h5 here",
+                  "carol shared raw/2026/new.h5 here");
+    assert_notice("raw--README", "Saved /tmp/raw--README",
+                  "Saved /tmp/raw--README");
+    assert_notice("raw--README", "use 'get raw--README'",
+                  "use 'get raw--README'");
+    assert_notice("a--b.txt", "a--b.txt is gone", "a--b.txt is gone");
+    stage_type(&s, "\r\rD");
+    assert_true(stage_shows(&s, "│ raw/2025/old.h5"));
+    stage_key(&s, KEY_ESCAPE);
+    transfer("raw--2026--run2.h5", TRANSFER_LOADING, 0);
+    stage_key(&s, '2');
+    assert_true(stage_shows_at(&s, 120, 36, "raw/2026/run2.h5"));
+}
+
 /* The list must be what the rule makes of the names at once. */
 static void assert_folded(char *const *names, size_t count)
 {
@@ -455,6 +490,7 @@ int main(void)
         TEST(directory_follows_files_that_come_and_go),
         TEST(news_downloads_only_its_own_files),
         TEST(news_that_is_cut_downloads_no_directory),
+        TEST(served_files_are_called_by_their_paths),
         TEST(changes_equal_the_folding_rule),
     };
 

@@ -17,6 +17,7 @@
 #include "tui/ui/band.h"
 #include "tui/ui/batch.h"
 #include "tui/ui/directory.h"
+#include "tui/ui/itemname.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/rowset.h"
 #include "tui/ui/setup.h"
@@ -553,7 +554,8 @@ bool perform_line(struct ui *ui, const char *line)
 
 /* `format` has %s for what the request is about, or nothing; free(). NULL:
  * there is no such sentence. */
-static char *sentence(const char *format, const struct ui_request *r)
+static char *sentence(const struct ui *ui, const char *format,
+                      const struct ui_request *r)
 {
     const char *about = ui_subject(r);
     char *text, *shown;
@@ -567,7 +569,9 @@ static char *sentence(const char *format, const struct ui_request *r)
 #pragma GCC diagnostic pop
     shown = spelling_shown_in(text, r->name);
     free(text);
-    return shown;
+    text = itemname_in(ui, shown, r->group, r->name);
+    free(shown);
+    return text;
 }
 
 static void say_failed(struct ui *ui, const struct action *a,
@@ -597,7 +601,7 @@ static void say_failed(struct ui *ui, const struct action *a,
     if (form_error_fits(ui, r) && (about != NULL || e->code != P2P_ENOENT)) {
         title = e->code == P2P_EUSAGE && lacks_any_group(ui, a)
                     ? mem_strdup(_("Start or join a group first."))
-                    : sentence(a->failed, r);
+                    : sentence(ui, a->failed, r);
         form_error(ui, r, e, title != NULL ? title : _("That did not work"));
         free(title);
         return;
@@ -663,7 +667,7 @@ void perform_answered(struct ui *ui, struct ui_request *r, struct event *e)
         return;
     }
     done = e->text != NULL && e->text[0] != '\0' ? mem_strdup(e->text)
-                                                 : sentence(a->done, r);
+                                                 : sentence(ui, a->done, r);
     ui_notice_about(ui, NOTICE_DONE, r->group, "%s",
                     done != NULL ? done : plain_answer(r));
     free(done);

@@ -7,11 +7,11 @@
 #include <string.h>
 
 #include "msgq/command.h"
+#include "tui/ui/itemname.h"
 #include "tui/ui/ui.h"
 #include "tui/widget/dialog.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/spelling.h"
 
 enum { CONFIRM_NAMES = 5 /* listed of many files */ };
 
@@ -93,14 +93,14 @@ void confirm(struct ui *ui, struct command *c, char *title, char *text,
     confirm_open(ui, d, yes, no);
 }
 
-void confirm_add_names(struct dialog *d, struct command *const *c, size_t count,
-                       int indent)
+void confirm_add_names(const struct ui *ui, struct dialog *d,
+                       struct command *const *c, size_t count, int indent)
 {
     char *more;
     size_t i;
 
     for (i = 0; i < count && i < CONFIRM_NAMES; i++) {
-        char *name = spelling_shown(c[i]->name);
+        char *name = itemname_shown(ui, c[i]->group, c[i]->name);
 
         dialog_add_text(d, name)->indent = indent;
         free(name);

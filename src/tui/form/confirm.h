@@ -27,8 +27,8 @@ void confirm_open(struct ui *ui, struct dialog *d, const char *yes,
                   const char *no);
 
 /* The names of several files, or some of them. */
-void confirm_add_names(struct dialog *d, struct command *const *c, size_t count,
-                       int indent);
+void confirm_add_names(const struct ui *ui, struct dialog *d,
+                       struct command *const *c, size_t count, int indent);
 
 /* The n-th command that waits for the answer; NULL after the last. */
 struct command *confirm_command(const struct dialog *d, size_t n);

@@ -63,7 +63,7 @@ static void ask(struct ui *ui, const char *verb, struct command *const *c,
     dialog_add_format(
         d, ngettext("%s file, %s", "%s files, %s", (unsigned long)sum.files),
         units_count(sum.files, files), units_size(sum.bytes, size));
-    confirm_add_names(d, c, count, 2);
+    confirm_add_names(ui, d, c, count, 2);
     d->on_button = on_answer;
     confirm_open(ui, d, verb, _("Cancel"));
 }

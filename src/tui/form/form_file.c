@@ -16,6 +16,7 @@
 #include "tui/ui/directory.h"
 #include "tui/ui/dirtree.h"
 #include "tui/ui/folder.h"
+#include "tui/ui/itemname.h"
 #include "tui/ui/look.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/tables.h"
@@ -25,7 +26,6 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/spelling.h"
 #include "util/units.h"
 
 /* What was asked for when the dialog opened; later changes of the choice do
@@ -216,16 +216,6 @@ static bool on_download(struct ui *ui, struct dialog *d, int button)
     return true;
 }
 
-/* What a notice calls the item; free() it. */
-static char *shown_name(const struct ui *ui, const char *group,
-                        const char *name)
-{
-    const struct main_item *row = main_state_named(ui, group, name);
-    char path[DIRECTORY_LABEL];
-
-    return spelling_shown(row != NULL ? directory_path(row, path) : name);
-}
-
 /* One that is loaded already is left alone by the engine. */
 void form_download_now(struct ui *ui)
 {
@@ -241,7 +231,7 @@ void form_download_now(struct ui *ui)
         const struct command *c = w->commands[0];
         const struct row_transfer *t =
             model_transfer(&ui->model, c->group, c->name);
-        char *name = shown_name(ui, c->group, c->name);
+        char *name = itemname_shown(ui, c->group, c->name);
         struct main_item item;
 
         /* Of a complete one the answer says whether it is still here. */
@@ -265,7 +255,7 @@ void form_download_shown(struct ui *ui)
 {
     const struct main_item *row = look_offer(ui);
     struct command *c = command_new(COMMAND_DOWNLOAD_FILE, 0);
-    char *name = shown_name(ui, row->group, row->name);
+    char *name = itemname_shown(ui, row->group, row->name);
     char size[UNITS_TEXT];
 
     c->group = mem_strdup(row->group);
@@ -299,7 +289,7 @@ static void ask_where(struct ui *ui, struct wanted *w, const char *why)
                      into != NULL ? into : ui->setup->download_dir, 0);
     free(into);
     dialog_add_blank(d);
-    confirm_add_names(d, w->commands, w->count, 0);
+    confirm_add_names(ui, d, w->commands, w->count, 0);
     dialog_add_blank(d);
     if (why != NULL) {
         dialog_add_text(d, why);

@@ -8,6 +8,7 @@
 
 #include "tui/pane/traffic_draw.h"
 #include "tui/terminal/draw.h"
+#include "tui/ui/itemname.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/version.h"
@@ -71,6 +72,7 @@ static void draw_happened(const struct ui *ui, const struct row_lately *l,
     int clock = wording_clock_width(false),
         x = 2 + (clock > NEWS_DAY ? clock : NEWS_DAY);
     const char *keys = still_asks(ui, l) ? _("r Answer") : "";
+    char *text = itemname_in(ui, l->text, l->group, l->name);
     char when[WORDING_MAX];
 
     canvas_text(c, 1, y, x - 1, ROLE_FRAME,
@@ -81,9 +83,10 @@ static void draw_happened(const struct ui *ui, const struct row_lately *l,
         canvas_sign(c, x, y, looks[l->kind].sign, looks[l->kind].role);
     }
     x += 3;
-    x += draw_cut(c, x, y, c->width - x - cell_width(keys) - 1, ROLE_TEXT,
-                  l->text);
+    x +=
+        draw_cut(c, x, y, c->width - x - cell_width(keys) - 1, ROLE_TEXT, text);
     draw_keys(c, x + 1, y, keys);
+    free(text);
 }
 
 void main_news_lately(struct ui *ui, int pane, struct canvas *c)

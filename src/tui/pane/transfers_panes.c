@@ -4,9 +4,11 @@
 #include "tui/pane/transfers_panes.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "tui/pane/traffic_draw.h"
 #include "tui/terminal/draw.h"
+#include "tui/ui/itemname.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
@@ -284,6 +286,7 @@ static void draw_row(struct ui *ui, struct canvas *c, int y, int pane,
     int width = tight ? 10 : c->width * 45 / 100, x = tight ? 1 : 2;
     struct canvas story = canvas_inside(c, c->width - 1 - width, y, width, 1);
     int end = c->width - width - (tight ? 2 : 3);
+    char *name = itemname_shown(ui, t->group, t->name);
     char size[UNITS_TEXT];
 
     if (v->layout >= LAYOUT_FULL) {
@@ -297,7 +300,8 @@ static void draw_row(struct ui *ui, struct canvas *c, int y, int pane,
                   model_group_title(&ui->model, t->group));
     }
     draw_sign(pane, t, c, x, y);
-    draw_name(c, x + 2, y, end - x - 2, ROLE_TEXT, t->name);
+    draw_literal(c, x + 2, y, end - x - 2, ROLE_TEXT, name);
+    free(name);
     if (is_busy(t)) {
         draw_busy(ui, t, &story);
     } else {

@@ -34,6 +34,7 @@
 #include "tui/ui/tables.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/band.h"
+#include "tui/ui/itemname.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/view/views.h"
@@ -106,6 +107,7 @@ struct screen *screen_new(struct link *link, const struct tui_setup *setup,
     s->ui = ui_new(link, setup, tier);
     s->ui->answered = perform_answered;
     s->ui->refuse = form_error;
+    s->ui->name_in = itemname_in;
     views_make(s->ui);
     adopt_on_screen(s->ui, true);
     edit_init(&s->prompt.edit, 0, false);

@@ -420,12 +420,20 @@ static void take_rows(struct ui *ui, struct event *e)
     model_apply(&ui->model, e);
 }
 
+/* `text` with the item of `e` named as the list names it; free() it. */
+static char *reword(const struct ui *ui, const char *text,
+                    const struct event *e)
+{
+    return ui->name_in != NULL ? ui->name_in(ui, text, e->group, e->name)
+                               : mem_strdup(text);
+}
+
 /* Thousands of them would push all else out of the log. True: `e` has become
  * part of one line. */
 static bool fold_notice(struct ui *ui, const struct event *e)
 {
     struct ui_run *run = &ui->run;
-    char text[UI_NOTICE_MAX], more[UNITS_TEXT], *name;
+    char text[UI_NOTICE_MAX], more[UNITS_TEXT], *flat, *name;
 
     if (e->level != NOTICE_DONE || e->group == NULL || e->name == NULL) {
         return false;
@@ -443,7 +451,9 @@ static bool fold_notice(struct ui *ui, const struct event *e)
         run->folded = 1;
         return true;
     }
-    name = spelling_shown(e->name);
+    flat = spelling_shown(e->name);
+    name = reword(ui, flat, e);
+    free(flat);
     (void)snprintf(text, sizeof(text),
                    _("%s more files are done; the last is %s"),
                    units_count(++run->folded, more), name);
@@ -473,6 +483,10 @@ static bool batch_covers(const struct ui *ui, const struct event *e)
 
 static void take_notice(struct ui *ui, struct event *e)
 {
+    char *text = reword(ui, e->text, e);
+
+    free(e->text);
+    e->text = text;
     /* That warning is for scripts: a screen gets a question of its own. */
     if ((text_equal(e->warning, "relay_wanted") &&
          e->level == NOTICE_WARNING) ||

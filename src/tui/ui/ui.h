@@ -112,6 +112,9 @@ struct ui {
     /* form_error(), whose ways out lead back to its callers */
     void (*refuse)(struct ui *ui, const struct ui_request *r,
                    const struct event *e, const char *title);
+    /* itemname_in(), which needs the main view; or NULL */
+    char *(*name_in)(const struct ui *ui, const char *text, const char *group,
+                     const char *name);
     char *find_text;         /* owned; looked for last, or NULL */
     char *group, *name;      /* what the engine watches for us; NULL allowed */
     char *first_file;        /* loaded with an invitation; or NULL */

@@ -12,6 +12,7 @@
 #include "tui/pane/main.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/band.h"
+#include "tui/ui/directory.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/panes.h"
 #include "tui/ui/ui.h"
@@ -191,12 +192,13 @@ static void drop(void *state)
 static int draw_top(struct ui *ui, struct canvas *c, bool wide)
 {
     const struct main_item *item = main_state_item(ui);
+    char path[DIRECTORY_LABEL];
     int rows = detail_header_rows(item, wide);
     struct canvas header = canvas_inside(c, 0, 2, c->width - 1, rows);
     struct canvas line = canvas_inside(c, 0, 1, c->width, 1);
     struct pane_title t = {.title = ""};
 
-    snprintf(t.title, sizeof(t.title), "%s", item->name);
+    snprintf(t.title, sizeof(t.title), "%s", directory_path(item, path));
     detail_origin(ui, item, c->width >= LAYOUT_WIDE_FROM, t.right,
                   sizeof(t.right));
     panes_title(&line, &t, false);
@@ -236,6 +238,7 @@ static void draw_large(struct ui *ui, struct canvas *c)
 static void draw_stack(struct ui *ui, struct canvas *c)
 {
     const struct main_item *item = main_state_item(ui);
+    char path[DIRECTORY_LABEL];
     bool on_peers = tables_has_focus(ui, DETAIL_PEERS);
     int map_rows = on_peers ? 2 : (c->height - 1) * STRIP / 9;
     struct canvas map = canvas_inside(c, 0, 1, c->width, map_rows);
@@ -249,7 +252,8 @@ static void draw_stack(struct ui *ui, struct canvas *c)
     }
     used = snprintf(text, sizeof(text), "%d%%%s%s", main_item_percent(item),
                     left[0] != '\0' ? " " : "", left);
-    draw_name(c, 0, 0, c->width - used - 1, ROLE_TITLE, item->name);
+    draw_name(c, 0, 0, c->width - used - 1, ROLE_TITLE,
+              directory_path(item, path));
     draw_right(c, c->width, 0, used, ROLE_TEXT, text);
     if (main_state_pieces(ui) != NULL) {
         piecemap_draw(band_map(ui), main_state_pieces(ui), &map, 0, !on_peers,
