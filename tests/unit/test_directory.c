@@ -405,6 +405,33 @@ static void served_files_are_called_by_their_paths(void **state)
     assert_true(stage_shows_at(&s, 120, 36, "raw/2026/run2.h5"));
 }
 
+static void assert_follows_only(const char *lines)
+{
+    struct command *c = stage_take(&s, COMMAND_FOLLOW);
+    struct event *e = event_new(EVENT_REPLY);
+
+    assert_non_null(c);
+    assert_null(c->name);
+    assert_string_equal(c->only != NULL ? c->only : "as before", lines);
+    e->request = c->request;
+    stage_post(&s, e);
+    command_free(c);
+}
+
+static void follow_takes_any_name_of_a_directory(void **state)
+{
+    (void)state;
+    arrive("Smith, J--1");
+    arrive("Smith, J--2");
+    arrive("10\u202fAM--1");
+    arrive("10\u202fAM--2");
+    stage_type(&s, "/Smith\rF\r");
+    assert_follows_only("\nSmith, J");
+    stage_key(&s, KEY_ESCAPE);
+    stage_type(&s, "/AM\rF\r");
+    assert_follows_only("\n10\u202fAM");
+}
+
 /* The list must be what the rule makes of the names at once. */
 static void assert_folded(char *const *names, size_t count)
 {
@@ -491,6 +518,7 @@ int main(void)
         TEST(news_downloads_only_its_own_files),
         TEST(news_that_is_cut_downloads_no_directory),
         TEST(served_files_are_called_by_their_paths),
+        TEST(follow_takes_any_name_of_a_directory),
         TEST(changes_equal_the_folding_rule),
     };
 

@@ -16,10 +16,10 @@
 #include "tui/ui/folder.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/setup.h"
-#include "tui/ui/rowtext.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/version.h"
 #include "tui/ui/wording.h"
+#include "util/commalist.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -71,16 +71,55 @@ static int64_t read_keeping(struct dialog *d)
     return was_on ? COMMAND_OPTION_NO_KEEP : 0;
 }
 
+/* The patterns as a field has them; free() it. Those that take_pattern() would
+ * split or trim are quoted, such as the directory "Smith, J". */
+static char *write_patterns(const char *lines)
+{
+    char *copy = mem_strdup(lines), *rest = copy, *list = NULL, *safe;
+    const char *line;
+
+    while ((line = strsep(&rest, "\n")) != NULL) {
+        char *word = spelling_value(line);
+
+        if (strchr(line, ',') != NULL || strcmp(word, line) != 0) {
+            free(word);
+            word = mem_printf("\"%s\"", line);
+        }
+        commalist_add(&list, word);
+        free(word);
+    }
+    safe = text_safe_string(list != NULL ? list : "");
+    free(list);
+    free(copy);
+    return safe;
+}
+
+/* Returns the first pattern of `*rest`, which is NULL after the last one. */
+static char *take_pattern(char **rest)
+{
+    char *start = *rest + strspn(*rest, " ");
+
+    for (char *end = *start == '"' ? strchr(start + 1, '"') : NULL; end != NULL;
+         end = strchr(end + 1, '"')) {
+        char *next = end + 1 + strspn(end + 1, " ");
+
+        if (*next == ',' || *next == '\0') {
+            *rest = *next == ',' ? next + 1 : NULL;
+            return mem_strndup(start + 1, (size_t)(end - start - 1));
+        }
+    }
+    return spelling_value(strsep(rest, ","));
+}
+
 /* `*lines` has the rule's patterns. An edited list replaces them. */
 static void read_patterns(struct dialog *d, const char *field, char **lines)
 {
-    char *before = rowtext_patterns(*lines),
+    char *before = write_patterns(*lines),
          *typed = mem_strdup(dialog_text(d, field)), *rest = typed;
-    const char *word;
 
     mem_set_string(lines, text_equal(before, typed) ? NULL : "");
-    while (*lines != NULL && (word = strsep(&rest, ",")) != NULL) {
-        char *earlier = *lines, *pattern = spelling_value(word);
+    while (*lines != NULL && rest != NULL) {
+        char *earlier = *lines, *pattern = take_pattern(&rest);
 
         *lines = mem_printf("%s%s%s", earlier, *pattern != '\0' ? "\n" : "",
                             pattern);
@@ -174,8 +213,8 @@ static void add_limits(struct dialog *d, const struct row_follow *rule)
 {
     char *path = wording_path(rule->path), *max = exact_size(rule->max);
     char *copies = mem_printf("%.0u", rule->copies);
-    char *only = rowtext_patterns(rule->only),
-         *exclude = rowtext_patterns(rule->exclude);
+    char *only = write_patterns(rule->only),
+         *exclude = write_patterns(rule->exclude);
 
     dialog_add_field(d, "PATH", _("Into"), path, 0);
     dialog_add_text(d, _("Files that their author deletes"));
