@@ -432,6 +432,53 @@ static void follow_takes_any_name_of_a_directory(void **state)
     assert_follows_only("\n10\u202fAM");
 }
 
+/* Press F while the group has a rule with these patterns. */
+static void follow_beside(const char *only)
+{
+    struct event *groups = fixture_groups(), *e = event_new(EVENT_REPLY);
+    struct command *c;
+
+    for (size_t i = 0; i < groups->rows.count; i++) {
+        groups->rows.groups[i].is_followed = true;
+    }
+    stage_post(&s, groups);
+    stage_key(&s, 'F');
+    c = stage_take(&s, COMMAND_FOLLOWS);
+    assert_non_null(c);
+    e->request = c->request;
+    rows_init(&e->rows, ROWS_FOLLOWS);
+    *(struct row_follow *)rows_add(&e->rows) =
+        (struct row_follow){.group = mem_strdup("dev_team"),
+                            .path = mem_strdup("/tmp"),
+                            .only = mem_strdup(only)};
+    stage_post(&s, e);
+    command_free(c);
+}
+
+static void follow_adds_a_further_directory(void **state)
+{
+    (void)state;
+    stage_key(&s, KEY_RETURN);
+    follow_beside("raw/2026\nraw/20");
+    assert_false(stage_shows(&s, "move to trash"));
+    stage_key(&s, KEY_RETURN);
+    assert_follows_only("\nraw/2026\nraw/20\nraw/2025");
+    assert_false(stage_shows(&s, "auto-download"));
+    follow_beside("raw");
+    stage_key(&s, KEY_RETURN);
+    assert_follows_only("as before");
+    follow_beside(NULL);
+    stage_key(&s, KEY_RETURN);
+    assert_follows_only("as before");
+}
+
+static void follow_on_a_file_means_its_directory(void **state)
+{
+    (void)state;
+    stage_type(&s, "\r\rF\r");
+    assert_follows_only("\nraw/2025");
+}
+
 /* The list must be what the rule makes of the names at once. */
 static void assert_folded(char *const *names, size_t count)
 {
@@ -519,6 +566,8 @@ int main(void)
         TEST(news_that_is_cut_downloads_no_directory),
         TEST(served_files_are_called_by_their_paths),
         TEST(follow_takes_any_name_of_a_directory),
+        TEST(follow_adds_a_further_directory),
+        TEST(follow_on_a_file_means_its_directory),
         TEST(changes_equal_the_folding_rule),
     };
 

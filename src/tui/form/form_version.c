@@ -209,19 +209,29 @@ static char *exact_size(uint64_t bytes)
                : mem_printf("%" PRIu64 "%.*s", bytes, unit > 0, &" KMGT"[unit]);
 }
 
+/* The choice is about the files of folders, so a served directory has none. */
+static void add_keeping(struct dialog *d, const struct row_follow *rule,
+                        bool is_served)
+{
+    dialog_add_text(d, is_served ? _("Files that leave the server stay here.")
+                                 : _("Files that their author deletes"));
+    dialog_add_radio(d, "keep", "trash", _("move to trash"));
+    dialog_add_radio(d, "keep", "keep", _("keep"))->beside = true;
+    for (struct part *p = dialog_part(d, "keep"); p < d->parts + d->part_count;
+         p++) {
+        p->indent = 2;
+        p->hidden = is_served;
+    }
+    dialog_choose(d, "keep", rule->keeps_deleted ? "keep" : "trash");
+}
+
 static void add_limits(struct dialog *d, const struct row_follow *rule)
 {
-    char *path = wording_path(rule->path), *max = exact_size(rule->max);
+    char *max = exact_size(rule->max);
     char *copies = mem_printf("%.0u", rule->copies);
     char *only = write_patterns(rule->only),
          *exclude = write_patterns(rule->exclude);
 
-    dialog_add_field(d, "PATH", _("Into"), path, 0);
-    dialog_add_text(d, _("Files that their author deletes"));
-    dialog_add_radio(d, "keep", "trash", _("move to trash"))->indent = 2;
-    dialog_add_radio(d, "keep", "keep", _("keep"))->beside = true;
-    d->parts[d->part_count - 1].indent = 2;
-    dialog_choose(d, "keep", rule->keeps_deleted ? "keep" : "trash");
     dialog_add_blank(d); /* or typing a limit would choose "keep" */
     dialog_add_field(d, "max", _("Size limit"), max, FOLLOW_NUMBER_MAX);
     dialog_add_field(d, "copies", _("Copies"), copies, 4);
@@ -238,7 +248,6 @@ static void add_limits(struct dialog *d, const struct row_follow *rule)
                          "Separate patterns by commas."));
     free(only);
     free(exclude);
-    free(path);
     free(max);
     free(copies);
 }
@@ -302,31 +311,64 @@ static void offer_all(struct ui *ui, struct dialog *d,
     }
 }
 
-static void ask_to_follow(struct ui *ui, struct row_follow *rule, bool exists)
+/* Whether a line of `lines` is `path`, or a directory above it. */
+static bool lists_directory(const char *lines, const char *path)
+{
+    while (*lines != '\0') {
+        const size_t length = strcspn(lines, "\n");
+
+        if (length > 0 && strncmp(lines, path, length) == 0 &&
+            (path[length] == '\0' || path[length] == '/')) {
+            return true;
+        }
+        lines += length + (lines[length] != '\0');
+    }
+    return false;
+}
+
+/* A group has one rule, so a further directory joins its patterns. Returns the
+ * patterns to propose; free() them. */
+static char *add_directory(const struct row_follow *rule, bool exists,
+                           const char *directory)
+{
+    if (directory != NULL && !exists) {
+        return mem_strdup(directory);
+    }
+    if (directory == NULL || rule->only == NULL ||
+        lists_directory(rule->only, directory)) {
+        return mem_strdup(rule->only);
+    }
+    return mem_printf("%s\n%s", rule->only, directory);
+}
+
+/* `directory` is the served one that the user has chosen, or NULL. */
+static void ask_to_follow(struct ui *ui, struct row_follow *rule, bool exists,
+                          const char *directory)
 {
     const struct row_file *f =
         rule->label != NULL ? model_file(&ui->model, rule->group, rule->label)
                             : NULL;
-    char text[WORDING_SENTENCE];
+    char text[WORDING_SENTENCE], *path = wording_path(rule->path);
+    struct row_follow proposed = *rule;
     struct dialog *d;
 
     rule->keeps_deleted |= f != NULL && f->keeps_deleted; /* by `get` */
     d = follow_new(rule);
-    if (!exists) { /* a proposed pattern counts as typed */
-        mem_set_string(&((struct command *)d->data)->only, NULL);
-    }
+    proposed.only = add_directory(rule, exists, directory);
     if (rule->reason != NULL) {
         dialog_add_text(d, wording_sentence(rule->reason, text, sizeof(text)));
     }
     dialog_add_blank(d);
-    offer_all(ui, d, rule);
-    add_limits(d, rule);
+    offer_all(ui, d, &proposed);
+    dialog_add_field(d, "PATH", _("Into"), path, 0);
+    add_keeping(d, rule, directory != NULL);
+    add_limits(d, &proposed);
     dialog_focus(d, dialog_part(d, "PATH")); /* Enter would choose a radio */
     dialog_add_button(d, FORM_SEND, _("OK"), 0);
     if (rule->is_adoptable) {
         dialog_add_button(d, FOLLOW_ADOPT, _("Adopt"), 0);
     }
-    if (exists) {
+    if (exists && text_equal(proposed.only, rule->only)) {
         dialog_add_button(d, VERSION_OTHER, _("Turn off"), 0);
     } else if (rule->label != NULL) {
         dialog_add_button(d, FOLLOW_GROUP, _("Whole group"), 0);
@@ -335,24 +377,27 @@ static void ask_to_follow(struct ui *ui, struct row_follow *rule, bool exists)
     dialog_add_button(d, FOLLOW_MORE, _("More"), 0);
     dialog_add_button(d, FORM_CLOSE, _("Cancel"), 0);
     show_limits(d, rule->max > 0 || rule->copies > 0 || rule->takes_hidden ||
-                       rule->only != NULL || rule->exclude != NULL);
+                       proposed.only != NULL || rule->exclude != NULL);
     ui_open(ui, d);
+    free(proposed.only);
+    free(path);
 }
 
 /* Where a download would go; a folder that is here stays where it is. */
-static void propose_rule(struct ui *ui, char *group, char *name, char *only)
+static void propose_rule(struct ui *ui, char *group, char *name,
+                         const char *directory)
 {
     const struct row_transfer *t =
         name != NULL ? model_transfer(&ui->model, group, name) : NULL;
     char *usual = settings_path(ui->setup->settings, SETTING_DOWNLOAD_DIR);
     const char *base = usual != NULL ? usual : ui->setup->download_dir;
-    struct row_follow rule = {.group = group, .label = name, .only = only};
+    struct row_follow rule = {.group = group, .label = name};
 
     rule.path =
         t != NULL && t->path != NULL
             ? mem_strndup(t->path, (size_t)(pathname_base(t->path) - t->path))
             : mem_strdup(base != NULL ? base : ".");
-    ask_to_follow(ui, &rule, false);
+    ask_to_follow(ui, &rule, false, directory);
     free(rule.path);
     free(usual);
 }
@@ -372,9 +417,9 @@ static void on_rules(struct ui *ui, struct ui_request *r, struct event *e)
         }
     }
     if (found != NULL) {
-        ask_to_follow(ui, found, true);
+        ask_to_follow(ui, found, true, r->again->only);
     } else {
-        propose_rule(ui, r->group, r->name, NULL);
+        propose_rule(ui, r->group, r->name, r->again->only);
     }
 }
 
@@ -393,7 +438,7 @@ static void ask_to_continue(struct ui *ui, const struct row_file *f)
             _("Go on"), _("Cancel"));
 }
 
-void form_follow(struct ui *ui, struct command *c)
+static void follow_item(struct ui *ui, struct command *c)
 {
     const struct row_group *g = model_group(&ui->model, c->group);
     struct main_item item = {0};
@@ -408,7 +453,6 @@ void form_follow(struct ui *ui, struct command *c)
                (item.file != NULL && item.file->is_followed)) {
         question = command_copy(c);
         question->kind = COMMAND_FOLLOWS;
-        mem_set_string(&question->only, NULL);
         ui_send(ui, question, on_rules);
     } else if (item.file != NULL && item.file->is_directory &&
                (item.transfer == NULL || !item.transfer->is_original)) {
@@ -418,26 +462,49 @@ void form_follow(struct ui *ui, struct command *c)
     }
 }
 
-void form_follow_directory(struct ui *ui)
+/* `path` ends with a slash. */
+static void follow_path(struct ui *ui, const char *path)
 {
-    const struct main_item *row = directory_chosen(ui);
-    const char *path =
-        row->leads_up ? ui->main->directory.path : row->directory->row->path;
     char *bare = mem_strndup(path, strlen(path) - 1);
     struct command *c = command_new(COMMAND_FOLLOW, 0);
 
     c->group = mem_strdup(main_state_group_name(ui));
     c->only = folder_only_word(bare);
-    form_follow(ui, c);
+    follow_item(ui, c);
     command_free(c);
     free(bare);
+}
+
+/* On a file in an open directory, the user means that directory. */
+void form_follow(struct ui *ui, struct command *c)
+{
+    const struct row_file *f = model_file(&ui->model, c->group, c->name);
+    const struct row_group *g = model_group(&ui->model, c->group);
+    const bool has_own_rule =
+        f != NULL && f->is_followed && g != NULL && !g->is_followed;
+
+    if (f != NULL && !f->is_directory && !f->continues_copy && !has_own_rule &&
+        !version_is_behind(f) && ui->view_id == VIEW_MAIN &&
+        directory_is_open(ui)) {
+        follow_path(ui, ui->main->directory.path);
+    } else {
+        follow_item(ui, c);
+    }
+}
+
+void form_follow_directory(struct ui *ui)
+{
+    const struct main_item *row = directory_chosen(ui);
+
+    follow_path(ui, row->leads_up ? ui->main->directory.path
+                                  : row->directory->row->path);
 }
 
 static bool on_follows(struct ui *ui, struct dialog *d, int button)
 {
     if (button == FORM_SEND) {
         ask_to_follow(ui, rows_at(d->data, (size_t)dialog_chosen(d, "row")),
-                      true);
+                      true, NULL);
     }
     return true;
 }

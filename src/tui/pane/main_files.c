@@ -168,7 +168,9 @@ void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
     if (g->is_away && t->after.width == 0 && main_state_count(ui) > 0) {
         phrase_add(&t->after, ROLE_FRAME, " %s", _("(may be out of date)"));
     }
-    if (g->is_followed && v->filter == NULL && !v->is_typing) {
+    /* The group's rule may leave out the open directory. */
+    if (g->is_followed && v->filter == NULL && !v->is_typing &&
+        !directory_is_open(ui)) {
         phrase_add(&t->after, ROLE_FRAME, " ");
         phrase_sign(&t->after, ROLE_FRAME, GLYPH_DOWN);
         phrase_add(&t->after, ROLE_FRAME, " %s",
