@@ -479,6 +479,13 @@ static void follow_on_a_file_means_its_directory(void **state)
     assert_follows_only("\nraw/2025");
 }
 
+static void download_leaves_a_lone_file_in_its_directory(void **state)
+{
+    (void)state;
+    stage_type(&s, "jd");
+    assert_download("", "a--b.txt");
+}
+
 /* The list must be what the rule makes of the names at once. */
 static void assert_folded(char *const *names, size_t count)
 {
@@ -568,6 +575,7 @@ int main(void)
         TEST(follow_takes_any_name_of_a_directory),
         TEST(follow_adds_a_further_directory),
         TEST(follow_on_a_file_means_its_directory),
+        TEST(download_leaves_a_lone_file_in_its_directory),
         TEST(changes_equal_the_folding_rule),
     };
 

@@ -75,11 +75,18 @@ static void keep_served_path(struct command *c)
     c->names = mem_strdup(c->name);
 }
 
-/* A file that is picked in a directory lands in that directory. One that is
- * here already is resumed or updated where it lies. */
+/* No hidden name is served. */
+static bool may_be_served(const struct main_item *row)
+{
+    return row->is_nested ||
+           (row->name[0] != '.' && dirtree_can_fold(row->name));
+}
+
+/* A served file lands in its directory, also if it is alone there and so is
+ * listed flat. One that is here already is resumed or updated where it lies. */
 static bool goes_into_tree(const struct main_item *row, bool is_copy)
 {
-    return row != NULL && row->is_nested && !main_item_is_folder(row) &&
+    return row != NULL && may_be_served(row) && !main_item_is_folder(row) &&
            (is_copy || row->transfer == NULL);
 }
 
