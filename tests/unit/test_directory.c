@@ -17,6 +17,7 @@
 #include "msgq/link.h"
 #include "tests/tui/fixture.h"
 #include "tests/tui/stage.h"
+#include "tui/form/form.h"
 #include "tui/screen/screen.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/directory.h"
@@ -486,6 +487,18 @@ static void download_leaves_a_lone_file_in_its_directory(void **state)
     assert_download("", "a--b.txt");
 }
 
+static void another_folder_knows_the_size_of_a_directory(void **state)
+{
+    struct command *c;
+
+    (void)state;
+    stage_type(&s, "\rd");
+    c = stage_take(&s, COMMAND_DOWNLOAD_FILE);
+    form_download_elsewhere(ui, c);
+    assert_true(stage_shows(&s, "│ 2.0 MiB"));
+    command_free(c);
+}
+
 /* The list must be what the rule makes of the names at once. */
 static void assert_folded(char *const *names, size_t count)
 {
@@ -576,6 +589,7 @@ int main(void)
         TEST(follow_adds_a_further_directory),
         TEST(follow_on_a_file_means_its_directory),
         TEST(download_leaves_a_lone_file_in_its_directory),
+        TEST(another_folder_knows_the_size_of_a_directory),
         TEST(changes_equal_the_folding_rule),
     };
 

@@ -332,13 +332,19 @@ void form_download(struct ui *ui)
 void form_download_elsewhere(struct ui *ui, const struct command *c)
 {
     struct wanted *w = mem_calloc(1, sizeof(*w));
+    struct dirtree *tree = ui->main->items.tree;
+    const struct dirtree_node *directory =
+        c->text != NULL && tree != NULL ? dirtree_node(tree, c->group, c->text)
+                                        : NULL;
     struct main_item item;
 
     w->commands = mem_calloc(1, sizeof(*w->commands));
     w->commands[w->count++] = command_copy(c);
     w->commands[0]->options &= ~COMMAND_OPTION_USUAL_PLACE;
     mem_set_string(&w->commands[0]->path, NULL);
-    if (main_item_find(ui, c->group, c->name, &item)) {
+    if (directory != NULL) {
+        w->bytes = directory->totals.size;
+    } else if (main_item_find(ui, c->group, c->name, &item)) {
         w->bytes = main_item_size(&item);
     }
     ask_where(ui, w, NULL);
