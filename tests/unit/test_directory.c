@@ -499,6 +499,18 @@ static void another_folder_knows_the_size_of_a_directory(void **state)
     command_free(c);
 }
 
+static void an_empty_file_hides_no_holders(void **state)
+{
+    struct event *e = rows_event(ROWS_FILES, EVENT_WHOLE);
+
+    (void)state;
+    add(e, "code--main.py", 1)->holders = mem_strdup("carol");
+    add(e, "code--__init__.py", 1)->size = 0;
+    stage_post(&s, e);
+    stage_post(&s, fixture_members());
+    assert_true(stage_shows_at(&s, 120, 36, "Has it"));
+}
+
 /* The list must be what the rule makes of the names at once. */
 static void assert_folded(char *const *names, size_t count)
 {
@@ -590,6 +602,7 @@ int main(void)
         TEST(follow_on_a_file_means_its_directory),
         TEST(download_leaves_a_lone_file_in_its_directory),
         TEST(another_folder_knows_the_size_of_a_directory),
+        TEST(an_empty_file_hides_no_holders),
         TEST(changes_equal_the_folding_rule),
     };
 

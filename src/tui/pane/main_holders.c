@@ -33,7 +33,8 @@ enum {
 
 enum standing { HAS_IT, IS_BEHIND, IS_OFF, STANDINGS };
 
-/* Returns the next item below the directory `row`, from `*slot` = 0 on. */
+/* Returns the next item below the directory `row`, from `*slot` = 0 on. Empty
+ * files are skipped, since their holders are never asked for. */
 static const struct main_item *
 next_below(const struct ui *ui, const struct main_item *row, size_t *slot)
 {
@@ -42,7 +43,7 @@ next_below(const struct ui *ui, const struct main_item *row, size_t *slot)
     while (*slot < l->end && *slot < l->count) {
         const struct main_item *item = &l->slots[(*slot)++];
 
-        if (item->file != NULL &&
+        if (item->file != NULL && item->file->size > 0 &&
             dirtree_is_within(item->within, row->directory)) {
             return item;
         }
@@ -81,7 +82,7 @@ static bool knows_holders(const struct ui *ui, const struct main_item *row)
     if (row->directory == NULL) {
         return names_holders(row->file);
     }
-    if (ui->main->items.end > HOLDERS_SLOTS) {
+    if (ui->main->items.end > HOLDERS_SLOTS || row->file->size == 0) {
         return false;
     }
     do {
