@@ -511,6 +511,16 @@ static void an_empty_file_hides_no_holders(void **state)
     assert_true(stage_shows_at(&s, 120, 36, "Has it"));
 }
 
+static void directories_come_first_by_name(void **state)
+{
+    (void)state;
+    arrive("video--1");
+    arrive("video--2");
+    arrive("notes.txt");
+    stage_key(&s, 'g');
+    assert_list(">raw/ video/ notes.txt a--b.txt raw");
+}
+
 /* The list must be what the rule makes of the names at once. */
 static void assert_folded(char *const *names, size_t count)
 {
@@ -603,6 +613,7 @@ int main(void)
         TEST(download_leaves_a_lone_file_in_its_directory),
         TEST(another_folder_knows_the_size_of_a_directory),
         TEST(an_empty_file_hides_no_holders),
+        TEST(directories_come_first_by_name),
         TEST(changes_equal_the_folding_rule),
     };
 

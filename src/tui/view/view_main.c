@@ -86,7 +86,9 @@ static int compare_column(int column, const struct main_item *a,
 }
 
 /* Until the user sorts, the top of a group is by age, and what is nested by
- * name. One order serves both, so that opening a directory needs no sorting. */
+ * name. Directories come first, by name: their ages differ by the seconds that
+ * the server's scan took. One order serves all, so that opening a directory
+ * needs no sorting. */
 static int compare_by(int column, const struct main_item *a,
                       const struct main_item *b)
 {
@@ -96,8 +98,10 @@ static int compare_by(int column, const struct main_item *a,
     if (a->is_nested != b->is_nested) {
         return a->is_nested - b->is_nested;
     }
-    return a->is_nested ? (b->directory != NULL) - (a->directory != NULL)
-                        : compare_column(MAIN_BY_AGE, a, b);
+    if (a->is_nested || a->directory != NULL || b->directory != NULL) {
+        return (b->directory != NULL) - (a->directory != NULL);
+    }
+    return compare_column(MAIN_BY_AGE, a, b);
 }
 
 /* The order is total, so that rows do not jump between two drawings. */
