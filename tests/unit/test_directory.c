@@ -521,6 +521,17 @@ static void directories_come_first_by_name(void **state)
     assert_list(">raw/ video/ notes.txt a--b.txt raw");
 }
 
+static void found_paths_get_room_in_80_columns(void **state)
+{
+    (void)state;
+    arrive("raw--2026--run 10--sample_3.csv");
+    arrive("raw--2026--run 10--sample_4.csv");
+    arrive("raw--2026--run 11--sample_3.csv");
+    arrive("raw--2026--run 11--sample_4.csv");
+    stage_type(&s, "/sample_3");
+    assert_true(stage_shows(&s, "raw/2026/run 11/sample_3.csv"));
+}
+
 /* The list must be what the rule makes of the names at once. */
 static void assert_folded(char *const *names, size_t count)
 {
@@ -614,6 +625,7 @@ int main(void)
         TEST(another_folder_knows_the_size_of_a_directory),
         TEST(an_empty_file_hides_no_holders),
         TEST(directories_come_first_by_name),
+        TEST(found_paths_get_room_in_80_columns),
         TEST(changes_equal_the_folding_rule),
     };
 

@@ -572,6 +572,7 @@ static void measure_row(const struct ui *ui, const struct main_item *item,
     const int status = measure_status(ui, item, w->look > 0);
 
     w->name = MAX(w->name, name);
+    w->has_paths |= item->is_nested && item->within != NULL;
     w->person = MAX(w->person, person_width(item->file));
     w->copies = MAX(w->copies, copies);
     w->status = MAX(w->status, status);
@@ -699,6 +700,18 @@ static void fit_contents(const struct main_widths *w, struct fitting *f)
     }
 }
 
+/* Results in different directories may differ only in the middle. */
+static void yield_to_paths(struct fitting *f)
+{
+    static const char *const keys[] = {"time", "publisher", "copies", "size"};
+
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        if (spare_room(f) < 0) {
+            resize(f, keys[i], 0);
+        }
+    }
+}
+
 /* Only a list with titles has room to give and take. */
 static void share_room(const struct ui *ui, struct fitting *f)
 {
@@ -711,7 +724,10 @@ static void share_room(const struct ui *ui, struct fitting *f)
     if (w->copies > 0 && f->k->look == 0 && f->room + 1 < FILES_AGED) {
         resize(f, "time", 0); /* names need the room */
     }
-    has_initials = fit_initials(ui, f);
+    if (tables_filtered(ui) != NULL && w->has_paths) {
+        yield_to_paths(f);
+    }
+    has_initials = width_of(f, "copies") > 0 && fit_initials(ui, f);
     shrink_for_names(f, w->status);
     if (f->k->look > 0 && spare_room(f) < 0 &&
         (has_initials || spare_room(f) + width_of(f, "time") >= 0)) {

@@ -78,6 +78,7 @@ struct main_widths {
     int look;
     size_t rows;
     int name, person, copies, status;
+    bool has_paths; /* some row lies in a served directory */
 };
 
 /* The item whose files are listed in place of the group's (folder.h). */
