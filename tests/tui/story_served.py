@@ -74,6 +74,35 @@ def files_come_and_go(screen: Screen, server: str, home: str) -> None:
     screen.wait('raw/2026/', '12 files', row('run1.h5', NOT_HERE))
 
 
+def second_directory(screen: Screen, server: str, home: str) -> None:
+    screen.keys('F')
+    screen.wait(r'Only +\[ ?raw/2025, raw/2026')
+    screen.keys('Enter')
+    screen.wait(row('run1.h5', HERE))
+    screen.keys('Left')
+    screen.wait(row('2026/', HERE))
+    check_tree(server, home, '202')
+
+
+def names_that_do_not_fold(screen: Screen, server: clientlib.Client, top: str, home: str) -> None:
+    """Only the manifest tells a directory with one file from a name with dashes."""
+    os.mkdir(top + '/alone')
+    make_file(top + '/alone/one.txt', 3000, 100)
+    make_file(top + '/real--name.txt', 3000, 101)
+    make_file(server.home + '/not--served.txt', 3000, 102)
+    server.do('share %s/not--served.txt lab' % server.home)
+    for source, path in ((top, 'alone/one.txt'), (top, 'real--name.txt'),
+                         (server.home, 'not--served.txt')):
+        name = path.replace('/', '--')
+        screen.keys('Escape')
+        screen.wait('Esc shows all', gone=True)
+        screen.type('/' + name)
+        screen.wait(row(name, NOT_HERE))
+        screen.keys('Enter', 'd')
+        screen.wait(row(name, HERE))
+        check(sha256(os.path.join(home, path)) == sha256(os.path.join(source, path)), path)
+
+
 def main() -> None:
     require_tmux()
     with clientlib.Lab() as lab, Stage(lab) as stage:
@@ -96,10 +125,15 @@ def main() -> None:
 
         stories = ((whole_directory_from_the_news, ''), (one_subdirectory, '2026/'),
                    (one_file_by_the_filter, 'run7'))
+        screens = []
         for student, (story, part) in zip(students, stories):
-            story(screen_of(student))
+            screens.append(screen_of(student))
+            story(screens[-1])
             check_tree(top, student.home, part)
-        files_come_and_go(screen_of(students[3]), top, students[3].home)
+        follower = screen_of(students[3])
+        files_come_and_go(follower, top, students[3].home)
+        second_directory(follower, top, students[3].home)
+        names_that_do_not_fold(screens[2], server, top, students[2].home)
 
 
 clientlib.run(main)
