@@ -103,6 +103,26 @@ def names_that_do_not_fold(screen: Screen, server: clientlib.Client, top: str, h
         check(sha256(os.path.join(home, path)) == sha256(os.path.join(source, path)), path)
 
 
+def destination_is_taken(screen: Screen, top: str, home: str) -> None:
+    for seed, name in enumerate(('one.pdf', 'two.pdf')):
+        os.makedirs(top + '/papers', exist_ok=True)
+        make_file('%s/papers/%s' % (top, name), 3000, 200 + seed)
+    os.mkdir(home + '/papers')
+    make_file(home + '/papers/mine.pdf', 3000, 202)
+    wanted = {**tree(top + '/papers'), **tree(home + '/papers')}
+    screen.wait('papers/ 2 files')
+    screen.keys('Home')
+    screen.wait(row('papers/', ''))
+    screen.keys('d')
+    text = screen.wait('Cannot download papers', '> Another folder <')
+    check(text.count('--adopt') == 1 and 'papers--' not in text, 'the reason is given once')
+    screen.keys('Right')
+    screen.wait('> Adopt <')
+    screen.keys('Enter')
+    screen.wait(row('papers/', HERE))
+    check(tree(home + '/papers') == wanted, "the server's files beside the student's")
+
+
 def main() -> None:
     require_tmux()
     with clientlib.Lab() as lab, Stage(lab) as stage:
@@ -134,6 +154,7 @@ def main() -> None:
         files_come_and_go(follower, top, students[3].home)
         second_directory(follower, top, students[3].home)
         names_that_do_not_fold(screens[2], server, top, students[2].home)
+        destination_is_taken(screens[1], top, students[1].home)
 
 
 clientlib.run(main)

@@ -205,17 +205,49 @@ char *follow_reason_of_hidden(const struct follow_rule *r)
     return text;
 }
 
+static char *reason_if_told(const struct follow_item *i, bool with_removed)
+{
+    return with_removed || i->state != FOLLOW_REMOVED ? follow_reason_of_item(i)
+                                                      : NULL;
+}
+
+/* The one reason that holds up several items, or NULL; free() it. */
+static char *find_common_reason(const struct follow_rule *r, bool with_removed)
+{
+    const struct follow_item *i;
+    size_t cursor = 0, count = 0;
+    char *first = NULL;
+    bool is_common = true;
+
+    while (is_common && (i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        char *why = reason_if_told(i, with_removed);
+
+        if (why != NULL && count++ == 0) {
+            first = mem_strdup(why);
+        }
+        is_common = why == NULL || text_equal(why, first);
+        free(why);
+    }
+    if (!is_common || count < 2) {
+        mem_set_string(&first, NULL);
+    }
+    return first;
+}
+
 char *follow_reason_of_rule(const struct follow_rule *r, bool with_removed)
 {
     const struct follow_item *i;
     size_t cursor = 0;
     unsigned count = 0;
-    char *text = NULL, *why, *longer;
+    char *text =
+        r->subtree != NULL ? find_common_reason(r, with_removed) : NULL;
+    char *why, *longer;
 
+    if (text != NULL) {
+        return text; /* it is about the served directory, not its files */
+    }
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        why = with_removed || i->state != FOLLOW_REMOVED
-                  ? follow_reason_of_item(i)
-                  : NULL;
+        why = reason_if_told(i, with_removed);
         if (why != NULL && count++ < NAMED_MAX) {
             char *name = spelling_shown(i->name);
 
