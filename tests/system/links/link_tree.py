@@ -6,7 +6,7 @@ import zipfile
 from pathlib import Path
 from urllib.parse import quote
 
-from clientlib import Lab, check, run
+from clientlib import Client, Lab, check, run
 from linklib import BROWSER, get, rows, write
 
 ODD = '<b>"50% #1?'
@@ -23,6 +23,31 @@ def walk(url: str) -> list[str]:
 def zipped(url: str) -> dict[str, str]:
     with zipfile.ZipFile(io.BytesIO(get(url + '?zip').body)) as archive:
         return {name: archive.read(name).decode() for name in archive.namelist()}
+
+
+def twins(lab: Lab, anna: Client) -> None:
+    """Paths that lead to one name, or to names that many disks take for one."""
+    top = Path(lab.path('twins'))
+    first = ['a--b', 'm--n/x', 'e-/x', 'c/d', 'Case/x', 'back\\slash/x', '/'.join(['L' * 200] * 6)]
+    later = ['a/b', 'm/n/x', 'e/-x', 'c--d', 'case/x']
+    anna.do('create_group twins')
+    for paths in first, later:
+        for path in paths:
+            write(top / path, path)
+        anna.do('serve %s twins' % top)
+    url = anna.do('link twins --local')['url']
+    for path in first + later:
+        meant = path if path != 'c--d' else 'c/d'  # flat URLs stay
+        check(get(url + quote(path)).body.decode() == meant, 'the URL of %.20s' % path)
+    check(sorted(get(url + quote(path)).body.decode() for path in walk(url))
+          == sorted(first + later), 'the pages lead to each twin')
+    check(get(url + 'a/b?view', BROWSER).status == 200, "a twin's viewer")
+    places = {text: name for name, text in zipped(url).items()}
+    for path in 'Case/x', 'case/x':
+        check(places.pop(path).startswith(path + ' (anna '), 'a case twin is in its directory')
+    check(places.pop('back\\slash/x') == 'back%5Cslash/x', 'a backslash is escaped')
+    check(len(places) == 9 and all(text == name for text, name in places.items()),
+          "the ZIP has the server's tree: %s" % [name[:20] for name in places.values()])
 
 
 def main() -> None:
@@ -53,6 +78,7 @@ def main() -> None:
                   for path in ('raw/2026/b.png', 'raw--2026--b.png')), 'the viewer')
         check(zipped(url + 'raw/2026/') == {path: path for path in SERVED[:3]}, "a directory's ZIP")
         check(zipped(url) == {**texts, 'lone/x': 'lone/x'}, "the group's ZIP")
+        twins(lab, anna)
 
 
 run(main)

@@ -14,6 +14,7 @@
 #include "engine/front/web/webpause.h"
 #include "engine/front/web/websource.h"
 #include "engine/group/catalog/catalog.h"
+#include "engine/group/catalog/catalog_paths.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
@@ -357,6 +358,42 @@ static void note_namesake(void *arg, struct catalog_file *o)
     }
 }
 
+/* The only item that the link covers with the first or second name of the
+ * served `path`, or NULL. `by` may be NULL for any author. */
+static const struct catalog_file *find_served(const struct webroute *r,
+                                              const struct catalog *k,
+                                              const char *path, bool is_second,
+                                              const char *by)
+{
+    char *name = catalog_paths_name(path, is_second);
+    const struct catalog_file *found = NULL;
+    size_t count = 0;
+
+    for (const struct catalog_file *f = catalog_named(k, name); f != NULL;
+         f = catalog_next_named(f)) {
+        if (!f->is_directory && (by == NULL || strcmp(f->by, by) == 0) &&
+            is_covered(r, f)) {
+            found = f;
+            count++;
+        }
+    }
+    free(name);
+    return count == 1 ? found : NULL;
+}
+
+/* Whether pages would show `f` at the real path of another file, as they would
+ * show "a--b" at that of "a/b". */
+static bool is_shadowed(const struct webroute *r, const struct catalog *k,
+                        const struct catalog_file *f)
+{
+    char *path = name_fold_unfold(f->name);
+    const bool is = strchr(path, '/') != NULL &&
+                    find_served(r, k, path, true, f->by) != NULL;
+
+    free(path);
+    return is;
+}
+
 /* An item's name in a group's page and ZIP: "zero (alice).txt"; free(). */
 static char *label(const struct webroute *r, const struct catalog *k,
                    const struct catalog_file *f)
@@ -366,7 +403,7 @@ static char *label(const struct webroute *r, const struct catalog *k,
     const char *dot = strrchr(name, '.');
 
     visit_namesakes(&n, f->name, note_namesake);
-    if (!n.has_any) {
+    if (!n.has_any && !is_shadowed(r, k, f)) {
         return name;
     }
     if (dot == NULL || dot == name || f->is_directory ||
@@ -426,6 +463,32 @@ static const struct catalog_file *find_labelled(const struct webroute *r,
     return n.file;
 }
 
+/* The item that the URL's whole path names, or NULL. A second name has the hash
+ * of its path, so it is a better match than a label. */
+static const struct catalog_file *find_whole(const struct webroute *r,
+                                             const struct catalog *k)
+{
+    const char *path = r->path + 1;
+    const struct catalog_file *f = find_labelled(r, k, path + strlen(path));
+    const struct catalog_file *second =
+        find_served(r, k, path, true, f != NULL ? f->by : NULL);
+
+    if (second != NULL && strchr(path, '/') != NULL) {
+        return second;
+    }
+    f = f != NULL ? f : find_served(r, k, path, false, NULL);
+    return f != NULL ? f : second;
+}
+
+static const struct catalog_file *
+find_folder(const struct webroute *r, const struct catalog *k, const char *end)
+{
+    const struct catalog_file *f =
+        end - r->path <= WEBPAGE_NAME_MAX ? find_labelled(r, k, end) : NULL;
+
+    return f != NULL && f->is_directory ? f : NULL;
+}
+
 /* The file that the URL's path names, or the folder that it leads into. Sets
  * `r->rest` and `r->prefix` if there is one. */
 static const struct catalog_file *find_on_path(struct webroute *r,
@@ -433,11 +496,12 @@ static const struct catalog_file *find_on_path(struct webroute *r,
 {
     const char *at = r->path + 1;
 
-    while (*at != '\0' && at - r->path < WEBPAGE_NAME_MAX) {
+    while (*at != '\0') {
         const char *end = at + strcspn(at, "/");
-        const struct catalog_file *f = find_labelled(r, k, end);
+        const struct catalog_file *f =
+            *end == '\0' ? find_whole(r, k) : find_folder(r, k, end);
 
-        if (f != NULL && (f->is_directory || *end == '\0')) {
+        if (f != NULL) {
             r->rest = end;
             r->prefix = flat_path(r, at);
             return f;

@@ -9,8 +9,8 @@
 #include "engine/front/web/webpage.h"
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/webroute.h"
+#include "engine/front/web/zipplace.h"
 #include "util/bitfield.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "util/name_fold.h"
 #include "wire/manifest.h"
@@ -29,8 +29,9 @@ struct webzip {
     const struct webroute *route;
     struct zip_span *spans; /* one for each item */
     size_t count;
-    char *folder; /* the path of the only span */
-    char *entry;  /* the path that describe() gave last */
+    char **places; /* of each item of a group; else NULL */
+    char *folder;  /* the path of the only span */
+    char *entry;   /* the path that describe() gave last */
     bool is_for_windows;
 };
 
@@ -141,43 +142,33 @@ static void add_folder(struct webzip *z, const struct webpath *p)
     add_span(z, p, slash != NULL ? slash + 1 : z->folder);
 }
 
-/* Whether an item of a group's ZIP can lie at its served `path`: that is how
- * its unique `label` reads, and none of the `labels` is a directory of it. */
-static bool can_unfold(const char *label, const char *path,
-                       const struct map *labels)
+/* A file at the top that is called "a--b" has no served path, and its label may
+ * give way to "a/b". */
+static const char *path_of(const struct manifest *m)
 {
-    char *flat = name_fold_flat(path);
-    bool can = strcmp(flat, label) == 0;
-    size_t length = 0;
+    const bool looks_folded =
+        !m->is_directory && strstr(m->name, NAME_FOLD_SEPARATOR) != NULL;
 
-    for (const char *at = path; can && *at != '\0'; at++) {
-        can = *at != '/' || map_get(labels, flat, length) == NULL;
-        length += *at == '/' ? strlen(NAME_FOLD_SEPARATOR) : 1;
-    }
-    free(flat);
-    return can;
+    return m->served_path == NULL && looks_folded ? m->true_name
+                                                  : m->served_path;
 }
 
 static void add_items(struct webzip *z)
 {
     const struct webroute *r = z->route;
-    struct map *labels = map_new();
+    struct zipplace_item *items = mem_calloc(r->item_count, sizeof *items);
 
     for (size_t i = 0; i < r->item_count; i++) {
-        (void)map_put_text(labels, r->entries[i].name, labels);
+        items[i] = (struct zipplace_item){r->entries[i].name,
+                                          path_of(r->items[i]->manifest)};
     }
+    z->places = zipplace_choose(items, r->item_count);
     for (size_t i = 0; i < r->item_count; i++) {
-        const struct manifest *m = r->items[i]->manifest;
-        const struct webpath all = {.count = m->file_count};
-        const char *name = r->entries[i].name;
+        const struct webpath all = {.count = r->items[i]->manifest->file_count};
 
-        if (m->served_path != NULL &&
-            can_unfold(name, m->served_path, labels)) {
-            name = m->served_path;
-        }
-        add_span(z, &all, name);
+        add_span(z, &all, z->places[i]);
     }
-    map_free(labels, NULL);
+    free(items);
 }
 
 struct webzip *webzip_new(const struct webroute *r,
@@ -203,7 +194,9 @@ void webzip_free(struct webzip *z)
     }
     for (size_t i = 0; i < z->count; i++) {
         free(z->spans[i].entries);
+        free(z->places != NULL ? z->places[i] : NULL);
     }
+    free(z->places);
     free(z->spans);
     free(z->folder);
     free(z->entry);
