@@ -252,6 +252,30 @@ static bool selects_nothing(const struct file_selection *s,
            selection_sum_excluded(s, m).files == m->file_count;
 }
 
+/* Whether `m` is not a version of the file `held`, but another served path that
+ * has inherited its name: "a--b" after "a/b" was withdrawn. A copy outside the
+ * rule's tree goes by that name, and is updated. */
+static bool is_other_path(const struct follow_rule *r,
+                          const struct index_row *held,
+                          const struct manifest *m)
+{
+    char *path = mem_join(held->directory, held->file_name);
+    const char *rest = path + strnlen(path, strlen(r->directory));
+    struct manifest *old = NULL;
+    bool is;
+
+    rest += *rest == '/';
+    if (!held->is_original && !held->is_directory &&
+        mounts_is_below(path, r->directory) && !follow_place_is_at(m, rest)) {
+        old = transfer_read_manifest(r->all->core, held);
+    }
+    is = old != NULL && !text_equal(old->served_path, m->served_path) &&
+         follow_place_is_at(old, rest);
+    manifest_free(old);
+    free(path);
+    return is;
+}
+
 static void admit(void *follows, const struct pending_request *w,
                   const struct listing *l, const struct manifest *m,
                   pending_admitted_cb cb, void *arg)
@@ -288,6 +312,12 @@ static void admit(void *follows, const struct pending_request *w,
         if (i != NULL) {
             follow_order_ask_consent(i);
         }
+        cb(arg, &(struct err){.code = P2P_ECANCELED}, NULL, NULL);
+        return;
+    }
+    if (held != NULL && is_other_path(i->rule, held, m)) {
+        /* The old file stays. The retry downloads `m` as a new item. */
+        transfer_pool_forget(c, held, 0);
         cb(arg, &(struct err){.code = P2P_ECANCELED}, NULL, NULL);
         return;
     }
