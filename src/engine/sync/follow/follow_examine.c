@@ -16,6 +16,7 @@
 #include "engine/sync/follow/follow_once.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_room.h"
+#include "engine/sync/follow/follow_subtree.h"
 #include "engine/sync/follow/follow_vanished.h"
 #include "engine/sync/location/location_monitor.h"
 #include "engine/sync/location/replaced.h"
@@ -394,6 +395,12 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     act(i, f, state, &facts, has_turn);
 }
 
+static bool is_awaited(const struct follow_item *i)
+{
+    return follow_clock_has_begun(&i->wait->clock) ||
+           (i->rule->subtree != NULL && i->state != FOLLOW_DONE);
+}
+
 void follow_examine(struct follow_item *i, bool has_turn)
 {
     const struct catalog_file *f = newest(i, false);
@@ -403,15 +410,16 @@ void follow_examine(struct follow_item *i, bool has_turn)
     if (f != NULL) {
         l = catalog_listing(f);
         i->rule->has_lost_item = false;
-    } else if (follow_clock_has_begun(&i->wait->clock) &&
-               newest(i, true) != NULL) {
+        follow_subtree_set_lost(i->rule->subtree, i->by, i->name, false);
+    } else if (is_awaited(i) && newest(i, true) != NULL) {
         /* A new version awaits its signature check. Dropping the item meanwhile
-         * would clear its entry in `status`. */
+         * would clear its entry in `status`, or end a `get`. */
         i->state = FOLLOW_WANTED;
         i->due_ms = follow_rule_now_ms(i->rule);
         return;
-    } else if (i->rule->name != NULL && i->state != FOLLOW_DONE) {
-        i->rule->has_lost_item = true;
+    } else if (i->state != FOLLOW_DONE) {
+        i->rule->has_lost_item = i->rule->name != NULL;
+        follow_subtree_set_lost(i->rule->subtree, i->by, i->name, true);
     }
     if (f == NULL || follow_examine_yields(i->rule, &l)) {
         follow_rule_drop_item(i);

@@ -14,12 +14,14 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/name_fold.h"
+#include "util/spelling.h"
 #include "wire/manifest.h"
 
 struct follow_subtree {
     char *prefix;
     char *path;         /* with a last slash; or NULL */
     struct map *chosen; /* a set of "BY/NAME"; NULL: all */
+    struct map *lost;   /* "BY/NAME" -> NAME */
     bool has_told;
 };
 
@@ -27,7 +29,8 @@ struct follow_subtree *follow_subtree_new(const char *prefix, const char *path)
 {
     const struct follow_subtree s = {
         .prefix = mem_strdup(prefix),
-        .path = path != NULL ? mem_printf("%s/", path) : NULL};
+        .path = path != NULL ? mem_printf("%s/", path) : NULL,
+        .lost = map_new()};
 
     return mem_dup(&s, sizeof s);
 }
@@ -38,6 +41,7 @@ void follow_subtree_free(struct follow_subtree *s)
         free(s->prefix);
         free(s->path);
         map_free(s->chosen, NULL);
+        map_free(s->lost, free);
         free(s);
     }
 }
@@ -135,4 +139,35 @@ bool follow_subtree_admits(struct follow_subtree *s, struct core *c,
                     s->path);
     }
     return false;
+}
+
+void follow_subtree_set_lost(struct follow_subtree *s, const char *by,
+                             const char *name, bool is_lost)
+{
+    if (s != NULL) {
+        char *key = mem_join(by, name);
+
+        free(is_lost ? map_put_text(s->lost, key, spelling_shown(name))
+                     : map_remove_text(s->lost, key));
+        free(key);
+    }
+}
+
+char *follow_subtree_describe_lost(const struct follow_subtree *s)
+{
+    const unsigned count = s != NULL ? (unsigned)map_count(s->lost) : 0;
+    const char *name;
+    char *first, *text;
+
+    if (count == 0) {
+        return NULL;
+    }
+    name = map_next(s->lost, &(size_t){0}, NULL, NULL);
+    first = mem_printf("%s: %s", name, _("it was withdrawn from its group"));
+    text = mem_printf(ngettext("%u file is not downloaded: %s",
+                               "%u files are not downloaded; the first: %s",
+                               count),
+                      count, first);
+    free(first);
+    return text;
 }

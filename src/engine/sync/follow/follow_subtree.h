@@ -42,4 +42,11 @@ bool follow_subtree_contains(const struct follow_subtree *s,
 bool follow_subtree_admits(struct follow_subtree *s, struct core *c,
                            const char *group, const struct manifest *m);
 
+/* Note whether an item was withdrawn before it arrived. `s` may be NULL. */
+void follow_subtree_set_lost(struct follow_subtree *s, const char *by,
+                             const char *name, bool is_lost);
+
+/* Returns an error text about such items, or NULL if there is none; free(). */
+char *follow_subtree_describe_lost(const struct follow_subtree *s);
+
 #endif /* P2P_ENGINE_FOLLOW_SUBTREE_H */

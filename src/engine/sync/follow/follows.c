@@ -396,6 +396,9 @@ static void end_once(struct follow_rule *r)
         return;
     }
     reason = count == 0 ? follow_copies_find_strays(r) : NULL;
+    if (reason == NULL && count == 0) {
+        reason = follow_subtree_describe_lost(r->subtree);
+    }
     if (reason == NULL) {
         reason = follow_reason_of_void_get(r);
     }
