@@ -131,6 +131,74 @@ def chosen_names(lab: Lab, anna: Client, bob: Client) -> None:
           'and nowhere else')
 
 
+def change(lab: Lab, anna: Client, bob: Client, gone: list[str], new: list[str]) -> dict:
+    """The removals are published first, so that their names are free."""
+    top, before = lab.path('anna-served'), len(listed(bob))
+    for path in gone:
+        os.unlink(os.path.join(top, path))
+    wait_for(lambda: len(listed(bob)) == before - len(gone), 'the withdrawals')
+    fill(top, dict.fromkeys(new, 30))
+    wait_for(lambda: len(listed(bob)) == before - len(gone) + len(new), 'the new files')
+    return tree(top)
+
+
+def taken_name(lab: Lab, anna: Client, bob: Client) -> None:
+    """A file at the top comes after the path that has its name."""
+    serve(lab, anna, bob, ['a/b.txt'])
+    files, user = change(lab, anna, bob, [], ['a--b.txt']), shell(lab)
+    advice = user.expect(1, 'get', 'club', 'a--b.txt', 'none/').stderr.split(' as in ')[1]
+    check([list(fetched(lab, user, 'club', word).values()) for word in advice.split()[::2]]
+          == [[files['a--b.txt']], [files['a/b.txt']]], 'the advice gets each: ' + advice)
+    user.expect(0, 'follow', 'club', '--once', '--into', 'all')
+    check(tree(user.home + '/all') == files, "follow gives the server's tree")
+    change(lab, anna, bob, ['a/b.txt'], [])
+    check(list(fetched(lab, user, 'club', 'a--b.txt').values()) == [files['a--b.txt']],
+          'alone, it is found by its path')
+
+
+def inherited_name(lab: Lab, anna: Client, bob: Client) -> None:
+    """Another path gets the name of a withdrawn file, and is no version of it."""
+    carl, user = lab.member('carl', 'club', anna), shell(lab)
+    old = serve(lab, anna, bob, ['x/y--z', 'x/stays', 'p/q'])
+    carl.do('follow club --into %s' % lab.path('followed'))
+    user.expect(0, 'get', 'club', 'x')
+    wait_for(lambda: tree(lab.path('followed')) == old, 'the follower')
+    both = {**old, **change(lab, anna, bob, ['x/y--z', 'p/q'], ['x/y/z', 'p--q'])}
+    user.expect(0, 'get', 'club', 'x')
+    check(tree(user.home) == below(both, 'x'), 'get puts it at its own path')
+    wait_for(lambda: tree(lab.path('followed')) == both, 'the follower to do so too')
+
+
+def withdrawn_meanwhile(lab: Lab, anna: Client, bob: Client) -> None:
+    top, user = fill(lab.path('anna-served'), {'raw/stays': 20, 'raw/goes': 8 << 20}), shell(lab)
+    anna.do('serve %s club' % top)
+    anna.do('set limit.up 64K')
+    bob.send('download_file club raw %s/' % user.home)
+    wait_for(lambda: any(path.startswith('raw/goes.') for path in tree(user.home)), 'the start')
+    os.unlink(top + '/raw/goes')
+    reply = bob.answer()
+    check(not reply['ok'] and 'raw--goes: it was withdrawn' in reply['error']['message'],
+          'a file that never arrived is no success: %s' % reply)
+    check(bob.do('follows') == [], 'no rule stays')
+    user.expect(0, 'get', 'club', 'raw')
+    check(tree(top).items() <= tree(user.home).items(), 'the second try has what is served')
+
+
+def typed_words(lab: Lab, anna: Client, bob: Client) -> None:
+    files, user = serve(lab, anna, bob, ['raw/a', 'raw/b', 'lone/a']), shell(lab)
+    own = fill(lab.path('own'), dict.fromkeys(['raw', 'lone', 'notes', '..--x', '..--y'], 9))
+    for name in os.listdir(own):
+        anna.do('upload_file %s/%s club' % (own, name))
+    wait_for(lambda: len(listed(bob)) == 8, 'the items')
+    for name in 'raw', 'lone':
+        check(list(fetched(lab, user, 'club', name)) == [name], 'a plain name is the file')
+        check(fetched(lab, user, 'club', name + '/') == below(files, name),
+              'with a slash it is the directory')
+    check([row['name'] for row in bob.do('contents club raw/')] == ['a', 'b'], 'for ls too')
+    check(list(fetched(lab, user, 'club', 'notes/')) == ['notes'], 'unless there is none')
+    user.expect(5, 'get', 'club', '..', 'none/')
+
+
 def commands(lab: Lab, anna: Client, bob: Client) -> None:
     serve(lab, anna, bob, ['raw/2026/a.csv', 'raw/2026/b.csv', 'raw/notes', 'lone/x', 'club/y'])
     user = Shell(lab, 'bob')
@@ -165,4 +233,5 @@ def commands(lab: Lab, anna: Client, bob: Client) -> None:
     check('raw--2026--b.csv' not in listed(anna), 'unpublish takes a path')
 
 
-run(lambda: run_parts(every_path, directories, rivals, chosen_names, commands))
+run(lambda: run_parts(every_path, directories, rivals, chosen_names, taken_name,
+                      inherited_name, withdrawn_meanwhile, typed_words, commands))

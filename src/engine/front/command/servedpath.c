@@ -94,6 +94,17 @@ static bool names_item(const struct catalog *k, const char *words)
     return catalog_find(k, words, &e) != NULL || e.code == P2P_EINVAL;
 }
 
+/* "raw/" is the directory, even if a single file is called raw. */
+static bool means_item(const struct catalog *k, const struct command *command)
+{
+    const struct catalog_file *f =
+        catalog_paths_ends_in_slash(command->name_as_path)
+            ? catalog_find(k, command->name, &(struct err){0})
+            : NULL;
+
+    return f != NULL ? f->is_directory : names_item(k, command->name);
+}
+
 /* The group's list as it is stored, or NULL if it is not at hand. */
 static struct catalog *stored_list(struct core *c, const char *group)
 {
@@ -178,7 +189,7 @@ static void check_rivals(struct served_lookup *l)
 
     if (k != NULL && takes_inside(command) &&
         (catalog_folder_length(k, command->name) > 0 ||
-         names_item(k, command->name))) {
+         means_item(k, command))) {
         itemword_check(l->task->core, command->group, command->name, on_rival,
                        l);
     } else {
@@ -385,7 +396,7 @@ static void try_directory(struct served_lookup *l)
     const struct catalog *k = list_of(l);
 
     if (k != NULL && (takes_directory(command) || refuses_directory(command)) &&
-        !names_item(k, command->name)) {
+        !means_item(k, command)) {
         l->directory.prefix = catalog_paths_directory(k, command->name);
     }
     if (l->directory.prefix == NULL) {
@@ -410,10 +421,20 @@ static bool is_flat_name(const char *path, const char *name)
     return is;
 }
 
+/* A file at the top may lack a path, but its second name is made from it. */
+static bool is_second_name(const char *path, const char *name)
+{
+    char *second = catalog_paths_name(path, true);
+    const bool is = strchr(path, '/') == NULL && strcmp(second, name) == 0;
+
+    free(second);
+    return is;
+}
+
 static enum path_fit fit_of(const struct manifest *m, const char *words)
 {
     if (m->served_path == NULL) {
-        return PATH_OTHER;
+        return is_second_name(words, m->name) ? PATH_EXACT : PATH_OTHER;
     }
     if (strcmp(m->served_path, words) == 0) {
         return PATH_EXACT;
@@ -426,6 +447,17 @@ static enum path_fit fit_of(const struct manifest *m, const char *words)
         return PATH_AS_LISTED;
     }
     return PATH_OTHER;
+}
+
+static bool is_name_of(const struct served_lookup *l,
+                       const struct listing *item)
+{
+    const struct catalog *k = list_of(l);
+    const struct catalog_file *f =
+        k != NULL ? catalog_find(k, l->task->command->name, &(struct err){0})
+                  : NULL;
+
+    return f != NULL && strcmp(f->hash, item->hash) == 0;
 }
 
 /* If all items of one name have the path, that name is passed on, and the
@@ -458,7 +490,11 @@ static void choose_file(struct served_lookup *l)
         return;
     }
     l->name = mem_strdup(needs_label ? best->label : best->listing.name);
-    check_rivals(l);
+    if (is_name_of(l, &best->listing)) {
+        finish(l, 0, NULL); /* an item is not its own rival */
+    } else {
+        check_rivals(l);
+    }
 }
 
 static void read_next(struct served_lookup *l);
@@ -537,7 +573,7 @@ static void on_list(void *arg, int code, const char *text,
         try_copy(l, code == P2P_ECANCELED ? code : 0, text);
         return;
     }
-    if (prefers_item(c, command) && names_item(k, command->name)) {
+    if (prefers_item(c, command) && means_item(k, command)) {
         finish(l, 0, NULL);
         return;
     }
@@ -598,7 +634,9 @@ bool servedpath_is_possible(struct core *c, const struct command *command)
     if (is_bare && !takes_directory(command) && !refuses_directory(command)) {
         return false;
     }
-    if (transfer_row_named(c, command->group, words) != NULL) {
+    if (transfer_row_named(c, command->group, words) != NULL &&
+        !(takes_directory(command) &&
+          catalog_paths_ends_in_slash(command->name_as_path))) {
         return false;
     }
     k = stored_list(c, command->group);
@@ -607,7 +645,7 @@ bool servedpath_is_possible(struct core *c, const struct command *command)
     if (k == NULL) {
         return may_be_new;
     }
-    if (names_item(k, words)) {
+    if (means_item(k, command)) {
         return false;
     }
     return (may_be_new && catalog_folder_length(k, words) == 0) ||

@@ -59,11 +59,12 @@ static void add_alike(void *all, struct catalog_file *f)
     add(all, f);
 }
 
-/* Takes `path`. */
+/* Takes `path`. Without a slash it is its own first name. */
 static void add_named(struct catalog_candidates *all, const struct catalog *k,
                       char *path)
 {
-    for (int is_second = 0; is_second < 2; is_second++) {
+    for (int is_second = strchr(path, '/') == NULL; is_second < 2;
+         is_second++) {
         char *name = catalog_paths_name(path, is_second);
 
         for (const struct catalog_file *f = catalog_named(k, name); f != NULL;
@@ -82,12 +83,12 @@ struct catalog_candidates catalog_paths_files(const struct catalog *k,
     struct spelling_search s;
     char *flat;
 
-    if (strchr(path, '/') == NULL) {
-        return all;
-    }
     add_named(&all, k, mem_strdup(path));
     add_named(&all, k, spelling_composed(path));
     add_named(&all, k, spelling_decomposed(path));
+    if (strchr(path, '/') == NULL) {
+        return all;
+    }
     flat = name_fold_flat(path);
     spelling_search_init(&s, flat);
     catalog_visit_alike(k, &s, add_alike, &all);
@@ -200,6 +201,13 @@ bool catalog_paths_is_prefix(const char *words)
            strcmp(words + length - end, NAME_FOLD_SEPARATOR) == 0;
 }
 
+bool catalog_paths_ends_in_slash(const char *typed)
+{
+    const char *slash = typed != NULL ? strrchr(typed, '/') : NULL;
+
+    return slash != NULL && slash[1] == '\0';
+}
+
 static bool is_ascii(const char *text)
 {
     while (*text != '\0' && (unsigned char)*text < 0x80) {
@@ -240,7 +248,7 @@ char *catalog_paths_directory(const struct catalog *k, const char *words)
     size_t cursor = 0;
 
     free(flat);
-    if (words[0] != '\0' &&
+    if (name_escape_is_file_name(words, strcspn(words, "/")) &&
         catalog_paths_next_below(k, prefix, &cursor) != NULL) {
         return prefix;
     }

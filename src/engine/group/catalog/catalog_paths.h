@@ -22,7 +22,7 @@ struct catalog_candidates {
 char *catalog_paths_name(const char *path, bool is_second);
 
 /* Returns the candidates for the file `path`, in any case and normalization. A
- * path without a slash has none. */
+ * path without a slash has one only if another path has taken its name. */
 struct catalog_candidates catalog_paths_files(const struct catalog *k,
                                               const char *path);
 bool catalog_paths_has_file(const struct catalog *k, const char *path);
@@ -38,6 +38,9 @@ const struct catalog_file *catalog_paths_next_below(const struct catalog *k,
 
 /* Whether typed `words` end with the separator, as a prefix does. */
 bool catalog_paths_is_prefix(const char *words);
+
+/* Whether a `typed` path ends with a slash. False for NULL. */
+bool catalog_paths_ends_in_slash(const char *typed);
 
 /* Returns the prefix of the directory that `words` may mean, as a path or as a
  * prefix; free(). NULL if no item can lie there. */

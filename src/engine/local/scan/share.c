@@ -667,13 +667,14 @@ static void fill_source(const struct share *s, const char *name,
     }
 }
 
-/* Of a served file in a subdirectory, whose name alone is ambiguous. */
+/* Of a served file that is not simply called by it: one in a subdirectory, or
+ * one whose own name was taken by such a file. */
 static const char *served_path(const struct share *s)
 {
     const char *path = s->top != NULL ? s->path + strlen(s->top) : "";
 
     path += strspn(path, "/");
-    return strchr(path, '/') != NULL ? path : NULL;
+    return path[0] != '\0' && strcmp(path, item_name(s)) != 0 ? path : NULL;
 }
 
 /* A served directory finds its renamed files itself. */

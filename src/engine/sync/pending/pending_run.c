@@ -89,9 +89,9 @@ static bool take_inside(struct pending_item *o, const struct catalog *k)
 }
 
 /* If the typed name may be a served path, ends `o`, passes its command on and
- * returns true. Only a name that `is_unknown` may be a directory. */
+ * returns true. `f` is the item of that name, or NULL. */
 static bool pass_on_path(struct pending_item *o, const struct catalog *k,
-                         bool is_unknown)
+                         const struct catalog_file *f)
 {
     struct core *c = o->all->core;
     struct command *command = o->command;
@@ -100,8 +100,12 @@ static bool pass_on_path(struct pending_item *o, const struct catalog *k,
 
     o->command = NULL;
     if (command != NULL && o->request != 0) {
-        is_path = is_unknown ? catalog_paths_has(k, o->name)
-                             : catalog_paths_has_file(k, o->name);
+        const bool may_be_directory =
+            f == NULL || (!f->is_directory &&
+                          catalog_paths_ends_in_slash(command->name_as_path));
+
+        is_path = may_be_directory ? catalog_paths_has(k, o->name)
+                                   : catalog_paths_has_file(k, o->name);
     }
     if (is_path) {
         mem_set_string(&command->group, o->group);
@@ -121,7 +125,7 @@ static void take_list(struct pending_item *o, const struct catalog *k,
 {
     const struct catalog_file *f = k != NULL ? choose(o, k, e) : NULL;
 
-    if (k != NULL && pass_on_path(o, k, f == NULL)) {
+    if (k != NULL && pass_on_path(o, k, f)) {
         return;
     }
     if (f == NULL && k != NULL && e->code == P2P_ENOENT && take_inside(o, k)) {
