@@ -79,4 +79,19 @@ def read_only(lab: Lab, anna: Client, bob: Client) -> None:
     check(not bob.do('follows'), 'no rule is stored')
 
 
-run(lambda: run_parts(deleted, afresh, amid_an_update, read_only))
+def unsearchable(lab: Lab, anna: Client, bob: Client) -> None:
+    """A forgotten file that cannot be looked at is not a deleted one."""
+    if not restart_without_privileges(bob):
+        return
+    anna.do('serve %s club' % fill(lab.path('served'), {'trip/a': 10}))
+    top = lab.path('job')
+    bob.do('follow club --once --into ' + top)
+    bob.do('forget club trip--a')
+    os.chmod(top + '/trip', 0)
+    reply = bob.ask('follow club --once --into ' + top)
+    check(not reply['ok'], '--once does not claim that it is there: %s' % reply)
+    os.chmod(top + '/trip', 0o755)
+    bob.do('list')
+
+
+run(lambda: run_parts(deleted, afresh, amid_an_update, read_only, unsearchable))

@@ -9,6 +9,7 @@
 
 #include "engine/sync/follow/follow_once.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -186,6 +187,13 @@ bool follow_once_makes_job_copy(const struct follow_item *i)
            stored_rule(i->rule, i->by, i->name) == NULL;
 }
 
+static bool is_absent(const char *path)
+{
+    struct stat st;
+
+    return lstat(path, &st) < 0 && (errno == ENOENT || errno == ENOTDIR);
+}
+
 /* Only a file that is gone is excused. One that was forgotten, and still lies
  * there, must be current like any other. */
 bool follow_once_is_declined(const struct follow_item *i,
@@ -196,7 +204,7 @@ bool follow_once_is_declined(const struct follow_item *i,
     char *path = follow_rule_declined_at(r->all->core, l, &ms);
     const bool is = path != NULL && mounts_is_below(path, r->directory) &&
                     !follow_directory_is_gone(r->start, ms * 1000000) &&
-                    lstat(path, &(struct stat){0}) < 0;
+                    is_absent(path);
 
     free(path);
     return is;
