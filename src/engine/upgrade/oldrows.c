@@ -78,7 +78,8 @@ static struct address address_of(const struct row_conversion *c,
                                  const uint8_t copy[INDEX_HASH],
                                  enum old_part part)
 {
-    struct address a = {.table = c->shelf, .key = {part}, .size = KEY_MAX};
+    struct address a = {
+        .table = c->shelf, .key = {(uint8_t)part}, .size = KEY_MAX};
 
     if (c->shelf != PROFILEDB_ITEMS) {
         memcpy(a.key + 1, copy, INDEX_HASH);
