@@ -14,6 +14,7 @@ and /dev/net/tun; without them the test is skipped. tests/lib/netswitch.c says
 what a cable can be told (`up`, `down`, `delay`, `jitter`, `loss`, `disorder`,
 `queue`, `cable`, `fifo`).
 """
+import contextlib
 import ctypes
 import os
 import re
@@ -297,6 +298,11 @@ class Net:
         self.switch.wait()
         for host in self.hosts:
             subprocess.run(['ip', 'netns', 'del', host.space], check=False)
+
+    def keep_delays_steady(self):
+        """A switch that waits for a busy processor adds delay, which looks like a queue."""
+        with contextlib.suppress(PermissionError):
+            os.sched_setscheduler(self.switch.pid, os.SCHED_FIFO, os.sched_param(1))
 
     def order(self, line):
         self.switch.stdin.write(line + '\n')

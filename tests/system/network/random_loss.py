@@ -32,6 +32,7 @@ def follow_advice(lab: Lab, reason: str) -> None:
 
 def main() -> None:
     with netlab.Net() as net, Lab(net.host('t')) as lab:
+        net.keep_delays_steady()
         free, locked = (net.host(name, delay=20, loss=0.5, up=20000).without_ipv6()
                         for name in ('free', 'locked'))
         try:
