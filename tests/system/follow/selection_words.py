@@ -249,7 +249,6 @@ def once_widens(lab: Lab, anna: Client, bob: Client) -> None:
         check(sum(key.startswith(b'once ') and b'/none/' not in key for key in keys) == count,
               'the words are remembered as long as the copy')
         bob.start()
-        bob.do('list_groups')  # only then does it handle the SIGTERM that ends the test
 
 
 PARTS = (get_words, follow_words, exceptions, vanished, vanished_exclusion, namesakes,

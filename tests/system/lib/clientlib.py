@@ -374,7 +374,16 @@ class Client:
         self.process.send_signal(signal.SIGKILL)
         self.process.wait()
 
+    def handles_sigterm(self):
+        """False for the first moment after start(), when the signal would still kill it."""
+        with open('/proc/%d/status' % self.process.pid) as f:
+            masks = [int(line.split()[1], 16) for line in f
+                     if line.startswith(('SigBlk:', 'SigCgt:'))]
+        return any(mask & 1 << (signal.SIGTERM - 1) for mask in masks)
+
     def stop(self):
+        wait_for(lambda: self.process.poll() is not None or self.handles_sigterm(),
+                 self.name + ' to begin')
         if self.process.poll() is None:
             self.process.send_signal(signal.SIGTERM)
             try:

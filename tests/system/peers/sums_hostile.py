@@ -113,7 +113,6 @@ def partial_holder(lab: Lab, anna: Client, bob: Client, port: int, pems: Pems) -
     anna.process.send_signal(signal.SIGCONT)
     bob.kill()  # it still waits for the download
     bob.start()
-    bob.do('list_groups')  # only then does it handle the SIGTERM that ends the test
 
 
 def gets_sums(door: Door) -> bool:
