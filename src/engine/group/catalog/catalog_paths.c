@@ -5,7 +5,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <sys/param.h>
 
 #include "engine/group/catalog/catalog.h"
 #include "util/hex.h"
@@ -107,7 +106,8 @@ bool catalog_paths_has_file(const struct catalog *k, const char *path)
 
 /* ---- Directories -------------------------------------------------------- */
 
-static void unescape(char *text)
+/* A text that `is_cut` may end in half an escape, which is dropped. */
+static void unescape(char *text, bool is_cut)
 {
     const char *from = text;
 
@@ -117,6 +117,8 @@ static void unescape(char *text)
         if (byte > 0) {
             *text++ = (char)byte;
             from += 3;
+        } else if (is_cut && *from == '%' && strnlen(from, 3) < 3) {
+            break;
         } else {
             *text++ = *from++;
         }
@@ -124,60 +126,56 @@ static void unescape(char *text)
     *text = '\0';
 }
 
-/* Remove the hash from a name, and with it the end of one that may have been
- * cut. Returns false if the name has no hash. */
-static bool remove_mark(char *name, bool *is_cut)
-{
-    char *mark = NULL;
-
-    for (char *at = name; (at = strchr(at, '~')) != NULL; at++) {
-        if (strspn(at + 1, "0123456789abcdef") == MARK_LENGTH - 1) {
-            mark = at;
-        }
-    }
-    if (mark == NULL) {
-        return false;
-    }
-    if (strlen(name) > TEXT_COMPONENT_MAX - CUT_SLACK &&
-        mark > name + CUT_SLACK) {
-        mark[-CUT_SLACK] = '\0'; /* with any half of an earlier hash */
-        *is_cut = true;
-    } else {
-        memmove(mark, mark + MARK_LENGTH, strlen(mark + MARK_LENGTH) + 1);
-    }
-    return true;
-}
-
-/* Try `name` as it is, and after undoing up to `escapes` stand-ins. */
-static bool reads_below(const char *name, const char *prefix, bool is_cut,
-                        int escapes)
+static bool begins_with(const char *text, const char *prefix, bool is_cut)
 {
     const size_t length = strlen(prefix);
-    char *before;
-    bool is;
 
-    if (strncmp(name, prefix, is_cut ? MIN(strlen(name), length) : length) ==
-        0) {
-        return true;
+    return strncmp(text, prefix, is_cut ? strnlen(text, length) : length) == 0;
+}
+
+/* Try `text` as it is, and after undoing each round of escapes. Takes it. */
+static bool reads_below(char *text, const char *prefix, bool is_cut)
+{
+    bool is = begins_with(text, prefix, is_cut);
+
+    for (int i = 0; !is && i < ESCAPES_MAX; i++) {
+        unescape(text, is_cut);
+        is = begins_with(text, prefix, is_cut);
     }
-    if (escapes == 0 || strpbrk(name, "%~") == NULL) {
-        return false;
-    }
-    before = mem_strdup(name);
-    unescape(before);
-    is = reads_below(before, prefix, is_cut, escapes - 1);
-    mem_set_string(&before, name);
-    if (!is && remove_mark(before, &is_cut)) {
-        unescape(before);
-        is = reads_below(before, prefix, is_cut, escapes - 1);
-    }
-    free(before);
+    free(text);
     return is;
+}
+
+/* Whether a hash stands in `name` right before `end`, which may be NULL. */
+static bool has_mark_before(const char *name, const char *end)
+{
+    return end != NULL && end - name >= MARK_LENGTH &&
+           end[-MARK_LENGTH] == '~' &&
+           strspn(end - MARK_LENGTH + 1, "0123456789abcdef") == MARK_LENGTH - 1;
 }
 
 bool catalog_paths_may_be_below(const char *name, const char *prefix)
 {
-    return reads_below(name, prefix, false, ESCAPES_MAX);
+    const size_t length = strlen(name);
+    const char *dot = strrchr(name, '.');
+    const bool has_inner_mark = has_mark_before(name, dot);
+
+    if (strpbrk(name, "%~") == NULL) {
+        return begins_with(name, prefix, false);
+    }
+    /* It may have been cut and hashed twice; only its beginning is sure. */
+    if (length > TEXT_COMPONENT_MAX - CUT_SLACK &&
+        (has_inner_mark || has_mark_before(name, name + length))) {
+        return reads_below(mem_strndup(name, strcspn(name, "~")), prefix, true);
+    }
+    if (reads_below(mem_strdup(name), prefix, false)) {
+        return true;
+    }
+    /* The last dot, before which the hash stands, may be a directory's. */
+    return has_inner_mark &&
+           reads_below(
+               mem_printf("%.*s%s", (int)(dot - name - MARK_LENGTH), name, dot),
+               prefix, false);
 }
 
 const struct catalog_file *catalog_paths_next_below(const struct catalog *k,
