@@ -140,14 +140,30 @@ static void offer_commands(const struct shelltab *t, const char *first)
     }
 }
 
-/* Offer the entries of the directory `path`, which is "" or ends with a slash.
- * A shell would put a space after a single offer, so a directory that is the
- * only match is entered. */
-static void offer_directory(const struct shelltab *t, const struct rows *files,
-                            const char *path)
+/* The word for the entry `e` of `directory`, whose prefix has `from` bytes. */
+static char *entry_word(const struct rows *files,
+                        const struct name_fold_entry *e, const char *directory,
+                        size_t from)
 {
-    const char *prefix = name_fold_flat(path), *typed = t->typed + t->kept;
-    const size_t from = strlen(prefix);
+    const struct row_file *f = &files->files[e->members[0]];
+    const char *name = rows_fold_name(f);
+
+    if (strchr(directory, '/') == NULL) {
+        return e->end != 0 ? mem_strndup(name, e->end) : f->name;
+    }
+    return e->end != 0 ? mem_printf("%s%s/", directory,
+                                    name_fold_label(name, from, e->end))
+                       : mem_printf("%s%s", directory, name + from);
+}
+
+/* Offer the entries of `directory`: a prefix, or a path with a last slash. A
+ * shell would put a space after a single offer, so a directory that is the only
+ * match is entered. */
+static void offer_directory(const struct shelltab *t, const struct rows *files,
+                            const char *directory)
+{
+    const char *prefix = name_fold_flat(directory), *typed = t->typed + t->kept;
+    bool has_directory = false;
     struct name_fold fold;
     size_t count = 0;
     char **words;
@@ -155,43 +171,35 @@ static void offer_directory(const struct shelltab *t, const struct rows *files,
     rows_fold(&fold, files, prefix);
     words = mem_calloc(fold.count, sizeof *words);
     for (size_t i = 0; i < fold.count; i++) {
-        const struct name_fold_entry *e = &fold.entries[i];
-        const struct row_file *f = &files->files[e->members[0]];
-        const char *name = rows_fold_name(f);
+        char *word =
+            entry_word(files, &fold.entries[i], directory, strlen(prefix));
 
-        if (e->end != 0) {
-            words[count] =
-                mem_printf("%s%s/", path, name_fold_label(name, from, e->end));
-        } else {
-            words[count] =
-                mem_printf("%s%s", path, from > 0 ? name + from : f->name);
+        if (strncmp(word, typed, strlen(typed)) == 0) {
+            words[count++] = word;
+            has_directory |= fold.entries[i].end != 0;
         }
-        count += strncmp(words[count], typed, strlen(typed)) == 0;
     }
-    if (count == 1 && words[0][strlen(words[0]) - 1] == '/') {
+    if (count == 1 && has_directory) {
         offer_directory(t, files, words[0]);
+        return;
     }
     for (size_t i = 0; i < count; i++) {
-        if (count > 1 || words[i][strlen(words[i]) - 1] != '/') {
-            offer_operand(t, words[i]);
-        }
+        offer_operand(t, words[i]);
     }
 }
 
-/* Flat names are offered to a user who has begun to type one. */
+/* A list does not tell whether "a--b" is served as a/b, and that path finds no
+ * other item. So paths are offered only to a user who has begun to type one. */
 static void offer_files(const struct shelltab *t, const struct rows *files)
 {
     const char *typed = t->typed + t->kept, *slash = strrchr(typed, '/');
-    const bool is_flat = strstr(typed, NAME_FOLD_SEPARATOR) != NULL;
 
-    if (slash != NULL) {
-        offer_directory(t, files,
-                        mem_strndup(typed, (size_t)(slash + 1 - typed)));
-    } else if (!is_flat) {
-        offer_directory(t, files, "");
+    if (slash == NULL) {
+        offer_directory(t, files, mem_strndup(typed, name_fold_parent(typed)));
         return;
     }
-    for (size_t i = 0; i < files->count; i++) {
+    offer_directory(t, files, mem_strndup(typed, (size_t)(slash + 1 - typed)));
+    for (size_t i = 0; i < files->count; i++) { /* AUTHOR/NAME */
         offer_operand(t, files->files[i].name);
     }
 }

@@ -136,7 +136,7 @@ def main() -> None:
         Path(alice.home, 'my file').touch()
         os.mkdir(alice.home + '/My Films')
         Path(alice.home, 'My Films/2026.mkv').touch()
-        for name in ODD, 'photos', '--quiet':
+        for name in ODD, 'photos', '--quiet', 'take--1', 'take--2':
             Path(lab.path(name)).write_text(name)
             client.do('upload_file ' + shlex.quote(lab.path(name)))
         lab.member('bob', shlex.quote(ODD_GROUP + 'xyz'))
@@ -145,6 +145,8 @@ def main() -> None:
         check(client.do('versions "our lab" photos')[0]['hash'].startswith(version), 'a version')
         check('--quiet' in offered(alice, 'copies -- ') and '--quiet' not in
               offered(alice, 'copies '), 'a name is not offered where it would be an option')
+        wait_for(lambda: sorted(offered(alice, 'copies ta')) == ['take--1', 'take--2'],
+                 'names that were never paths, as they are')
         short_help_first(alice)
         for name in SHELLS:
             if shutil.which(name):

@@ -217,7 +217,8 @@ def commands(lab: Lab, anna: Client, bob: Client) -> None:
     check('raw--2026--a.csv' in user.expect(0, 'ls').stdout, 'a pipe gets flat names')
     check([(row['name'], row['item_name']) for row in bob.do('contents club raw/2026')]
           == [('a.csv', 'raw--2026--a.csv'), ('b.csv', 'raw--2026--b.csv')], 'contents')
-    wait_for(lambda: sorted(offered('ra')) == ['raw/2026/', 'raw/notes'], 'Tab to offer paths')
+    wait_for(lambda: sorted(offered('raw/')) == ['raw/2026/', 'raw/notes'], 'Tab to offer paths')
+    wait_for(lambda: sorted(offered('ra')) == ['raw--2026--', 'raw--notes'], 'or prefixes')
     wait_for(lambda: offered('raw--n') == ['raw--notes'], 'and flat names')
     for words in '2026/a', 'RAW/2026/ a.csv', 'raw/*/a.*':
         check([row['name'] for row in user.do('search', words)] == ['raw--2026--a.csv'],
