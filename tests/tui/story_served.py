@@ -55,6 +55,10 @@ def one_file_by_the_filter(screen: Screen) -> None:
     screen.wait(row('raw/2026/run7.h5', NOT_HERE))
     screen.keys('d')
     screen.wait(row('raw/2026/run7.h5', HERE))
+    screen.keys('5')
+    screen.wait('━ Log', 'Saved raw/2026/run7.h5 in [~/]')
+    screen.keys('1')
+    screen.wait(row('raw/2026/run7.h5', HERE))
 
 
 def files_come_and_go(screen: Screen, server: str, home: str) -> None:

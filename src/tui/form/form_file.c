@@ -22,6 +22,7 @@
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/version.h"
+#include "tui/ui/wording.h"
 #include "tui/view/views.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -350,12 +351,28 @@ void form_download_elsewhere(struct ui *ui, const struct command *c)
     ask_where(ui, w, NULL);
 }
 
+/* The answer for served files has no text, only the rule that fetched them. */
+static void say_saved(struct ui *ui, const struct ui_request *r,
+                      const struct row_follow *rule)
+{
+    char *name = itemname_shown(ui, r->group, r->name);
+    char *into = wording_path(rule->path);
+
+    ui_notice_about(ui, NOTICE_DONE, r->group, _("Saved %s in %s"), name, into);
+    free(into);
+    free(name);
+}
+
 /* What holds hidden names goes only where somebody asked for it: so ask. */
 static void on_answer(struct ui *ui, struct ui_request *r, struct event *e)
 {
     const struct selection at = {.group = r->group, .name = r->name};
     struct wanted *w;
 
+    if (e->code == 0 && e->rows.kind == ROWS_FOLLOWS && e->rows.count == 1) {
+        say_saved(ui, r, rows_at(&e->rows, 0));
+        return;
+    }
     if (e->code != P2P_EINVAL || r->again->text != NULL) {
         ui->answered(ui, r, e);
         return;
