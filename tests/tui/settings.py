@@ -42,7 +42,7 @@ def content(path):
 
 def change(screen, path):
     screen.keys('Space')
-    screen.wait('< light on dark >', r'Saved in ~/\.config/p2ptui/p2ptui\.conf')
+    screen.wait('light on dark ›', r'Saved in ~/\.config/p2ptui/p2ptui\.conf')
     check(content(path) == FILE + 'look.theme = dark\n',
           'the rest of the file is as it was')
     screen.type('/look.borders')
@@ -66,7 +66,7 @@ def edit(screen, path):
     screen.wait('written')
     screen.type('end')
     screen.keys('Enter')
-    screen.wait('Read .*p2ptui.conf again', r'Sizes in +< MB, GB >')
+    screen.wait('Read .*p2ptui.conf again', r'Sizes in +MB, GB ›')
     check('look.units = decimal\n' in content(path), 'the editor wrote it')
     screen.keys('e')
     screen.wait('editor of /')
@@ -75,7 +75,7 @@ def edit(screen, path):
     screen.wait('written')
     screen.type('end')
     screen.keys('Enter')
-    screen.wait(r'p2ptui\.conf:\d+: look\.units', r'Sizes in +< MB, GB >')
+    screen.wait(r'p2ptui\.conf:\d+: look\.units', r'Sizes in +MB, GB ›')
     with open(path, 'w') as f:
         f.write(FILE + 'look.theme = contrast\n')
     print('ok: edited, a mistake is shown with its line')
@@ -106,7 +106,7 @@ def main():
         alice.close()
         again = stage.screen('alice', options=options)
         open_settings(again)
-        again.wait('< high contrast >')
+        again.wait('high contrast ›')
         print('ok: read at the next start')
 
 

@@ -196,7 +196,7 @@ static void settings_view_changes(void **state)
     stage_type(&f->s, "/refresh\r");
     stage_key(&f->s, KEY_ARROW_RIGHT);
     value_is(f, SETTING_REFRESH, "5");
-    shows(f, "< 5 a second >");
+    shows(f, "  5 a second ›");
     stage_type(&f->s, "\r2\r");
     value_is(f, SETTING_REFRESH, "2");
     stage_type(&f->s, "q"); /* back, and not out */

@@ -150,17 +150,36 @@ static bool draw_if_fits(struct canvas *c, int x, int y, int end,
     return fits;
 }
 
+/* The sign says that Right takes the next value. Returns the width. */
+static int draw_steppable(struct canvas *c, int x, int y, const char *value)
+{
+    const int width = draw_cut(c, x, y, c->width - x - 2, ROLE_TEXT, value);
+
+    canvas_sign(c, x + width + 1, y, GLYPH_INTO, ROLE_TEXT);
+    return width + 2;
+}
+
+static void draw_number(struct canvas *c, int x, int y, const struct setting *a,
+                        const char *shown)
+{
+    const char *unit = translated(a->hint);
+    char *text = mem_printf("%s%s%s", shown, unit[0] != '\0' ? " " : "", unit);
+
+    (void)draw_steppable(c, x, y, text);
+    free(text);
+}
+
 static void draw_choice(struct canvas *c, int x, int y, const struct setting *a,
                         const char *shown, int chosen)
 {
     char others[VIEW_TEXT_MAX];
-    char *text = mem_printf("< %s >", shown);
     bool done = false;
     int most;
 
-    x += draw_cut(c, x, y, c->width - x, ROLE_TEXT, text);
-    free(text);
+    x += draw_steppable(c, x, y, shown);
     for (most = VIEW_OTHERS; most > 0 && !done; most--) {
+        char *text;
+
         other_choices(a, chosen, most, others, sizeof(others));
         text = mem_printf(_("or %s"), others);
         done = draw_if_fits(c, x + 2, y, c->width, text);
@@ -211,8 +230,7 @@ static void draw_value(const struct ui *ui, struct canvas *c, int x, int y,
         draw_if_fits(c, x + 1, y, c->width, translated(a->hint));
         break;
     case SETTING_NUMBER:
-        draw_format(c, x, y, c->width - x, ROLE_TEXT, "< %s %s >", shown,
-                    translated(a->hint));
+        draw_number(c, x, y, a, shown);
         break;
     default:
         draw_typed(c, x, y, a, shown);
