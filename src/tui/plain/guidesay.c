@@ -38,8 +38,7 @@ void guidesay_shared(const struct guidesay_items *items)
                     what, amount);
     }
     if (items->hidden != NULL) {
-        prose_print(1, _("That includes hidden names, such as %s.\n"),
-                    items->hidden);
+        prose_print(1, _("Including hidden names like %s.\n"), items->hidden);
     }
     free(amount);
     free(what);

@@ -109,6 +109,18 @@ def play_apart(net: meetlib.Internet) -> None:
         ann.type('p2ptui host stop')
 
 
+def play_with_hidden_names(net: meetlib.Internet) -> None:
+    with HomeLab() as lab:
+        eve = Person(lab, net.home('eve'), 80)
+        del eve.environment['P2PTUI_NET_ROUTER']
+        os.mkdir(eve.home + '/photos')
+        for name in PHOTOS[0], '.albums', '.picasa.ini', '.ratings', '.tags':
+            make_file(eve.home + '/photos/' + name, 1000)
+        eve.environment.update(mock_systemd(eve.home, eve.environment['PATH']))
+        check('hidden names like .albums' in eve.begin(SHARE, 80), 'she is told of them')
+        eve.type('p2ptui host stop')
+
+
 def play_without_dht(net: netlab.Net) -> None:
     """The most is said: the question names the DHT, which then does not answer."""
     with HomeLab() as lab:
@@ -129,6 +141,7 @@ def main() -> None:
         play_without_dht(net)
     with meetlib.Internet() as internet:
         play_apart(internet)
+        play_with_hidden_names(internet)
 
 
 run(main)
