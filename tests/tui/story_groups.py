@@ -108,7 +108,7 @@ def members_change(alice, clients):
     alice.keys('Enter')
     alice.wait('carol +✓ member')
     clients['carol'].stop()
-    alice.wait('carol +✓ member +○ (just left|[0-9]+ min ago)', '2 of 3 online')
+    alice.wait('carol +✓ member +○ (just now|[0-9]+ min ago)', '2 of 3 online')
     print('ok: who goes offline is seen without asking')
     find(alice, 'bob')
     ask(alice, 'R', 'What may bob do')

@@ -591,9 +591,13 @@ static void draw_seen(const struct spot *s)
     }
     if (!m->online && m->seen > 0 && m->seen <= now) {
         age_note(s->ui, s->c, m->seen);
-        draw_format(s->c, s->x + 2, s->y, s->width - 2, ROLE_FRAME,
-                    now - m->seen < 60 ? _("just left") : _("%s ago"),
-                    wording_time_left(now - m->seen, ago));
+        if (now - m->seen < 60) {
+            draw_cut(s->c, s->x + 2, s->y, s->width - 2, ROLE_FRAME,
+                     intl_in_context(NC_("last seen", "just now")));
+        } else {
+            draw_format(s->c, s->x + 2, s->y, s->width - 2, ROLE_FRAME,
+                        _("%s ago"), wording_time_left(now - m->seen, ago));
+        }
     } else {
         canvas_text(s->c, s->x + 2, s->y, s->width - 2, ROLE_FRAME,
                     m->online ? _("now") : _("no"));
