@@ -53,7 +53,9 @@ static void open_club(struct stage *s, enum glyph_tier tier, int more)
     hold(&files->rows.files[0], 3, "bob\ncarol", "dave");
     hold(&files->rows.files[2], 2, "anna", "");
     hold(&files->rows.files[3], more > 0 ? 9 : 7,
-         "anna\nbob\ncarol\nerin\nnick\nx0\nx1", "dave");
+         more > 0 ? "anna\nbob\ncarol\nerin\nnick\nx0\nx1"
+                  : "anna\nbob\ncarol\nerin\nnick",
+         "dave");
     hold(&files->rows.files[4], 1, "nick", "");
     files->rows.files[1].copies = 2; /* whose, is not known yet */
     stage_post(s, members);
@@ -78,6 +80,19 @@ static void copies_give_each_member_a_place(void **state)
     assert_true(stage_shows_at(&s, 120, 36, "● anna (Z)"));
     stage_assert_size(&s, "club", 80, 24);
     stage_assert_size(&s, "club", 200, 50);
+    stage_close(&s);
+}
+
+static void copies_count_a_download_before_the_tracker_does(void **state)
+{
+    struct event *files = fixture_files();
+    struct stage s;
+
+    (void)state;
+    open_club(&s, GLYPH_FULL, 0);
+    hold(&files->rows.files[2], 2, "bob\ncarol", "");
+    stage_post(&s, files);
+    assert_true(stage_shows_at(&s, 120, 36, " ABC···· 3 "));
     stage_close(&s);
 }
 
@@ -162,6 +177,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(copies_give_each_member_a_place),
+        cmocka_unit_test(copies_count_a_download_before_the_tracker_does),
         cmocka_unit_test(copies_list_only_holders_in_a_larger_group),
         cmocka_unit_test(copies_are_only_counted_beyond_the_alphabet),
         cmocka_unit_test(holders_are_in_the_order_of_people),

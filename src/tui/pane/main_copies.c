@@ -8,6 +8,7 @@
 
 #include <ctype.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "tui/pane/main.h"
 #include "tui/setting/setting.h"
@@ -75,12 +76,31 @@ static bool is_heard(const struct ui *ui)
     return settings_on(ui->setup->settings, SETTING_PLAIN);
 }
 
+/* The tracker counts a download some seconds after it has finished here, and
+ * the number must not be less than the initials beside it. */
+static uint32_t count_online(const struct ui *ui, const struct main_item *item)
+{
+    const char *others = item->file->holders;
+    uint32_t known =
+        main_item_state(item) == TRANSFER_SHARING &&
+        main_copies_of(ui, item, model_user(&ui->model)) == MEMBER_COPY_ONLINE;
+
+    if (known == 0 || others == NULL || item->directory != NULL) {
+        return item->file->copies;
+    }
+    for (const char *at = others; *at != '\0'; at++) {
+        known += at == others || at[-1] == '\n';
+    }
+    return MAX(item->file->copies, known);
+}
+
 /* Offline computers count too. Only the author is warned of a single copy, with
  * a sign besides the colour. */
-static void say_number(const struct ui *ui, const struct row_file *f,
+static void say_number(const struct ui *ui, const struct main_item *item,
                        struct phrase *p)
 {
-    uint32_t all = f != NULL ? f->copies + f->copies_off : 0;
+    const struct row_file *f = item->file;
+    uint32_t all = f != NULL ? count_online(ui, item) + f->copies_off : 0;
     bool warns = all == 1 && is_me(ui, f->publisher);
     enum theme_role role = warns ? ROLE_WARNING : ROLE_FRAME;
 
@@ -98,7 +118,7 @@ int main_copies_number_width(const struct ui *ui, const struct main_item *item)
 {
     struct phrase p = {0};
 
-    say_number(ui, item->file, &p);
+    say_number(ui, item, &p);
     return p.width;
 }
 
@@ -163,6 +183,6 @@ void main_copies_draw(const struct spot *s, const struct main_item *item)
     if (width > 0 && width <= s->width && knows_holders(s->ui, item)) {
         draw_initials(s, item, end - width);
     }
-    say_number(s->ui, item->file, &number);
+    say_number(s->ui, item, &number);
     phrase_draw(&number, s->c, end - number.width, s->y, s->width);
 }
