@@ -297,6 +297,7 @@ static const struct rowfield transfer_fields[] = {
     FIELD(U32, transfer, seeders, "seeders"),
     FIELD(U32, transfer, takers, "takers"),
     FIELD(BOOL, transfer, is_played, NULL),
+    FIELD(BOOL, transfer, player_buffers, NULL),
     FIELD(BOOL, transfer, player_waits, NULL),
     FIELD(U32, transfer, played_piece, NULL),
     FIELD(U32, transfer, playable_percent, NULL),

@@ -168,8 +168,9 @@ struct row_transfer {
     bool has_decayed; /* some of `changed` have, and are not published */
     bool is_original; /* shared from where it lies, not loaded */
     bool is_adopted;  /* a complete download that `remove` spares */
-    /* For a screen: whether a media player reads it, and waits for data. */
-    bool is_played, player_waits;
+    /* For a screen: whether a media player reads it; takes data as fast as it
+     * arrives; or has got none for a while. */
+    bool is_played, player_buffers, player_waits;
     /* Of a folder that was shared here. The list (msgq/leftout.h) is only in
      * the answer to that command; else NULL. */
     char *left_out, *left_out_summary;

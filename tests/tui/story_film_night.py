@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A film night: Copies says who has what, the lower panes stay with the cursor and in their
-places during a download, and the grid shows a player that waits."""
+places during a download, and the grid shows a player that buffers or waits."""
 import re
 import urllib.request
 
@@ -32,6 +32,9 @@ def play(screen: Screen, ada: Client, url: str) -> None:
     idle = places(screen.text())
     with urllib.request.urlopen(url, timeout=DEADLINE) as player:
         player.read(1)
+        screen.wait(r'▶ Buffering, playable to \d+%', row(LONG, r'▶ *\d+K +\d+ (s|min)'))
+        print('ok: a player that gets data is not said to wait')
+        ada.do('limit up 2K')
         text = screen.wait(r'▶ Player waits, playable to \d+%', row(LONG, '▶.* waiting'),
                            r'ada +■+ +(\d+%|low)')
         check(text.count('▶') > 2, 'the grid has a mark')

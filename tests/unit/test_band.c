@@ -222,6 +222,19 @@ static void grid_marks_the_player(void **state)
     stage_assert_size(&s, "player", 120, 36);
 }
 
+static void player_that_buffers_is_not_said_to_wait(void **state)
+{
+    struct event *e = fixture_transfers(0);
+    struct row_transfer *t = e->rows.transfers;
+
+    (void)state;
+    t->is_played = t->player_buffers = true;
+    t->playable_percent = 41;
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "▶ Buffering, playable to 41%"));
+    assert_true(stage_shows_at(&s, 120, 36, "▶ 8.4M    30 s"));
+}
+
 static void row_marks_a_player_that_lost_its_seeders(void **state)
 {
     struct event *e = at_rest();
@@ -249,8 +262,10 @@ static void large_square_has_one_mark_of_the_player(void **state)
     stage_post(&s, pieces);
     for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
         char *text = stage_draw(&s, sizes[i][0], sizes[i][1]);
+        const char *grid = strstr(text, " Pieces ─");
 
-        assert_ptr_equal(strstr(strstr(text, "▶") + 1, "▶"),
+        assert_non_null(grid);
+        assert_ptr_equal(strstr(strstr(grid, "▶") + 1, "▶"),
                          strstr(text, "▶ Playing"));
         free(text);
     }
@@ -689,6 +704,7 @@ int main(void)
         TEST(grid_marks_the_player),
         TEST(long_note_ends_with_a_whole_clause),
         TEST(large_square_has_one_mark_of_the_player),
+        TEST(player_that_buffers_is_not_said_to_wait),
         TEST(row_marks_a_player_that_lost_its_seeders),
         TEST(uploader_counts_peers_that_wait),
         TEST(sender_keeps_its_load_while_nothing_is_asked),

@@ -344,7 +344,11 @@ static void say_rate(const struct row_transfer *t, bool wide, struct phrase *p)
         }
         return;
     }
-    phrase_sign(p, up ? ROLE_OUT : ROLE_HAVE, up ? GLYPH_UP : GLYPH_DOWN);
+    if (up) {
+        phrase_sign(p, ROLE_OUT, GLYPH_UP);
+    } else {
+        phrase_sign(p, ROLE_HAVE, t->is_played ? GLYPH_PLAY : GLYPH_DOWN);
+    }
     phrase_add(p, up ? ROLE_OUT : ROLE_HAVE, "%5s",
                units_short(up ? t->rate_up : t->rate_down, text));
     if (wide && !up) {

@@ -229,7 +229,9 @@ void main_pieces_say_player(const struct ui *ui, struct phrase *out)
     role = t->player_waits ? ROLE_WARNING : ROLE_TEXT;
     phrase_sign(out, role, GLYPH_PLAY);
     phrase_add(out, role, " %s, ",
-               t->player_waits ? _("Player waits") : _("Playing"));
+               t->player_waits     ? _("Player waits")
+               : t->player_buffers ? _("Buffering")
+                                   : _("Playing"));
     phrase_add(out, ROLE_TEXT, _("playable to %u%%"), t->playable_percent);
 }
 

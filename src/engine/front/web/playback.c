@@ -68,12 +68,12 @@ void playback_end(struct core *c, struct playback *p)
     }
 }
 
-/* A player may have several connections. One that waits matters most, and then
+/* A player may have several connections. The neediest matters most, and then
  * the one that read last. Returns NULL if nothing plays the item. */
 static const struct playback_position *find(const struct core *c,
                                             const uint8_t *hash)
 {
-    const struct playback_position *latest = NULL;
+    const struct playback_position *found = NULL;
     const struct playback *p;
 
     LIST_FOREACH(p, &c->playbacks, link)
@@ -81,12 +81,11 @@ static const struct playback_position *find(const struct core *c,
         if (memcmp(p->at.manifest->hash, hash, MANIFEST_HASH) != 0) {
             continue;
         }
-        if (p->at.is_waiting) {
-            return &p->at;
+        if (found == NULL || p->at.need > found->need) {
+            found = &p->at;
         }
-        latest = latest != NULL ? latest : &p->at;
     }
-    return latest;
+    return found;
 }
 
 static uint32_t piece_at(const struct playback_position *at)
@@ -123,7 +122,8 @@ void playback_fill_row(const struct core *c, const struct index_row *row,
 
     if (at != NULL) {
         out->is_played = true;
-        out->player_waits = at->is_waiting;
+        out->player_waits = at->need == PLAYBACK_WAITING;
+        out->player_buffers = at->need == PLAYBACK_BUFFERING;
         out->played_piece = piece_at(at);
         out->playable_percent =
             (uint32_t)(playable_end(at, row) * 100 / at->file->size);

@@ -25,11 +25,20 @@ bool playback_is_player(const struct httpreq *r, const char *type);
 
 /* The rest of this header is for p2p-dl. */
 
+/* A player that fills a large buffer asks for missing data all the time, while
+ * its picture runs. Only a long pause in the data is a sign of trouble. */
+enum playback_need {
+    PLAYBACK_FED,       /* the data at the offset is here */
+    PLAYBACK_BUFFERING, /* it is missing */
+    PLAYBACK_WAITING,   /* and has been for PLAYBACK_WAITING_MS */
+};
+enum { PLAYBACK_WAITING_MS = 2000 };
+
 struct playback_position {
     const struct manifest *manifest;  /* must live until playback_end() */
     const struct manifest_file *file; /* of that manifest; not empty */
     uint64_t offset;                  /* in the file, below its size */
-    bool is_waiting;                  /* for the data at `offset` */
+    enum playback_need need;
 };
 
 /* One response to a player. A zeroed one has not begun. */

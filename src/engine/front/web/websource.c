@@ -410,6 +410,15 @@ static int judge_wait(const struct websource *s, int64_t waited_ms)
     return rv;
 }
 
+static enum playback_need need_of(const struct websource *s, int64_t waited_ms)
+{
+    if (!s->is_waiting) {
+        return PLAYBACK_FED;
+    }
+    return waited_ms < PLAYBACK_WAITING_MS ? PLAYBACK_BUFFERING
+                                           : PLAYBACK_WAITING;
+}
+
 static void try_answer(struct websource *s)
 {
     int rv = examine(s);
@@ -423,8 +432,9 @@ static void try_answer(struct websource *s)
     s->is_waiting = rv == P2P_EAGAIN;
     if (s->is_played) {
         playback_move(s->all->core, &s->playback,
-                      &(struct playback_position){
-                          s->m, s->turn.file, s->turn.offset, s->is_waiting});
+                      &(struct playback_position){s->m, s->turn.file,
+                                                  s->turn.offset,
+                                                  need_of(s, waited_ms)});
     }
     if (!s->is_waiting) {
         s->turn.code = rv;
