@@ -314,6 +314,12 @@ static void sender_keeps_its_load_while_nothing_is_asked(void **state)
     bob->last_use = 77;
     stage_post(&s, e);
     assert_true(stage_shows(&s, "■  77% "));
+
+    e = fixture_transfers(0);
+    e->rows.transfers[0].state = TRANSFER_WAITING;
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, " Load "));
+    assert_false(stage_shows(&s, "  77% "));
 }
 
 static void band_new_pieces_glow_and_cool(void **state)

@@ -217,13 +217,24 @@ void main_peers_draw_who(const struct spot *s)
               p->user != NULL ? p->user : p->address);
 }
 
+/* Also between two pieces, but not once the whole download has come to a stop.
+ */
+static bool is_sending(const struct ui *ui, const struct row_peer *p)
+{
+    const struct main_item *item = ui->main->band.item;
+    const bool has_stopped =
+        item != NULL && main_item_state(item) == TRANSFER_WAITING;
+
+    return p->rate_down > 0 ||
+           (p->total_down > 0 && !band_is_giving(ui) && !has_stopped);
+}
+
 /* Uncoloured, so that it does not read as the progress of the download. */
 void main_peers_draw_load(const struct spot *s)
 {
     const struct row_peer *p = s->row;
     const bool is_busy = p->load >= WORDING_BUSY;
-    const bool is_sender =
-        p->rate_down > 0 || (p->total_down > 0 && !band_is_giving(s->ui));
+    const bool is_sender = is_sending(s->ui, p);
     /* A sender reports no load while it has no piece that we lack. */
     const int told = p->load < 0 && is_sender ? p->last_use : p->use;
     const int use = told < 100 ? told : 100, meter = s->width - PEERS_NUMBER;
