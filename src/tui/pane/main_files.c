@@ -669,6 +669,20 @@ static void shrink_for_names(struct fitting *f, int status)
     }
 }
 
+/* In a narrow list the initials follow a size, and would read as its unit.
+ * Copies ends in a blank or a sign, so the next column can spare a blank. */
+static void set_initials_apart(struct fitting *f)
+{
+    for (struct column *a = f->all; a->key != NULL; a++) {
+        if (strcmp(a->key, "copies") == 0 && a[1].look[0].gap > 1) {
+            a[0].look[0].gap++;
+            if (spare_room(f) < 0) {
+                a[1].look[0].gap--;
+            }
+        }
+    }
+}
+
 /* Widen Copies for the members' initials, unless that leaves the names too
  * little room. Returns whether it did. */
 static bool fit_initials(const struct ui *ui, struct fitting *f)
@@ -692,6 +706,7 @@ static bool fit_initials(const struct ui *ui, struct fitting *f)
         return false;
     }
     resize(f, "copies", width);
+    set_initials_apart(f);
     return true;
 }
 
