@@ -98,6 +98,8 @@ def update_film(bob, alice):
             film.write(os.urandom(kib << 10))
     alice.do('upload_file "%s" "%s"' % (film.name, GROUP))
     bob.wait('update: ')
+    bob.keys('Home')
+    bob.wait(steps.row(OLD_FILM, 'update: '))
     bob.type(':changes "%s"\n' % OLD_FILM)
     bob.wait('Changes of')
     time.sleep(PAUSE_S)
@@ -123,7 +125,7 @@ def tell_story(bob, people, hosts):
     people['dora'].answer()
     bob.wait('Has it')
     update_film(bob, people['alice'])
-    bob.keys('Down', 'Down', 'Enter')
+    bob.keys('Down', 'Down', 'Down', 'Enter')
     bob.wait('fjord 1.jpg')
     for key, sight in ('3', 'Members'), ('4', 'Users +[0-9]'):
         bob.type(key)  # so that their rows are in the recording
