@@ -232,9 +232,19 @@ static void plainout_add_hint_leaves_no_stray_stop(void **state)
     }
 }
 
+static void wording_path_in_the_root_has_one_slash(void **state)
+{
+    char *shown = wording_path("//notes");
+
+    (void)state;
+    assert_string_equal(shown, "/notes");
+    free(shown);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(wording_path_in_the_root_has_one_slash),
         cmocka_unit_test(plainout_json_success),
         cmocka_unit_test(plainout_json_request),
         cmocka_unit_test(plainout_json_failure),

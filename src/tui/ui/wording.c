@@ -426,9 +426,11 @@ const char *wording_tracker(const struct row_tracker *t)
 
 char *wording_path(const char *path)
 {
-    size_t home = home_length(path);
+    /* A name that is joined to the root directory gets a second slash. */
+    const char *plain = path + (strncmp(path, "//", 2) == 0);
+    size_t home = home_length(plain);
 
-    return mem_printf("%s%s", home > 0 ? "~" : "", path + home);
+    return mem_printf("%s%s", home > 0 ? "~" : "", plain + home);
 }
 
 char *wording_link_uploads(const struct row_link *l)
