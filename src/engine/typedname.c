@@ -8,6 +8,7 @@
 
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
+#include "engine/group/catalog/catalog_paths.h"
 #include "engine/group/history/groupowner.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/location/location_monitor.h"
@@ -199,6 +200,18 @@ static void respell_file(struct command *command, const char *name)
     free(typed);
 }
 
+/* `get` resolves served paths later (downloadcmd.c), and needs them as typed.
+ */
+static bool may_be_served(const struct catalog *k,
+                          const struct command *command)
+{
+    return k != NULL && command->kind == COMMAND_DOWNLOAD_FILE &&
+           command->version == NULL &&
+           (catalog_paths_has_file(k, command->name) ||
+            catalog_paths_prefers_directory(k, command->name,
+                                            command->name_as_path));
+}
+
 static void on_listed(void *arg, int code, const char *text,
                       const struct catalog *k)
 {
@@ -212,7 +225,9 @@ static void on_listed(void *arg, int code, const char *text,
     if (k != NULL) {
         catalog_search(k, command->name, &n->search);
     }
-    if (spelling_search_result(&n->search, &e) == NULL) {
+    if (may_be_served(k, command)) {
+        run(n);
+    } else if (spelling_search_result(&n->search, &e) == NULL) {
         task_end(&n->task, e.code, e.text);
     } else if ((k == NULL || filelist_is_old(n->task.core->files, n->group)) &&
                (n->traits & TRAIT_EXACT_NAME) != 0 &&

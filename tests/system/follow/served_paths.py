@@ -199,6 +199,24 @@ def typed_words(lab: Lab, anna: Client, bob: Client) -> None:
     user.expect(5, 'get', 'club', '..', 'none/')
 
 
+def other_case(lab: Lab, anna: Client, bob: Client) -> None:
+    """A path that is spelled exactly counts before an item that is spelled alike."""
+    files = serve(lab, anna, bob, ['data', 'Data/x', 'b/C', 'b--c/x', 'anna/data', 'anna/DATA'])
+    user = shell(lab)
+    for copies in 'without', 'with':
+        for path in 'Data', 'b--c':
+            check(fetched(lab, user, 'club', path) == below(files, path),
+                  'the directory %s, %s a copy of the item' % (path, copies))
+        for path in 'data', 'b/C':
+            check(list(fetched(lab, user, 'club', path).values()) == [files[path]], path)
+    files = change(lab, anna, bob, [], ['b/\u00e9', 'b/e\u0301/x'])
+    check(fetched(lab, user, 'club', 'b/e\u0301/') == below(files, 'b/e\u0301'),
+          'a last slash asks for the directory')
+    check(list(fetched(lab, user, 'club', 'DATA')) == ['data'], 'other spellings find the item')
+    check('anna--DATA' in user.expect(1, 'get', 'club', 'anna/DATA', 'none/').stderr,
+          'a path is not respelled after a copy')
+
+
 def commands(lab: Lab, anna: Client, bob: Client) -> None:
     serve(lab, anna, bob, ['raw/2026/a.csv', 'raw/2026/b.csv', 'raw/notes', 'lone/x', 'club/y'])
     user = Shell(lab, 'bob')
@@ -235,4 +253,4 @@ def commands(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(every_path, directories, rivals, chosen_names, taken_name,
-                      inherited_name, withdrawn_meanwhile, typed_words, commands))
+                      inherited_name, withdrawn_meanwhile, typed_words, other_case, commands))

@@ -94,15 +94,12 @@ static bool names_item(const struct catalog *k, const char *words)
     return catalog_find(k, words, &e) != NULL || e.code == P2P_EINVAL;
 }
 
-/* "raw/" is the directory, even if a single file is called raw. */
 static bool means_item(const struct catalog *k, const struct command *command)
 {
-    const struct catalog_file *f =
-        catalog_paths_ends_in_slash(command->name_as_path)
-            ? catalog_find(k, command->name, &(struct err){0})
-            : NULL;
-
-    return f != NULL ? f->is_directory : names_item(k, command->name);
+    return names_item(k, command->name) &&
+           !(takes_directory(command) &&
+             catalog_paths_prefers_directory(k, command->name,
+                                             command->name_as_path));
 }
 
 /* The group's list as it is stored, or NULL if it is not at hand. */
@@ -577,6 +574,12 @@ static void on_list(void *arg, int code, const char *text,
         finish(l, 0, NULL);
         return;
     }
+    if (takes_directory(command) && !means_item(k, command) &&
+        catalog_paths_is_typed_directory(k, command->name,
+                                         command->name_as_path)) {
+        try_directory(l);
+        return;
+    }
     all = catalog_paths_files(k, command->name);
     if (!l->has_checked &&
         want_checked(filelist_catalog(c->files, command->group), &all)) {
@@ -635,8 +638,7 @@ bool servedpath_is_possible(struct core *c, const struct command *command)
         return false;
     }
     if (transfer_row_named(c, command->group, words) != NULL &&
-        !(takes_directory(command) &&
-          catalog_paths_ends_in_slash(command->name_as_path))) {
+        !(is_bare && takes_directory(command))) {
         return false;
     }
     k = stored_list(c, command->group);

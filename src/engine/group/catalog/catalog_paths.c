@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/group/catalog/catalog.h"
+#include "util/err.h"
 #include "util/hex.h"
 #include "util/mem.h"
 #include "util/name_escape.h"
@@ -199,7 +200,7 @@ bool catalog_paths_is_prefix(const char *words)
            strcmp(words + length - end, NAME_FOLD_SEPARATOR) == 0;
 }
 
-bool catalog_paths_ends_in_slash(const char *typed)
+static bool ends_in_slash(const char *typed)
 {
     const char *slash = typed != NULL ? strrchr(typed, '/') : NULL;
 
@@ -262,16 +263,34 @@ char *catalog_paths_directory(const struct catalog *k, const char *words)
     return prefix;
 }
 
-bool catalog_paths_has(const struct catalog *k, const char *words)
+static bool has_directory(const struct catalog *k, const char *words)
 {
-    char *prefix;
-    bool has;
+    char *prefix = catalog_paths_directory(k, words);
+    const bool has = prefix != NULL;
 
-    if (catalog_paths_has_file(k, words)) {
-        return true;
-    }
-    prefix = catalog_paths_directory(k, words);
-    has = prefix != NULL;
     free(prefix);
     return has;
+}
+
+bool catalog_paths_has(const struct catalog *k, const char *words)
+{
+    return catalog_paths_has_file(k, words) || has_directory(k, words);
+}
+
+bool catalog_paths_is_typed_directory(const struct catalog *k,
+                                      const char *words, const char *as_typed)
+{
+    return ends_in_slash(as_typed) && has_directory(k, words);
+}
+
+bool catalog_paths_prefers_directory(const struct catalog *k, const char *words,
+                                     const char *as_typed)
+{
+    const struct catalog_file *f = catalog_find(k, words, &(struct err){0});
+
+    if (catalog_fit(k, words) < SPELLING_SAME_NFC) {
+        return has_directory(k, words);
+    }
+    return f != NULL && !f->is_directory &&
+           catalog_paths_is_typed_directory(k, words, as_typed);
 }

@@ -39,14 +39,21 @@ const struct catalog_file *catalog_paths_next_below(const struct catalog *k,
 /* Whether typed `words` end with the separator, as a prefix does. */
 bool catalog_paths_is_prefix(const char *words);
 
-/* Whether a `typed` path ends with a slash. False for NULL. */
-bool catalog_paths_ends_in_slash(const char *typed);
-
 /* Returns the prefix of the directory that `words` may mean, as a path or as a
  * prefix; free(). NULL if no item can lie there. */
 char *catalog_paths_directory(const struct catalog *k, const char *words);
 
 /* Whether `words` may be a served file or directory. */
 bool catalog_paths_has(const struct catalog *k, const char *words);
+
+/* Whether `words` may be a directory, and were typed with a last slash.
+ * `as_typed` ends as the user typed them; it may be NULL. */
+bool catalog_paths_is_typed_directory(const struct catalog *k,
+                                      const char *words, const char *as_typed);
+
+/* Whether `words` may be a directory that counts before any item they match:
+ * "Raw" before an item "raw", and "raw/" before a single file "raw". */
+bool catalog_paths_prefers_directory(const struct catalog *k, const char *words,
+                                     const char *as_typed);
 
 #endif /* P2P_ENGINE_CATALOG_PATHS_H */

@@ -100,12 +100,10 @@ static bool pass_on_path(struct pending_item *o, const struct catalog *k,
 
     o->command = NULL;
     if (command != NULL && o->request != 0) {
-        const bool may_be_directory =
-            f == NULL || (!f->is_directory &&
-                          catalog_paths_ends_in_slash(command->name_as_path));
-
-        is_path = may_be_directory ? catalog_paths_has(k, o->name)
-                                   : catalog_paths_has_file(k, o->name);
+        is_path = catalog_paths_has_file(k, o->name) ||
+                  (f == NULL ? catalog_paths_has(k, o->name)
+                             : catalog_paths_prefers_directory(
+                                   k, o->name, command->name_as_path));
     }
     if (is_path) {
         mem_set_string(&command->group, o->group);
