@@ -171,7 +171,7 @@ void following_check(const struct rows *list)
     counters_add(COUNT_RESTS, 1);
     TAILQ_FOREACH(rule, &all->rules, link)
     {
-        if (rule->once == 0) {
+        if (!rule->is_once) {
             is_behind |= check_rule(rule);
         }
     }

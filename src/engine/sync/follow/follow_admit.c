@@ -294,8 +294,7 @@ static void admit(void *follows, const struct pending_request *w,
         word_check_add_item(i->rule->check, m);
         follow_rule_count_excluded(i, excluded.files, excluded.bytes);
         i->is_skipped =
-            selects_nothing(i->rule->once != 0 ? i->rule->words : w->filter,
-                            m) &&
+            selects_nothing(i->rule->is_once ? i->rule->words : w->filter, m) &&
             (!m->is_directory || (held == NULL && !may_have_strays(i, l)));
         i->is_skipped |=
             !follow_subtree_admits(i->rule->subtree, c, i->rule->group, m);
@@ -357,7 +356,7 @@ static bool has_met_edit(const struct follow_item *i, int code)
     if (code != P2P_EVERIFY && code != P2P_EEXIST) {
         return false;
     }
-    return i->rule->once == 0 && i->needs_selection && row != NULL &&
+    return !i->rule->is_once && i->needs_selection && row != NULL &&
            row->state == INDEX_DAMAGED;
 }
 
@@ -419,7 +418,7 @@ static bool is_outside_rules(void *follows, const struct index_row *row,
 
     TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
     {
-        if (r->once == 0 &&
+        if (!r->is_once &&
             follow_rule_covers(r, row->group_id, row->by, row->name)) {
             if (mounts_is_below(directory, r->directory)) {
                 return false;

@@ -60,7 +60,7 @@ static bool gets_all(struct follow_rule *r, const struct command *command,
 {
     bool wants_all;
 
-    if (r->once != 0) {
+    if (r->is_once) {
         return r->asks_for_files || follow_once_may_widen(r, row);
     }
     wants_all = command_has(command, COMMAND_OPTION_EXACT)

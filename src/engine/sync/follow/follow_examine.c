@@ -82,8 +82,8 @@ bool follow_examine_yields(const struct follow_rule *r, const struct listing *l)
 
     TAILQ_FOREACH(other, &r->all->rules, link)
     {
-        if (r->name == NULL && r->once == 0 && other->name != NULL &&
-            other->once == 0 && strcmp(other->key, r->key) == 0 &&
+        if (r->name == NULL && !r->is_once && other->name != NULL &&
+            !other->is_once && strcmp(other->key, r->key) == 0 &&
             follow_rule_covers(other, l->group, l->by, l->name)) {
             return true;
         }
@@ -308,7 +308,7 @@ static void act(struct follow_item *i, const struct catalog_file *f,
     const bool is_retry_due = has_failed && i->due_ms <= follow_rule_now_ms(r);
 
     if (is_finished(i, state, facts)) {
-        if (r->once == 0) {
+        if (!r->is_once) {
             follow_waits_end(&r->all->waits, i->wait);
         }
         i->rule->has_finished = true;
@@ -334,7 +334,7 @@ static void act(struct follow_item *i, const struct catalog_file *f,
 static bool is_unconfirmed(const struct follow_item *i,
                            const struct index_row *held)
 {
-    if (i->rule->once != 0 || !i->wait->is_stored || held == NULL) {
+    if (i->rule->is_once || !i->wait->is_stored || held == NULL) {
         return false;
     }
     return held->state != INDEX_INCOMPLETE && !held->is_away &&
@@ -351,8 +351,8 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     enum follow_state state;
 
     facts.held = held;
-    if (r->once != 0 ? follow_once_refill(i, held)
-                     : follow_lost_is_going(i, held)) {
+    if (r->is_once ? follow_once_refill(i, held)
+                   : follow_lost_is_going(i, held)) {
         i->state = FOLLOW_WANTED;
         i->due_ms = follow_rule_now_ms(r);
         return;
@@ -376,7 +376,7 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     facts.is_declined = held == NULL && is_declined(i, l);
     weigh(i, f, &facts);
     state = follow_decide(&facts);
-    if (r->once != 0) {
+    if (r->is_once) {
         i->needs_selection = false;
         state = follow_once_judge(i, state, &facts, held);
     } else if (is_selection_due(i, &facts) &&

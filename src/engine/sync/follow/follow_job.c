@@ -46,7 +46,7 @@ bool follow_job_is_foreign(const struct follow_rule *r,
     char *key;
     bool is;
 
-    if (r->once != 0 || row->is_original ||
+    if (r->is_once || row->is_original ||
         strcmp(row->directory, r->directory) == 0) {
         return false;
     }

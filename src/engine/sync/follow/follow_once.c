@@ -143,7 +143,7 @@ static const struct follow_rule *stored_rule(const struct follow_rule *once,
 
     TAILQ_FOREACH(r, &once->all->rules, link)
     {
-        if (r->once != 0 || strcmp(r->key, once->key) != 0) {
+        if (r->is_once || strcmp(r->key, once->key) != 0) {
             continue;
         }
         if (text_equal(r->name, name) && text_equal(r->by, by)) {
@@ -501,7 +501,7 @@ static bool drops_lost_words(const struct follow_rule *r,
 
 static bool waits_for(const struct follow_rule *r, const struct index_row *row)
 {
-    if (r->once == 0 ||
+    if (!r->is_once ||
         !follow_rule_covers(r, row->group_id, row->by, row->name)) {
         return false;
     }

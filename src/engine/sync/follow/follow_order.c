@@ -93,10 +93,10 @@ static struct file_selection *choose_selection(const struct follow_item *i,
         return NULL;
     }
     if (held == NULL && i->moved_directory != NULL &&
-        (r->once != 0 || r->words == NULL)) {
+        (r->is_once || r->words == NULL)) {
         return read_moved_selection(i);
     }
-    if (r->once != 0 && f->is_directory) {
+    if (r->is_once && f->is_directory) {
         return follow_once_selection(i, held);
     }
     if (r->words == NULL && !i->needs_selection) {

@@ -123,7 +123,7 @@ static void on_looked(void *arg, enum place_state state, const char *why)
 
 static bool is_refilled(const struct refill *f, const struct follow_rule *r)
 {
-    return r->once == 0 && strcmp(r->directory, f->directory) == 0;
+    return !r->is_once && strcmp(r->directory, f->directory) == 0;
 }
 
 static bool is_of_rule(const struct refill *f, const struct index_row *row)

@@ -86,7 +86,7 @@ bool follow_rule_names_item(const struct follows *all,
 
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        const bool is_stored = r->once == 0 && follow_rule_is_mine(r);
+        const bool is_stored = !r->is_once && follow_rule_is_mine(r);
 
         if (is_stored && r->name != NULL &&
             follow_rule_covers(r, row->group_id, row->by, row->name)) {

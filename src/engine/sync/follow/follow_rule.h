@@ -85,9 +85,9 @@ struct follow_rule {
     bool keeps_deleted;    /* --keep, for copies without their own setting */
     bool updates_original; /* names one of the user's own items to update */
     bool is_leaving;       /* the user has asked to leave or delete its group */
-    /* With --once, the request that is answered when the rule ends. 0 for a
-     * stored rule. */
-    uint64_t once;
+    bool is_once;
+    /* With --once, the request that is answered when the rule ends; or 0. */
+    uint64_t request;
     struct follow_directory *start; /* with --once, else NULL */
     bool is_confined;               /* it has --once and --into */
     struct follow_subtree *subtree; /* for `get` of a directory; else NULL */

@@ -101,7 +101,7 @@ static void walk(struct follow_rule *r, const struct catalog *k)
         touch_file(r, f);
     }
     for (cursor = 0; (i = map_next(r->items, &cursor, NULL, NULL)) != NULL;) {
-        i->needs_look = r->once != 0;
+        i->needs_look = r->is_once;
         i->needs_selection |= r->has_new_selection;
     }
 }
@@ -115,7 +115,7 @@ static void note_selected(struct follow_rule *r)
         i = map_next(r->items, &cursor, NULL, NULL);
     } while (i != NULL && (!i->needs_selection || i->is_skipped));
     r->has_new_selection = i != NULL;
-    if (i == NULL && r->once == 0) {
+    if (i == NULL && !r->is_once) {
         follow_rule_store(r);
     }
 }
@@ -200,7 +200,7 @@ void follow_run_on_row(void *follows, const struct index_row *row,
                     follow_examine_is_checking(row) ||
                     (row->is_paused && row->state == INDEX_INCOMPLETE));
 
-            if (r->updates_original && r->once == 0 && !is_gone &&
+            if (r->updates_original && !r->is_once && !is_gone &&
                 original_is_mine(r->all->core, row) &&
                 strcmp(r->directory, row->directory) != 0) {
                 mem_set_string(&r->directory, row->directory);
@@ -255,7 +255,7 @@ static void resume_failed(struct follow_item *i)
     struct follow_rule *r = i->rule;
     struct core *c = r->all->core;
     struct index_row *row = follow_order_row(i);
-    const bool is_due = i->resume_ms != 0 || r->once != 0;
+    const bool is_due = i->resume_ms != 0 || r->is_once;
     unsigned doublings =
         i->failures < RESUME_DOUBLINGS ? i->failures : RESUME_DOUBLINGS;
 
@@ -265,7 +265,7 @@ static void resume_failed(struct follow_item *i)
         (is_due && transfer_must_wait(c, row))) {
         return;
     }
-    i->resume_ms = r->once != 0
+    i->resume_ms = r->is_once
                        ? INT64_MAX
                        : follow_rule_now_ms(r) + (RESUME_MS << doublings);
     if (is_due && transfer_of(c, row) != NULL) {

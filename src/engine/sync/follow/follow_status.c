@@ -57,7 +57,7 @@ struct stalled_items {
 
 static bool is_stored(const struct follow_rule *r)
 {
-    return r->once == 0 && follow_rule_is_mine(r);
+    return !r->is_once && follow_rule_is_mine(r);
 }
 
 static struct follow_rule *first_rule(const struct core *c)

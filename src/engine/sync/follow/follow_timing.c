@@ -274,7 +274,7 @@ static bool may_be_listed(struct follows *all, const struct follow_wait *w)
 
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        if (r->once != 0 ||
+        if (r->is_once ||
             !follow_waits_is_of_group(w, follow_rule_group_id(r))) {
             continue;
         }
@@ -331,7 +331,7 @@ void follow_timing_advance(struct follows *all)
     all->advanced_ms = now_ms;
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        if (r->once == 0 && follow_rule_group(r) != NULL) {
+        if (!r->is_once && follow_rule_group(r) != NULL) {
             advance_rule(r, now_ms);
         }
     }

@@ -214,7 +214,7 @@ void follows_look(struct core *c, struct follow_rule *only, struct rule_look l)
     rows_init(&l.rows, ROWS_FOLLOWS);
     TAILQ_FOREACH(r, &follows_of(c)->rules, link)
     {
-        if (only != NULL ? r == only : r->once == 0 && follow_rule_is_mine(r)) {
+        if (only != NULL ? r == only : !r->is_once && follow_rule_is_mine(r)) {
             add_row(&l.rows, r, l.begins);
         }
     }
@@ -263,7 +263,7 @@ static struct follow_rule *rule_for(struct follows *all,
 
     TAILQ_FOREACH(r, &all->rules, link)
     {
-        if (r->once == 0 && follow_rule_covers(r, l->group, l->by, l->name) &&
+        if (!r->is_once && follow_rule_covers(r, l->group, l->by, l->name) &&
             follow_rule_group(r) != NULL &&
             (r->updates_original || original_behind(r->all->core, l) == NULL)) {
             break;
@@ -307,7 +307,7 @@ void follows_end_rule(struct follow_rule *r, int code, const char *text)
     struct follow_rule *other;
 
     follow_answer_flush(r);
-    core_reply(all->core, r->once, code, text);
+    core_reply(all->core, r->request, code, text);
     follows_show(r);
     filelist_forget(all->core->files, r);
     TAILQ_FOREACH(other, &all->rules, link)
@@ -335,7 +335,7 @@ void follows_cancel(void *rule)
 
         if (i->state == FOLLOW_COMING && row != NULL && row->order == NULL &&
             !row->is_paused) {
-            task_set_sequel(r->all->core, r->once, "download");
+            task_set_sequel(r->all->core, r->request, "download");
         }
     }
     follows_end_rule(r, P2P_ECANCELED, _("canceled"));
@@ -390,7 +390,7 @@ static void end_once(struct follow_rule *r)
     struct event *e;
     char *reason;
 
-    follow_answer_warn_of_words(r, r->once);
+    follow_answer_warn_of_words(r, r->request);
     if (r->has_lost_item) {
         follows_end_rule(r, P2P_ENOENT, _("it was withdrawn from its group"));
         return;
@@ -411,17 +411,17 @@ static void end_once(struct follow_rule *r)
         return;
     }
     if (count == 0) {
-        task_disown(r->all->core, r->once, r);
+        task_disown(r->all->core, r->request, r);
         follows_look(r->all->core, r,
-                     (struct rule_look){.request = r->once,
+                     (struct rule_look){.request = r->request,
                                         .needs_disk = map_count(r->items) > 0});
-        r->once = 0;
+        r->request = 0;
         follows_end_rule(r, 0, NULL);
         return;
     }
     reason = follow_reason_of_rule(r, false);
     e = event_new(EVENT_REPLY);
-    e->request = r->once;
+    e->request = r->request;
     e->code = P2P_EIO;
     if (is_adoptable(r)) {
         rows_init(&e->rows, ROWS_FIELDS);
@@ -431,7 +431,7 @@ static void end_once(struct follow_rule *r)
                                   "%u files are not up to date: %s", count),
                          count, reason != NULL ? reason : "");
     core_post(r->all->core, e);
-    r->once = 0;
+    r->request = 0;
     follows_end_rule(r, 0, NULL);
     free(reason);
 }
@@ -499,7 +499,7 @@ static void run_rules(struct follows *all, bool is_tick)
         const struct group *g = follow_rule_group(r);
 
         next = TAILQ_NEXT(r, link);
-        if (g == NULL && r->once != 0) {
+        if (g == NULL && r->is_once) {
             follows_end_rule(r, P2P_EACCES, why_no_group(all->core));
         }
         if (g == NULL || filelist_must_wait(all->core->files, r->group)) {
@@ -512,13 +512,13 @@ static void run_rules(struct follows *all, bool is_tick)
             follow_run_due(r);
         }
         items += map_count(r->items);
-        if (is_tick && r->once == 0) {
+        if (is_tick && !r->is_once) {
             tell_left(r);
-        } else if (r->once != 0 && (is_tick || map_count(r->items) == 0) &&
+        } else if (r->is_once && (is_tick || map_count(r->items) == 0) &&
                    is_settled(r, loop_now_ms(all->core->loop))) {
             end_once(r);
         } else {
-            is_waiting |= r->once != 0;
+            is_waiting |= r->is_once;
         }
     }
     /* With many items, the tick is soon enough. */
@@ -562,7 +562,7 @@ bool follows_has_any(const struct core *c)
 
     TAILQ_FOREACH(r, &follows_of(c)->rules, link)
     {
-        if (r->once == 0 && follow_rule_group(r) != NULL) {
+        if (!r->is_once && follow_rule_group(r) != NULL) {
             return true;
         }
     }
@@ -578,7 +578,7 @@ void follows_group_lost(struct core *c, const char *group)
     }
     while ((r = next) != NULL) {
         next = TAILQ_NEXT(r, link);
-        if (r->once != 0 || !text_equal(r->group, group) ||
+        if (r->is_once || !text_equal(r->group, group) ||
             follow_rule_group(r) != NULL) {
             continue;
         }

@@ -48,7 +48,7 @@ static struct follow_rule *find(const struct core *c, const struct group *g,
 
     TAILQ_FOREACH(r, &follows_of(c)->rules, link)
     {
-        if (g != NULL && r->once == 0 && strcmp(r->key, group_key(g)) == 0 &&
+        if (g != NULL && !r->is_once && strcmp(r->key, group_key(g)) == 0 &&
             text_equal(r->by, by) && text_equal(r->name, name)) {
             return r;
         }
@@ -140,7 +140,7 @@ static void choose_limits(struct follow_rule *r, const struct command *command,
     if (r->max == 0 && !command_has(command, COMMAND_OPTION_OFF)) {
         r->max = before->max;
     }
-    if (r->goal == 0 && r->once == 0) {
+    if (r->goal == 0 && !r->is_once) {
         r->goal = before->goal;
     }
     r->takes_hidden |= before->takes_hidden;
@@ -156,7 +156,7 @@ static void choose_selection(struct follow_rule *r,
 
     follow_rule_select(r, model, p->exclusions, command->only,
                        command->exclude);
-    r->has_new_selection &= r->once == 0;
+    r->has_new_selection &= !r->is_once;
     r->typed_only = mem_strdup(command->only);
     r->typed_exclude = mem_strdup(command->exclude);
     selection_add(&typed, SELECT_EXCLUDE, command->exclude);
@@ -165,8 +165,8 @@ static void choose_selection(struct follow_rule *r,
     /* A stored rule also gets warnings about the exclusions that it
      * inherits. */
     exclude = selection_words(r->words, SELECT_EXCLUDE);
-    r->check = word_check_new(command->only,
-                              r->once != 0 ? command->exclude : exclude);
+    r->check =
+        word_check_new(command->only, r->is_once ? command->exclude : exclude);
     free(exclude);
     selection_clear(&typed);
 }
@@ -231,8 +231,9 @@ static struct follow_rule *make_rule(struct pending_follow *p,
 
     r->directory = mem_strdup(p->start != NULL ? follow_directory_top(p->start)
                                                : p->directory);
-    r->once = p->start != NULL ? command->request : 0;
-    r->is_confined = r->once != 0 && p->has_into;
+    r->is_once = p->start != NULL;
+    r->request = r->is_once ? command->request : 0;
+    r->is_confined = r->is_once && p->has_into;
     r->start = p->start;
     p->start = NULL;
     r->subtree = p->subtree;
@@ -263,9 +264,9 @@ static void begin_rule(struct pending_follow *p, const struct group *g)
     if (command_has(command, COMMAND_OPTION_ADOPT)) {
         follow_run_adopt(r, filelist_catalog(c->files, r->group));
     }
-    if (r->once != 0) {
+    if (r->is_once) {
         copywatch_distrust();
-        task_own(c, r->once, follows_cancel, r);
+        task_own(c, r->request, follows_cancel, r);
         follows_look(c, r, (struct rule_look){.begins = true});
         return;
     }
@@ -579,7 +580,7 @@ static bool is_meant(struct follow_rule *r, const struct command *command)
     const bool has_group = follow_rule_group(r) != NULL;
     const struct catalog_file *f;
 
-    if (r->once != 0 || !follow_rule_is_mine(r) ||
+    if (r->is_once || !follow_rule_is_mine(r) ||
         !text_equal(r->group, command->group)) {
         return false;
     }
