@@ -15,6 +15,7 @@
 #include "engine/local/selection/selection.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/pending/pending.h"
+#include "engine/sync/pending/pending_control.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "util/err.h"
@@ -153,6 +154,36 @@ static bool has_prefix(const struct command *command)
            (command->names != NULL || catalog_paths_is_prefix(command->text));
 }
 
+/* If a screen asks again for a served file that has not begun, returns its row.
+ * A plain download would replace that one, and save it under its flat name. */
+static struct index_row *
+find_repeated(struct core *c, const struct command *command, const char *name)
+{
+    struct command one = *command;
+    struct index_row *row;
+
+    if (!core_is_of_screen(c, command->request) || command->group == NULL ||
+        !command_has(command, COMMAND_OPTION_USUAL_PLACE)) {
+        return NULL;
+    }
+    one.name = mem_strdup(name);
+    row = pending_control_named(c, &one);
+    free(one.name);
+    return follows_tree_of(c, row) != NULL ? row : NULL;
+}
+
+static void repeat(struct core *c, const struct command *command,
+                   const struct index_row *row)
+{
+    struct command *again = command_copy(command);
+
+    mem_set_string(&again->path, follows_tree_of(c, row));
+    mem_set_string(&again->names, command->name);
+    mem_set_string(&again->text, "");
+    follows_get_directory(c, again, again->text, NULL);
+    command_free(again);
+}
+
 /* ---- Many --------------------------------------------------------------- */
 
 /* The number of refusals; `first` is the first. */
@@ -167,9 +198,12 @@ static unsigned enqueue_all(struct core *c, struct command *command,
          w.words = strtok_r(NULL, "\n", &rest)) {
         struct err e = {0};
         const struct catalog_file *f = catalog_choose(k, w.words, &e);
+        const struct index_row *repeated = find_repeated(c, command, w.words);
 
-        if ((f == NULL || pending_enqueue(c, &w, f, &e) < 0) &&
-            refused++ == 0) {
+        if (repeated != NULL) {
+            pending_control_resume(repeated);
+        } else if ((f == NULL || pending_enqueue(c, &w, f, &e) < 0) &&
+                   refused++ == 0) {
             *first = e;
         }
     }
@@ -244,6 +278,7 @@ static void on_namesakes(void *arg, int code, const char *text,
 void downloadcmd_run(struct core *c, const struct command *command)
 {
     bool is_many = command->names != NULL;
+    const struct index_row *row;
 
     if (pending_refuse_options(c, command)) {
         return;
@@ -260,6 +295,8 @@ void downloadcmd_run(struct core *c, const struct command *command)
         if (!core_refuse_without_tracker(c, command->request)) {
             place_many(c, command);
         }
+    } else if ((row = find_repeated(c, command, command->name)) != NULL) {
+        repeat(c, command, row);
     } else if ((command->options & COMMAND_OPTION_LATEST) != 0 &&
                command->group != NULL && c->session != NULL) {
         filelist_ask(c->files, command->group, command->name, on_namesakes,

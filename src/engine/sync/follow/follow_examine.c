@@ -10,6 +10,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/sync/follow/follow_accepted.h"
 #include "engine/sync/follow/follow_lost.h"
 #include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_moved.h"
@@ -232,7 +233,7 @@ static struct index_row *find_confined(struct follow_item *i,
 static bool is_declined(const struct follow_item *i, const struct listing *l)
 {
     if (i->refills > 0 || i->rule->subtree != NULL) {
-        return false;
+        return follow_accepted_is_removed(i);
     }
     return i->rule->is_confined
                ? follow_once_is_declined(i, l)
@@ -293,6 +294,9 @@ static bool is_finished(const struct follow_item *i, enum follow_state state,
     if (state == FOLLOW_DONE && !(i->needs_selection && facts->is_newest)) {
         return true;
     }
+    if (state == FOLLOW_REMOVED && follow_accepted_is_removed(i)) {
+        return true;
+    }
     return facts->is_declined &&
            continuation_find(i->rule->all->core, i->rule->group, i->by,
                              i->name) != NULL;
@@ -312,6 +316,7 @@ static void act(struct follow_item *i, const struct catalog_file *f,
             follow_waits_end(&r->all->waits, i->wait);
         }
         i->rule->has_finished = true;
+        follow_accepted_finish(i);
         follow_rule_drop_item(i);
     } else if ((has_failed || i->state == FOLLOW_HIDDEN) && facts->is_ordered) {
         /* Another download of this version is already pending, and counts as
@@ -401,19 +406,31 @@ static bool is_awaited(const struct follow_item *i)
            (i->rule->subtree != NULL && i->state != FOLLOW_DONE);
 }
 
+/* Whether the list may yet get the item that it lacks. A new version may await
+ * its signature check, and only the tracker's list proves a withdrawal. */
+static bool may_be_listed(const struct follow_item *i)
+{
+    return (is_awaited(i) && newest(i, true) != NULL) ||
+           (i->rule->accepted != NULL && !i->rule->is_listed);
+}
+
 void follow_examine(struct follow_item *i, bool has_turn)
 {
     const struct catalog_file *f = newest(i, false);
     uint8_t hash[INDEX_HASH];
     struct listing l;
 
+    if (follow_accepted_excludes(i)) {
+        follow_rule_drop_item(i);
+        return;
+    }
     if (f != NULL) {
         l = catalog_listing(f);
         i->rule->has_lost_item = false;
         follow_subtree_set_lost(i->rule->subtree, i->by, i->name, false);
-    } else if (is_awaited(i) && newest(i, true) != NULL) {
-        /* A new version awaits its signature check. Dropping the item meanwhile
-         * would clear its entry in `status`, or end a `get`. */
+    } else if (may_be_listed(i)) {
+        /* Dropping the item meanwhile would clear its entry in `status`, or end
+         * a `get`. */
         i->state = FOLLOW_WANTED;
         i->due_ms = follow_rule_now_ms(i->rule);
         return;

@@ -12,6 +12,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
+#include "engine/sync/follow/follow_accepted.h"
 #include "engine/sync/follow/follow_once.h"
 #include "engine/sync/pending/original.h"
 #include "engine/sync/pending/pending.h"
@@ -126,6 +127,7 @@ static struct pending_request make_request(const struct follow_item *i,
         .updates_original = r->updates_original,
         .takes_hidden = r->takes_hidden,
         .is_followed = true,
+        .is_paused = follow_accepted_is_paused(i),
         .ticket = i->ticket,
         /* What a folder lacks that is new to us has never arrived there. */
         .restores = r->is_confined && held == NULL};

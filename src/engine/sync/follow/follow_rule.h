@@ -91,6 +91,9 @@ struct follow_rule {
     struct follow_directory *start; /* with --once, else NULL */
     bool is_confined;               /* it has --once and --into */
     struct follow_subtree *subtree; /* for `get` of a directory; else NULL */
+    /* If a screen has made that request, else NULL; follows.c frees it. */
+    struct follow_accepted *accepted;
+    bool needs_stored_list; /* to show such files while the tracker is away */
     bool asks_for_files; /* its command has --only, or clears the exclusions */
 
     /* The reply to `follow` waits briefly for manifests (follow_answer.h). */

@@ -10,6 +10,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/sync/follow/follow_accepted.h"
 #include "engine/sync/follow/follow_examine.h"
 #include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_known.h"
@@ -228,6 +229,9 @@ void follow_run_on_copy(void *follows, const struct index_row *row,
         if (!r->is_confined ||
             !follow_rule_covers(r, row->group_id, row->by, row->name)) {
             continue;
+        }
+        if (!is_removed) {
+            follow_accepted_note_pause(r, row);
         }
         if (r->keeps_deleted && !is_removed && !row->is_away &&
             mounts_is_below(row->directory, r->directory)) {

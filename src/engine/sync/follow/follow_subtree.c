@@ -57,21 +57,34 @@ bool follow_subtree_has_path(const struct follow_subtree *s)
     return s->path != NULL;
 }
 
+const char *follow_subtree_prefix(const struct follow_subtree *s)
+{
+    return s->prefix;
+}
+
+void follow_subtree_add(struct follow_subtree *s, const char *by,
+                        const char *name)
+{
+    char *key = mem_join(by, name);
+
+    if (s->chosen == NULL) {
+        s->chosen = map_new();
+    }
+    (void)map_put_text(s->chosen, key, s);
+    free(key);
+}
+
 static int choose_named(struct follow_subtree *s, const struct catalog *k,
                         const char *names, struct err *e)
 {
     char *lines = mem_strdup(names);
 
-    s->chosen = map_new();
     for (char *rest = lines; rest != NULL && e->code == 0;) {
         const struct catalog_file *f =
             catalog_choose(k, strsep(&rest, "\n"), e);
 
         if (f != NULL) {
-            char *key = mem_join(f->by, f->name);
-
-            (void)map_put_text(s->chosen, key, s);
-            free(key);
+            follow_subtree_add(s, f->by, f->name);
         }
     }
     free(lines);

@@ -21,6 +21,8 @@ void follow_subtree_free(struct follow_subtree *s); /* NULL is allowed. */
 /* Returns the directory's path for display; free(). */
 char *follow_subtree_name(const struct follow_subtree *s);
 
+const char *follow_subtree_prefix(const struct follow_subtree *s);
+
 /* Whether `s` was made with a path. */
 bool follow_subtree_has_path(const struct follow_subtree *s);
 
@@ -28,6 +30,10 @@ bool follow_subtree_has_path(const struct follow_subtree *s);
  * 0, or an error if one of them, or the whole directory, is not in `k`. */
 int follow_subtree_choose(struct follow_subtree *s, const struct catalog *k,
                           const char *names, struct err *e);
+
+/* Narrow `s` to the items that are added in this way. */
+void follow_subtree_add(struct follow_subtree *s, const char *by,
+                        const char *name);
 
 /* Whether the item may belong to `s`, by its name. NULL covers every item. */
 bool follow_subtree_covers(const struct follow_subtree *s, const char *by,

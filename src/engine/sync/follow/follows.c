@@ -14,6 +14,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
+#include "engine/sync/follow/follow_accepted.h"
 #include "engine/sync/follow/follow_admit.h"
 #include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_copies.h"
@@ -320,6 +321,8 @@ void follows_end_rule(struct follow_rule *r, int code, const char *text)
     if (k != NULL) {
         catalog_remove_reader(k, CATALOG_FOR_FOLLOW);
     }
+    follow_accepted_free(r->accepted);
+    r->accepted = NULL;
     follow_rule_free(r);
     timer_start(all->soon, 0);
 }
@@ -338,7 +341,13 @@ void follows_cancel(void *rule)
             task_set_sequel(r->all->core, r->request, "download");
         }
     }
-    follows_end_rule(r, P2P_ECANCELED, _("canceled"));
+    if (r->accepted != NULL) {
+        task_set_sequel(r->all->core, r->request, "download");
+        core_reply(r->all->core, r->request, P2P_ECANCELED, _("canceled"));
+        r->request = 0;
+    } else {
+        follows_end_rule(r, P2P_ECANCELED, _("canceled"));
+    }
 }
 
 /* Whether --once should wait for announces to finish. A `wait` command on
@@ -367,6 +376,14 @@ static bool is_settled(const struct follow_rule *r, int64_t now)
            !is_announcing(r, now);
 }
 
+/* Tell the failure of a --once rule in a notice, if no command waits for it. */
+static void tell_failure(const struct follow_rule *r, const char *why)
+{
+    if (r->request == 0 && r->accepted != NULL) {
+        follow_accepted_tell(r, why);
+    }
+}
+
 /* A `get` of a served directory tells of files that are not at their paths. If
  * the user has typed a path, that is a failure: the rule ends, and the result
  * is true. */
@@ -384,12 +401,40 @@ static bool fails_as_displaced(struct follow_rule *r)
     return fails;
 }
 
+static void fail_as_behind(struct follow_rule *r, uint32_t count)
+{
+    char *reason = follow_reason_of_rule(r, false);
+    char *text = mem_printf(ngettext("%u file is not up to date: %s",
+                                     "%u files are not up to date: %s", count),
+                            count, reason != NULL ? reason : "");
+
+    tell_failure(r, text);
+    if (r->request != 0) {
+        struct event *e = event_new(EVENT_REPLY);
+
+        e->request = r->request;
+        e->code = P2P_EIO;
+        if (is_adoptable(r)) {
+            rows_init(&e->rows, ROWS_FIELDS);
+            core_add_field(&e->rows, "adoptable", "", "yes");
+        }
+        e->text = mem_strdup(text);
+        core_post(r->all->core, e);
+    }
+    r->request = 0;
+    follows_end_rule(r, 0, NULL);
+    free(text);
+    free(reason);
+}
+
 static void end_once(struct follow_rule *r)
 {
     const uint32_t count = count_pending(r);
-    struct event *e;
     char *reason;
 
+    if (r->accepted != NULL) {
+        follow_accepted_delete(r);
+    }
     follow_answer_warn_of_words(r, r->request);
     if (r->has_lost_item) {
         follows_end_rule(r, P2P_ENOENT, _("it was withdrawn from its group"));
@@ -403,12 +448,20 @@ static void end_once(struct follow_rule *r)
         reason = follow_reason_of_void_get(r);
     }
     if (reason != NULL) {
+        tell_failure(r, reason);
         follows_end_rule(r, P2P_ENOENT, reason);
         free(reason);
         return;
     }
     if (count == 0 && fails_as_displaced(r)) {
         return;
+    }
+    if (count == 0 && follow_accepted_is_canceled(r)) {
+        follows_end_rule(r, P2P_ECANCELED, _("canceled"));
+        return;
+    }
+    if (count == 0 && r->request == 0 && r->accepted != NULL) {
+        follow_accepted_tell(r, NULL);
     }
     if (count == 0) {
         task_disown(r->all->core, r->request, r);
@@ -419,21 +472,49 @@ static void end_once(struct follow_rule *r)
         follows_end_rule(r, 0, NULL);
         return;
     }
-    reason = follow_reason_of_rule(r, false);
-    e = event_new(EVENT_REPLY);
-    e->request = r->request;
-    e->code = P2P_EIO;
-    if (is_adoptable(r)) {
-        rows_init(&e->rows, ROWS_FIELDS);
-        core_add_field(&e->rows, "adoptable", "", "yes");
+    fail_as_behind(r, count);
+}
+
+/* An item that is still coming to a settled rule waits for something. Returns
+ * one of them, or NULL. */
+static const struct follow_item *find_waiting(const struct follow_rule *r)
+{
+    const struct follow_item *i;
+    size_t cursor = 0;
+
+    do {
+        i = map_next(r->items, &cursor, NULL, NULL);
+    } while (i != NULL && i->state != FOLLOW_COMING && i->state != FOLLOW_AWAY);
+    return i;
+}
+
+static void tell_wait(const struct follow_item *i)
+{
+    const struct index_row *row = follow_order_row(i);
+    char *why =
+        row != NULL && !row->is_paused ? follow_reason_of_item(i) : NULL;
+
+    if (why != NULL) {
+        char *name = spelling_shown(i->name);
+
+        task_tell_wait(i->rule->all->core, i->rule->request,
+                       mem_printf(_("%s: %s"), name, why));
+        free(name);
     }
-    e->text = mem_printf(ngettext("%u file is not up to date: %s",
-                                  "%u files are not up to date: %s", count),
-                         count, reason != NULL ? reason : "");
-    core_post(r->all->core, e);
-    r->request = 0;
-    follows_end_rule(r, 0, NULL);
-    free(reason);
+    free(why);
+}
+
+/* Nothing moves any more. Only accepted files are waited for. */
+static void settle(struct follow_rule *r)
+{
+    const struct follow_item *i = r->accepted != NULL ? find_waiting(r) : NULL;
+
+    if (i == NULL) {
+        end_once(r);
+    } else {
+        tell_wait(i);
+        tell_left(r);
+    }
 }
 
 /* ---- Keeping up --------------------------------------------------------- */
@@ -469,6 +550,10 @@ static bool keep_list(struct follow_rule *r, const struct group *g)
     struct core *c = r->all->core;
     const int64_t age_ms = loop_now_ms(c->loop) - r->listed_ms;
 
+    if (r->needs_stored_list) { /* this checks its signatures */
+        r->needs_stored_list = false;
+        filelist_ask_stored(c->files, r->group, NULL, NULL, NULL);
+    }
     if (r->is_asking || !route_is_open(c, r->group)) {
         r->ask_pause_ms *= r->is_asking;
         /* Directly connected members push what they have, so their counts are
@@ -499,7 +584,7 @@ static void run_rules(struct follows *all, bool is_tick)
         const struct group *g = follow_rule_group(r);
 
         next = TAILQ_NEXT(r, link);
-        if (g == NULL && r->is_once) {
+        if (g == NULL && r->is_once && r->accepted == NULL) {
             follows_end_rule(r, P2P_EACCES, why_no_group(all->core));
         }
         if (g == NULL || filelist_must_wait(all->core->files, r->group)) {
@@ -516,7 +601,7 @@ static void run_rules(struct follows *all, bool is_tick)
             tell_left(r);
         } else if (r->is_once && (is_tick || map_count(r->items) == 0) &&
                    is_settled(r, loop_now_ms(all->core->loop))) {
-            end_once(r);
+            settle(r);
         } else {
             is_waiting |= r->is_once;
         }
@@ -578,11 +663,16 @@ void follows_group_lost(struct core *c, const char *group)
     }
     while ((r = next) != NULL) {
         next = TAILQ_NEXT(r, link);
-        if (r->is_once || !text_equal(r->group, group) ||
-            follow_rule_group(r) != NULL) {
+        if (!text_equal(r->group, group) || follow_rule_group(r) != NULL) {
             continue;
         }
-        if (r->is_leaving) {
+        if (r->accepted != NULL && follow_rule_is_mine(r)) {
+            follow_accepted_delete(r);
+            tell_failure(r, why_no_group(c));
+            follows_end_rule(r, P2P_EACCES, why_no_group(c));
+        } else if (r->is_once) {
+            continue;
+        } else if (r->is_leaving) {
             follow_rule_delete(r);
             follows_end_rule(r, 0, NULL);
         } else {
@@ -626,6 +716,7 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c),
     filelist_set_followed(c->files, is_followed, all);
     follow_timing_open(all);
     follow_rule_load_all(all);
+    follow_accepted_load_all(all);
     location_when_seen(c, on_places_seen, c);
 }
 

@@ -33,9 +33,14 @@ void follows_list(struct core *c, const struct command *command);
 /* Run a `get` of a served directory, as follow_subtree_new() describes it. The
  * files go to their served paths below the command's `path`, as with
  * `follow --once --into`, but deleted files are restored. If the command has
- * `names`, only those items are fetched. */
+ * `names`, only those items are fetched. A screen's request is stored until
+ * its files have arrived (follow_accepted.h). */
 void follows_get_directory(struct core *c, const struct command *command,
                            const char *prefix, const char *path);
+
+/* If a screen has asked for the pending download `row` as a served file,
+ * returns the directory of that request. Otherwise, or for NULL, NULL. */
+const char *follows_tree_of(const struct core *c, const struct index_row *row);
 
 /* Call before any command runs. Records which items the user removes, so that
  * no rule downloads them again, and which groups the user is leaving. */

@@ -20,6 +20,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/place.h"
+#include "engine/sync/follow/follow_accepted.h"
 #include "engine/sync/follow/follow_answer.h"
 #include "engine/sync/follow/follow_continue.h"
 #include "engine/sync/follow/follow_copies.h"
@@ -253,12 +254,24 @@ static struct follow_rule *make_rule(struct pending_follow *p,
     return r;
 }
 
+/* A screen names served files by a prefix. It shows them as accepted at once,
+ * so nobody would repeat the command. */
+static bool is_accepted(const struct pending_follow *p)
+{
+    return p->subtree != NULL && p->task.command->text != NULL;
+}
+
 static void begin_rule(struct pending_follow *p, const struct group *g)
 {
     const struct command *command = p->task.command;
     struct core *c = p->task.core;
+    const bool must_last = is_accepted(p);
     struct follow_rule *before = find_before(p, g), *r = make_rule(p, g);
 
+    if (must_last) {
+        follow_accepted_store(r, filelist_catalog(c->files, r->group),
+                              command_has(command, COMMAND_OPTION_ADOPT));
+    }
     follow_rule_note_group(c, group_roster(g)->group);
     follow_copies_check(r, command);
     if (command_has(command, COMMAND_OPTION_ADOPT)) {
@@ -528,7 +541,13 @@ static void ask_first_list(void *arg)
     struct pending_follow *p = arg;
     const struct command *command = p->task.command;
 
-    if (task_resume(&p->task, 0, NULL)) {
+    if (!task_resume(&p->task, 0, NULL)) {
+        return;
+    }
+    if (is_accepted(p)) { /* the screen shows that list */
+        filelist_ask_stored(p->task.core->files, command->group, NULL,
+                            on_first_list, p);
+    } else {
         (needs_fresh_list(command) ? filelist_ask : filelist_ask_known)(
             p->task.core->files, command->group, command->name, on_first_list,
             p);
@@ -571,6 +590,18 @@ void follows_get_directory(struct core *c, const struct command *command,
     p->has_into = true;
     p->subtree = follow_subtree_new(prefix, path);
     ask_first_list(p);
+}
+
+const char *follows_tree_of(const struct core *c, const struct index_row *row)
+{
+    const struct follow_rule *r = TAILQ_FIRST(&follows_of(c)->rules);
+
+    for (; r != NULL && row != NULL; r = TAILQ_NEXT(r, link)) {
+        if (follow_accepted_awaits(r, row)) {
+            return r->directory;
+        }
+    }
+    return NULL;
 }
 
 /* Whether `unfollow` refers to this rule. The item may no longer be listed, or
@@ -650,11 +681,21 @@ void follows_list(struct core *c, const struct command *command)
     follows_look(c, NULL, (struct rule_look){.request = command->request});
 }
 
+static void note_removal(struct core *c, const struct index_row *row)
+{
+    struct follow_rule *r = TAILQ_FIRST(&follows_of(c)->rules);
+
+    for (; r != NULL && row != NULL; r = TAILQ_NEXT(r, link)) {
+        follow_accepted_note_removal(r, row);
+    }
+}
+
 static void decline(struct core *c, const struct index_row *row)
 {
     if (row != NULL) {
         follow_rule_decline_copy(c, row);
     }
+    note_removal(c, row);
 }
 
 /* An item counts as declined only while it has no row, so marking it does no
@@ -676,7 +717,11 @@ void follows_note_command(struct core *c, const struct command *command)
     if ((command->kind == COMMAND_REMOVE || command->kind == COMMAND_FORGET) &&
         command->name != NULL) {
         (void)transfer_row_of_command(c, command, &row, &(struct err){0});
-        decline(c, row != NULL && row->role == INDEX_MAIN ? row : NULL);
+        if (row != NULL && row->role == INDEX_MAIN) {
+            decline(c, row);
+        } else {
+            note_removal(c, row);
+        }
         decline(c, pending_control_named(c, command));
     }
     while (command->kind == COMMAND_CLEAR &&

@@ -119,6 +119,9 @@ int pending_enqueue(struct core *c, const struct pending_request *w,
         pending_store_drop(o);
         return e->code;
     }
+    if (w->is_paused && o->is_stored) {
+        pending_store_set_paused(o, true);
+    }
     timer_start(o->all->soon, 0);
     return 0;
 }

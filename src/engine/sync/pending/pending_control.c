@@ -133,6 +133,11 @@ static void resume_order(struct pending_item *o, const struct command *command)
     }
 }
 
+void pending_control_resume(const struct index_row *row)
+{
+    resume_order(row->order, NULL);
+}
+
 static void set_sequential(struct pending_item *o,
                            const struct command *command)
 {

@@ -25,6 +25,9 @@ void pending_control_note_copy(struct core *c, const struct index_row *copy);
  * download that is neither running nor stored is dropped. */
 void pending_control_interrupt(struct core *c, uint64_t request);
 
+/* Lets the pending download of `row` go on, if it is paused or has failed. */
+void pending_control_resume(const struct index_row *row);
+
 /* Forgets the pending downloads that have failed; returns their number. */
 unsigned pending_control_clear(struct core *c);
 

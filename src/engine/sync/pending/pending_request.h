@@ -62,7 +62,8 @@ struct pending_request {
      * in the follower's callbacks. */
     const uint8_t *ticket;
     enum pending_scope scope;
-    bool restores; /* download even the files that the user has deleted */
+    bool restores;  /* download even the files that the user has deleted */
+    bool is_paused; /* it waits for `resume` */
 };
 
 /* The follower's answer to admit(). If `e->code` is 0, the item may be
