@@ -332,22 +332,27 @@ void follows_cancel(void *rule)
     struct follow_rule *r = rule;
     const struct follow_item *i;
     size_t cursor = 0;
+    bool drops_files = false;
 
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        const struct index_row *row = follow_order_row(i);
-
-        if (i->state == FOLLOW_COMING && row != NULL && row->order == NULL &&
-            !row->is_paused) {
-            task_set_sequel(r->all->core, r->request, "download");
-        }
-    }
     if (r->accepted != NULL) {
         task_set_sequel(r->all->core, r->request, "download");
         core_reply(r->all->core, r->request, P2P_ECANCELED, _("canceled"));
         r->request = 0;
-    } else {
-        follows_end_rule(r, P2P_ECANCELED, _("canceled"));
+        return;
     }
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        const struct index_row *row = follow_order_row(i);
+        const bool has_begun = row != NULL && row->order == NULL;
+
+        if (i->state == FOLLOW_COMING && has_begun && !row->is_paused) {
+            task_set_sequel(r->all->core, r->request, "download");
+        }
+        drops_files |= r->subtree != NULL && !has_begun && !i->is_skipped;
+    }
+    follows_end_rule(r, P2P_ECANCELED,
+                     drops_files ? _("canceled; repeat the command for the "
+                                     "files that have not begun")
+                                 : _("canceled"));
 }
 
 /* Whether --once should wait for announces to finish. A `wait` command on

@@ -41,7 +41,8 @@ void follows_show(const struct follow_rule *r);
  * with `code` and `text`. */
 void follows_end_rule(struct follow_rule *r, int code, const char *text);
 
-/* Cancel a --once rule. Downloads that have begun continue without it. */
+/* Cancel a --once rule. Downloads that have begun continue without it, and so
+ * do all accepted ones (follow_accepted.h). */
 void follows_cancel(void *rule);
 
 #endif /* P2P_ENGINE_FOLLOWS_INTERNAL_H */
