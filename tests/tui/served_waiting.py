@@ -98,6 +98,18 @@ def after_crash(lab: Lab, anna: Client, bob: Client) -> None:
         screen.wait('files are downloaded')
 
 
+def many_directories(lab: Lab, anna: Client, bob: Client) -> None:
+    """More than the commands that a batch otherwise has under way."""
+    serve(lab, anna, bob, ['raw/%d/%s' % (n, name) for n in range(300) for name in 'ab'])
+    anna.stop()
+    with Stage(lab) as stage:
+        screen = open_group(stage, lab, bob)
+        screen.keys('Home', 'Enter')
+        screen.wait('club › raw/')
+        screen.keys('*', 'd')
+        wait_for_rows(Shell(lab, 'bob'), 600)
+
+
 def user_decides(lab: Lab, anna: Client, bob: Client) -> None:
     names = ['raw/paused', 'raw/removed', 'raw/wanted', 'raw/withdrawn']
     top, user = serve(lab, anna, bob, names), Shell(lab, 'bob')
@@ -149,11 +161,14 @@ def from_a_shell(lab: Lab, anna: Client, bob: Client) -> None:
     for number in signal.SIGINT, signal.SIGKILL:
         before = len(tree(user.home))
         with subprocess.Popen(user.program + ['get', 'club', 'raw'], cwd=user.home,
-                              env=user.environment, stdin=subprocess.DEVNULL) as get:
+                              env=user.environment, stdin=subprocess.DEVNULL,
+                              stderr=subprocess.PIPE, text=True) as get:
             wait_for(lambda count=before: sum(
                 len(names) for _, _, names in os.walk(user.home)) > count, 'another file')
             get.send_signal(number)
-            check(get.wait() != 0, 'an interrupted get fails')
+            said = get.communicate()[1]
+            check(get.returncode != 0, 'an interrupted get fails')
+            check(number == signal.SIGKILL or 'repeat the command' in said, 'and says: ' + said)
     anna.do('limit up off')
     user.expect(0, 'get', 'club', 'raw')
     check(tree(user.home) == tree(top), 'repeating it completes the tree')
@@ -161,7 +176,8 @@ def from_a_shell(lab: Lab, anna: Client, bob: Client) -> None:
 
 def main() -> None:
     require_tmux()
-    run_parts(without_tracker, without_seeder, after_crash, user_decides, from_a_shell)
+    run_parts(without_tracker, without_seeder, after_crash, many_directories, user_decides,
+              from_a_shell)
 
 
 clientlib.run(main)

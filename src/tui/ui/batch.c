@@ -93,12 +93,19 @@ static void on_reply(struct ui *ui, struct ui_request *r, struct event *e)
     send_next(ui);
 }
 
+/* A served directory is answered only when it has arrived, and a download that
+ * waited here would be lost at a restart. */
+static bool may_send(const struct ui_batch *b)
+{
+    return b->sent - b->answered < BATCH_WINDOW ||
+           b->commands[b->sent]->kind == COMMAND_DOWNLOAD_FILE;
+}
+
 static void send_next(struct ui *ui)
 {
     struct ui_batch *b;
 
-    while ((b = ui_unsent_batch(ui)) != NULL &&
-           b->sent - b->answered < BATCH_WINDOW) {
+    while ((b = ui_unsent_batch(ui)) != NULL && may_send(b)) {
         ui_send(ui, b->commands[b->sent++], on_reply)->batch = b;
     }
 }

@@ -9,7 +9,7 @@
 
 enum {
     BATCH_FROM = 10,    /* fewer files are sent without a batch */
-    BATCH_WINDOW = 256, /* most commands that await a reply */
+    BATCH_WINDOW = 256, /* most commands that await a reply, except downloads */
     BATCH_NAMES = 2000, /* most names in one download command */
 };
 
