@@ -215,7 +215,7 @@ TESTED_ELSEWHERE: dict[str, str] = {
     '--only no longer follows renames': 'system/follow/selection_moves.py',
     'follow without --only gets the whole folder': 'system/follow/follow_partial.py',
     'ignore ASCII case': 'system/follow/selection_words.py',
-    'follow refuses both options for your original': 'system/follow/follow_partial.py',
+    'follow refuses both options if it names your original': 'system/follow/follow_partial.py',
     'a followed copy that has vanished or stays behind': 'system/status/follow_backlog.py',
     'a private file that is still published': 'system/compat/private_release.py',
     'a link whose URL is broken': 'system/links/link_addresses.py',
