@@ -146,6 +146,22 @@ bool follows_has_any(const struct core *c)
     return false;
 }
 
+const char *follows_tree_of(const struct core *c, const struct index_row *row)
+{
+    (void)c;
+    (void)row;
+    return NULL;
+}
+
+void follows_get_directory(struct core *c, const struct command *command,
+                           const char *prefix, const char *path)
+{
+    (void)c;
+    (void)command;
+    (void)path;
+    fail_msg("nothing is served, yet %s was asked for", prefix);
+}
+
 static struct pending_item *hold_order(const char *name,
                                        enum pending_cause cause)
 {
