@@ -28,7 +28,7 @@ def share_and_take(carol: Screen, bob: Screen) -> None:
     bob.wait(r'photos \(\+bob\)/.*↑ auto')
     carol.wait(r'photos \(\+bob\)/.*additions')
     carol.type('/bob\n')
-    carol.wait('S Take in', '1 complete copy')
+    carol.wait('S Take in', 'Has it +● bob')
     carol.keys('S', 'Escape')
     bob.wait(r'photos \(\+bob\)/', gone=True)
 
