@@ -290,6 +290,8 @@ class Play:
     def search_zip(self) -> None:
         """The files in a ZIP are not compressed. A link that has ended is replaced."""
         if not self.url:
+            if not self.alice.do('list_files ' + self.group):  # every served file is private
+                return
             name = 'album' * (self.main.mode != 'serve')
             self.url = self.do('link %s %s --local' % (self.group, name))['url']
         try:
