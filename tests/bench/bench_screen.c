@@ -237,8 +237,8 @@ static void open_directory(void)
     start(&p, "--served", "--flood");
     pty_wait_text(&p, "200,000 files", true);
     run_for(&p, SETTLE_MS);
-    pty_send(&p, "Gk");
-    pty_wait_text(&p, "7 of 8", true);
+    pty_send(&p, "g");
+    pty_wait_text(&p, "1 of 8", true);
     for (size_t i = 0; i < STARTS; i++) {
         in[i] = -clock_now_us();
         pty_send(&p, "\r");
@@ -246,7 +246,7 @@ static void open_directory(void)
         in[i] += clock_now_us();
         out[i] = -clock_now_us();
         pty_send(&p, "\177");
-        pty_wait_text(&p, "7 of 8", true);
+        pty_wait_text(&p, "1 of 8", true);
         out[i] += clock_now_us();
     }
     pty_close(&p);
@@ -373,9 +373,9 @@ int main(void)
                   "1 of ");
     key_to_screen("the same, 200,000 files and transfers", "--huge", "g",
                   "1 of ");
-    key_to_screen("the same, served: on directories", "--served", "Gk",
-                  "7 of 8");
-    key_to_screen("the same, served: in a directory", "--served", "Gk\r",
+    key_to_screen("the same, served: on directories", "--served", "g",
+                  "1 of 8");
+    key_to_screen("the same, served: in a directory", "--served", "g\r",
                   "1 of 190,000");
     open_directory();
     keys_on_all_rows();
