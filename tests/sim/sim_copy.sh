@@ -183,6 +183,8 @@ done
 "$sim" --lab 2 1200000340 || exit
 # 1201000046: a kill in the first minutes of a nightly dump.
 "$sim" --lab 2 1201000046 || exit
+# 4007: follow, while another command widens a partial copy.
+"$sim" --all 1 4007 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

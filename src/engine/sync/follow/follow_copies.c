@@ -89,8 +89,10 @@ static void check_copy(struct follow_rule *r, const struct command *command,
                   row->directory, row->file_name);
     }
     /* A rule's selection replaces the copy's exclusions, and with --only also
-     * its list of files. */
-    if (t != NULL && !selection_has(r->words, SELECT_ONLY, NULL) &&
+     * its list of files. The row may lag behind a transfer that has just got
+     * all files selected. */
+    if (t != NULL && transfer_is_partial(t) &&
+        !selection_has(r->words, SELECT_ONLY, NULL) &&
         (!r->has_new_selection || !transfer_choice_is_filter_only(t)) &&
         !gets_all(r, command, f, row)) {
         char *label = catalog_label(filelist_loaded(c->files, r->group), f);
