@@ -110,7 +110,7 @@ def problems_of_text(page, known):
         if span.split()[0] not in known:
             yield '%s: no test runs: %s' % (page, span)
             continue
-        for word in re.findall(r'--[a-z-]+|(?<=^p2ptui )[a-z_]+', span):
+        for word in re.findall(r'(?<!\w)--[a-z-]+|(?<=^p2ptui )[a-z_]+', span):
             if word not in known:
                 yield '%s: %s is unknown, in: %s' % (page, word, span)
 
