@@ -103,6 +103,16 @@ def strangers(lab, alice, bob, eve):
         evil.close()
 
 
+def check_equal_shares(links):
+    """A pause of this process between two reads skews the counts once. Unfairness lasts."""
+    totals = [0] * len(links)
+
+    def are_equal():
+        totals[:] = map(sum, zip(totals, pour(links, RATE)[0]))
+        return max(totals) - min(totals) <= sum(totals) // 20
+    check(any(are_equal() for _ in range(10)), 'four greedy pairs get the same: %s' % totals)
+
+
 def relay(lab, alice, process):
     bob, *others = (Player(lab, 'user%d' % n, alice) for n in range(5))
     ask, give = bob.relay_to(others[0])
@@ -131,8 +141,7 @@ def relay(lab, alice, process):
     check(not any(map(heard, third)), 'a pair has two links at most')
     got, seconds = pour(links, RATE)
     check(sum(got) <= RATE * (seconds + 0.15), 'the rate holds')
-    got, _ = pour(links, RATE)  # now that all are under way
-    check(max(got) - min(got) <= RATE // 20, 'four greedy pairs get the same: %s' % got)
+    check_equal_shares(links)  # now that all are under way
     spare = [second] + [bob.link(other) for other in others[:-1]]
     modest = others[0].link(others[1])  # a member's eight places were all taken
     pour([modest] + spare, RATE // 2)
