@@ -67,5 +67,14 @@ def empty_hard_link(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: 'open' in listed(bob), 'that one, when it is closed')
 
 
+def emptied_while_paused(lab: Lab, anna: Client, bob: Client) -> None:
+    photo = write(Path(lab.path('album/photo')), 'photo')
+    anna.do('share %s club --watch' % photo.parent)
+    anna.do('pause club album')
+    photo.unlink()
+    anna.refused('resume club album', 'io')
+    check(entries(anna, 'unpublished', 'away'), 'status names a folder that cannot be resumed')
+
+
 try_namespace()
-run(lambda: run_parts(moved_with_link, rejoined, empty_hard_link))
+run(lambda: run_parts(moved_with_link, rejoined, empty_hard_link, emptied_while_paused))

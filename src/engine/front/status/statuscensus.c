@@ -283,7 +283,8 @@ static enum lag judge_original(struct core *c, const struct index_row *row)
                    : LAG_UNLISTED;
     }
     if (row->is_away) {
-        return is_watched ? LAGS : LAG_AWAY;
+        /* A watch reports that itself, unless a pause keeps it from sharing. */
+        return is_watched && !row->is_paused ? LAGS : LAG_AWAY;
     }
     if (row->state == INDEX_DAMAGED || row->files_new > 0) {
         if (!is_watched) {
