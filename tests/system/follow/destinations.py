@@ -234,6 +234,19 @@ def get_elsewhere(lab: Lab, anna: Client, bob: Client) -> None:
     check(bob.transfer('set')['path'] == archive, 'even a deleted archive stays the main copy')
 
 
+def restored_outside(lab: Lab, anna: Client, bob: Client) -> None:
+    source, home, archive = lab.path('source'), lab.path('home'), lab.path('archive')
+    publish(lab, anna, bob, DATASET)
+    bob.do('download_file club set %s/' % home)
+    bob.do('follow club --into ' + archive)
+    shutil.rmtree(home + '/set')
+    row, = bob.do('download_file club set %s/' % home)
+    check(row['main'], "a followed copy outside the rule's directory comes back as the main one")
+    arrives(bob, publish(lab, anna, bob, {'new': 13}))
+    check(tree(home) == tree(source) and not os.path.exists(archive + '/set'),
+          'the rule updates it, and makes no copy of its own')
+
+
 def repeated(lab: Lab, anna: Client, bob: Client) -> None:
     def limits(options: str) -> tuple:
         rule, = bob.do('follow club ' + options)
@@ -279,4 +292,5 @@ def makefile(lab: Lab, anna: Client, bob: Client) -> None:
 
 run(lambda: run_parts(beside_an_archive, job_first, job_running, small_job,
                       skipped_by_the_rule, foreign_selection, cleaned, emptied_job,
-                      renamed, swapped, dotted, get_elsewhere, repeated, makefile))
+                      renamed, swapped, dotted, get_elsewhere, restored_outside, repeated,
+                      makefile))

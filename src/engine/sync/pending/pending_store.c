@@ -256,6 +256,14 @@ static bool takes_main_role(const struct pending_item *o)
                                   o->attempt->claim == ITEM_CLAIM_ALWAYS);
 }
 
+/* Whether `o` replaces a missing main copy with a whole one. A rule finds no
+ * copy meanwhile, and orders its own. */
+static bool restores_main_copy(const struct pending_item *o)
+{
+    return o->attempt != NULL && o->attempt->has_forgotten_main &&
+           o->only == NULL;
+}
+
 /* The download of the main copy that is waiting by itself, or NULL. */
 static const struct pending_item *find_waiting(const struct pending_item *o)
 {
@@ -285,7 +293,7 @@ bool pending_store_stays_secondary(const struct pending_item *o)
     if (o->is_followed || o->is_usual) {
         return o->scope == PENDING_SECONDARY_THERE;
     }
-    if (other != NULL && other->is_followed) {
+    if (other != NULL && other->is_followed && !restores_main_copy(o)) {
         return !mounts_is_below(o->target->directory, other->target->directory);
     }
     if (takes_main_role(o)) {
