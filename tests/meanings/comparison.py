@@ -26,7 +26,7 @@ def in_order(rows: list) -> list:
     if all(isinstance(row, dict) and 'name' in row and row.keys() & {'hash', 'computer'}
            for row in rows):
         return sorted(rows, key=lambda row: [
-            str(row.get(field)) for field in ('name', 'path', 'computer_name')])
+            str(row.get(field)).replace('/./', '/') for field in ('name', 'path', 'computer_name')])
     return rows
 
 
