@@ -100,12 +100,12 @@ def judge(site: Site, steps: list[Step], release: Iterator[dict], tree: Iterator
         s = Situation(steps[:count], old[:], new[:],
                       essential_differences(step, old[-1], new[-1]) if has_diverged
                       else comparison.differences(old[-1], new[-1]))
+        for one, _ in corrected:
+            s = without(s, one.entails) if one.entails else s
         applying = [(one, s) for one in corrections
                     if (s.differences or has_diverged) and one.applies(s)]
         for one, _ in applying:
             s = without(s, one.changes)
-        for one, _ in corrected:
-            s = without(s, one.entails) if one.entails else s
         if s.differences:
             return Verdict(count, corrected, s)
         corrected += applying
