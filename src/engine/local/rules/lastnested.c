@@ -308,7 +308,7 @@ bool rules_forget_if_reused(struct rules *r)
 
 int lastnested_open(struct rules *r)
 {
-    const char *value;
+    char *value;
     size_t cursor = 0;
     int rv = 0;
 
