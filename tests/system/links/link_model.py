@@ -115,7 +115,7 @@ class Play:
         self.do(self.alice, 'upload_file %s lab %s' % (top, option))
         self.listed[top.name] = top
         for link in self.links:
-            if is_unrelated and link.maker is self.alice:
+            if is_unrelated:
                 link.items.discard(top.name)
             elif link.maker in self.online():
                 self.judge(link, top)
