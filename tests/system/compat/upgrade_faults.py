@@ -49,6 +49,13 @@ def varies(table: str, key: bytes) -> bool:
     return table == 'members' or (table, key) == ('meta', b'commits')
 
 
+def comparable(table: str, key: bytes, value: bytes) -> bytes:
+    if varies(table, key):
+        return b''
+    is_trash_proof = table == 'copies' and key.startswith(b'u')
+    return bytes(sorted(value)) if is_trash_proof else value  # its files are in no fixed order
+
+
 class Trial:
     """Upgrades copies of one profile. The port is taken, so the program ends after the upgrade."""
 
@@ -84,7 +91,7 @@ class Trial:
             shutil.copy(path, self.copy)
         with contextlib.closing(sqlite3.connect(self.copy / 'profile.db')) as db:
             tables = db.execute("SELECT name FROM sqlite_master WHERE type = 'table'").fetchall()
-            return {(table, key): b'' if varies(table, key) else value
+            return {(table, key): comparable(table, key, value)
                     for table, in tables
                     for key, value in db.execute('SELECT key, value FROM "%s"' % table)}
 
