@@ -175,7 +175,7 @@ static void direct_colors(void **state)
          "[48:2::18:18:18m"},
         {"xterm-direct16", "look.theme=light", "[38:2::0:95:215m",
          "[48:2::255:255:255m"},
-        {"konsole-direct", "look.theme=contrast", "[38;2;0;255;255m",
+        {"vte-direct", "look.theme=contrast", "[38;2;0;255;255m",
          "[48;2;1;1;1m"},
         {"xterm-direct256", "look.theme=dark", "[38;5;252m", "[48;5;233m"},
         {"vte-direct", "look.color=8", "[36m", "[35m"},
