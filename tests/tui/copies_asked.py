@@ -54,6 +54,10 @@ def main() -> None:
         ben.do('seen')
         screen = stage.screen('ben', (120, 35), ('--config', lab.config, '--state-dir', ben.state))
         screen.wait('Files club')
+        # Until the first key, a file that is shared in the screen's first second opens the news.
+        screen.keys('/')
+        screen.wait('Files club /')
+        screen.leave_dialog('Files club /')
         commands_keep_names(lab, screen, ada, ben)
         large_group_drops_names(lab, screen, ada, cleo)
 
