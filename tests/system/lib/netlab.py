@@ -252,9 +252,11 @@ class Router(Host):
         self.run('nft', '-f', '-', input='table ip gone { chain pre {\n'
                  'type filter hook prerouting priority -300\n'
                  'ip daddr %s drop\n}\n}\n' % self.address)
-        self.ip('addr', 'del', self.address + '/24', 'dev', 'wan0')
-        self.address = '11.78.0.%d' % number
+        # miniupnpd 2.3.10 refuses every later mapping once it has seen wan0 without an address.
+        self.run('sysctl', '-qw', 'net.ipv4.conf.wan0.promote_secondaries=1')
+        before, self.address = self.address, '11.78.0.%d' % number
         self.ip('addr', 'add', self.address + '/24', 'dev', 'wan0')
+        self.ip('addr', 'del', before + '/24', 'dev', 'wan0')
 
     def connect(self, host, name='eth0'):
         """A cable of the house, as fast as it gets."""
