@@ -185,6 +185,8 @@ done
 "$sim" --lab 2 1201000046 || exit
 # 4007: follow, while another command widens a partial copy.
 "$sim" --all 1 4007 || exit
+# 245135338: a followed copy is queued behind stalled secondary ones.
+"$sim" --months --keep 1 245135338 || exit
 "$sim" --lab 60 || exit
 "$sim" --keep 24 || exit
 "$sim" --months --keep 30 && "$sim" --months --all 20 || exit

@@ -320,17 +320,23 @@ struct index_row *follow_order_row(const struct follow_item *i)
                : index_wanted(i->rule->all->core->index, i->hash);
 }
 
+const struct index_row *follow_order_active(const struct core *c,
+                                            const struct index_row *row)
+{
+    const struct index_row *active = row != NULL && row->is_standby
+                                         ? index_active(c->index, row->hash)
+                                         : NULL;
+    const bool is_downloading = active != NULL &&
+                                active->state == INDEX_INCOMPLETE &&
+                                !active->is_paused;
+
+    return is_downloading ? active : row;
+}
+
 bool follow_order_is_moving(const struct follow_item *i)
 {
     struct core *c = i->rule->all->core;
-    const struct index_row *row = follow_order_row(i);
-    const struct index_row *active = index_active(c->index, i->hash);
-
-    /* Of two downloads of one version, one waits to copy from the other. */
-    if (row != NULL && row->is_standby && active != NULL &&
-        active->state == INDEX_INCOMPLETE && !active->is_paused) {
-        row = active;
-    }
+    const struct index_row *row = follow_order_active(c, follow_order_row(i));
 
     if (row != NULL && row->transfer != NULL) {
         return !transfer_queue_is_stalled(row->transfer) &&

@@ -7,6 +7,7 @@
 #include "engine/sync/follow/follow_rule.h"
 
 struct catalog_file;
+struct core;
 
 /* Queue the download of `f` if it is due, and otherwise set the item's state
  * and the time for it. `held` is the copy to update, or NULL. A rule with
@@ -28,6 +29,11 @@ void follow_order_ask_consent(struct follow_item *i);
 /* The copy of the item's version that the rule is concerned with, or else its
  * pending download, or NULL. */
 struct index_row *follow_order_row(const struct follow_item *i);
+
+/* Of two downloads of one version, one waits to copy from the other. Returns
+ * the one that `row` waits for, or else `row`, which may be NULL. */
+const struct index_row *follow_order_active(const struct core *c,
+                                            const struct index_row *row);
 
 /* For an item in FOLLOW_COMING: whether its download is running or merely
  * queued, as opposed to stalled. */

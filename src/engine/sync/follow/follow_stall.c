@@ -31,6 +31,14 @@ const struct index_row *follow_stall_copy(const struct follow_item *i)
     return row;
 }
 
+const struct index_row *follow_stall_source(struct core *c,
+                                            const struct index_row *row)
+{
+    return transfer_row_state(c, row) == TRANSFER_QUEUED
+               ? follow_order_active(c, row)
+               : row;
+}
+
 static enum follow_stall stall_of_cause(enum transfer_cause cause,
                                         enum transfer_state state)
 {
@@ -106,6 +114,7 @@ static enum follow_stall stall_of_download(const struct follow_item *i,
     if (row->order == NULL && row->state != INDEX_INCOMPLETE) {
         return STALL_NONE; /* a complete copy is being checked */
     }
+    row = follow_stall_source(c, row);
     state = transfer_row_state(c, row);
     if (waits_for_turn(i, row, state)) {
         return STALL_QUEUED;

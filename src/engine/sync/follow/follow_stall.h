@@ -8,6 +8,7 @@
 
 #include "engine/sync/follow/follow_entry.h"
 
+struct core;
 struct follow_item;
 struct index_row;
 
@@ -15,6 +16,11 @@ struct index_row;
  * NULL. */
 enum follow_stall follow_stall_find(const struct follow_item *i,
                                     const struct index_row *row);
+
+/* The download whose cause holds for `row`. That is `row` itself, unless it is
+ * only queued behind a secondary copy. */
+const struct index_row *follow_stall_source(struct core *c,
+                                            const struct index_row *row);
 
 /* Whether the user wants the item to stay behind, so that it never becomes a
  * problem. */

@@ -129,7 +129,7 @@ static char *explain_download(enum follow_stall stall,
     }
     rows_init(&rows, ROWS_TRANSFERS);
     t = rows_add(&rows);
-    transfer_row_fill(c, row, t);
+    transfer_row_fill(c, follow_stall_source(c, row), t);
     if (stall == STALL_NO_HOLDER && row->is_directory && t->have > 0 &&
         t->reason != NULL) {
         why = mem_printf(
