@@ -1,5 +1,5 @@
 dnl configure.ac for p2ptui and p2p-tracker.
-m4_define([P2P_VERSION], m4_esyscmd_s([if test -f .tarball-version; then cat .tarball-version; else echo 0.10.0; fi]))
+m4_define([P2P_VERSION], m4_esyscmd_s([if test -f .tarball-version; then cat .tarball-version; else echo 0.11.0; fi]))
 AC_PREREQ([2.71])
 AC_INIT([p2ptui], [P2P_VERSION])
 AC_CONFIG_SRCDIR([src/layers])
