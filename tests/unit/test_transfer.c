@@ -1283,6 +1283,23 @@ static void transfer_open_fails(void **state)
     assert_gone();
 }
 
+/* `remove` waits for the tracker's answer, and meanwhile the opening fails. */
+static void transfer_open_fails_during_delayed_removal(void **state)
+{
+    (void)state;
+    adopt(FILEJOB_DOWNLOAD, false, 1);
+    transfer_delay_removal(f.t);
+    transfer_remove_data(f.t, false, 2);
+    assert_answer(1, P2P_ECANCELED);
+    not_opened(P2P_EEXIST);
+    assert_ptr_equal(transfer_find(&f.core, "club", "song"), f.t);
+    assert_waits(2);
+    transfer_continue_removal(f.t, false);
+    assert_answer(2, 0);
+    assert_null(f.on_forgotten);
+    assert_gone();
+}
+
 static void transfer_shut_down(void **state)
 {
     (void)state;
@@ -1498,6 +1515,7 @@ int main(void)
         TEST(transfer_remove_keeps_original),
         TEST(transfer_remove_fails),
         TEST(transfer_open_fails),
+        TEST(transfer_open_fails_during_delayed_removal),
         TEST(transfer_shut_down),
         TEST(transfer_in_any_order),
     };

@@ -502,13 +502,9 @@ static void fail(struct transfer *t, const struct filejob_opened *result)
     int code = result->err.code;
     const char *why = result->err.text;
 
-    if (t->origin != FILEJOB_DISK) {
+    if (t->origin != FILEJOB_DISK && !transfer_is_going(t)) {
         transfer_refuse_all(t, code, why);
-        if (transfer_is_going(t)) { /* what could not be made is gone */
-            core_reply(t->core, t->remove_request, 0, NULL);
-        }
-        transfer_forget(t);
-        return;
+        transfer_move(t, STAGE_REMOVING, NULL);
     }
     if (transfer_is_going(t)) {
         transfer_touch(t);

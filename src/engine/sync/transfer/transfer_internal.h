@@ -35,10 +35,9 @@ void transfer_discard(struct transfer *t);
  * started from may get a row again. */
 void transfer_unlist(struct core *c, struct index_row *row, bool was_update);
 
-/* Free the transfer and remove its row from the index. No job may be
- * running. */
-void transfer_forget(struct transfer *t);
-/* Free the transfer, but leave its row in the index. */
+/* Free the transfer, but leave its row in the index. No job may hold it, unless
+ * the engine is stopping. To end a transfer that may be busy, move it to
+ * STAGE_REMOVING. */
 void transfer_drop(struct transfer *t);
 
 #endif /* P2P_ENGINE_TRANSFER_INTERNAL_H */

@@ -3,6 +3,7 @@
  * are declared in transfer.h and transfer_internal.h. */
 #include "config.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 #include "engine/core/diary/receipt.h"
@@ -31,6 +32,7 @@
 
 void transfer_drop(struct transfer *t)
 {
+    assert(t->jobs == 0 || t->core->is_stopping);
     transfer_tell_opened(t->on_open); /* only when the engine ends */
     transfer_check_end(t);
     transfer_refuse_all(t, P2P_ECANCELED, _("stopped"));
@@ -66,12 +68,20 @@ void transfer_unlist(struct core *c, struct index_row *row, bool was_update)
     }
 }
 
-void transfer_forget(struct transfer *t)
+/* Whether it is a new copy whose first opening has failed. Nothing of it is
+ * stored, and a record under its key belongs to another row. */
+static bool was_never_stored(const struct transfer *t)
+{
+    return t->content == NULL && t->origin != FILEJOB_DISK;
+}
+
+/* Free the transfer and remove its row from the index. */
+static void transfer_forget(struct transfer *t)
 {
     struct index_row *row = t->row;
     struct core *c = t->core;
     const bool was_update =
-        !t->record->complete && transfer_is_going(t) &&
+        !t->record->complete && !was_never_stored(t) &&
         (row->role == INDEX_MAIN || t->data != TRANSFER_DATA_STAYS);
 
     transfer_forget_group_wait(t);
@@ -214,6 +224,11 @@ static void on_forgotten(void *arg, int code, const char *why)
 void transfer_finish_removal(struct transfer *t)
 {
     transfer_move(t, STAGE_FORGETTING, NULL);
+    if (was_never_stored(t)) {
+        core_reply(t->core, t->remove_request, 0, NULL);
+        transfer_forget(t);
+        return;
+    }
     if (t->content == NULL) { /* its files could not be opened */
         item_forget_row(profile_db(t->core->profile), t->row->key);
         core_reply(
