@@ -1133,6 +1133,59 @@ static void transfer_away_and_back(void **state)
     assert_state(TRANSFER_SHARING);
 }
 
+/* A folder of PIECES pieces, whose files are still being opened. */
+static struct transfer *adopt_folder(const char *name, bool complete,
+                                     const struct sample_file *files,
+                                     size_t count)
+{
+    struct item_record *r = mem_calloc(1, sizeof *r);
+
+    r->group = mem_strdup("club");
+    r->name = mem_strdup(name);
+    r->directory = mem_strdup(f.directory);
+    r->file_name = mem_strdup(name);
+    r->manifest = sample_manifest(name, true, PIECE, files, count);
+    r->complete = complete;
+    transfer_adopt(&f.core, r, complete ? FILEJOB_SHARE : FILEJOB_DOWNLOAD,
+                   NULL, 0);
+    f.t = transfer_find(&f.core, "club", name);
+    return f.t;
+}
+
+static void wait_for_file(struct transfer *t, uint32_t file, uint64_t request)
+{
+    struct transfer_ask ask = {
+        .files = bitfield_new((uint32_t)transfer_manifest(t)->file_count)};
+
+    (void)bitfield_set(ask.files, file);
+    transfer_wait_for(t, &ask, request);
+    bitfield_free(ask.files);
+}
+
+/* The next version has more files, and the wanted ones at other indices. */
+static void transfer_pass_waiters_keeps_their_paths(void **state)
+{
+    static const struct sample_file before[] = {{"c", 2 * PIECE},
+                                                {"d", 2 * PIECE}};
+    static const struct sample_file after[] = {
+        {"a", PIECE}, {"b", PIECE}, {"c", PIECE}, {"d", PIECE}};
+    struct transfer *old, *next;
+
+    (void)state;
+    old = adopt_folder("old", false, before, 2);
+    opened(0, false);
+    admitted(0);
+    wait_for_file(old, 0, 1);
+    wait_for_file(old, 1, 2);
+
+    next = adopt_folder("next", true, after, 4);
+    opened(PIECES - 1, false); /* "d" was changed */
+    admitted(0);
+    transfer_pass_waiters(old, next);
+    assert_answer(1, 0);
+    assert_answer(2, P2P_EEXIST);
+}
+
 /* ---- The end ----------------------------------------------------------- */
 
 static void assert_gone(void)
@@ -1508,6 +1561,7 @@ int main(void)
         TEST(transfer_changed_while_sharing),
         TEST(transfer_changed_while_opening),
         TEST(transfer_away_and_back),
+        TEST(transfer_pass_waiters_keeps_their_paths),
         TEST(transfer_remove_while_loading),
         TEST(transfer_remove_while_reverting),
         TEST(transfer_remove_while_opening),

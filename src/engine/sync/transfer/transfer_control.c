@@ -190,8 +190,7 @@ static void want(struct transfer *t)
 
 /* Handle a request that adds no files to the selection. `w` is NULL if nobody
  * waits. */
-static void wait_as_chosen(struct transfer *t, const struct transfer_ask *ask,
-                           struct waiting *w)
+static void wait_as_chosen(struct transfer *t, struct waiting *w)
 {
     if (transfer_is_going(t)) {
         if (w != NULL) {
@@ -204,7 +203,7 @@ static void wait_as_chosen(struct transfer *t, const struct transfer_ask *ask,
         core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
                     _("%s waits: %s"), t->record->name, t->reason);
     } else if (transfer_is_checking(t) || transfer_is_lost(t) || t->is_update ||
-               !transfer_has_changed(t, ask->files)) {
+               !transfer_has_changed(t, w != NULL ? w->paths : NULL)) {
         if (w != NULL || t->row->wish == INDEX_THIS_VERSION) {
             want(t);
         }
@@ -227,7 +226,7 @@ void transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
     has_more |= transfer_choice_change_filter(t, ask->filter_changes);
     t->lacks_files = false;
     if (!has_more) {
-        wait_as_chosen(t, ask, w);
+        wait_as_chosen(t, w);
         return;
     }
     want(t);

@@ -384,8 +384,7 @@ static void end_update(struct transfer *t)
     STAILQ_FOREACH(w, &t->waiters[GOAL_COMPLETE], link)
     {
         if (t->is_update && t->more == NULL) {
-            bitfield_free(w->ask.files);
-            w->ask.files = NULL;
+            w->needs_intact = false;
         }
     }
     t->is_update &= transfer_is_in(t, STAGE_REMOVING); /* its answer says so */

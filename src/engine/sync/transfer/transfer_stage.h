@@ -27,9 +27,12 @@
 struct core;
 struct content;
 struct index_row;
+struct map;
 struct timer;
 struct transfer;
 
+/* A waiter may pass to the transfer of another version, so it keeps no index
+ * into a manifest. */
 struct waiting {
     STAILQ_ENTRY(waiting) link;
     struct transfer *transfer;
@@ -38,8 +41,10 @@ struct waiting {
     enum transfer_scope scope;
     bool was_whole; /* every file was selected and complete when it came */
     bool pauses;    /* its end pauses a download that nobody else awaits */
-    struct transfer_ask ask; /* its members are owned */
-    transfer_reply_fn reply; /* GOAL_SETTLED */
+    struct pending_item *order; /* as in struct transfer_ask */
+    bool needs_intact;          /* it fails if a wanted file was changed here */
+    struct map *paths;          /* the set of wanted files; NULL: all */
+    transfer_reply_fn reply;    /* GOAL_SETTLED */
 };
 
 /* What becomes of the data when it is removed. */

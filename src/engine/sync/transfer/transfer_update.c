@@ -78,7 +78,7 @@ void transfer_update_halt(struct transfer *t)
     struct waiting *w;
 
     while ((w = STAILQ_FIRST(&t->waiters[GOAL_COMPLETE])) != NULL &&
-           w->ask.order == NULL) {
+           w->order == NULL) {
         transfer_refuse_outdated(t, transfer_waiter_take(w));
     }
     transfer_update_retire(t->core, t->row, true);

@@ -38,6 +38,7 @@
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "engine/sync/transfer/transfer_bitrot.h"
@@ -233,7 +234,7 @@ uint64_t transfer_waiter_take(struct waiting *w)
 
     STAILQ_REMOVE(&w->transfer->waiters[w->goal], w, waiting, link);
     task_disown(w->transfer->core, request, w);
-    bitfield_free(w->ask.files);
+    map_free(w->paths, NULL);
     free(w);
     return request;
 }
@@ -246,7 +247,7 @@ static uint64_t transfer_waiter_end(struct waiting *w, int code,
 {
     struct transfer *t = w->transfer;
     struct core *c = t->core;
-    struct pending_item *o = w->ask.order;
+    struct pending_item *o = w->order;
     const bool pauses = w->pauses;
     const uint64_t request = transfer_waiter_take(w);
 
@@ -346,18 +347,19 @@ static bool is_changed(const struct transfer *t, const struct manifest_file *f)
             choice_is_whole(f, storage_skipped(content_storage(t->content))));
 }
 
-bool transfer_has_changed(const struct transfer *t,
-                          const struct bitfield *files)
+bool transfer_has_changed(const struct transfer *t, const struct map *paths)
 {
     const struct item_record *r = t->record;
 
-    if (files == NULL || bitfield_is_full(files) || t->content == NULL ||
+    if (paths == NULL || t->content == NULL ||
         (t->row->role == INDEX_FURTHER && t->record->complete)) {
         return t->is_damaged;
     }
     for (uint32_t i = 0; i < r->manifest->file_count; i++) {
-        if (bitfield_test(files, i) && choice_has(r->chosen, i) &&
-            is_changed(t, &r->manifest->files[i])) {
+        const struct manifest_file *f = &r->manifest->files[i];
+
+        if (choice_has(r->chosen, i) && is_changed(t, f) &&
+            map_get_text(paths, f->path) != NULL) {
             return true;
         }
     }
@@ -431,9 +433,9 @@ static void answer_waiter(struct waiting *w)
 {
     struct transfer *t = w->transfer;
     struct core *c = t->core;
-    const bool is_download = w->ask.order != NULL;
+    const bool is_download = w->order != NULL;
     char *only = is_download && c->pending != NULL
-                     ? mem_strdup(c->pending->get_only(w->ask.order))
+                     ? mem_strdup(c->pending->get_only(w->order))
                      : NULL;
     const uint64_t request = transfer_waiter_end(w, 0, NULL);
 
@@ -461,7 +463,7 @@ void transfer_answer_complete(struct transfer *t)
         transfer_waiter_move(w, GOAL_CHECK);
     } else if (w->scope != SCOPE_NONE && t->is_damaged) {
         transfer_refuse_unfit(t, transfer_waiter_take(w));
-    } else if (w->ask.files != NULL && transfer_has_changed(t, w->ask.files)) {
+    } else if (w->needs_intact && transfer_has_changed(t, w->paths)) {
         transfer_refuse_changed(w);
     } else {
         answer_waiter(w);
@@ -485,7 +487,7 @@ static void cancel_wait(void *waiting)
     struct transfer *t = w->transfer;
     char *text = transfer_stopped_text(t);
 
-    if (!t->row->is_paused && (!t->record->complete || w->ask.order != NULL)) {
+    if (!t->row->is_paused && (!t->record->complete || w->order != NULL)) {
         task_set_sequel(t->core, w->request, "download");
     } else if (transfer_is_checking(t)) {
         task_set_sequel(t->core, w->request, "check");
@@ -523,6 +525,18 @@ struct waiting *transfer_waiter_add(struct transfer *t, enum transfer_goal goal,
     return w;
 }
 
+static struct map *list_paths(const struct manifest *m,
+                              const struct bitfield *files)
+{
+    struct map *paths = map_new();
+
+    for (uint32_t i = bitfield_next_set(files, 0); i != BITFIELD_NONE;
+         i = bitfield_next_set(files, i + 1)) {
+        (void)map_put_text(paths, m->files[i].path, paths);
+    }
+    return paths;
+}
+
 struct waiting *transfer_answer_later(struct transfer *t, uint64_t request,
                                       const struct transfer_ask *ask)
 {
@@ -532,8 +546,11 @@ struct waiting *transfer_answer_later(struct transfer *t, uint64_t request,
         return NULL;
     }
     w = transfer_waiter_add(t, GOAL_COMPLETE, request);
-    w->ask.order = ask->order;
-    w->ask.files = choice_copy(ask->files);
+    w->order = ask->order;
+    w->needs_intact = ask->files != NULL;
+    if (ask->files != NULL && !bitfield_is_full(ask->files)) {
+        w->paths = list_paths(t->record->manifest, ask->files);
+    }
     return w;
 }
 

@@ -11,9 +11,9 @@
 
 #include "engine/sync/transfer/transfer_ask.h"
 
-struct bitfield;
 struct core;
 struct item_record;
+struct map;
 struct storage;
 struct waiting;
 
@@ -38,9 +38,8 @@ void transfer_reply_row(struct transfer *t, uint64_t request);
 struct waiting *transfer_answer_later(struct transfer *t, uint64_t request,
                                       const struct transfer_ask *ask);
 
-/* Has the user changed one of `files` (NULL: any), which therefore stays? */
-bool transfer_has_changed(const struct transfer *t,
-                          const struct bitfield *files);
+/* Has the user changed one of `paths` (NULL: any), which therefore stays? */
+bool transfer_has_changed(const struct transfer *t, const struct map *paths);
 void transfer_refuse_changed(struct waiting *w);
 
 /* For a `verify` that found damage, and a version that is shared no more. */
