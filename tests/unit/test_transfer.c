@@ -7,6 +7,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -30,6 +31,7 @@
 #include "engine/sync/transfer/transfer_unavailable.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_bitrot.h"
+#include "engine/sync/transfer/transfer_heal.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -90,6 +92,7 @@ static struct fixture {
     } replies[REQUESTS];
     uint64_t asked; /* in a walk: the last request */
     unsigned ended;
+    bool has_bitrot;
 } f;
 
 /* ---- The workers ------------------------------------------------------- */
@@ -185,7 +188,7 @@ bool transfer_bitrot_has(const struct transfer *t, uint32_t file,
 bool transfer_bitrot_has_any(const struct transfer *t)
 {
     (void)t;
-    return false;
+    return f.has_bitrot;
 }
 
 char *transfer_bitrot_text(const struct transfer *t, bool is_repaired)
@@ -267,7 +270,7 @@ static void next_stamped(int code)
     memmove(f.stampings, f.stampings + 1,
             f.stamping_count * sizeof f.stampings[0]);
     cb(arg, code, code == 0 ? NULL : "no stamps",
-       code == 0 ? mem_calloc(1, sizeof(struct storage_stamp)) : NULL);
+       code == 0 ? mem_calloc(PIECES + 1, sizeof(struct storage_stamp)) : NULL);
 }
 
 static void stamped(enum filejob_stamps expected, int code)
@@ -1133,10 +1136,10 @@ static void transfer_away_and_back(void **state)
     assert_state(TRANSFER_SHARING);
 }
 
-/* A folder of PIECES pieces, whose files are still being opened. */
-static struct transfer *adopt_folder(const char *name, bool complete,
-                                     const struct sample_file *files,
-                                     size_t count)
+/* A share or an update, of PIECES pieces, that is still being opened. */
+static struct transfer *adopt_files(const char *name, bool complete,
+                                    const struct sample_file *files,
+                                    size_t count)
 {
     struct item_record *r = mem_calloc(1, sizeof *r);
 
@@ -1144,8 +1147,10 @@ static struct transfer *adopt_folder(const char *name, bool complete,
     r->name = mem_strdup(name);
     r->directory = mem_strdup(f.directory);
     r->file_name = mem_strdup(name);
-    r->manifest = sample_manifest(name, true, PIECE, files, count);
+    r->manifest = sample_manifest(name, count > 1, PIECE, files, count);
     r->complete = complete;
+    r->mode = ITEM_FOLLOW;
+    (void)snprintf(r->listing.name, sizeof r->listing.name, "%s", name);
     transfer_adopt(&f.core, r, complete ? FILEJOB_SHARE : FILEJOB_DOWNLOAD,
                    NULL, 0);
     f.t = transfer_find(&f.core, "club", name);
@@ -1172,18 +1177,51 @@ static void transfer_pass_waiters_keeps_their_paths(void **state)
     struct transfer *old, *next;
 
     (void)state;
-    old = adopt_folder("old", false, before, 2);
+    old = adopt_files("old", false, before, 2);
     opened(0, false);
     admitted(0);
     wait_for_file(old, 0, 1);
     wait_for_file(old, 1, 2);
 
-    next = adopt_folder("next", true, after, 4);
+    next = adopt_files("next", true, after, 4);
     opened(PIECES - 1, false); /* "d" was changed */
     admitted(0);
     transfer_pass_waiters(old, next);
     assert_answer(1, 0);
     assert_answer(2, P2P_EEXIST);
+}
+
+static void repair_original(struct core *c, const uint8_t hash[32],
+                            uint64_t request)
+{
+    assert_memory_equal(hash, transfer_hash(f.t), MANIFEST_HASH);
+    core_reply(c, request, 0, NULL);
+}
+
+/* `verify --repair` waits for an update, which a share then replaces. */
+static void transfer_pass_waiters_keeps_their_repair(void **state)
+{
+    static const struct sample_file before = {"old", PIECES * PIECE};
+    static const struct sample_file after = {"next", PIECES * PIECE};
+    struct transfer *old, *next;
+
+    (void)state;
+    old = adopt_files("old", false, &before, 1);
+    opened(0, false);
+    admitted(0);
+    transfer_repair(old, 1, repair_original);
+    admitted(0);
+
+    next = adopt_files("next", true, &after, 1);
+    opened(PIECES, false);
+    admitted(0);
+    transfer_pass_waiters(old, next);
+    f.has_bitrot = true;
+    stamped(FILEJOB_STAMPS_LOOK, 0);
+    verified(1, 0);
+    assert_waits(1);
+    stamped(FILEJOB_STAMPS_HASHED, 0);
+    assert_answer(1, 0);
 }
 
 /* ---- The end ----------------------------------------------------------- */
@@ -1561,6 +1599,7 @@ int main(void)
         TEST(transfer_changed_while_sharing),
         TEST(transfer_changed_while_opening),
         TEST(transfer_away_and_back),
+        TEST(transfer_pass_waiters_keeps_their_repair),
         TEST(transfer_pass_waiters_keeps_their_paths),
         TEST(transfer_remove_while_loading),
         TEST(transfer_remove_while_reverting),

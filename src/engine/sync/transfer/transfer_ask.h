@@ -7,6 +7,7 @@
 #include <stdint.h>
 
 struct bitfield;
+struct core;
 struct pending_item;
 struct transfer;
 
@@ -27,6 +28,8 @@ enum transfer_goal {
 enum transfer_scope { SCOPE_NONE, SCOPE_CHANGED, SCOPE_ALL, SCOPE_REPAIR };
 
 typedef void (*transfer_reply_fn)(struct transfer *t, uint64_t request);
+typedef void (*transfer_repair_fn)(struct core *c, const uint8_t hash[32],
+                                   uint64_t request);
 
 struct transfer_ask {
     /* A pending download that waits together with the command, or without one;

@@ -513,17 +513,27 @@ void transfer_check_opened(struct transfer *t)
 }
 
 /* A running check of all files that nobody has asked for serves, too. */
-void transfer_check_ask(struct transfer *t, enum transfer_scope scope,
-                        uint64_t request)
+struct waiting *transfer_check_enqueue(struct transfer *t,
+                                       enum transfer_scope scope,
+                                       uint64_t request)
 {
     const bool joins = scope >= SCOPE_ALL && transfer_is_checking(t) &&
                        !is_asked(t) && bitfield_count(t->known) == 0;
+    struct waiting *w;
 
     if (transfer_is_going(t)) {
         core_reply(t->core, request, P2P_EBUSY, _("it is being removed"));
-        return;
+        return NULL;
     }
-    transfer_waiter_add(t, joins ? GOAL_VERDICT : GOAL_CHECK, request)->scope =
-        scope;
-    transfer_touch(t);
+    w = transfer_waiter_add(t, joins ? GOAL_VERDICT : GOAL_CHECK, request);
+    w->scope = scope;
+    return w;
+}
+
+void transfer_check_ask(struct transfer *t, enum transfer_scope scope,
+                        uint64_t request)
+{
+    if (transfer_check_enqueue(t, scope, request) != NULL) {
+        transfer_touch(t);
+    }
 }

@@ -22,6 +22,12 @@
 void transfer_check_ask(struct transfer *t, enum transfer_scope scope,
                         uint64_t request);
 
+/* The same, but the caller completes the waiter and calls transfer_touch().
+ * Returns NULL if the request was refused. */
+struct waiting *transfer_check_enqueue(struct transfer *t,
+                                       enum transfer_scope scope,
+                                       uint64_t request);
+
 /* Begin one for all who have asked. */
 void transfer_check(struct transfer *t);
 

@@ -29,8 +29,12 @@ static bool is_repairable(const struct transfer *t)
 void transfer_repair(struct transfer *t, uint64_t request,
                      transfer_repair_fn repair_original)
 {
-    t->repair_original = repair_original;
-    transfer_check_ask(t, SCOPE_REPAIR, request);
+    struct waiting *w = transfer_check_enqueue(t, SCOPE_REPAIR, request);
+
+    if (w != NULL) {
+        w->repair_original = repair_original;
+        transfer_touch(t);
+    }
 }
 
 void transfer_confirm(struct transfer *t, uint64_t request)
@@ -136,7 +140,9 @@ void transfer_heal(struct transfer *t)
     } else if (!transfer_is_at_original(t)) {
         repair_download(t, w);
     } else if (transfer_bitrot_has_any(t)) {
-        t->repair_original(t->core, t->hash, transfer_waiter_take(w));
+        const transfer_repair_fn repair = w->repair_original;
+
+        repair(t->core, t->hash, transfer_waiter_take(w));
     } else {
         char *text = transfer_missing_advise_revert(
             t, mem_strdup(_("this is your original, and the change is not bit "

@@ -8,11 +8,7 @@
 
 #include <stdint.h>
 
-struct core;
-struct transfer;
-
-typedef void (*transfer_repair_fn)(struct core *c, const uint8_t hash[32],
-                                   uint64_t request);
+#include "engine/sync/transfer/transfer_ask.h"
 
 /* `verify --repair`: check all files, repair them, and answer `request`. Bit
  * rot in an original is passed on to `repair_original`. */

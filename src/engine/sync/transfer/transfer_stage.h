@@ -45,6 +45,7 @@ struct waiting {
     bool needs_intact;          /* it fails if a wanted file was changed here */
     struct map *paths;          /* the set of wanted files; NULL: all */
     transfer_reply_fn reply;    /* GOAL_SETTLED */
+    transfer_repair_fn repair_original; /* SCOPE_REPAIR */
 };
 
 /* What becomes of the data when it is removed. */
@@ -194,8 +195,6 @@ struct transfer {
                                check is due */
     struct filejob_verify *verify;
     uint64_t verify_done;
-    void (*repair_original)(struct core *c, const uint8_t hash[32],
-                            uint64_t request);
     bool is_damaged;  /* complete once, but not every piece fits */
     char *unreadable; /* why: pieces could not be read; NULL: changed */
     int unreadable_code;
