@@ -56,6 +56,7 @@ struct loop {
 
 struct wake {
     uv_async_t uv;
+    atomic_bool is_sent; /* and `cb` has not begun since */
     struct loop *loop;
     void (*cb)(void *arg);
     void *arg;
@@ -309,6 +310,7 @@ static void on_async(uv_async_t *handle)
 {
     struct wake *w = handle->data;
 
+    (void)atomic_exchange(&w->is_sent, false); /* pairs with wake_send() */
     w->cb(w->arg);
 }
 
@@ -330,9 +332,14 @@ struct wake *wake_new(struct loop *l, void (*cb)(void *arg), void *arg)
     return w;
 }
 
+/* Before 1.53, libuv merges sends without a memory barrier, so on ARM the last
+ * callback may miss what the sender wrote. The exchanges order the two threads.
+ * A fence would too, but GCC refuses it under ThreadSanitizer. */
 void wake_send(struct wake *w)
 {
-    uv_async_send(&w->uv);
+    if (!atomic_exchange(&w->is_sent, true)) {
+        uv_async_send(&w->uv);
+    }
 }
 
 static void free_wake(uv_handle_t *handle)

@@ -254,6 +254,27 @@ static void wake_send_from_thread(void **state)
     assert_int_equal(f->trace[0], 's');
 }
 
+static void send_again_once(void *arg)
+{
+    struct fixture *f = arg;
+
+    if (f->calls++ == 0) {
+        wake_send(f->wake);
+    } else {
+        loop_stop(f->loop);
+    }
+}
+
+static void wake_send_in_callback_is_not_merged(void **state)
+{
+    struct fixture *f = *state;
+
+    f->wake = wake_new(f->loop, send_again_once, f);
+    wake_send(f->wake);
+    loop_run(f->loop, "test");
+    assert_int_equal(f->calls, 2);
+}
+
 static void on_signal(void *arg, int signal_number)
 {
     struct fixture *f = arg;
@@ -375,6 +396,7 @@ int main(void)
         TEST(loop_now_ms_constant_in_turn),
         TEST(loop_now_ms_follows_frozen_clock),
         TEST(wake_send_from_thread),
+        TEST(wake_send_in_callback_is_not_merged),
         TEST(loop_on_signal_runs),
         TEST(loop_on_signal_limits),
         TEST(watch_free_then_reuse_descriptor),
