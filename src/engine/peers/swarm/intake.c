@@ -186,6 +186,15 @@ static void check_drop(void *arg)
     free(c);
 }
 
+static void room_unref(void *arg)
+{
+    struct room_wait *w = arg;
+
+    if (atomic_fetch_sub(&w->refs, 1) == 1) {
+        free(w);
+    }
+}
+
 void intake_free(struct intake *in)
 {
     size_t cursor = 0;
@@ -197,6 +206,7 @@ void intake_free(struct intake *in)
     timer_free(in->timer);
     if (in->room_wait != NULL) {
         in->room_wait->in = NULL;
+        room_unref(in->room_wait);
     }
     if (in->gathered != NULL) {
         check_drop(in->gathered);
@@ -965,8 +975,9 @@ static void room_done(void *arg)
     struct room_wait *w = arg;
     struct intake *in = w->in;
 
-    free(w);
+    room_unref(w);
     if (in != NULL) {
+        room_unref(in->room_wait);
         in->room_wait = NULL;
         in->ops->on_room(in->arg);
     }
@@ -976,13 +987,14 @@ void intake_await_room(struct intake *in)
 {
     struct disk_job job = {.work = room_work,
                            .done = room_done,
-                           .drop = free,
+                           .drop = room_unref,
                            .class = DISK_URGENT,
                            .device = device_of(in),
                            .waits_for_room = true};
 
     if (in->room_wait == NULL) {
         in->room_wait = mem_calloc(1, sizeof *in->room_wait);
+        atomic_init(&in->room_wait->refs, 2);
         in->room_wait->in = in;
         job.arg = in->room_wait;
         disk_submit(in->port, &job);

@@ -3,6 +3,7 @@
 #ifndef P2P_ENGINE_INTAKE_PARTS_H
 #define P2P_ENGINE_INTAKE_PARTS_H
 
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -65,8 +66,10 @@ struct intake {
     bool flushing;
 };
 
-/* Argument of an empty disk job that completes when the disk queue has room. */
+/* Argument of an empty disk job that completes when the disk queue has room.
+ * The job and the intake each hold a reference, since either may end first. */
 struct room_wait {
+    atomic_uint refs;
     struct intake *in; /* NULL: the intake has been freed */
 };
 
