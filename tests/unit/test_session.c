@@ -17,6 +17,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "crypto/cert.h"
 #include "engine/core/session/session.h"
 #include "engine/core/session/vigil.h"
 #include "engine/local/profile/profile.h"
@@ -480,6 +481,35 @@ static void session_forget_before_answer(void **state)
     assert_int_equal(f->answers[1].times, 0);
 }
 
+static bool has_seen_put(struct fixture *f)
+{
+    return linetracker_count(&f->one, "account.put") > 0;
+}
+
+/* A canceled `register` frees its key and the argument of its callback. */
+static void session_forget_call_with_own_key(void **state)
+{
+    struct fixture *f = *state;
+    struct key *key = key_new();
+
+    f->one.silent_at = "account.put";
+    start(f);
+    run(f, is_ready);
+    session_call_as(f->session, session_pin(f->session), key, "account.put",
+                    NULL, on_answer, &f->answers[1]);
+    run(f, has_seen_put);
+    session_forget(f->session, &f->answers[1]);
+    key_free(key);
+
+    key = key_new();
+    session_call_as(f->session, session_pin(f->session), key, "server.ping",
+                    NULL, on_answer, &f->answers[0]);
+    run(f, is_answered);
+    key_free(key);
+    assert_int_equal(f->answers[0].code, 0);
+    assert_int_equal(f->answers[1].times, 0);
+}
+
 /* The end tells everybody who waits, exactly once. */
 static void session_stop_calls_under_way(void **state)
 {
@@ -762,6 +792,7 @@ int main(void)
         T(session_write_lost_then_refused),
         T(session_call_no_answer),
         T(session_forget_before_answer),
+        T(session_forget_call_with_own_key),
         T(session_stop_calls_under_way),
         T(session_call_broken_answer),
         T(session_call_unknown_protocol),

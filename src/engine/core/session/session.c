@@ -419,15 +419,22 @@ void session_call_to(struct session *s, const char *pin, const char *method,
     }
 }
 
+/* It is freed in the next turn, since this may be one of its callbacks. */
+static void end_guest(struct session *s)
+{
+    s->guest_cb = NULL;
+    uplink_forget(s->guest, s);
+    uplink_stop(s->guest);
+    timer_start(s->tidy, 0);
+}
+
 static void on_guest_answer(void *arg, int code, const char *text,
                             json_t *result)
 {
     struct session *s = arg;
     session_answer_cb cb = s->guest_cb;
 
-    s->guest_cb = NULL;
-    uplink_stop(s->guest);
-    timer_start(s->tidy, 0);
+    end_guest(s);
     cb(s->guest_arg, code, text, result);
 }
 
@@ -552,6 +559,9 @@ void session_forget(struct session *s, const void *arg)
     uplink_forget(s->nowhere, arg);
     uplink_forget(s->gate, arg);
     uplink_forget(s->lobby, arg);
+    if (s->guest_cb != NULL && s->guest_arg == arg) {
+        end_guest(s);
+    }
 }
 
 /* ---- The list ------------------------------------------------------------ */
