@@ -682,6 +682,24 @@ static void session_start_shows_key(void **state)
     assert_int_equal(f->one.seen_count, 1);
 }
 
+/* A logout stops the commands that need the key only after this call. */
+static void session_renew_answers_later(void **state)
+{
+    struct fixture *f = *state;
+
+    log_in(f, &f->one);
+    f->one.silent_at = "account.sessions";
+    start(f);
+    run(f, is_ready);
+    session_call_at(f->session, 0, "account.sessions", NULL, on_answer,
+                    &f->answers[0]);
+    assert_int_equal(profile_log_out(f->profile, NULL), 0);
+    session_renew(f->session);
+    assert_int_equal(f->answers[0].times, 0);
+    run(f, is_answered);
+    assert_int_equal(f->answers[0].code, P2P_ECLOSED);
+}
+
 /* Another tracker learns nothing of the account, and cannot claim it. */
 static void session_start_foreign_tracker(void **state)
 {
@@ -802,6 +820,7 @@ int main(void)
         T(session_call_tracker_comes_back),
         T(session_push_arrives),
         T(session_start_shows_key),
+        T(session_renew_answers_later),
         T(session_start_foreign_tracker),
         T(session_start_emptied_tracker),
         T(session_start_password_is_due),

@@ -786,6 +786,22 @@ void uplink_hurry(struct uplink *u)
     }
 }
 
+/* The same as end_bound(), but in the next turn of the loop. */
+static void expire_bound(struct uplink *u)
+{
+    struct uplink_call *c;
+
+    TAILQ_FOREACH(c, &u->calls, link)
+    {
+        if (c->bound) {
+            c->deadline_ms = loop_now_ms(u->loop);
+        }
+    }
+    arm_deadline(u);
+}
+
+/* No answer comes inside this call: the profile has changed, and those who wait
+ * have not been told yet. */
 void uplink_renew(struct uplink *u)
 {
     const struct deposit *own = uplink_deposit(u);
@@ -800,7 +816,7 @@ void uplink_renew(struct uplink *u)
         u->is_renewing = true;
         drop_conn(u);
         state_move(&u->state, UPLINK_WAITING);
-        end_bound(u, err_text(P2P_ECLOSED));
+        expire_bound(u);
     }
     uplink_hurry(u);
 }
