@@ -264,7 +264,7 @@ static const struct command_row {
     [COMMAND_DISMISS] = {status_dismiss, NEEDS_ENGINE},
     [COMMAND_WATCH] = {do_watch, NEEDS_ENGINE, TRAIT_NO_ITEM},
     [COMMAND_ACK] = {watch_ack, NEEDS_ENGINE},
-    [COMMAND_ATTACH] = {frontcmd_attach, NEEDS_ENGINE},
+    [COMMAND_ATTACH] = {frontcmd_attach, TASK_FRONT},
     [COMMAND_DETACH] = {frontcmd_detach, NEEDS_ENGINE},
     [COMMAND_SETTING] = {do_setting, NEEDS_ENGINE, TRAIT_NO_ITEM},
 };
