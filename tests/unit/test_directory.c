@@ -267,6 +267,46 @@ static void typed_names_open_their_directory(void **state)
 }
 
 /* An item has the directory's name, and a link would be for the whole group. */
+static void open_details_of_found_file(void)
+{
+    struct event *news = rows_event(ROWS_NEWS, EVENT_WHOLE);
+    struct event *found = rows_event(ROWS_FOUND, EVENT_WHOLE);
+
+    transfer("raw--2026--run2.h5", TRANSFER_SHARING, SIZE);
+    stage_post(&s, news);
+    stage_type(&s, ":search run2\r");
+    add(found, "raw--2026--run2.h5", 3);
+    stage_post(&s, found);
+    stage_type(&s, "\r\r");
+    assert_true(stage_shows(&s, "run2.h5"));
+    assert_int_equal(ui->view_id, VIEW_DETAIL);
+}
+
+/* The cursor lands on a directory, and the model has not changed. */
+static void details_close_when_a_command_ends_the_search(void **state)
+{
+    (void)state;
+    open_details_of_found_file();
+    stage_type(&s, ":use dev_team\r");
+    assert_list(">raw/ a--b.txt raw");
+    assert_int_equal(ui->view_id, VIEW_MAIN);
+}
+
+static void details_close_when_the_open_folder_is_gone(void **state)
+{
+    struct event *e = rows_event(ROWS_FILES, EVENT_CHANGES);
+
+    (void)state;
+    add(e, "album", 1)->is_directory = true;
+    stage_post(&s, e);
+    main_state_choose_file(ui, "album");
+    stage_type(&s, "\r:info album\r");
+    assert_true(main_state_is_inside(ui));
+    assert_int_equal(ui->view_id, VIEW_DETAIL);
+    vanish("album");
+    assert_int_equal(ui->view_id, VIEW_MAIN);
+}
+
 static void file_actions_refuse_a_directory(void **state)
 {
     (void)state;
@@ -611,6 +651,8 @@ int main(void)
         TEST(filter_lists_the_topmost_matches),
         TEST(marks_outlast_the_filter_that_found_them),
         TEST(typed_names_open_their_directory),
+        TEST(details_close_when_a_command_ends_the_search),
+        TEST(details_close_when_the_open_folder_is_gone),
         TEST(file_actions_refuse_a_directory),
         TEST(pause_asks_about_the_files_below),
         TEST(follow_proposes_only_the_directory),

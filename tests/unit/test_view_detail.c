@@ -236,6 +236,21 @@ static void detail_view_ends_with_its_file(void **state)
     stage_close(&s);
 }
 
+/* The group is selected by the same update that refills the lists. */
+static void detail_view_ends_when_a_new_group_is_selected(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    screen_ui(s.screen)->new_group = mem_strdup("film-club");
+    stage_post(&s, fixture_groups());
+    assert_true(stage_shows(&s, "━ Files"));
+    assert_string_equal(main_state_group_name(screen_ui(s.screen)),
+                        "film-club");
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -246,6 +261,7 @@ int main(void)
         cmocka_unit_test(detail_view_turns_and_zooms),
         cmocka_unit_test(detail_view_sorts_and_drops_peers),
         cmocka_unit_test(detail_view_ends_with_its_file),
+        cmocka_unit_test(detail_view_ends_when_a_new_group_is_selected),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

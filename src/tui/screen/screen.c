@@ -152,6 +152,7 @@ static void run_setup_commands(struct screen *s)
     const struct tui_setup *setup = s->ui->setup;
 
     while (s->next_command < setup->command_count) {
+        views_update(s->ui);
         perform_line(s->ui, setup->commands[s->next_command++]);
     }
 }
@@ -188,12 +189,14 @@ static void follow_action(struct ui *ui)
         struct command *c = ui->wants_command;
 
         ui->wants_command = NULL;
+        views_update(ui);
         perform_command(ui, c);
     }
     if (ui->wants_line != NULL) {
         char *line = ui->wants_line;
 
         ui->wants_line = NULL;
+        views_update(ui);
         perform_line(ui, line);
         free(line);
     }
@@ -599,6 +602,7 @@ void screen_paste(struct screen *s, const char *text, int64_t now_ms)
     struct dialog *d;
     bool taken = false;
 
+    views_update(s->ui);
     make_way(s, 'a'); /* pasted text is never the key of a page */
     d = ui_dialog(s->ui);
     s->ui->now_ms = now_ms;

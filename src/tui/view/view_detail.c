@@ -51,16 +51,17 @@ static struct detail_view *state_of(const struct ui *ui)
     return ui->view_state[VIEW_DETAIL];
 }
 
-static bool is_same(const char *a, const char *b)
-{
-    return a != NULL && b != NULL && strcmp(a, b) == 0;
-}
-
-/* The file is gone, or another one was chosen. */
+/* The file is gone, or another one was chosen. This tests the row that the
+ * panes draw. An open folder keeps its row, so the model is asked as well. */
 static bool is_over(const struct ui *ui)
 {
-    return !is_same(main_state_group_name(ui), state_of(ui)->group) ||
-           !is_same(main_state_file_name(ui), state_of(ui)->name);
+    const struct detail_view *v = state_of(ui);
+    const struct main_item *row = main_state_item(ui);
+    struct main_item known;
+
+    return row == NULL || !text_equal(row->group, v->group) ||
+           !text_equal(row->name, v->name) ||
+           !main_item_find(ui, v->group, v->name, &known);
 }
 
 bool view_detail_choose(struct ui *ui, const char *group, const char *name)

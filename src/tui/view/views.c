@@ -192,20 +192,27 @@ static void choose_new_group(struct ui *ui)
     ui->new_group = NULL;
 }
 
-void views_update(struct ui *ui)
+static void refill(struct ui *ui)
 {
-    if (!ui->stale) {
-        return;
-    }
     ui->stale = false;
     /* The main view's choice is the group that commands mean, everywhere. */
     main_state_update(ui);
-    if (ui->view->is_over != NULL && ui->view->is_over(ui)) {
-        views_back(ui);
-    } else if (ui->view->update == NULL) {
+    if (ui->view->update == NULL) {
         tables_update(ui, tables_of(ui), 0);
     } else if (ui->view_id != VIEW_MAIN) {
         ui->view->update(ui);
     }
     choose_new_group(ui); /* the lists hold rows of now */
+}
+
+void views_update(struct ui *ui)
+{
+    if (ui->stale) {
+        refill(ui);
+    }
+    /* Always, and last: a command or refill() may have selected another item
+     * although the model is the same. */
+    if (ui->view->is_over != NULL && ui->view->is_over(ui)) {
+        views_back(ui);
+    }
 }

@@ -30,7 +30,8 @@ bool views_marked(const struct ui *ui, size_t *cursor, struct selection *out);
 /* Draw the one that is shown. */
 void views_draw(struct ui *ui, struct canvas *c);
 
-/* The model has changed since the last call: let the views look. */
+/* Refill the lists if the model has changed, and close a view whose item is
+ * gone. Call it before drawing, and before any input or command is handled. */
 void views_update(struct ui *ui);
 
 bool views_key(struct ui *ui, int key); /* false: it means an action */
