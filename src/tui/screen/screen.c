@@ -17,6 +17,7 @@
 #include "tui/view/adopt.h"
 #include "tui/widget/dialog.h"
 #include "tui/terminal/draw.h"
+#include "tui/screen/footer.h"
 #include "tui/form/form.h"
 #include "tui/screen/help.h"
 #include "tui/terminal/key.h"
@@ -812,59 +813,6 @@ static void draw_key_line(struct screen *s, struct canvas *c, int y)
     }
 }
 
-static void draw_below_dialog(struct ui *ui, struct dialog *d, struct canvas *c,
-                              int y)
-{
-    char text[WORDING_SENTENCE];
-
-    if (dialog_takes_status(d, c->width, c->height)) {
-        /* it is drawn over */
-    } else if (d->problem != NULL) {
-        if (statusline_problem(
-                c, y, statusline_extra_rows(ui, c),
-                wording_sentence(d->problem, text, sizeof(text)))) {
-            return;
-        }
-    } else if (dialog_note(d) != NULL && dialog_note_is_same(d)) {
-        draw_cut(c, 1, y, c->width - 1, ROLE_TEXT, dialog_note(d));
-    } else if (dialog_note(d) != NULL) {
-        statusline_say(c, y, NOTICE_INFO, dialog_note(d));
-    } else {
-        statusline_draw(ui, c, y);
-    }
-    statusline_hint(c, y + 1, dialog_hint(d));
-}
-
-static void draw_below_menu(struct screen *s, struct canvas *c, int y)
-{
-    const struct action *a = menu_entry(&s->menu)->action;
-
-    if (a == NULL) {
-        char *contents = menu_contents(&s->menu);
-
-        draw_cut(c, 1, y, c->width - 2, ROLE_TEXT, contents);
-        free(contents);
-        statusline_hint(c, y + 1, _("Enter Open  Up Down Choose  Esc Close"));
-    } else if (!statusline_entry(c, y, a, perform_why_not(s->ui, a))) {
-        statusline_hint(c, y + 1,
-                        s->menu.level > 0
-                            ? _("Up Down Choose  Enter Do it  Esc Back")
-                            : _("Left Right Menu  Up Down Choose  Enter Do"
-                                " it  Letter Jump  Esc Close"));
-    }
-}
-
-static void draw_pending(const struct action *a, struct canvas *c, int y)
-{
-    char title[WORDING_MAX];
-    char *hint = mem_printf(_("Enter %s  Up Down Choose  Esc Cancel"),
-                            wording_title(_(a->label), title, sizeof title));
-
-    statusline_say(c, y, NOTICE_ASK, _("Choose a name, then press Enter."));
-    statusline_hint(c, y + 1, hint);
-    free(hint);
-}
-
 static void draw_below(struct screen *s, struct canvas *c)
 {
     struct ui *ui = s->ui;
@@ -886,14 +834,14 @@ static void draw_below(struct screen *s, struct canvas *c)
             c, y + 1,
             _("Up Down Scroll  Enter Do it  Letters Search  Esc Close"));
     } else if (d != NULL) {
-        draw_below_dialog(ui, d, c, y);
+        footer_draw_dialog(ui, d, c, y);
     } else if (s->prompt.open) {
         statusline_hint(c, y + 1,
                         _("Tab Complete  Up Down History  Enter Run"
                           "  Ctrl-U Clear  Esc Cancel"));
         prompt_draw(&s->prompt, ui, c, y);
     } else if (s->menu.open) {
-        draw_below_menu(s, c, y);
+        footer_draw_menu(ui, &s->menu, c, y);
     } else if (ui->limits.is_open) {
         limitline_draw(ui, c, y);
     } else if (tables_of(ui)->is_typing) {
@@ -904,7 +852,7 @@ static void draw_below(struct screen *s, struct canvas *c)
                 ? _("Enter Search everywhere  Esc Show all")
                 : _("Enter Keep the filter  Esc Show all  Up Down Choose"));
     } else if (groups_state(ui)->pending != NULL) {
-        draw_pending(action_find(groups_state(ui)->pending), c, y);
+        footer_draw_pending(action_find(groups_state(ui)->pending), c, y);
     } else if (s->typed.needs_no_colon) {
         statusline_draw(ui, c, y);
         statusline_hint(c, y + 1,
