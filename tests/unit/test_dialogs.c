@@ -19,6 +19,7 @@
 #include "tests/tui/fixture.h"
 #include "tests/tui/stage.h"
 #include "tui/form/sharing.h"
+#include "tui/widget/browser.h"
 #include "tui/widget/dialog.h"
 #include "tui/terminal/key.h"
 #include "tui/screen/screen.h"
@@ -343,6 +344,23 @@ static void dialogs_share_clicks(void **state)
     screen_click(s.screen, &s.cells, 10, 5, s.now_ms);
     assert_true(stage_shows(&s, "films/"));
     assert_int_equal(screen_ui(s.screen)->dialog_count, 1);
+}
+
+/* Both double clicks are on the ".." of one frame, so only one leads up. */
+static void dialogs_share_click_after_leaving_the_directory(void **state)
+{
+    const struct browser *b;
+
+    (void)state;
+    stage_type(&s, "s");
+    b = ui_dialog(screen_ui(s.screen))->widget_state;
+    free(stage_draw(&s, 80, 24));
+    screen_click(s.screen, &s.cells, 10, 5, s.now_ms);
+    screen_click(s.screen, &s.cells, 10, 5, s.now_ms);
+    assert_string_equal(b->path, "/home/alice");
+    screen_click(s.screen, &s.cells, 10, 5, s.now_ms);
+    screen_click(s.screen, &s.cells, 10, 5, s.now_ms);
+    assert_string_equal(b->path, "/home/alice");
 }
 
 /* ---- Hashing ---------------------------------------------------------- */
@@ -1101,6 +1119,7 @@ int main(void)
         TEST(dialogs_offer_an_author_to_unpublish),
         TEST(dialogs_share_reads_on),
         TEST(dialogs_share_clicks),
+        TEST(dialogs_share_click_after_leaving_the_directory),
         TEST(dialogs_hashing_looks),
         TEST(dialogs_hashing_follows),
         TEST(dialogs_share_folder_is_said),

@@ -17,8 +17,10 @@
 #include "tui/form/form.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/main_state.h"
+#include "tui/screen/menu.h"
 #include "tui/screen/screen.h"
 #include "tui/ui/ui.h"
+#include "tui/widget/dialog.h"
 #include "util/mem.h"
 
 static struct stage stage;
@@ -402,6 +404,236 @@ static void click_everywhere(void **state)
     assert_false(ui()->stopped);
 }
 
+/* ---- Input between two frames ----------------------------------------- */
+
+struct point {
+    int x, y;
+};
+
+/* Draw the frame that the user sees, and return where it has `text`. */
+static struct point see(const char *text)
+{
+    struct point at = {0};
+
+    draw(120, 36);
+    if (!find(text, &at.x, &at.y)) {
+        fail_msg("%s is not on the screen", text);
+    }
+    return at;
+}
+
+static void click_at(struct point at)
+{
+    stage.now_ms += 1000;
+    screen_click(stage.screen, &stage.cells, at.x, at.y, stage.now_ms);
+}
+
+static void assert_mouse_is_ignored(int key, struct point at)
+{
+    const struct tables *v;
+    int focus, row;
+
+    stage_key(&stage, '1');
+    draw(120, 36);
+    stage_key(&stage, key);
+    v = tables_of(ui());
+    focus = v->focus;
+    row = v->table[focus].list.row;
+    click_at(at);
+    screen_wheel(stage.screen, &stage.cells, at.x, at.y, KEY_ARROW_DOWN,
+                 stage.now_ms);
+    assert_ptr_equal(tables_of(ui()), v);
+    assert_int_equal(v->focus, focus);
+    assert_int_equal(v->table[focus].list.row, row);
+    assert_false(v->was_sorted);
+    draw(120, 36);
+}
+
+/* The other views have fewer panes and columns than the main view. */
+static void click_after_a_change_of_view(void **state)
+{
+    static const char *const places[] = {"film-club", "design-notes.pdf",
+                                         "2.2M", "Pieces", "Status"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
+        struct point at;
+
+        stage_key(&stage, '1');
+        at = see(places[i]);
+        for (int key = '2'; key <= '6'; key++) {
+            assert_mouse_is_ignored(key, at);
+        }
+    }
+}
+
+static void click_after_a_key_is_not_lost(void **state)
+{
+    struct point at = see("design-notes.pdf");
+
+    (void)state;
+    stage_type(&stage, "j\t");
+    click_at(at);
+    assert_int_equal(ui()->main->t.focus, MAIN_FILES);
+    assert_string_equal(main_state_file_name(ui()), "design-notes.pdf");
+    at = see("4 Trackers");
+    stage_key(&stage, '2');
+    click_at(at);
+    assert_int_equal(ui()->view_id, VIEW_CLUSTER);
+    at = see("? Help");
+    stage_key(&stage, KEY_TAB);
+    click_at(at);
+    assert_true(stage_shows(&stage, "Letters Search"));
+}
+
+static void click_after_a_dialog_has_opened(void **state)
+{
+    struct point at = see("film-club");
+
+    (void)state;
+    form_message(ui(), "Error", "it has just come");
+    click_at(at);
+    click_at(at);
+    assert_non_null(ui_dialog(ui()));
+    assert_string_equal(main_state_group_name(ui()), "dev_team");
+}
+
+static void click_after_a_dialog_was_replaced(void **state)
+{
+    struct point at;
+
+    (void)state;
+    stage_key(&stage, 'c');
+    at = see("Cancel ]");
+    stage_type(&stage, "\033c");
+    click_at(at);
+    assert_non_null(ui_dialog(ui()));
+}
+
+static void click_after_the_menu_has_closed(void **state)
+{
+    struct point at;
+
+    (void)state;
+    stage_key(&stage, KEY_ALT + 'g');
+    at = see("Create...");
+    stage_key(&stage, KEY_ESCAPE);
+    click_at(at);
+    assert_null(ui_dialog(ui()));
+    assert_false(ui()->main->look.is_open); /* as Enter would do */
+}
+
+static void click_after_another_menu_has_opened(void **state)
+{
+    struct point at;
+
+    (void)state;
+    stage_key(&stage, KEY_ALT + 'g');
+    at = see("Create...");
+    stage_key(&stage, KEY_TAB);
+    click_at(at);
+    assert_true(screen_menu(stage.screen)->open);
+    assert_int_equal(screen_menu(stage.screen)->level, 0);
+}
+
+static void click_on_a_menu_that_a_dialog_interrupted(void **state)
+{
+    struct point at;
+
+    (void)state;
+    stage_key(&stage, KEY_ALT + 'g');
+    at = see("Create...");
+    form_message(ui(), "Error", "it has just come");
+    draw(120, 36);
+    click_at(at);
+    assert_non_null(ui_dialog(ui()));
+}
+
+/* Enter has gone to the other button. */
+static void click_on_an_outdated_hint(void **state)
+{
+    struct point at;
+
+    (void)state;
+    stage_type(&stage, "corchestra");
+    at = see("Enter Create");
+    stage_key(&stage, KEY_BACK_TAB);
+    click_at(at);
+    assert_non_null(ui_dialog(ui()));
+}
+
+static void click_on_a_button_that_was_hidden(void **state)
+{
+    struct point at;
+
+    (void)state;
+    stage_key(&stage, 'c');
+    at = see("Cancel ]");
+    dialog_button(ui_dialog(ui()), FORM_CLOSE)->hidden = true;
+    click_at(at);
+    assert_non_null(ui_dialog(ui()));
+}
+
+static void click_on_a_proposal_that_has_moved(void **state)
+{
+    struct point at;
+
+    (void)state;
+    stage_type(&stage, ":use ");
+    at = see("film-club  ph");
+    stage_key(&stage, 'f');
+    click_at(at);
+    assert_true(stage_shows(&stage, ":use film-club "));
+}
+
+static void click_on_a_namesake_in_another_group(void **state)
+{
+    struct point at = see("design-notes.pdf");
+    struct event *e = fixture_files();
+
+    (void)state;
+    stage_type(&stage, ":use film-club\r");
+    mem_set_string(&e->group, "film-club");
+    for (size_t i = 0; i < e->rows.count; i++) {
+        mem_set_string(&e->rows.files[i].group, "film-club");
+    }
+    stage_post(&stage, e);
+    main_state_choose_file(ui(), "firmware_0.9.bin");
+    click_at(at);
+    assert_string_equal(main_state_file_name(ui()), "firmware_0.9.bin");
+}
+
+static void click_twice_on_a_file_that_is_gone(void **state)
+{
+    struct point at = see("old-roadmap.odp");
+    struct event *e = event_new(EVENT_ROWS);
+
+    (void)state;
+    click_at(at);
+    rows_init(&e->rows, ROWS_FILES);
+    e->group = mem_strdup("dev_team");
+    stage_post(&stage, e);
+    click_at(at);
+    assert_non_null(main_state_item(ui()));
+    assert_false(ui()->main->look.is_open);
+}
+
+static void click_on_a_notice_that_has_moved(void **state)
+{
+    const struct model_notice *chosen;
+    struct point at;
+
+    (void)state;
+    stage_post(&stage, fixture_notice(NOTICE_INFO, 3, "the older one"));
+    stage_post(&stage, fixture_notice(NOTICE_INFO, 2, "the newer one"));
+    stage_key(&stage, '5');
+    at = see("older one");
+    stage_post(&stage, fixture_notice(NOTICE_INFO, 1, "the newest one"));
+    click_at(at);
+    chosen = tables_chosen(tables_of(ui()), 0);
+    assert_string_equal(chosen->text, "the older one");
+}
+
 #define ON_STAGE(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
 static void click_on_heading_and_tab(void **state)
@@ -447,6 +679,19 @@ int main(void)
         ON_STAGE(click_on_proposal),
         ON_STAGE(mouse_is_let_go_on_pages_to_copy),
         ON_STAGE(click_everywhere),
+        ON_STAGE(click_after_a_change_of_view),
+        ON_STAGE(click_after_a_key_is_not_lost),
+        ON_STAGE(click_after_a_dialog_has_opened),
+        ON_STAGE(click_after_a_dialog_was_replaced),
+        ON_STAGE(click_after_the_menu_has_closed),
+        ON_STAGE(click_after_another_menu_has_opened),
+        ON_STAGE(click_on_a_menu_that_a_dialog_interrupted),
+        ON_STAGE(click_on_an_outdated_hint),
+        ON_STAGE(click_on_a_button_that_was_hidden),
+        ON_STAGE(click_on_a_proposal_that_has_moved),
+        ON_STAGE(click_on_a_namesake_in_another_group),
+        ON_STAGE(click_twice_on_a_file_that_is_gone),
+        ON_STAGE(click_on_a_notice_that_has_moved),
         ON_STAGE(click_on_heading_and_tab),
         ON_STAGE(mouse_leaves_the_log_as_it_came),
     };

@@ -557,6 +557,12 @@ static void widget_click(void *state, int row)
     browser_click(state, row);
 }
 
+static uint64_t widget_row_id(const void *state, int part, int row)
+{
+    (void)part;
+    return browser_row_id(state, row);
+}
+
 static bool widget_opens(void *state)
 {
     return browser_enter_opens(state);
@@ -586,6 +592,7 @@ const struct dialog_widget form_browser_widget = {
     .key = widget_key,
     .paste = widget_paste,
     .click = widget_click,
+    .row_id = widget_row_id,
     .opens = widget_opens,
     .tick = widget_tick,
     .wants_tick = widget_wants_tick,

@@ -71,12 +71,29 @@ const struct menu_item *menu_entry(const struct menu *m)
     return &m->lists[m->level].items[m->lists[m->level].entry];
 }
 
-void menu_choose(struct menu *m, int level, int entry)
+static uint64_t entry_id(const void *arg, int level, int entry)
 {
-    if (level <= m->level && entry < m->lists[level].count) {
-        m->level = level;
-        m->lists[level].entry = entry;
+    const struct menu *m = arg;
+    const struct menu_item *item;
+
+    if (level > m->level || entry >= m->lists[level].count) {
+        return HIT_NO_ID;
     }
+    item = &m->lists[level].items[entry];
+    return hit_id(hit_id(m->which, NULL),
+                  item->action != NULL ? item->action->id : item->label);
+}
+
+bool menu_choose(struct menu *m, const struct hit *hit)
+{
+    int entry = hit_row_now(hit, entry_id, m);
+
+    if (entry == HIT_NO_ROW) {
+        return false;
+    }
+    m->level = hit->target;
+    m->lists[m->level].entry = entry;
+    return true;
 }
 
 char *menu_contents(const struct menu *m)
@@ -300,7 +317,8 @@ static void draw_entries(struct menu *m, int level, struct canvas *c,
             draw_chosen(&inner, y, level == m->level);
             canvas_cursor(&inner, 0, y, false);
         }
-        canvas_hit(&inner, 0, y, inner.width, 1, HIT_ENTRY, level, i);
+        canvas_hit_row(&inner, 0, y, inner.width, HIT_ENTRY, level, i,
+                       entry_id(m, level, i));
     }
 }
 

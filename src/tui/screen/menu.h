@@ -9,6 +9,7 @@
 #include "tui/screen/menu_table.h"
 
 struct canvas;
+struct hit;
 struct ui;
 
 struct menu {
@@ -34,8 +35,8 @@ enum action_menu menu_of_letter(int key);
 /* Returns the action to run; NULL for none (yet). */
 const struct action *menu_key(struct menu *m, int key);
 
-/* Point at an entry of the list of this level. */
-void menu_choose(struct menu *m, int level, int entry);
+/* Point at the entry that was clicked; false if it is no longer shown. */
+bool menu_choose(struct menu *m, const struct hit *hit);
 
 /* The entry that the menu points at. */
 const struct menu_item *menu_entry(const struct menu *m);

@@ -61,13 +61,29 @@ static void complete_now(struct prompt *p, struct ui *ui)
     complete_close(&k);
 }
 
-void prompt_choose(struct prompt *p, struct ui *ui, int proposal)
+static uint64_t proposal_id(const void *arg, int list, int n)
+{
+    const struct complete *k = arg;
+
+    (void)list;
+    if ((size_t)n >= k->count) {
+        return HIT_NO_ID;
+    }
+    return hit_id(HIT_NO_ID,
+                  k->action == NULL ? k->commands[n]->command : k->words[n]);
+}
+
+void prompt_choose(struct prompt *p, struct ui *ui, const struct hit *hit)
 {
     struct complete k;
-    char *line;
+    char *line = NULL;
+    int proposal;
 
     complete_line(ui, p->edit.text, &k);
-    line = complete_choose(&k, p->edit.text, (size_t)proposal);
+    proposal = hit_row_now(hit, proposal_id, &k);
+    if (proposal != HIT_NO_ROW) {
+        line = complete_choose(&k, p->edit.text, (size_t)proposal);
+    }
     if (line != NULL) {
         edit_set(&p->edit, line);
     }
@@ -173,7 +189,8 @@ static int draw_words(struct canvas *c, int x, int y, const struct complete *k,
         used = draw_name(c, x, y, c->width - x - 1, ROLE_TEXT, k->words[i]);
 
         if (live) {
-            canvas_hit(c, x, y, used, 1, HIT_WORD, 0, (int)i);
+            canvas_hit_row(c, x, y, used, HIT_WORD, 0, (int)i,
+                           proposal_id(k, 0, (int)i));
         }
         x += used + 2;
     }
@@ -269,7 +286,7 @@ static void draw_commands(const struct ui *ui, const struct complete *k,
 
     for (i = 0; i < r->commands; i++) {
         draw_command(c, i, k->commands[i]);
-        canvas_hit(c, 0, i, c->width, 1, HIT_WORD, 0, i);
+        canvas_hit_row(c, 0, i, c->width, HIT_WORD, 0, i, proposal_id(k, 0, i));
     }
     if (r->places && draw_places(ui, c, i, k->commands[0])) {
         i++;

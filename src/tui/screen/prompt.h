@@ -9,6 +9,7 @@
 #include "tui/widget/typed.h"
 
 struct canvas;
+struct hit;
 struct ui;
 
 struct prompt {
@@ -23,8 +24,8 @@ void prompt_close(struct prompt *p);
 void prompt_open(struct prompt *p, const char *text);
 void prompt_key(struct prompt *p, struct ui *ui, int key);
 
-/* Put a proposal that is shown into the line. */
-void prompt_choose(struct prompt *p, struct ui *ui, int proposal);
+/* Put the proposal that was clicked into the line, if it still is one. */
+void prompt_choose(struct prompt *p, struct ui *ui, const struct hit *hit);
 
 /* The line in row `y` and the proposals above it. */
 void prompt_draw(struct prompt *p, struct ui *ui, struct canvas *c, int y);

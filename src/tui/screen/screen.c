@@ -19,6 +19,7 @@
 #include "tui/terminal/draw.h"
 #include "tui/screen/footer.h"
 #include "tui/form/form.h"
+#include "tui/screen/frame_context.h"
 #include "tui/screen/help.h"
 #include "tui/terminal/key.h"
 #include "tui/widget/layout.h"
@@ -61,6 +62,7 @@ struct screen {
     size_t next_command; /* of the setup's */
     struct hit clicked;  /* last, with no key since */
     bool has_clicked;    /* anywhere, with no key since */
+    struct frame_context shown; /* of the last frame */
 };
 
 struct ui *screen_ui(struct screen *s)
@@ -649,32 +651,66 @@ static uint64_t row_id(const void *arg, int list, int row)
     return tables_row_id(arg, list, row);
 }
 
+static struct frame_context context_now(const struct screen *s)
+{
+    return frame_context_of(s->ui, (s->help.open ? OVERLAY_HELP : 0U) |
+                                       (s->menu.open ? OVERLAY_MENU : 0U) |
+                                       (s->prompt.open ? OVERLAY_PROMPT : 0U));
+}
+
+/* What the last frame showed at a cell. False if that has another meaning by
+ * now. */
+static bool find_hit(struct screen *s, const struct cells *shown, int x, int y,
+                     struct hit *hit)
+{
+    struct frame_context now;
+
+    views_update(s->ui);
+    now = context_now(s);
+    *hit = hits_at(&shown->hits, x, y);
+    return frame_context_keeps(&s->shown, &now, hit);
+}
+
+/* A place without an id is a square of the grid, which a key may have zoomed,
+ * or lies below the last row. */
+static int clicked_row(const struct screen *s, const struct hit *hit)
+{
+    if (hit->id != HIT_NO_ID) {
+        return hit_row_now(hit, row_id, s->ui);
+    }
+    if (s->ui->view->panes[hit->target].click == NULL ||
+        s->ui->keys != s->shown.keys) {
+        return HIT_NO_ROW;
+    }
+    return hit->row;
+}
+
 /* Every click is a key, a choice, or a choice and Enter. */
 static void click_list(struct screen *s, const struct hit *hit, bool again)
 {
-    views_update(s->ui);
-    if (again && hit->row != HIT_NO_ROW) {
+    int row = clicked_row(s, hit);
+
+    tables_click(s->ui, hit->target, row, hit->column);
+    if (again && row != HIT_NO_ROW && tables_has_focus(s->ui, hit->target)) {
         dispatch(s, KEY_RETURN);
-    } else {
-        tables_click(s->ui, hit->target, hit_row_now(hit, row_id, s->ui),
-                     hit->column);
     }
 }
 
-static void click_dialog(struct screen *s, const struct hit *hit, bool again)
+static void click_dialog(struct screen *s, struct hit hit, bool again)
 {
     struct ui *ui = s->ui;
     struct dialog *d = ui_dialog(ui);
 
-    if (d == NULL) {
-        return;
-    }
     if (page_of(d) != NULL) {
-        page_click(page_of(d), hit->target);
+        page_click(page_of(d), hit.target);
         return;
     }
-    press(ui, d, dialog_click(d, hit, ui->now_ms));
-    if (again && ui_dialog(ui) == d && dialog_click_again(d, hit)) {
+    if (!dialog_find_hit(d, &hit)) {
+        return;
+    }
+    press(ui, d, dialog_click(d, &hit, ui->now_ms));
+    if (again && hit.row != HIT_NO_ROW && ui_dialog(ui) == d &&
+        dialog_click_again(d, &hit)) {
         dispatch(s, KEY_RETURN);
     }
 }
@@ -690,26 +726,26 @@ static void follow_click(struct screen *s, const struct hit *hit, bool again)
         tables_sort(s->ui, hit->target, hit->target == v->sort && !v->reverse);
         break;
     case HIT_KEY:
+    case HIT_TAB:
         screen_key(s, hit->target, s->ui->now_ms);
         break;
     case HIT_LIST:
         click_list(s, hit, again);
         break;
     case HIT_MENU:
-        views_update(s->ui);
         menu_open(&s->menu, (enum action_menu)hit->target, s->ui);
         break;
     case HIT_ENTRY:
-        views_update(s->ui);
-        menu_choose(&s->menu, hit->target, hit->row);
-        dispatch(s, KEY_RETURN);
+        if (menu_choose(&s->menu, hit)) {
+            dispatch(s, KEY_RETURN);
+        }
         break;
     case HIT_PART:
     case HIT_BUTTON:
-        click_dialog(s, hit, again);
+        click_dialog(s, *hit, again);
         break;
     case HIT_WORD:
-        prompt_choose(&s->prompt, s->ui, hit->row);
+        prompt_choose(&s->prompt, s->ui, hit);
         break;
     case HIT_NOTHING:
         break;
@@ -725,13 +761,17 @@ static bool is_same_row(const struct hit *hit, const struct screen *s)
 void screen_click(struct screen *s, const struct cells *shown, int x, int y,
                   int64_t now_ms)
 {
-    struct hit hit = hits_at(&shown->hits, x, y);
-    bool again = hit.kind == s->clicked.kind &&
-                 hit.target == s->clicked.target && is_same_row(&hit, s);
+    struct hit hit;
+    bool again;
 
     s->ui->now_ms = now_ms;
     s->ui->dirty = true;
     s->ui->urgent = true;
+    if (!find_hit(s, shown, x, y, &hit)) {
+        return;
+    }
+    again = hit.kind == s->clicked.kind && hit.target == s->clicked.target &&
+            is_same_row(&hit, s);
     toast_seen(&s->ui->toast, now_ms);
     follow_click(s, &hit, again);
     s->clicked = hit;
@@ -746,13 +786,16 @@ void screen_click(struct screen *s, const struct cells *shown, int x, int y,
 void screen_wheel(struct screen *s, const struct cells *shown, int x, int y,
                   int key, int64_t now_ms)
 {
-    struct hit hit = hits_at(&shown->hits, x, y);
-    struct dialog *d = ui_dialog(s->ui);
+    struct hit hit;
+    struct dialog *d;
     int i;
 
     s->ui->now_ms = now_ms;
+    if (!find_hit(s, shown, x, y, &hit)) {
+        return;
+    }
+    d = ui_dialog(s->ui);
     if (hit.kind == HIT_LIST) {
-        views_update(s->ui);
         tables_click(s->ui, hit.target, HIT_NO_ROW, 0);
     } else if (d != NULL && dialog_click_again(d, &hit)) {
         d->focus = hit.target;
@@ -883,7 +926,7 @@ static int top_page(const struct ui *ui)
     return i;
 }
 
-void screen_draw(struct screen *s, struct cells *cells)
+static void draw_all(struct screen *s, struct cells *cells)
 {
     struct ui *ui = s->ui;
     struct canvas all = canvas_all(cells, ui->tier);
@@ -932,7 +975,9 @@ void screen_draw(struct screen *s, struct cells *cells)
         canvas_hit_nothing(&all);
         dialog_draw(ui->dialogs[i], &above);
     }
-    if (s->menu.open) {
+    /* A dialog that an event has opened takes the keys, also those of clicks.
+     */
+    if (s->menu.open && ui->dialog_count == 0) {
         menu_draw(&s->menu, &all);
     }
     if (s->help.open) {
@@ -944,5 +989,16 @@ void screen_draw(struct screen *s, struct cells *cells)
             canvas_inside(&all, 0, top.height + has_problem, all.width, extra);
         canvas_clear(&above);
         draw_below(s, &all);
+    }
+}
+
+void screen_draw(struct screen *s, struct cells *cells)
+{
+    struct frame_context before = s->shown;
+
+    draw_all(s, cells);
+    s->shown = context_now(s); /* afterwards: drawing may move the focus */
+    if (!frame_context_is_same_view(&before, &s->shown)) {
+        s->clicked.kind = HIT_NOTHING; /* the next click is not a second one */
     }
 }

@@ -31,7 +31,8 @@ void screen_paste(struct screen *s, const char *text, int64_t now_ms);
 void screen_tick(struct screen *s, int64_t now_ms);
 
 /* A click on a cell of what was drawn last, or a turn of the wheel there:
- * `key` is KEY_ARROW_UP or KEY_ARROW_DOWN. */
+ * `key` is KEY_ARROW_UP or KEY_ARROW_DOWN. It is dropped if the cell has
+ * another meaning by now (frame_context.h). */
 void screen_click(struct screen *s, const struct cells *shown, int x, int y,
                   int64_t now_ms);
 void screen_wheel(struct screen *s, const struct cells *shown, int x, int y,

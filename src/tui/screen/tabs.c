@@ -76,7 +76,7 @@ static int draw_tab(const struct ui *ui, struct canvas *c, int x, int tab,
     }
     phrase_draw(&p, c, x, 0, p.width);
     canvas_ground(c, x, 0, here ? p.width : 0, ROLE_TAB);
-    canvas_hit_key(c, x, 0, p.width, '1' + tab);
+    canvas_hit(c, x, 0, p.width, 1, HIT_TAB, '1' + tab, HIT_NO_ROW);
     return p.width;
 }
 
@@ -85,7 +85,7 @@ static int draw_tabs(const struct ui *ui, struct canvas *c, int named)
     int x = 4 + canvas_text(c, 3, 0, c->width, ROLE_TEXT, _("Menu"));
 
     canvas_put(c, 1, 0, 'm', ROLE_FRAME);
-    canvas_hit_key(c, 0, 0, x, 'm');
+    canvas_hit(c, 0, 0, x, 1, HIT_TAB, 'm', HIT_NO_ROW);
     for (int tab = 0; tab < TABS; tab++) {
         x += draw_tab(ui, c, x, tab, named);
     }

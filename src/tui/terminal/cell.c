@@ -394,19 +394,30 @@ void canvas_cursor(struct canvas *c, int x, int y, bool shown)
     c->cells->cursor_shown = shown;
 }
 
-void canvas_hit(struct canvas *c, int x, int y, int width, int height,
-                enum hit_kind kind, int target, int row)
+static void add_hit(struct canvas *c, int x, int y, int width, int height,
+                    struct hit what)
 {
-    struct hit_area area = {
-        .what = {.kind = kind, .target = target, .row = row},
-        .x = c->x + x,
-        .y = c->y + y};
+    struct hit_area area = {.what = what, .x = c->x + x, .y = c->y + y};
 
     area.left = larger(area.x, c->clip_left);
     area.top = larger(area.y, c->clip_top);
     area.right = smaller(area.x + width, c->clip_right);
     area.bottom = smaller(area.y + height, c->clip_bottom);
     hits_add(&c->cells->hits, &area);
+}
+
+void canvas_hit(struct canvas *c, int x, int y, int width, int height,
+                enum hit_kind kind, int target, int row)
+{
+    add_hit(c, x, y, width, height,
+            (struct hit){.kind = kind, .target = target, .row = row});
+}
+
+void canvas_hit_row(struct canvas *c, int x, int y, int width,
+                    enum hit_kind kind, int target, int row, uint64_t id)
+{
+    add_hit(c, x, y, width, 1,
+            (struct hit){.kind = kind, .target = target, .row = row, .id = id});
 }
 
 void canvas_hit_key(struct canvas *c, int x, int y, int width, int key)

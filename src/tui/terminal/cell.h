@@ -118,6 +118,10 @@ void canvas_cursor(struct canvas *c, int x, int y, bool shown);
 void canvas_hit(struct canvas *c, int x, int y, int width, int height,
                 enum hit_kind kind, int target, int row);
 
+/* The same for one row that may move before the click; `id` is its hit_id(). */
+void canvas_hit_row(struct canvas *c, int x, int y, int width,
+                    enum hit_kind kind, int target, int row, uint64_t id);
+
 /* The words of a key: a click on them presses it. KEY_NONE: nothing. */
 void canvas_hit_key(struct canvas *c, int x, int y, int width, int key);
 

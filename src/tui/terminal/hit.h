@@ -14,6 +14,7 @@
 enum hit_kind {
     HIT_NOTHING, /* a surface: what lies below does not answer */
     HIT_KEY,     /* the same as pressing the key `target` */
+    HIT_TAB,     /* likewise, for a key that means the same in every view */
     HIT_LIST,    /* row `row` of the view's list `target`; HIT_NO_ROW: only
                     the list, which takes the focus */
     HIT_SORT,    /* the heading of the view's column `target` */

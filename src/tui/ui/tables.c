@@ -356,6 +356,7 @@ void tables_forget(struct tables *v, int pane)
     t->key = NULL;
     mem_set_string(&t->kept_key, NULL);
     t->was_chosen = false;
+    t->generation++;
     t->list = (struct list){.page = t->list.page};
 }
 
@@ -569,11 +570,18 @@ void tables_click(struct ui *ui, int pane, int row, int column)
 uint64_t tables_row_id(const struct ui *ui, int pane, int row)
 {
     const struct tables *v = tables_of(ui);
-    char *key = row >= v->table[pane].count
-                    ? NULL
-                    : key_of(&v->view->panes[pane], v->table[pane].rows[row]);
-    uint64_t id = key == NULL ? HIT_NO_ID : hit_id(HIT_NO_ID, key);
+    const struct table *t = &v->table[pane];
+    char *key;
+    uint64_t id;
 
+    if (row >= t->count) {
+        return HIT_NO_ID;
+    }
+    /* A notice has no key, but keeps its address in the model's ring. */
+    key = v->view->panes[pane].placed
+              ? mem_printf("%p", t->rows[row])
+              : key_of(&v->view->panes[pane], t->rows[row]);
+    id = hit_id(hit_id(t->generation, NULL), key);
     free(key);
     return id;
 }

@@ -92,6 +92,9 @@ struct table {
     bool was_chosen; /* by somebody, not for being the first */
     int y;           /* of its first row on the screen; 0: it was not drawn */
     char *key;       /* of the chosen row; NULL: nothing yet */
+    /* Counts tables_forget(): after it the pane holds another list, in which
+     * the same key is another row. */
+    unsigned generation;
 
     /* Of a pane with a source: it owns `rows`, and was made for these. */
     struct rowlist kept;
@@ -184,7 +187,7 @@ bool tables_key(struct ui *ui, int key); /* false: it means an action */
 void tables_click(struct ui *ui, int pane, int row, int column);
 
 /* Who stands in a row (hit_id()): a click means whom it was made on, also when
- * the list has been sorted anew since. HIT_NO_ID: its place is all there is. */
+ * the list has been sorted anew since. HIT_NO_ID: there is no such row. */
 uint64_t tables_row_id(const struct ui *ui, int pane, int row);
 
 unsigned tables_contexts(const struct ui *ui); /* of the pane in use */

@@ -633,6 +633,7 @@ void ui_open(struct ui *ui, struct dialog *d)
         dialog_free(d);
         return;
     }
+    d->serial = ++ui->dialogs_opened;
     ui->dialogs[ui->dialog_count++] = d;
     ui->dirty = true;
 }

@@ -97,6 +97,7 @@ struct ui {
     char *visited;               /* the group whose files were shown; or NULL */
     struct dialog *dialogs[UI_DIALOGS]; /* owned; the last is on top */
     int dialog_count;
+    unsigned long dialogs_opened;
     struct ui_request *requests;
     struct ui_batch *batches; /* owned; newest first */
     struct command **unsent;  /* owned; from unsent_first on they wait until the

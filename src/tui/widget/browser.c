@@ -7,6 +7,7 @@
 #include <string.h>
 #include <wctype.h>
 
+#include "tui/terminal/hit.h"
 #include "tui/terminal/key.h"
 #include "tui/widget/dircount.h"
 #include "tui/widget/dropped.h"
@@ -743,6 +744,14 @@ bool browser_paste(struct browser *b, const char *text)
     }
     free(missing);
     return taken;
+}
+
+uint64_t browser_row_id(const struct browser *b, int row)
+{
+    if ((size_t)row >= b->row_count) {
+        return HIT_NO_ID;
+    }
+    return hit_id(hit_id(HIT_NO_ID, b->path), b->entries[b->rows[row]].name);
 }
 
 void browser_click(struct browser *b, int row)

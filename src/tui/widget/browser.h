@@ -104,6 +104,9 @@ char *browser_short_path(const struct browser *b, const char *path);
  * dialog's part 0. */
 void browser_draw(struct browser *b, struct canvas *c, bool focused, bool bare);
 
+/* The hit_id() of a row's path; HIT_NO_ID after the last row. */
+uint64_t browser_row_id(const struct browser *b, int row);
+
 /* A click on a row (from 0) moves there; on the chosen file it marks. */
 void browser_click(struct browser *b, int row);
 

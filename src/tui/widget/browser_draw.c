@@ -128,10 +128,13 @@ static void draw_list(struct browser *b, struct canvas *c, bool focused,
     int y;
 
     scroll(b, c->height);
-    canvas_hit(c, 0, 0, c->width, c->height, HIT_PART, 0, (int)b->top);
+    canvas_hit(c, 0, 0, c->width, c->height, HIT_PART, 0, HIT_NO_ROW);
     for (y = 0; y < c->height && b->top + (size_t)y < b->row_count; y++) {
         bool here = b->top + (size_t)y == b->row;
+        int row = (int)b->top + y;
 
+        canvas_hit_row(c, 0, y, c->width, HIT_PART, 0, row,
+                       browser_row_id(b, row));
         draw_row(b, c, y, b->top + (size_t)y, &k);
         if (here) {
             draw_chosen(c, y, focused);

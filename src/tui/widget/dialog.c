@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "tui/widget/edit.h"
-#include "tui/terminal/hit.h"
 #include "tui/terminal/key.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -732,6 +731,28 @@ int dialog_key(struct dialog *d, struct ui *ui, int key, int64_t now_ms)
 }
 
 /* ---- Mouse ------------------------------------------------------------ */
+
+static bool shows_button(const struct dialog *d, int number)
+{
+    for (int i = 0; i < d->button_count; i++) {
+        if (d->buttons[i].number == number && !d->buttons[i].hidden) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool dialog_find_hit(const struct dialog *d, struct hit *hit)
+{
+    if (hit->kind == HIT_BUTTON) {
+        return shows_button(d, hit->target);
+    }
+    if (hit->id != HIT_NO_ID) {
+        hit->row = hit_row_now(hit, d->widget->row_id, d->widget_state);
+        return hit->row != HIT_NO_ROW;
+    }
+    return !d->parts[hit->target].hidden;
+}
 
 int dialog_click(struct dialog *d, const struct hit *hit, int64_t now_ms)
 {

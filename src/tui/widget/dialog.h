@@ -13,10 +13,11 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "tui/terminal/hit.h"
+
 struct canvas;
 struct dialog;
 struct edit;
-struct hit;
 struct ui;
 
 enum {
@@ -54,8 +55,9 @@ struct dialog_widget {
     bool (*key)(void *state, int key); /* false: the dialog's turn */
     bool (*paste)(void *state, const char *text);
     void (*click)(void *state, int row); /* of its HIT_PART number 0 */
-    bool (*opens)(void *state);          /* does a second click mean Enter? */
-    bool (*tick)(void *state);           /* works on; true: it changed */
+    hit_id_fn row_id; /* for rows that were drawn with an id; else NULL */
+    bool (*opens)(void *state); /* does a second click mean Enter? */
+    bool (*tick)(void *state);  /* works on; true: it changed */
     bool (*wants_tick)(void *state);
 };
 
@@ -124,6 +126,7 @@ struct dialog {
     bool busy;     /* only Esc and its button work */
 
     /* The dialog's own. */
+    unsigned long serial; /* from ui_open(); an address may be used again */
     void (*free_data)(void *);
     char *title, *about, *note;
     char *foot, *foot_text; /* a line and some lines above the buttons */
@@ -243,6 +246,10 @@ bool dialog_wants_tick(const struct dialog *d);
 /* On a small screen a dialog with a widget takes the status line as well. */
 bool dialog_takes_status(const struct dialog *d, int width, int height);
 bool dialog_paste(struct dialog *d, const char *text);
+
+/* Update `hit` to where its row is now. False if what it drew there is gone or
+ * hidden. */
+bool dialog_find_hit(const struct dialog *d, struct hit *hit);
 
 /* A click on something it drew: gives it the focus, turns a check, chooses a
  * row. Returns a button like dialog_key(). */
