@@ -106,7 +106,9 @@ struct catalog *club_catalog(struct listing l)
 struct group *group_find(struct core *c, const char *name)
 {
     (void)c;
-    return strcmp(name, "club") == 0 ? (struct group *)(void *)&the_club : NULL;
+    return strcmp(name, "club") == 0 && !the_club.is_forgotten
+               ? (struct group *)(void *)&the_club
+               : NULL;
 }
 
 struct group *group_find_id(struct core *c, const char *id)

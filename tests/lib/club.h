@@ -14,6 +14,7 @@ extern struct club {
     struct history *history;
     char *directory;
     bool is_parted;
+    bool is_forgotten; /* as after a logout */
     unsigned syncs, doubts;
 } the_club;
 

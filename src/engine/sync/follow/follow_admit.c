@@ -167,6 +167,9 @@ static void admission_done(void *arg)
     if (a->place.aside != NULL && !a->all->core->is_stopping) {
         note_aside(a->all->core, &a->place);
     }
+    if (i != NULL && follow_rule_group(i->rule) == NULL) {
+        i = NULL; /* a logout keeps the rule's items, but not its catalog */
+    }
     if (i != NULL && a->needs_known) {
         a->place.known = known_of(i->rule);
         submit_admission(a);
