@@ -95,7 +95,8 @@ static void on_session_state(void *arg)
 static void on_login(void *arg, size_t n, bool serves)
 {
     struct core *c = &((struct engine *)arg)->core;
-    const char *pin = uplink_known_pin(session_uplink(c->session, n));
+    const struct uplink *u = session_uplink(c->session, n);
+    const char *pin = uplink_known_pin(u);
     struct err err = {0};
 
     logout_register(c, n);
@@ -106,7 +107,7 @@ static void on_login(void *arg, size_t n, bool serves)
         announce_moved(c->announce);
     }
     if (!serves) {
-        announce_all_to(c->announce, pin, n);
+        announce_all_to(c->announce, pin, uplink_contact(u));
         return;
     }
     filelist_doubt(c->files);

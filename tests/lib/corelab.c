@@ -27,6 +27,7 @@
 #include "msgq/link.h"
 #include "net/loop.h"
 #include "util/clock.h"
+#include "util/contact.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -66,7 +67,7 @@ size_t session_call_all(struct session *s, const char *pin, const char *method,
 void session_call_at(struct session *s, size_t n, const char *method,
                      json_t *params, session_answer_cb cb, void *arg)
 {
-    (void)n;
+    assert_true(n < session_count(s));
     session_call(s, method, params, cb, arg);
 }
 
@@ -376,8 +377,12 @@ bool session_is_guess(const struct session *s, size_t n)
 
 size_t session_count(const struct session *s)
 {
-    (void)s;
-    return 1;
+    return s->lab->addresses;
+}
+
+size_t session_find(const struct session *s, const struct contact *c)
+{
+    return c->port <= session_count(s) ? c->port - 1U : session_count(s);
 }
 
 size_t session_connected(const struct session *s)
@@ -452,6 +457,7 @@ void corelab_init(struct corelab *l)
     memset(l, 0, sizeof *l);
     l->directory = sample_directory();
     l->is_logged_in = true;
+    l->addresses = 1;
     c->loop = loop_new();
     c->link = link_new();
     tasks_open(c);

@@ -28,6 +28,7 @@ struct corelab {
     struct core core;
     char *directory;
     bool is_logged_in;
+    unsigned addresses; /* of the tracker; their ports count from 1 */
     struct corelab_call calls[CORELAB_CALLS]; /* that wait for an answer */
     unsigned call_count;
     char pin[SESSION_PIN_SIZE];         /* that was named last */

@@ -17,11 +17,13 @@
 #include "engine/sync/transfer/announce.h"
 #include "lib/corelab.h"
 #include "net/loop.h"
+#include "util/contact.h"
 #include "util/err.h"
 #include "util/hex.h"
 
 enum { PORT = 4711, ELSEWHERE = 1000000 };
 
+static const struct contact first_address = {.host = "localhost", .port = 1};
 static struct corelab lab;
 static struct announce *announce;
 
@@ -254,9 +256,32 @@ static void announce_waits_for_login(void **state)
     items = 1;
     lab.is_logged_in = false;
     tell(0, NULL);
-    announce_all_to(announce, CORELAB_PIN, 0); /* the login */
+    announce_all_to(announce, CORELAB_PIN, &first_address); /* the login */
     assert_int_equal(lab.call_count, 1);
     corelab_answer(&lab, "swarm.announce", 0, NULL);
+}
+
+static void announce_all_to_removed_address(void **state)
+{
+    const struct contact second_address = {.host = "localhost", .port = 2};
+
+    (void)state;
+    items = (ANNOUNCE_WINDOW + 1) * ANNOUNCE_BATCH;
+    for (unsigned i = 0; i < items; i++) {
+        index_set_offered(lab.core.index, row_of(i), true);
+    }
+    lab.addresses = 2;
+    announce_all_to(announce, CORELAB_PIN, &second_address);
+    assert_int_equal(lab.call_count, ANNOUNCE_WINDOW);
+    lab.addresses = 1;
+    while (lab.call_count > 0) {
+        corelab_answer(&lab, "swarm.announce", 0, NULL);
+    }
+    tell(0, NULL); /* the rest of the pass would follow this call */
+    assert_int_equal(json_array_size(next_call()), 1);
+    while (announce_is_busy(announce)) {
+        corelab_answer(&lab, "swarm.announce", 0, NULL);
+    }
 }
 
 static void announce_leave_tells_it(void **state)
@@ -277,7 +302,7 @@ static void announce_leave_tells_it(void **state)
                         hex);
     corelab_answer(&lab, "swarm.leave", 0, NULL);
     items = 0;
-    announce_all_to(announce, CORELAB_PIN, 0);
+    announce_all_to(announce, CORELAB_PIN, &first_address);
     assert_int_equal(lab.call_count, 0); /* nothing is left */
 }
 
@@ -352,6 +377,7 @@ int main(void)
         TEST(announce_gathers_items),
         TEST(announce_many_in_batches),
         TEST(announce_waits_for_login),
+        TEST(announce_all_to_removed_address),
         TEST(announce_leave_tells_it),
         TEST(announce_keeps_trackers_apart),
         TEST(announce_brings_peers),

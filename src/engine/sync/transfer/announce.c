@@ -63,8 +63,9 @@ static const size_t to_all = SIZE_MAX;
  * that knows nothing of us. */
 struct announce_pass {
     struct announce_pass *next;
-    size_t to; /* place in the session's list, or to_all */
-    char pin[SESSION_PIN_SIZE];
+    /* Not its position, since the session's list may change between steps. */
+    struct contact address;
+    char pin[SESSION_PIN_SIZE]; /* "": the rows that are due go to all */
     size_t cursor;
 };
 
@@ -561,15 +562,22 @@ static void tell_changed(struct announce *a)
 /* False when it has to wait for answers. */
 static bool walk(struct announce *a, struct announce_pass *p)
 {
-    struct announce_batch like = {.announce = a, .to = p->to};
-    struct map *batches = map_new();
+    struct announce_batch like = {.announce = a, .to = to_all};
+    struct map *batches;
     struct index_row *row;
 
-    like.tracker = p->to != to_all ? tracker_of(a, p->pin) : NULL;
+    if (p->pin[0] != '\0') {
+        like.tracker = tracker_of(a, p->pin);
+        like.to = session_find(a->core->session, &p->address);
+        if (like.to == session_count(a->core->session)) {
+            return true; /* the address was removed */
+        }
+    }
+    batches = map_new();
     do {
         row = index_next_copy(a->core->index, NULL, &p->cursor);
-        if (row != NULL && (p->to != to_all || row->is_due)) {
-            row->is_due = row->is_due && p->to != to_all;
+        if (row != NULL && (like.to != to_all || row->is_due)) {
+            row->is_due = row->is_due && like.to != to_all;
             (void)add_item(batches, &like, row, NULL);
         }
     } while (row != NULL && a->calls < ANNOUNCE_WINDOW);
@@ -652,17 +660,18 @@ static void on_soon(void *arg)
     }
 }
 
-static void start_pass(struct announce *a, const char *pin, size_t to)
+static void start_pass(struct announce *a, const char *pin,
+                       const struct contact *address)
 {
     struct announce_pass **at = &a->passes;
 
-    while (*at != NULL && (*at)->to != to) {
+    while (*at != NULL && !contact_same_place(&(*at)->address, address)) {
         at = &(*at)->next;
     }
     if (*at == NULL) {
         *at = mem_calloc(1, sizeof **at);
     }
-    (*at)->to = to;
+    (*at)->address = *address;
     (*at)->cursor = 0;
     snprintf((*at)->pin, sizeof(*at)->pin, "%s", pin);
 }
@@ -671,8 +680,9 @@ void announce_row(struct announce *a, struct index_row *row)
 {
     row->is_due = true;
     a->has_items = true;
-    if (a->passes == NULL || a->passes->to != to_all || a->passes->cursor > 0) {
-        start_pass(a, "", to_all);
+    if (a->passes == NULL || a->passes->pin[0] != '\0' ||
+        a->passes->cursor > 0) {
+        start_pass(a, "", &(struct contact){0});
     }
     soon(a);
 }
@@ -689,15 +699,16 @@ void announce_all(struct announce *a)
         mem_set_string(&a->trackers[i]->refusal, NULL);
     }
     a->settle_tries = ANNOUNCE_SETTLE_TRIES;
-    start_pass(a, "", to_all);
+    start_pass(a, "", &(struct contact){0});
     soon(a);
 }
 
-void announce_all_to(struct announce *a, const char *pin, size_t n)
+void announce_all_to(struct announce *a, const char *pin,
+                     const struct contact *address)
 {
     ask_router(a);
     a->settle_tries = ANNOUNCE_SETTLE_TRIES;
-    start_pass(a, pin, n);
+    start_pass(a, pin, address);
     go_on(a);
 }
 

@@ -12,6 +12,7 @@
 
 struct core;
 struct announce;
+struct contact;
 struct endpoint;
 struct index_row;
 struct portmap_state;
@@ -84,8 +85,9 @@ bool announce_is_busy(const struct announce *a);
  * nothing to wait for. */
 void announce_finish(struct announce *a, void (*done)(void *arg));
 
-/* Address `n` of this tracker knows nothing of us: tell it everything. */
-void announce_all_to(struct announce *a, const char *pin, size_t n);
+/* This address of the tracker knows nothing of us: tell it everything. */
+void announce_all_to(struct announce *a, const char *pin,
+                     const struct contact *address);
 
 /* This computer has other addresses than before: tell where it is now. */
 void announce_moved(struct announce *a);
