@@ -55,25 +55,42 @@ walt       has "albums" with --exclude, follows "papers" with --only and --exclu
            "camera", with the replaced photo in the trash; three download limits, one of them paused
 yuri       has run "pause --all"
 
-From 0.9 on also the group "cellar", for stored_reasons.py.
+In 0.9 also the group "cellar", for stored_reasons.py.
 
 xena       its owner: has published "drawer" with a .env, a file that its .p2pignore matches in
            another case, and a nested .p2pignore; has replaced the directory of one of her two
            links; has renamed the directory that zeno follows
 zeno       has a trash with an expiring revision, an edit of his own and an archived photo; has one
            file of "studio"; follows "late", whose only seeder has stopped sharing it
+
+From 0.10 on also the group "loft", for stored_private.py and stored_selections.py.
+
+nora       its owner. "album" holds back a secret, a download, and taxes whose directory was
+           renamed; its subfolder "inner" and the moved "trip" are items too. The watched "journal"
+           has lost both its .p2pignore files, and a copy of it is shared through a symbolic link.
+           "talk" has reused the folder of "paper". "essay" has had its .p2pignore reverted. The
+           served "archive" has two unpublished files and a renamed directory. One of her three
+           links has ended with its file.
+otto       follows "trip" in "travel", which was renamed, with one file edited; has "mixed" with a
+           pattern, an exception and two words whose files are gone; has "data" from two jobs, and
+           in a secondary copy with --keep; has a served directory; has excluded a file of "scores"
+           that he had, and follows another
+pia        has a trash with an expiring revision, an edit, an archived photo and a last copy; has
+           waited 48 hours for "overdue"; has two queued downloads, one with a selection
 """
 import base64
 import importlib
 import os
+import shutil
 import sys
+from pathlib import Path
 from typing import TYPE_CHECKING
 from urllib.parse import urljoin
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
-clientlib, linklib, meetlib, placelib, releaselib, revertlib, sample, statuslib = map(
-    importlib.import_module, ('clientlib', 'linklib', 'meetlib', 'placelib', 'releaselib',
-                              'revertlib', 'samplelib', 'statuslib'))
+clientlib, clocklib, linklib, meetlib, placelib, releaselib, revertlib, sample, statuslib = map(
+    importlib.import_module, ('clientlib', 'clocklib', 'linklib', 'meetlib', 'placelib',
+                              'releaselib', 'revertlib', 'samplelib', 'statuslib'))
 if TYPE_CHECKING:
     from clientlib import Client
     from samplelib import DiskLab
@@ -92,7 +109,8 @@ DESK = {
     **{'index/%03d%s' % (number, 'x' * 230): 0 for number in range(600)}}
 UPLOAD_SIZE = 200000
 RELEASES = {'0.2': 'e2584490', '0.3': 'ac5f2b87', '0.4': '9e8d9d51', '0.5': '0635148b',
-            '0.6': '18a5daf1', '0.7': '74cfd8b4', '0.8': 'a0a0af36', '0.9': '0ab2971c'}
+            '0.6': '18a5daf1', '0.7': '74cfd8b4', '0.8': 'a0a0af36', '0.9': '0ab2971c',
+            '0.10': '36773d708'}
 
 
 def answers(client: 'Client', *lines: str) -> dict:
@@ -444,19 +462,26 @@ def attic_group(lab: 'DiskLab', facts: dict) -> None:
         client.stop()
 
 
-def trash_reasons(lab: 'DiskLab', xena: 'Client', zeno: 'Client') -> None:
+def publish_from_home(author: 'Client', group: str, name: str, *members: 'Client') -> str:
+    """Like publish(), for the item `name` in the author's home."""
+    version = author.do('upload_file %s/%s %s' % (author.home, name, group))[0]['hash']
+    for member in members:
+        clientlib.wait_for(
+            lambda: version in [row['hash'] for row in member.do('list_files ' + group)],
+            'the version')
+    return version
+
+
+def trash_reasons(lab: 'DiskLab', group: str, author: 'Client', member: 'Client') -> None:
     for name, options in ('minutes', ''), ('prints', '--keep'):
-        top = os.path.join(xena.home, name)
-        write(lab, {str(number): 20000 for number in range(12)}, 1, top)
-        xena.do('upload_file %s cellar' % top)
-        zeno.do('download_file cellar %s %s' % (name, options))
-    write(lab, {'minutes/0': 20000, 'minutes/1': 20000, 'prints/0': 20000}, 2, xena.home)
+        write(lab, {str(number): 20000 for number in range(12)}, 1, os.path.join(author.home, name))
+        publish_from_home(author, group, name, member)
+        member.do('download_file %s %s %s' % (group, name, options))
+    write(lab, {'minutes/0': 20000, 'minutes/1': 20000, 'prints/0': 20000}, 2, author.home)
     for name in 'minutes', 'prints':
-        version = xena.do('upload_file %s/%s cellar' % (xena.home, name))[0]['hash']
-        clientlib.wait_for(lambda: version in [row['hash'] for row in zeno.do('list_files cellar')],
-                           'the version')
-        zeno.do('download_file cellar ' + name)
-    place, = (row['place'] for row in zeno.do('trash') if row['path'].endswith('/1'))
+        publish_from_home(author, group, name, member)
+        member.do('download_file %s %s' % (group, name))
+    place, = (row['place'] for row in member.do('trash') if row['path'].endswith('/1'))
     clientlib.make_file(place, 300)
     os.utime(place, (4e9, 4e9))
 
@@ -486,7 +511,7 @@ def cellar_group(lab: 'DiskLab', facts: dict) -> None:
         xena.do('upload_file %s/%s cellar' % (xena.home, name))
     clientlib.wait_for(lambda: os.path.exists(zeno.home + '/book/chapters/1'), 'the rename')
     clientlib.check(statuslib.entries(xena, 'link_changed'), 'a note about the link')
-    trash_reasons(lab, xena, zeno)
+    trash_reasons(lab, 'cellar', xena, zeno)
     facts['retentions'] = {row['path']: row['retention'] for row in zeno.do('trash')}
     clientlib.check(len(set(facts['retentions'].values())) == 3, 'three reasons in the trash')
     zeno.do('follow cellar late --into ' + zeno.home)
@@ -494,6 +519,181 @@ def cellar_group(lab: 'DiskLab', facts: dict) -> None:
     for client in zeno, xena:
         facts[client.name] = answers(client, *OWN)
         client.stop()
+
+
+def make_folder(client: 'Client', name: str, paths: str, patterns: dict[str, str]) -> Path:
+    """`patterns` maps directories to the text of their .p2pignore."""
+    top = Path(client.home, name)
+    placelib.fill(str(top), dict.fromkeys(paths.split(), 2000))
+    for directory, text in patterns.items():
+        (top / directory / '.p2pignore').write_text(text)
+    return top
+
+
+def moved_directories(lab: 'DiskLab', nora: 'Client', otto: 'Client') -> None:
+    album = make_folder(
+        nora, 'album', 'a b c .env IMG.RAW 2024/d 2024/taxes/x trip/e trip/f.raw inner/g '
+        'inner/notes inner/h.raw inner/old.xmp', {'': '2024/taxes/\n*.raw\n', 'inner': 'notes\n'})
+    for name in 'album', 'album/inner':
+        publish_from_home(nora, 'loft', name)
+    write(lab, {'gift': 2000}, 1, otto.home)
+    publish_from_home(otto, 'loft', 'gift', nora)
+    nora.do('download_file loft gift %s/' % album)
+    (album / '2024').rename(album / 'italy')
+    (album / 'trip').rename(album.with_name('trip'))
+    (album / '.p2pignore').write_text('2024/taxes/\n*.raw\n*.xmp\n')
+    for name in 'album', 'album/inner', 'trip':
+        publish_from_home(nora, 'loft', name)
+
+
+def lost_patterns(nora: 'Client', otto: 'Client') -> None:
+    journal = make_folder(nora, 'journal', 'a b c private/x may/d may/e.tmp',
+                          {'': 'private/\n', 'may': '*.tmp\n'})
+    nora.do('upload_file %s loft --watch' % journal)
+    for directory in journal, journal / 'may':
+        (directory / '.p2pignore').unlink()
+    nora.do('upload_file %s loft --watch' % journal)
+    shutil.copytree(journal, journal.with_name('copied'))
+    journal.with_name('notebook').symlink_to('copied')
+    publish_from_home(nora, 'loft', 'notebook')
+
+    reused = make_folder(nora, 'out', 'a.tex draft.pdf', {'': '*.pdf\n'})
+    nora.do('upload_file %s loft --as paper' % reused)
+    for path in list(reused.iterdir()):
+        path.unlink()
+    make_folder(nora, 'out', 'slides.pdf', {})
+    nora.do('upload_file %s loft --as talk' % reused)
+
+    make_folder(nora, 'essay', 'a b c', {'': '*.tmp\n'})
+    first = publish_from_home(nora, 'loft', 'essay', otto)
+    otto.do('download_file loft essay')
+    make_folder(nora, 'essay', 'private/x', {'': 'private/\n'})
+    publish_from_home(nora, 'loft', 'essay')
+    reply = nora.ask('revert loft essay %s --only .p2pignore' % first)
+    clientlib.check('kept_private' in reply.get('warnings', []), 'the revert keeps a file private')
+
+
+def served_files(nora: 'Client', facts: dict) -> None:
+    archive = make_folder(
+        nora, 'archive', 'menu memo scan office/pay office/rota raw/1 raw/2 2023/d '
+        '2023/taxes/x', {'': '2023/taxes/\n'})
+    nora.do('serve %s loft' % archive)
+    for name in 'memo', 'office--pay':
+        nora.do('unpublish loft ' + name)
+    facts['loft links'] = {name: nora.do('link loft %s --for 3650d' % name)['url']
+                           for name in ('menu', 'scan', 'album/italy')}
+    (archive / '2023').rename(archive / 'spain')
+    (archive / 'scan').rename(archive / 'letter')
+    clientlib.wait_for(lambda: {'spain--d', 'letter'} == {'spain--d', 'letter', '2023--d', 'scan'}
+                       & {row['name'] for row in nora.do('list_files loft')}, 'the new names')
+    clientlib.wait_for(lambda: len(nora.do('links')) == 2, 'the end of a link')
+
+
+def selections(lab: 'DiskLab', nora: 'Client', otto: 'Client') -> None:
+    travel = make_folder(nora, 'travel', 'trip/1 trip/2 trip/3 misc/4 top', {})
+    mixed = make_folder(nora, 'mixed', 'a.jpg b.JPG c.raw old/d.jpg gone/e rejects/f.jpg '
+                        'rejects/g.jpg tmp/h.jpg', {})
+    for name in 'travel', 'mixed':
+        publish_from_home(nora, 'loft', name, otto)
+    otto.do('follow loft travel --only trip --only top --into ' + otto.home)
+    otto.do('follow loft mixed --only *.jpg --only gone --exclude rejects --exclude tmp --into '
+            + otto.home)
+    for name in 'travel', 'mixed':
+        otto.do('follow loft %s --once' % name)
+    otto.do('download_file loft mixed --only rejects/f.jpg')
+    (travel / 'trip').rename(travel / 'italy')
+    write(lab, {'italy/1': 2100, 'italy/5': 2000}, 2, str(travel))
+    for name in 'gone', 'tmp':
+        shutil.rmtree(mixed / name)
+    for name in 'travel', 'mixed':
+        publish_from_home(nora, 'loft', name, otto)
+    clientlib.wait_for(
+        lambda: set(placelib.tree(otto.home + '/travel')) == {'trip/1', 'italy/2', 'italy/3', 'top'}
+        and not os.path.exists(otto.home + '/mixed/gone/e'), 'both updates')
+    clientlib.wait_for(lambda: statuslib.entries(otto, 'stalled', 'no_match'), 'the problem')
+
+    make_folder(nora, 'scores', 'a b c d', {})
+    publish_from_home(nora, 'loft', 'scores', otto)
+    otto.do('download_file loft scores --only a --only b')
+    otto.do('download_file loft scores --exclude b')
+    otto.do('follow loft scores --only c --into ' + otto.home)
+    otto.do('follow loft scores --once')
+
+
+def jobs(nora: 'Client', otto: 'Client') -> None:
+    data = make_folder(nora, 'data', 'a.csv b.csv c.log d.log e.log f.log', {})
+    publish_from_home(nora, 'loft', 'data', otto)
+    otto.do('follow loft data --once --only *.csv --into %s/tables' % otto.home)
+    otto.do('follow loft data --once --only *.log --into %s/logs' % otto.home)
+    otto.do('download_file loft data %s/backup/ --keep' % otto.home)
+    (data / 'f.log').unlink()
+    publish_from_home(nora, 'loft', 'data', otto)
+    otto.do('download_file loft data %s/backup/' % otto.home)
+    os.remove(otto.home + '/tables/data/a.csv')  # the job has processed it
+    statuslib.restart(otto)
+    clientlib.wait_for(lambda: otto.transfer('data')['files_here'] == 1, 'the deletion to be seen')
+    otto.do('download_file loft raw %s/' % otto.home)
+
+
+def last_copy_and_clock(lab: 'DiskLab', nora: 'Client', pia: 'Client', facts: dict) -> None:
+    make_folder(nora, 'letters', 'a sub/b', {})
+    make_folder(nora, 'queued', 'a b c', {})
+    write(lab, {'overdue': 2000, 'single': 2000}, 1, nora.home)
+    for name in 'letters', 'queued', 'single', 'overdue':
+        publish_from_home(nora, 'loft', name, pia)
+    pia.do('download_file loft letters')
+    facts['letters'] = placelib.tree(pia.home + '/letters')
+    nora.do('forget loft letters')
+    clientlib.wait_for(lambda: all(row['own'] for row in pia.do('copies loft letters')),
+                       'the last copy')
+    pia.do('remove loft letters')
+    facts['retentions'] = {row['path']: row['retention'] for row in pia.do('trash')}
+    clientlib.check(len(set(facts['retentions'].values())) == 4, 'four reasons in the trash')
+
+    nora.do('stop_share loft overdue')
+    statuslib.use_jumping_clock(lab, pia)
+    pia.do('follow loft overdue --into ' + pia.home)
+    clientlib.wait_for(lambda: statuslib.entries(pia, 'stalled', 'no_holder'), 'the note')
+    clocklib.pass_hours(pia, 48)
+    facts['overdue'], = clientlib.wait_for(
+        lambda: statuslib.entries(pia, 'stalled', 'no_holder'), 'the note')
+
+
+def record_loft(client: 'Client', facts: dict) -> None:
+    """Also the unreduced answers, against which later migrations can be checked."""
+    facts[client.name] = answers(client, *OWN)
+    facts[client.name + ' in full'] = {
+        line: client.do(line)
+        for line in ('downloads --all', 'follows', 'status', 'trash', 'links')}
+
+
+def loft_group(lab: 'DiskLab', facts: dict) -> 'Client':
+    nora, otto, pia = make_group(lab, 'loft', 'nora', 'otto', 'pia')
+    moved_directories(lab, nora, otto)
+    lost_patterns(nora, otto)
+    served_files(nora, facts)
+    selections(lab, nora, otto)
+    jobs(nora, otto)
+    trash_reasons(lab, 'loft', nora, pia)
+    last_copy_and_clock(lab, nora, pia, facts)
+    facts['loft list'] = sample.stored(nora, 'list_files loft')
+    pia.stop()
+    pia.prefix = []
+    os.remove(lab.path('clockshift.so'))
+    for client in otto, nora:
+        record_loft(client, facts)
+        client.stop()
+    return pia
+
+
+def queue_downloads(pia: 'Client', facts: dict) -> None:
+    """Neither the tracker nor a member is online."""
+    pia.start()
+    for words in 'queued --only a', 'queued --only b', 'single %s/elsewhere/' % pia.home:
+        clientlib.check('is kept' in pia.refused('download_file loft ' + words, 'no_tracker'),
+                        'a queued download')
+    record_loft(pia, facts)
+    pia.stop()
 
 
 def story(lab: 'DiskLab', release: str, facts: dict) -> None:
@@ -510,13 +710,16 @@ def story(lab: 'DiskLab', release: str, facts: dict) -> None:
         studio_group(lab, facts)
     if release not in ('0.2', '0.3', '0.4', '0.5', '0.6', '0.7'):
         attic_group(lab, facts)
-    if release not in ('0.2', '0.3', '0.4', '0.5', '0.6', '0.7', '0.8'):
+    if release == '0.9':  # later releases follow no renames
         cellar_group(lab, facts)
+    pia = loft_group(lab, facts) if int(release.split('.')[1]) >= 10 else None
     lab_group(lab, facts)
     facts['state'] = tracker.order('state-hash')
     tracker.kill()
     if gina:
         leave_order(gina, facts)
+    if pia:
+        queue_downloads(pia, facts)
 
 
 def main() -> None:

@@ -6,7 +6,7 @@ To make the list of a release:
 
     sh tests/build-release COMMIT DIR
     git archive --prefix=SOURCE/ COMMIT README.md docs man src | tar -x
-    sh tests/run-python tests/system/compat/interface.py SOURCE DIR >tests/data/interface-0.9.0.txt
+    sh tests/run-python tests/system/compat/interface.py SOURCE DIR >tests/data/interface-0.10.0.txt
 """
 import contextlib
 import glob
@@ -20,16 +20,9 @@ from clientlib import BUILD, check, run
 from newslib import changes_for_scripts, split_news
 
 SOURCE = os.path.abspath(os.path.join(os.path.dirname(__file__), '../../..'))
-RELEASE = '0.9.0'
+RELEASE = '0.10.0'
 # Names that this tree has dropped. Each must stand in NEWS, under "What changes for scripts".
-REMOVED = [
-    'still_relays',
-    'nested_ignore',
-    'link_changed',
-    'item_as_place',
-    'keep_overridden', 'archive_deleted',
-    'no_dates', 'needs_upgrade', 'lan.ping', 'lan.pong',
-]
+REMOVED: list[str] = []
 USER_DOCS = ('README.md', 'docs/*.md', 'man/*.[1-8]')
 # Lines of these kinds end in the name of a field or word, which the docs may or may not show.
 FIELD_KINDS = ('cluster route', 'json', 'peer-notification', 'peer-versions-word', 'route', 'rpc')

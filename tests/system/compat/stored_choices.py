@@ -21,16 +21,16 @@ def publish(vera, name, *new_files):
     vera.do('upload_file %s attic' % top)
 
 
-def selections(vera, walt):
+def selections(vera, walt, is_case_sensitive):
     publish(vera, 'albums', 'june/new.jpg', 'films/new.mp4')
     walt.do('download_file attic albums')
     check(set(tree(walt.home + '/albums')) == {'cover.jpg', 'june/a.jpg', 'june/b.jpg',
                                                'june/new.jpg'},
           "the copy's exclusion applies to a new version")
     publish(vera, 'papers', 'tax/new.pdf', 'tax/new.tmp', 'tax/OLD.TMP', 'letters/new.pdf')
-    files = {'tax/d.pdf', 'tax/new.pdf', 'tax/OLD.TMP'}
+    files = {'tax/d.pdf', 'tax/new.pdf'} | ({'tax/OLD.TMP'} if is_case_sensitive else set())
     wait_for(lambda: set(tree(walt.home + '/papers')) == files,
-             "the rule's --only and case-sensitive --exclude to apply to a new version")
+             "the rule's --only and --exclude to apply to a new version")
 
 
 def links(vera, urls):
@@ -55,7 +55,7 @@ def archive(walt, digest):
     check(row['retention'] == 'archived', 'and is known to be archived')
 
 
-def story(archive_path, hour):
+def story(archive_path, hour, is_case_sensitive=True):
     """The sample has limits by the hour, so it is opened at the `hour` of its recorded answers."""
     os.environ['TZ'] = 'XXX%d' % (time.gmtime().tm_hour - hour)
     with DiskLab(archive_path) as lab:
@@ -66,7 +66,7 @@ def story(archive_path, hour):
         for client in people:
             expect(client, facts[client.name])
         pauses(vera, walt, yuri)
-        selections(vera, walt)
+        selections(vera, walt, is_case_sensitive)
         links(vera, facts['path links'])
         archive(walt, facts['archived'])
         for client in people:
@@ -76,6 +76,7 @@ def story(archive_path, hour):
 def main():
     story(DISK_SAMPLES['0.8'], 20)
     story(DISK_SAMPLES['0.9'], 14)
+    story(DISK_SAMPLES['0.10'], 19, is_case_sensitive=False)
 
 
 enter_namespace()

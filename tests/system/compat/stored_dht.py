@@ -36,7 +36,7 @@ def story(archive):
 
 
 def main():
-    for release in '0.6', '0.7', '0.8', '0.9':
+    for release in '0.6', '0.7', '0.8', '0.9', '0.10':
         story(DISK_SAMPLES[release])
 
 

@@ -53,7 +53,7 @@ def story(archive):
 
 
 def main():
-    for release in '0.7', '0.8', '0.9':
+    for release in '0.7', '0.8', '0.9', '0.10':
         story(DISK_SAMPLES[release])
 
 

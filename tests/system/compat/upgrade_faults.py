@@ -31,12 +31,14 @@ IMAGES = {
     DISK_SAMPLES['0.7']: ('alice', 'bob gina sven'),
     DISK_SAMPLES['0.8']: ('vera', 'bob gina walt'),
     DISK_SAMPLES['0.9']: ('xena', 'bob gina zeno'),
+    DISK_SAMPLES['0.10']: ('nora', 'bob gina otto pia'),
     case_sample('states'): ('', 'bob'),
     case_sample('unfinished'): ('carol', 'dave'),
     case_sample('parents'): ('bob', ''),
     case_sample('decay'): ('alice', ''),
     case_sample('latin'): ('alice', ''),
 }
+NEWEST = list(DISK_SAMPLES.values())[-1]
 WRITE_STRIDE = 1 if crashlib.IS_FULL else 4  # a commit has at least that many writes
 BLOCK_STRIDE = 1 if crashlib.IS_FULL else 8
 SCRATCH = 'profile.db', 'lock', 'log', 'items.obsolete'  # names that begin so are not compared
@@ -68,6 +70,8 @@ class Trial:
         self.old_rows = self.rows()
         self.finish()
         self.wanted = self.contents()
+        # Each step leaves a mark. The last release's profile may need no step.
+        self.has_steps = any(key[0] == 'meta' for key in self.wanted.keys() - self.old_rows.keys())
 
     def renew(self) -> None:
         shutil.rmtree(self.state, ignore_errors=True)
@@ -144,7 +148,8 @@ def try_profiles(lab: Lab, archive: str, names: tuple, first: int) -> None:
             for name in ' '.join(names if crashlib.IS_FULL else names[:1]).split():
                 trial = Trial(lab, disk, '%s:%d' % taken.getsockname(), name)
                 kills, full = trial.kills(killat, first), trial.full_disks()
-                check(kills > 0 and full > 0, '%s of %s: %d kills, %d full disks'
+                is_current = archive == NEWEST and not trial.has_steps
+                check(is_current or (kills > 0 and full > 0), '%s of %s: %d kills, %d full disks'
                       % (name, os.path.basename(archive), kills, full))
     finally:
         subprocess.run(['umount', '-l', disk], check=True)

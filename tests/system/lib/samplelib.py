@@ -36,12 +36,12 @@ TESTS = os.path.abspath(os.path.join(os.path.dirname(__file__), '../..'))
 SAMPLE = os.path.join(TESTS, 'data', 'release-0.1.tar.xz')
 FIRST_SAMPLE = os.path.join(TESTS, 'data', 'release-81ff322.tar.xz')
 DISK_SAMPLES = {release: os.path.join(TESTS, 'data', 'release-%s.tar.xz' % release)
-                for release in ('0.2', '0.3', '0.4', '0.5', '0.6', '0.7', '0.8', '0.9')}
+                for release in ('0.2', '0.3', '0.4', '0.5', '0.6', '0.7', '0.8', '0.9', '0.10')}
 DISK_TOP = '/tmp/p2ptui-sample'
 MEMBERS = ('member1', 'member2', 'member3')
 NAMES = ('tracker', *MEMBERS, 'alice', 'bob', 'carol', 'dave', 'erin', 'hana', 'cora', 'guest',
          'frank', 'gina', 'laptop', 'ivan', 'ruth', 'sven', 'vera', 'walt', 'yuri', 'xena',
-         'zeno')
+         'zeno', 'nora', 'otto', 'pia')
 NAMING_PATHS = ('item', 'served', 'diary')  # the files that hold absolute paths
 XATTR = 'SCHILY.xattr.'
 BLOCK = 4096
