@@ -10,6 +10,7 @@ make a test pass.
 """
 import importlib
 import os
+import shutil
 import signal
 import struct
 import subprocess
@@ -20,10 +21,10 @@ from typing import TYPE_CHECKING
 from unicodedata import normalize
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
-(clientlib, clocklib, crashlib, namelib, parentlib, placelib, releaselib, sample, statuslib,
- unfinished) = map(importlib.import_module, (
-     'clientlib', 'clocklib', 'crashlib', 'namelib', 'parentlib', 'placelib', 'releaselib',
-     'samplelib', 'statuslib', 'unfinishedlib'))
+(clientlib, clocklib, crashlib, exposedlib, linklib, namelib, parentlib, placelib, releaselib,
+ sample, statuslib, unfinished) = map(importlib.import_module, (
+     'clientlib', 'clocklib', 'crashlib', 'exposedlib', 'linklib', 'namelib', 'parentlib',
+     'placelib', 'releaselib', 'samplelib', 'statuslib', 'unfinishedlib'))
 check, fill, make_file, wait_for = (clientlib.check, placelib.fill, clientlib.make_file,
                                     clientlib.wait_for)
 if TYPE_CHECKING:
@@ -435,11 +436,11 @@ def mains(lab: 'DiskLab', facts: dict) -> None:
         check([row['main'] for row in client.do('downloads --all')] == [True, True], 'two of them')
 
 
-def clocks(lab: 'DiskLab', facts: dict) -> None:
+def clocks(lab: 'DiskLab', facts: dict, release: str = '0.8') -> None:
     """compat/stored_clocks.py. Under 0.8, bob's rule has been stuck for 48 hours, and carol's for
     80, which has caused an alert."""
     alice = founder(lab)
-    followers = {member(lab, alice, 'bob', '0.8'): 48, member(lab, alice, 'carol', '0.8'): 80}
+    followers = {member(lab, alice, 'bob', release): 48, member(lab, alice, 'carol', release): 80}
     for n in range(2):
         alice.do('upload_file %s club' % make_file(lab.path('photo%d' % n), 1000, n))
     alice.stop()
@@ -458,8 +459,13 @@ def clocks(lab: 'DiskLab', facts: dict) -> None:
     os.remove(lab.path('clockshift.so'))
 
 
+def waits(lab: 'DiskLab', facts: dict) -> None:
+    """compat/stored_clocks.py. The same under 0.9, which stored the time in another form."""
+    clocks(lab, facts, '0.9')
+
+
 def latin(lab: 'DiskLab', facts: dict) -> None:
-    """compat/upgrade_faults.py. Alice's 0.9 has remembered patterns in Latin-1."""
+    """compat/old_text.py, upgrade_faults.py. Alice's 0.9 has remembered patterns in Latin-1."""
     alice = founder(lab)
     top = fill(lab.path('top'), {'public': 9, 'sub/public': 9})
     for directory in top, top + '/sub':
@@ -468,9 +474,103 @@ def latin(lab: 'DiskLab', facts: dict) -> None:
     alice.do('upload_file %s club' % top)
 
 
+def served(lab: 'DiskLab', facts: dict) -> None:
+    """compat/stored_served.py. Alice's 0.9 has unpublished four served files. An edit has brought
+    one of them back, and one is deleted."""
+    alice = founder(lab)
+    top = fill(lab.path('top'), dict.fromkeys(('menu', 'memo', 'gone', 'office/pay', 'office/rota'),
+                                              9))
+    alice.do('serve %s club' % top)
+    for name in 'menu', 'memo', 'gone', 'office--pay':
+        alice.do('unpublish club ' + name)
+    fill(top, {'menu': 20})
+    wait_for(lambda: 'menu' in placelib.listed(alice), 'its return')
+    os.remove(top + '/gone')
+
+
+def links(lab: 'DiskLab', facts: dict) -> None:
+    """compat/stored_links.py. One of alice's links gives a reused directory. Bob has missed the
+    version that reuses two of his paths."""
+    def share(texts: dict[str, str]) -> None:
+        for path, text in texts.items():
+            linklib.write(top / path, text)
+        publish(alice, str(top), alice)
+
+    def link(client: 'Client', *paths: str) -> None:
+        facts[client.name] = {path: client.do('link club studio/%s --for 3650d' % path)
+                              for path in paths}
+
+    alice = founder(lab)
+    bob = member(lab, alice, 'bob', '0.9')
+    top = Path(lab.path('studio'))
+    share({path: path for path in ('reused/1', 'edited/1', 'later/1', 'missed/1', 'scan')})
+    link(alice, '', 'reused', 'edited', 'later')
+    (top / 'reused').rename(top / 'done')
+    share({'reused/1': 'secret'})
+    check(linklib.gives(facts['alice']['reused'], '1', 'secret'), '0.9 gives a reused directory')
+    publish(alice, str(top), bob)
+    link(bob, 'missed', 'scan', 'edited')
+    bob.stop()
+    (top / 'missed').rename(top / 'archive')
+    (top / 'scan').rename(top / 'old scan')
+    share({'missed/1': 'secret', 'scan': 'passport', 'edited/2': 'two'})
+
+
+def exposed(lab: 'DiskLab', facts: dict) -> None:
+    """compat/stored_exposed.py. Alice's 0.9 has published files that later releases leave out: from
+    her desk, and in "films" also from her laptop."""
+    alice = founder(lab)
+    top = Path(fill(lab.path('top'),
+                    dict.fromkeys(['a', '.env', '.ssh/key', 'IMG.MOV', 'album/private/x'], 9)))
+    (top / '.p2pignore').write_text('*.mov\n')
+    (top / 'album/.p2pignore').write_text('private/\n')
+    untidy = Path(fill(lab.path('untidy'), dict.fromkeys(['a', 'b', 'c', '\u0416'], 9)))
+    (untidy / '.p2pignore').write_text(' a\nb # mine\n%s/c\n\u0436\n' % untidy, 'utf-8')
+    accents = Path(fill(lab.path('latin'), {'a': 9, 'sub/\u00e9t\u00e9': 9}))
+    films = Path(fill(lab.path('films'), {'a': 9}))
+    (films / '.p2pignore').write_text('*.mov\n')
+    for folder in top, untidy, accents, films:
+        facts[folder.name] = alice.do('upload_file %s club' % folder)[0]['hash']
+    (accents / 'sub/.p2pignore').write_text('\u00e9t\u00e9\n', 'latin-1')
+    laptop = start(lab, 'laptop', '0.9')
+    laptop.do('login alice "password of alice"')
+    laptop.do('download_file club films')
+    publish(laptop, fill(laptop.home + '/films', {'NEW.MOV': 9}), alice)
+
+
+def private(lab: 'DiskLab', facts: dict) -> None:
+    """compat/upgrade_private.py. Alice's 0.9 shares, watches and serves the folders of
+    exposedlib.py, and bob follows them all."""
+    def has_all() -> bool:
+        return {row['hash'] for row in bob.do('list_files club --fresh')} <= {
+            row['hash'] for row in bob.do('show_downloads') if row['state'] == 'sharing'}
+
+    alice = founder(lab)
+    bob = member(lab, alice, 'bob', '0.9')
+    desk, ignore = Path(lab.path('desk')), exposedlib.IGNORE
+    for name in *exposedlib.FOLDERS, 'served':
+        fill(str(desk / name),
+             dict.fromkeys(exposedlib.PUBLIC + exposedlib.EXPOSED + exposedlib.IGNORED, 9))
+        (desk / name / ignore).write_text(exposedlib.PATTERNS)
+        (desk / name / 'party' / ignore).write_text('late/\n')
+    for name in exposedlib.FOLDERS:
+        alice.do('share %s club %s' % (desk / name, '--watch' * (name in exposedlib.WATCHED)))
+    (desk / 'lost').rename(desk / 'old')
+    shutil.copytree(desk / 'old', desk / 'lost')
+    shutil.rmtree(desk / 'old')
+    for name in 'cleared', 'lost':
+        (desk / name / ignore).unlink()
+        alice.do('share %s club' % (desk / name))
+    alice.do('serve %s club' % fill(str(desk / 'served'), {'salaries.pdf': 9}))
+    alice.do('unpublish club salaries.pdf')
+    bob.do('follow club --hidden --into ' + bob.home)
+    wait_for(has_all, 'bob to have every item')
+
+
 CASES = {'unfinished': unfinished_downloads,
          **{case.__name__: case for case in (states, places, names, passwords, decay, rule, litter,
-                                             spellings, parents, patterns, mains, clocks, latin)}}
+                                             spellings, parents, patterns, mains, clocks, waits,
+                                             latin, served, links, exposed, private)}}
 
 
 def main() -> None:

@@ -2,36 +2,25 @@
 # SPDX-License-Identifier: MIT
 """The rules of privacy publish nothing new and withdraw nothing by themselves.
 
-Release 0.9 publishes folders with files that this tree would leave out. They stay as they are
-after the first start on its profile, on a second computer of either release, and on a new disk."""
+In case-private.tar.xz, release 0.9 has published folders with files that this tree would leave
+out. They stay as they are after the first start on its profile, on a second computer, and on a new
+disk."""
 import itertools
 import os
 import shutil
 from pathlib import Path
-from typing import Optional
 
-from clientlib import Client, Lab, check, run, wait_for
-from placelib import fill, listed, tree
+from clientlib import Client, check, run, wait_for
+from exposedlib import EXPOSED, FOLDERS, IGNORE, IGNORED, PATTERNS, PUBLIC, SHARED, WATCHED
+from placelib import enter_namespace, fill, listed, tree
 from publishlib import contents
-from releaselib import release_build
-
-IGNORE = '.p2pignore'
-PATTERNS = '*.mov\ndrafts/\n2024/taxes/\n'
-PUBLIC = ['a.jpg', '2024/b.jpg', 'party/c.jpg']
-EXPOSED = ['.env', '.ssh/id_ed25519', 'IMG.MOV', 'Drafts/d.txt', 'party/late/e.jpg']
-IGNORED = ['clip.mov', '2024/taxes/return.pdf']
-# Under 0.9, "cleared" is shared again without its .p2pignore, and "lost" is rebuilt without it.
-# The two "missing" ones lose the file just before the upgrade.
-SHARED = ['shared', 'cleared', 'lost', 'missing']
-WATCHED = ['watched', 'missing-watched']
-FOLDERS = SHARED + WATCHED
+from samplelib import CaseLab, address
 
 
 class Story:
-    def __init__(self, lab: Lab, release: str) -> None:
-        self.lab, self.release = lab, release
-        self.anna = lab.member('anna', 'club', build=release)
-        self.bob = lab.member('bob', 'club', self.anna)
+    def __init__(self, lab: CaseLab) -> None:
+        self.lab = lab
+        self.bob = lab.online('bob')
         self.desk = Path(lab.path('desk'))
         self.sizes = itertools.count(10)
         self.expected: dict[str, int] = {}
@@ -41,13 +30,6 @@ class Story:
         sizes = {path: next(self.sizes) for path in paths}
         fill(str(top), sizes)
         return {top.name + '/' + path: size for path, size in sizes.items()}
-
-    def make(self, name: str) -> Path:
-        top = self.desk / name
-        self.write(top, *PUBLIC, *EXPOSED, *IGNORED)
-        (top / IGNORE).write_text(PATTERNS)
-        (top / 'party' / IGNORE).write_text('late/\n')
-        return top
 
     def published(self) -> dict[str, int]:
         """The size of each file that the group can get, apart from the top .p2pignore files."""
@@ -94,72 +76,53 @@ class Story:
         self.share(client, place, FOLDERS)
         check(self.hashes() == before, what + ': `share` makes no version')
 
-    def publish_with_release(self) -> None:
-        for name in FOLDERS:
-            self.make(name)
-        self.share(self.anna, self.desk, FOLDERS)
-        (self.desk / 'cleared' / IGNORE).unlink()
-        (self.desk / 'lost').rename(self.desk / 'old')
-        shutil.copytree(self.desk / 'old', self.desk / 'lost')
-        shutil.rmtree(self.desk / 'old')
-        (self.desk / 'lost' / IGNORE).unlink()
-        self.share(self.anna, self.desk, ['cleared', 'lost'])
-        self.write(self.make('served'), 'salaries.pdf')
-        self.anna.do('serve %s club' % (self.desk / 'served'))
-        self.anna.do('unpublish club salaries.pdf')
-        self.bob.do('follow club --hidden --into ' + self.bob.home)
-        self.wait_for_bob()
+    def check_sample(self) -> None:
         self.expected = self.published()
         for name in FOLDERS + ['served']:
             paths = PUBLIC + EXPOSED + IGNORED * (name == 'cleared')
             wanted = {name + '/' + path for path in paths if name != 'served' or path[0] != '.'}
             found = {path for path in self.expected
                      if path.startswith(name + '/') and not path.endswith(IGNORE)}
-            check(found == wanted, '0.9 publishes %s' % sorted(found))
+            check(found == wanted, '0.9 has published %s' % sorted(found))
 
-    def first_start(self) -> None:
-        self.anna.stop()
+    def first_start(self) -> Client:
         for name in 'missing', 'missing-watched':
             (self.desk / name / IGNORE).unlink()
-        self.anna.build = None
-        self.anna.start()
-        self.anna.do('list_files club')
+        alice = self.lab.online('alice')
         self.expect(self.add_to(self.desk, WATCHED + ['served'], 'first.jpg'), 'the first start')
-        self.share(self.anna, self.desk, FOLDERS)
-        self.anna.do('serve %s club' % (self.desk / 'served'))
+        self.share(alice, self.desk, FOLDERS)
+        alice.do('serve %s club' % (self.desk / 'served'))
         self.expect({}, '`share` and `serve` after the upgrade')
+        return alice
 
-    def log_in(self, name: str, build: Optional[str]) -> tuple[Client, Path]:
-        """A new profile of Anna's, which downloads her folders."""
-        client = self.lab.client(name, ['--set', 'computer.name=' + name], build=build)
-        client.do('login anna "password of anna"')
+    def log_in(self, name: str) -> tuple[Client, Path]:
+        """A new profile of Alice's, which downloads her folders."""
+        client = self.lab.client(name, ['-t', address('tracker'), '--set', 'computer.name=' + name])
+        client.do('login alice "password of alice"')
         for folder in FOLDERS:
             client.do('get club %s %s/' % (folder, client.home))
         return client, Path(client.home)
 
-    def second_computer(self, name: str, build: Optional[str]) -> None:
-        """One of 0.9 also publishes a new film, which the first computer must not withdraw."""
-        client, place = self.log_in(name, build)
+    def second_computer(self, alice: Client, name: str) -> None:
+        client, place = self.log_in(name)
         self.share_unchanged(client, place, name)
         added = self.add_to(place, FOLDERS, name + '.jpg')
-        if build:
-            added.update(self.add_to(place, FOLDERS, 'NEW.MOV'))
         self.share(client, place, SHARED)
         self.expect(added, name)
         client.stop()
         for folder in FOLDERS:
-            self.anna.do('get club ' + folder)
+            alice.do('get club ' + folder)
         added = self.add_to(self.desk, FOLDERS, 'after-%s.jpg' % name)
-        self.share(self.anna, self.desk, SHARED)
+        self.share(alice, self.desk, SHARED)
         self.expect(added, 'the first computer after ' + name)
         check(all((self.desk / folder / path).exists() for folder in FOLDERS
                   for path in EXPOSED + IGNORED), 'and it has all its private files')
 
-    def dead_disk(self) -> None:
-        self.anna.kill()
-        for gone in self.desk, self.anna.state:
+    def dead_disk(self, alice: Client) -> None:
+        alice.kill()
+        for gone in self.desk, alice.state:
             shutil.rmtree(gone)
-        client, place = self.log_in('new-disk', None)
+        client, place = self.log_in('new-disk')
         self.share_unchanged(client, place, 'a new disk')
         for name in listed(client).keys() - FOLDERS:
             path = place / 'served' / name.replace('--', '/')
@@ -176,13 +139,13 @@ class Story:
 
 
 def main() -> None:
-    with Lab() as lab:
-        story = Story(lab, release_build())
-        story.publish_with_release()
-        story.first_start()
-        story.second_computer('laptop', None)
-        story.second_computer('old-laptop', story.release)
-        story.dead_disk()
+    with CaseLab('private') as lab:
+        story = Story(lab)
+        story.check_sample()
+        alice = story.first_start()
+        story.second_computer(alice, 'laptop')
+        story.dead_disk(alice)
 
 
+enter_namespace()
 run(main)
