@@ -257,7 +257,6 @@ check-full-network: $(long_needs)
 check-full-links: $(long_needs)
 	$(run_each) full link_phone link_browser link_waiting link_zip link_model
 	@$(new_seed); export P2P_TEST_SEED=$$seed; $(run_each) '' link_model
-	$(run_each) release link_model
 
 # The times that the programs promise; the machine must be idle.
 check-timing: $(long_needs)

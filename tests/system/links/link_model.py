@@ -6,9 +6,8 @@ Alice shares, updates, renames, replaces, unpublishes, removes and undoes at ran
 make links and restart, and Bob is off for a while. After each step every URL ever made is
 requested, and compared with a model of the rule in webcover.h.
 
-Usage: link_model.py [full | release]
-"full" plays more seeds, from P2P_TEST_SEED on. "release" plays against release 0.9, and passes if
-the model finds its leaks."""
+Usage: link_model.py [full]
+"full" plays more seeds, from P2P_TEST_SEED on. Both forms check that a planted leak is found."""
 import io
 import itertools
 import os
@@ -21,9 +20,8 @@ from pathlib import Path
 from typing import Optional
 
 import clientlib
-from clientlib import Client, Failure, Lab, check, wait_for
+from clientlib import Client, Failure, Lab, wait_for
 from linklib import get
-from releaselib import release_build
 
 SEEDS, FULL_SEEDS, STEPS = 3, 40, 50
 DAYS = 'day1', 'day2', 'day3'
@@ -68,10 +66,10 @@ def is_reused(path: str, before: Files, now: Files) -> bool:
 
 
 class Play:
-    def __init__(self, lab: Lab, seed: int, build: Optional[str]) -> None:
-        self.lab, self.random, self.is_release = lab, random.Random(seed), build is not None
-        self.alice = lab.member('alice', 'lab', build=build)
-        self.bob = lab.member('bob', 'lab', self.alice, build=build)
+    def __init__(self, lab: Lab, seed: int) -> None:
+        self.lab, self.random = lab, random.Random(seed)
+        self.alice = lab.member('alice', 'lab')
+        self.bob = lab.member('bob', 'lab', self.alice)
         self.numbers = itertools.count()
         self.listed: dict[str, Path] = {}
         self.withdrawn: dict[str, Path] = {}
@@ -271,13 +269,12 @@ class Play:
         wanted = set().union(*(contents(self.listed[name] / link.path) for name in link.items))
         reads, writes = self.read(link) == wanted, link.uploads and self.upload(link)
         is_listed = link.id in [row['id'] for row in link.maker.do('links')]
-        return self.is_release or (reads and is_listed == bool(link.items)
-                                   and writes == (link.uploads and is_listed))
+        return reads and is_listed == bool(link.items) and writes == (link.uploads and is_listed)
 
     def wait_for_list(self) -> None:
         def hashes(client: Client) -> set[str]:
             return {row['hash'] for row in client.do('list_files lab')}
-        wait_for(lambda: self.is_release or hashes(self.bob) == hashes(self.alice), "Bob's list")
+        wait_for(lambda: hashes(self.bob) == hashes(self.alice), "Bob's list")
 
     def compare(self) -> None:
         if self.bob in self.online():  # then the requests show him every version
@@ -297,34 +294,43 @@ class Play:
             self.compare()
 
 
-def play(seed: int, build: Optional[str] = None) -> Optional[Leak]:
-    with Lab(build=build) as lab:
-        one = Play(lab, seed, build)
+def play(seed: int) -> None:
+    with Lab() as lab:
+        one = Play(lab, seed)
         try:
             one.run()
-        except Failure as failure:
-            if build is None:
-                print('seed %d:\n%s' % (seed, '\n'.join(one.steps)))
-                raise
-            return failure if isinstance(failure, Leak) else None
+        except Failure:
+            print('seed %d:\n%s' % (seed, '\n'.join(one.steps)))
+            raise
         finally:
             for client in lab.clients:
                 client.kill()
         print('seed %d: %d links, of which %d have ended'
               % (seed, len(one.links), sum(not link.items for link in one.links)))
-    return None
+
+
+def find_planted_leak() -> None:
+    """A version of which the model does not know looks like a leak."""
+    with Lab() as lab:
+        one = Play(lab, 1)
+        one.share('album')
+        one.link_group('')
+        one.compare()
+        one.write(one.listed['album'] / 'planted')
+        one.alice.do('upload_file %s lab' % one.listed['album'])
+        try:
+            one.compare()
+        except Leak as leak:
+            print('ok: the planted leak is found: %s' % leak)
+        else:
+            raise Failure('the planted leak is not found')
 
 
 def main() -> None:
     first = int(os.environ.get('P2P_TEST_SEED', 1))
-    seeds = range(first, first + (FULL_SEEDS if sys.argv[1:] == ['full'] else SEEDS))
-    if sys.argv[1:] == ['release']:
-        build = release_build()
-        leaks = [str(leak) for seed in seeds if (leak := play(seed, build))]
-        check(bool(leaks), 'release 0.9 leaks in %d of %d seeds: %s' % (len(leaks), SEEDS, leaks))
-    else:
-        for seed in seeds:
-            play(seed)
+    for seed in range(first, first + (FULL_SEEDS if sys.argv[1:] == ['full'] else SEEDS)):
+        play(seed)
+    find_planted_leak()
 
 
 clientlib.run(main)

@@ -11,7 +11,7 @@ The seeds of a batch share their programs and play each round together, so they 
 only once. Alice restarts in fixed rounds, so a seed plays the same steps alone.
 
 Usage: private_model.py [FIRST_SEED COUNT [JOBS]]
-Without seeds it plays a few, and checks that release 0.9 fails both halves.
+Without seeds it plays a few, and checks that a planted leak and a planted loss are found.
 """
 import collections
 import contextlib
@@ -28,7 +28,6 @@ from clientlib import NO_TIMEOUTS, Client, Failure, Lab, check, freeze, run, wai
 from linklib import begin, rest_of
 from placelib import may_mount, plugged, try_namespace
 from privatelib import MARKER, UNPUBLISHED, Entry, Folder, Impossible
-from releaselib import release_build
 
 SEEDS = range(1, 13)
 # A rotated directory on exFAT; an unpublished file in a shared subfolder; a hidden entry behind a
@@ -37,7 +36,7 @@ SEEDS = range(1, 13)
 # directory is rotated to a hidden name; a revert that finds only an older .p2pignore; a revert that
 # refuses, because a watch has held back a .p2pignore.
 RARE_SEEDS = 20, 53, 58, 100, 109, 151, 700410, 700337, 700750, 8800240
-RELEASE_SEEDS = range(1, 7)
+PLANTED_SEED = 3  # its mode is `share`
 BATCH = 25
 ROUNDS, STOPPED_ROUND, KILLED_ROUND = 7, 3, 5
 MODES = 'share', 'watch', 'serve'
@@ -338,11 +337,11 @@ def is_on_exfat(seed: int) -> bool:
     return seed % 10 == 0
 
 
-def play_rounds(alice: Client, plays: list[Play], is_over: Callable[[Play], bool]) -> None:
+def play_rounds(alice: Client, plays: list[Play]) -> None:
     def each(phase: Callable[[Play], None]) -> None:
         for play in plays:
             try:
-                if not is_over(play):
+                if not play.findings:
                     phase(play)
             except Failure as failure:
                 play.findings[STUCK] = str(failure)
@@ -366,18 +365,41 @@ def play_rounds(alice: Client, plays: list[Play], is_over: Callable[[Play], bool
         each(Play.compare)
 
 
-def play_batch(seeds: list[int], build: Optional[str] = None) -> collections.Counter:
-    """Counts what was played and found. A seed on this tree ends at its first finding."""
-    with Lab(build=build) as lab, contextlib.ExitStack() as stack:
-        alice, bob = (lab.client(name, NO_TIMEOUTS, build=build) for name in ('alice', 'bob'))
-        for client in alice, bob:
-            client.do('create_user ' + client.name)
+def start_clients(lab: Lab) -> list[Client]:
+    clients = [lab.client(name, NO_TIMEOUTS) for name in ('alice', 'bob')]
+    for client in clients:
+        client.do('create_user ' + client.name)
+    return clients
+
+
+def find_planted() -> None:
+    """Alice publishes a copy of a private file, and Bob deletes a public one."""
+    with Lab() as lab:
+        alice, bob = start_clients(lab)
+        folder = Folder(Path(lab.path('planted')), PLANTED_SEED, True)
+        play = Play(alice, bob, folder)
+        play.start()
+        play.compare()
+        check(bool(folder.forbidden) and not play.findings, 'no finding before the plants')
+        (folder.top / 'leak').write_bytes(min(folder.forbidden))
+        play.share(play.main)
+        play.wait_for_version()
+        play.compare()
+        (play.copy_of(play.main) / min(play.due_paths())).unlink()
+        play.check_losses(play.main)
+        check(play.findings.keys() == {ON_DISK, IN_ZIP, LOST},
+              'the planted faults are found: %s' % play.findings)
+
+
+def play_batch(seeds: list[int]) -> collections.Counter:
+    """Counts what was played and found. A seed ends at its first finding."""
+    with Lab() as lab, contextlib.ExitStack() as stack:
+        alice, bob = start_clients(lab)
         if any(map(is_on_exfat, seeds)):
             stack.enter_context(plugged(lab, 'exfat', lab.path('exfat')))
         plays = [Play(alice, bob, Folder(Path(lab.path('exfat' * is_on_exfat(seed), str(seed))),
                                          seed, not is_on_exfat(seed))) for seed in seeds]
-        play_rounds(alice, plays,
-                    lambda play: STUCK in play.findings if build else bool(play.findings))
+        play_rounds(alice, plays)
         for path in [*files_below(Path(bob.state)), *files_below(Path(bob.home))]:
             data = b''.join(MARKER.findall(read(path)))
             for play in plays:
@@ -389,7 +411,7 @@ def play_batch(seeds: list[int], build: Optional[str] = None) -> collections.Cou
         counts.update(play.counts)
         counts.update(list(play.findings))
         counts['markers'] += len(play.folder.forbidden)
-        if play.findings and not build:
+        if play.findings:
             print(play.report(), flush=True)
     print('played %d seeds from %d' % (len(seeds), seeds[0]), flush=True)
     return counts
@@ -406,14 +428,12 @@ def main() -> None:
     seeds = [seed for seed in [*range(first, first + count), *(() if numbers else RARE_SEEDS)]
              if not is_on_exfat(seed) or may_mount('seed %d' % seed)]
     with ProcessPoolExecutor(jobs) as pool:
-        old = None if numbers else pool.submit(play_batch, list(RELEASE_SEEDS), release_build())
         batches = [seeds[i:i + BATCH] for i in range(0, len(seeds), BATCH)]
         counts = sum(pool.map(play_batch, batches), collections.Counter())
     check(counts['ZIPs with files'] and not counts.keys() & {ON_DISK, IN_ZIP, LOST, STUCK},
           'no leak and no loss; ' + describe(counts))
-    if old:
-        check(old.result().keys() >= {ON_DISK, IN_ZIP, LOST},
-              'release 0.9 leaks and loses; ' + describe(old.result()))
+    if not numbers:
+        find_planted()
 
 
 if __name__ == '__main__':

@@ -11,7 +11,7 @@ The seeds of a batch share their programs, settings and clock. The settings depe
 the clock jumps in fixed rounds, so a seed plays the same steps alone.
 
 Usage: last_copies.py [FIRST_SEED COUNT [JOBS]]
-Without seeds it plays a few, and checks that release 0.9 fails.
+Without seeds it plays a few, and checks that planted faults are found.
 """
 import collections
 import errno
@@ -26,7 +26,6 @@ from pathlib import Path
 from typing import Callable, Iterable, Optional
 
 from clientlib import BUILD, NO_TIMEOUTS, Client, Failure, Lab, check, make_file, run, wait_for
-from releaselib import release_build
 from samplelib import preload
 from statuslib import LONG_AGO
 
@@ -35,7 +34,6 @@ SEEDS = [*range(1, 9),
          1170114,  # days pass after `revert --local`
          1170122,  # `revert --local` meets a disk error
          2170531]  # as 1170049, where kept files have stayed
-RELEASE_SEEDS = range(4, 28, 4)
 BATCH = 12
 SETTINGS = ([], ['--set', 'download.trash-days=3'], ['--set', 'download.trash-days=0'],
             ['--set', 'download.trash-yields=on'])
@@ -302,15 +300,18 @@ class Play:
 
     def wait(self) -> None:
         """It gets little time where it could only wait in vain."""
-        version, client = self.alice.version, self.alice.client
+        version = self.alice.version
         if self.random.random() < 0.7:
             self.get()
         if self.random.random() < 0.5:
             self.alice_edits()
         can_succeed = self.alice.is_intact(version) and self.bob.is_intact(version)
-        seconds = PATIENCE // 2 if can_succeed else 1
+        self.check_wait(PATIENCE // 2 if can_succeed else 1)
+
+    def check_wait(self, seconds: int) -> None:
+        client = self.alice.client
         status = subprocess.run(
-            [os.path.join(client.build or BUILD, 'p2ptui'), '--config', client.lab.config,
+            [os.path.join(BUILD, 'p2ptui'), '--config', client.lab.config,
              '--state-dir', client.state, 'wait', 'club', self.item, '--timeout', str(seconds)],
             capture_output=True, timeout=PATIENCE).returncode
         self.steps.append('alice$ wait: status %d' % status)
@@ -379,7 +380,7 @@ class Play:
                 self.find_files(UNEXPIRED, computer, 'in the trash', left)
 
     def attempt(self, action: Callable[['Play'], None]) -> None:
-        if STUCK in self.findings or (self.findings and not self.alice.client.build):
+        if self.findings:
             return
         try:
             action(self)
@@ -407,8 +408,8 @@ def start_programs(lab: Lab, settings: list[str]) -> list[Client]:
     lab.tracker.stop()
     lab.tracker.prefix = prefix(clock)
     lab.tracker.start()
-    alice = lab.member('alice', 'club', None, NO_TIMEOUTS + settings, build=lab.build)
-    clients = [alice, lab.member('bob', 'club', alice, NO_TIMEOUTS + settings, build=lab.build)]
+    alice = lab.member('alice', 'club', None, NO_TIMEOUTS + settings)
+    clients = [alice, lab.member('bob', 'club', alice, NO_TIMEOUTS + settings)]
     for client in clients:
         Path(client.state + '.disk').write_bytes(bytes(DISK_PLAN.size))
         client.prefix = [*prefix(clock, disk), 'LOSSYDISK=%s.disk' % client.state]
@@ -432,8 +433,37 @@ def pass_days(lab: Lab, clients: list[Client], days: int) -> None:
     restart(clients)  # for new certificates
 
 
-def play_batch(seeds: list[int], build: Optional[str] = None) -> collections.Counter:
-    """Counts what was played and found. A seed on this tree ends at its first finding."""
+def find_planted() -> None:
+    """Each check meets a state that breaks its rule, since the users act without the model."""
+    with Lab() as lab:
+        play = Play(1, *start_programs(lab, []))
+        alice, bob = play.alice, play.bob
+
+        def replace(name: str, option: str) -> None:
+            play.save(alice, [name])
+            play.share()
+            play.get(option)
+
+        play.start()
+        replace('0.jpg', '--no-keep')
+        play.check_holds()
+        check(not play.findings, 'no finding before the plants')
+        play.check_expiry()
+        check(UNEXPIRED in play.findings, 'a published file that stays in the trash is found')
+        replace('1.jpg', '--keep')
+        bob.client.do('trash --empty %s --all' % bob.top)
+        play.check_holds()
+        check(LOST in play.findings, 'the loss of a kept file is found')
+        alice.write('.p2pignore', b'unshared\n')
+        play.share()
+        play.get()
+        play.save(alice, ['unshared'])
+        play.check_wait(PATIENCE // 2)
+        check(UNSAFE in play.findings, 'a wait that succeeds while Bob lacks a file is found')
+
+
+def play_batch(seeds: list[int]) -> collections.Counter:
+    """Counts what was played and found. A seed ends at its first finding."""
     def each(action: Callable[[Play], None]) -> None:
         for play in plays:
             play.attempt(action)
@@ -444,7 +474,7 @@ def play_batch(seeds: list[int], build: Optional[str] = None) -> collections.Cou
             play.steps.append('-- %d days pass' % days)
         each(Play.check_holds)
 
-    with Lab(build=build) as lab:
+    with Lab() as lab:
         clients = start_programs(lab, SETTINGS[seeds[0] % len(SETTINGS)])
         plays = [Play(seed, *clients) for seed in seeds]
         each(Play.start)
@@ -466,7 +496,7 @@ def play_batch(seeds: list[int], build: Optional[str] = None) -> collections.Cou
     for play in plays:
         counts.update(play.counts)
         counts.update(list(play.findings))
-        if play.findings and not build:
+        if play.findings:
             print(play.report(), flush=True)
     return counts
 
@@ -482,15 +512,13 @@ def main() -> None:
     alike = [[seed for seed in chosen if seed % len(SETTINGS) == n] for n in range(len(SETTINGS))]
     batches = sorted(seeds[i:i + BATCH] for seeds in alike for i in range(0, len(seeds), BATCH))
     with ProcessPoolExecutor(jobs) as pool:
-        old = None if numbers else pool.submit(play_batch, list(RELEASE_SEEDS), release_build())
         counts = sum(pool.map(play_batch, batches), collections.Counter())
     check(not counts.keys() & {LOST, UNEXPIRED, UNSAFE, STUCK}, 'no finding; ' + describe(counts))
-    if old:
+    if not numbers:
         check(all(counts[key] for key in ('waits that succeed', 'waits that fail', 'disk errors',
                                           'checks of files: kept', 'checks of files: last good',
                                           'checks of files: last copy')), 'each rule was tried')
-        check(old.result().keys() >= {LOST, UNSAFE},
-              'release 0.9 loses files, and its wait is false; ' + describe(old.result()))
+        find_planted()
 
 
 if __name__ == '__main__':
