@@ -9,6 +9,7 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <poll.h>
 #include <pthread.h>
 #include <semaphore.h>
 #include <stdatomic.h>
@@ -30,6 +31,7 @@ struct fixture {
     pthread_t loop_thread;
     int done_count, wanted; /* the loop stops when `wanted` are done */
     atomic_int drops, works;
+    atomic_int dropping, overlaps;
     atomic_int order_count;
     int order[MANY];
     sem_t gate, arrived;
@@ -239,6 +241,39 @@ static void disk_port_free_drops(void **state)
     assert_int_equal(atomic_load(&f.works), 50);
     assert_int_equal(atomic_load(&f.drops), 51);
     assert_int_equal(f.done_count, 0);
+}
+
+/* Takes long enough for another worker to begin its drop() meanwhile. */
+static void slow_drop(void *arg)
+{
+    struct task *t = arg;
+
+    if (atomic_fetch_add(&t->f->dropping, 1) > 0) {
+        atomic_fetch_add(&t->f->overlaps, 1);
+    }
+    (void)poll(NULL, 0, 20);
+    atomic_fetch_sub(&t->f->dropping, 1);
+    drop(t);
+}
+
+/* A drop() may change what its loop has left behind, without a lock. */
+static void disk_port_free_drops_one_at_a_time(void **state)
+{
+    static struct fixture f;
+
+    (void)state;
+    start(&f, 4);
+    for (int i = 0; i < 8; i++) {
+        const struct task t = {&f, i};
+
+        disk_submit(f.port, &(struct disk_job){.work = work,
+                                               .done = done,
+                                               .drop = slow_drop,
+                                               .arg = mem_dup(&t, sizeof t)});
+    }
+    finish(&f);
+    assert_int_equal(atomic_load(&f.drops), 8);
+    assert_int_equal(atomic_load(&f.overlaps), 0);
 }
 
 static void free_port(void *arg)
@@ -630,6 +665,7 @@ int main(void)
         cmocka_unit_test(disk_submit_urgent_first),
         cmocka_unit_test(disk_submit_bulk_is_not_starved),
         cmocka_unit_test(disk_port_free_drops),
+        cmocka_unit_test(disk_port_free_drops_one_at_a_time),
         cmocka_unit_test(disk_port_free_inside_done),
         cmocka_unit_test(disk_new_names_threads),
         cmocka_unit_test(disk_step_aside_lets_others_work),

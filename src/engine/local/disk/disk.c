@@ -103,7 +103,8 @@ struct disk_port {
     size_t pending; /* owner thread only */
     size_t entries; /* of this port, anywhere; under the lock */
     bool is_closed; /* under the lock */
-    bool *is_gone;  /* set when the port is freed inside a done() */
+    pthread_mutex_t dropping; /* held during a drop() */
+    bool *is_gone;            /* set when the port is freed inside a done() */
     void (*on_idle)(void *arg);
     void *on_idle_arg;
     void (*on_slow)(void *arg);
@@ -248,6 +249,14 @@ static void leave_lane(struct disk *d, const void *lane)
     }
 }
 
+/* Free a closed port that has no entries left. Under the lock. */
+static void destroy_port(struct disk_port *p)
+{
+    p->disk->ports--;
+    pthread_mutex_destroy(&p->dropping);
+    free(p);
+}
+
 /* One entry less; the last one takes a closed port along. Under the lock. */
 static void release_entry(struct disk_entry *e)
 {
@@ -256,8 +265,7 @@ static void release_entry(struct disk_entry *e)
     drop_bytes(p->disk, e);
     p->entries--;
     if (p->entries == 0 && p->is_closed) {
-        p->disk->ports--;
-        free(p);
+        destroy_port(p);
     }
     free(e);
 }
@@ -293,7 +301,9 @@ static void run(struct disk *d, struct disk_entry *e)
     }
     pthread_mutex_unlock(&d->lock);
     if (e->job.drop != NULL) {
+        pthread_mutex_lock(&p->dropping);
         e->job.drop(e->job.arg);
+        pthread_mutex_unlock(&p->dropping);
     }
     pthread_mutex_lock(&d->lock);
     release_entry(e);
@@ -624,6 +634,7 @@ struct disk_port *disk_port_new(struct disk *d, struct loop *l)
     struct disk_port *p = mem_calloc(1, sizeof *p);
 
     p->disk = d;
+    pthread_mutex_init(&p->dropping, NULL);
     p->wake = wake_new(l, on_wake, p);
     p->watchdog = timer_new(l, on_watchdog, p);
     pthread_mutex_lock(&d->lock);
@@ -657,8 +668,7 @@ void disk_port_free(struct disk_port *p)
         enqueue(d, e);
     }
     if (p->entries == 0) {
-        d->ports--;
-        free(p);
+        destroy_port(p);
     }
     pthread_mutex_unlock(&d->lock);
     wake_free(wake);

@@ -21,7 +21,8 @@ void disk_free(struct disk *d);          /* after all ports are freed */
 
 /* A port belongs to its loop's thread. disk_port_free waits for nothing (and
  * may be called inside a done()): the work() of every submitted job still runs,
- * done() is not called any more, `drop` is (on a worker; NULL is allowed). */
+ * done() is not called any more, `drop` is (on a worker; NULL is allowed). Like
+ * done(), the drop() calls of one port never overlap. */
 struct disk_port *disk_port_new(struct disk *d, struct loop *l);
 void disk_port_free(struct disk_port *p);
 
