@@ -56,27 +56,31 @@ static uint64_t next_reply(struct link *l)
     }
 }
 
-/* The shell is gone before the disk of its download directory answers. */
-static void attach_and_leave(struct link *l, uint64_t front)
+/* The front end is gone before the disk of its download directory answers. */
+static void send_and_leave(struct link *l, uint64_t front,
+                           enum command_kind kind)
 {
     const uint64_t detach = front << COMMAND_FRONT_SHIFT;
-    struct command *attach = command_new(COMMAND_ATTACH, detach + 1);
-    bool is_attach_answered = false;
+    struct command *command = command_new(kind, detach + 1);
+    bool is_answered = false;
 
-    attach->path = mem_strdup(sleeping_disk);
-    assert_true(link_send(l, attach));
+    command->path = mem_strdup(sleeping_disk);
+    if (kind == COMMAND_SETTING) {
+        command->name = mem_strdup("download.dir");
+    }
+    assert_true(link_send(l, command));
     assert_true(link_send(l, command_new(COMMAND_DETACH, detach)));
     while (next_reply(l) != detach) {
-        is_attach_answered = true;
+        is_answered = true;
     }
     assert_int_equal(sem_post(&disk_wakes), 0);
-    if (!is_attach_answered) {
+    if (!is_answered) {
         assert_int_equal(next_reply(l), detach + 1);
     }
 }
 
 /* None of them may keep a place in the table of front ends. */
-static void frontcmd_attach_front_leaves_first(void **state)
+static void play_fronts_that_leave(enum command_kind kind)
 {
     char *directory = sample_directory(), off[] = "off";
     struct link *l = link_new();
@@ -88,11 +92,10 @@ static void frontcmd_attach_front_leaves_first(void **state)
     struct engine *engine;
     struct err e = {0};
 
-    (void)state;
     assert_int_equal(sem_init(&disk_wakes, 0, 0), 0);
     assert_int_equal(engine_new(&setup, &engine, &e), 0);
     for (uint64_t front = 1; front <= COMMAND_FRONTS_MAX + 1; front++) {
-        attach_and_leave(l, front);
+        send_and_leave(l, front, kind);
     }
     assert_true(link_send(l, command_new(COMMAND_QUIT, 1)));
     assert_int_equal(next_reply(l), 1);
@@ -101,10 +104,23 @@ static void frontcmd_attach_front_leaves_first(void **state)
     sample_remove(directory);
 }
 
+static void frontcmd_attach_front_leaves_first(void **state)
+{
+    (void)state;
+    play_fronts_that_leave(COMMAND_ATTACH);
+}
+
+static void frontcmd_setting_front_leaves_first(void **state)
+{
+    (void)state;
+    play_fronts_that_leave(COMMAND_SETTING);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(frontcmd_attach_front_leaves_first),
+        cmocka_unit_test(frontcmd_setting_front_leaves_first),
     };
 
     return cmocka_run_group_tests_name("engine/frontcmd", tests, NULL, NULL);

@@ -119,8 +119,12 @@ void frontcmd_setting(struct core *c, const struct command *command)
     const char *key = command->name, *value = command->text;
 
     if (text_equal(key, "download.dir")) {
-        mem_set_string(&core_meet_front(c, command->request)->download_dir,
-                       command->path);
+        /* The front end may have left while the directory's disk woke up. */
+        struct core_front *f = core_front(c, command->request);
+
+        if (f != NULL) {
+            mem_set_string(&f->download_dir, command->path);
+        }
     } else if (text_equal(key, "log.level")) {
         log_set_level(text_equal(value, "more") ? LOG_LEVEL_INFO
                                                 : LOG_LEVEL_WARN);
