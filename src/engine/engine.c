@@ -502,7 +502,8 @@ static void free_state(struct engine *e)
     status_close(c);
     follows_close(c);
     pending_close(c);
-    transfer_pool_close(c);
+    transfer_pool_close(c); /* calls those who wait for an opening */
+    manifest_refetch_free(e->restore);
     manifest_free(c->last_look);
     oldversion_free(c->oldversion);
     location_monitor_close(e->places);
@@ -566,7 +567,6 @@ static void close_core(struct engine *e)
     trackercmd_free(c->trackers);
     hostcmd_free(c->host);
     logout_free(c->logout);
-    manifest_refetch_free(e->restore);
     trackernews_free(e->news);
     server_free(c->server);
     /* Then the workers: after a stop that took too long they may still use

@@ -523,6 +523,9 @@ static void each_transfer(void *arg)
     struct core *c = a->task.core;
     struct index_row *row;
 
+    if (!task_resume(&a->task, 0, NULL)) {
+        return;
+    }
     while ((row = index_next(c->index, NULL, &a->cursor)) != NULL) {
         struct transfer *t;
 
