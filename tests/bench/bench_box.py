@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""What an always-on member costs, beside release 0.9 and Syncthing.
+"""What an always-on member costs, beside release 0.10 and Syncthing.
 
     bench_box.py [idle] [change] [start] [items] [many]
 
@@ -14,7 +14,7 @@ Syncthing's clock cannot jump, so its idle hour is the one scan that it makes ea
 
 Environment:
   BENCH_SCALE   divides the counts of all but start, for a quick look (1)
-  BENCH_OLD     a directory with the programs of 0.9, instead of building them
+  BENCH_OLD     a directory with the programs of 0.10, instead of building them
 """
 import os
 import shutil
@@ -167,7 +167,7 @@ def compare(story: Callable[[Lab, Client, Client], Figures]) -> dict[str, Figure
     old = os.environ.get('BENCH_OLD')
     table = {}
     for name, build in {'p2ptui': None,
-                        **({'0.9': old} if old else rivals.build_releases(['0.9']))}.items():
+                        **({'0.10': old} if old else rivals.build_releases(['0.10']))}.items():
         with Lab(build=build) as lab:
             anna = lab.member('anna', 'club', build=build)
             table[name] = story(lab, anna, lab.member('bob', 'club', anna, build=build))
@@ -191,8 +191,8 @@ def main() -> None:
         for what, value in table['p2ptui'].items():
             if what in limits:
                 goals.at_most(what, value, limits[what])
-            elif what == 'system calls' and '0.9' in table:
-                goals.at_most(what + ", against 0.9's", value / table['0.9'][what], 1.05)
+            elif what == 'system calls' and '0.10' in table:
+                goals.at_most(what + ", against 0.10's", value / table['0.10'][what], 1.05)
     goals.finish()
 
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """Seven members fetch each other's films, and one of them waits for a film: how much of its
-seeder's uplink does she get, beside release 0.9? rsync and Syncthing have neither players nor
+seeder's uplink does she get, beside release 0.10? rsync and Syncthing have neither players nor
 priorities. Needs root for network namespaces.
 
     bench_busy.py [SCENE...]     (half a minute each)
@@ -10,7 +10,7 @@ In player-limit and priority-limit, "limit up" sets the uplinks. In player-shape
 priority-shaped the links do, and p2ptui is not told their rate.
 
 Environment:
-  BENCH_RIVALS  "0.9", or nothing
+  BENCH_RIVALS  "0.10", or nothing
 """
 import concurrent.futures
 import os
@@ -28,7 +28,7 @@ from streamlib import request  # noqa: E402
 from swarm_runs import Lines, total  # noqa: E402
 from swarm_shapes import ONE_COPY  # noqa: E402
 
-RIVALS = os.environ.get('BENCH_RIVALS', '0.9').split()
+RIVALS = os.environ.get('BENCH_RIVALS', '0.10').split()
 MEMBERS = 7
 RATE = 360 * 1024  # bytes of payload a second, for each uplink
 FILM = 40 * RATE

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""What one small change to a watched and followed folder costs, beside release 0.9.
+"""What one small change to a watched and followed folder costs, beside release 0.10.
 
     bench_change.py [calls] [flat] [cpu] [ignore] [offline]
 
@@ -12,7 +12,7 @@
 
 Environment:
   BENCH_SCALE   divides the numbers of files and the rest, for a quick look (1)
-  BENCH_OLD     a directory with the programs of 0.9, instead of building them
+  BENCH_OLD     a directory with the programs of 0.10, instead of building them
 """
 import itertools
 import os
@@ -122,7 +122,7 @@ def compare(story: Callable[[Folder], Figures], files: int, is_flat: bool = Fals
     old = os.environ.get('BENCH_OLD')
     table = {}
     for name, build in {'p2ptui': None,
-                        **({'0.9': old} if old else rivals.build_releases(['0.9']))}.items():
+                        **({'0.10': old} if old else rivals.build_releases(['0.10']))}.items():
         with Lab(build=build) as lab:
             table[name] = story(Folder(lab, build, files // SCALE, is_flat, ignores))
     print('%-52s' % '' + ''.join('%12s' % name for name in table))
@@ -143,8 +143,8 @@ def main() -> None:
         for what, value in table['p2ptui'].items():
             if name not in ('cpu', 'ignore'):
                 goals.at_most(what, value, 100 if name == 'offline' else 1000)
-            elif '0.9' in table:
-                goals.at_most(what + ", against 0.9's", value / table['0.9'][what], 1.1)
+            elif '0.10' in table:
+                goals.at_most(what + ", against 0.10's", value / table['0.10'][what], 1.1)
     goals.finish()
 
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""`status` and a restart with 20,000 followed items, half of them behind, beside release 0.9.
+"""`status` and a restart with 20,000 followed items, half of them behind, beside release 0.10.
 The two releases take turns. Each run begins more downloads, which makes the next start slower,
 so every round starts from a saved profile.
 
@@ -84,9 +84,9 @@ def measure(bob: Client, build: Optional[str], profile: str) -> tuple[float, flo
 
 
 def main() -> None:
-    old = build_releases(['0.9']).get('0.9')
+    old = build_releases(['0.10']).get('0.10')
     if old is None:
-        print('release 0.9 cannot be built without the git history')
+        print('release 0.10 cannot be built without the git history')
         return
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -106,14 +106,14 @@ def main() -> None:
         bob.prefix = []
         base = save(bob, 'base')
         profiles = {}
-        for build in old, None:  # the first start of this tree is an upgrade
+        for build in old, None:  # the first start of this tree may be an upgrade
             measure(bob, build, base)
             profiles[build] = save(bob, 'old' if build else 'new')
         rounds = [[measure(bob, *one) for one in profiles.items()] for _ in range(ROUNDS)]
     for n, what in enumerate(('status', 'a restart', 'a restart on the CPU')):
         theirs, ours = (statistics.median(pair[side][n] for pair in rounds) for side in (0, 1))
-        print('%d items, %s: %.1f ms; 0.9: %.1f ms' % (2 * HALF, what, 1000 * ours, 1000 * theirs))
-        goals.at_most('time of %s against 0.9' % what, ours / theirs, 1.1)
+        print('%d items, %s: %.1f ms; 0.10: %.1f ms' % (2 * HALF, what, 1000 * ours, 1000 * theirs))
+        goals.at_most('time of %s against 0.10' % what, ours / theirs, 1.1)
     goals.finish()
 
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""What a frame costs beside release 0.9: both play the download of the demo at the same time.
+"""What a frame costs beside release 0.10: both play the download of the demo at the same time.
 
-usage: bench_frames.py [DIRECTORY of 0.9's programs, built with the same flags]
+usage: bench_frames.py [DIRECTORY of 0.10's programs, built with the same flags]
 """
 import glob
 import os
@@ -66,10 +66,10 @@ def main() -> None:
     used = [[b - a for a, b in zip(*pair)] for pair in zip(before, after)]
     ratios = []
     for size, theirs, ours in zip(SIZES, used[::2], used[1::2]):
-        print('%dx%d: %d frames; 0.9: %d' % (*size, ours[0], theirs[0]))
+        print('%dx%d: %d frames; 0.10: %d' % (*size, ours[0], theirs[0]))
         for n, unit in (1, 'bytes'), (2, 'CPU microseconds'):
             ratios.append(ours[n] / ours[0] / (theirs[n] / theirs[0]))
-            print('    %.0f %s a frame, %.2f times 0.9' % (ours[n] / ours[0], unit, ratios[-1]))
+            print('    %.0f %s a frame, %.2f times 0.10' % (ours[n] / ours[0], unit, ratios[-1]))
     clientlib.check(max(ratios) <= LIMIT, 'a frame costs at most %g times as much' % LIMIT)
 
 

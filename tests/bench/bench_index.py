@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Many items and large folders, beside release 0.9.
+"""Many items and large folders, beside release 0.10.
 
     bench_index.py [served] [start] [all] [items] [folder]
 
@@ -12,7 +12,7 @@
 
 Environment:
   BENCH_SCALE   divides every count, for a quick look (1)
-  BENCH_RIVALS  "0.9", or empty
+  BENCH_RIVALS  "0.10", or empty
 """
 import contextlib
 import os
@@ -116,9 +116,9 @@ def served(build: Optional[str]) -> dict[str, float]:
 
 
 def bench_served(old: dict[str, str]) -> None:
-    theirs, ours = served(old['0.9']) if '0.9' in old else {}, served(None)
+    theirs, ours = served(old['0.10']) if '0.10' in old else {}, served(None)
     for (what, value), most in zip(ours.items(), (50, 40, 0.3, 40, 1.3)):
-        print('%-42s %8.2f   0.9: %8.2f' % (what, value, theirs.get(what, float('nan'))))
+        print('%-42s %8.2f   0.10: %8.2f' % (what, value, theirs.get(what, float('nan'))))
         goals.at_most(what, value, most)
 
 
@@ -141,9 +141,9 @@ def bench_start(old: dict[str, str]) -> None:
     count = 200000 // SCALE
     ours = start('p2ptui', None, count)
     goals.at_most('CPU s until the first answer with %d' % count, ours[0], 0.3)
-    if '0.9' in old:
-        for what, value, theirs in zip(('CPU', 'memory'), ours, start('0.9', old['0.9'], count)):
-            goals.at_most(what + ' of a start against 0.9', value / theirs, 1.05)
+    if '0.10' in old:
+        for what, value, theirs in zip(('CPU', 'memory'), ours, start('0.10', old['0.10'], count)):
+            goals.at_most(what + ' of a start against 0.10', value / theirs, 1.05)
 
 
 @contextlib.contextmanager
@@ -276,14 +276,14 @@ def bench_folder(old: dict[str, str]) -> None:
             print('  %s, ten times the files as a multiple: %.1f' % (what, many[what] / few[what]))
         else:
             goals.at_most(what + ', ten times the files as a multiple', many[what] / few[what], 12)
-    for what, theirs in (folder('0.9', old['0.9'], 10 * count) if '0.9' in old else {}).items():
+    for what, theirs in (folder('0.10', old['0.10'], 10 * count) if '0.10' in old else {}).items():
         if what.startswith('download'):
-            goals.at_most(what + ', against 0.9', many[what] / theirs, 1.1)
+            goals.at_most(what + ', against 0.10', many[what] / theirs, 1.1)
 
 
 def main() -> None:
     parts = {'served': bench_served, 'start': bench_start, 'all': bench_all, 'folder': bench_folder}
-    old = build_releases(os.environ.get('BENCH_RIVALS', '0.9').split())
+    old = build_releases(os.environ.get('BENCH_RIVALS', '0.10').split())
     for name in sys.argv[1:] or parts:
         print('-- ' + name, flush=True)
         {**parts, 'items': bench_items}[name](old)

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""CPU time per GiB at the speeds of homes, beside rsync over ssh and release 0.9.
+"""CPU time per GiB at the speeds of homes, beside rsync over ssh and release 0.10.
 
 An unlimited loopback delivers data in large lumps. Here it is rate-limited, and packets of 1,500
 bytes arrive one by one. The cost of a tiny file, such as ssh's login, is subtracted.
@@ -9,7 +9,7 @@ bytes arrive one by one. The cost of a tiny file, such as ssh's login, is subtra
 
 Environment:
   BENCH_ROUNDS  rounds of each program; the median counts (3)
-  BENCH_OLD     a directory with the programs of 0.9, instead of building them
+  BENCH_OLD     a directory with the programs of 0.10, instead of building them
 """
 import contextlib
 import os
@@ -58,7 +58,7 @@ def main() -> None:
     if not enter_own_network():
         return
     old = os.environ.get('BENCH_OLD')
-    builds = {'p2ptui': BUILD, **({'0.9': old} if old else rivals.build_releases(['0.9']))}
+    builds = {'p2ptui': BUILD, **({'0.10': old} if old else rivals.build_releases(['0.10']))}
     with contextlib.ExitStack() as stack:
         ours = [stack.enter_context(Ours(name, build)) for name, build in builds.items()]
         lab = ours[0].lab

@@ -6,7 +6,7 @@
   address      the next file after the founder gets a new IP address
   outage       the next file after an outage on either side, whose two hours pass on shifted clocks
   outage=N     the same after a real outage of N minutes
-  mapped       a first `share` and `join` behind a mapped port, N (7) times beside release 0.9
+  mapped       a first `share` and `join` behind a mapped port, N (7) times beside release 0.10
   idle         the traffic of a founder with a mapped port, on a clock N (20) times as fast
 
 All run in the namespaces of meetlib.py, with the DHT of dhtmodel.py.
@@ -146,8 +146,8 @@ def mapped(net: Internet, rounds: int = 7) -> None:
     times = [[share_and_join(dht, homes, build) for build in builds] for _ in range(rounds)]
     for n, command in enumerate(('share', 'join')):
         ours, old = (statistics.median(both[n] for both in column) for column in zip(*times))
-        print('%s behind a mapped port: %.2f s; release 0.9: %.2f s' % (command, ours, old))
-        goals.at_most("the time of %s over 0.9's, of which a tenth is noise" % command,
+        print('%s behind a mapped port: %.2f s; release 0.10: %.2f s' % (command, ours, old))
+        goals.at_most("the time of %s over 0.10's, of which a tenth is noise" % command,
                       ours / old, 1.1)
 
 

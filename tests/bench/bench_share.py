@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""CPU time of sharing a large folder, with share.nested-ignore off and on, against release 0.9.
+"""CPU time of sharing a large folder, with share.nested-ignore off and on, against release 0.10.
 Both builds need the same compiler options."""
 import argparse
 import tempfile
@@ -28,21 +28,18 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('--files', type=int, default=250000)
     parser.add_argument('--rounds', type=int, default=3)
-    parser.add_argument('--release', help="directory of 0.9's programs")
+    parser.add_argument('--release', help="directory of 0.10's programs")
     args = parser.parse_args()
-    sides: dict[str, tuple[str | None, list[str]]] = {
-        '0.9': (args.release or release_build(), []),
-        'off': (None, ['--set', 'share.nested-ignore=off']),
-        'on': (None, ['--set', 'share.nested-ignore=on'])}
+    release = args.release or release_build()
     with tempfile.TemporaryDirectory(prefix='p2p-bench.') as top:
         write_photos(top, args.files)
         for directory in Path(top), *Path(top).glob('*0'):  # every tenth
             (directory / '.p2pignore').write_text('.p2pignore\n*.xmp\n/private/\n')
-        rounds = [{name: measure(top, args.files, *side) for name, side in sides.items()}
-                  for _ in range(args.rounds)]
-    for name in 'off', 'on':
-        goals.at_most('CPU time against 0.9, nested-ignore ' + name,
-                      median(one[name] / one['0.9'] for one in rounds), 1.1)
+        for value in 'off', 'on':
+            options = ['--set', 'share.nested-ignore=' + value]
+            ratios = [measure(top, args.files, None, options)
+                      / measure(top, args.files, release, options) for _ in range(args.rounds)]
+            goals.at_most('CPU time against 0.10, nested-ignore ' + value, median(ratios), 1.1)
     goals.finish()
 
 

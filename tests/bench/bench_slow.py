@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A first copy of text over 5 Mbit/s: its time and bytes, beside the defaults of rsync and
-Syncthing, `rsync -z` and release 0.9. Bytes are those of both directions, with packet headers.
+Syncthing, `rsync -z` and release 0.10. Bytes are those of both directions, with packet headers.
 
     bench_slow.py [table] [log] [source]     (about a minute each)
 
 Environment:
-  BENCH_RIVALS  "0.9 rsync syncthing", or fewer
+  BENCH_RIVALS  "0.10 rsync syncthing", or fewer
 """
 import contextlib
 import os
@@ -22,7 +22,7 @@ from clientlib import BUILD, Failure, run  # noqa: E402
 from costlib import enter_own_network, loopback_bytes  # noqa: E402
 
 Contender = Ours | Rsync | rivals.Syncthing
-RIVALS = os.environ.get('BENCH_RIVALS', '0.9 rsync syncthing').split()
+RIVALS = os.environ.get('BENCH_RIVALS', '0.10 rsync syncthing').split()
 MBIT = 5
 SIZE = 8 * samples.MIB
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Groups on the lines that homes have: the time until the last member has the file, beside
 what the lines allow, libtorrent, and a whole copy for each; for random groups also beside
-release 0.9. Needs root for network namespaces.
+release 0.10. Needs root for network namespaces.
 
 A SHAPE is a name in swarm_shapes.py, the seed of a random group, or a seed with "+" for the
 same group with one more holder. Without any: the usual names, seeds 1 to 30, and 1+ to 10+.
@@ -36,7 +36,7 @@ FIGURES = {
     'whole': 'time against whole copies, as computed',
     'libtorrent': 'time against libtorrent',
     'rsync': 'time against rsync',
-    '0.9': 'time against release 0.9',
+    '0.10': 'time against release 0.10',
     'tcp': 'time against plain TCP',
     'alone': 'seconds more than from the first holder alone',
     'server': 'seconds more than 1.5 times those of the server alone, as computed',
@@ -114,7 +114,7 @@ def time_rivals(name, shape, options):
     if 'rsync' in options.rivals and shutil.which('rsync') and 'rsync' in shape.goals:
         seconds['rsync'] = run_rsync(shape).seconds
     if options.release and name.isdigit():
-        seconds['0.9'] = run_p2ptui(shape, options.release).seconds
+        seconds['0.10'] = run_p2ptui(shape, options.release).seconds
     return seconds
 
 
@@ -180,9 +180,9 @@ def judge(table):
     if drawn:
         goals.at_most('random groups, median ' + FIGURES['ideal'], statistics.median(drawn),
                       RANDOM_MEDIAN)
-    compared = [figures['0.9'] for figures in table.values() if '0.9' in figures]
+    compared = [figures['0.10'] for figures in table.values() if '0.10' in figures]
     if compared:
-        goals.at_most('random groups, median ' + FIGURES['0.9'], statistics.median(compared), 1.03)
+        goals.at_most('random groups, median ' + FIGURES['0.10'], statistics.median(compared), 1.03)
     goals.finish()
 
 
@@ -194,7 +194,7 @@ def read_options():
         *swarm_shapes.SHAPES, *swarm_shapes.PATHS, *map(str, range(1, 31)),
         *('%d+' % seed for seed in range(1, 11))])
     parser.add_argument('--build', help='the directory of other programs to measure')
-    parser.add_argument('--rivals', default='libtorrent,rsync,0.9', help='default: %(default)s')
+    parser.add_argument('--rivals', default='libtorrent,rsync,0.10', help='default: %(default)s')
     parser.add_argument('--libtorrent-times', metavar='FILE', default=os.devnull,
                         help='keep them there, and measure only those that it lacks')
     parser.add_argument('--chart', metavar='FILE', help='draw the times, as SVG')
@@ -214,7 +214,7 @@ def stop(*_):
 def main():
     signal.signal(signal.SIGTERM, stop)
     options = read_options()
-    options.release = build_releases(options.rivals.split(',')).get('0.9')
+    options.release = build_releases(options.rivals.split(',')).get('0.10')
     # As in run-test: the members' passwords would take half of a run's processor time.
     os.environ['LD_LIBRARY_PATH'] = os.path.abspath(clientlib.BUILD + '/tests/lib/fake')
     table = {}

@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: MIT
 """One seeder to one downloader on the loopback: wall time and CPU seconds per
 GiB of both ends, for a large file, a middle one, and a directory of many small
-files. In the same interleaved rounds, where they are installed: release 0.9,
+files. In the same interleaved rounds, where they are installed: release 0.10,
 rsync over ssh, Syncthing, libtorrent over TLS (large file), the rsync daemon
 (small files); and the floor (large file), see bench_conn.c.
 
     bench_transfer.py [copies] [random] [text] [rewritten]
 
-"copies" is the above. The others compare only with release 0.9, at 512 MiB, where
+"copies" is the above. The others compare only with release 0.10, at 512 MiB, where
 compression and rolling sums cannot help: random data, a log, and the update
 of a file that has nothing in common with its previous version.
 
@@ -17,7 +17,7 @@ Environment:
   BENCH_FILES   how many files of 16 KiB (10000; 0: none)
   BENCH_ROUNDS  rounds of each (5)
   BENCH_RIVALS  who is measured besides
-                ("0.9 ssh syncthing floor libtorrent rsync")
+                ("0.10 ssh syncthing floor libtorrent rsync")
   BENCH_EQUAL   how many files of 256 KiB, each under three names (1000; 0: none)
   BENCH_NO_AES  1: hide the AES instructions of x86 from all programs
   BENCH_OTHER   build directory of another version, measured as well
@@ -47,7 +47,7 @@ from samples import write_random, write_sample  # noqa: E402
 SIZES = [int(word) for word in os.environ.get('BENCH_SIZES', '2048 256').split()]
 FILES = int(os.environ.get('BENCH_FILES', 10000))
 ROUNDS = int(os.environ.get('BENCH_ROUNDS', 5))
-RIVALS = os.environ.get('BENCH_RIVALS', '0.9 ssh syncthing floor libtorrent rsync').split()
+RIVALS = os.environ.get('BENCH_RIVALS', '0.10 ssh syncthing floor libtorrent rsync').split()
 OTHER = os.environ.get('BENCH_OTHER')
 EQUAL = int(os.environ.get('BENCH_EQUAL', 1000))
 NO_AES = os.environ.get('BENCH_NO_AES') == '1'
@@ -261,8 +261,8 @@ def measure(title, path, gib, contenders):
             goals.at_most('wall time of %s against the floor' % title, first[0] / wall, 1.2)
     peaks = {one.name: statistics.median(one.peaks) for one in contenders if isinstance(one, Ours)}
     print('  most memory of both ends, MB: ' + ', '.join('%s %.1f' % x for x in peaks.items()))
-    if '0.9' in peaks:
-        goals.at_most('memory for %s against 0.9' % title, peaks['p2ptui'] / peaks['0.9'], 1.05)
+    if '0.10' in peaks:
+        goals.at_most('memory for %s against 0.10' % title, peaks['p2ptui'] / peaks['0.10'], 1.05)
     return cpu
 
 
@@ -287,7 +287,7 @@ def has(rival, *programs):
 
 
 def judge(title, rows):
-    for name, limit in ('floor', 1.15), ('0.9', 1.05):
+    for name, limit in ('floor', 1.15), ('0.10', 1.05):
         if name in rows:
             goals.at_most('CPU of %s against %s' % (title, name),
                           rows['p2ptui'] / rows[name], limit)
@@ -358,9 +358,9 @@ def guard(kind, builds):
     for name, taken in walls.items():
         print('%-10s%-7s wall %.2f s (%.2f to %.2f)'
               % (kind, name, medians[name], min(taken), max(taken)))
-    if '0.9' in medians:
-        goals.at_most('wall time of 512 MiB, %s, against 0.9' % kind,
-                      medians['p2ptui'] / medians['0.9'], 1.15 if kind == 'rewritten' else 1.05)
+    if '0.10' in medians:
+        goals.at_most('wall time of 512 MiB, %s, against 0.10' % kind,
+                      medians['p2ptui'] / medians['0.10'], 1.15 if kind == 'rewritten' else 1.05)
 
 
 def copies(stack, ours, others):

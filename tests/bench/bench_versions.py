@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""What a change to a shared folder costs, beside release 0.9, rsync and Syncthing.
+"""What a change to a shared folder costs, beside release 0.10, rsync and Syncthing.
 
     bench_versions.py [tree] [trickle] [file] [reuse] [followers] [edits16] [edits256]
 
@@ -17,7 +17,7 @@ the tracker's. rsync runs unencrypted, to its daemon.
 
 Environment:
   BENCH_SCALE   divides every count and size, for a quick look (1)
-  BENCH_RIVALS  "0.9 rsync syncthing", or fewer
+  BENCH_RIVALS  "0.10 rsync syncthing", or fewer
   BENCH_ROUNDS  new files of the trickle (100; for rivals at most 10)
 """
 import contextlib
@@ -41,7 +41,7 @@ from costlib import enter_own_network, loopback_bytes  # noqa: E402
 from rivals import cpu_of  # noqa: E402
 
 SCALE = int(os.environ.get('BENCH_SCALE', 1))
-RIVALS = os.environ.get('BENCH_RIVALS', '0.9 rsync syncthing').split()
+RIVALS = os.environ.get('BENCH_RIVALS', '0.10 rsync syncthing').split()
 ROUNDS = int(os.environ.get('BENCH_ROUNDS', 100))
 PATIENCE = 3600  # seconds
 MB, MIB = 1e6, 1 << 20

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The CPU time of `get` with five words of a selection and 200,000 files, beside release 0.9.
+"""The CPU time of `get` with five words of a selection and 200,000 files, beside release 0.10.
 
 Environment:
   BENCH_SCALE   divides the number of files, for a quick look (1)
@@ -37,9 +37,9 @@ def measure(member: Client, number: int) -> float:
 
 
 def main() -> None:
-    old = build_releases(['0.9']).get('0.9')
+    old = build_releases(['0.10']).get('0.10')
     if old is None:
-        print('release 0.9 cannot be built without the git history')
+        print('release 0.10 cannot be built without the git history')
         return
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -48,8 +48,8 @@ def main() -> None:
         anna.do('upload_file %s club' % lab.path('album'), PATIENCE)
         theirs, ours = (statistics.median(measure(member, n) for n in range(ROUNDS))
                         for member in members)
-    print('%d files, get on the CPU: %.2f s; 0.9: %.2f s' % (FILES, ours, theirs))
-    goals.at_most('CPU time against 0.9', ours / theirs, 1.1)
+    print('%d files, get on the CPU: %.2f s; 0.10: %.2f s' % (FILES, ours, theirs))
+    goals.at_most('CPU time against 0.10', ours / theirs, 1.1)
     goals.finish()
 
 

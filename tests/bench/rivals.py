@@ -22,15 +22,15 @@ SSHD = shutil.which('sshd', path='/usr/sbin:/usr/bin')
 
 
 def build_releases(rivals: list[str]) -> dict[str, str]:
-    """The last release, "0.9", if it is among `rivals` and the git history is there. It is built
+    """The last release, "0.10", if it is among `rivals` and the git history is there. It is built
     with the default flags."""
-    if '0.9' not in rivals:
+    if '0.10' not in rivals:
         return {}
     directory = os.path.join(BUILD, 'releases', RELEASE + '-O2')
     status = subprocess.call(['sh', TESTS + '/build-release', RELEASE, directory, '-g -O2'])
     if status not in (0, 77):
-        raise Failure('release 0.9 cannot be built')
-    return {'0.9': directory} if status == 0 else {}
+        raise Failure('release 0.10 cannot be built')
+    return {'0.10': directory} if status == 0 else {}
 
 
 def memory(process: subprocess.Popen, field: str) -> float:
