@@ -9,7 +9,7 @@
 #include <stdint.h>
 
 /* A release works with the one before it, and refuses older programs. */
-#define PACKAGE_OLDEST_SUPPORTED "0.9"
+#define PACKAGE_OLDEST_SUPPORTED "0.10"
 
 enum { PACKAGE_VERSION_SIZE = 24 };
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Clients of 0.9 and of this tree publish versions while their cluster is upgraded node by node,
+"""Clients of 0.10 and of this tree publish versions while their cluster is upgraded node by node,
 and after it has restarted with one node off. Each version arrives, and links stay valid."""
 import os
 import urllib.error

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Trackers of 0.9 and of this tree: each goes on with the other's
+"""Trackers of 0.10 and of this tree: each goes on with the other's
 database, a mixed cluster has one state, and a cluster is upgraded member by
 member under writes."""
 import itertools
@@ -31,7 +31,7 @@ def restart(node, build):
 
 
 def stays_withdrawn(node):
-    """Members of 0.9 must not get a log entry that they would apply differently."""
+    """Members of both releases must apply these log entries alike."""
     session = alice.again(node.port)
     name = "gone%d" % next(numbers)
     first = publish(session, "lab", name, root)
@@ -42,7 +42,6 @@ def stays_withdrawn(node):
         check(refusal == error, "%r is refused: %r" % (how, refusal))
     second = session.write("item.publish", **later, restore=True, anew=1 << 40)["hash"]
     files.add(name)
-    # This entry would have the new field, if all members knew it.
     session.write("item.publish", replaces=second, **session.item(
         "lab", name, manifest(name, b"last", root), serial=1 << 41))
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""A node from before 0.9 is named and takes no part until it is upgraded. One of 0.9 sees all the
-abilities that it needs, and one that has not reported is not old."""
+"""A node from before 0.10 is named and takes no part until it is upgraded. One of 0.10 is
+accepted, and one that has not reported is not old."""
 from clientlib import BUILD
 from clusterlib import Cluster, until
 from releaselib import release_build, too_old_build
@@ -11,8 +11,8 @@ RELEASE, TOO_OLD = release_build(), too_old_build()
 
 
 def sentence(node):
-    return ('the tracker %s (version 0.8.0) is too old for this cluster; '
-            'upgrade its p2p-tracker to 0.9 or later' % node.address)
+    return ('the tracker %s (version 0.9.99) is too old for this cluster; '
+            'upgrade its p2p-tracker to 0.10 or later' % node.address)
 
 
 def member(node, other):
@@ -41,13 +41,13 @@ def founding(cluster):
 
 
 def beside_release(new, old):
-    hears(new, old, '0.9.0')
+    hears(new, old, '0.10.0')
     status = old.status()
     check(status['common_abilities'] == status['abilities'] == new.status()['abilities'] and
           all(m['abilities'] == status['abilities'] for m in status['members']),
-          '0.9 finds all its abilities in every member')
+          '0.10 shows all abilities for every member')
     check(member(new, old)['needs_upgrade'] and 'too old' not in new.order('status'),
-          '0.9 is the older one, and is accepted')
+          '0.10 is the older one, and is accepted')
 
 
 def too_old(cluster, alice, new, old):
@@ -56,7 +56,7 @@ def too_old(cluster, alice, new, old):
     old.use(TOO_OLD).start()
     for node in cluster.nodes:
         if node is not old:
-            hears(node, old, '0.8.0')
+            hears(node, old, '0.9.99')
     check('advice: ' + sentence(old) in new.order('status'), 'status says what to upgrade')
     until('its own status to say so', lambda: member(old, old)['needs_upgrade'])
     cluster.leader([node for node in cluster.nodes if node is not old])

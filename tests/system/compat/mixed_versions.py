@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The main story with clients of 0.9 and of this tree in one group: an old owner at a new tracker,
+"""The main story with clients of 0.10 and of this tree in one group: an old owner at a new tracker,
 and a new owner at an old one. Each follows what the other watches and serves, reverts with the
 other's files, takes the other's additions, and takes turns with a computer of the other version.
 Each undoes a mass change as `status` advises, and follows the other's continuation of a folder. At

@@ -48,9 +48,9 @@ def tracker_side(lab):
     hello = alice.call('server.hello', protocol=2, min_protocol=1, unknown=1)
     check((hello['version'], hello['abilities']) == version_of('p2p-tracker'),
           'server.hello tells the same, also to a later client')
-    for version in '0.1.0', '0.8.12':
+    for version in '0.1.0', '0.9.12':
         names_side(refusal(lambda: alice.call('server.hello', version=version)), CLIENT, version)
-    for version in '0.9.0', '0.10.0', '1.0', 'unknown':
+    for version in '0.10.0', '0.11.0', '1.0', 'unknown':
         check(refusal(lambda: alice.call('server.hello', version=version)) == 'accepted', version)
     for what, call in {
             'a later method': lambda: alice.call('item.teleport'),
@@ -79,14 +79,14 @@ def client_side(lab):
 
     try:
         mock.open()
-        for version, side in ('0.9.0', TRACKER), ('0.11.0', CLIENT):
+        for version, side in ('0.10.0', TRACKER), ('9.0.0', CLIENT):
             for answer in NO_METHOD, NO_PARAMETER:
                 names_side(meet('sessions', {'account.sessions': lambda _: answer},
                                 version=version), side, version)
         names_side(meet('sessions', {}, version='9.0.0', protocol=2), CLIENT, 'a later protocol')
         check(meet('sessions', {}, version='9.0.0', protocol=2, min_protocol=1) == 'accepted',
               'a later tracker that still speaks ours is used')
-        names_side(meet('sessions', {}, version='0.8.0'), TRACKER, 'a tracker before 0.9')
+        names_side(meet('sessions', {}, version='0.9.0'), TRACKER, 'a tracker before 0.10')
         check(meet('sessions', {}, version=None) == 'accepted', 'one without a version is used')
         mock.answers, mock.changes = {}, {}
         mock.show(history.sign(Key(), 'rename', 'other'))
@@ -112,7 +112,8 @@ def operator(lab):
     with socket.socket(socket.AF_UNIX) as listener:
         listener.bind(lab.path('other', 'control'))
         listener.listen()
-        for version, side in ('0.9.0', 'to upgrade it, restart'), ('9.0.0', 'upgrade this program'):
+        for version, side in (('0.10.0', 'to upgrade it, restart'),
+                              ('9.0.0', 'upgrade this program')):
             for command in 'state-hash', 'status':
                 threading.Thread(target=serve_operator, args=(listener, version),
                                  daemon=True).start()
@@ -133,7 +134,7 @@ def front_end(lab):
     with socket.socket(socket.AF_UNIX) as listener:
         listener.bind(lab.path('profile', 'socket'))
         listener.listen()
-        for version, side in ('0.9.0', 'to upgrade it'), ('0.11.0', 'upgrade the p2ptui that you'):
+        for version, side in ('0.10.0', 'to upgrade it'), ('9.0.0', 'upgrade the p2ptui that you'):
             threading.Thread(target=serve_banner, args=(listener, version), daemon=True).start()
             done = program('p2ptui', '--no-config', '--state-dir', lab.path('profile'),
                            '-c', 'list')

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""A client or tracker from before 0.9 is refused with one sentence, and nothing is lost. An engine
-and a tracker of 0.9 that still run after an upgrade are named."""
+"""A client or tracker from before 0.10 is refused with one sentence, and nothing is lost. An engine
+and a tracker of 0.10 that still run after an upgrade are named."""
 import os
 import subprocess
 
@@ -56,7 +56,7 @@ def old_client():
 
 
 def old_tracker():
-    sentence = '(version 0.8.0) is too old; its operator must upgrade p2p-tracker'
+    sentence = '(version 0.9.99) is too old; its operator must upgrade p2p-tracker'
     with Lab(build=RELEASE) as lab:
         alice = gather(lab, BUILD)
         restart(lab.tracker, TOO_OLD)
@@ -79,7 +79,7 @@ def still_running():
     with Lab(build=RELEASE) as lab:
         data = '--config', lab.config, '--data-dir', lab.tracker.data
         shown = program(BUILD, 'p2p-tracker', *data, 'status').stdout
-        check('version: 0.9.0' in shown and 'restart the running tracker' in shown,
+        check('version: 0.10.0' in shown and 'restart the running tracker' in shown,
               'status says that the old tracker still runs')
         alice = lab.member('alice', 'lab', build=RELEASE)
         alice.stop()
@@ -90,7 +90,7 @@ def still_running():
         check(program(RELEASE, 'p2ptui', *profile, '--background').returncode == 0, 'it runs')
         pid = engine_of(alice.state)
         done = program(BUILD, 'p2ptui', *profile, '-c', 'whoami')
-        check(done.returncode == 1 and 'the older 0.9.0' in done.stderr and is_running(pid),
+        check(done.returncode == 1 and 'the older 0.10.0' in done.stderr and is_running(pid),
               'the old engine is named: ' + done.stderr)
         check(program(BUILD, 'p2ptui', *profile, '-c', 'quit').returncode == 0, 'quit')
         check('alice' in program(BUILD, 'p2ptui', *profile, '-c', 'whoami').stdout,

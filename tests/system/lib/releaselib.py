@@ -11,7 +11,7 @@ from pathlib import Path
 
 from clientlib import BUILD
 
-RELEASE = '0ab2971c'  # 0.9
+RELEASE = '36773d708'  # 0.10
 TESTS = os.path.abspath(os.path.join(os.path.dirname(__file__), '../..'))
 
 
@@ -25,12 +25,12 @@ def release_build(commit: str = RELEASE) -> str:
 
 
 def too_old_build() -> str:
-    """A directory with the programs of 0.9, patched to state the version 0.8.0."""
+    """A directory with the programs of 0.10, patched to state the version 0.9.99."""
     release = release_build()
     directory = tempfile.mkdtemp(prefix='too-old-', dir=os.path.dirname(release))
     atexit.register(shutil.rmtree, directory)
     for name in 'p2ptui', 'p2p-tracker':
         program = Path(directory, name)
-        program.write_bytes(Path(release, name).read_bytes().replace(b'0.9.0', b'0.8.0'))
+        program.write_bytes(Path(release, name).read_bytes().replace(b'0.10.0', b'0.9.99'))
         program.chmod(0o755)
     return directory

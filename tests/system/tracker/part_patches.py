@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A version of a long manifest is stored as patches on the parts of its base: through kills, power
-cuts and damage, and in a cluster with a node of 0.9."""
+cuts and damage, and in a cluster with a node of 0.10."""
 import contextlib
 import os
 import random

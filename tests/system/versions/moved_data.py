@@ -85,10 +85,10 @@ def served(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def old_seeder(lab: Lab, anna: Client, bob: Client) -> None:
-    """The last release gives no sums. What follows the last edit is still found."""
+    """The sums of the last release are understood."""
     otto = lab.member('otto', 'lab', anna, build=release_build())
     data = dice.randbytes(2 * MIB)
-    for blocks in 2 * MIB, MIB // BLOCK // 2 + 4:
+    for blocks in 2 * MIB, 4:
         data = b'tag' + data[:MIB // 2] + b'more' + data[MIB // 2:]
         save(lab, Path(lab.path('older')), data)
         otto.do('upload_file %s lab' % lab.path('older'))
