@@ -10,12 +10,10 @@
 
 #include "tracker/cluster/cluster.h"
 #include "tracker/state/plan.h"
-#include "tracker/state/plan_listing.h"
 #include "tracker/store/worker.h"
 #include "util/clock.h"
 #include "util/hex.h"
 #include "util/mem.h"
-#include "util/package.h"
 #include "util/text.h"
 #include "wire/jsonrpc.h"
 
@@ -145,37 +143,14 @@ static void on_done(void *arg, int code, const char *outcome, const char *text)
     }
 }
 
-/* Whether every member has reported a release that knows `heeds_withdrawal`. */
-static bool all_heed_withdrawal(struct cluster *cluster)
-{
-    const uint64_t first = package_parse_version("0.10.0");
-    struct cluster_status status;
-
-    cluster_status(cluster, &status);
-    for (size_t i = 0; i < status.replica.count; i++) {
-        if (status.replica.members[i].version < first) {
-            return false;
-        }
-    }
-    return true;
-}
-
 void call_write(struct rpc *r, struct mutation *mutation, ledger_done_cb done,
                 void *arg)
 {
-    const bool needs_guard =
-        mutation->heeds_withdrawal || mutation->replaces[0] != '\0';
-    struct err e = {0};
-
     mutation->has_raised_limits = true;
-    mutation->heeds_withdrawal =
-        needs_guard && (r->cluster == NULL || all_heed_withdrawal(r->cluster));
-    /* Without that field, the check must come before the log entry. */
-    if (!mutation->heeds_withdrawal &&
-        plan_listing_check_withdrawal(r->registry, mutation, &e) < 0) {
-        mutation_free(mutation);
-        done(arg, e.code, "", e.text);
-    } else if (r->cluster != NULL) {
+    if (mutation->replaces[0] != '\0') {
+        mutation->heeds_withdrawal = true;
+    }
+    if (r->cluster != NULL) {
         cluster_submit(r->cluster, mutation, done, arg);
     } else {
         ledger_submit(r->ledger, mutation, done, arg);

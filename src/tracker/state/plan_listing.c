@@ -91,24 +91,6 @@ static int refuse_late(struct err *e)
     return err_set(e, P2P_EEXIST, "a newer version was published meanwhile");
 }
 
-static const struct record_listing *find_replaced(const struct registry *r,
-                                                  const struct mutation *c)
-{
-    return c->replaces[0] != '\0' && c->name != NULL
-               ? registry_listing(r, c->group_id, c->actor_id, c->name)
-               : NULL;
-}
-
-int plan_listing_check_withdrawal(const struct registry *r,
-                                  const struct mutation *c, struct err *e)
-{
-    const struct record_listing *known = find_replaced(r, c);
-
-    return known != NULL && known->withdrawn != 0
-               ? err_set(e, P2P_ENOENT, "no such item")
-               : 0;
-}
-
 static int refuse_restore(struct err *e)
 {
     return err_set(e, P2P_EVERIFY, "the file was withdrawn or replaced");
@@ -123,12 +105,14 @@ int plan_listing_check_restore(const struct record_listing *known,
 int plan_listing_base(const struct registry *r, const struct mutation *c,
                       const struct record_item **out, struct err *e)
 {
-    const struct record_listing *known = find_replaced(r, c);
+    const struct record_listing *known =
+        c->replaces[0] != '\0' && c->name != NULL
+            ? registry_listing(r, c->group_id, c->actor_id, c->name)
+            : NULL;
 
     *out = NULL;
-    if (c->heeds_withdrawal != 0 &&
-        plan_listing_check_withdrawal(r, c, e) < 0) {
-        return P2P_ENOENT;
+    if (c->heeds_withdrawal != 0 && known != NULL && known->withdrawn != 0) {
+        return err_set(e, P2P_ENOENT, "no such item");
     }
     if (known == NULL || known->withdrawn != 0) {
         return 0;

@@ -25,10 +25,6 @@ enum {
     PLAN_OLD_WITHDRAWN = 200000,
 };
 
-/* P2P_ENOENT if `c` is the next version of an item that is withdrawn. */
-int plan_listing_check_withdrawal(const struct registry *r,
-                                  const struct mutation *c, struct err *e);
-
 /* P2P_EVERIFY if `known`, which may be NULL, is withdrawn. */
 int plan_listing_check_restore(const struct record_listing *known,
                                struct err *e);
