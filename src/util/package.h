@@ -14,13 +14,9 @@
 enum { PACKAGE_VERSION_SIZE = 24 };
 
 /* The abilities (capability flags) that each program states; NULL ends a list.
- * Every supported release has them all, so this one reads none. Release 0.9
- * does, and silently falls back to older behaviour if one is missing. */
+ * No supported release reads them, but the manual shows them to scripts. */
 extern const char *const package_client_abilities[];
 extern const char *const package_tracker_abilities[];
-
-/* The tracker's abilities as the bit mask that cluster members exchange. */
-enum { PACKAGE_TRACKER_ABILITY_BITS = 0x1afc3 };
 
 /* Print the last line of --version, the abilities, to standard output. */
 void package_print_abilities(const char *const *words);

@@ -59,8 +59,7 @@ struct packet_pong {
     uint64_t parent;
     uint64_t flags;
     uint64_t applied, sessions;
-    /* As in util/package.h. Release 0.1 sends 0 for both. */
-    uint64_t version, abilities;
+    uint64_t version; /* as in util/package.h; release 0.1 sends 0 */
 };
 
 struct packet {

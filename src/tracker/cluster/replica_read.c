@@ -112,8 +112,7 @@ static struct packet_pong describe_self(struct replica *r)
                                .applied = r->applied,
                                .sessions = r->sessions,
                                .version =
-                                   package_parse_version(PACKAGE_VERSION),
-                               .abilities = PACKAGE_TRACKER_ABILITY_BITS};
+                                   package_parse_version(PACKAGE_VERSION)};
 
     pong.commit = replica_is_established(r) ? r->core.raft.commit_index : 0;
     if (replica_has_own_data(r)) {
