@@ -227,10 +227,8 @@ enum {
 #define COMMAND_OPTION_NO_KEEP     (1LL << 35) /* the same two: no longer */
 #define COMMAND_OPTION_FORCE       (1LL << 36) /* MOVE_GROUP: even if members are cut off */
 #define COMMAND_OPTION_DHT_ALWAYS  (1LL << 37) /* HOST_START: consent to net.dht = always */
-/* Bits 38 and 39 have another meaning for a running engine of 0.9. */
-#define COMMAND_OPTION_SWEPT       (1LL << 40) /* UPLOAD_FILE: one of several paths */
-/* The bit of EXACT, which an engine of another release expects for this too. */
-#define COMMAND_OPTION_AS_SETTING  (1LL << 8)  /* LIMIT_*: edit the first limit for all */
+#define COMMAND_OPTION_SWEPT       (1LL << 38) /* UPLOAD_FILE: one of several paths */
+#define COMMAND_OPTION_AS_SETTING  (1LL << 39) /* LIMIT_*: edit the first limit for all */
 /* clang-format on */
 
 /* In `secret`: the first of several lines, this mark, and all of them. The
