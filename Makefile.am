@@ -31,6 +31,7 @@ EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SEC
 	build-aux/install-build tests/check-library-advice \
 	src/layers tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
+	tests/run-offline \
 	tests/run-python tests/run-test tests/run-each tests/lint tests/lint-c \
 	tests/build-release tests/buildlib.sh tests/costliest-steps \
 	tests/select-checks tests/select-tests tests/standard-suite tests/run-parts

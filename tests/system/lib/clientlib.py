@@ -24,6 +24,7 @@ import tempfile
 import threading
 import time
 
+import ownnet  # noqa: F401 (it guards scripts that are started without run-python)
 from abilities import can_inspect_protected
 
 BUILD = os.environ.get('builddir', '.')

@@ -24,7 +24,6 @@ import sys
 
 from abilities import can_build_networks
 from clientlib import BUILD, Failure, wait_for
-from ownnet import note_namespace
 
 SWITCH = os.path.join(BUILD, 'tests/lib/netswitch')
 
@@ -115,7 +114,6 @@ class Host:
         self.prefix = ['ip', 'netns', 'exec', self.space]
         run('ip', 'netns', 'add', self.space)
         net.hosts.append(self)  # from here on it is taken away at the end
-        note_namespace('/run/netns/' + self.space)
         self.ip('link', 'set', 'lo', 'up')
 
     def ip(self, *words):

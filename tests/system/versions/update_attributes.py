@@ -6,16 +6,20 @@ import os
 import shutil
 import struct
 
+from abilities import NOBODY
 from clientlib import Client, Lab, Staging, check, make_file, run, sha256, skip_part, wait_for
 from placelib import fill
 
-GROUP = 4242 if os.geteuid() == 0 else (os.getgroups() or [os.getgid()])[-1]
+# In the user namespace of run-offline, no other user exists, and further groups appear as NOBODY.
+READER = 4243 if os.geteuid() == 0 else os.geteuid()
+OWN_GROUPS = [os.getgid()] + [group for group in os.getgroups() if group != NOBODY]
+GROUP = 4242 if os.geteuid() == 0 else OWN_GROUPS[-1]
 ACCESS, DEFAULT = 'system.posix_acl_access', 'system.posix_acl_default'
 
 
 def acl(bits: int) -> bytes:
-    """For the owner, and user 4243 may read."""
-    entries = [(1, bits, -1), (2, 4, 4243), (4, 0, -1), (16, 4, -1), (32, 0, -1)]
+    """For the owner, and READER may read."""
+    entries = [(1, bits, -1), (2, 4, READER), (4, 0, -1), (16, 4, -1), (32, 0, -1)]
     return struct.pack('<I', 2) + b''.join(struct.pack('<HHi', *one) for one in entries)
 
 
