@@ -46,6 +46,7 @@ class Shell:
     def start(self, *words, profile='wanda', password='password of wanda',
               tracker=True, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE):
         environment = {'PATH': os.environ['PATH'], 'HOME': self.dir,
+                       'RES_OPTIONS': 'attempts:0',  # a lookup asks no name server
                        'P2PTUI_NET_ROUTER': 'off', 'P2PTUI_LAN_DISCOVERY': 'off',
                        'LC_ALL': 'C.UTF-8'}
         for name in ('ASAN_OPTIONS', 'LSAN_OPTIONS', 'TSAN_OPTIONS',

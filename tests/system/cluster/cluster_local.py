@@ -108,9 +108,10 @@ def other_files(user):
     user.run('p2ptui -p di join %s di' % re.search(r'p2p:\S+', said)[0])
     check(os.stat(user.path(STATE + 'cluster-key/tracker.key')).st_mode & 0o77 == 0,
           'the key is private')
-    user.write('far away', '127.0.0.1:8001\n[2001:db8::1]:8002\n')
+    # The kernel refuses TCP to a multicast address, so no packet leaves.
+    user.write('far away', '127.0.0.1:8001\n[ff0e::1]:8002\n')
     user.run(user.run('p2p-tracker "far away" 1', 2).splitlines()[-1])
-    user.start('p2p-tracker "far away" 1').says('[2001:db8::1]:8002 has not answered')
+    user.start('p2p-tracker "far away" 1').says('[ff0e::1]:8002 has not answered')
     user.run('p2p-tracker new-cluster 127.0.0.1:1 127.0.0.1:2 | grep -v ^secret >public')
     check("users' copy" in user.run('p2p-tracker public 1', 2), 'pins get no other key')
 
