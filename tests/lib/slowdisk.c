@@ -16,6 +16,7 @@
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
+#include <sys/uio.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -27,6 +28,13 @@ enum {
     FILE_ODDS = 25,
     BLOCK_ODDS = 100,
 };
+
+static const char *path;
+
+__attribute__((constructor)) static void read_environment(void)
+{
+    path = getenv("SLOWDISK");
+}
 
 static bool is_disk_worker(void)
 {
@@ -40,7 +48,6 @@ static bool is_disk_worker(void)
  * workers synchronize, and miss their races. */
 static bool count_delay(void)
 {
-    const char *path = getenv("SLOWDISK");
     const long fd = path == NULL ? -1
                                  : syscall(SYS_openat, AT_FDCWD, path,
                                            O_WRONLY | O_APPEND | O_CLOEXEC);
@@ -108,6 +115,10 @@ DELAY(BLOCK_ODDS, ssize_t, pread,
       (int fd, void *data, size_t size, off_t at), fd, data, size, at)
 DELAY(BLOCK_ODDS, ssize_t, pread64,
       (int fd, void *data, size_t size, off64_t at), fd, data, size, at)
+DELAY(BLOCK_ODDS, ssize_t, preadv,
+      (int fd, const struct iovec *parts, int count, off_t at), fd, parts, count, at)
+DELAY(BLOCK_ODDS, ssize_t, preadv64,
+      (int fd, const struct iovec *parts, int count, off64_t at), fd, parts, count, at)
 DELAY(BLOCK_ODDS, ssize_t, pwrite,
       (int fd, const void *data, size_t size, off_t at), fd, data, size, at)
 DELAY(BLOCK_ODDS, ssize_t, pwrite64,

@@ -12,7 +12,7 @@ from typing import Callable, Iterator
 
 from sandbox import HOMES
 from verdict import count, log
-from world import NAMES, World, table_text, write_file
+from world import NAMES, OUTSIDE_FILE, World, table_text, write_file
 
 # An engine or an earlier edit has changed the path, or the disk is full.
 EXPECTED_ERRORS = {errno.ENOENT, errno.EEXIST, errno.ENOTDIR, errno.EISDIR, errno.ENOTEMPTY,
@@ -90,7 +90,7 @@ class Edit:
         self.new_path.write_bytes(self.file.read_bytes())
 
     def symlink(self) -> None:
-        self.new_path.symlink_to(self.dice.choice(['a.jpg', '../x', 'x', '/etc/passwd']))
+        self.new_path.symlink_to(self.dice.choice(['a.jpg', '../x', 'x', OUTSIDE_FILE]))
 
     def change_ignore_file(self) -> None:
         path = self.item / self.dice.choice(['', '', 'x']) / '.p2pignore'

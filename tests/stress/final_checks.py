@@ -23,10 +23,16 @@ def has_succeeded(result: Result) -> bool:
     return result.status == 0
 
 
-def check_status(computer: Computer) -> None:
-    if shutil.disk_usage(computer.home).free < FULL_DISK_BYTES:  # its own downloads filled it
-        computer.check_responsive()
-    else:
+def check_online(world: World, computer: Computer) -> None:
+    def is_online(result: Result) -> bool:
+        if has_succeeded(result):
+            return True
+        world.recover(computer)
+        return False
+
+    computer.check_responsive()
+    if shutil.disk_usage(computer.home).free > FULL_DISK_BYTES:  # downloads may have filled it
+        computer.insist('sessions', is_online)
         computer.insist('status', lambda result: result.status in (0, HAS_PROBLEM))
 
 
@@ -84,8 +90,6 @@ def check_new_file(world: World, dice: random.Random) -> None:
     original = Path(ann.home, 'final.bin')
     content = dice.randbytes(300000)
     original.write_bytes(content)
-    for computer in ann, bob:
-        computer.insist('sessions', has_succeeded)
     ann.require(['create_group final'])
     bob.require(['join_group final'])
     ann.require(['accept final bob'])
@@ -108,12 +112,14 @@ def end_all_processes(world: World) -> None:
 
 
 def check_all(world: World, dice: random.Random) -> None:
+    for host in world.hosts:
+        host.keep_running()
     for computer in world.computers:
-        world.recover(computer)
-        check_status(computer)
+        check_online(world, computer)
     for computer in world.ann, world.bob:
         remove_obstacles(computer)
     check_new_file(world, dice)
+    world.recover(world.bob)
     for name in 'film.bin', 'log.csv':
         check_old_file(world, Path(world.ann.home, name))
     end_all_processes(world)

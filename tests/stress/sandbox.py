@@ -18,7 +18,7 @@ from abilities import NOBODY, can_switch_user, works
 
 # Paths inside the sandbox.
 PROGRAMS = '/programs'
-HOMES = '/home'
+HOMES = '/computers'
 REPORTS = os.environ['P2P_TEST_REPORTS']  # run-test's
 SMALL_DISKS = {HOMES + '/cat': '120M', HOMES + '/bob/stick': '60M'}
 

@@ -5,11 +5,13 @@ import threading
 from pathlib import Path
 
 from computers import NOT_AUTHORISED, NOT_FOUND, Computer, Host, Tracker
+from sandbox import HOMES
 
 # The names in a folder: at first only the ordinary ones.
 ORDINARY_NAMES = ['a.jpg', 'b.jpg', 'c.csv', 'x/a.jpg', 'x/b.csv', 'x/y/c.jpg', 'y/a.csv',
                   'y/x/d.jpg', 'z/é "q".txt']
 NAMES = ORDINARY_NAMES + ['.env', 'x/.hid', 'a--b.txt', 'a/b.txt', 'x--y/k']
+OUTSIDE_FILE = HOMES + '/outside.csv'  # for symbolic links that leave their folder
 
 
 def table_text(dice: random.Random, size: int) -> bytes:
@@ -47,6 +49,7 @@ class World:
             write_file(folder / 'big.csv', table_text(dice, 1500000))
         write_file(ann / 'film.bin', dice.randbytes(5 << 20))
         write_file(ann / 'log.csv', table_text(dice, 3 << 20))
+        write_file(Path(OUTSIDE_FILE), table_text(dice, 5000))
 
     def set_up(self, dice: random.Random) -> None:
         self.make_files(dice)
