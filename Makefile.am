@@ -172,8 +172,10 @@ check-tsan:
 	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C tsan all
 	tests=$$(printf '%s\n' $(TESTS) | $(SHELL) $(srcdir)/tests/select-tests $(TSAN_TESTS)) && \
 		$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C tsan check-am TESTS="$$(echo $$tests)"
+	@$(new_seed); builddir="$$PWD/tsan" $(stress) $$seed 1 $(STRESS_SECONDS) --mix all || \
+		test $$? = 77
 
-# asan/ is shared by the next two parts.
+# asan/ is shared by the next three parts.
 configure_asan = $(MKDIR_P) asan && cd asan && '$(abs_top_srcdir)/configure' --quiet \
 	--enable-sanitizers=address,undefined CFLAGS='-O1 -g1'
 
@@ -194,6 +196,15 @@ check-tasks:
 	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C asan check-interruptions
 check-interruptions: p2ptui p2p-tracker $(check_DATA)
 	$(run_each) full interruptions
+
+# Random concurrent use, under ASan and UBSan. Nine seeds in a row have every mix of actors.
+STRESS_SEEDS = 9
+STRESS_SECONDS = 60
+stress = $(SHELL) $(srcdir)/tests/stress/stress.sh
+check-stress:
+	$(configure_asan)
+	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C asan p2ptui p2p-tracker $(check_DATA)
+	@$(new_seed); builddir="$$PWD/asan" $(stress) $$seed $(STRESS_SEEDS) $(STRESS_SECONDS)
 
 # The gate runs all tests. Here it is enough that the tarball lacks no file, and
 # that tests of each kind work with a read-only source.
@@ -343,7 +354,7 @@ compiling_parts = check-clang check-dist check-portable check-box check-debs \
 	check-quickstart
 waiting_parts = check-sim check-meanings check-turns check-status check-full-files \
 	check-full-crashes check-full-upgrades check-full-links check-guests check-tasks \
-	check-private check-trash check-asan check-tsan check-disks
+	check-private check-trash check-asan check-stress check-tsan check-disks
 timed_parts = check-full-network check-timing check-chaos
 long_parts = $(compiling_parts) $(waiting_parts) $(timed_parts)
 PARTS = $(long_parts)

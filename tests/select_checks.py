@@ -17,8 +17,8 @@ def parts(*files: str) -> set[str]:
 
 
 def main() -> None:
-    check(parts() == parts('docs/guide.md', 'src/tui/ui/ui.c', 'po/de.po') == set(),
-          'the manual and the TUI need none')
+    check(parts() == parts('docs/guide.md', 'po/de.po') == set(), 'the manual needs none')
+    check(parts('src/tui/ui/ui.c') == {'stress'}, 'the TUI needs only the stress test')
     check(parts('src/nat/quic.c') == {'full-network', 'timing'}, 'a folder selects its parts')
     check(parts('src/engine/local/disk/disk.c') >= {'disks', 'tsan'}, 'also from two lists')
     check('guests' in parts('src/p2ptui.c'), 'a file at the top of src')
