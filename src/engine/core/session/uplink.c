@@ -54,45 +54,6 @@ static bool is_in(const struct uplink *u, enum uplink_state state)
 
 /* ---- Calls ------------------------------------------------------------- */
 
-static void call_free(struct uplink_call *c)
-{
-    jsonrpc_wipe(c->params);
-    json_decref(c->params);
-    free(c->method);
-    free(c->tied);
-    free(c);
-}
-
-/* Unlink first: the callback may make calls or free the session's owner. */
-static void call_finish(struct uplink *u, struct uplink_call *c, int code,
-                        const char *text, json_t *result)
-{
-    TAILQ_REMOVE(&u->calls, c, link);
-    if (c->cb != NULL) {
-        c->cb(c->arg, code, text, result);
-    }
-    call_free(c);
-}
-
-static void arm_deadline(struct uplink *u)
-{
-    int64_t first = INT64_MAX;
-    int64_t now = loop_now_ms(u->loop);
-    struct uplink_call *c;
-
-    TAILQ_FOREACH(c, &u->calls, link)
-    {
-        if (c->deadline_ms < first) {
-            first = c->deadline_ms;
-        }
-    }
-    if (first == INT64_MAX) {
-        timer_stop(u->deadline);
-    } else {
-        timer_start(u->deadline, first > now ? first - now : 0);
-    }
-}
-
 /* A manifest of many MB takes its time on a slow line: as long as bytes leave,
  * nobody has been silent. */
 static bool is_sending(struct uplink *u)
@@ -113,7 +74,7 @@ static void extend_deadlines(struct uplink *u)
     {
         c->deadline_ms = c->deadline_ms > least ? c->deadline_ms : least;
     }
-    arm_deadline(u);
+    uplink_arm_deadline(u);
 }
 
 static void on_deadline(void *arg)
@@ -131,21 +92,21 @@ static void on_deadline(void *arg)
         if (uplink_is_ready(u)) {
             snprintf(text, sizeof text, _("%s did not answer in time"),
                      u->address);
-            call_finish(u, c, P2P_ETIMEDOUT, text, NULL);
+            uplink_finish_call(u, c, P2P_ETIMEDOUT, text, NULL);
         } else if (c->bound) {
-            call_finish(u, c, P2P_ECLOSED, err_text(P2P_ECLOSED), NULL);
+            uplink_finish_call(u, c, P2P_ECLOSED, err_text(P2P_ECLOSED), NULL);
         } else if (u->problem_code == P2P_ENOTSUP) {
-            call_finish(u, c, P2P_ENOTSUP, u->problem, NULL);
+            uplink_finish_call(u, c, P2P_ENOTSUP, u->problem, NULL);
         } else {
             snprintf(text, sizeof text, _("no tracker can be reached: %s"),
                      u->problem != NULL ? u->problem : _("no answer"));
-            call_finish(u, c, P2P_ENOTRACKER,
-                        uplink_absence(u) != NULL ? uplink_absence(u) : text,
-                        NULL);
+            uplink_finish_call(
+                u, c, P2P_ENOTRACKER,
+                uplink_absence(u) != NULL ? uplink_absence(u) : text, NULL);
         }
         next = TAILQ_FIRST(&u->calls); /* callbacks may have changed it */
     }
-    arm_deadline(u);
+    uplink_arm_deadline(u);
 }
 
 static void send_line(struct uplink *u, char *line, size_t length)
@@ -192,7 +153,7 @@ static struct uplink_call *add_call(struct uplink *u, const char *method,
     c->arg = arg;
     c->deadline_ms = loop_now_ms(u->loop) + u->call_ms;
     TAILQ_INSERT_TAIL(&u->calls, c, link);
-    arm_deadline(u);
+    uplink_arm_deadline(u);
     return c;
 }
 
@@ -223,7 +184,7 @@ void uplink_call_now(struct uplink *u, const char *method, json_t *params,
         send_call(u, c);
     } else {
         c->deadline_ms = loop_now_ms(u->loop);
-        arm_deadline(u);
+        uplink_arm_deadline(u);
     }
 }
 
@@ -249,20 +210,8 @@ void uplink_hand_over(struct uplink *from, struct uplink *to, bool with_sent)
             send_call(to, c);
         }
     }
-    arm_deadline(from);
-    arm_deadline(to);
-}
-
-void uplink_forget(struct uplink *u, const void *arg)
-{
-    struct uplink_call *c;
-
-    TAILQ_FOREACH(c, &u->calls, link)
-    {
-        if (c->arg == arg) {
-            c->cb = NULL;
-        }
-    }
+    uplink_arm_deadline(from);
+    uplink_arm_deadline(to);
 }
 
 /* ---- State ------------------------------------------------------------- */
@@ -491,15 +440,16 @@ static void take_refusal(struct uplink *u, struct uplink_call *c,
     if (protocol_is_mismatch(m->error_message) &&
         (code == P2P_ENOTSUP || package_compare_version(u->version) != 0)) {
         uplink_explain_mismatch(u, package_compare_version(u->version) > 0, &e);
-        call_finish(u, c, e.code, e.text, NULL);
+        uplink_finish_call(u, c, e.code, e.text, NULL);
     } else if (code == P2P_ENOMAJORITY &&
                c->is_repeated) { /* it speaks for one try */
-        call_finish(
+        uplink_finish_call(
             u, c, P2P_ETIMEDOUT,
             _("no majority has confirmed the change; it may still be made"),
             NULL);
     } else {
-        call_finish(u, c, code, reason_for(u, code, m->error_message), NULL);
+        uplink_finish_call(u, c, code, reason_for(u, code, m->error_message),
+                           NULL);
     }
 }
 
@@ -516,7 +466,7 @@ static void handle_message(struct uplink *u, struct jsonrpc_message *m)
         break;
     case JSONRPC_RESULT:
         if (c != NULL) {
-            call_finish(u, c, 0, NULL, m->result);
+            uplink_finish_call(u, c, 0, NULL, m->result);
         }
         break;
     case JSONRPC_ERROR:
@@ -561,7 +511,7 @@ static void take_lines(struct uplink *u)
         jsonrpc_close(&m);
     }
     if (u->conn == conn) {
-        arm_deadline(u);
+        uplink_arm_deadline(u);
         if (TAILQ_EMPTY(&u->calls)) {
             timer_stop(u->silence.tick); /* an idle client wakes up rarely */
         }
@@ -701,7 +651,7 @@ static void drop_conn(struct uplink *u)
         c->sent = false;
         if (c->internal) {
             TAILQ_REMOVE(&u->calls, c, link);
-            call_free(c);
+            uplink_free_call(c);
         }
     }
 }
@@ -720,36 +670,6 @@ static void take_stream(struct uplink *u, int fd)
     take_socket(u, fd);
 }
 
-/* Calls that mean one connection end with it. */
-static void end_bound(struct uplink *u, const char *why)
-{
-    struct uplink_call *c, *next;
-
-    for (c = TAILQ_FIRST(&u->calls); c != NULL; c = next) {
-        next = TAILQ_NEXT(c, link);
-        if (c->bound) {
-            call_finish(u, c, P2P_ECLOSED, why, NULL);
-            next = TAILQ_FIRST(&u->calls); /* callbacks may have changed it */
-        }
-    }
-}
-
-/* Who just asked should not wait longer. Calls that were sent once wait for a
- * tracker that restarts. */
-void uplink_fail_calls(struct uplink *u, int code, const char *text)
-{
-    struct uplink_call *c, *next;
-
-    for (c = TAILQ_FIRST(&u->calls); c != NULL; c = next) {
-        next = TAILQ_NEXT(c, link);
-        if (!c->internal &&
-            (!c->was_sent || code == P2P_EPIN || uplink_is_unheard(u))) {
-            call_finish(u, c, code, text, NULL);
-            next = TAILQ_FIRST(&u->calls);
-        }
-    }
-}
-
 static void lose(struct uplink *u, int code, const char *why)
 {
     bool was_ready = is_in(u, UPLINK_READY);
@@ -762,7 +682,7 @@ static void lose(struct uplink *u, int code, const char *why)
     u->is_vain = !was_ready;
     state_move(&u->state, UPLINK_WAITING);
     timer_start(u->retry, uplink_next_delay(u, was_ready));
-    end_bound(u, u->problem);
+    uplink_end_bound_calls(u, u->problem);
     if (was_ready || !uplink_dht_is_awaited(u)) {
         tell_state(u);
     }
@@ -786,20 +706,6 @@ void uplink_hurry(struct uplink *u)
     }
 }
 
-/* The same as end_bound(), but in the next turn of the loop. */
-static void expire_bound(struct uplink *u)
-{
-    struct uplink_call *c;
-
-    TAILQ_FOREACH(c, &u->calls, link)
-    {
-        if (c->bound) {
-            c->deadline_ms = loop_now_ms(u->loop);
-        }
-    }
-    arm_deadline(u);
-}
-
 /* No answer comes inside this call: the profile has changed, and those who wait
  * have not been told yet. */
 void uplink_renew(struct uplink *u)
@@ -816,7 +722,7 @@ void uplink_renew(struct uplink *u)
         u->is_renewing = true;
         drop_conn(u);
         state_move(&u->state, UPLINK_WAITING);
-        expire_bound(u);
+        uplink_expire_bound_calls(u);
     }
     uplink_hurry(u);
 }
@@ -975,15 +881,6 @@ void uplink_start(struct uplink *u)
     }
 }
 
-static void cancel_calls(struct uplink *u)
-{
-    struct uplink_call *c;
-
-    while ((c = TAILQ_FIRST(&u->calls)) != NULL) {
-        call_finish(u, c, P2P_ECANCELED, err_text(P2P_ECANCELED), NULL);
-    }
-}
-
 void uplink_stop(struct uplink *u)
 {
     if (is_in(u, UPLINK_ENDED)) {
@@ -993,7 +890,7 @@ void uplink_stop(struct uplink *u)
     drop_conn(u);
     uplink_dht_stop(u);
     timer_stop(u->retry);
-    cancel_calls(u);
+    uplink_cancel_calls(u);
     timer_stop(u->deadline);
 }
 
@@ -1003,7 +900,7 @@ void uplink_free(struct uplink *u)
         return;
     }
     uplink_stop(u);
-    cancel_calls(u);
+    uplink_cancel_calls(u);
     timer_free(u->retry);
     timer_free(u->watch);
     timer_free(u->silence.tick);

@@ -147,6 +147,21 @@ void uplink_dht_hang_up(struct uplink *u);
 void uplink_dht_stop(struct uplink *u);
 bool uplink_dht_keep_alive(struct uplink *u); /* true: it replaces this ping */
 
+/* Of uplink_calls.c. Finishing a call takes it from the queue, calls its
+ * callback, and frees it. */
+void uplink_finish_call(struct uplink *u, struct uplink_call *c, int code,
+                        const char *text, json_t *result);
+void uplink_free_call(struct uplink_call *c);
+void uplink_cancel_calls(struct uplink *u);
+
+/* Set the timer to the earliest deadline of a call. */
+void uplink_arm_deadline(struct uplink *u);
+
+/* Fail the calls that are bound to a lost connection: at once, or in the next
+ * turn of the loop. */
+void uplink_end_bound_calls(struct uplink *u, const char *why);
+void uplink_expire_bound_calls(struct uplink *u);
+
 /* Of uplink_facts.c. The known pin, else the half that a line names, else "".
  */
 const char *uplink_dht_pin(const struct uplink *u);
