@@ -12,7 +12,8 @@ from verdict import count, log
 from world import World
 
 EVERYTHING = 10 ** 7  # bytes
-GUESSED_REFERENCES = ['?zip', '?q=jpg', 'big.csv', 'x/', 'x/a.jpg']
+GUESSED_REFERENCES = ['?zip', '?q=jpg', 'big.csv', 'x/', 'x/a.jpg', 'a.jpg?thumb',
+                      'b.jpg?thumb', 'x/a.jpg?thumb', 'photos/a.jpg?thumb']
 
 
 def request(dice: random.Random, method: str, url: str, fields: str = '', body: bytes = b'',
@@ -21,7 +22,7 @@ def request(dice: random.Random, method: str, url: str, fields: str = '', body: 
     parts = urlsplit(url)
     head = '%s %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n%s\r\n' % (
         method, url.partition(parts.netloc)[2], parts.netloc, fields)
-    delay = dice.choice([0, 0, 0.2, 2]) if wanted < EVERYTHING else 0
+    delay = dice.choice([0, 0, 0, 0, 0.2, 0.2, 2]) if wanted < EVERYTHING else 0
     answer = bytearray()
     with socket.socket() as guest, contextlib.suppress(ConnectionError, TimeoutError):
         guest.settimeout(3)

@@ -35,9 +35,9 @@ class Mix(NamedTuple):
 
 
 MIXES = {
-    'all': Mix([SHELL, SHELL, SCRIPTS, TUI, GUEST, EDITS, FAULTS]),
-    'scripts': Mix([SCRIPTS, SCRIPTS, SCRIPTS, GUEST, EDITS, FAULTS, TRACKER_STALLS]),
-    'steady': Mix([SCRIPTS, SCRIPTS, GUEST, EDITS], uses_all_computers=False),
+    'all': Mix([SHELL, SHELL, SCRIPTS, TUI, GUEST, GUEST, EDITS, FAULTS]),
+    'scripts': Mix([SCRIPTS, SCRIPTS, SCRIPTS, GUEST, GUEST, EDITS, FAULTS, TRACKER_STALLS]),
+    'steady': Mix([SCRIPTS, SCRIPTS, GUEST, GUEST, EDITS], uses_all_computers=False),
     'tui': Mix([TUI, TUI, SHELL, EDITS, FAULTS]),
     'keys': Mix([TUI, TUI, TUI, EDITS]),
     'tree': Mix([TREE_TUI, TREE_TUI, TREE_EDITS], has_slow_disks=False),

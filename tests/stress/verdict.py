@@ -84,7 +84,8 @@ def has_failed() -> bool:
 
 
 def print_journal(lines: list[str], title: str) -> None:
-    print('--- %s ---' % title)
+    if lines:
+        print('--- %s ---' % title)
     for line in lines:
         print(line if len(line) <= LINE_LENGTH
               else line[:LINE_LENGTH // 3] + ' ... ' + line[-2 * LINE_LENGTH // 3:])

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Three members with four computers, their files and their groups."""
 import random
+import struct
 import threading
 from pathlib import Path
 
@@ -18,6 +19,21 @@ def table_text(dice: random.Random, size: int) -> bytes:
     """About `size` bytes that compress well."""
     return b''.join(b'%d,row,%d,%s\n' % (row, dice.getrandbits(20), b'value' * 6)
                     for row in range(size // 48))
+
+
+def photo(dice: random.Random, size: int) -> bytes:
+    """A grey JPEG of 256 by 256 pixels for the decoder, followed by random bytes."""
+    def segment(marker: int, data: bytes) -> bytes:
+        return struct.pack('>HH', marker, len(data) + 2) + data
+
+    one_code = bytes([1] + [0] * 16)  # the bit 0 stands for the symbol 0
+    picture = (b'\xff\xd8'
+               + segment(0xffdb, bytes([0] + [1] * 64))  # quantization
+               + segment(0xffc0, struct.pack('>BHH4B', 8, 256, 256, 1, 1, 0x11, 0))  # frame
+               + segment(0xffc4, b'\x00' + one_code + b'\x10' + one_code)  # Huffman tables
+               + segment(0xffda, bytes([1, 1, 0, 0, 63, 0])) + bytes(256)  # scan
+               + b'\xff\xd9')
+    return picture + dice.randbytes(size - len(picture))
 
 
 def write_file(path: Path, data: bytes) -> None:
@@ -45,7 +61,9 @@ class World:
         ann, bob = Path(self.ann.home), Path(self.bob.home)
         for folder in ann / 'photos', ann / 'srv', bob / 'docs':
             for name in ORDINARY_NAMES:
-                write_file(folder / name, dice.randbytes(dice.choice([900, 70000, 200000])))
+                size = dice.choice([900, 70000, 200000])
+                is_photo = name.endswith('.jpg')
+                write_file(folder / name, photo(dice, size) if is_photo else dice.randbytes(size))
             write_file(folder / 'big.csv', table_text(dice, 1500000))
         write_file(ann / 'film.bin', dice.randbytes(5 << 20))
         write_file(ann / 'log.csv', table_text(dice, 3 << 20))
