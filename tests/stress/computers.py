@@ -27,7 +27,8 @@ DOCUMENTED_STATUSES = {*range(9), 130}
 
 
 def program_environment() -> dict[str, str]:
-    inherited = ('LD_LIBRARY_PATH', 'LSAN_OPTIONS', 'UBSAN_OPTIONS')
+    # Without TZ, libc reloads the time zone at each use, under a lock that TSan cannot see.
+    inherited = ('LD_LIBRARY_PATH', 'LSAN_OPTIONS', 'UBSAN_OPTIONS', 'TZ')
     return dict(
         {name: os.environ[name] for name in inherited if name in os.environ},
         PATH='/usr/bin:/bin', LC_ALL='C.UTF-8', TERM='xterm-256color',
