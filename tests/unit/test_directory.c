@@ -389,6 +389,23 @@ static void news_downloads_only_its_own_files(void **state)
     assert_list(">raw/");
 }
 
+/* The list has unused slots before those of its directories. */
+static void pieces_pane_of_a_new_directory_has_no_item(void **state)
+{
+    struct event *e = rows_event(ROWS_NEWS, EVENT_WHOLE);
+
+    (void)state;
+    add(e, "raw--2026--run10.h5", 2)->is_new = true;
+    add(e, "raw--README", 7)->is_new = true;
+    stage_post(&s, e);
+    assert_true(main_state_choose_news(ui, NULL));
+    assert_list(">raw/");
+    ui->main->t.focus = MAIN_PIECES;
+    stage_post(&s, fixture_groups());
+    assert_true(stage_shows(&s, "On this computer: 0 of 2 files"));
+    assert_null(ui->main->band.item);
+}
+
 static void news_that_is_cut_downloads_no_directory(void **state)
 {
     struct event *e = rows_event(ROWS_NEWS, EVENT_WHOLE);
@@ -658,6 +675,7 @@ int main(void)
         TEST(follow_proposes_only_the_directory),
         TEST(directory_follows_files_that_come_and_go),
         TEST(news_downloads_only_its_own_files),
+        TEST(pieces_pane_of_a_new_directory_has_no_item),
         TEST(news_that_is_cut_downloads_no_directory),
         TEST(served_files_are_called_by_their_paths),
         TEST(follow_takes_any_name_of_a_directory),

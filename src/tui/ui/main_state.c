@@ -480,6 +480,9 @@ const struct main_item *main_state_named(const struct ui *ui, const char *group,
 {
     const struct main_items *l = &ui->main->items;
 
+    if (name == NULL) { /* it would match an unused slot */
+        return NULL;
+    }
     if (l->is_of_group && text_equal(group, ui->main->group)) {
         return item_for(
             ui, find_listed(ui, ROWSET_NAME, name),
