@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "engine/local/index/index.h"
+#include "engine/sync/follow/follow_job.h"
 #include "engine/sync/follow/follow_order.h"
 #include "engine/sync/follow/follow_rule.h"
 #include "engine/sync/location/replaced.h"
@@ -130,6 +131,17 @@ static enum follow_stall stall_of_download(const struct follow_item *i,
     return stall;
 }
 
+/* A rule lets a download in a job's directory finish, however long it takes. */
+static enum follow_stall stall_of_wanted(const struct follow_item *i,
+                                         const struct index_row *row)
+{
+    if (row != NULL && row->transfer != NULL &&
+        row->state == INDEX_INCOMPLETE && follow_job_is_foreign(i->rule, row)) {
+        return stall_of_download(i, row);
+    }
+    return STALL_SILENT;
+}
+
 /* A download is also canceled when its version is replaced. */
 bool follow_stall_is_failing(const struct follow_item *i)
 {
@@ -201,7 +213,7 @@ enum follow_stall follow_stall_find(const struct follow_item *i,
         return STALL_NONE;
     case FOLLOW_WANTED:
         return follow_stall_is_failing(i) ? stall_of_failure(i->failure)
-                                          : STALL_SILENT;
+                                          : stall_of_wanted(i, row);
     case FOLLOW_COMING:
         return follow_stall_is_failing(i) ? stall_of_failure(i->failure)
                                           : stall_of_download(i, row);
