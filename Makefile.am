@@ -187,6 +187,8 @@ check-asan:
 	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C asan all
 	tests=$$(printf '%s\n' $(script_tests) | $(SHELL) $(srcdir)/tests/select-tests standard) && \
 		$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C asan check-am TESTS="$$(echo $$tests)"
+	builddir=asan INSTRUMENTED= $(SHELL) $(srcdir)/tests/run-test \
+		asan/tests/sim/sim_copy --stories $(srcdir)/tests/sim/stories/*.story
 	@$(new_seed); builddir=asan INSTRUMENTED= $(SHELL) $(srcdir)/tests/run-test \
 		asan/tests/sim/sim_copy --months --all $(ASAN_SEEDS) $$seed
 

@@ -29,35 +29,47 @@ unsigned album_path_count(void)
     return world->is_folder ? SIM_PATHS : 1;
 }
 
-int album_new_content(void)
+static const uint32_t sizes[] = {
+    [ALBUM_SMALL] = 100, [ALBUM_MEDIUM] = 20000, [ALBUM_LARGE] = 2 * PIECE + 5};
+
+int album_new_shaped(enum album_size size, bool is_similar, bool is_padded)
 {
-    if (world->last_content + 1 == SIM_CONTENTS) {
+    const int content = ++world->last_content;
+
+    if (content == SIM_CONTENTS) {
         sim_fail("too many contents");
     }
-    return ++world->last_content;
+    /* Otherwise no later block is that of a recent content. */
+    world->shapes[content] = (struct shape){
+        .size = sizes[size],
+        .first_byte = is_similar ? content / FAMILY : 5 * content,
+        .is_padded = is_padded};
+    return content;
 }
 
-static int shape_of(int content)
+int album_new_content(void)
 {
-    return world->shapes[content] != 0 ? world->shapes[content] : content;
+    static const enum album_size cycle[] = {
+        ALBUM_SMALL, ALBUM_SMALL, ALBUM_MEDIUM, ALBUM_LARGE, ALBUM_SMALL};
+
+    return album_new_shaped(cycle[(world->last_content + 1) % 5], true, false);
 }
 
 static int fill_byte(int content, uint32_t at)
 {
-    return 1 + (shape_of(content) / FAMILY + (int)at / MERKLE_BLOCK) % 255;
+    return 1 +
+           (world->shapes[content].first_byte + (int)at / MERKLE_BLOCK) % 255;
 }
 
 /* Otherwise all blocks but the first are uniform, as padding is. */
 static bool has_data_blocks(int content)
 {
-    return world->plays_months && shape_of(content) % 7 != 0;
+    return world->plays_months && !world->shapes[content].is_padded;
 }
 
 uint32_t album_size(int content)
 {
-    static const uint32_t sizes[] = {100, 100, 20000, 2 * PIECE + 5, 100};
-
-    return content == CONTENT_EMPTY ? 0 : sizes[shape_of(content) % 5];
+    return world->shapes[content].size;
 }
 
 void album_fill(int content, uint8_t *out)
@@ -104,27 +116,10 @@ int album_new_revision(int content)
 {
     const int revision = album_new_content();
 
-    world->shapes[revision] = shape_of(content);
+    if (content != CONTENT_EMPTY) {
+        world->shapes[revision] = world->shapes[content];
+    }
     return revision;
-}
-
-/* No later block is that of a recent content. */
-int album_new_sized(bool is_large)
-{
-    const int content = album_new_content();
-
-    world->shapes[content] = 5 * FAMILY * content + (is_large ? 3 : 0);
-    return content;
-}
-
-int album_new_unrelated(int content)
-{
-    const int other = album_new_content();
-
-    do {
-        world->shapes[other] = 1 + (int)sim_below(255 * FAMILY);
-    } while (album_shares_block(content, other));
-    return other;
 }
 
 /* ---- Manifests ---------------------------------------------------------- */
@@ -280,9 +275,6 @@ static bool is_above(const char *above, const char *path)
 
 void album_put(int *contents, unsigned path, int content)
 {
-    if (world->plays_months && path == SIM_HIDDEN_PATH && !world->has_hidden) {
-        path--;
-    }
     for (unsigned i = 0; i < SIM_PATHS; i++) {
         if (is_above(album_paths[i], album_paths[path]) ||
             is_above(album_paths[path], album_paths[i])) {
@@ -290,23 +282,6 @@ void album_put(int *contents, unsigned path, int content)
         }
     }
     contents[path] = content;
-}
-
-static void change(int *contents)
-{
-    const unsigned from = sim_below(SIM_PATHS), to = sim_below(SIM_PATHS);
-    const int content = contents[from];
-    const unsigned kind = sim_below(10);
-
-    if (kind < 5) { /* removed, or the first half of a rename */
-        contents[from] = CONTENT_NONE;
-    }
-    if (kind > 1 && kind < 7 && content != CONTENT_NONE) {
-        album_put(contents, to, content);
-    } else if (kind > 6) {
-        album_put(contents, to,
-                  kind == 9 ? CONTENT_EMPTY : album_new_content());
-    }
 }
 
 /* What the group has is no longer only the user's. */
@@ -332,30 +307,26 @@ uint64_t album_newest_serial(void)
     return count > 0 ? world->versions[count - 1].listing.serial : 0;
 }
 
-static void change_some(int *contents)
+void album_copy_newest(int contents[SIM_PATHS_MAX])
 {
-    for (unsigned n = world->version_count > 0 ? sim_below(4) : 12;
-         n > 0 && world->is_folder; n--) {
-        change(contents);
+    const unsigned count = world->version_count;
+
+    for (unsigned i = 0; i < SIM_PATHS_MAX; i++) {
+        contents[i] =
+            count > 0 ? world->versions[count - 1].contents[i] : CONTENT_NONE;
     }
-    album_put(contents, sim_below(album_path_count()), album_new_content());
 }
 
-void album_publish(void)
-{
-    album_publish_change(change_some);
-}
-
-void album_publish_change(void (*edit)(int *contents))
+void album_publish(const int contents[SIM_PATHS_MAX])
 {
     const unsigned number = world->version_count;
     struct sim_version *v = &world->versions[number];
     struct manifest *m;
 
-    if (number > 0) {
-        memcpy(v->contents, v[-1].contents, sizeof v->contents);
+    if (number == SIM_VERSIONS) {
+        sim_fail("too many versions");
     }
-    edit(v->contents);
+    memcpy(v->contents, contents, sizeof v->contents);
     m = album_manifest(number);
     hex_encode(m->hash, MANIFEST_HASH, v->listing.hash);
     v->listing.size = m->size;

@@ -62,6 +62,74 @@ void apart_release_all(void)
     memset(world->is_held, 0, sizeof world->is_held);
 }
 
+/* A place with a complete further copy waits for a command that names it. But
+ * the usual place is also named by default. */
+void apart_hold_secondary_copies(void)
+{
+    if (sim_unanswered() != 0) {
+        return;
+    }
+    world->open_shares = 0;
+    for (unsigned place = 1; place < SIM_PLACES; place++) {
+        const struct index_row *row = apart_row(sim_core(), place);
+
+        if (row != NULL && row->role == INDEX_FURTHER &&
+            (world->killed_shares & 1U << place) == 0 &&
+            strcmp(row->file_name, SIM_ITEM) == 0 &&
+            row->state == INDEX_COMPLETE && row->transfer == NULL) {
+            apart_hold(place);
+        }
+    }
+}
+
+bool apart_is_at_rest(void)
+{
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next_copy(sim_core()->index, NULL, &cursor)) != NULL) {
+        if (row->state == INDEX_INCOMPLETE ||
+            (row->role == INDEX_MAIN && world->is_following &&
+             row->serial != album_newest_serial())) {
+            return false;
+        }
+    }
+    return sim_unanswered() == 0 && !world->is_holder_off &&
+           (!world->is_following || !world->has_left_rule);
+}
+
+void apart_begin_alone(unsigned place, struct apart_snapshot *out)
+{
+    const struct index_row *home = apart_row(sim_core(), 0);
+    const struct index_row *named = apart_row(sim_core(), place);
+
+    out->was_partial = home != NULL && home->is_partial;
+    /* Of two main copies that get one version, one must yield. */
+    out->stays_main = place == SIM_STICK &&
+                      (named == NULL || named->role != INDEX_MAIN) &&
+                      home != NULL && home->role == INDEX_MAIN &&
+                      place_is_taken(0) && !world->has_moved;
+    memcpy(out->was_held, world->is_held, sizeof out->was_held);
+    for (unsigned other = 0; other < SIM_PLACES; other++) {
+        apart_hold(other);
+    }
+}
+
+void apart_end_alone(const struct apart_snapshot *before)
+{
+    const struct index_row *home = apart_row(sim_core(), 0);
+
+    if (before->stays_main && (home == NULL || home->role != INDEX_MAIN ||
+                               home->is_partial != before->was_partial)) {
+        sim_fail("a command about the stick has changed the row at home");
+    }
+    for (unsigned other = 0; other < SIM_PLACES; other++) {
+        if (!before->was_held[other]) {
+            apart_release(other);
+        }
+    }
+}
+
 const struct index_row *apart_row(const struct core *c, unsigned place)
 {
     char *directory = place_directory(place);

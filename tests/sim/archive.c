@@ -77,6 +77,12 @@ static void scan(void)
     (void)nftw(world->root, note_file, WALK_FDS, FTW_PHYS);
 }
 
+bool archive_is_in_trash(int content)
+{
+    scan();
+    return (locations[content] & IN_TRASH) != 0;
+}
+
 static void check_content(unsigned place, int content)
 {
     const unsigned here = 1U << place;

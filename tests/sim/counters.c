@@ -60,7 +60,7 @@ bool counters_print(enum counter first, enum counter end)
         const unsigned long count = world->tally.counts[i];
 
         if (count > 0 || (i >= first && i < end)) {
-            printf("%8lu %s\n", count, labels[i]);
+            printf("# %8lu %s\n", count, labels[i]);
             is_complete &= count > 0;
         }
     }

@@ -70,7 +70,8 @@ static bool is_at_newest(const struct follow_rule *rule)
     glob_t tops;
     bool is = false;
 
-    if (strcmp(rule->by, world->versions[version].listing.by) != 0) {
+    if (rule->by != NULL &&
+        strcmp(rule->by, world->versions[version].listing.by) != 0) {
         version = world->orphan_versions - 1;
     }
     (void)glob(plain, 0, NULL, &tops);
@@ -93,7 +94,7 @@ static bool is_left_alone(const struct follow_rule *rule)
 
     for (unsigned i = 0; i < SIM_PATHS; i++) {
         selects |= v->contents[i] != CONTENT_NONE &&
-                   !months_excludes(rule->words, album_paths[i]);
+                   !keeping_excludes(rule->words, album_paths[i]);
     }
     return !selects || (world->role == ROLE_AUTHOR && world->has_original &&
                         !rule->updates_original);

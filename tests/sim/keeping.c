@@ -123,6 +123,17 @@ static void expect_deleted_to_stay(unsigned place, const struct item_record *r)
     free(top);
 }
 
+/* By the first name of a path, which is all that a seed excludes. */
+bool keeping_excludes(const struct file_selection *filter, const char *path)
+{
+    char *word = mem_strndup(path, strcspn(path, "/"));
+    const bool is = selection_has(filter, SELECT_EXCLUDE, word) &&
+                    !selection_has(filter, SELECT_EXCEPTION, NULL);
+
+    free(word);
+    return is;
+}
+
 WRAP(apply_update);
 
 /* A lost --only word keeps its files even if they move into an excluded
@@ -155,7 +166,7 @@ static int apply_checked(const struct apply_task *t,
     rv = real_apply_update(t, built, out, e);
     for (unsigned i = 0; i < SIM_PATHS; i++) {
         if (t->omitted == NULL &&
-            months_excludes(t->new->filter, album_paths[i]) &&
+            keeping_excludes(t->new->filter, album_paths[i]) &&
             !is_stray(t, album_paths[i])) {
             counters_add(COUNT_EXCLUDED, 1);
             if (place_content(top, i) != before[i]) {

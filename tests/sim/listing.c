@@ -13,13 +13,13 @@
 #include "engine/push.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/transfer/filelist.h"
-#include "sim/sim.h"
+#include "sim/story/play.h"
 
 enum { OTHERS_MAX = 2, SILENCE_MS = 20000 };
 
 static struct listing others[OTHERS_MAX];
 static unsigned other_count;
-static bool is_silent, has_called_members;
+static bool has_called_members;
 
 /* A version takes two revisions: a withdrawal, and its publication. */
 static json_int_t revision_of(unsigned version)
@@ -89,34 +89,20 @@ void listing_add(const struct listing *l, bool is_new)
     }
 }
 
-bool listing_is_silent(void)
+void listing_try_silence(bool is_refreshing)
 {
-    return is_silent;
-}
-
-void listing_set_silent(bool silent)
-{
-    is_silent = silent;
-    if (!silent) {
-        played_group_end_silence();
-    }
-}
-
-void listing_try_silence(void)
-{
-    sim_trace("the tracker is silent");
-    listing_set_silent(true);
+    holds_begin(HOLD_LIST);
     has_called_members = false;
-    if (sim_chance(50)) { /* as upkeep.c and the follow rules do */
+    if (is_refreshing) { /* as upkeep.c and the follow rules do */
         filelist_ask(sim_core()->files, SIM_GROUP, FILELIST_HELD, NULL, NULL);
     }
     (void)sim_send((struct command){.kind = COMMAND_DOWNLOAD_FILE,
-                                    .name = commands_item_name()});
+                                    .name = model_item_name()});
     sim_run_for(SILENCE_MS);
     if (!has_called_members && sim_awaits(COMMAND_DOWNLOAD_FILE)) {
         sim_fail("a command waits for a silent tracker, and calls no member");
     }
-    listing_set_silent(false);
+    holds_end(HOLD_LIST);
 }
 
 static bool call_members(void *arg, const struct group *g)

@@ -21,11 +21,33 @@
 
 enum { SIZE_MAX_KNOWN = 1 << 17, WALK_FDS = 16 };
 
-char *place_directory(unsigned place)
+const char *place_name(unsigned place)
 {
     static const char *const names[SIM_PLACES] = {"home", "stick", "other"};
 
-    return mem_join(world->root, names[place]);
+    return names[place];
+}
+
+char *place_directory(unsigned place)
+{
+    return mem_join(world->root, place_name(place));
+}
+
+unsigned place_of(const char *path)
+{
+    unsigned found = SIM_PLACES;
+
+    for (unsigned place = 0; path != NULL && place < SIM_PLACES; place++) {
+        char *directory = place_directory(place);
+        const size_t length = strlen(directory);
+
+        if (strncmp(path, directory, length) == 0 &&
+            (path[length] == '/' || path[length] == '\0')) {
+            found = place;
+        }
+        free(directory);
+    }
+    return found;
 }
 
 void places_make_all(void)
@@ -123,15 +145,25 @@ static void give_up(int content)
     }
 }
 
+bool user_write_file(const char *path, int content)
+{
+    const int before = places_read_content(path);
+
+    if (!user_write_to(path, content)) {
+        return false;
+    }
+    sim_trace("the user writes %d over %d: %s", content, before, path);
+    give_up(before);
+    world->is_own[content] = world->has_edited = true;
+    return true;
+}
+
 static void write_below(const char *top)
 {
     char *path = path_in(top, sim_below(album_path_count()));
-    const int before = places_read_content(path), content = album_new_content();
 
-    if (access(top, F_OK) == 0 && user_write_to(path, content)) {
-        sim_trace("the user writes %d over %d: %s", content, before, path);
-        give_up(before);
-        world->is_own[content] = world->has_edited = true;
+    if (access(top, F_OK) == 0) {
+        (void)user_write_file(path, album_new_content());
     }
     free(path);
 }
@@ -187,32 +219,36 @@ void user_save(int fd)
     free(path);
 }
 
-void user_write_in_staging(void)
+static int delete_by_user(const char *path, const struct stat *status, int kind,
+                          struct FTW *where)
 {
-    char *pattern = mem_printf("%s/*/" SIM_ITEM ".*.part", world->root);
-    glob_t found;
+    const int before = places_read_content(path);
 
-    if (glob(pattern, 0, NULL, &found) == 0) {
-        write_below(found.gl_pathv[0]);
-        archive_allow_own_expiry(world->last_content);
-        globfree(&found);
+    (void)status, (void)kind, (void)where;
+    sim_trace("the user deletes %d: %s", before, path);
+    give_up(before);
+    return remove(path);
+}
+
+bool user_delete_path(const char *path)
+{
+    if (nftw(path, delete_by_user, WALK_FDS, FTW_DEPTH | FTW_PHYS) != 0) {
+        return false;
     }
-    free(pattern);
+    world->has_edited = world->has_left_rule = true;
+    if (!world->is_folder) { /* copies are checked every ten minutes */
+        world->deletion_seen_ms = world->now_ms + 11 * 60000L;
+    }
+    return true;
 }
 
 void user_delete(unsigned place)
 {
     char *top = place_top(place);
     char *path = path_in(top, sim_below(album_path_count()));
-    const int before = places_read_content(path);
 
-    if (unlink(path) == 0) {
-        sim_trace("the user deletes %d: %s", before, path);
-        give_up(before);
-        world->has_edited = world->has_left_rule = true;
-        if (!world->is_folder) { /* copies are checked every ten minutes */
-            world->deletion_seen_ms = world->now_ms + 11 * 60000L;
-        }
+    if (places_read_content(path) != CONTENT_NONE) {
+        (void)user_delete_path(path);
     }
     free(path);
     free(top);
@@ -242,21 +278,23 @@ void user_rename(unsigned place)
     free(top);
 }
 
-void user_move(unsigned from, unsigned to)
+bool user_move(unsigned from, unsigned to)
 {
     char *old = place_top(from), *new = place_top(to);
+    const bool is_moved = !place_is_taken(to) && rename(old, new) == 0;
 
-    if (!place_is_taken(to) && rename(old, new) == 0) {
+    if (is_moved) {
         sim_trace("the user moves %s to %s", old, new);
         world->has_left_rule = world->has_moved = true;
         archive_move(from, to);
     }
     free(new);
     free(old);
+    return is_moved;
 }
 
 /* As cp -r does it: without the mark. */
-void user_copy(unsigned from, unsigned to)
+bool user_copy(unsigned from, unsigned to)
 {
     char *old = place_top(from), *new = place_top(to);
     const bool is_free = !place_is_taken(to);
@@ -273,6 +311,7 @@ void user_copy(unsigned from, unsigned to)
     }
     free(new);
     free(old);
+    return is_free && place_is_taken(from);
 }
 
 void user_lose_profile(void)
@@ -290,7 +329,7 @@ void user_lose_profile(void)
     world->has_lost_profile = true;
     memset(world->kept, 0, sizeof world->kept);
     memset(world->deadlines, 0, sizeof world->deadlines);
-    world->is_following = false;
+    world->is_following = world->has_rule = false;
 }
 
 /* ---- Checks ------------------------------------------------------------- */
@@ -316,6 +355,12 @@ const bool *places_find_contents(const char *top)
     found_files = 0;
     (void)nftw(top, note_content, WALK_FDS, FTW_PHYS);
     return is_found;
+}
+
+size_t places_count_files(const char *top)
+{
+    (void)places_find_contents(top);
+    return found_files;
 }
 
 /* A disk may have other names for the oddities. */

@@ -30,7 +30,7 @@
 #include "engine/sync/transfer/transfer_pool.h"
 #include "lib/people.h"
 #include "msgq/rows.h"
-#include "sim/sim.h"
+#include "sim/story/play.h"
 #include "trust/chronicle.h"
 #include "util/hex.h"
 #include "util/map.h"
@@ -58,8 +58,9 @@ void played_group_init(void)
     family.chronicle = chronicle_new(family.history);
     if (people_create(family.history, user) < 0 ||
         people_add(family.history, user->key, family.author, "member") < 0 ||
-        (world->sends_all && people_add(family.history, user->key,
-                                        family.first_author, "member") < 0)) {
+        (!world->takes_turns &&
+         people_add(family.history, user->key, family.first_author, "member") <
+             0)) {
         sim_fail("%s", people_error.text);
     }
 }
@@ -173,9 +174,16 @@ static void on_version(void *arg)
     follows_wake(family.core);
 }
 
+static void send_notice(void *arg)
+{
+    if (!holds_defer(HOLD_NOTICES, &family, send_notice, arg)) {
+        on_version(arg);
+    }
+}
+
 void played_group_tell_version(void)
 {
-    sim_later(&family, on_version, NULL);
+    sim_later(&family, send_notice, NULL);
 }
 
 bool played_group_is_away(void)
@@ -204,7 +212,7 @@ struct question {
     filelist_cb on_list;
     inquiry_cb on_manifest;
     session_answer_cb on_call;
-    bool seeks_holders, seeks_list, is_held_back;
+    bool seeks_holders, seeks_list;
     json_int_t since;
     void *arg;
     struct listing item;
@@ -244,8 +252,9 @@ static void answer(void *arg)
     struct question q = *(struct question *)arg;
     struct manifest *m;
 
-    if (q.seeks_list && listing_is_silent()) {
-        ((struct question *)arg)->is_held_back = true;
+    if ((q.seeks_list && holds_defer(HOLD_LIST, &family, answer, arg)) ||
+        (q.on_manifest != NULL &&
+         holds_defer(HOLD_MANIFESTS, &family, answer, arg))) {
         return;
     }
     LIST_REMOVE((struct question *)arg, link);
@@ -278,19 +287,6 @@ static void ask(struct question q)
 
     LIST_INSERT_HEAD(&questions, kept, link);
     sim_later(&family, answer, kept);
-}
-
-void played_group_end_silence(void)
-{
-    struct question *q;
-
-    LIST_FOREACH(q, &questions, link)
-    {
-        if (q->is_held_back) {
-            q->is_held_back = false;
-            sim_later(&family, answer, q);
-        }
-    }
 }
 
 static void forget_lists(const void *arg)
@@ -537,7 +533,7 @@ ALWAYS(bool route_is_writable(const struct core *c, const char *label),
        !played_group_is_away())
 ALWAYS(const char *route_owner(const struct core *c, const char *pin), NULL)
 ALWAYS(int64_t route_heard_ms(const struct core *c, const char *label),
-       listing_is_silent() ? 0 : world->now_ms)
+       holds_is_on(HOLD_LIST) ? 0 : world->now_ms)
 ALWAYS(bool group_is_parted(const struct group *g), false)
 ALWAYS(const char *route_absence(const struct core *c, const char *label),
        "away")

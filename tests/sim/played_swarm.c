@@ -160,7 +160,7 @@ static bool choose_piece(struct swarm *s)
 {
     const struct bitfield *skipped = storage_skipped(s->storage);
     const uint32_t count = s->manifest->piece_count;
-    const uint32_t first = count > 0 ? sim_below(count) : 0;
+    const uint32_t first = count > 0 ? schedule_below(count) : 0;
 
     s->is_limited = false;
     s->is_starved &= !world->plays_lab;

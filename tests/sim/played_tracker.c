@@ -9,7 +9,7 @@
 
 #include "crypto/merkle.h"
 #include "engine/sync/share/publication.h"
-#include "sim/sim.h"
+#include "sim/story/play.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/hex.h"
@@ -106,6 +106,9 @@ static void answer(void *publication)
 {
     struct publication *p = publication;
 
+    if (holds_defer(HOLD_CONFIRMATION, NULL, answer, p)) {
+        return;
+    }
     if (p->ops != NULL) {
         p->ops->on_done(p->arg,
                         played_group_is_away() ? P2P_ENOTRACKER : p->code,
@@ -114,9 +117,8 @@ static void answer(void *publication)
     free(p);
 }
 
-static void arrive(void *publication)
+static void take(struct publication *p)
 {
-    struct publication *p = publication;
     const struct manifest *m = p->ops != NULL ? p->ops->manifest(p->arg) : NULL;
     const unsigned count = world->version_count;
 
@@ -134,6 +136,13 @@ static void arrive(void *publication)
         played_group_catch_up(true);
     }
     sim_later(NULL, answer, p);
+}
+
+static void arrive(void *publication)
+{
+    if (!holds_defer(HOLD_PUBLICATION, NULL, arrive, publication)) {
+        take(publication);
+    }
 }
 
 struct publication *

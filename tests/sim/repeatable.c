@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* repeatable: with --all the course of a seed depends neither on the real time
- * and chance, nor on where its files lie. The linker sends the engine's calls
- * here (--wrap). */
+/* repeatable: except with --turns, the course of a story depends neither on the
+ * real time and chance, nor on where its files lie. The linker sends the
+ * engine's calls here (--wrap). */
 #include "config.h"
 
 #include <dirent.h>
@@ -65,7 +65,7 @@ const char *repeatable_start(void)
 WRAP(sha256_digest);
 void wrap_sha256_digest(const void *data, size_t size, uint8_t out[SHA256_SIZE])
 {
-    const size_t top = world->sends_all ? strlen(world->top) : 0;
+    const size_t top = world->takes_turns ? 0 : strlen(world->top);
     const size_t skip =
         top > 0 && size > top && memcmp(data, world->top, top) == 0 ? top : 0;
 
@@ -88,7 +88,7 @@ void repeatable_note_rename(int dir, const char *path)
 {
     struct stat status;
 
-    if (world->sends_all &&
+    if (!world->takes_turns &&
         fstatat(dir, path, &status, AT_SYMLINK_NOFOLLOW) == 0) {
         struct renamed *r = find_renamed(status.st_ino);
 
@@ -104,7 +104,7 @@ void wrap_storage_make_stamp(const struct stat *status,
                              struct storage_stamp *out)
 {
     real_storage_make_stamp(status, out);
-    if (world->sends_all) {
+    if (!world->takes_turns) {
         out->ctime_ns = out->mtime_ns + find_renamed(status->st_ino)->times;
     }
 }
@@ -172,7 +172,7 @@ struct dirent64 *wrap_readdir64(DIR *dir)
 {
     struct sorted *s;
 
-    if (!world->sends_all) {
+    if (world->takes_turns) {
         return real_readdir64(dir);
     }
     s = find_sorted(dir);
@@ -209,19 +209,19 @@ int64_t repeatable_wall_ms(void)
 WRAP(clock_wall);
 int64_t wrap_clock_wall(void)
 {
-    return world->sends_all ? repeatable_wall_ms() / 1000 : real_clock_wall();
+    return world->takes_turns ? real_clock_wall() : repeatable_wall_ms() / 1000;
 }
 
 WRAP(clock_now_ms);
 int64_t wrap_clock_now_ms(void)
 {
-    return world->sends_all ? world->now_ms : real_clock_now_ms();
+    return world->takes_turns ? real_clock_now_ms() : world->now_ms;
 }
 
 WRAP(clock_boot_ms);
 int64_t wrap_clock_boot_ms(void)
 {
-    return world->sends_all ? world->now_ms : real_clock_boot_ms();
+    return world->takes_turns ? real_clock_boot_ms() : world->now_ms;
 }
 
 /* A real signature is random, and so would be the group's id. */
@@ -231,7 +231,7 @@ void wrap_pubkey_sign(const struct key *k, const void *data, size_t size,
 {
     uint8_t digest[SHA256_SIZE];
 
-    if (!world->sends_all) {
+    if (world->takes_turns) {
         real_pubkey_sign(k, data, size, out);
         return;
     }
@@ -245,7 +245,7 @@ bool wrap_pubkey_check(const char *pubkey, const void *data, size_t size,
 {
     char expected[PUBKEY_SIGNATURE_MAX];
 
-    if (!world->sends_all) {
+    if (world->takes_turns) {
         return real_pubkey_check(pubkey, data, size, signature);
     }
     wrap_pubkey_sign(NULL, data, size, expected);
@@ -255,19 +255,20 @@ bool wrap_pubkey_check(const char *pubkey, const void *data, size_t size,
 WRAP(random_fill);
 void wrap_random_fill(void *out, size_t size)
 {
-    if (!world->sends_all) {
+    if (world->takes_turns) {
         real_random_fill(out, size);
         return;
     }
     for (size_t i = 0; i < size; i++) {
-        ((uint8_t *)out)[i] = (uint8_t)sim_below(256);
+        ((uint8_t *)out)[i] = (uint8_t)schedule_below(256);
     }
 }
 
 WRAP(random_below);
 uint32_t wrap_random_below(uint32_t limit)
 {
-    return world->sends_all ? sim_below(limit) : real_random_below(limit);
+    return world->takes_turns ? real_random_below(limit)
+                              : schedule_below(limit);
 }
 
 WRAP(random_hex);

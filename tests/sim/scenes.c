@@ -21,12 +21,12 @@
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
-#include "sim/sim.h"
+#include "sim/random/random.h"
 #include "util/err.h"
 #include "util/map.h"
 #include "wire/manifest.h"
 
-enum { HOME = 0, OTHER = 2, REST_MS = 30000 };
+enum { HOME = 0, OTHER = 2 };
 
 static unsigned moment; /* counts the seeds of one scene */
 
@@ -39,7 +39,7 @@ static void expect(bool is_true, const char *what)
 
 static unsigned ask(struct command command)
 {
-    command.name = commands_item_name();
+    command.name = model_item_name();
     return sim_send(command);
 }
 
@@ -76,26 +76,20 @@ static unsigned ask_share(unsigned place)
 static void download(unsigned place)
 {
     expect(sim_await(ask_download(place)) == 0, "the download succeeds");
-    sim_run_for(REST_MS);
-}
-
-static void publish(void)
-{
-    album_publish();
-    played_group_tell_version();
+    sim_run_for(SIM_REST_MS);
 }
 
 static void download_two_versions(unsigned place)
 {
     download(place);
-    publish();
+    seed_publish();
     download(place);
 }
 
 static void run_steps(unsigned count)
 {
     while (count-- > 0) {
-        (void)sim_run_step(world->now_ms + REST_MS);
+        (void)sim_run_step(world->now_ms + SIM_REST_MS);
     }
 }
 
@@ -150,7 +144,7 @@ static void finish_publication(unsigned revert, const char *what)
 {
     char *top = place_top(HOME);
 
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     expect(is_first_version(top), what);
     sim_resume_jobs();
     expect(sim_await(revert) == 0, "the revert is published");
@@ -201,7 +195,7 @@ static void undo_before_later_removal(void)
     undo = sim_send((struct command){.kind = COMMAND_UNDO});
     sim_hang_jobs();
     (void)ask_at(COMMAND_REMOVE, HOME);
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     expect(!place_is_taken(HOME), "no removal waits for another copy");
     sim_resume_jobs();
     expect(sim_await(undo) == 0 && place_is_taken(OTHER) &&
@@ -217,7 +211,7 @@ static void undo_after_slow_removal(void)
     sim_hang_jobs();
     (void)sim_await(ask_at(COMMAND_REMOVE, HOME));
     sim_resume_jobs();
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     (void)sim_await(sim_send((struct command){.kind = COMMAND_UNDO}));
     expect(place_is_taken(HOME) && !place_is_taken(OTHER),
            "undo takes the removal that was asked for last");
@@ -248,7 +242,7 @@ static void download_during_revert(void)
     (void)ask_download(HOME);
     run_revert_until(HOME, false);
     sim_hang_jobs();
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     sim_resume_jobs();
     expect(sim_await(revert) == 0 && place_has(top, 0, false),
            "no download changes what a revert is publishing");
@@ -288,7 +282,7 @@ static void rule_during_publication(void)
 {
     const unsigned revert = hang_publication(false);
 
-    publish();
+    seed_publish();
     (void)ask((struct command){.kind = COMMAND_FOLLOW,
                                .path = place_directory(HOME)});
     finish_publication(revert, "no rule updates what a revert is publishing");
@@ -300,7 +294,7 @@ static void get_of_original_during_publication(void)
     const unsigned revert = hang_publication(true);
 
     (void)ask_download(HOME);
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     expect(sim_awaits(COMMAND_DOWNLOAD_FILE), "the get waits for the share");
     finish_publication(revert, "no get brings removed files back");
 }
@@ -315,7 +309,7 @@ static void new_download_during_publication(void)
     (void)ask((struct command){.kind = COMMAND_DOWNLOAD_FILE,
                                .path = place_directory(HOME),
                                .options = COMMAND_OPTION_ADOPT});
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     expect(is_first_version(top), "a download without a row waits too");
     sim_resume_jobs();
     free(top);
@@ -330,7 +324,7 @@ static void restore_during_revert(void)
     run_revert_until(HOME, true);
     sim_hang_jobs();
     restore = ask_restore();
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     expect(sim_awaits(COMMAND_RESTORE) || sim_await(restore) == P2P_ENOENT,
            "restore waits for the lock, if the trash has a file");
     sim_resume_jobs();
@@ -344,7 +338,7 @@ static void revert_during_share(void)
     share = ask_share(HOME);
     sim_hang_jobs();
     revert = ask_revert(COMMAND_OPTION_LOCAL);
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     expect(sim_awaits(COMMAND_REVERT), "revert --local waits for the share");
     if (moment % 2 == 0) {
         (void)tasks_cancel(sim_core(), share);
@@ -367,11 +361,11 @@ static void share_during_local_revert(void)
     run_steps(moment);
     sim_hang_jobs();
     share = ask_share(HOME);
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     sim_resume_jobs();
     (void)sim_await(revert);
     expect(sim_await(share) == 0, "the share succeeds");
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     published = transfer_read_manifest(sim_core(), apart_row(sim_core(), HOME));
     expect(place_equals(top, published),
            "the original has the files that it has published");
@@ -390,17 +384,17 @@ static void update_during_share(void)
     expect(sim_await(ask_share(HOME)) == 0, "it becomes an original");
     user_write(HOME);
     world->is_holder_off = true;
-    publish();
+    seed_publish();
     (void)ask_download(HOME);
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     share = ask_share(HOME);
     run_steps(2 * moment);
     sim_hang_jobs();
     world->is_holder_off = false;
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     sim_resume_jobs();
     expect(sim_await(share) == 0, "the share succeeds");
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     published = transfer_read_manifest(sim_core(), apart_row(sim_core(), HOME));
     expect(place_equals(top, published),
            "the original has the files that it has published");
@@ -417,7 +411,7 @@ static void local_revert_beside_watch(void)
     begin_watch_share("other");
     sim_hang_jobs();
     revert = ask_revert(COMMAND_OPTION_LOCAL);
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     expect(sim_awaits(COMMAND_REVERT), "revert --local waits for the scan");
     sim_resume_jobs();
     expect(sim_await(revert) == 0 && watch_result == P2P_ECANCELED,
@@ -433,7 +427,7 @@ static void restore_beside_watch(void)
     begin_watch_share(SIM_ITEM);
     sim_hang_jobs();
     restore = ask_restore();
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     if (!sim_awaits(COMMAND_RESTORE)) {
         expect(sim_await(restore) == P2P_ENOENT,
                "restore waits for the scan, if the trash has a file");
@@ -471,12 +465,12 @@ static void undo_beside_newer_copy(void)
     (void)sim_await(ask((struct command){
         .kind = COMMAND_REMOVE,
         .options = is_original ? COMMAND_OPTION_DELETE_ORIGINAL : 0}));
-    publish();
+    seed_publish();
     download(OTHER);
     expect(!is_original || sim_await(ask_share(OTHER)) == 0, "it is shared");
     expect(sim_await(sim_send((struct command){.kind = COMMAND_UNDO})) == 0,
            "the removal is undone");
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     expect(place_is_taken(HOME) &&
                (apart_row(sim_core(), HOME) == NULL) == is_original &&
                apart_row(sim_core(), OTHER)->role == INDEX_MAIN,
@@ -490,7 +484,7 @@ static void share_of_hung_backup(void)
     begin_removal(OTHER);
     sim_hang_jobs();
     (void)ask_share(OTHER);
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     expect(sim_await(ask_revert(COMMAND_OPTION_LOCAL)) == 0,
            "the main copy is reverted meanwhile");
     sim_resume_jobs();
@@ -511,7 +505,7 @@ static void new_main_copy_during_fetch(void)
     run_revert_until(OTHER, false);
     sim_hang_jobs();
     (void)ask_download(HOME);
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     sim_trace_rows();
     sim_resume_jobs();
 }
@@ -521,12 +515,12 @@ static void new_version_during_share(void)
     unsigned share;
 
     download(HOME);
-    publish();
-    sim_run_for(REST_MS);
+    seed_publish();
+    sim_run_for(SIM_REST_MS);
     share = ask_share(HOME);
     run_steps(moment);
     if (world->version_count == 2) { /* the share is not listed yet */
-        publish();
+        seed_publish();
     }
     expect(sim_await(share) == 0,
            "share --replace builds on the newest version");
@@ -538,21 +532,21 @@ static void unplug_after_renames(void)
     char *top = place_top(SIM_STICK);
 
     download(SIM_STICK);
-    publish();
+    seed_publish();
     (void)ask_download(SIM_STICK);
     while (!place_has(top, 1, false)) {
         run_steps(1);
     }
     sim_hang_jobs();
     stick_plug(false);
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     sim_trace_rows();
     sim_resume_jobs();
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     expect(!transfer_was_complete(apart_row(sim_core(), SIM_STICK)->transfer),
            "no update completes while its disk is away");
     stick_plug(true);
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     download(SIM_STICK);
     free(top);
 }
@@ -564,10 +558,10 @@ static void undo_beside_paused_get(void)
 
     download(HOME);
     expect(sim_await(ask_at(COMMAND_REMOVE, HOME)) == 0, "it is removed");
-    listing_set_silent(true);
+    holds_begin(HOLD_LIST);
     get = ask_download(HOME);
-    sim_run_for(REST_MS);
-    listing_set_silent(false);
+    sim_run_for(SIM_REST_MS);
+    holds_end(HOLD_LIST);
     while (index_wanted_hex(sim_core()->index,
                             world->versions[0].listing.hash) == NULL) {
         run_steps(1); /* until the get knows its version */
@@ -590,7 +584,7 @@ static void removal_during_share(void)
     }
     sim_hang_jobs();
     (void)ask_at(COMMAND_REMOVE, HOME);
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     sim_resume_jobs();
     expect(sim_await(share) == 0 && place_is_taken(HOME),
            "remove keeps the files that are being shared");
@@ -630,13 +624,13 @@ static void share_during_handover(void)
     follow = ask((struct command){.kind = COMMAND_FOLLOW,
                                   .path = place_directory(HOME),
                                   .options = COMMAND_OPTION_CONTINUE});
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     share_orphan();
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     expect(watch_result == 1, "the share waits for the handover");
     sim_resume_jobs();
     expect(sim_await(follow) == 0, "the handover passes the waiting share");
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     expect(watch_result != 1, "the share ends");
 }
 
@@ -644,7 +638,7 @@ static void original_and_newer_download(unsigned original, unsigned newer)
 {
     download(original);
     expect(sim_await(ask_share(original)) == 0, "it becomes an original");
-    publish();
+    seed_publish();
     download(newer);
 }
 
@@ -661,12 +655,12 @@ static void failed_removal_beside_new_original(void)
     }
     sim_hang_jobs();
     share = ask_share(HOME);
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     stick_plug(false);
     sim_resume_jobs();
     (void)sim_await(removal);
     expect(sim_await(share) == 0, "the newer copy is shared");
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     expect(apart_row(sim_core(), SIM_STICK) == NULL,
            "the older original is forgotten");
 }
@@ -686,7 +680,7 @@ static void new_original_fails_to_open(void)
         run_steps(1);
     }
     stick_plug(false);
-    sim_run_for(REST_MS);
+    sim_run_for(SIM_REST_MS);
     expect(apart_row(sim_core(), HOME) == NULL,
            "the older original is forgotten");
 }
@@ -748,12 +742,15 @@ static void (*const scenes[])(void) = {
 };
 enum { SCENES = sizeof scenes / sizeof *scenes, MOMENTS = 24 };
 
-void scenes_prepare(void)
+void scenes_prepare(struct story_setup *setup)
 {
-    world->role = scenes[world->seed % SCENES] == share_during_handover
-                      ? ROLE_SURVIVOR
-                      : ROLE_AUTHOR;
-    world->is_folder = world->has_stick = world->has_left_rule = true;
+    const bool is_survivor =
+        scenes[world->seed % SCENES] == share_during_handover;
+
+    *setup = (struct story_setup){.is_author = !is_survivor,
+                                  .is_survivor = is_survivor,
+                                  .has_stick = true};
+    world->plays_scenes = world->has_left_rule = true;
 }
 
 void scenes_play(void)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* scheduler: jobs and timers on one thread, in an order that the seed decides.
+/* scheduler: jobs and timers on one thread, in an order that the schedule
+ * decides.
  */
 #include "config.h"
 
@@ -20,7 +21,7 @@
 #include "util/clock.h"
 #include "util/mem.h"
 
-enum { SLOW_PERCENT = 1, SLOW_MS = 3000 };
+enum { SLOW_PERCENT = 1, SLOW_MS = 3000, TEXT_SIZE = 2048 };
 
 struct job {
     TAILQ_ENTRY(job) link;
@@ -43,13 +44,18 @@ static unsigned job_count;
 static const void *current_job;
 
 /* splitmix64 */
-unsigned sim_below(unsigned limit)
+static unsigned draw(uint64_t *stream, unsigned limit)
 {
-    uint64_t z = world->random += UINT64_C(0x9e3779b97f4a7c15);
+    uint64_t z = *stream += UINT64_C(0x9e3779b97f4a7c15);
 
     z = (z ^ (z >> 30)) * UINT64_C(0xbf58476d1ce4e5b9);
     z = (z ^ (z >> 27)) * UINT64_C(0x94d049bb133111eb);
     return (unsigned)((z ^ (z >> 31)) % limit);
+}
+
+unsigned sim_below(unsigned limit)
+{
+    return draw(&world->act_stream, limit);
 }
 
 bool sim_chance(unsigned percent)
@@ -57,44 +63,76 @@ bool sim_chance(unsigned percent)
     return sim_below(100) < percent;
 }
 
+unsigned schedule_below(unsigned limit)
+{
+    return draw(&world->schedule_stream, limit);
+}
+
+bool schedule_chance(unsigned percent)
+{
+    return schedule_below(100) < percent;
+}
+
+/* A run then prints the same lines in any directory. */
+static void strip_top(char *text)
+{
+    char *top;
+
+    while (world->top[0] != '\0' && (top = strstr(text, world->top)) != NULL) {
+        const char *rest = top + strlen(world->top);
+
+        rest += rest[0] == '/';
+        memmove(top, rest, strlen(rest) + 1);
+    }
+}
+
 void sim_trace(const char *format, ...)
 {
+    char text[TEXT_SIZE];
     va_list args;
 
     if (world->is_verbose) {
         va_start(args, format);
-        (void)fprintf(stderr, "%7ld ms: ", (long)world->now_ms);
-        (void)vfprintf(stderr, format, args);
-        (void)fputc('\n', stderr);
+        (void)vsnprintf(text, sizeof text, format, args);
         va_end(args);
+        strip_top(text);
+        (void)fprintf(stderr, "%7ld ms: %s\n", (long)world->now_ms, text);
     }
 }
 
 void sim_fail(const char *format, ...)
 {
-    char text[1024], *top;
+    char text[TEXT_SIZE];
     va_list args;
 
     va_start(args, format);
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
-    /* A seed then fails with the same line on any machine. */
-    while (world->sends_all && world->top[0] != '\0' &&
-           (top = strstr(text, world->top)) != NULL) {
-        const char *rest = top + strlen(world->top);
-
-        memmove(top, rest, strlen(rest) + 1);
+    strip_top(text);
+    if (world->story_file != NULL) {
+        (void)fprintf(stderr, "FAILED: %s:%u: %s, schedule %lu: %s\n",
+                      world->story_file, world->line_number, world->story_name,
+                      (unsigned long)world->seed, text);
+    } else {
+        (void)fprintf(stderr, "FAILED: seed %lu: %s\n",
+                      (unsigned long)world->seed, text);
     }
-    (void)fprintf(stderr, "FAILED: seed %lu: %s\n", (unsigned long)world->seed,
-                  text);
     _exit(EXIT_FAILURE);
 }
 
 /* ---- Kills -------------------------------------------------------------- */
 
+static bool (*is_kill_due)(void);
+
+void sim_kill_when(bool (*is_due)(void))
+{
+    is_kill_due = is_due;
+}
+
 static void count_down(const char *before)
 {
-    if (world->kill_in > 0 && --world->kill_in == 0) {
+    if ((sim_is_running() && world->kill_in > 0 && --world->kill_in == 0) ||
+        (is_kill_due != NULL && is_kill_due())) {
         sim_trace("killed before %s", before);
         _exit(SIM_KILLED);
     }
@@ -175,12 +213,11 @@ int64_t clock_wall_ms(void)
 {
     struct timespec now;
 
-    if (world->sends_all) {
+    if (!world->takes_turns) {
         return repeatable_wall_ms();
     }
     (void)clock_gettime(CLOCK_REALTIME, &now);
-    return (now.tv_sec + (world->takes_turns ? 60 : 0)) * INT64_C(1000) +
-           now.tv_nsec / 1000000;
+    return (now.tv_sec + 60) * INT64_C(1000) + now.tv_nsec / 1000000;
 }
 
 struct timer *timer_new(struct loop *l, void (*cb)(void *arg), void *arg)
@@ -294,7 +331,7 @@ static struct job *choose_job(void)
 {
     struct job *j = TAILQ_FIRST(&jobs), *first;
 
-    for (unsigned n = sim_below(job_count); n > 0; n--) {
+    for (unsigned n = schedule_below(job_count); n > 0; n--) {
         j = TAILQ_NEXT(j, link);
     }
     TAILQ_FOREACH(first, &jobs, link)
@@ -336,9 +373,10 @@ bool sim_step(int64_t until_ms)
 
     count_down("a step");
     world->steps++;
-    world->now_ms += sim_chance(SLOW_PERCENT) ? sim_below(SLOW_MS) : 1;
+    world->now_ms +=
+        schedule_chance(SLOW_PERCENT) ? schedule_below(SLOW_MS) : 1;
     if (job_count > 0 &&
-        (t == NULL || t->due_ms > world->now_ms || sim_chance(50))) {
+        (t == NULL || t->due_ms > world->now_ms || schedule_chance(50))) {
         run_job(choose_job());
         return true;
     }

@@ -4,7 +4,8 @@
  * (scheduler.c), the group (played_group.c) and the swarm (played_swarm.c) are
  * played; their functions come first in the link, and so replace the engine's.
  * With --all the list of files (listing.c) and `status` (status.c) are real
- * too.
+ * too. What happens is a story (story/story.h): a stored one, or one that a
+ * seed makes up (random/random.h).
  */
 #ifndef P2P_TESTS_SIM_H
 #define P2P_TESTS_SIM_H
@@ -15,6 +16,7 @@
 
 #include "msgq/command.h"
 #include "msgq/rows_status.h"
+#include "sim/story/story.h"
 #include "trust/listing.h"
 
 struct apply_task;
@@ -28,7 +30,7 @@ struct manifest;
 struct manifest_file;
 struct rows;
 
-#define SIM_GROUP "family"
+#define SIM_GROUP STORY_GROUP
 #define SIM_ITEM "album"
 #define SIM_ADDITIONS SIM_ITEM " (+anna)"
 #define SIM_ROOT_PEM "a root\n"
@@ -53,11 +55,16 @@ enum {
     SIM_FAVOURITES = 3,
     SIM_RENAMED = 2048,
     SIM_REQUESTS = 400, /* of one life */
-    SIM_KILLED = 9,     /* the exit status of a life that is cut short */
+    SIM_REST_MS = 30000,
+    SIM_PATIENCE_MS = 30 * 60 * 1000, /* for an answer or a condition */
+    SIM_TRANSCRIPT = 1 << 16,         /* bytes */
+    SIM_KILLED = 9, /* the exit status of a life that is cut short */
 };
 
 /* A content is a number. */
 enum { CONTENT_UNKNOWN = -1, CONTENT_NONE, CONTENT_EMPTY };
+
+enum album_size { ALBUM_SMALL, ALBUM_MEDIUM, ALBUM_LARGE };
 
 struct sim_version {
     int contents[SIM_PATHS_MAX];
@@ -128,24 +135,39 @@ struct tally {
 
 /* What outlives the engine: memory that all its processes share. */
 struct world {
-    uint64_t seed, random;
+    uint64_t seed; /* for a stored story, that of its schedule */
+    uint64_t act_stream, schedule_stream;
     bool is_verbose;
     char root[112];
     int64_t now_ms;
     unsigned acts_left;
     unsigned kill_in; /* steps and changes to the disk; 0: never */
 
+    /* Of story/play.c. A seed has no file. */
+    struct story_setup setup;
+    const char *story_file, *story_name;
+    unsigned line_number;
+    size_t next_line;
+    bool is_expecting; /* the act under way must get its result */
+    char transcript[SIM_TRANSCRIPT];
+    size_t transcript_length;
+
     bool is_folder, is_holder_off;
     struct sim_version versions[SIM_VERSIONS];
     unsigned version_count;
     int last_content;
-    int shapes[SIM_CONTENTS];  /* size and later blocks; 0: by its number */
+    struct shape {
+        uint32_t size;
+        int first_byte; /* decides the bytes of all blocks */
+        bool is_padded;
+    } shapes[SIM_CONTENTS];
     bool is_own[SIM_CONTENTS]; /* the user wrote it, and has not undone that */
 
     /* The past, as far as the manual lets it change a result. */
     bool has_removed; /* `remove` was sent, and no `get` has undone it */
     bool is_following, has_left_rule, has_edited, has_selected, has_adopted;
     bool has_excluded;
+    bool has_rule; /* a plain `follow` has succeeded */
     /* One bit for each place whose share may be unanswered, or was so at a
      * kill. The next engine may finish such a share. */
     unsigned open_shares, killed_shares;
@@ -159,7 +181,7 @@ struct world {
     /* When the periodic check has noticed a deleted single file. */
     int64_t deletion_seen_ms;
 
-    /* Of commands.c. */
+    /* Of commands.c and model.c. */
     bool sends_all;
     bool has_past_holder; /* who lists the first version, but gives no file */
     bool plays_scenes;    /* scenes.c chooses the commands instead */
@@ -200,8 +222,8 @@ struct world {
     bool plays_months, has_hidden, has_stopped_keeping, has_dismissed_lag;
     bool has_reverted, has_stopped_clock;
     unsigned typed_exclusions; /* a bit for each path that was ever excluded */
-    unsigned freed_path; /* the author has just deleted `freed_content` there */
-    int freed_content;
+    unsigned freed_path;       /* the author has just deleted a file there */
+    bool has_freed_path;
 
     /* Of lab/, which has its own state too. */
     bool plays_lab;
@@ -228,8 +250,14 @@ int sim_in_child(void (*run)(void)); /* its exit status */
 
 /* ---- scheduler.c ---- */
 
+/* For choosing acts, and for everything else: the order of jobs, and what the
+ * engine and the played swarm leave to chance. */
 unsigned sim_below(unsigned limit);
 bool sim_chance(unsigned percent);
+unsigned schedule_below(unsigned limit);
+bool schedule_chance(unsigned percent);
+
+void sim_kill_when(bool (*is_due)(void));
 void sim_trace(const char *format, ...) __attribute__((format(printf, 1, 2)));
 _Noreturn void sim_fail(const char *format, ...)
     __attribute__((format(printf, 1, 2)));
@@ -247,11 +275,6 @@ void sim_hang_jobs(void);
 void sim_resume_jobs(void);
 bool sim_has_jobs(void); /* also hung ones */
 
-/* ---- scenes.c ---- */
-
-void scenes_prepare(void);
-void scenes_play(void);
-
 /* ---- listing.c ---- */
 
 void listing_open(struct core *c);
@@ -264,9 +287,7 @@ void listing_tell_version(unsigned version);
 json_t *listing_page(unsigned version, json_int_t since);
 
 /* Keep the tracker silent for a while, during a command that needs the list. */
-void listing_try_silence(void);
-void listing_set_silent(bool silent);
-bool listing_is_silent(void);
+void listing_try_silence(bool is_refreshing);
 
 /* ---- status.c ---- */
 
@@ -274,17 +295,22 @@ void sim_status_open(struct core *c);
 void sim_status_ask(void);
 void sim_status_take_reply(const struct event *e);
 void sim_status_await(void);
-const char *sim_status_problem(void);    /* the first one, or NULL; borrowed */
-void sim_status_check_rest(void);        /* takes no step */
-char *sim_status_choose_dismissal(void); /* the id of an entry; borrowed */
+const char *sim_status_problem(void); /* the first one, or NULL; borrowed */
+void sim_status_check_rest(void);     /* takes no step */
+void sim_status_trace(void);          /* the last answer */
 
-/* Have the user continue the orphan herself. False if she has no copy of it. */
-bool sim_status_try_continuing(void);
+/* Takes no step. `word` is a kind, a cause, words of a message, or NULL. */
+bool sim_status_has(bool takes_problems, bool takes_notes, const char *word);
+
+const char *sim_status_last_kind(void); /* of the last entry seen, or "none" */
+const char *sim_status_begin_dismissal(const char *word); /* a kind's last id */
+
+/* The user continues the orphan herself, from its copy. Takes `top`. */
+void sim_status_check_continuing(char *top);
 
 /* ---- sim_copy.c ---- */
 
-void sim_live(void);
-void sim_live_scene(void);
+bool sim_is_running(void); /* has this process an engine? */
 struct core *sim_core(void);
 void sim_run_for(int64_t ms); /* and check the invariants, if it rests then */
 void sim_take_events(void);
@@ -298,19 +324,35 @@ unsigned sim_send(struct command command);
 int sim_await(unsigned request); /* its code; fails if there is none in time */
 bool sim_awaits(enum command_kind kind); /* is such a one unanswered? */
 unsigned sim_unanswered(void);           /* the newest such request, or 0 */
+void sim_await_all(void);
+bool sim_is_open(unsigned request);
+const char *sim_answer_text(unsigned request);
+bool sim_has_notice(const char *part);
 
-/* ---- commands.c ---- */
+/* ---- random/commands.c ---- */
 
 void commands_check_table(void);
+void commands_check_played(enum command_kind kind);
 bool commands_check_tally(void); /* has each succeeded at least once? */
-char *commands_item_name(void);  /* borrowed */
 
-/* One to three commands, each while the one before may still be at work. */
-void commands_send_some(const struct core *c);
+/* ---- model.c ---- */
+
+char *model_item_name(void); /* borrowed */
+const struct index_row *model_main_row(void);
+unsigned model_held_version(void); /* of the main copy, or else the newest */
+
+/* sim_send(), with a note of what the command excuses. Takes nothing. */
+unsigned model_send(const struct command *c);
 
 /* `is_alone`: nothing else has happened to a copy since its command. */
-void commands_check_reply(const struct core *c, enum command_kind kind,
-                          const struct event *e, bool is_alone);
+void model_check_reply(const struct core *c, enum command_kind kind,
+                       const struct event *e, bool is_alone);
+
+/* ---- final_checks.c ---- */
+
+void final_end_faults(void);
+void final_check_recovery(void);
+void final_check_copies(void);
 
 /* ---- repeatable.c ---- */
 
@@ -321,7 +363,7 @@ void repeatable_note_rename(int dir, const char *path);
 /* ---- stick.c ---- */
 
 void stick_plug(bool is_in);
-void stick_replace(void); /* plug in an empty one instead */
+void stick_replace(bool has_lost_found); /* plug in an empty one instead */
 bool stick_is_absent(unsigned place);
 
 /* ---- apart.c ---- */
@@ -331,6 +373,15 @@ void apart_release(unsigned place);
 void apart_release_all(void);
 void apart_check(void);
 void apart_check_roles(const struct core *c);
+void apart_hold_secondary_copies(void);
+
+/* Around a command for one place that is sent at rest. */
+struct apart_snapshot {
+    bool was_held[SIM_PLACES], stays_main, was_partial;
+};
+bool apart_is_at_rest(void);
+void apart_begin_alone(unsigned place, struct apart_snapshot *out);
+void apart_end_alone(const struct apart_snapshot *before);
 
 /* The row at a place, or NULL; of two the unfinished one, and of namesakes the
  * main one. */
@@ -341,6 +392,7 @@ const struct index_row *apart_row(const struct core *c, unsigned place);
 void keeping_check(void);
 void keeping_accept_changes(void); /* that the user has just made */
 void keeping_note_removal(const struct item_record *r);
+bool keeping_excludes(const struct file_selection *filter, const char *path);
 
 /* ---- archive.c ---- */
 
@@ -348,6 +400,7 @@ void archive_check(void);
 void archive_check_rest(void); /* also notes what the copies hold */
 void archive_begin_update(unsigned place, const struct apply_task *t);
 void archive_count_outlasted(void);
+bool archive_is_in_trash(int content);
 void archive_allow_own_expiry(int content); /* once it is in the trash */
 
 /* An edit that `revert` or a download's repair overwrites with a file of `m`
@@ -369,21 +422,14 @@ void following_note_dismissal(enum status_kind kind);
 void following_begin_event(void);
 void following_end_event(void);
 
-/* ---- months.c, author.c and counters.c ---- */
+/* ---- counters.c ---- */
 
-void months_act(void);
-void months_finish(void);
-bool months_excludes(const struct file_selection *filter, const char *path);
-void months_end_exclusions(unsigned place);
-void author_change(int *contents);
 void counters_add(enum counter counter, unsigned count);
 
 /* Returns false if one from `first` up to before `end` is 0. */
 bool counters_print(enum counter first, enum counter end);
 
 /* ---- lab/ ---- */
-
-void lab_run_seed(void);
 
 /* Whether the seeder would send a piece of this content. */
 enum supply { SUPPLY_NONE, SUPPLY_LATER, SUPPLY_NOW };
@@ -417,7 +463,6 @@ void played_group_open(struct core *c);
 void played_group_sign(struct listing *l);
 const char *played_group_first_author(void); /* carl's id */
 void played_group_tell_version(void);
-void played_group_end_silence(void);
 bool played_group_is_away(void);
 
 /* Learn the versions that others have published, with or without notices. */
@@ -429,17 +474,16 @@ extern const char *album_paths[SIM_PATHS_MAX];
 
 unsigned album_path_count(void);
 int album_new_content(void);
-int album_new_sized(bool is_large);   /* of three pieces, or of one */
-int album_new_revision(int content);  /* differs in the first block */
-int album_new_unrelated(int content); /* shares no block */
+int album_new_shaped(enum album_size size, bool is_similar, bool is_padded);
+int album_new_revision(int content); /* differs in the first block */
 
 /* At any offset. The first block is unique, and is not compared. */
 bool album_shares_block(int a, int b);
 uint32_t album_size(int content);
 void album_fill(int content, uint8_t *out); /* album_size() bytes */
 void album_put(int *contents, unsigned path, int content);
-void album_publish(void);
-void album_publish_change(void (*edit)(int *contents));
+void album_copy_newest(int contents[SIM_PATHS_MAX]);
+void album_publish(const int contents[SIM_PATHS_MAX]);
 struct manifest *album_manifest(unsigned version);
 struct manifest *album_additions(void);
 
@@ -455,19 +499,26 @@ bool album_piece(const struct manifest *m, uint32_t piece, uint8_t *out);
 
 /* ---- places.c ---- */
 
+const char *place_name(unsigned place);
+unsigned place_of(const char *path);   /* SIM_PLACES for any other, or NULL */
 char *place_directory(unsigned place); /* free() */
 char *place_top(unsigned place);
 int places_read_content(const char *path);
 int place_content(const char *top, unsigned path);
 bool place_is_taken(unsigned place);
 
+/* These return false if that is impossible. */
+bool user_write_file(const char *path, int content);
+bool user_delete_path(const char *path); /* also a directory */
+bool user_move(unsigned from, unsigned to);
+bool user_copy(unsigned from, unsigned to);
+
+/* For --turns and --scenes; these choose the files themselves. */
 void user_make_folder(unsigned place);
 void user_write(unsigned place);
-void user_write_in_staging(void);
 void user_delete(unsigned place);
 void user_rename(unsigned place); /* a file in it */
-void user_move(unsigned from, unsigned to);
-void user_copy(unsigned from, unsigned to);
+
 void user_lose_profile(void);
 void user_give_up(unsigned place); /* her edits there may be deleted */
 
@@ -489,6 +540,7 @@ bool places_have_open_revert(void);
 
 /* For each content: is it in a file below `top`? Valid until the next call. */
 const bool *places_find_contents(const char *top);
+size_t places_count_files(const char *top);
 bool place_equals(const char *top, const struct manifest *m);
 
 void check_nothing_lost(void);

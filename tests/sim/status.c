@@ -4,7 +4,6 @@
  * since they disturb nothing. */
 #include "config.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "engine/core/diary/updatenews.h"
@@ -14,18 +13,16 @@
 #include "engine/group/history/groupstate.h"
 #include "engine/group/history/suspension.h"
 #include "engine/handlers.h"
-#include "engine/local/index/index.h"
 #include "msgq/status.h"
 #include "sim/sim.h"
 #include "util/mem.h"
 #include "util/text.h"
 
-enum { REST_MS = 30000 };
-
 static unsigned asked, answered;
 static bool has_continued, is_resting;
-static enum status_kind last_kind;
-static char last_id[256] = "none";
+static const char *last_kind = "none";
+static char *last_ids[STATUS_KINDS];
+static struct rows last_answer;
 static char *problem; /* the first of the last answer, or NULL */
 
 /* Not in played_group.c, since its header shows the real struct group. */
@@ -67,9 +64,9 @@ static void check_entry(const struct row_status *entry)
     if (entry->kind == STATUS_CONTINUED && has_continued) {
         sim_fail("status advises the user to give up her own continuation");
     }
+    mem_set_string(&last_ids[entry->kind], entry->id);
     if (!is_resting) {
-        (void)snprintf(last_id, sizeof last_id, "%s", entry->id);
-        last_kind = entry->kind;
+        last_kind = status_kind_word(entry->kind);
     }
 }
 
@@ -79,18 +76,19 @@ void sim_status_take_reply(const struct event *e)
         sim_fail("status fails with %d", e->code);
     }
     answered++;
+    rows_close(&last_answer);
+    rows_copy(&last_answer, &e->rows);
     mem_set_string(&problem, NULL);
     for (size_t i = 0; i < e->rows.count; i++) {
         const struct row_status *entry = &e->rows.status[i];
 
         check_entry(entry);
-        if (world->plays_lab) {
-            sim_trace("%s: %s", entry->is_problem ? "problem" : "note",
-                      entry->message);
-        }
         if (entry->is_problem && problem == NULL) {
             problem = mem_strdup(entry->message);
         }
+    }
+    if (world->plays_lab) {
+        sim_status_trace();
     }
     if (is_resting) {
         following_check(&e->rows);
@@ -98,20 +96,60 @@ void sim_status_take_reply(const struct event *e)
 }
 
 /* With an option, `status` answers without asking the tracker. */
-void sim_status_check_rest(void)
+static void ask_at_once(void)
 {
-    is_resting = true;
     handlers_run(sim_core(),
                  &(struct command){.kind = COMMAND_STATUS,
                                    .options = COMMAND_OPTION_ALL,
                                    .request = SIM_REQUESTS + asked++});
     sim_take_events();
+}
+
+void sim_status_check_rest(void)
+{
+    is_resting = true;
+    ask_at_once();
     is_resting = false;
+}
+
+bool sim_status_has(bool takes_problems, bool takes_notes, const char *word)
+{
+    const unsigned before = answered;
+    bool has = false;
+
+    if (world->sends_all) {
+        ask_at_once();
+    }
+    if (answered == before) {
+        sim_fail("status gives no answer");
+    }
+    for (size_t i = 0; i < last_answer.count; i++) {
+        const struct row_status *entry = &last_answer.status[i];
+
+        has |= (entry->is_problem ? takes_problems : takes_notes) &&
+               (word == NULL || text_equal(entry->cause, word) ||
+                strcmp(status_kind_word(entry->kind), word) == 0 ||
+                (strchr(word, ' ') != NULL &&
+                 strstr(entry->message, word) != NULL));
+    }
+    return has;
+}
+
+void sim_status_trace(void)
+{
+    for (size_t i = 0; i < last_answer.count; i++) {
+        const struct row_status *entry = &last_answer.status[i];
+
+        sim_trace("%s %s, %s: %s", entry->is_problem ? "problem" : "note",
+                  status_kind_word(entry->kind),
+                  entry->cause != NULL ? entry->cause : "no cause",
+                  entry->message);
+    }
 }
 
 void sim_status_await(void)
 {
-    const int64_t until_ms = world->now_ms + REST_MS;
+    const int64_t until_ms = world->now_ms + SIM_REST_MS;
 
     while (answered < asked && sim_run_step(until_ms)) {
     }
@@ -127,41 +165,31 @@ const char *sim_status_problem(void)
     return problem;
 }
 
-char *sim_status_choose_dismissal(void)
+const char *sim_status_last_kind(void)
 {
-    following_note_dismissal(last_kind);
-    return last_id;
+    return last_kind;
 }
 
-static bool has_orphan(unsigned place)
+const char *sim_status_begin_dismissal(const char *word)
 {
-    const struct index_row *row = apart_row(sim_core(), place);
-
-    return row != NULL && row->role == INDEX_MAIN &&
-           row->state == INDEX_COMPLETE &&
-           strcmp(row->by, played_group_first_author()) == 0;
+    for (enum status_kind kind = 0; kind < STATUS_KINDS; kind++) {
+        if (last_ids[kind] != NULL &&
+            strcmp(status_kind_word(kind), word) == 0) {
+            following_note_dismissal(kind);
+            return last_ids[kind];
+        }
+    }
+    sim_fail("status has shown no entry of the kind %s", word);
 }
 
 /* The tracker gives her manifest to nobody, so she must know it herself. */
-bool sim_status_try_continuing(void)
+void sim_status_check_continuing(char *top)
 {
-    unsigned place = 0;
-
-    while (place < SIM_PLACES && !has_orphan(place)) {
-        place++;
-    }
-    if (place == SIM_PLACES) {
-        return false;
-    }
     apart_release_all();
-    user_write(place);
-    keeping_accept_changes();
     world->takes_namesake = true;
-    (void)sim_send((struct command){.kind = COMMAND_UPLOAD_FILE,
-                                    .path = place_top(place)});
-    sim_run_for(REST_MS);
+    (void)sim_send((struct command){.kind = COMMAND_UPLOAD_FILE, .path = top});
+    sim_run_for(SIM_REST_MS);
     has_continued = !world->takes_namesake;
     sim_status_ask();
     sim_status_await();
-    return true;
 }

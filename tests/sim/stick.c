@@ -92,7 +92,7 @@ void stick_plug(bool is_in)
     free(point);
 }
 
-void stick_replace(void)
+void stick_replace(bool has_lost_found)
 {
     char *point = place_directory(SIM_STICK);
     char *out = mem_printf("%s.out", point);
@@ -101,7 +101,7 @@ void stick_replace(void)
 
     sim_trace("the stick is replaced");
     if (rename(out, dead) < 0 || mkdir(out, 0700) < 0 ||
-        (sim_chance(50) && mkdir(found, 0700) < 0)) {
+        (has_lost_found && mkdir(found, 0700) < 0)) {
         sim_fail("cannot replace %s", point);
     }
     stick_plug(true);

@@ -12,14 +12,6 @@
 #include "util/err.h"
 #include "util/mem.h"
 
-static const char *name_of(unsigned destination)
-{
-    static const char *const names[LAB_DESTINATIONS] = {"archive", "job1",
-                                                        "job2", "job3", "job4"};
-
-    return names[destination];
-}
-
 static bool is_followed(unsigned destination)
 {
     return destination == LAB_ARCHIVE && lab->has_rule;
@@ -59,6 +51,12 @@ path_set destinations_wanted(unsigned destination)
     return selection_of(d) & ~d->deleted;
 }
 
+path_set destinations_lacked(unsigned destination)
+{
+    return files_lacked(&lab->destinations[destination].files,
+                        destinations_wanted(destination));
+}
+
 /* ---- Looking at the disk ------------------------------------------------ */
 
 static void check_named(unsigned destination, const struct files *now)
@@ -75,14 +73,14 @@ static void check_named(unsigned destination, const struct files *now)
         }
         if (!d->had[content]) {
             lab_fail("named", "%s has %s, which no typed word matches",
-                     name_of(destination), album_paths[i]);
+                     files_name(destination), album_paths[i]);
         }
         counters_add(COUNT_UNNAMED, 1);
     }
     for (int content = 0; content <= world->last_content; content++) {
         if (now->has[content] && !is_placed[content] && !d->had[content]) {
             lab_fail("named", "%s has content %d under a strange name",
-                     name_of(destination), content);
+                     files_name(destination), content);
         }
     }
 }
@@ -117,7 +115,7 @@ static void check_strays_stay(unsigned destination, const struct files *now)
         if ((d->selected_by[content] & lost) != 0 && !now->has[content] &&
             (excluded & lab_path(i)) == 0 && !is_duplicate(d, i)) {
             lab_fail("complete", "%s has lost a file that was moved to %s",
-                     name_of(destination), album_paths[i]);
+                     files_name(destination), album_paths[i]);
         }
     }
 }
@@ -244,7 +242,7 @@ static void check_unchanged(unsigned destination)
     if (now.count != before->count ||
         memcmp(now.at, before->at, sizeof now.at) != 0) {
         lab_fail("apart", "%s has changed, and no command named it",
-                 name_of(destination));
+                 files_name(destination));
     }
     counters_add(COUNT_APART, now.count > 0);
 }
@@ -265,21 +263,20 @@ void destinations_check(void)
 
 /* ---- Commands ----------------------------------------------------------- */
 
-/* Takes the `path` of `command`. */
-static int run(struct command command, struct typed_words typed, bool may_pause)
+static struct typed_words words_of(const struct command *c)
 {
-    char *only = words_text(typed.only), *exclude = words_text(typed.exclude);
-    int code;
+    return (struct typed_words){words_of_lines(c->only),
+                                words_of_lines(c->exclude)};
+}
 
-    command.only = only;
-    command.exclude = exclude;
-    if (command.kind != COMMAND_FOLLOW || lab->names_item) {
-        command.name = commands_item_name();
-    }
-    code = lab_run(command, may_pause);
-    free(exclude);
-    free(only);
-    return code;
+/* A copy of which sim_send() may take the paths. */
+static struct command with_own_paths(const struct command *c)
+{
+    struct command copy = *c;
+
+    copy.path = mem_strdup(c->path);
+    copy.at = mem_strdup(c->at);
+    return copy;
 }
 
 static bool is_vacant(unsigned destination)
@@ -361,23 +358,23 @@ static void check_answer(unsigned destination, int code, path_set expected)
         return;
     }
     if (lacked != 0) {
-        lab_fail("complete", "status 0, but %s lacks %s", name_of(destination),
-                 files_first(lacked));
+        lab_fail("complete", "status 0, but %s lacks %s",
+                 files_name(destination), files_first(lacked));
     }
     counters_add(COUNT_COMPLETE, 1);
     world->successes++;
 }
 
-void destinations_fetch(unsigned destination, enum command_kind kind,
-                        struct typed_words typed)
+static unsigned fetch(unsigned destination, const struct command *c)
 {
+    const struct typed_words typed = words_of(c);
     struct destination *d = &lab->destinations[destination];
-    const bool is_once = kind == COMMAND_FOLLOW, was_open = d->is_open;
+    const bool is_once = c->kind == COMMAND_FOLLOW, was_open = d->is_open;
     const bool is_new = is_vacant(destination);
     const bool holds_archive =
         destination != LAB_ARCHIVE && lab->has_rule && follower_is_current();
-    char *directory = files_directory(destination);
     path_set expected;
+    unsigned request;
     bool is_easy;
     int code;
 
@@ -403,11 +400,8 @@ void destinations_fetch(unsigned destination, enum command_kind kind,
     expected &= ~d->deleted | (is_once ? 0 : words_select(typed));
     is_easy = must_succeed(destination, expected) &&
               !(is_once && !is_new && may_once_fail(d, typed));
-    code = run((struct command){.kind = kind,
-                                .path = mem_printf("%s/", directory),
-                                .options = is_once ? COMMAND_OPTION_ONCE : 0},
-               typed, destination != LAB_ARCHIVE);
-    free(directory);
+    request = lab_run(with_own_paths(c), destination != LAB_ARCHIVE);
+    code = sim_await(request);
     if (code == 0 && (is_new || !is_once) && !is_followed(destination)) {
         d->words.only |= typed.only;
         d->is_whole |= is_new && typed.only == 0;
@@ -417,11 +411,11 @@ void destinations_fetch(unsigned destination, enum command_kind kind,
     check_answer(destination, code, expected);
     if (code != 0 && is_easy) {
         lab_fail("complete", "a command for %s fails without a reason: %s",
-                 name_of(destination), err_text(code));
+                 files_name(destination), err_text(code));
     }
     if (code == 0 && destinations_has_strays(destination)) {
         lab_fail("complete", "status 0, but a word of %s has lost its files",
-                 name_of(destination));
+                 files_name(destination));
     }
     lab->is_filed_away &= destination != LAB_ARCHIVE || d->files.count == 0;
     d->is_open = code != 0;
@@ -430,16 +424,16 @@ void destinations_fetch(unsigned destination, enum command_kind kind,
         lab_settle();
         check_unchanged(LAB_ARCHIVE);
     }
+    return request;
 }
 
 /* A rule's words add up, and replace the copy's. A rule without --only keeps
  * the copy's, unless those name only single files. */
-void destinations_follow(struct typed_words typed, int64_t options)
+static void begin_follow(struct typed_words typed)
 {
     struct destination *d = &lab->destinations[LAB_ARCHIVE];
     const bool was_whole = is_vacant(LAB_ARCHIVE) || d->is_whole ||
                            (!lab->has_rule && words_are_files(d->words.only));
-    const unsigned kill_in = world->kill_in;
     struct typed_words *rule = &lab->rule_words;
 
     rule->only |= typed.only;
@@ -459,14 +453,48 @@ void destinations_follow(struct typed_words typed, int64_t options)
     d->ever_typed |= typed.only;
     d->named |= words_select(*rule);
     lab->has_rule = true;
+}
+
+static unsigned follow(const struct command *c)
+{
+    const unsigned kill_in = world->kill_in;
+    unsigned request;
+
+    begin_follow(words_of(c));
+    lab->names_item = c->name != NULL;
     world->kill_in = 0; /* the model must know whether the rule is stored */
-    if (run((struct command){.kind = COMMAND_FOLLOW,
-                             .path = files_directory(LAB_ARCHIVE),
-                             .options = options},
-            typed, false) != 0) {
-        sim_fail("follow fails");
+    request = lab_run(with_own_paths(c), false);
+    if (sim_await(request) != 0) {
+        sim_fail("follow fails: %s", sim_answer_text(request));
     }
     world->kill_in = kill_in;
+    return request;
+}
+
+unsigned destinations_send(const struct command *c, bool waits)
+{
+    const char *rest = NULL;
+    const unsigned destination = files_locate(c->path, &rest);
+    const bool is_once = command_has(c, COMMAND_OPTION_ONCE);
+
+    if (c->kind != COMMAND_DOWNLOAD_FILE && c->kind != COMMAND_FOLLOW) {
+        return sim_send(with_own_paths(c));
+    }
+    if (destination == LAB_DESTINATIONS || rest[0] != '\0') {
+        sim_fail("the command names no destination of lab/files.c");
+    }
+    if (c->kind == COMMAND_FOLLOW && !is_once) {
+        if (destination != LAB_ARCHIVE || !waits) {
+            sim_fail(
+                "the lab waits for a rule, and has one only for the archive");
+        }
+        return follow(c);
+    }
+    if (waits) {
+        return fetch(destination, c);
+    }
+    begin_fetch(destination, is_once, words_of(c));
+    return sim_send(with_own_paths(c));
 }
 
 /* ---- Deletions ---------------------------------------------------------- */
@@ -492,39 +520,41 @@ void destinations_note_emptied(unsigned destination)
     d->strays_until_ms = MIN(d->strays_until_ms, world->now_ms + LAB_SLICE_MS);
     memset(d->is_deleted, 0, sizeof d->is_deleted);
     accept_loss(destination);
+    if (destination == LAB_ARCHIVE) {
+        troubles_forget_pieces();
+    }
 }
 
-void destinations_delete_file(unsigned destination)
+static void note_deleted_file(unsigned destination, unsigned path)
 {
     struct destination *d = &lab->destinations[destination];
-    char *top = files_top(destination), *path;
-    unsigned i = sim_below(SIM_PATHS_MAX), left = SIM_PATHS_MAX;
+    const int content = path < SIM_PATHS_MAX ? d->files.at[path] : CONTENT_NONE;
 
-    while (d->files.at[i] == CONTENT_NONE && --left > 0) {
-        i = (i + 1) % SIM_PATHS_MAX;
+    if (content == CONTENT_NONE) {
+        sim_fail("the last check has not seen that file");
     }
-    path = world->is_folder ? mem_join(top, album_paths[i]) : mem_strdup(top);
-    if (left > 0 && unlink(path) == 0) {
-        sim_trace("the user deletes %s", path);
-        d->deleted |= lab_path(i);
-        d->is_deleted[d->files.at[i]] = true;
-        lab->is_filed_away |= destination == LAB_ARCHIVE && !world->is_folder;
-        accept_loss(destination);
-    }
-    free(path);
-    free(top);
+    d->deleted |= lab_path(path);
+    d->is_deleted[content] = true;
+    lab->is_filed_away |= destination == LAB_ARCHIVE && !world->is_folder;
+    accept_loss(destination);
 }
 
-/* The whole directory, or only the folder in it. */
-void destinations_delete(unsigned destination)
+bool destinations_delete(const char *path)
 {
-    char *path = world->is_folder && sim_chance(40)
-                     ? files_top(destination)
-                     : files_directory(destination);
+    const char *rest = NULL;
+    const unsigned destination = files_locate(path, &rest);
 
-    sim_trace("the user deletes %s", path);
+    if (destination == LAB_DESTINATIONS || access(path, F_OK) < 0) {
+        return false;
+    }
     places_delete_tree(path);
-    destinations_note_emptied(destination);
-    counters_add(COUNT_CLEANED, 1);
-    free(path);
+    if (rest[0] == '\0' || (world->is_folder && strcmp(rest, SIM_ITEM) == 0)) {
+        destinations_note_emptied(destination);
+        counters_add(COUNT_CLEANED, 1);
+    } else if (strstr(rest, ".part") == NULL) {
+        note_deleted_file(destination, files_find_path(rest));
+    } else if (destination == LAB_ARCHIVE) {
+        troubles_note_deleted_part();
+    }
+    return true;
 }

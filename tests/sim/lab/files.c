@@ -13,30 +13,43 @@
 
 enum { WALK_FDS = 16 };
 
-char *files_directory(unsigned destination)
+const char *files_name(unsigned destination)
 {
-    if (destination != LAB_ARCHIVE) {
-        return mem_printf("%s/other/job%u", world->root, destination);
-    }
-    return mem_printf("%s/%s/archive", world->root,
-                      lab->is_on_stick ? "stick" : "other");
+    static const char *const names[LAB_DESTINATIONS] = {
+        "other/archive", "other/job1", "other/job2", "other/job3",
+        "other/job4"};
+
+    return destination == LAB_ARCHIVE && lab->is_on_stick ? "stick/archive"
+                                                          : names[destination];
 }
 
-char *files_top(unsigned destination)
+char *files_directory(unsigned destination)
 {
-    char *directory = files_directory(destination);
-    char *top = mem_join(directory, SIM_ITEM);
+    return mem_join(world->root, files_name(destination));
+}
 
-    free(directory);
-    return top;
+unsigned files_locate(const char *path, const char **rest)
+{
+    for (unsigned n = 0; n < LAB_DESTINATIONS && path != NULL; n++) {
+        char *directory = files_directory(n);
+        const size_t length = strlen(directory);
+        const bool is_there = strncmp(path, directory, length) == 0 &&
+                              (path[length] == '/' || path[length] == '\0');
+
+        free(directory);
+        if (is_there) {
+            *rest = path + length + (path[length] == '/');
+            return n;
+        }
+    }
+    return LAB_DESTINATIONS;
 }
 
 /* The arguments of note_file(), which nftw() cannot pass. */
 static struct files *walked;
 static size_t directory_length;
 
-/* SIM_PATHS_MAX if no version has such a path. */
-static unsigned find_path(const char *relative)
+unsigned files_find_path(const char *relative)
 {
     unsigned i = 0;
 
@@ -69,7 +82,7 @@ static int note_file(const char *path, const struct stat *status, int kind,
     if (content == CONTENT_UNKNOWN) {
         sim_fail("%s is not whole", path);
     }
-    index = find_path(relative);
+    index = files_find_path(relative);
     if (index < SIM_PATHS_MAX) {
         walked->at[index] = content;
     }

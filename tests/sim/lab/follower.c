@@ -19,7 +19,7 @@ static path_set find_missing(void)
     if (lab->is_filed_away) {
         return 0;
     }
-    return files_lacked(&archive()->files, destinations_wanted(LAB_ARCHIVE));
+    return destinations_lacked(LAB_ARCHIVE);
 }
 
 bool follower_is_current(void)

@@ -28,6 +28,18 @@ enum {
     LAB_ARCHIVE = 0, /* the other destinations are the scripts' */
     LAB_DESTINATIONS = 5,
     LAB_LAGS = 512,
+    LAB_WORDS = 21,     /* in the table of words.c */
+    LAB_FILE_WORDS = 5, /* its first ones, which name single files */
+};
+
+/* The layout of album_paths: each name in each directory, then the others. */
+enum {
+    STUDY_DIRECTORIES = 7,
+    STUDY_INBOX = 2,
+    STUDY_NAMES = 6,
+    STUDY_GRID = STUDY_DIRECTORIES * STUDY_NAMES,
+    STUDY_DUMP = STUDY_GRID,
+    STUDY_FIRST_PHOTO,
 };
 
 /* A bit for each entry of album_paths, or of the table in words.c. */
@@ -47,7 +59,7 @@ struct files {
 
 /* The last command for a destination. */
 struct script {
-    enum command_kind kind; /* `get`, or `follow` with --once */
+    bool is_once; /* `follow --once`, and not `get` */
     struct typed_words typed;
     bool is_written;
 };
@@ -102,13 +114,12 @@ struct lab {
     bool is_set_up, has_rule, is_on_stick, is_filed_away;
     struct typed_words rule_words;
     bool names_item; /* `follow` does; otherwise only its group */
-    bool is_killed;  /* now and then */
+    bool timeout_pauses;
     unsigned kills;
 
     /* Of study.c. */
     unsigned photos, losses;
     int64_t losses_since_ms;
-    bool keeps_inbox;
 
     /* Of troubles.c. A trouble lasts until its remedy has had a slice. */
     enum trouble trouble;
@@ -140,29 +151,30 @@ static inline path_set lab_path(unsigned path)
 
 /* ---- lab.c ---- */
 
+void lab_open(void);
+void lab_drop_privileges(void);
 _Noreturn void lab_fail(const char *invariant, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 void lab_settle(void); /* let the engine come to rest */
 void lab_check(void);  /* the same, and then check every invariant */
 void lab_pass_slice(void);
 
-/* Send a command, and return its code. One that waits is interrupted. */
-int lab_run(struct command command, bool may_pause);
+/* Send a command, and return its answered request. One that waits is
+ * interrupted. */
+unsigned lab_run(struct command command, bool may_pause);
 
-/* ---- study.c: the author ---- */
+/* ---- paths.c ---- */
 
-void study_begin(bool is_large); /* publishes the first version */
-const int *study_newest(void);   /* its contents, by path */
-path_set study_paths(void);      /* that have a file now */
-void study_change(void);
-int study_add_photo(void); /* returns its content */
-void study_add_backlog(void);
-void study_replace_dump(void);
+void study_name_paths(void);
+const int *study_newest(void); /* its contents, by path */
+path_set study_paths(void);    /* that have a file now */
+bool study_is_empty(const int *contents, unsigned directory);
+void study_note_version(const int *contents); /* before it is published */
 
 /* ---- words.c ---- */
 
-struct typed_words words_choose(void);
-char *words_text(word_set words); /* one a line, or NULL; free() */
+word_set words_of_lines(const char *lines);    /* NULL: none */
+char *words_options(struct typed_words typed); /* " --only ..."; free() */
 path_set words_match(word_set words);
 path_set words_select(struct typed_words words);
 word_set words_matching(word_set words, unsigned path);
@@ -171,21 +183,28 @@ bool words_are_files(word_set words);
 
 /* ---- files.c ---- */
 
-char *files_directory(unsigned destination); /* free() */
-char *files_top(unsigned destination);       /* free() */
+const char *files_name(unsigned destination); /* its path in a story */
+char *files_directory(unsigned destination);  /* free() */
+
+/* The destination of an absolute path, or LAB_DESTINATIONS. */
+unsigned files_locate(const char *path, const char **rest);
+
+/* Of a path that begins with the item; SIM_PATHS_MAX if no version has it. */
+unsigned files_find_path(const char *relative);
 void files_read(unsigned destination, struct files *out);
 path_set files_lacked(const struct files *f, path_set wanted);
 const char *files_first(path_set paths);
 
 /* ---- destinations.c ---- */
 
-void destinations_fetch(unsigned destination, enum command_kind kind,
-                        struct typed_words typed);
-void destinations_follow(struct typed_words typed, int64_t options);
-void destinations_delete_file(unsigned destination);
-void destinations_delete(unsigned destination);
+/* Returns its request. Only a download that `waits` has its result checked. */
+unsigned destinations_send(const struct command *c, bool waits);
+
+/* A file, partial data, a copy or its directory. False if there is none. */
+bool destinations_delete(const char *path);
 void destinations_note_emptied(unsigned destination);
 path_set destinations_wanted(unsigned destination);
+path_set destinations_lacked(unsigned destination); /* at the last look */
 
 /* Whether files are there although their word no longer matches anything. */
 bool destinations_has_strays(unsigned destination);
@@ -203,7 +222,7 @@ bool follower_is_current(void);        /* as of the last check */
 void troubles_begin(enum trouble trouble);
 void troubles_remedy(void);
 void troubles_pass_slice(void);
-void troubles_delete_part(void);
+void troubles_note_deleted_part(void);
 void troubles_forget_pieces(void); /* the archive may have lost any */
 const char *troubles_name(void);
 void troubles_count_overdue(void);

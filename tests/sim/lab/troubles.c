@@ -3,14 +3,15 @@
  * user or the author remedies it. */
 #include "config.h"
 
-#include <glob.h>
-#include <stdio.h>
+#include <ftw.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "sim/lab/lab.h"
 #include "util/mem.h"
+
+enum { WALK_FDS = 16 };
 
 /* ---- The seeder --------------------------------------------------------- */
 
@@ -96,59 +97,36 @@ bool troubles_affect_disk(void)
            lab->trouble <= TROUBLE_NEW_DISK;
 }
 
-static void set_mode(const char *relative, mode_t mode)
+static int allow_writing(const char *path, const struct stat *status, int kind,
+                         struct FTW *where)
 {
-    char *directory = files_directory(LAB_ARCHIVE);
-    char *path = mem_join(directory, relative);
-
-    if (chmod(path, mode) == 0) {
-        sim_trace("%s gets the mode %o", path, (unsigned)mode);
-    }
-    free(path);
-    free(directory);
-}
-
-static const char *const lockable[] = {".", SIM_ITEM, SIM_ITEM "/photos"};
-enum { LOCKABLE = sizeof lockable / sizeof *lockable };
-
-static void forbid_writing(void)
-{
-    if (!world->is_folder || sim_chance(30)) {
-        set_mode(lockable[0], 0555);
-    }
-    if (world->is_folder) {
-        set_mode(lockable[1 + sim_chance(70)], 0555);
-    }
+    (void)where;
+    return kind == FTW_D && (status->st_mode & S_IWUSR) == 0 ? chmod(path, 0755)
+                                                             : 0;
 }
 
 void troubles_allow_writing(void)
 {
-    for (unsigned i = 0; i < (world->is_folder ? LOCKABLE : 1); i++) {
-        set_mode(lockable[i], 0755);
+    if (nftw(world->root, allow_writing, WALK_FDS, FTW_PHYS) != 0) {
+        sim_fail("a directory stays unwritable");
     }
 }
 
-static void note_empty_archive(void)
+static void send_for_archive(enum command_kind kind, bool names_item)
 {
-    destinations_note_emptied(LAB_ARCHIVE);
-    troubles_forget_pieces();
-}
+    char *directory = files_directory(LAB_ARCHIVE);
+    const struct command c = {.kind = kind,
+                              .name = names_item ? model_item_name() : NULL,
+                              .path = mem_printf("%s/", directory)};
 
-static void delete_archive(void)
-{
-    destinations_delete(LAB_ARCHIVE);
-    note_empty_archive();
+    (void)destinations_send(&c, true);
+    free(c.path);
+    free(directory);
 }
 
 static void get_archive(void)
 {
-    destinations_fetch(LAB_ARCHIVE, COMMAND_DOWNLOAD_FILE,
-                       (struct typed_words){0});
-}
-
-static void unplug(void)
-{
-    stick_plug(false);
+    send_for_archive(COMMAND_DOWNLOAD_FILE, true);
 }
 
 static void plug(void)
@@ -156,25 +134,15 @@ static void plug(void)
     stick_plug(true);
 }
 
-static void replace_disk(void)
-{
-    stick_plug(false);
-    if (sim_chance(50)) {
-        lab_settle();
-    }
-    stick_replace();
-    note_empty_archive();
-}
-
 /* A file that was filed away stays excused until this command asks for it. */
 static void follow_again(void)
 {
     lab->is_filed_away = false;
     stick_plug(true);
-    destinations_follow((struct typed_words){0}, 0);
+    send_for_archive(COMMAND_FOLLOW, lab->names_item);
 }
 
-static void begin_refetch(void)
+void troubles_note_deleted_part(void)
 {
     if (!lab->refetch.is_on) {
         lab->refetch.is_on = true;
@@ -184,47 +152,26 @@ static void begin_refetch(void)
     for (int content = 0; content <= world->last_content; content++) {
         lab->refetch.pieces[content] |= lab->sent_pieces[content];
     }
-}
-
-void troubles_delete_part(void)
-{
-    char *top = files_top(LAB_ARCHIVE), *pattern = mem_printf("%s.*.part", top);
-    glob_t found;
-
-    if (glob(pattern, 0, NULL, &found) == 0) {
-        sim_trace("the user deletes %s", found.gl_pathv[0]);
-        places_delete_tree(found.gl_pathv[0]);
-        begin_refetch();
-        troubles_forget_pieces();
-        counters_add(COUNT_PART_DELETED, 1);
-        globfree(&found);
-    }
-    free(pattern);
-    free(top);
+    troubles_forget_pieces();
+    counters_add(COUNT_PART_DELETED, 1);
 }
 
 /* ---- The table ---------------------------------------------------------- */
 
-static void withhold_photo(void)
-{
-    lab->withheld = study_add_photo();
-}
-
 static const struct {
     const char *name;
-    void (*begin)(void), (*remedy)(void); /* or NULL */
+    void (*remedy)(void); /* or NULL */
 } troubles[TROUBLES] = {
     [TROUBLE_NONE] = {"without any trouble"},
     [TROUBLE_SEEDER_OFF] = {"with the seeder offline"},
-    [TROUBLE_WITHHELD] = {"with a photo that nobody has", withhold_photo},
-    [TROUBLE_DUMP] = {"with a nightly dump", study_replace_dump},
-    [TROUBLE_UNPLUGGED] = {"with the disk unplugged", unplug, plug},
-    [TROUBLE_UNWRITABLE] = {"with an unwritable directory", forbid_writing,
+    [TROUBLE_WITHHELD] = {"with a photo that nobody has"},
+    [TROUBLE_DUMP] = {"with a nightly dump"},
+    [TROUBLE_UNPLUGGED] = {"with the disk unplugged", plug},
+    [TROUBLE_UNWRITABLE] = {"with an unwritable directory",
                             troubles_allow_writing},
-    [TROUBLE_VANISHED] = {"with a vanished folder", delete_archive,
-                          get_archive},
-    [TROUBLE_NEW_DISK] = {"with an empty new disk", replace_disk, follow_again},
-    [TROUBLE_SLOW] = {"with a slow link", study_add_backlog},
+    [TROUBLE_VANISHED] = {"with a vanished folder", get_archive},
+    [TROUBLE_NEW_DISK] = {"with an empty new disk", follow_again},
+    [TROUBLE_SLOW] = {"with a slow link"},
 };
 
 const char *troubles_name(void)
@@ -239,22 +186,10 @@ void troubles_count_overdue(void)
     }
 }
 
-/* A single file that has vanished was filed away, and is no trouble. */
 void troubles_begin(enum trouble trouble)
 {
-    const bool needs_stick =
-        trouble == TROUBLE_UNPLUGGED || trouble == TROUBLE_NEW_DISK;
-
-    if ((needs_stick && !lab->is_on_stick) ||
-        (trouble == TROUBLE_VANISHED && !world->is_folder)) {
-        trouble = TROUBLE_SEEDER_OFF;
-    }
     lab->trouble = trouble;
     lab->pieces_left = 0;
-    sim_trace("from now on %s", troubles_name());
-    if (troubles[trouble].begin != NULL) {
-        troubles[trouble].begin();
-    }
 }
 
 /* A life that is killed meanwhile leaves the trouble to the next one. */

@@ -10,7 +10,7 @@
 #include "sim/lab/lab.h"
 #include "util/mem.h"
 
-static const char *const table[] = {
+static const char *const table[LAB_WORDS] = {
     /* Single files. */
     "raw/1.csv", "results/2.csv", "inbox/a.jpg", "trip/B.JPG", "dump.gz",
     /* Directories. */
@@ -18,8 +18,6 @@ static const char *const table[] = {
     /* Patterns. */
     "*.csv", "*.CSV", "*.jpg", "raw/*.csv", "trip/*.jpg", "TRIP/*", "res*",
     "inbox/?.csv", "note*.txt"};
-
-enum { WORDS = sizeof table / sizeof *table, FILE_WORDS = 5, ATTEMPTS = 8 };
 
 /* A word also matches what is below a match. Only a pattern without a slash may
  * match at any depth. */
@@ -43,7 +41,7 @@ word_set words_matching(word_set words, unsigned path)
 {
     word_set found = 0;
 
-    for (unsigned w = 0; w < WORDS; w++) {
+    for (unsigned w = 0; w < LAB_WORDS; w++) {
         if ((words >> w & 1) != 0 && matches(table[w], album_paths[path])) {
             found |= 1U << w;
         }
@@ -78,7 +76,7 @@ word_set words_unmatched(word_set words)
             words &= ~words_matching(words, i);
         }
     }
-    for (unsigned w = 0; empty != NULL && w < WORDS; w++) {
+    for (unsigned w = 0; empty != NULL && w < LAB_WORDS; w++) {
         if (matches(table[w], empty)) {
             words &= ~(1U << w);
         }
@@ -88,52 +86,46 @@ word_set words_unmatched(word_set words)
 
 bool words_are_files(word_set words)
 {
-    return words != 0 && words >> FILE_WORDS == 0;
+    return words != 0 && words >> LAB_FILE_WORDS == 0;
 }
 
-/* Mostly one that matches a file. */
-static word_set choose_word(unsigned first)
+word_set words_of_lines(const char *lines)
 {
-    word_set word = 0;
+    char *copy = mem_strdup(lines), *rest = copy;
+    word_set words = 0;
 
-    for (unsigned n = sim_chance(92) ? ATTEMPTS : 1; n > 0; n--) {
-        word = 1U << (first + sim_below(WORDS - first));
-        if ((words_match(word) & study_paths()) != 0) {
-            break;
+    while (rest != NULL) {
+        const char *word = strsep(&rest, "\n");
+        unsigned w = 0;
+
+        while (strcmp(table[w], word) != 0) {
+            if (++w == LAB_WORDS) {
+                sim_fail("'%s' is not in the table of lab/words.c", word);
+            }
         }
+        words |= 1U << w;
     }
-    return word;
+    free(copy);
+    return words;
 }
 
-/* A file's exact path would override an exclusion in the same command. */
-struct typed_words words_choose(void)
+static void append_options(char **text, const char *option, word_set words)
 {
-    struct typed_words typed = {0};
-
-    if (!world->is_folder) {
-        return typed;
-    }
-    if (sim_chance(12)) {
-        typed.exclude = choose_word(FILE_WORDS);
-    }
-    for (unsigned n = sim_chance(70) ? 1 + sim_chance(25) : 0; n > 0; n--) {
-        typed.only |= choose_word(typed.exclude != 0 ? FILE_WORDS : 0);
-    }
-    return typed;
-}
-
-char *words_text(word_set words)
-{
-    char *text = NULL;
-
-    for (unsigned w = 0; w < WORDS; w++) {
-        char *before = text;
+    for (unsigned w = 0; w < LAB_WORDS; w++) {
+        char *before = *text;
 
         if ((words >> w & 1) != 0) {
-            text = before != NULL ? mem_printf("%s\n%s", before, table[w])
-                                  : mem_strdup(table[w]);
+            *text = mem_printf("%s %s '%s'", before, option, table[w]);
             free(before);
         }
     }
+}
+
+char *words_options(struct typed_words typed)
+{
+    char *text = mem_strdup("");
+
+    append_options(&text, "--only", typed.only);
+    append_options(&text, "--exclude", typed.exclude);
     return text;
 }

@@ -1,0 +1,120 @@
+# Carl leaves the group, and bob continues his folder.
+
+# get updated the other item's copy under the wrong listing, and aborted.
+story get-of-an-orphan-whose-content-is-the-main-copy-of-its-successor
+setup survivor
+publish add a b
+$ get album home/
+$ get album other/
+kill
+carl leaves
+publish add b
+$ follow family bob/album --into home --continue
+$ get carl/album other/ => ok|verify
+check recovery
+check copies
+
+# One version had two main copies.
+story undo-restores-an-update-whose-place-continue-has-taken
+setup survivor
+publish add a b
+$ get album home/
+kill
+carl leaves
+publish add b
+$ get bob/album other/
+seeder off
+publish add large d/x
+$ get bob/album &update
+until copy other/album is stalled
+$ remove family bob/album
+await update => canceled
+$ follow family bob/album --into home --continue
+rest
+$ undo
+expect copy home/album is main
+expect copy other/album is secondary
+check recovery
+
+# The handover overwrote that copy's record, which was then called damaged.
+story continue-finds-a-secondary-copy-at-the-place-of-the-orphan
+setup survivor
+publish add a b
+$ get album home/
+kill
+carl leaves
+publish add b
+$ remove family carl/album
+$ get bob/album other/
+$ get bob/album home/
+delete home/album
+$ undo
+expect copy home/album is main
+expect copy home/album is secondary
+$ follow family bob/album --into home --continue
+rest
+expect not copy home/album is secondary
+kill
+rest
+expect not status entry damaged
+expect home/album is v1
+
+# status exited with 0, though bob's versions never arrived.
+story once-continue-leaves-the-rule-with-the-author-who-has-left
+setup months survivor
+publish add a b
+$ follow family album --into home
+rest
+kill
+carl leaves
+publish add b
+$ follow family bob/album --into home --continue --once
+expect home/album is v1
+publish add a
+rest
+expect status problem
+
+story author-leaves-before-the-first-download-has-finished
+setup months survivor
+publish add a, add large b
+seeder off
+$ follow family album --into home
+until copy home/album is stalled
+kill
+carl leaves
+publish add b
+rest
+expect not exists home/album
+expect status problem
+
+# Both downloads used one folder, and replaced each other's files.
+story get-for-the-place-of-an-unfinished-secondary-copy-of-another-item
+setup survivor
+publish add a b
+$ get album home/
+write home/album/a
+kill
+carl leaves
+publish add b, add large d/x
+$ get bob/album stick/
+seeder off
+publish add large d/x
+$ get bob/album other/ &successor
+until copy other/album is stalled
+expect copy other/album is secondary
+$ get carl/album other/ &orphan
+rest
+seeder on
+await successor
+await orphan => any
+expect other/album is v2
+
+story author-of-an-orphan-is-named
+setup survivor
+publish add a b
+$ get album home/
+kill
+carl leaves
+publish add b
+$ ls family
+$ look family carl/album a

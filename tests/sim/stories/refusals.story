@@ -1,0 +1,14 @@
+# sim_sanitized.sh plays these too, since only a sanitizer sees their faults.
+
+# The refusal paused the download, which freed the reason that it was giving.
+story refusal-pauses-a-secondary-download
+publish add a
+$ get album home/
+seeder off
+publish add large d/x
+$ get album other/ &get
+until copy other/album is stalled
+write other/album/a
+seeder on
+await get => exists
+expect other/album/a is mine
