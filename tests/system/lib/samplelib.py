@@ -12,6 +12,7 @@ Addresses are part of signed and checksummed data, so they are fixed: each progr
 loopback address, and one test at a time uses them.
 """
 import contextlib
+import fcntl
 import hashlib
 import http.client
 import json
@@ -270,13 +271,14 @@ class SampleLab(HomeLab):
 
     def __enter__(self):
         self.servers = []
-        self.turn = socket.socket(socket.AF_UNIX)
-        wait_for(self.take_turn, "another test to leave the sample's addresses", 900)
+        # Tests share DISK_TOP, and without network namespaces also the addresses.
+        self.turn = os.open(os.path.dirname(DISK_TOP), os.O_RDONLY)
+        wait_for(self.take_turn, "another test to leave the sample's path and addresses", 900)
         return self
 
     def take_turn(self):
-        with contextlib.suppress(OSError):
-            self.turn.bind('\0p2ptui-test-sample')
+        with contextlib.suppress(BlockingIOError):
+            fcntl.flock(self.turn, fcntl.LOCK_EX | fcntl.LOCK_NB)
             return True
         return False
 
@@ -291,7 +293,7 @@ class SampleLab(HomeLab):
             super().__exit__(kind, value, trace)
         finally:
             self.clean_up()
-            self.turn.close()
+            os.close(self.turn)
 
     def clean_up(self):
         """All programs have ended, and no other test has its turn yet."""
