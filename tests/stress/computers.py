@@ -228,6 +228,11 @@ class Computer(Host):
             time.sleep(1)
         return result
 
+    def user(self) -> str | None:
+        """Who is logged in, if the engine says so. A TUI's keys can register any name."""
+        result = self.run('whoami')
+        return result.value().get('user') if result.status == 0 else None
+
     def check_responsive(self) -> None:
         self.insist('downloads', lambda result: result.status != TIMED_OUT)
 

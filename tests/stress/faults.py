@@ -55,6 +55,13 @@ def log_out(world: World, dice: random.Random, computer: Computer) -> None:
     computer.run('login ' + computer.account)
 
 
+def change_account(world: World, dice: random.Random, computer: Computer) -> None:
+    computer.run('logout')
+    if computer.run('register user%d' % dice.randrange(10 ** 6)).status == 0:
+        count('other accounts')
+    world.pause(dice, 0, 2)
+
+
 def end_membership(world: World, dice: random.Random, computer: Computer) -> None:
     member = dice.choice([world.bob, world.cat])
     if dice.random() < 0.5:
@@ -99,7 +106,7 @@ def fill_disk(world: World, dice: random.Random, computer: Computer) -> None:
 Fault = Callable[[World, random.Random, Computer], None]
 FAULTS: list[Fault] = (
     [kill_engine, terminate_engine, quit_engine, stop_tracker, log_out, end_membership,
-     fill_disk] * 2 + [freeze_engine, make_reader, replace_group])
+     fill_disk] * 2 + [freeze_engine, change_account, make_reader, replace_group])
 # Even a short run has these. They come first, until their counters show them.
 REQUIRED_FAULTS: dict[str, Fault] = {'full disks': fill_disk, 'kills': kill_engine}
 

@@ -23,10 +23,21 @@ def has_succeeded(result: Result) -> bool:
     return result.status == 0
 
 
+def replace_profile(computer: Computer) -> None:
+    """An account that a TUI has made may refuse to log out, and may have another tracker."""
+    computer.quit()
+    os.rename(computer.state, computer.state + '.old')
+    os.mkdir(computer.state, 0o700)
+    count('replaced profiles')
+
+
 def check_online(world: World, computer: Computer) -> None:
     def is_online(result: Result) -> bool:
-        if has_succeeded(result):
+        user = computer.user()
+        if has_succeeded(result) and user == computer.account:
             return True
+        if user not in (None, computer.account):
+            replace_profile(computer)
         world.recover(computer)
         return False
 

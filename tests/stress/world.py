@@ -91,6 +91,8 @@ class World:
         """Tries to undo what would leave a computer with nothing to do."""
         self.tracker.keep_running()
         computer.keep_running()
+        if computer.user() not in (None, computer.account):
+            computer.run('logout')
         status = computer.run('members lab').status
         if status == NOT_AUTHORISED and computer.run('mygroups').status == NOT_AUTHORISED:
             computer.run('login ' + computer.account)
