@@ -48,10 +48,10 @@ static uint32_t count_blocks(const struct swarm *s)
     return (s->length - 1) / MERKLE_BLOCK + 1;
 }
 
-static enum supply supply_of(const struct manifest_file *f)
+static enum supply supply_of(const struct manifest_file *f, uint32_t piece)
 {
     if (world->plays_lab) {
-        return lab_supply(album_content_of(f));
+        return lab_supply(album_content_of(f), piece - f->first_piece);
     }
     return world->is_holder_off ? SUPPLY_NONE : SUPPLY_NOW;
 }
@@ -79,7 +79,7 @@ static void fetch_work(void *arg)
                                  blocks, &s->err);
     }
     s->has_come = s->is_reused = rv > 0 && bitfield_is_full(blocks);
-    if (rv >= 0 && !s->has_come && supply_of(f) == SUPPLY_NOW &&
+    if (rv >= 0 && !s->has_come && supply_of(f, s->piece) == SUPPLY_NOW &&
         album_piece(s->manifest, s->piece, data)) {
         sha256_leaves(data, s->length, s->leaves);
         rv = storage_write(s->storage, s->piece, 0, data, s->length, &s->err);
@@ -145,7 +145,7 @@ static bool may_come(struct swarm *s)
 {
     const struct manifest_file *f = file_of(s);
     const enum supply supply =
-        album_is_listed(s->manifest) ? supply_of(f) : SUPPLY_NONE;
+        album_is_listed(s->manifest) ? supply_of(f, s->piece) : SUPPLY_NONE;
 
     if (supply == SUPPLY_NOW) {
         return true;

@@ -431,9 +431,9 @@ bool counters_print(enum counter first, enum counter end);
 
 /* ---- lab/ ---- */
 
-/* Whether the seeder would send a piece of this content. */
+/* Whether the seeder would send that piece of this content. */
 enum supply { SUPPLY_NONE, SUPPLY_LATER, SUPPLY_NOW };
-enum supply lab_supply(int content);
+enum supply lab_supply(int content, unsigned piece);
 void lab_note_sent(const char *directory, int content, unsigned piece);
 
 /* ---- turns.c ---- */

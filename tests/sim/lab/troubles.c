@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 
 #include "sim/lab/lab.h"
+#include "sim/story/play.h"
 #include "util/mem.h"
 
 enum { WALK_FDS = 16 };
@@ -31,11 +32,21 @@ bool troubles_affect_link(void)
            is_in(TROUBLE_WITHHELD);
 }
 
-enum supply lab_supply(int content)
+static bool is_held(int content, unsigned piece)
+{
+    const bool was_deleted = (lab->refetch.pieces[content] >> piece & 1) != 0;
+
+    return holds_catch(was_deleted ? HOLD_OLD_PIECES : HOLD_NEW_PIECES);
+}
+
+enum supply lab_supply(int content, unsigned piece)
 {
     if (is_in(TROUBLE_SEEDER_OFF) ||
         (is_in(TROUBLE_WITHHELD) && content == lab->withheld)) {
         return SUPPLY_NONE;
+    }
+    if (is_held(content, piece)) {
+        return SUPPLY_LATER;
     }
     return is_link_slow() && lab->pieces_left == 0 ? SUPPLY_LATER : SUPPLY_NOW;
 }

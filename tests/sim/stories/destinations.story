@@ -157,16 +157,17 @@ $ follow family album --once --into other/archive/ --only raw
 
 # The new copy had only the typed words, and the rule kept them for good.
 story only-for-an-archive-that-has-vanished
-setup lab
+setup lab schedules=12
 publish add raw/1.csv results/1.csv
 $ follow family album --into other/archive
 check
 trouble vanished
-delete other/archive/album
+delete other/archive
+publish add raw/2.csv
 $ get album other/archive/ --only raw
 publish add results/2.csv
 pass 6h
-expect other/archive/album is v1
+expect other/archive/album is v2
 
 # get said that it had copied the folder, and brought nothing.
 story get-for-a-copy-that-the-only-of-a-job-has-left-empty

@@ -14,8 +14,42 @@ $ get carl/album other/ => ok|verify
 check recovery
 check copies
 
-# One version had two main copies.
 story undo-restores-an-update-whose-place-continue-has-taken
+setup survivor
+publish add a b
+$ get album home/
+kill
+carl leaves
+publish add b
+# Both bob's update and the orphan come to be at home/album.
+$ remove family carl/album
+$ get bob/album home/
+delete home/album
+$ undo
+seeder off
+publish add large d/x
+$ get bob/album &update
+until copy home/album is stalled
+$ remove family bob/album
+await update => canceled
+expect not copy home/album is unfinished
+expect home/album is v0
+# The orphan is forgotten, and returns as bob's. Once the rule has begun its own
+# update, undo would be refused.
+$ follow family bob/album --into home --continue &follow
+until not copy home/album is known
+until copy home/album is stopped
+$ undo => ok "is back"
+await follow
+rest
+expect copy home/album is unfinished
+expect copy home/album is main
+expect not copy home/album is secondary
+check recovery
+expect home/album is v2
+
+# One version had two main copies.
+story undo-restores-an-update-whose-role-continue-has-taken
 setup survivor
 publish add a b
 $ get album home/

@@ -8,6 +8,7 @@ publish add album
 $ follow family album --into stick/archive
 check
 delete stick/archive/album
+pass 6h
 trouble unplugged
 unplug
 kill
@@ -78,10 +79,37 @@ trouble slow
 $ follow family album --into other/archive
 pass 5d
 delete other/archive/album.part
+hold new-pieces
 pass 4d
+expect status problem
+release new-pieces
 expect not exists other/archive/album
 remedy
 expect other/archive/album is v0
+
+# 20 of the 21 pieces arrive, and the last one comes amid their repetition. It
+# restarts the clock, or there would be a problem as in the story above.
+story deleted-partial-data-arrives-again-after-a-new-piece
+setup lab
+publish add large raw/1.csv raw/2.csv raw/3.CSV raw/a.jpg raw/B.JPG raw/notes.txt dump.gz
+trouble slow
+$ follow family album --into other/archive
+pass 5d
+delete other/archive/album.part
+hold new-pieces
+pass 1d
+release new-pieces
+hold old-pieces
+pass 6h
+release old-pieces
+pass 60h
+expect not status problem
+pass 1d
+expect not exists other/archive/album
+# The 16 deleted pieces that were left take exactly four days.
+pass 12h
+expect other/archive/album is v0
+remedy
 
 story pieces-arrive-again-after-two-deletions-of-partial-data
 setup lab

@@ -68,6 +68,27 @@ expect other/album is v0
 
 # The first get was never answered.
 story get-waits-for-a-main-copy-that-another-place-replaces
+publish add a b
+$ get album other/
+seeder off
+publish add large d/x
+$ get album other/ &get
+until copy other/album is stalled
+expect copy other/album is main
+copy other/album home/album
+expect open get
+$ follow family album --into home
+await get => canceled "Paused"
+rest
+expect copy home/album is main
+expect copy other/album is secondary
+expect copy other/album is unfinished
+seeder on
+rest
+expect home/album is v1
+expect other/album is v0
+
+story get-waits-for-a-main-copy-that-a-share-replaces
 setup author
 publish add a b
 $ get album other/

@@ -57,8 +57,11 @@ $ get album stick/
 publish add album
 $ get album stick/
 $ revert family album v0 --local &revert
-until copy stick/album is closed
+# It examines the copy under the lock, and then waits for the lock once more.
+until copy stick/album is locked
+until copy stick/album is awaited
 unplug
+expect not copy stick/album is locked
 await revert => not_found "no disk is mounted"
 expect not exists stick/album
 plug

@@ -85,6 +85,13 @@ static bool is_locked(const struct index_row *row)
                             COPYLOCK_FILES) != NULL;
 }
 
+static bool is_awaited(const struct index_row *row)
+{
+    return !is_locked(row) &&
+           copylocks_is_wanted(transfer_pool_locks(sim_core()), row->copy,
+                               COPYLOCK_FILES);
+}
+
 static bool is_closed(const struct index_row *row)
 {
     return row->transfer != NULL && transfer_is_locked(row->transfer) &&
@@ -106,8 +113,9 @@ static const struct {
     {"stalled", is_stalled}, /* nobody has what it lacks */
     {"being-removed", is_being_removed},
     {"being-shared", is_being_shared},
-    {"locked", is_locked}, /* a command may write its files */
-    {"closed", is_closed}, /* and is about to */
+    {"awaited", is_awaited}, /* a command waits for its lock */
+    {"locked", is_locked},   /* a command may write its files */
+    {"closed", is_closed},   /* and is about to */
 };
 
 static bool is_shown_as(const struct index_row *row, enum transfer_state state)

@@ -14,8 +14,12 @@
  * list          nor for the list of files
  * notices       it does not tell of new versions
  * publication   a share does not reach it
- * confirmation  it lists a share, but its answer does not arrive */
-#define HOLD "workers|manifests|list|notices|publication|confirmation"
+ * confirmation  it lists a share, but its answer does not arrive
+ * new-pieces    the lab's seeder sends only pieces that the user has deleted
+ * old-pieces    it sends only the others */
+#define HOLD                                                   \
+    "workers|manifests|list|notices|publication|confirmation|" \
+    "new-pieces|old-pieces"
 
 const struct form act_forms[] = {
     /* Commands that were sent with "&". A missing label means the newest open

@@ -63,6 +63,12 @@ void holds_check_caught(void)
     }
 }
 
+bool holds_catch(enum hold hold)
+{
+    holds[hold].has_caught |= holds[hold].is_on;
+    return holds[hold].is_on;
+}
+
 bool holds_defer(enum hold hold, const void *lane, void (*cb)(void *arg),
                  void *arg)
 {
@@ -72,7 +78,6 @@ bool holds_defer(enum hold hold, const void *lane, void (*cb)(void *arg),
         h->deferred =
             mem_resize(h->deferred, h->count + 1, sizeof *h->deferred);
         h->deferred[h->count++] = (struct deferred){lane, cb, arg};
-        h->has_caught = true;
     }
-    return h->is_on;
+    return holds_catch(hold);
 }

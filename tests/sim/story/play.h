@@ -69,6 +69,9 @@ bool holds_is_on(enum hold hold);
 bool holds_has_caught(enum hold hold);
 void holds_check_caught(void); /* each one that is on */
 
+/* Returns whether the hold is on, for work that is tried again by itself. */
+bool holds_catch(enum hold hold);
+
 /* If the hold is on, call sim_later() when it ends, and return true. */
 bool holds_defer(enum hold hold, const void *lane, void (*cb)(void *arg),
                  void *arg);
