@@ -90,7 +90,7 @@ def headless_owner(lab, alice, bob):
           'the socket is private, at a path of %d bytes' % len(alice.state))
     bob.do('join_group club')
     check(alice.run('-c', 'accept_request club bob', '-c', 'exit')[0] == 0 and
-          len(bob.do('list_files club')) == 5 and alice.engine() == engine.pid,
+          len(bob.do('list_files club')) == 6 and alice.engine() == engine.pid,
           'who serves headless accepts by -c, and exit leaves it running')
     status, answer = alice.run('--headless')
     check(status == 1 and str(engine.pid) in answer['error']['message'],
@@ -291,6 +291,10 @@ def leaving_early(lab, bob):
             '-c', 'download_file club e')
     check(os.path.exists(lab.path('new', 'e')), 'one that is set counts at once')
     end(host)
+    wait_for(lambda: bob.engine() is None, 'the engine to end')
+    bob.run('--config', lab.path('edited'), '-c', 'set download.dir ' + lab.path('newer'),
+            '-c', 'download_file club f')
+    check(os.path.exists(lab.path('newer', 'f')), 'also in a shell that runs the engine itself')
 
 
 def long_log(alice, bob):
@@ -351,7 +355,7 @@ def autostart(lab, alice):
 def story(lab):
     first, second = lab.member('alice', 'club'), lab.client('bob')
     second.do('create_user bob')
-    for name in 'abcde':
+    for name in 'abcdef':
         first.do('upload_file %s club' % make_file(lab.path(name), 100000, name))
     first.stop()
     alice, bob = Profile(lab, lab.path('long' * 50)), Profile(lab, second.state)

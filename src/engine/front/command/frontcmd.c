@@ -114,17 +114,25 @@ void frontcmd_detach(struct core *c, const struct command *command)
     tasks_leave(c, command->request);
 }
 
+/* A front end of another process has attached before, but may have left while
+ * the directory's disk woke up. The engine's own front end never attaches. */
+static void set_download_dir(struct core *c, const struct command *command)
+{
+    const bool is_own = command->request >> COMMAND_FRONT_SHIFT == 0;
+    struct core_front *f = is_own ? core_meet_front(c, command->request)
+                                  : core_front(c, command->request);
+
+    if (f != NULL) {
+        mem_set_string(&f->download_dir, command->path);
+    }
+}
+
 void frontcmd_setting(struct core *c, const struct command *command)
 {
     const char *key = command->name, *value = command->text;
 
     if (text_equal(key, "download.dir")) {
-        /* The front end may have left while the directory's disk woke up. */
-        struct core_front *f = core_front(c, command->request);
-
-        if (f != NULL) {
-            mem_set_string(&f->download_dir, command->path);
-        }
+        set_download_dir(c, command);
     } else if (text_equal(key, "log.level")) {
         log_set_level(text_equal(value, "more") ? LOG_LEVEL_INFO
                                                 : LOG_LEVEL_WARN);
