@@ -11,7 +11,7 @@ from pathlib import Path
 
 import sandbox
 from clientlib import Failure
-from computers import HAS_PROBLEM, Computer, Result
+from computers import HAS_PROBLEM, TRACKER_ADDRESS, Computer, Result
 from verdict import PATIENCE, count, fail_with_hang, log, wait_until
 from world import World
 
@@ -48,8 +48,9 @@ def check_online(world: World, computer: Computer) -> None:
 
 
 def remove_obstacles(computer: Computer) -> None:
-    """Undoes the pauses, limits and settings that would rightly stop a download."""
-    commands = ['resume --all', 'tracker retry']
+    """Undoes the pauses, limits and settings that would rightly stop a download. A TUI may also
+    have started a tracker of its own, where new groups would be made and looked for."""
+    commands = ['resume --all', 'tracker use %s:%d' % TRACKER_ADDRESS, 'tracker retry']
     settings = Path(computer.home, '.config/p2ptui/p2ptui.conf')
     if settings.exists():
         keys = re.findall(r'^([\w.-]+) *=', settings.read_text(), re.M)
