@@ -36,7 +36,7 @@ def main():
         if shutil.which('bindfs') is None or subprocess.call(
                 ['bindfs', '--no-allow-other', '-o', 'direct_io', lab.path('below'),
                  lab.path('anna')]) != 0:
-            print('this needs bindfs, and root or access to /dev/fuse')
+            print('this needs bindfs, and root')
             sys.exit(77)
         try:
             story(lab)
