@@ -258,6 +258,7 @@ static void play_seed(void)
         turns_run_seed();
     } else {
         mode.setup.first_schedule = world->seed;
+        mode.setup.omits_ending = true; /* a seed writes out its own */
         mode.play(mode.setup);
     }
 }

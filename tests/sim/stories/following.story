@@ -192,3 +192,5 @@ expect open get
 until copy home/album is queued
 until status note no_holder
 expect copy home/album is queued
+seeder on
+await get

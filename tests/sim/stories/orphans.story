@@ -11,8 +11,6 @@ carl leaves
 publish add b
 $ follow family bob/album --into home --continue
 $ get carl/album other/ => ok|verify
-check recovery
-check copies
 
 story undo-restores-an-update-whose-place-continue-has-taken
 setup survivor
@@ -68,7 +66,6 @@ rest
 $ undo
 expect copy home/album is main
 expect copy other/album is secondary
-check recovery
 
 # The handover overwrote that copy's record, which was then called damaged.
 story continue-finds-a-secondary-copy-at-the-place-of-the-orphan

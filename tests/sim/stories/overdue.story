@@ -128,14 +128,15 @@ expect other/archive/album is v0
 # Each restart put off the problem by three days.
 story vanished-copy-is-opened-after-a-restart-before-it-is-missed
 setup lab schedules=12
-publish add raw/1.csv
-$ follow family album --into other/archive
+publish add raw/1.csv results/3.CSV
+# The selection makes the engine open this copy when it starts.
+$ follow family album --into other/archive --exclude results
 check
 trouble vanished
 delete other/archive/album
-publish add raw/2.csv
 pass 2d
 kill
+until copy other/archive/album is opening
 check
 pass 2d
 expect status problem

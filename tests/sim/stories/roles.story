@@ -113,11 +113,14 @@ expect copy other/album is secondary
 publish add b
 $ get album other/ &get
 run up to 4 steps
+expect open get
+expect not copy other/album is main
 $ follow family album --into other
 await get => ok|canceled
 check recovery
+expect copy other/album is main
+expect not copy other/album is secondary
 expect other/album is v1
-check copies
 
 story stick-is-unplugged-while-its-copy-is-removed
 setup stick schedules=12
@@ -130,8 +133,6 @@ expect open remove
 unplug
 await remove => not_found "no disk is mounted"
 expect home/album is v0
-check recovery
-check copies
 
 # The backup took the main role, and the item had two main copies.
 story main-copy-is-removed-and-downloaded-again-while-a-backup-begins
@@ -147,8 +148,6 @@ await remove
 await backup
 await get
 expect stick/album is v0
-check recovery
-check copies
 
 story main-copy-is-removed-and-followed-again-while-a-backup-begins
 setup stick schedules=20
@@ -162,8 +161,6 @@ $ follow family album --into home
 await remove
 await backup
 expect stick/album is v0
-check recovery
-check copies
 
 # The item had two main copies.
 story get-returns-the-main-role-while-undo-restores-the-original
@@ -182,7 +179,6 @@ $ undo &undo
 await undo
 await get
 expect home/album is v0
-check recovery
 
 # The rule began a second transfer of one copy, and the engine aborted.
 story rule-finds-that-another-command-has-made-the-main-copy
@@ -198,7 +194,6 @@ expect copy other/album is main
 release manifests
 rest
 expect not exists home/album
-check copies
 
 # get began the same update again, and the engine aborted.
 story get-meets-an-opening-update-beside-its-demoted-row
@@ -206,22 +201,22 @@ setup schedules=12
 publish add a b, add large d/x
 $ get album other/
 write other/album/a
+$ get album home/ => ok "stays as a secondary copy"
 publish add large d/x
 rest
-$ get album home/ &home
-run up to 10 steps
 $ get album other/ &first
 until copy other/album is opening
 hold workers
 rest
+expect copy other/album is secondary
+expect copy other/album is opening
+expect open first
 $ get album other/ &second
 rest
+expect open second
 release workers
-await home
-await first => ok|exists|canceled
-await second => ok|exists|canceled
-check recovery
-check copies
+await first
+await second
 
 # The new row had no group and no author.
 story secondary-copy-of-a-version-that-is-no-longer-listed
@@ -234,5 +229,3 @@ publish add b
 $ get carl/album other/
 expect other/album is v0
 $ info family carl/album --at other/album
-check recovery
-check copies

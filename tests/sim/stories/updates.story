@@ -26,8 +26,6 @@ write home/album/a
 kill
 publish add b
 $ verify album --repair => not_found "no longer shared"
-check recovery
-check copies
 
 # The repair overwrote the record that the update had just stored.
 story update-of-a-secondary-copy-begins-while-a-repair-checks-it
@@ -45,8 +43,6 @@ expect open update
 await update
 await repair => ok|busy|not_found|canceled
 kill
-check recovery
-check copies
 
 # A second transfer began for a row that was being removed.
 story import-wants-a-version-that-an-update-is-removing
@@ -63,7 +59,6 @@ run up to 10 steps
 $ import album.torrent &import
 await update
 await import
-check recovery
 
 # The adoption forgot the copy's exclusions.
 story adopt-meets-an-excluded-file
@@ -105,8 +100,6 @@ publish delete a, add d/x
 pass 365d
 $ get album other/ --adopt
 expect other/album/d/x is v1
-check recovery
-check copies
 
 # The other files stay as they are, and status needs no entry for them.
 story only-takes-the-folder-of-a-forgotten-original
@@ -134,8 +127,6 @@ kill
 lose profile
 $ get album home/ --only d --adopt
 publish add a
-check recovery
-check copies
 
 # A download fails until the user selects something else.
 story last-version-moves-the-only-selected-file

@@ -37,7 +37,6 @@ await repair => ok|busy|canceled
 kill
 rest
 expect copy home/album is sharing
-check recovery
 
 # An undo that stopped halfway left files that no record knew.
 story undo-finds-one-of-its-files-in-the-way
@@ -84,24 +83,24 @@ run up to 6 steps
 $ share home/album --replace &share
 await revert => ok|canceled
 await share
-check recovery
+seeder on
+await update => ok|canceled
 
 # The file stayed behind as the user's edit.
 story local-revert-meets-a-file-that-an-overtaken-download-has-open
-setup months keep schedules=30
+setup months keep schedules=12
 publish add a b
 $ follow family album --into home
 rest
 publish add a
 rest
 publish add large d/x
-until exists home/album.part/d/x
+until home/album.part/d/x is open
 seeder off
 publish add large d/y
-run up to 20 steps
+until copy home/album is being-removed
+expect home/album.part/d/x is open
 $ revert family album v0 --local => ok|busy|canceled
-check recovery
-check copies
 
 # The copy counted as complete until the next periodic check.
 story local-revert-changes-the-files-that-a-waiting-share-has-scanned
@@ -116,9 +115,6 @@ $ share home/album --replace &share
 expect open revert
 await revert => ok|invalid
 await share
-check recovery
-publish add b
-check copies
 
 # The failure read like a refusal, although the original had changed.
 story remove-comes-between-the-two-steps-of-a-revert
@@ -144,8 +140,6 @@ hold confirmation
 $ share home/album --replace &
 kill when held confirmation
 publish add b
-check recovery
-check copies
 
 story kill-after-additions-are-taken-and-before-their-share
 setup author

@@ -4,9 +4,11 @@
  * structures. */
 #include "config.h"
 
+#include <fcntl.h>
 #include <ftw.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "engine/core/state/copylock.h"
@@ -20,7 +22,7 @@
 #include "sim/story/play.h"
 #include "util/mem.h"
 
-enum { WALK_FDS = 16 };
+enum { WALK_FDS = 16, SEARCHED_FDS = 256 };
 
 /* ---- The engine's copies ------------------------------------------------ */
 
@@ -92,12 +94,6 @@ static bool is_awaited(const struct index_row *row)
                                COPYLOCK_FILES);
 }
 
-static bool is_closed(const struct index_row *row)
-{
-    return row->transfer != NULL && transfer_is_locked(row->transfer) &&
-           transfer_is_lost(row->transfer);
-}
-
 static const struct {
     const char *word;
     bool (*test)(const struct index_row *row);
@@ -115,7 +111,6 @@ static const struct {
     {"being-shared", is_being_shared},
     {"awaited", is_awaited}, /* a command waits for its lock */
     {"locked", is_locked},   /* a command may write its files */
-    {"closed", is_closed},   /* and is about to */
 };
 
 static bool is_shown_as(const struct index_row *row, enum transfer_state state)
@@ -199,6 +194,23 @@ static bool test_mine(const char *path, const struct phrase *p)
     return content > CONTENT_EMPTY && world->is_own[content];
 }
 
+static bool test_open(const char *path, const struct phrase *p)
+{
+    struct stat file, opened;
+    bool is = false;
+
+    (void)p;
+    if (stat(path, &file) < 0) {
+        return false;
+    }
+    for (int fd = 0; fd < SEARCHED_FDS && !is; fd++) {
+        is = fstat(fd, &opened) == 0 && opened.st_dev == file.st_dev &&
+             opened.st_ino == file.st_ino &&
+             (fcntl(fd, F_GETFL) & O_ACCMODE) != O_RDONLY;
+    }
+    return is;
+}
+
 static bool test_version(const char *path, const struct phrase *p)
 {
     const char *inside = strstr(p->words[0], SIM_ITEM "/");
@@ -239,7 +251,7 @@ static bool (*const path_tests[CONDITION_KINDS])(const char *path,
                                                  const struct phrase *p) = {
     [CONDITION_EXISTS] = test_exists,      [CONDITION_IS_MINE] = test_mine,
     [CONDITION_IS_VERSION] = test_version, [CONDITION_HAS_FILES] = test_files,
-    [CONDITION_COPY] = test_copy,
+    [CONDITION_COPY] = test_copy,          [CONDITION_IS_OPEN] = test_open,
 };
 
 static bool test(const struct phrase *p)

@@ -74,9 +74,8 @@ const struct form act_forms[] = {
     {ACT_CHECK_CONTINUING,
      "check continuing PATH"}, /* share an orphan's copy */
     {ACT_CHECK_RECOVERY,
-     "check recovery"}, /* commands end, the rule catches up */
-    {ACT_CHECK_COPIES,
-     "check copies"}, /* each place gets a version published just now */
+     "check recovery"},                 /* commands end, the rule catches up */
+    {ACT_CHECK_COPIES, "check copies"}, /* get the newest version everywhere */
 
     /* Of the lab. Its model expects a check after each change. A trouble sets
      * the link's state, or says what the next acts do to the archive. */
@@ -121,6 +120,7 @@ const struct form condition_forms[] = {
     {CONDITION_COPY, "copy PATH is WORD"},
 
     {CONDITION_IS_MINE, "PATH is mine"}, /* the user wrote that file */
+    {CONDITION_IS_OPEN, "PATH is open"}, /* in the engine, for writing */
     /* A whole copy, or one file, which had the last PATH in that version. */
     {CONDITION_IS_VERSION, "PATH is VERSION [PATH]"},
     {CONDITION_HAS_FILES, "PATH has only PATH..."},

@@ -29,6 +29,7 @@ static const struct {
     FLAG("stick", has_stick),
     FLAG("archive-on-stick", has_archive_on_stick),
     FLAG("keeps-inbox", keeps_inbox),
+    FLAG("no-ending", omits_ending),
 };
 enum { FLAGS = sizeof flags / sizeof *flags };
 

@@ -167,10 +167,37 @@ static void play_next_line(void)
     perform(line->text);
 }
 
-static void play_remaining_lines(void)
+static bool needs_ending(void)
+{
+    return !stored->setup.is_lab && !stored->setup.omits_ending;
+}
+
+/* Damage may show when a file is replaced, or when it is kept. So the schedule
+ * picks whether the usual files of a story change. */
+static void play_ending(void)
+{
+    perform("check recovery");
+    if (!world->is_folder) {
+        perform("publish add " SIM_ITEM);
+    } else if (schedule_below(2) == 0) {
+        perform("publish add a b d/x");
+    } else {
+        perform("publish add d/y");
+    }
+    perform("check copies");
+}
+
+static void play_to_end(void)
 {
     while (world->next_line < stored->line_count) {
         play_next_line();
+    }
+    holds_check_caught();
+    if (sim_unanswered() != 0) {
+        sim_fail("the story ends while command %u is open", sim_unanswered());
+    }
+    if (needs_ending()) {
+        play_ending();
     }
 }
 
@@ -187,6 +214,8 @@ static enum act_kind next_kind(void)
 
 void story_play(const struct story *s)
 {
+    bool has_ended = false;
+
     stored = s;
     story_begin(&s->setup);
     while (world->next_line < s->line_count) {
@@ -196,7 +225,10 @@ void story_play(const struct story *s)
             play_next_line();
         }
         if (act_needs_engine(kind) || kind == ACT_START) {
-            (void)run_life(play_remaining_lines);
+            has_ended = !run_life(play_to_end);
         }
+    }
+    if (!has_ended && needs_ending()) {
+        (void)run_life(play_to_end);
     }
 }

@@ -30,8 +30,9 @@
  *   stick          stick/ is another disk
  *   archive-on-stick, keeps-inbox   of the lab: its archive is stick/archive,
  *                  not other/archive; an empty inbox/ is published
- *   schedules=N    how many orders of jobs are tried; STORY_SCHEDULES by
- * default schedule=N     try only this one
+ *   no-ending      leave out the ending that is described below
+ *   schedules=N    try N orders of jobs instead of STORY_SCHEDULES
+ *   schedule=N     try only the order with this number
  *
  * "$" begins a command of p2ptui, as typed on its ":" line. The story waits
  * for the answer, which must be a success. The command may end with:
@@ -39,6 +40,10 @@
  *   => OUTCOME ["TEXT"]   another result, and a part of its message. OUTCOME is
  *                         ok, fails, any, or error words such as busy|exists.
  *   & or &LABEL           do not wait
+ *
+ * No command may be unanswered after the last line. Outside the lab, the ending
+ * of a seed then follows: "check recovery", a "publish" and "check copies". It
+ * finds damage that shows only at the next update.
  *
  * `dismiss` takes the kind of an entry that `status` has shown, or "none".
  * forms.c lists all other acts, the changes of "publish", and the conditions.
@@ -121,6 +126,7 @@ enum condition_kind {
     CONDITION_HELD,
     CONDITION_EXISTS,
     CONDITION_IS_MINE,
+    CONDITION_IS_OPEN,
     CONDITION_IS_VERSION,
     CONDITION_HAS_FILES,
     CONDITION_TRASH,
@@ -178,6 +184,7 @@ struct story_act {
 struct story_setup {
     bool is_plain, is_lab, has_months, keeps, is_author, is_survivor;
     bool is_single_file, has_stick, has_archive_on_stick, keeps_inbox;
+    bool omits_ending;
     uint64_t first_schedule, schedules;
 };
 
