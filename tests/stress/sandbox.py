@@ -22,7 +22,7 @@ HOMES = '/computers'
 REPORTS = os.environ['P2P_TEST_REPORTS']  # run-test's
 SMALL_DISKS = {HOMES + '/cat': '120M', HOMES + '/bob/stick': '60M'}
 
-LIBRARIES = ['crashtrace', 'slowdisk']
+LIBRARIES = ['crashtrace', 'slowdisk', 'uvclose']
 # The test ends these processes itself; a closed terminal or pipe sends the last two.
 EXPECTED_SIGNALS = {signal.SIGKILL, signal.SIGTERM, signal.SIGINT, signal.SIGHUP, signal.SIGPIPE}
 # When the caller dies, so does the first process, and with it all others.
