@@ -11,7 +11,6 @@
 #include "tracker/online/notify.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc_peers.h"
-#include "tracker/state/circle.h"
 #include "tracker/state/plan.h"
 #include "tracker/state/plan_history.h"
 #include "util/clock.h"
@@ -148,44 +147,19 @@ static json_t *own_groups(struct call *c)
     return all.list;
 }
 
-/* On a hosted tracker, remove from `list` the groups that the caller has
- * nothing to do with. The host's circle sees them all. */
-static void hide_from_stranger(const struct call *c, json_t *list)
-{
-    const struct rpc *r = c->rpc;
-    const char *user_id = c->session->user_id;
-    struct circle *k = circle_new(r->registry, user_id);
-    const bool knows_host = r->owner != NULL && circle_has_user(k, r->owner);
-
-    for (size_t i = json_array_size(list); !knows_host && i-- > 0;) {
-        const char *id = json_string_value(
-            json_object_get(json_array_get(list, i), "group_id"));
-
-        if (!circle_has_group(k, id) &&
-            registry_role(r->registry, id, user_id) == ROLE_NONE) {
-            json_array_remove(list, i);
-        }
-    }
-    circle_free(k);
-}
-
 int rpc_group_list(struct call *c, json_t **result)
 {
     bool mine = false;
-    int rv;
 
     if (jsonrpc_get_bool(c->params, "mine", &mine, &c->error) < 0) {
         return c->error.code;
     }
-    if (mine) {
+    /* On a home computer, the names of other groups are private. */
+    if (mine || c->rpc->is_hosted) {
         *result = json_pack("{s:o}", "groups", own_groups(c));
         return 0;
     }
-    rv = call_page(c, RECORD_GROUP, "groups", add_group, result);
-    if (rv == 0 && c->rpc->is_hosted) {
-        hide_from_stranger(c, json_object_get(*result, "groups"));
-    }
-    return rv;
+    return call_page(c, RECORD_GROUP, "groups", add_group, result);
 }
 
 /* Groups that who asks and who decides are both in. What else he is in is not

@@ -111,7 +111,7 @@ def backup(lab, alice, bob):
     alice.do('host stop')
     shutil.rmtree(data)
     shutil.copytree(copy, data)
-    check(alice.do('host start') == before and 'g00' in groups(alice),
+    check(alice.do('host start') == before and 'g00' in lab.operate(alice, 'list-groups').stdout,
           'put in place of the data, it is the same tracker')
 
 

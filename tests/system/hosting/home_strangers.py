@@ -23,13 +23,13 @@ def main() -> None:
         check(not listed(erik), 'a stranger sees no group')
         erik.do('create_group bait')
         check(listed(erik) == {'bait'} and not listed(finn), 'his own group shows him no other')
-        check(listed(maria) == {'bait', 'choir', 'clinic'}, 'the host sees all')
+        check(listed(maria) == {'choir', 'clinic'}, 'the host sees only her own too')
         finn.do('join_group choir')
         check(listed(finn) == {'choir'}, 'he can ask by name, and sees only that group')
         maria.do('accept_request choir finn')
-        check(listed(finn) == {'bait', 'choir', 'clinic'}, 'a member sees all')
+        check(listed(finn) == {'choir'}, 'a member learns of no other group')
         maria.do('remove_member choir finn')
-        check('clinic' not in listed(finn), 'until he is removed')
+        check('clinic' not in listed(finn), 'nor does a former member')
         maria.do('host stop')
 
 
