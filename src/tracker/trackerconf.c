@@ -222,31 +222,57 @@ static int apply_key(struct tracker_options *o, const char *key,
     return rv;
 }
 
-static void warn_of_unknown_key(const char *path, const struct conf_line *line)
+/* The key that `unknown` may be a misspelling of, or NULL. */
+static const char *nearest_key(const char *unknown)
 {
     static const char *const keys[] = {
         "data-dir", "listen",  "http",      "address", "router",
         "owner",    "sign-up", "log-level", "dht",     "owner-yield"};
     const size_t count = sizeof keys / sizeof *keys;
-    size_t least = strlen(line->key) / 3 + 2; /* more edits make another word */
+    size_t least = strlen(unknown) / 3 + 2; /* more edits make another word */
     const char *nearest = NULL;
 
     for (size_t i = 0; i < count + sizeof limits / sizeof *limits; i++) {
         const char *key = i < count ? keys[i] : limits[i - count].key;
-        const size_t edits = spelling_distance(line->key, key);
+        const size_t edits = spelling_distance(unknown, key);
 
         if (edits < least) {
             least = edits;
             nearest = key;
         }
     }
-    if (nearest == NULL) {
-        log_warn("config", "%s:%d: unknown key '%s'", path, line->line,
-                 line->key);
-    } else {
-        log_warn("config", "%s:%d: unknown key '%s'; did you mean '%s'?", path,
-                 line->line, line->key, nearest);
+    return nearest;
+}
+
+static bool starts_tracker(const struct tracker_options *o)
+{
+    if (o->order == NULL) {
+        return !o->wants_status && !o->wants_fingerprint;
     }
+    return strcmp(o->order[0], "start") == 0 ||
+           strcmp(o->order[0], "restart") == 0;
+}
+
+/* A misspelt key may leave a restriction off, so no tracker starts with one.
+ * Other commands only warn, because `stop` and `backup` must still work. */
+static int report_unknown_key(const struct tracker_options *o,
+                              const struct conf_line *line, struct err *e)
+{
+    const char *nearest = nearest_key(line->key);
+    struct err why = {0, ""};
+
+    if (nearest == NULL) {
+        err_set(&why, P2P_EINVAL, "%s:%d: unknown key '%s'", o->config,
+                line->line, line->key);
+    } else {
+        err_set(&why, P2P_EINVAL, "%s:%d: unknown key '%s'; did you mean '%s'?",
+                o->config, line->line, line->key, nearest);
+    }
+    if (starts_tracker(o)) {
+        return err_set(e, why.code, "%s", why.text);
+    }
+    log_warn("config", "%s", why.text);
+    return 0;
 }
 
 /* Read the configuration file into `o`; a missing default file is fine. */
@@ -270,8 +296,7 @@ static int apply_config(struct tracker_options *o, struct err *e)
     for (n = 0; rv == 0 && conf_line_at(c, n, &line); n++) {
         rv = apply_key(o, line.key, line.value, &why);
         if (rv == P2P_ENOENT) {
-            warn_of_unknown_key(o->config, &line);
-            rv = 0;
+            rv = report_unknown_key(o, &line, e);
         } else if (rv < 0) {
             err_set(e, rv, "%s:%d: %s: %s", o->config, line.line, line.key,
                     why.text);

@@ -65,11 +65,12 @@ chmod 600 "$dir/data/tracker.key"
 printf '127.0.0.1:0 # me\n' >"$dir/one"
 sed -i 's/:0/:18765/' "$dir/one"
 printf 'no-such-key = 1\n' >"$dir/conf"
+expect 2 "unknown key 'no-such-key'" --data-dir "$dir/data" --http off --config "$dir/conf" "$dir/one" 1
+: >"$dir/conf"
 (umask 000; exec "$tracker" --data-dir "$dir/data" --listen 127.0.0.1:0 --http 127.0.0.1:0 --config "$dir/conf" "$dir/one" 1) >"$dir/log" 2>&1 &
 pid=$!
 wait_for "$dir/log" 'listening on '
 grep -q "pin $pin, data in $dir/data" "$dir/log" || fail "start line"
-grep -q "unknown key 'no-such-key'" "$dir/log" || fail "unknown key"
 port=$(sed -n 's/.*listening on 127.0.0.1:\([0-9]*\),.*/\1/p' "$dir/log")
 
 [ "$(stat -c %a "$dir/data")" = 700 ] || fail "mode of the directory"

@@ -65,6 +65,14 @@ def misspelt_keys(user):
     said = user.run('p2p-tracker --config typos --data-dir data --fingerprint')
     check(dict(re.findall(r"unknown key '(.*?)'(?:; did you mean '(.*)')?", said)) == meant,
           'a misspelt key is answered with the right one')
+    tracker = 'p2p-tracker --config typos --data-dir strict --listen 127.0.0.1:7002 --http off '
+    check("did you mean 'sign-up'" in user.run(tracker + 'start', 2), 'no tracker starts with one')
+    user.write('typos', 'sign-up = closed\n')
+    user.run(tracker + 'start')
+    user.write('typos', 'sign_up = closed\n')
+    check("did you mean 'sign-up'" in user.run(tracker + 'restart', 2), 'restart refuses too')
+    check('sign-up: closed' in user.run(tracker + 'status'), 'and leaves it running')
+    user.run(tracker + 'stop')
 
 
 def backup(user, tracker):
