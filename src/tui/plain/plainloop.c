@@ -202,6 +202,9 @@ static void print_status(struct plain *p, const struct command *c,
 {
     struct buf b;
 
+    if (e->rows.kind == ROWS_STATUS) {
+        plainstatus_add_unknown_keys(p->setup->options, &e->rows);
+    }
     if ((c->options & COMMAND_OPTION_ALIVE) != 0) {
         plainstatus_keep_alive(e);
     }

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "msgq/event.h"
 #include "msgq/status.h"
@@ -89,6 +90,53 @@ struct event *plainstatus_recall(const struct options *o,
     }
     rows_close(&stored);
     return e;
+}
+
+static char *describe_unknown_key(const struct unknown_key *u)
+{
+    if (u->nearest == NULL) {
+        return mem_printf(_("Line %d of %s has no effect: there is no setting "
+                            "'%s'. Correct or delete the line."),
+                          u->line, u->path, u->key);
+    }
+    return mem_printf(_("Line %d of %s has no effect: there is no setting "
+                        "'%s'. Did you mean '%s'?"),
+                      u->line, u->path, u->key, u->nearest);
+}
+
+/* Problems are listed before notes. Returns the entry at its new place. */
+static struct row_status *move_last_before_notes(struct rows *list)
+{
+    const struct row_status last = list->status[list->count - 1];
+    size_t at = list->count - 1;
+
+    for (; at > 0 && !list->status[at - 1].is_problem &&
+           list->status[at - 1].kind != STATUS_NOT_RUNNING;
+         at--) {
+        list->status[at] = list->status[at - 1];
+    }
+    list->status[at] = last;
+    return &list->status[at];
+}
+
+void plainstatus_add_unknown_keys(const struct options *o, struct rows *list)
+{
+    for (size_t i = 0; i < o->unknown_key_count; i++) {
+        const struct unknown_key *u = &o->unknown_keys[i];
+        const size_t before = list->count;
+        struct stat file;
+
+        status_add(list,
+                   (struct status_entry){.kind = STATUS_STALLED,
+                                         .key = u->key,
+                                         .cause = "unknown_key",
+                                         .is_problem = true,
+                                         .message = describe_unknown_key(u)});
+        if (list->count > before) {
+            move_last_before_notes(list)->since =
+                stat(u->path, &file) == 0 ? file.st_mtime : clock_wall();
+        }
+    }
 }
 
 void plainstatus_keep_alive(struct event *e)

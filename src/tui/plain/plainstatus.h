@@ -39,4 +39,8 @@ void plainstatus_print(struct buf *out, const struct event *e);
 /* Append the numbers of problems and notes by kind, as Prometheus gauges. */
 void plainstatus_print_metrics(struct buf *out, const struct event *e);
 
+/* Add a problem to `list` for each unknown key in the settings files. The
+ * engine cannot, since it reads no such file. */
+void plainstatus_add_unknown_keys(const struct options *o, struct rows *list);
+
 #endif /* P2P_TUI_PLAINSTATUS_H */

@@ -468,6 +468,46 @@ static int apply(struct reading *r, int value, const char *text, struct err *e)
 
 /* ---- Files and environment ---------------------------------------------- */
 
+/* The setting that `unknown` may be a misspelling of, or NULL. */
+static const char *nearest_key(const char *unknown)
+{
+    size_t least = strlen(unknown) / 3 + 2; /* more edits make another word */
+    const char *nearest = NULL;
+
+    for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
+        const struct setting *s = setting_at(id);
+        const char *const names[] = {s->key, s->option};
+
+        for (size_t i = 0; i < 2 && names[i] != NULL; i++) {
+            const size_t edits = spelling_distance(unknown, names[i]);
+
+            if (edits < least) {
+                least = edits;
+                nearest = s->key;
+            }
+        }
+    }
+    return nearest;
+}
+
+static void add_unknown_key(struct options *o, const char *path,
+                            const struct conf_line *line)
+{
+    const char *nearest = nearest_key(line->key);
+
+    if (nearest == NULL) {
+        log_warn("config", "%s:%d: unknown key %s", path, line->line,
+                 line->key);
+    } else {
+        log_warn("config", "%s:%d: unknown key %s; did you mean %s?", path,
+                 line->line, line->key, nearest);
+    }
+    o->unknown_keys = mem_resize(o->unknown_keys, o->unknown_key_count + 1,
+                                 sizeof *o->unknown_keys);
+    o->unknown_keys[o->unknown_key_count++] = (struct unknown_key){
+        mem_strdup(path), mem_strdup(line->key), line->line, nearest};
+}
+
 static void apply_line(struct reading *r, const struct conf *c,
                        const struct conf_line *line)
 {
@@ -477,8 +517,7 @@ static void apply_line(struct reading *r, const struct conf *c,
     int rv;
 
     if (id == SETTING_COUNT) {
-        log_warn("config", "%s:%d: unknown key %s", conf_path(c), line->line,
-                 line->key);
+        add_unknown_key(r->o, conf_path(c), line);
         return;
     }
     value = spelling_saved_path(line->value);
@@ -918,6 +957,11 @@ void options_close(struct options *o)
     free(o->record);
     free(o->password_file);
     free(o->password_refusal);
+    for (size_t i = 0; i < o->unknown_key_count; i++) {
+        free(o->unknown_keys[i].path);
+        free(o->unknown_keys[i].key);
+    }
+    free(o->unknown_keys);
     settings_close(&o->settings);
     mem_free_secret(o->password);
 }

@@ -31,6 +31,13 @@ enum options_mode {
     OPTIONS_PRINT_CONFIG,
 };
 
+/* A line of a settings file whose key is not a setting. */
+struct unknown_key {
+    char *path, *key;
+    int line;
+    const char *nearest; /* the setting that may be meant, or NULL */
+};
+
 struct options {
     enum options_mode mode;
     struct contact trackers[CONTACT_LIST_MAX];
@@ -58,6 +65,8 @@ struct options {
     bool has_subcommand;
     bool has_wrong_line; /* options_read() failed only for a line of a file, and
                             has read everything else */
+    struct unknown_key *unknown_keys;
+    size_t unknown_key_count;
 };
 
 /* Read everything. P2P_EUSAGE or another code with a sentence in `e`. Release
