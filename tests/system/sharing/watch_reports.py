@@ -55,6 +55,16 @@ def rejoined(lab: Lab, anna: Client, bob: Client) -> None:
     check(not is_counted(bob), 'but not one that ended when he left by himself')
 
 
+def rejoined_after_serving(lab: Lab, anna: Client, bob: Client) -> None:
+    served = write(Path(lab.path('served/1')), 'one').parent
+    bob.do('serve %s club' % served)
+    wait_for(lambda: is_counted(bob), 'status to count a served file')
+    bob.do('leave_group club')
+    bob.do('join ' + anna.do('invite club')['line'])
+    wait_for(lambda: '1 item, 0 auto-shared' in shell(bob, 'p2ptui status').stdout,
+             'the file to be shared again, but not automatically')
+
+
 def empty_hard_link(lab: Lab, anna: Client, bob: Client) -> None:
     served = write(Path(lab.path('served/first')), 'first').parent
     anna.do('serve %s club' % served)
@@ -77,4 +87,5 @@ def emptied_while_paused(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 try_namespace()
-run(lambda: run_parts(moved_with_link, rejoined, empty_hard_link, emptied_while_paused))
+run(lambda: run_parts(moved_with_link, rejoined, rejoined_after_serving, empty_hard_link,
+                      emptied_while_paused))

@@ -52,6 +52,19 @@ static bool get_backlog(const struct core *c, const struct index_row *row,
     return !row->is_served && watches_get_backlog(v->watches, row, out);
 }
 
+bool backlog_is_auto_shared(const struct core *c, const struct index_row *row)
+{
+    struct backlog_state state;
+    bool is_running;
+
+    if (!row->is_watched && !row->is_served) {
+        return false;
+    }
+    is_running = get_backlog(c, row, &state) && state.cause == NULL;
+    leftout_close(&state.left_out);
+    return is_running;
+}
+
 static bool is_held_back(const struct leftout_entry *x)
 {
     return x->cause == LEFTOUT_BUSY || x->cause == LEFTOUT_MOVED ||

@@ -5,6 +5,7 @@
 #ifndef P2P_ENGINE_BACKLOG_H
 #define P2P_ENGINE_BACKLOG_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct catalog_file;
@@ -29,5 +30,9 @@ void backlog_mark_changes(struct core *c, const struct index_row *row,
  * if the folder has unpublished entries that count (unshared.h). Then it waits
  * for enough copies (copywait.h), and checks the folder once more. */
 void backlog_wait(struct core *c, const struct command *command);
+
+/* Whether `row` belongs to a watch or a served directory that has neither ended
+ * nor stopped. The flags of the row outlast both. */
+bool backlog_is_auto_shared(const struct core *c, const struct index_row *row);
 
 #endif /* P2P_ENGINE_BACKLOG_H */

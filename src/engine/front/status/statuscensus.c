@@ -8,6 +8,7 @@
 
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
+#include "engine/front/changes/backlog.h"
 #include "engine/front/status/statusselection.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
@@ -252,7 +253,7 @@ static void count_original(struct census_pass *p, const struct index_row *row)
         memcpy(g->sample[g->originals], row->hash, INDEX_HASH);
     }
     g->originals++;
-    g->watched += row->is_watched || row->is_served;
+    g->watched += backlog_is_auto_shared(p->core, row);
     if (p->catalog != NULL) {
         hex_encode(row->hash, INDEX_HASH, hash);
         f = catalog_get(p->catalog, hash);
