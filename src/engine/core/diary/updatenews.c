@@ -49,7 +49,6 @@ static char *describe(const struct updatenews *n, struct mass_loss loss,
 static void warn_if_most(struct core *c, const struct updatenews *n)
 {
     struct mass_verdict verdict = n->preview;
-    struct mass_loss loss = masschange_loss(&n->changes);
     struct masschange_row row;
     struct event *e;
     char *name, *back;
@@ -58,21 +57,18 @@ static void warn_if_most(struct core *c, const struct updatenews *n)
     if (row.item.serial == n->listing->serial) {
         verdict = row.verdict;
     }
-    memcpy(loss.hash, n->before, sizeof loss.hash);
-    if (verdict.is_mass) {
-        loss = verdict.way_back;
-    } else if (verdict.is_repair || !masschange_is_most(loss)) {
+    if (!verdict.is_mass) {
         return;
     }
     name = status_operand(n->label != NULL ? n->label : n->listing->name,
                           n->listing->hash);
-    back = updatenews_way_back(n->group, name, loss.hash,
+    back = updatenews_way_back(n->group, name, verdict.way_back.hash,
                                n->stage == UPDATE_PUBLISHED);
     e = event_notice(NOTICE_WARNING);
     e->warning = mem_strdup("most_changed");
     e->group = mem_strdup(n->group);
     e->name = mem_strdup(n->listing->name);
-    e->text = describe(n, loss, back);
+    e->text = describe(n, verdict.way_back, back);
     core_post(c, e);
     free(back);
     free(name);

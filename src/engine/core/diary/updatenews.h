@@ -23,7 +23,6 @@ struct updatenews {
     /* The item's name, made distinct from other items of that name. NULL: the
      * listing's name is used. */
     const char *label;
-    uint8_t before[32]; /* the version that the changes start from */
     struct diff_counts changes;
     struct mass_verdict preview; /* UPDATE_LISTED only */
 };

@@ -14,6 +14,7 @@
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/bitrot.h"
+#include "engine/local/scan/hidden_names.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
@@ -531,7 +532,7 @@ struct absence {
     char *directory;          /* the last one checked for a missing mount */
     struct bitfield *missing; /* files, by their number plus 1 */
     bool has_ctimes;
-    uint32_t going, vanished;
+    uint32_t going;
 };
 
 static bool lacks_disk(struct absence *a, const char *path)
@@ -766,9 +767,42 @@ static void keep_files(struct absence *a)
     if (a->recent != NULL && a->tree->temporary != NULL) {
         keep_hidden(a);
     }
-    a->vanished = bitfield_count(a->missing);
     bitfield_free(here);
     bitfield_free(moved);
+}
+
+/* Fails if most files have vanished. As for a mass change, the data of tools
+ * does not count, nor does a file that is still there: a pattern withdraws it.
+ */
+static int check_vanished(const struct absence *a, struct err *e)
+{
+    const struct item_record *r = a->carry->record;
+    unsigned vanished = 0;
+    size_t all = 0;
+
+    if (bitfield_count(a->missing) <= HASH_REUSE_VANISHED_MIN) {
+        return 0;
+    }
+    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
+        const char *path = layout_file(r->layout, r->manifest, i);
+        const bool is_missing = bitfield_test(a->missing, i + 1);
+        struct stat status;
+
+        if (hidden_names_is_tool_data(path) ||
+            (is_missing && beneath_stat(a->tree->dir, path, &status) == 0 &&
+             S_ISREG(status.st_mode))) {
+            continue;
+        }
+        all++;
+        vanished += is_missing;
+    }
+    if (vanished > HASH_REUSE_VANISHED_MIN && vanished > all / 2) {
+        return err_set(e, P2P_ERANGE,
+                       _("it stopped when %u of its %zu files had vanished; "
+                         "if you meant that, share it again"),
+                       vanished, all);
+    }
+    return 0;
 }
 
 int hash_reuse_keep(const struct hash_reuse *c, struct tree *t,
@@ -777,6 +811,7 @@ int hash_reuse_keep(const struct hash_reuse *c, struct tree *t,
     const struct manifest *m = c->record->manifest;
     struct absence a = {.carry = c, .tree = t, .recent = recent};
     size_t before = t->count + t->extra_count;
+    int rv = 0;
 
     if (!m->is_directory || !t->is_directory) {
         return 0;
@@ -788,17 +823,15 @@ int hash_reuse_keep(const struct hash_reuse *c, struct tree *t,
             hash_reuse_add_extra(c, t, i);
         }
     }
+    if (a.going > FLAPPING_MAX) {
+        rv = err_set(e, P2P_EVERIFY, _("files are being deleted"));
+    } else if (recent != NULL) {
+        rv = check_vanished(&a, e);
+    }
     bitfield_free(a.missing);
     free(a.directory);
-    if (a.going > FLAPPING_MAX) {
-        return err_set(e, P2P_EVERIFY, _("files are being deleted"));
-    }
-    if (recent != NULL && a.vanished > HASH_REUSE_VANISHED_MIN &&
-        a.vanished > m->file_count / 2) {
-        return err_set(e, P2P_ERANGE,
-                       _("it stopped when %u of its %zu files had vanished; "
-                         "if you meant that, share it again"),
-                       (unsigned)a.vanished, m->file_count);
+    if (rv < 0) {
+        return rv;
     }
     return t->count + t->extra_count > before ? tree_rearrange(t, e) : 0;
 }

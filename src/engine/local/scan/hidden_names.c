@@ -58,3 +58,21 @@ char *hidden_names_list(const struct manifest *m)
     map_free(l.seen, NULL);
     return l.text;
 }
+
+bool hidden_names_is_tool_data(const char *path)
+{
+    static const char *const directories[] = {".git/", ".hg/", ".svn/",
+                                              ".cache/"};
+
+    for (const char *slash; (slash = strchr(path, '/')) != NULL;
+         path = slash + 1) {
+        for (size_t i = 0;
+             *path == '.' && i < sizeof directories / sizeof *directories;
+             i++) {
+            if (strncmp(path, directories[i], strlen(directories[i])) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}

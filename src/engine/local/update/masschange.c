@@ -15,6 +15,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/layout.h"
+#include "engine/local/scan/hidden_names.h"
 #include "engine/local/store/leaves.h"
 #include "engine/local/store/place.h"
 #include "util/bitfield.h"
@@ -83,19 +84,50 @@ static bool is_old(const struct manifest_file *f, const struct listing *now)
     return f->has_mtime && masschange_is_old(f->mtime, (int64_t)now->serial);
 }
 
-/* The diff from `old` to `m` without the withdrawn files: those that the author
- * still has at `top`, and has only made private. They are in no count. */
-static struct diff *diff_without_withdrawn(const struct manifest *old,
-                                           const struct manifest *m,
-                                           const char *top)
+/* A diff counts each entry of the new version under its kind, and of the old
+ * version only the removed ones. New files stay in their count, which tells
+ * the user how many a revert would move to the trash. */
+static void drop_new(enum diff_kind *kind, uint32_t counts[DIFF_KINDS])
+{
+    counts[*kind] -= *kind != DIFF_NEW;
+    *kind = DIFF_SAME;
+}
+
+static void drop_old(enum diff_kind *kind, uint32_t counts[DIFF_KINDS])
+{
+    counts[DIFF_REMOVED] -= *kind == DIFF_REMOVED;
+    *kind = DIFF_SAME;
+}
+
+/* The diff behind masschange_count(). Entries that do not count get the kind
+ * DIFF_SAME. */
+static struct diff *counted_diff(const struct manifest *old,
+                                 const struct manifest *m, const char *top)
 {
     struct diff *d = diff_new(old, m);
 
-    for (size_t i = 0; top != NULL && i < old->file_count; i++) {
-        if (d->old_files[i].kind == DIFF_REMOVED &&
-            place_exists(top, old->files[i].true_path)) {
-            d->old_files[i].kind = DIFF_SAME;
-            d->files[DIFF_REMOVED]--;
+    for (size_t i = 0; i < old->file_count; i++) {
+        const char *path = old->files[i].true_path;
+
+        if (hidden_names_is_tool_data(path) ||
+            (top != NULL && d->old_files[i].kind == DIFF_REMOVED &&
+             place_exists(top, path))) {
+            drop_old(&d->old_files[i].kind, d->files);
+        }
+    }
+    for (size_t i = 0; i < old->extra_count; i++) {
+        if (hidden_names_is_tool_data(old->extras[i].true_path)) {
+            drop_old(&d->old_extras[i], d->extras);
+        }
+    }
+    for (size_t i = 0; i < m->file_count; i++) {
+        if (hidden_names_is_tool_data(m->files[i].true_path)) {
+            drop_new(&d->new_files[i].kind, d->files);
+        }
+    }
+    for (size_t i = 0; i < m->extra_count; i++) {
+        if (hidden_names_is_tool_data(m->extras[i].true_path)) {
+            drop_new(&d->new_extras[i], d->extras);
         }
     }
     return d;
@@ -104,14 +136,13 @@ static struct diff *diff_without_withdrawn(const struct manifest *old,
 static struct diff *diff_to_new(const struct mass_judge *j,
                                 const struct manifest *m)
 {
-    return diff_without_withdrawn(m, j->new.manifest, j->top);
+    return counted_diff(m, j->new.manifest, j->top);
 }
 
-struct diff_counts masschange_count_published(const struct manifest *old,
-                                              const struct manifest *m,
-                                              const char *top)
+struct diff_counts masschange_count(const struct manifest *old,
+                                    const struct manifest *m, const char *top)
 {
-    struct diff *d = diff_without_withdrawn(old, m, top);
+    struct diff *d = counted_diff(old, m, top);
     const struct diff_counts counts = diff_count(d);
 
     diff_free(d);
@@ -178,9 +209,12 @@ static uint32_t count_disguised(const struct manifest *old,
 static bool harms_archive(const struct manifest *old, const struct manifest *m,
                           const struct diff *d)
 {
-    const uint32_t all = (uint32_t)old->file_count,
-                   changed = d->files[DIFF_CHANGED];
+    const uint32_t changed = d->files[DIFF_CHANGED];
+    uint32_t all = 0;
 
+    for (size_t i = 0; i < old->file_count; i++) {
+        all += !hidden_names_is_tool_data(old->files[i].true_path);
+    }
     return masschange_is_most((struct mass_loss){
                .lost = changed, .all = all - d->files[DIFF_REMOVED]}) ||
            masschange_is_most((struct mass_loss){
@@ -635,7 +669,7 @@ static bool is_work(const struct manifest *old, const struct manifest *m,
                     const char *top, const struct item_layout *layout,
                     const struct bitfield *chosen)
 {
-    struct diff *d = diff_new(old, m);
+    struct diff *d = counted_diff(old, m, NULL);
     const int dir = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     bool is = dir >= 0 && d->files[DIFF_REMOVED] == 0 &&
               d->files[DIFF_CHANGED] < MASSCHANGE_MANY;

@@ -65,11 +65,12 @@ void masschange_judge(struct profiledb *db, const struct manifest *old,
                       struct signed_manifest new, enum mass_source source,
                       const char *top);
 
-/* The changes from `old` to `m`, which was published from `top`, without the
- * files that were only withdrawn. */
-struct diff_counts masschange_count_published(const struct manifest *old,
-                                              const struct manifest *m,
-                                              const char *top);
+/* The changes from `old` to `m` that count toward a mass change. The data of
+ * tools (hidden_names.h) counts only if it is new. Unless `top` is NULL, a
+ * removed file that is still in that folder was only withdrawn, and does not
+ * count. */
+struct diff_counts masschange_count(const struct manifest *old,
+                                    const struct manifest *m, const char *top);
 
 /* Call it once the files of `new` are on disk at `top`. A mass change of a few
  * files is closed if their contents show that they were only edited. `layout`

@@ -627,10 +627,8 @@ static void keep_version(const struct opener *o, const struct item_record *old)
 static struct mass_loss measure_loss(const struct manifest *good,
                                      const struct manifest *m)
 {
-    struct diff *d = diff_new(good, m);
-    const struct diff_counts counts = diff_count(d);
+    const struct diff_counts counts = masschange_count(good, m, NULL);
 
-    diff_free(d);
     return masschange_loss(&counts);
 }
 

@@ -33,10 +33,8 @@ bool storage_update_is_done(const struct storage *s);
 bool storage_update_has_base(const struct storage *s);
 
 /* If the download has replaced another version, returns true, with the
- * differences in `out` and that version's hash in `base`. Any thread, after
- * storage_finish(). */
-bool storage_update_changes(const struct storage *s, struct diff_counts *out,
-                            uint8_t base[32]);
+ * differences in `out`. Any thread, after storage_finish(). */
+bool storage_update_changes(const struct storage *s, struct diff_counts *out);
 
 /* How many files went to the trash because their author deleted them. Any
  * thread, after storage_finish(). */

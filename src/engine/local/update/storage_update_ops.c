@@ -320,14 +320,12 @@ bool storage_update_has_base(const struct storage *s)
     return s->update != NULL && s->update->base != NULL;
 }
 
-bool storage_update_changes(const struct storage *s, struct diff_counts *out,
-                            uint8_t base[32])
+bool storage_update_changes(const struct storage *s, struct diff_counts *out)
 {
     if (!s->is_update || !s->update->is_done) {
         return false;
     }
     *out = s->update->changed;
-    memcpy(base, s->update->base->manifest->hash, MANIFEST_HASH);
     return true;
 }
 

@@ -19,6 +19,7 @@
 #include "engine/local/index/kept.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/rules/rules.h"
+#include "engine/local/scan/hidden_names.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/leaves.h"
@@ -189,7 +190,7 @@ static struct mass_loss count_gone(struct replaced *r,
         if (suffix != NULL) {
             (void)map_put(r->names, name, (size_t)(suffix - name), r);
         }
-        if (choice_has(item->chosen, i)) {
+        if (choice_has(item->chosen, i) && !hidden_names_is_tool_data(path)) {
             const bool is_there =
                 beneath_stat_next(&cache, top, path, &status) == 0;
             const bool is_overwritten =

@@ -93,6 +93,7 @@ static void compare(void *arg)
 {
     struct newer *n = arg;
     const struct manifest *m = n->manifest;
+    struct diff_counts counted;
     struct item_record *old;
     struct diff *d;
 
@@ -102,7 +103,8 @@ static void compare(void *arg)
     }
     d = diff_new(old->manifest, m);
     n->changes = diff_count(d);
-    if (masschange_is_most(masschange_loss(&n->changes))) {
+    counted = masschange_count(old->manifest, m, NULL);
+    if (masschange_is_most(masschange_loss(&counted))) {
         n->preview = masschange_preview(
             n->db, old->manifest, (struct signed_manifest){&n->listing, m});
     }
@@ -173,7 +175,6 @@ static void on_compared(void *newer)
                                   .changes = n->changes,
                                   .preview = n->preview};
 
-        memcpy(news.before, held->hash, sizeof news.before);
         updatenews_tell(n->core, &news);
         free(label);
     }

@@ -9,6 +9,7 @@
 
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
+#include "engine/local/scan/hidden_names.h"
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/masschange.h"
@@ -138,7 +139,7 @@ static bool has_path(const struct manifest *m, const char *path, size_t length)
 }
 
 /* The set of paths that the new version removes. Files that are still on disk
- * were only excluded, and do not count. */
+ * were only excluded, and do not count. Nor does the data of tools. */
 static struct map *list_removed(const struct diff *d,
                                 const struct manifest *old, const char *top)
 {
@@ -146,6 +147,7 @@ static struct map *list_removed(const struct diff *d,
 
     for (size_t i = 0; i < old->file_count; i++) {
         if (d->old_files[i].kind == DIFF_REMOVED &&
+            !hidden_names_is_tool_data(old->files[i].true_path) &&
             !place_exists(top, old->files[i].true_path)) {
             (void)map_put_text(paths, old->files[i].path, paths);
         }

@@ -128,7 +128,6 @@ struct sharecmd {
     int (*on_empty)(void *arg);
     void (*on_end)(void *arg, int code, const char *text);
     void *arg;
-    struct diff_counts judged; /* from masschange_count_published() */
 };
 
 const char *sharing_name(const struct sharecmd *s); /* the item's true name */

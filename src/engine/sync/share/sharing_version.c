@@ -423,8 +423,6 @@ static void history_work(void *arg)
     if (is_next_version(s)) {
         masschange_judge(profile_db(s->core->profile), sharing_base(s), new,
                          MASS_PUBLISHED, s->path);
-        s->judged =
-            masschange_count_published(sharing_base(s), s->manifest, s->path);
         removedfiles_record(profile_db(s->core->profile), s->path,
                             sharing_base(s), new);
         note_damage(profile_db(s->core->profile), &s->listing);
@@ -461,10 +459,8 @@ static void history_done(void *arg)
     if (is_next_version(s)) {
         struct updatenews n = {.stage = UPDATE_PUBLISHED,
                                .group = s->group,
-                               .listing = &s->listing,
-                               .changes = s->judged};
+                               .listing = &s->listing};
 
-        memcpy(n.before, sharing_base(s)->hash, sizeof n.before);
         updatenews_tell(s->core, &n);
         core_touch_status(s->core);
     }

@@ -102,8 +102,7 @@ static void tell_changes(const struct transfer *t)
                            .listing = &r->listing};
 
     if (r->manifest->is_directory &&
-        storage_update_changes(content_storage(t->content), &n.changes,
-                               n.before)) {
+        storage_update_changes(content_storage(t->content), &n.changes)) {
         char *label = transfer_row_label(
             t->core, filelist_loaded(t->core->files, r->group), r->group,
             &r->listing, r->publisher);
