@@ -76,6 +76,22 @@ def secrets(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect(public + ' code/.env .aws/key', 'a line that names one includes it')
 
 
+def backups_and_journals(lab: Lab, anna: Client, bob: Client) -> None:
+    public = 'a a~ travel-journal old~ late.db late.db-wal'
+    folder = Folder(anna, MODES[0], public + ' diary diary~ diary.~2~ travel History-journal '
+                    '2024/b 2024/tax.db 2024/tax.db-wal 2024/tax.db-shm gone.db-journal',
+                    'diary\ntravel\nHistory\n2024/tax.db\ngone.db\n!d*~')
+    (folder.top / 'History').write_bytes(b'SQLite format 3\0')
+    folder.expect(public + ' 2024/b', 'they are as private as their main files')
+    folder.move('2024', 'italy')
+    folder.expect(public + ' italy/b', 'also after a move')
+    folder.ignore('late.db\nold\n!diary~')
+    public = 'a a~ travel-journal italy/b diary~'
+    folder.expect(public + ' old~', 'a published one is withdrawn only with its main file')
+    folder.ignore(folder.advice('still_published')[0])
+    folder.expect(public, 'the advice withdraws it')
+
+
 def swept(lab: Lab, anna: Client, bob: Client) -> None:
     top = Folder(anna, MODES[0], 'a.jpg b.raw .env private/x trip/c.jpg trip/d.raw',
                  '*.raw\nprivate/').top
@@ -345,7 +361,8 @@ def updated(lab: Lab, anna: Client, bob: Client) -> None:
 PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     **{part.__name__: [part]
        for part in (secrets, swept, never_replaced, enclosing, renamed_unseen, carried_alone,
-                    one_note, reused, updated, untidy, misnamed, withdrawn)},
+                    one_note, reused, updated, untidy, misnamed, withdrawn,
+                    backups_and_journals)},
     'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]
        for part in (any_case, frozen, renamed, namesake_with_patterns, carried, other_group,

@@ -63,6 +63,38 @@ bool sidecar_is_needed(int dir, const char *name)
            sidecar_has_database(dir, name);
 }
 
+/* The length of `name` without a final "~", or a numbered one like ".~2~". */
+static size_t backup_stem(const char *name)
+{
+    const char *dot = strrchr(name, '.');
+    const size_t length = strlen(name);
+
+    if (dot != NULL && dot[1] == '~' &&
+        strcmp(dot + 2 + strspn(dot + 2, "0123456789"), "~") == 0) {
+        return (size_t)(dot - name);
+    }
+    return length - (length > 0 && name[length - 1] == '~');
+}
+
+/* A name such as "travel-journal" may be an ordinary file, so it needs its
+ * database. With an extension, that may also be encrypted or deleted. */
+char *sidecar_main_file(int dir, const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    const char *name = slash != NULL ? slash + 1 : path;
+    size_t stem = sidecar_stem(name);
+
+    if (name[stem] == '\0') {
+        stem = backup_stem(name);
+    } else if (strchr(name, '.') == NULL && !sidecar_has_database(dir, path)) {
+        return NULL;
+    }
+    if (name[stem] == '\0' || stem <= strspn(name, ".")) {
+        return NULL;
+    }
+    return mem_strndup(path, (size_t)(name - path) + stem);
+}
+
 bool sidecar_is_standalone(int dir, const char *path)
 {
     enum { WRITE_VERSION = 18, ROLLBACK_MODE = 1 }; /* in SQLite's header */

@@ -23,6 +23,10 @@ bool sidecar_has_database(int dir, const char *name);
  * it. Blocks. */
 bool sidecar_is_needed(int dir, const char *name);
 
+/* Returns the path of the file whose sidecar or "~" backup `path` is, or NULL;
+ * free(). That file need not exist. Blocks. */
+char *sidecar_main_file(int dir, const char *path);
+
 /* Whether `path` is an SQLite database that is not in WAL mode, has no -wal or
  * -shm file, and has no data in a journal. Such a database can be replaced
  * while it is open, because SQLite then refuses to write to it. Blocks. */

@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 
 #include "engine/local/disk/exclusion.h"
+#include "engine/local/disk/sidecar.h"
 #include "engine/local/disk/treewalk.h"
 #include "engine/local/rules/directories.h"
 #include "engine/local/rules/downloads.h"
@@ -80,6 +81,27 @@ static bool holds_back_changes(struct rules *r, const char *path,
 
 static struct rules_match match_directory(struct rules *r,
                                           struct rules_directory *d);
+static struct rules_match match_entry(struct rules *r, const char *path,
+                                      bool is_directory);
+
+/* A backup or a journal has the content of its main file, and so its privacy.
+ * If it is published, it is withdrawn only together with that file. */
+static void match_main_file(struct rules *r, const char *path,
+                            struct rules_match *m)
+{
+    char *main_path = sidecar_main_file(r->fd, path);
+
+    if (main_path != NULL && !patterns_name(r, path, false)) {
+        const bool is_included = m->is_included;
+
+        *m = match_entry(r, main_path, false);
+        m->is_included = is_included;
+        if (m->ignored == PRIVACY_FIRM && !state_is_published(r, main_path)) {
+            m->ignored = PRIVACY_SPARING;
+        }
+    }
+    free(main_path);
+}
 
 static struct rules_match match_entry(struct rules *r, const char *path,
                                       bool is_directory)
@@ -112,6 +134,9 @@ static struct rules_match match_entry(struct rules *r, const char *path,
     if (m.ignored == PRIVACY_NONE && !m.is_secret && !m.is_moved) {
         m.is_moved = is_moved(r, path, is_directory, &m) ||
                      former_match(r, path, is_directory, &m);
+        if (!m.is_moved && !is_directory) {
+            match_main_file(r, path, &m);
+        }
         m.length = strlen(path);
         if (holds_back_changes(r, path, is_directory, &m)) {
             m.is_moved = false;
