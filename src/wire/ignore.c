@@ -562,6 +562,11 @@ bool ignore_is_litter(const char *name)
         "lost+found",
         ".Trash-*",
         ".Trashes",
+        /* The bins of Android and of photo programs. */
+        ".trashed-*",
+        ".pending-*",
+        ".dtrash",
+        ".trash",
         "~$*",
         ".~lock.*",
         ".*.sw[m-p]",

@@ -126,11 +126,12 @@ static void ignore_match_other_spellings(void **state)
 static void ignore_is_litter_by_name(void **state)
 {
     static const char *const litter[] = {
-        ".DS_Store",     "._a.jpg",      "Icon\r",      "thumbs.db",
-        "Desktop.ini",   "lost+found",   ".Trash-1000", "~$letter.docx",
-        ".~lock.a.odt#", ".a.txt.swp",   ".#a.c",       "#a.c#",
-        "@eaDir",        "#recycle",     ".@__thumb",   "@Recycle",
-        "$RECYCLE.BIN",  "$Recycle.Bin", ".Trashes"};
+        ".DS_Store",     "._a.jpg",          "Icon\r",          "thumbs.db",
+        "Desktop.ini",   "lost+found",       ".Trash-1000",     "~$letter.docx",
+        ".~lock.a.odt#", ".a.txt.swp",       ".#a.c",           "#a.c#",
+        "@eaDir",        "#recycle",         ".@__thumb",       "@Recycle",
+        "$RECYCLE.BIN",  "$Recycle.Bin",     ".Trashes",        ".trash",
+        ".dtrash",       ".trashed-1-a.jpg", ".pending-1-a.jpg"};
     static const char *const others[] = {"Icon",          ".git",   "a.swp",
                                          ".a.swf",        "#1.txt", "~a",
                                          "Thumbs.db.txt", "recycle"};

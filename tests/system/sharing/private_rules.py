@@ -92,6 +92,24 @@ def backups_and_journals(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect(public, 'the advice withdraws it')
 
 
+def photo_bins(mode: str, lab: Lab, anna: Client, bob: Client) -> None:
+    public = 'a b c d .trashcan'
+    folder = Folder(anna, mode, public + ' e f .trashed-1-g .pending-1-h .dtrash/i sub/.trash/j')
+    folder.expect(public + ' e f', 'bins are left out')
+    folder.move('e', '.trashed-2-e')
+    (folder.top / '.library/.trash').mkdir(parents=True)
+    folder.move('f', '.library/.trash/f')
+    folder.expect(public, 'a move into a bin is a deletion')
+
+
+def published_bin(lab: Lab, anna: Client, bob: Client) -> None:
+    folder = Folder(anna, MODES[0], 'a .dtrash/files/b', '!.dtrash')
+    folder.expect('a .dtrash/files/b', 'a line includes a bin')
+    (folder.top / '.p2pignore').write_text('')
+    folder.add('.dtrash/files/c')
+    folder.expect('a .dtrash/files/b', 'nothing is withdrawn from it, and nothing added')
+
+
 def swept(lab: Lab, anna: Client, bob: Client) -> None:
     top = Folder(anna, MODES[0], 'a.jpg b.raw .env private/x trip/c.jpg trip/d.raw',
                  '*.raw\nprivate/').top
@@ -362,7 +380,8 @@ PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     **{part.__name__: [part]
        for part in (secrets, swept, never_replaced, enclosing, renamed_unseen, carried_alone,
                     one_note, reused, updated, untidy, misnamed, withdrawn,
-                    backups_and_journals)},
+                    backups_and_journals, published_bin)},
+    'photo_bins': [partial(photo_bins, mode) for mode in MODES[:2]],
     'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]
        for part in (any_case, frozen, renamed, namesake_with_patterns, carried, other_group,

@@ -28,6 +28,7 @@
 #include "engine/local/store/unpublished.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "wire/ignore.h"
 
 static bool is_required(const struct rules *r, const char *path)
 {
@@ -151,6 +152,8 @@ static struct rules_match match_directory(struct rules *r,
 {
     if (!d->has_match) {
         d->match = match_entry(r, d->path, true);
+        d->match.is_in_junk |= ignore_is_litter_path(d->path);
+        d->match.is_in_junk &= !d->match.is_included;
         d->has_match = true;
     }
     return d->match;
@@ -193,6 +196,7 @@ static struct rules_facts examine(struct rules *r, const char *path,
     struct rules_facts f = examine_privacy(r, path, is_directory, m);
 
     plain_examine_name(path, &f);
+    f.is_junk |= m->is_in_junk;
     f.is_junk &= !r->setup.keeps_litter && !m->is_included;
     f.is_required = is_required(r, path);
     f.is_download = downloads_has(&r->downloads, path, plain_last_name(path));

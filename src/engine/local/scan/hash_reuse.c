@@ -28,6 +28,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
+#include "wire/ignore.h"
 
 enum {
     FLAPPING_MAX = 2, /* tolerated deletions in progress, such as lock files */
@@ -593,7 +594,8 @@ static void keep_if_moved(struct absence *a, const char *path,
     const struct manifest_file *old;
     struct storage_stamp now;
 
-    if (!bitfield_test(a->missing, n)) {
+    /* A move into junk, such as a photo program's bin, is a deletion. */
+    if (!bitfield_test(a->missing, n) || ignore_lies_in_litter(path)) {
         return;
     }
     old = &r->manifest->files[n - 1];
