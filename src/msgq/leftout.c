@@ -50,6 +50,9 @@ static const struct {
     [LEFTOUT_SECRET] = {"secret", N_("it may hold keys or passwords")},
     [LEFTOUT_MOVED_PRIVATE] = {"moved_private",
                                N_("it was ignored before its folder moved")},
+    [LEFTOUT_NOT_UTF8] =
+        {"not_utf8",
+         N_("its name is not UTF-8, and may match a pattern; rename it")},
     [LEFTOUT_OUTWARD_LINK] = {"outward_link",
                               N_("a link that may lead out of the folder")},
     [LEFTOUT_LINK] = {"link", N_("a symbolic link")},

@@ -33,7 +33,6 @@ struct ignore {
     struct ignore_pattern *patterns;
     size_t count;
     struct ignore *normalized; /* in NFC and without "./"; NULL: the same */
-    bool is_ascii;
 };
 
 static bool is_ascii(const char *text)
@@ -279,7 +278,6 @@ struct ignore *ignore_parse_at(const char *text,
     struct ignore *g = parse_lines(text, place);
     char *normalized = normalize(text);
 
-    g->is_ascii = is_ascii(text);
     if (strcmp(normalized, text) != 0) {
         g->normalized = parse_lines(normalized, place);
     }
@@ -416,7 +414,7 @@ static struct ignore_hit match_bytes(const struct ignore *g, const char *path,
         }
         hit = (struct ignore_hit){
             p->is_negated ? IGNORE_INCLUDED : IGNORE_EXCLUDED, p->line,
-            p->is_anchored, p->has_wildcard_name};
+            p->is_anchored, p->has_wildcard_name, .is_uncertain = false};
     }
     free(exact.text);
     free(folded.text);
@@ -439,36 +437,6 @@ static struct ignore_hit match_composed(const struct ignore *g,
     return hit;
 }
 
-/* Patterns are UTF-8, but a file name may be in an older encoding, which
- * nothing records. Such a file is excluded if it is under any of these, so that
- * converting a .p2pignore to UTF-8 exposes nothing. */
-static struct ignore_hit match_legacy_name(const struct ignore *g,
-                                           const char *path,
-                                           struct ignore_query q)
-{
-    static const char *const encodings[] = {
-        "CP1250",     "CP1251",     "CP1253",    "CP1254",     "CP1255",
-        "CP1256",     "CP1257",     "CP1258",    "CP874",      "CP850",
-        "CP866",      "KOI8-U",     "CP932",     "EUC-JP",     "GB18030",
-        "BIG5",       "CP949",      "MACINTOSH", "ISO-8859-2", "ISO-8859-5",
-        "ISO-8859-7", "ISO-8859-15"};
-    const size_t count = sizeof encodings / sizeof *encodings;
-    struct ignore_hit hit = {0};
-
-    if (g->is_ascii || text_is_utf8(path, strlen(path))) {
-        return hit;
-    }
-    for (size_t i = 0; hit.verdict != IGNORE_EXCLUDED && i < count; i++) {
-        char *name = text_convert(path, strlen(path), encodings[i]);
-
-        if (name != NULL) {
-            hit = match_composed(g, name, q);
-        }
-        free(name);
-    }
-    return hit;
-}
-
 /* Other spellings only add exclusions, so that they never expose a file. */
 static struct ignore_hit match(const struct ignore *g, const char *path,
                                struct ignore_query q)
@@ -484,9 +452,6 @@ static struct ignore_hit match(const struct ignore *g, const char *path,
         return hit;
     }
     other = match_composed(g, path, q);
-    if (other.verdict != IGNORE_EXCLUDED) {
-        other = match_legacy_name(g, path, q);
-    }
     return other.verdict == IGNORE_EXCLUDED ? other : hit;
 }
 
@@ -496,10 +461,55 @@ enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
     return match(g, path, (struct ignore_query){is_directory, false}).verdict;
 }
 
+static const char *last_name(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+
+    return slash != NULL ? slash + 1 : path;
+}
+
+/* Nothing records the encoding of a name that is not UTF-8, so any exclusion
+ * that is not ASCII may mean it. Only a later '!' pattern settles that. */
+static const struct ignore_pattern *
+find_uncertain(const struct ignore *g, const char *path, bool is_directory)
+{
+    const struct ignore_path exact = split_path(mem_strdup(path));
+    const struct ignore_pattern *found = NULL;
+
+    for (size_t i = 0; i < g->count; i++) {
+        const struct ignore_pattern *p = &g->patterns[i];
+
+        if (p->is_for_directories && !is_directory) {
+            continue;
+        }
+        if (!p->is_negated && !is_ascii(p->line)) {
+            found = p;
+        } else if (p->is_negated && pattern_matches(p, p->parts, &exact)) {
+            found = NULL;
+        }
+    }
+    free(exact.text);
+    return found;
+}
+
 struct ignore_hit ignore_find(const struct ignore *g, const char *path,
                               bool is_directory)
 {
-    return match(g, path, (struct ignore_query){is_directory, true});
+    const struct ignore_hit hit =
+        match(g, path, (struct ignore_query){is_directory, true});
+    const char *name = last_name(path);
+    const struct ignore_pattern *p;
+
+    if (g == NULL || hit.verdict == IGNORE_EXCLUDED ||
+        text_is_utf8(name, strlen(name))) {
+        return hit;
+    }
+    p = find_uncertain(g, path, is_directory);
+    if (p == NULL) {
+        return hit;
+    }
+    return (struct ignore_hit){IGNORE_EXCLUDED, p->line, p->is_anchored,
+                               p->has_wildcard_name, .is_uncertain = true};
 }
 
 bool ignore_names(const struct ignore *g, const char *path, bool is_directory)
@@ -520,8 +530,10 @@ bool ignore_names(const struct ignore *g, const char *path, bool is_directory)
 
 char *ignore_line_for(const char *path)
 {
+    /* A '?' in its place would match every name of the same length. */
+    static const char other_byte[] = "[![:print:]]";
     const bool is_utf8 = text_is_utf8(path, strlen(path));
-    char *line = mem_alloc(2 * strlen(path) + 2), *to = line;
+    char *line = mem_alloc(sizeof other_byte * strlen(path) + 2), *to = line;
 
     *to++ = '/';
     for (const char *c = path; *c != '\0'; c++) {
@@ -529,7 +541,9 @@ char *ignore_line_for(const char *path)
             (*c == ' ' && (c[1] == '\0' || is_comment(c + 1)))) {
             *to++ = '\\';
         }
-        if ((uint8_t)*c < ' ' || ((uint8_t)*c >= 0x80 && !is_utf8)) {
+        if ((uint8_t)*c >= 0x80 && !is_utf8) {
+            to = stpcpy(to, other_byte);
+        } else if ((uint8_t)*c < ' ') {
             *to++ = '?';
         } else {
             *to++ = *c;
@@ -537,13 +551,6 @@ char *ignore_line_for(const char *path)
     }
     *to = '\0';
     return line;
-}
-
-static const char *last_name(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-
-    return slash != NULL ? slash + 1 : path;
 }
 
 static bool is_nas_litter(const char *name)

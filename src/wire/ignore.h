@@ -24,8 +24,8 @@ enum ignore_verdict {
 
 /* Parse one pattern a line. As in git, a malformed one matches nothing. A
  * pattern that excludes also matches in its likely intended forms: with Windows
- * separators, in NFC, and with "/" for a leading "./". It also matches a name
- * that is spelled in an older encoding. */
+ * separators, in NFC, and with "/" for a leading "./". A name that is not UTF-8
+ * is also read as Latin-1. */
 struct ignore *ignore_parse(const char *text);
 
 /* Where the directory of a .p2pignore lies. */
@@ -57,11 +57,15 @@ struct ignore_hit {
     const char *line;       /* borrowed from the struct ignore */
     bool is_anchored;       /* it has a slash before its end */
     bool has_wildcard_name; /* in its last component */
+    /* The name is not UTF-8 and the pattern is not ASCII, so they cannot be
+     * compared. */
+    bool is_uncertain;
 };
 
 /* Like ignore_match(), but patterns that exclude also match in another case,
  * without blanks around them or a comment behind them, and as an absolute path
- * below the place. Those with '!' stay exact. */
+ * below the place. Those with '!' stay exact. An uncertain match counts
+ * too. */
 struct ignore_hit ignore_find(const struct ignore *g, const char *path,
                               bool is_directory);
 

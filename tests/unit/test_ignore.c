@@ -88,10 +88,6 @@ static void ignore_match_other_spellings(void **state)
         {"B\xfcro", "B\xfcro", true},
         {"Büro", "B\xfcro", true},
         {"Büro", "B\xe4ro", false},
-        {"сад/*", "\xf1\xe0\xe4/a", true}, /* Windows-1251 */
-        {"сад", "\xd3\xc1\xc4", true},     /* KOI8 */
-        {"сад", "\xf1\xf3\xe4", false},
-        {"日本", "\x93\xfa\x96\x7b", true}, /* Shift JIS */
         {"a\\.b", "a.b", true},
         {"*.key\n!a\\b.key", "a/b.key", true},
         {"\\*", "a", false},
@@ -119,6 +115,32 @@ static void ignore_match_other_spellings(void **state)
             cases[i].is_excluded) {
             fail_msg("%s: %s", cases[i].text, cases[i].path);
         }
+        ignore_free(g);
+    }
+}
+
+static void ignore_find_name_that_is_not_utf8(void **state)
+{
+    static const struct {
+        const char *text, *path;
+        bool is_uncertain;
+    } cases[] = {
+        {"сад", "a/\xf1\xe0\xe4", true},
+        {"!*\n日本", "\x93\xfa\x96\x7b", true},
+        {"сад\n!*.jpg", "\xf1.jpg", false},
+        {"сад/", "\xf1\xe0\xe4", false},
+        {"сад", "дом", false},
+        {"сад", "\xf1/a", false},
+        {"# сад\n!дом\n*.raw", "\xf1\xe0\xe4", false},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct ignore *g = ignore_parse(cases[i].text);
+        const struct ignore_hit hit = ignore_find(g, cases[i].path, false);
+
+        assert_int_equal(hit.is_uncertain, cases[i].is_uncertain);
+        assert_int_equal(hit.verdict == IGNORE_EXCLUDED, hit.is_uncertain);
         ignore_free(g);
     }
 }
@@ -227,6 +249,7 @@ int main(void)
         cmocka_unit_test(ignore_match_other_spellings),
         cmocka_unit_test(ignore_find_folds_only_exclusions),
         cmocka_unit_test(ignore_line_for_names_its_path),
+        cmocka_unit_test(ignore_find_name_that_is_not_utf8),
         cmocka_unit_test(ignore_is_litter_by_name),
         cmocka_unit_test(ignore_is_litter_path_of_sync_programs),
         cmocka_unit_test(leftout_add_past_the_limit),

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """What stays private under share, a watch and serve. Arguments name the parts to run."""
+import os
 import re
 import shutil
 import sys
@@ -108,6 +109,24 @@ def published_bin(lab: Lab, anna: Client, bob: Client) -> None:
     (folder.top / '.p2pignore').write_text('')
     folder.add('.dtrash/files/c')
     folder.expect('a .dtrash/files/b', 'nothing is withdrawn from it, and nothing added')
+
+
+def not_utf8(lab: Lab, anna: Client, bob: Client) -> None:
+    def share() -> dict[str, str]:
+        return {one['path']: one['cause'] for one in anna.do(MODES[0] % folder.top)[0]['left_out']}
+
+    old, new = (os.fsdecode(name.encode('cp1251')) for name in ('дом', 'сад'))
+    folder = Folder(anna, MODES[0], 'abc мир old', '*.raw')
+    folder.move('old', old)
+    check(not share() and len(folder.paths()) == 3, 'ASCII patterns hold nothing back')
+    folder.ignore('сад/\nлес')
+    folder.add('new/diary')
+    folder.move('new', new)
+    check(share() == {'%E4%EE%EC': 'still_published', '%F1%E0%E4': 'not_utf8'}
+          and len(folder.paths()) == 3, 'nothing is published or withdrawn')
+    folder.move(new, 'огород')
+    folder.ignore(folder.advice('still_published')[0])
+    folder.expect('abc мир огород/diary', 'the advice affects no other name')
 
 
 def swept(lab: Lab, anna: Client, bob: Client) -> None:
@@ -380,7 +399,7 @@ PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     **{part.__name__: [part]
        for part in (secrets, swept, never_replaced, enclosing, renamed_unseen, carried_alone,
                     one_note, reused, updated, untidy, misnamed, withdrawn,
-                    backups_and_journals, published_bin)},
+                    backups_and_journals, published_bin, not_utf8)},
     'photo_bins': [partial(photo_bins, mode) for mode in MODES[:2]],
     'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]

@@ -194,7 +194,8 @@ static bool excludes_nothing(struct versionjob *j, const char *path)
     bool is_idle = false;
 
     if (tree_scan(&tree, &setup, &(struct err){0}) == 0) {
-        is_idle = tree.left_out.totals[LEFTOUT_IGNORED] == 0;
+        is_idle = tree.left_out.totals[LEFTOUT_IGNORED] == 0 &&
+                  tree.left_out.totals[LEFTOUT_NOT_UTF8] == 0;
         tree_close(&tree);
     }
     return is_idle;

@@ -119,6 +119,7 @@ static struct rules_match match_entry(struct rules *r, const char *path,
         own.is_traversed = own.is_traversed && !state_is_published(r, path);
     }
     m.is_listed |= own.is_listed;
+    m.is_uncertain |= own.is_uncertain;
     m.is_included = own.is_included;
     m.is_traversed = own.is_traversed;
     if (own.ignored > m.ignored) {
@@ -175,6 +176,7 @@ static struct rules_facts examine_privacy(struct rules *r, const char *path,
     struct rules_facts f = {.is_directory = is_directory,
                             .is_secret = m->is_secret,
                             .ignored = m->ignored,
+                            .is_uncertain = m->is_uncertain && !m->is_listed,
                             .is_moved = m->is_moved};
 
     if (r->setup.never_freezes) {

@@ -17,7 +17,7 @@ static enum leftout_cause judge_private(const struct rules_facts *f)
         return f->is_directory ? LEFTOUT_NONE : LEFTOUT_STILL_PUBLISHED;
     }
     if (f->ignored != PRIVACY_NONE && !f->is_published) {
-        return LEFTOUT_IGNORED;
+        return f->is_uncertain ? LEFTOUT_NOT_UTF8 : LEFTOUT_IGNORED;
     }
     if (f->is_moved && !f->is_published) {
         return LEFTOUT_MOVED_PRIVATE;
@@ -86,7 +86,7 @@ bool rules_keeps_content(enum leftout_cause cause)
 bool rules_is_private(enum leftout_cause cause)
 {
     return cause == LEFTOUT_IGNORED || cause == LEFTOUT_SECRET ||
-           cause == LEFTOUT_MOVED_PRIVATE;
+           cause == LEFTOUT_MOVED_PRIVATE || cause == LEFTOUT_NOT_UTF8;
 }
 
 bool rules_has_finding(enum leftout_cause cause)

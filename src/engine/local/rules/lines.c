@@ -20,12 +20,14 @@
 static enum rules_privacy weigh(struct rules *r, struct rules_directory *d,
                                 const char *inside, bool is_directory)
 {
+    struct ignore_hit hit;
+
     if (d->parent == NULL &&
         ignore_match(d->patterns, inside, is_directory) == IGNORE_EXCLUDED) {
         return PRIVACY_FIRM;
     }
-    return ignore_find(oldlines_new_patterns(r, d), inside, is_directory)
-                       .verdict == IGNORE_EXCLUDED
+    hit = ignore_find(oldlines_new_patterns(r, d), inside, is_directory);
+    return hit.verdict == IGNORE_EXCLUDED && !hit.is_uncertain
                ? PRIVACY_FIRM
                : PRIVACY_SPARING;
 }
@@ -49,7 +51,9 @@ struct rules_match lines_match(struct rules *r, const char *path,
             moved_remember(r, d, path, is_directory, &hit);
             carried_remember(r, d, path);
         }
-        m.is_listed |= privacy != PRIVACY_NONE && !d->is_remembered;
+        m.is_listed |=
+            privacy != PRIVACY_NONE && !d->is_remembered && !hit.is_uncertain;
+        m.is_uncertain |= hit.is_uncertain;
         if (privacy > m.ignored) {
             m.ignored = privacy;
             m.by = d;

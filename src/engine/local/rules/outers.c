@@ -32,6 +32,7 @@ struct rules_match outers_match(const struct rules *r, const char *path,
             all.length = strlen(path);
         }
         all.is_listed |= m.is_listed;
+        all.is_uncertain |= m.is_uncertain;
         all.is_traversed |= m.is_traversed;
         free(outer_path);
     }

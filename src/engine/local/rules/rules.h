@@ -42,7 +42,8 @@ struct rules_facts {
     bool holds_keys; /* a profile, or a tracker's directory */
     bool is_secret;  /* and no '!' line names it */
     enum rules_privacy ignored;
-    bool is_moved; /* it was ignored before a directory above it moved */
+    bool is_uncertain; /* ignored only because its name is not UTF-8 */
+    bool is_moved;     /* it was ignored before a directory above it moved */
     /* A directory that only a wildcard '!' lets through, with nothing published
      * below it. */
     bool is_bare;

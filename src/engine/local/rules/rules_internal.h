@@ -16,8 +16,9 @@ enum { IGNORE_FILES_TOTAL_MAX = 1024 * 1024 /* bytes of all nested files */ };
 struct rules_match {
     enum rules_privacy ignored;
     bool is_secret, is_moved;
-    bool is_in_junk; /* it is, or lies in, a junk directory */
-    bool is_listed; /* by a line of a .p2pignore that is still there */
+    bool is_in_junk;   /* it is, or lies in, a junk directory */
+    bool is_listed;    /* by a line of a .p2pignore that is still there */
+    bool is_uncertain; /* see struct ignore_hit */
     /* For advice: the directory whose .p2pignore matched, and the length of the
      * path that it matched. */
     const struct rules_directory *by;

@@ -402,10 +402,11 @@ static int is_private(void *search, const struct treewalk_entry *x)
 {
     const struct private_search *s = search;
     char *path = mem_join(s->directory, x->path);
+    const enum leftout_cause cause =
+        rules_ask_private(s->rules, x->path, false, false);
     const bool is =
-        (rules_check(s->rules, NULL) < 0 ||
-         rules_ask_private(s->rules, x->path, false, false) ==
-             LEFTOUT_IGNORED) &&
+        (rules_check(s->rules, NULL) < 0 || cause == LEFTOUT_IGNORED ||
+         cause == LEFTOUT_NOT_UTF8) &&
         choice_find(s->published, path, strlen(path), &(size_t){0}) == 0;
 
     free(path);
