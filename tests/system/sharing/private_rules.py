@@ -129,6 +129,25 @@ def not_utf8(lab: Lab, anna: Client, bob: Client) -> None:
     folder.expect('abc мир огород/diary', 'the advice affects no other name')
 
 
+def home(lab: Lab, anna: Client, bob: Client) -> None:
+    def share(path: Path) -> set[str]:
+        anna.do(MODES[0] % path)
+        return set(contents(anna, path.name))
+
+    top = Path(fill(anna.home, dict.fromkeys(
+        'a code/.gitignore .bash_history .vimrc .config/one/.b .config/two/c'.split(), 9)))
+    public = {'a', 'code/.gitignore', '.vimrc', '.p2pignore'}
+    (top / '.p2pignore').write_text('!.vimrc\n')
+    check(share(top) == public, 'hidden entries need a line that names them')
+    (top / '.p2pignore').write_text('# empty\n')
+    restart(anna)
+    check(share(top) == public and not entries(anna, 'unpublished', 'still_published'),
+          'a published one is no secret')
+    shell(anna, 'p2ptui share ~/.config/* club').check_returncode()
+    check({'one', 'two'} <= listed(anna).keys() and share(top / '.config/one') == {'.b'},
+          'folders below them can be shared')
+
+
 def swept(lab: Lab, anna: Client, bob: Client) -> None:
     top = Folder(anna, MODES[0], 'a.jpg b.raw .env private/x trip/c.jpg trip/d.raw',
                  '*.raw\nprivate/').top
@@ -399,7 +418,7 @@ PARTS: dict[str, list[Callable[[Lab, Client, Client], None]]] = {
     **{part.__name__: [part]
        for part in (secrets, swept, never_replaced, enclosing, renamed_unseen, carried_alone,
                     one_note, reused, updated, untidy, misnamed, withdrawn,
-                    backups_and_journals, published_bin, not_utf8)},
+                    backups_and_journals, published_bin, not_utf8, home)},
     'photo_bins': [partial(photo_bins, mode) for mode in MODES[:2]],
     'broken_link': [partial(broken_link, mode) for mode in MODES[1:]],
     **{part.__name__: [partial(part, mode) for mode in MODES]

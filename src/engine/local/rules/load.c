@@ -11,12 +11,14 @@
 #include "engine/local/rules/lastnested.h"
 #include "engine/local/rules/moved.h"
 #include "engine/local/rules/ruleset.h"
+#include "engine/local/rules/secrets.h"
 #include "engine/local/store/unpublished.h"
 
 struct rules *rules_load(const char *top, const struct rules_setup *setup)
 {
     struct rules *r = ruleset_load(top, setup);
 
+    r->is_home = secrets_is_home(r->fd);
     if (setup->db != NULL) {
         enclosing_open(r);
     }

@@ -96,6 +96,7 @@ struct rules {
     char *top;
     int fd; /* of the top; or -1 */
     bool obeys_nested;
+    bool is_home; /* never set for an enclosing folder */
     enum lastignore_state state;
     struct map *directories; /* path -> struct rules_directory */
     struct rules_directory *root, *last_used;

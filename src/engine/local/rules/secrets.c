@@ -5,12 +5,15 @@
 #include "engine/local/rules/secrets.h"
 
 #include <fcntl.h>
+#include <pwd.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
 
+#include "engine/local/rules/state.h"
 #include "util/mem.h"
+#include "wire/ignore.h"
 
 #define COUNT(array) (sizeof(array) / sizeof(array)[0])
 
@@ -124,10 +127,37 @@ static bool is_browser_profile(const struct rules *r, const char *directory)
     return false;
 }
 
+static bool is_at(const struct stat *directory, const char *path)
+{
+    struct stat status;
+
+    return path != NULL && stat(path, &status) == 0 &&
+           status.st_dev == directory->st_dev &&
+           status.st_ino == directory->st_ino;
+}
+
+bool secrets_is_home(int fd)
+{
+    struct passwd entry, *owner = NULL;
+    struct stat status;
+    char strings[4096];
+
+    if (fstat(fd, &status) < 0) {
+        return false;
+    }
+    (void)getpwuid_r(status.st_uid, &entry, strings, sizeof strings, &owner);
+    return is_at(&status, getenv("HOME")) ||
+           (owner != NULL && is_at(&status, owner->pw_dir));
+}
+
 bool secrets_match(const struct rules *r, const char *path, bool is_directory)
 {
     const char *slash = strrchr(path, '/');
 
+    if (r->is_home && slash == NULL && *path == '.' &&
+        strcmp(path, IGNORE_FILE) != 0 && !state_is_published(r, path)) {
+        return true;
+    }
     return is_secret_at(path, slash != NULL ? slash + 1 : path) ||
            (is_directory && is_browser_profile(r, path));
 }

@@ -5,6 +5,9 @@
 
 #include "engine/local/rules/rules_internal.h"
 
+/* Whether the directory is $HOME, or the home directory of its owner. */
+bool secrets_is_home(int fd);
+
 /* Whether this very entry is a secret, whatever its directory is. */
 bool secrets_match(const struct rules *r, const char *path, bool is_directory);
 
