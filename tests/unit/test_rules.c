@@ -66,16 +66,16 @@ static void rules_judge_takes_the_first_row(void **state)
 
 static void rules_lies_in_secret_by_name(void **state)
 {
-    static const char *const secrets[] = {"/home/a/.ssh/key",
-                                          ".env",
-                                          "a/.env.production",
-                                          ".Env~",
-                                          ".env (my changes 2027-01-05).local",
-                                          "a/.config/chromium/Default"};
+    static const char *const secrets[] = {
+        "/home/a/.ssh/key",          ".env",
+        "a/.env.production",         ".Env~",
+        "a/p2ptui-password",         ".env (my changes 2027-01-05).local",
+        "a/.config/chromium/Default"};
     static const char *const others[] = {"",
                                          ".",
                                          "ssh",
                                          ".sshd",
+                                         "p2ptui-password.c",
                                          ".environment",
                                          ".env.example",
                                          ".env.test.sample",

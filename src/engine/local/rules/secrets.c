@@ -26,7 +26,8 @@ static const char *const names[] = {".ssh",
                                     ".git-credentials",
                                     ".password-store",
                                     ".env",
-                                    ".mozilla"};
+                                    ".mozilla",
+                                    "p2ptui-password"};
 
 static const char *const example_suffixes[] = {".example", ".sample",
                                                ".template", ".dist"};
@@ -62,7 +63,7 @@ static bool is_secret_name(const char *name, size_t length)
                *suffix = memrchr(name, '.', length);
     size_t stem = copy != NULL ? (size_t)(copy - name) : length;
 
-    if (length == 0 || *name != '.') {
+    if (stem == 0) {
         return false;
     }
     stem -= name[stem - 1] == '~';
