@@ -184,6 +184,38 @@ def item_renamed(lab: Lab, anna: Client, bob: Client) -> None:
         wait_for(lambda one=plan: gives(one, '', 'tuesday'), 'the edit')
 
 
+def saved_with_backup(lab: Lab, anna: Client, bob: Client) -> None:
+    """A single item, a file in a folder and a served file follow the same rule."""
+    saves = {'house.blend': 'house.blend1', 'photo.jpg': 'photo.jpg_original', 'plan': 'plan.bak'}
+    renames = {'film.mp4': 'holiday.mp4', 'scan': 'scan1'}
+    names = saves | renames
+    single, folder, served = (
+        fill(Path(lab.path(top)), {prefix + name: top + name for name in names})
+        for top, prefix in (('single', 'a-'), ('many', 'b-'), ('served', 'c-')))
+
+    def publish() -> None:
+        for path in folder, *(single / ('a-' + name) for name in names):
+            share(anna, path)
+    publish()
+    anna.do('serve %s club' % served)
+    links = [(top / (prefix + name), prefix + names[name], name in saves,
+              link(anna, item + prefix + name)) for name in names for top, item, prefix in (
+                  (single, '', 'a-'), (folder, 'many/', 'b-'), (served, '', 'c-'))]
+    for path, backup, _, _ in links:
+        path.rename(path.with_name(backup))
+        write(path, 'new ' + path.name)
+    publish()
+    for path, _, is_save, made in links:
+        wait_for(lambda: gives(made, '', 'new ' + path.name) if is_save else ended(anna, made),
+                 'the link to %s to %s' % (path.name, 'go on' if is_save else 'end'))
+
+    top = fill(Path(lab.path('shoot')), {'1': 'party'})
+    share(anna, top)
+    made = link(anna, 'shoot')
+    top.rename(lab.path('shoot.bak'))
+    check(share(anna, fill(top, {'1': 'rash'})) and ended(anna, made), 'a folder has no backup')
+
+
 def served_name_reused(lab: Lab, anna: Client, bob: Client) -> None:
     top = fill(Path(lab.path('tray')), {'scan': 'bill', 'fax': 'offer', 'log': 'monday'})
     anna.do('serve %s club' % top)
@@ -205,4 +237,4 @@ def served_name_reused(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(missed_versions, next_version, whole_item, upload_folder, ignore_files,
-                      replaced_by_author, item_renamed, served_name_reused))
+                      replaced_by_author, item_renamed, saved_with_backup, served_name_reused))

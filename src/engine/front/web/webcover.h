@@ -18,7 +18,7 @@
  *
  * Some reuse looks like an edit. The link goes on if the successor has a file
  * of the same name, and the old item was deleted, moved to a directory that is
- * not shared, or given a hidden or backup name such as scan.bak.
+ * not shared, or is a file that was given a backup name such as scan.bak.
  */
 #ifndef P2P_ENGINE_WEBCOVER_H
 #define P2P_ENGINE_WEBCOVER_H

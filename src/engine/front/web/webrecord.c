@@ -7,6 +7,7 @@
 
 #include "crypto/sha256.h"
 #include "engine/front/web/webpath.h"
+#include "engine/local/scan/renamed_item.h"
 #include "engine/local/selection/selection.h"
 #include "util/hex.h"
 #include "util/text.h"
@@ -171,7 +172,9 @@ struct tally {
     size_t moved;   /* only elsewhere, at a path where they were not before */
 };
 
-static struct tally count_contents(const json_t *contents,
+/* `file` is the link's true path if that is a single file, or else NULL. Its
+ * backups are not counted. */
+static struct tally count_contents(const json_t *contents, const char *file,
                                    const struct manifest *m,
                                    struct file_range r)
 {
@@ -189,6 +192,8 @@ static struct tally count_contents(const json_t *contents,
         }
         if (is_inside(r, i)) {
             json_object_set(staying, content_id(f, id), json_true());
+        } else if (file != NULL && renamed_item_is_backup(f->true_path, file)) {
+            continue;
         } else if (json_object_get(others, path_id(f->true_path, id)) == NULL) {
             json_object_set(appeared, content_id(f, id), json_true());
         }
@@ -231,7 +236,9 @@ enum webrecord_verdict webrecord_compare(const json_t *record, const char *path,
     if (contents == NULL) {
         return WEBRECORD_SAME;
     }
-    t = count_contents(contents, m, r);
+    t = count_contents(contents,
+                       is_file(path, m, r) ? m->files[r.first].true_path : NULL,
+                       m, r);
     /* Copied contents count for neither side: the folder that takes the name
      * may have the same logo or form as the one that was renamed. */
     if (2 * t.moved > json_object_size(contents) - t.copied) {

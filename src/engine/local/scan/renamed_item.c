@@ -16,14 +16,38 @@
 #include "wire/ignore.h"
 #include "wire/manifest.h"
 
-/* Some programs save a file by renaming the old one to such a name. */
-static bool is_backup(const char *name)
+/* Whether `name` is `file` with the ending that exiftool or Blender adds. The
+ * ending alone says nothing, since "film.mp4" also has a digit there. */
+static bool has_backup_ending(const char *name, const char *file)
 {
-    const char *extension = strrchr(name, '.');
+    const size_t length = strlen(file);
+    const char *ending;
 
-    if (exclusion_is_temporary(name) || ignore_is_litter(name)) {
+    if (strncmp(name, file, length) != 0 || name[length] == '\0') {
+        return false;
+    }
+    ending = name + length;
+    return strcmp(ending, "_original") == 0 ||
+           (strchr(file, '.') != NULL &&
+            ending[strspn(ending, "0123456789")] == '\0');
+}
+
+bool renamed_item_is_backup(const char *path, const char *file)
+{
+    const char *slash = strrchr(file, '/');
+    const size_t directory = slash != NULL ? (size_t)(slash + 1 - file) : 0;
+    const char *name, *extension;
+
+    if (strncmp(path, file, directory) != 0 ||
+        strchr(path + directory, '/') != NULL) {
+        return false;
+    }
+    name = path + directory;
+    if (exclusion_is_temporary(name) || ignore_is_litter(name) ||
+        has_backup_ending(name, file + directory)) {
         return true;
     }
+    extension = strrchr(name, '.');
     return extension != NULL && (strcasecmp(extension, ".bak") == 0 ||
                                  strcasecmp(extension, ".orig") == 0);
 }
@@ -87,7 +111,11 @@ bool renamed_item_is_found(const struct item_record *r)
     }
     if (!has_file(dirfd(dir), r->file_name, r, file)) {
         while (!is_found && (entry = readdir(dir)) != NULL) {
-            is_found = !is_backup(entry->d_name) &&
+            const bool is_backup =
+                !r->manifest->is_directory &&
+                renamed_item_is_backup(entry->d_name, r->file_name);
+
+            is_found = !is_backup &&
                        !leads_elsewhere(dirfd(dir), entry->d_name) &&
                        has_file(dirfd(dir), entry->d_name, r, file);
         }

@@ -8,8 +8,13 @@
 
 struct item_record;
 
-/* Whether the data of `r` now lies under another name in its directory. An
- * editor's backup does not count. Blocks. */
+/* Whether `path` is where a program keeps the previous content of `file` when
+ * it saves: in the same directory, under a name such as "plan.bak". Both paths
+ * are relative to one directory. No I/O. */
+bool renamed_item_is_backup(const char *path, const char *file);
+
+/* Whether the data of `r` now lies under another name in its directory. The
+ * backup of a single file does not count. Blocks. */
 bool renamed_item_is_found(const struct item_record *r);
 
 #endif /* P2P_ENGINE_RENAMED_ITEM_H */

@@ -9,6 +9,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/metarow.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/scan/renamed_item.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "trust/listing.h"
 #include "util/hex.h"
@@ -18,6 +19,12 @@
 struct rename_key {
     uint64_t size;
     int64_t mtime_ns;
+};
+
+/* A scanned file that is new or changed. */
+struct arrival {
+    const char *path;
+    struct arrival *next; /* with the same key */
 };
 
 static char *moved_key(const uint8_t hash[INDEX_HASH])
@@ -48,8 +55,10 @@ void serve_renames_note(struct mirror *s, const struct index_row *row,
     }
 }
 
-/* Returns the set of the keys of the scanned files that are new or changed. */
-static struct map *collect_arrivals(const struct mirror *s)
+/* Returns a map from keys to lists of arrivals. These are stored in `slots`,
+ * which has an entry for each scanned file. */
+static struct map *collect_arrivals(const struct mirror *s,
+                                    struct arrival *slots)
 {
     const struct dirscan *found = s->plan.found;
     struct map *keys = map_new();
@@ -60,7 +69,8 @@ static struct map *collect_arrivals(const struct mirror *s)
 
         if (map_get_text(s->steps, f->path) != NULL ||
             map_get_text(s->held, f->path) != NULL) {
-            (void)map_put(keys, &key, sizeof key, keys);
+            slots[i].path = f->path;
+            slots[i].next = map_put(keys, &key, sizeof key, &slots[i]);
         }
     }
     return keys;
@@ -70,9 +80,13 @@ static bool has_moved(const struct mirror *s, const struct index_row *row,
                       const char *path, const struct map *arrivals)
 {
     const struct rename_key key = {row->size, row->stamp.mtime_ns};
+    const struct arrival *arrival = map_get(arrivals, &key, sizeof key);
     const struct dirscan_file *now;
 
-    if (map_get(arrivals, &key, sizeof key) == NULL) {
+    while (arrival != NULL && renamed_item_is_backup(arrival->path, path)) {
+        arrival = arrival->next;
+    }
+    if (arrival == NULL) {
         return false;
     }
     /* An edit that kept size and mtime would match itself. */
@@ -84,6 +98,7 @@ static bool has_moved(const struct mirror *s, const struct index_row *row,
 void serve_renames_report(struct mirror *s)
 {
     struct core *c = s->core;
+    struct arrival *slots;
     struct map *arrivals;
     const void *hash;
     const char *path;
@@ -92,7 +107,8 @@ void serve_renames_report(struct mirror *s)
     if (map_count(s->changed_rows) == 0) {
         return;
     }
-    arrivals = collect_arrivals(s);
+    slots = mem_calloc(s->plan.found->file_count + 1, sizeof *slots);
+    arrivals = collect_arrivals(s, slots);
     while ((path = map_next(s->changed_rows, &cursor, &hash, NULL)) != NULL) {
         const struct index_row *row = index_get(c->index, hash);
         struct listing l;
@@ -107,6 +123,7 @@ void serve_renames_report(struct mirror *s)
         }
     }
     map_free(arrivals, NULL);
+    free(slots);
     map_free(s->changed_rows, free);
     s->changed_rows = map_new();
 }
