@@ -128,7 +128,7 @@ def spoiled(alice):
     check(alice.do('links')[0]['reason'] is None, 'a new version mends the link')
     os.remove(path)
     check('is missing' in alice.do('link lab draft.bin')['trouble'], 'so does one that is away')
-    wait_for(lambda: told('is missing'), 'links to say that the file is away')
+    wait_for(lambda: not alice.do('links'), 'the links to a missing file to end')
     alice.do('unpublish lab draft.bin')
     alice.do('unlink lab')
 

@@ -147,7 +147,7 @@ def spoiled(lab: Lab, alice: Client) -> None:
     Path(lab.path('old/twins/Grüße.txt')).write_bytes(b'edited')
     check([get(folder + '?zip').status for _ in range(2)] == [503] * 2,
           'a ZIP that cannot be whole is refused')
-    os.remove(lab.path('A.txt'))
+    Path(lab.path('A.txt')).write_bytes(b'edited too')
     check(get(url + '?zip').status in (200, 503), "so is a group's, or it is whole")
     wait_for(lambda: b'the ZIP: 2' in get(url, BROWSER).body, 'the page to say what it leaves out')
     check(sorted(unzip(url).values()) == ['Grüße.txt'.encode('latin-1'), b'a.txt'],

@@ -219,11 +219,13 @@ def empty_subfolders(alice: Client) -> None:
 
 def renamed(alice: Client) -> None:
     top, _ = share(alice, 'renamed')
-    url = alice.do('link club renamed/Anna --upload --local')['url']
+    made = alice.do('link club renamed/Anna --upload --local')
+    url = made['url']
     upload = create(url, 'a', 2)
     (top / 'Anna').rename(top / 'Anne')
-    check(patch(upload, 0, b'a').status == 503, 'a renamed folder takes nothing')
-    wait_for(lambda: alice.do('links')[-1]['reason'], 'links to say so')
+    check(patch(upload, 0, b'a').status in (503, 404), 'a renamed folder takes nothing')
+    wait_for(lambda: all(row['reason'] for row in alice.do('links') if row['id'] == made['id']),
+             'links to say so, unless the link has ended already')
     alice.do('upload_file %s club' % top)
     alice.refused('unlink club ' + url, 'not_found')  # that version has ended it
     wait_for(lambda: not parts(top), 'its parts to end with the link')

@@ -54,6 +54,7 @@ static void fill_from_group(struct webcontents *c, const struct webroute *r,
 {
     c->page.sharer = r->maker;
     c->page.left_out = r->left_out;
+    c->page.has_lost_items = r->has_lost_items;
     if (search != NULL) {
         webtree_search(r, search);
         return;

@@ -68,17 +68,21 @@ static struct listing item_of(const struct group *g, const char *key)
     return item;
 }
 
+/* False if the link has ended, or lacks the item with this key. */
+static bool read_pin(const struct weblink *l, const char *key, struct pin *out)
+{
+    return l->until != 0 &&
+           json_unpack(json_object_get(l->items, key), "[sIs]", &out->hash,
+                       &out->serial, &out->served) == 0;
+}
+
 /* False if the item of `v` is not in the link. */
 static bool get_pin(const struct weblink *l, const struct listing *v,
                     struct pin *out)
 {
     char key[KEY_SIZE];
-    json_t *value = json_object_get(l->items, key_of(v->by, v->name, key));
 
-    if (json_unpack(value, "[sIs]", &out->hash, &out->serial, &out->served)) {
-        return false;
-    }
-    return l->until != 0 &&
+    return read_pin(l, key_of(v->by, v->name, key), out) &&
            strncmp(l->group_id, v->group, strlen(l->group_id)) == 0;
 }
 
@@ -371,6 +375,52 @@ void webcover_moved(struct core *c, const struct listing *v)
     }
 }
 
+const struct index_row *webcover_original(struct core *c,
+                                          const struct weblink *l,
+                                          const char *item, bool *is_served)
+{
+    const struct index_row *row;
+    struct pin pin;
+
+    *is_served = false;
+    if (!read_pin(l, item, &pin)) {
+        return NULL;
+    }
+    *is_served = pin.served[0] != '\0';
+    row = index_get_hex(c->index, pin.hash);
+    return row != NULL && row->is_original ? row : NULL;
+}
+
+void webcover_original_missing(struct core *c, struct weblink *l,
+                               const char *item)
+{
+    const struct group *g = group_find_id(c, l->group_id);
+    struct pin pin;
+
+    if (g != NULL && read_pin(l, item, &pin)) {
+        l->has_lost_items = true;
+        leave(c, l, (struct listing[]){item_of(g, item)},
+              N_("its original was moved or deleted"), true);
+    }
+}
+
+void webcover_drop_unserved(struct core *c, struct weblink *l)
+{
+    const struct group *g = group_find_id(c, l->group_id);
+    const char *key;
+    json_t *value, *next;
+    struct pin pin;
+
+    json_object_foreach_safe(g != NULL ? l->items : NULL, next, key, value)
+    {
+        if (read_pin(l, key, &pin) && pin.served[0] != '\0' &&
+            index_main(c->index, (struct listing[]){item_of(g, key)},
+                       INDEX_ANY_KIND) == NULL) {
+            webcover_original_missing(c, l, key);
+        }
+    }
+}
+
 static void withdraw(struct core *c, const struct listing *v, bool needs_note,
                      bool spares_served)
 {
@@ -398,7 +448,8 @@ void webcover_withdrawn(struct core *c, const char *group, const char *hash,
     const struct catalog_file *f = k != NULL ? catalog_get(k, hash) : NULL;
     const struct index_row *row = index_get_hex(c->index, hash);
 
-    /* Without its row, a served file has only left its directory. */
+    /* Without its row, a served file has left its directory. link_originals.h
+     * decides whether that ends its links. */
     if (f != NULL) {
         withdraw(c, (struct listing[]){catalog_listing(f)},
                  !text_equal(by, profile_user(c->profile)),

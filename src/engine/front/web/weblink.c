@@ -12,6 +12,7 @@
 #include "crypto/random.h"
 #include "engine/core/diary/diary.h"
 #include "engine/core/state/core.h"
+#include "engine/front/web/link_originals.h"
 #include "engine/front/web/webcover.h"
 #include "engine/front/web/webhome.h"
 #include "engine/front/web/webinbox.h"
@@ -217,6 +218,7 @@ static bool resolve(void *arg, const char *token, enum webserver_kind kind,
         .name = l->name,
         .path = l->path,
         .until = l->until,
+        .has_lost_items = l->has_lost_items,
         .inbox = l->inbox,
         .original = l->inbox != NULL ? weblink_original(w->core, l) : NULL};
     return true;
@@ -245,11 +247,26 @@ static void on_review(void *arg)
     webcover_review(arg);
 }
 
-/* A withdrawal that this computer missed shows only in the row. */
+static bool is_linked(const struct weblinks *w, const struct index_row *row)
+{
+    const struct weblink *l = TAILQ_FIRST(&w->list);
+
+    while (l != NULL && !webcover_has(l, row->by, row->name)) {
+        l = TAILQ_NEXT(l, entry);
+    }
+    return l != NULL;
+}
+
 static void on_copy(void *arg, const struct index_row *row, bool is_removed)
 {
+    const struct weblinks *w = arg;
+
+    /* A withdrawal that this computer missed shows only in the row. */
     if (row->is_withdrawn && !is_removed) {
-        webcover_review_soon(((struct weblinks *)arg)->core);
+        webcover_review_soon(w->core);
+    }
+    if (row->is_original && is_linked(w, row)) {
+        link_originals_check_soon(w->originals);
     }
 }
 
@@ -396,15 +413,16 @@ static void save_link(struct weblinks *w, struct weblink *l)
     put(w, link_rows, l,
         json_pack(
             "{s:I,s:s,s:s,s:s*,s:s*,s:I,s:I,s:b,s:O,s:I,s:s*,s:I,s:s*,s:b,s:O,"
-            "s:O,s:O*}",
+            "s:O,s:O*,s:b}",
             "id", (json_int_t)l->id, "hash", hash, "group", l->group_id, "name",
             l->name, "path", l->path, "made", (json_int_t)l->made, "until",
             (json_int_t)l->until, "local", l->kind == WEBSERVER_LOCAL, "items",
             l->items, "number", (json_int_t)l->number, "network", l->network,
             "quota", (json_int_t)l->quota, "inside", inside, "own_phone",
             l->is_for_own_phone, "record", l->record, "uploads", l->uploads,
-            "url", l->url));
+            "url", l->url, "lost_items", l->has_lost_items));
     l->has_new_pins = false;
+    link_originals_check_soon(w->originals);
     free(inside);
 }
 
@@ -500,6 +518,7 @@ static void on_row(void *arg, const struct profiledb_row *row)
     l->inside = read_inside(j);
     l->url = json_incref(json_object_get(j, "url"));
     l->is_for_own_phone = json_is_true(json_object_get(j, "own_phone"));
+    l->has_lost_items = json_is_true(json_object_get(j, "lost_items"));
     l->kind = json_is_true(json_object_get(j, "local")) ? WEBSERVER_LOCAL
               : l->network != NULL                      ? WEBSERVER_HOME
                                                         : WEBSERVER_PUBLIC;
@@ -539,6 +558,7 @@ static void drop(struct weblinks *w, struct weblink *l)
     TAILQ_REMOVE(&w->list, l, entry);
     w->count--;
     weblink_free(l);
+    link_originals_check_soon(w->originals);
 }
 
 static bool is_uploading(const struct weblinks *w, const struct weblink *l)
@@ -664,6 +684,8 @@ void weblinks_load(struct core *c)
         for (struct weblink *l = TAILQ_FIRST(&w->list); l != NULL;
              l = TAILQ_NEXT(l, entry)) {
             webcover_take_record(c, l);
+            webcover_drop_unserved(c, l);
+            link_originals_check_soon(w->originals);
         }
         webinbox_sweep(profile_db(c->profile), w->user_id, c->port);
     }
@@ -696,6 +718,7 @@ void weblinks_open(struct core *c, const struct weblisten_settings *settings,
     w->refresh = timer_new(c->loop, on_refresh, w);
     w->review = timer_new(c->loop, on_review, c);
     w->fetching = json_object();
+    w->originals = link_originals_new(c);
     index_observe(c->index, on_copy, w);
     c->web = w;
 }
@@ -704,6 +727,7 @@ void weblinks_close(struct core *c)
 {
     index_unobserve(c->index, c->web);
     weblisten_free(c->web->listen);
+    link_originals_free(c->web->originals);
     timer_free(c->web->tick);
     timer_free(c->web->refresh);
     timer_free(c->web->review);

@@ -43,6 +43,8 @@ struct weblink {
     int64_t upload_ms;  /* when the last upload request ended, or 0 */
     int told;           /* code of the last upload error reported to the user */
     bool is_for_player; /* for a media player; neither stored nor listed */
+    /* An item has left the link because it is gone from this computer. */
+    bool has_lost_items;
     /* Uploads go into a directory with the user's name by default. */
     bool is_for_own_phone;
     /* Unsaved changes: to `sent` and `guests`, and to the pins. */
@@ -55,6 +57,7 @@ struct weblinks {
     unsigned count;
     char *user_id; /* the owner of the links; NULL if nobody is logged in */
     struct weblisten *listen;
+    struct link_originals *originals;
     LIST_HEAD(, weblinkcmd) commands; /* waiting for the router */
     struct timer *tick, *refresh, *review;
     size_t pins;      /* number of pins at the last webcover_review() */

@@ -331,6 +331,9 @@ static void put_header(const struct webhtml *w, const struct webpage *p,
         (void)webhtml_before(w, w->words->left_out);
         buf_printf(w->out, "%zu</strong>", p->left_out);
     }
+    if (p->has_lost_items) {
+        buf_printf(w->out, "</p><p>%s", w->words->lost_items);
+    }
     webhtml_put(w, "</p><nav class=\"do\">");
     if (v->files > 0) {
         webhtml_button(w,

@@ -62,6 +62,7 @@ struct webpage {
     struct webpage_entry *entries;
     size_t count;
     size_t left_out;     /* number of files and items that are not offered */
+    bool has_lost_items; /* a group's link had more items */
     const char *sharer;  /* user name shown as "Shared by", or NULL */
     bool can_scale;      /* JPEGs have ?thumb and ?screen */
     bool is_for_browser; /* a folder of photos may be shown as a grid */

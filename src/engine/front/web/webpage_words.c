@@ -45,6 +45,7 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
           "folder, and search there."}},
         "Items that the sender’s computer does not offer at present, "
         "and are left out of this list and the ZIP: %",
+        "Some files are gone, and no longer part of this link.",
         "If it does not play here, download it and open it in a player.",
         "Shared by %", "Original", "All photos",
         "There is no preview of this picture.",
@@ -87,6 +88,8 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
           "einen Ordner und suche dort."}},
         "Einträge, die der Computer des Absenders derzeit nicht anbietet "
         "und die in dieser Liste und im ZIP fehlen: %",
+        "Einige Dateien sind nicht mehr da und gehören nicht mehr zu diesem "
+        "Link.",
         "Wenn die Wiedergabe hier nicht startet, "
         "lade die Datei herunter und öffne sie in einem Player.",
         "Geteilt von %", "Original", "Alle Fotos",
@@ -128,6 +131,7 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
           "grupo. Abre una carpeta y busca allí."}},
         "Elementos que el equipo del remitente no ofrece actualmente "
         "y que faltan en esta lista y en el ZIP: %",
+        "Algunos archivos ya no están y no forman parte de este enlace.",
         "Si no se reproduce aquí, descárgalo y ábrelo en un reproductor.",
         "Compartido por %", "Original", "Todas las fotos",
         "No hay vista previa de esta imagen.",
@@ -168,6 +172,7 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
           "фасциклу и тражите у њој."}},
         "Ставке које рачунар пошиљаоца тренутно не нуди, "
         "па их нема на овом списку ни у ZIP-у: %",
+        "Неких датотека више нема, па нису део овог линка.",
         "Ако се снимак овде не пушта, преузмите га и отворите у плејеру.",
         "Дели %", "Оригинал", "Све фотографије",
         "Нема прегледа ове слике.",
@@ -198,6 +203,7 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
          {"文件夹太多，无法搜索",
           "一次最多搜索群组的 10,000 个文件夹。请打开一个文件夹后再搜索。"}},
         "发送者的电脑目前不提供、未包含在此列表和 ZIP 中的项目：%",
+        "部分文件已不存在，不再属于此链接。",
         "如果无法在此播放，请下载后用播放器打开。",
         "由 % 分享", "原文件", "全部照片",
         "此图片没有预览。",

@@ -43,7 +43,7 @@ struct webpage_words {
     const char *download, *zip, *see_photos, *see_list;
     const char *previous, *next, *empty, *until, *origin;
     struct webpage_problem_words problems[WEBPAGE_PROBLEMS];
-    const char *left_out, *cannot_play;
+    const char *left_out, *lost_items, *cannot_play;
     const char *shared_by, *original, *all_photos, *no_preview, *keep;
     const char *back, *retry, *zip_others;
     const char *search, *found, *not_found, *first_only;

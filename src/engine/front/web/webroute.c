@@ -690,6 +690,7 @@ static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
     r->maker = mem_strdup(profile_user(r->all->core->profile));
     r->rest = r->path;
     r->until = scope.until;
+    r->has_lost_items = scope.has_lost_items;
     r->is_at_home = r->all->setup.kind == WEBSERVER_HOME;
     r->is_of_group = scope.name == NULL;
     if (r->is_of_group && strlen(r->path) <= 1) {

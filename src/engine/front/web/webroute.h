@@ -87,6 +87,7 @@ struct webroute {
     /* Number of changed files and of damaged or unavailable items that
      * `entries` omits. */
     size_t left_out;
+    bool has_lost_items;  /* as in struct webserver_scope */
     bool has_paused_item; /* see webpause_stops_item() */
 
     struct {

@@ -34,6 +34,7 @@ struct webserver_scope {
     const char *name; /* of the linked item; NULL for a link to a whole group */
     const char *path; /* of a file or folder inside that item; or NULL */
     int64_t until;    /* expiry in seconds since 1970; 0: none */
+    bool has_lost_items;    /* some are gone from this computer */
     struct webinbox *inbox; /* NULL if the link allows no uploads */
     /* The copy into which guests may upload now, or NULL. */
     const struct index_row *original;

@@ -53,6 +53,12 @@ int dirwatch_add(int notify, int directory)
     return inotify_add_watch(notify, link, EVENTS | IN_ONLYDIR);
 }
 
+void dirwatch_add_names(int notify, const char *directory)
+{
+    (void)inotify_add_watch(notify, directory,
+                            IN_CREATE | IN_DELETE | IN_MOVE | IN_ONLYDIR);
+}
+
 void dirwatch_remove(int notify, int watch)
 {
     (void)inotify_rm_watch(notify, watch);
@@ -118,6 +124,11 @@ int dirwatch_add(int notify, int directory)
     (void)notify, (void)directory;
     errno = ENOSYS;
     return -1;
+}
+
+void dirwatch_add_names(int notify, const char *directory)
+{
+    (void)notify, (void)directory;
 }
 
 void dirwatch_remove(int notify, int watch)

@@ -34,6 +34,9 @@ int dirwatch_open(void);
  * thread. */
 int dirwatch_add(int notify, int directory);
 void dirwatch_remove(int notify, int watch);
+/* Watch a directory, if possible, only for names that come and go. The watch
+ * ends when `notify` is closed. Blocks. */
+void dirwatch_add_names(int notify, const char *directory);
 
 /* The watches that all programs of a user may have together. Blocks. */
 size_t dirwatch_limit(void);

@@ -123,3 +123,18 @@ bool renamed_item_is_found(const struct item_record *r)
     closedir(dir);
     return is_found;
 }
+
+bool renamed_item_is_back(const struct item_record *r)
+{
+    DIR *dir = r->stamps != NULL ? opendir(r->directory) : NULL;
+    bool is_back = false;
+
+    if (dir == NULL) {
+        return false;
+    }
+    for (size_t i = 0; !is_back && i < r->manifest->file_count; i++) {
+        is_back = has_file(dirfd(dir), r->file_name, r, i);
+    }
+    closedir(dir);
+    return is_back;
+}

@@ -17,4 +17,8 @@ bool renamed_item_is_backup(const char *path, const char *file);
  * backup of a single file does not count. Blocks. */
 bool renamed_item_is_found(const struct item_record *r);
 
+/* Whether the path of `r` has any of the very files that were hashed there.
+ * Blocks. */
+bool renamed_item_is_back(const struct item_record *r);
+
 #endif /* P2P_ENGINE_RENAMED_ITEM_H */
