@@ -27,6 +27,7 @@
 #include "engine/front/copies/copywait.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/front/status/status.h"
+#include "engine/front/web/webcover.h"
 #include "engine/front/web/weblink.h"
 #include "engine/front/web/weblinkcmd.h"
 #include "engine/group/history/certify.h"
@@ -471,6 +472,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     profile_set_computer_name(c->profile, setup->computer_name);
     e->sweep = sweep_new(c->loop, c->port, SWEEP_MS);
     c->undo = undo_new(c);
+    undo_observe(c->undo, webcover_restored);
     c->diary = diary_new(c, engine_show_lists);
     download_hook_open(c, setup->download_program);
     c->news = newscmd_new(c, engine_show_lists);

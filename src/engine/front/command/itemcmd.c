@@ -14,6 +14,7 @@
 #include "engine/front/command/fetches.h"
 #include "engine/front/command/othercopy.h"
 #include "engine/front/command/repair.h"
+#include "engine/front/web/webcover.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/disk.h"
@@ -656,6 +657,7 @@ void itemcmd_remove(struct core *c, const struct command *command)
     struct transfer *t = find(c, command);
 
     if (t != NULL) {
+        webcover_removing(c, transfer_row(t), true, command->request);
         undo_soon(c->undo, transfer_row(t));
         othercopy_ask(c, t);
         transfer_remove_data(
@@ -674,6 +676,7 @@ void itemcmd_forget(struct core *c, const struct command *command)
     } else if (transfer_row_of_command(c, command, &row, &e) < 0) {
         itemcmd_refuse(c, command, &e);
     } else {
+        webcover_removing(c, row, false, command->request);
         transfer_pool_forget(c, row, command->request);
     }
 }

@@ -16,13 +16,16 @@
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/removal.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
 #include "net/loop.h"
+#include "util/clock.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -32,6 +35,8 @@
 enum {
     KEY_SIZE = CARD_ID_SIZE + LISTING_NAME_SIZE,
     PINS_PER_MS = 10, /* more pins make reviews rarer */
+    /* Longer than `undo` works, which counts from the end of the removal. */
+    REMOVED_KEEP_S = 2 * REMOVAL_KEEP_S,
 };
 
 /* A value of weblink.items. The strings are borrowed from there. */
@@ -108,29 +113,58 @@ static void set_pin(struct core *c, struct weblink *l, const struct listing *v)
     }
 }
 
-/* Take the item of `v` out of the link. The last pin stays, since weblink.c
- * finds unfinished uploads by it. */
+static bool is_removed(const struct weblink *l, const char *key)
+{
+    return json_object_get(l->removed, key) != NULL;
+}
+
+bool webcover_is_removed(const struct weblink *l)
+{
+    return json_object_size(l->removed) > 0 &&
+           json_object_size(l->removed) >= json_object_size(l->items);
+}
+
+/* The last pin stays, since weblink.c finds unfinished uploads by it. */
+static void delete_pin(struct weblink *l, const char *key)
+{
+    l->has_new_pins = true;
+    if (json_object_size(l->items) > 1) {
+        json_object_del(l->items, key);
+        json_object_del(l->removed, key);
+    } else {
+        l->until = 0;
+    }
+}
+
+/* Returns the message that the link has ended; free(). */
+static char *describe_end(const struct weblink *l, const struct group *g,
+                          const char *why)
+{
+    char id[2 * sizeof l->id + 1];
+
+    snprintf(id, sizeof id, "%08" PRIx32, l->id);
+    return mem_printf(_("The link %s to %s%s%s has ended: %s."), id,
+                      l->name != NULL ? l->name : group_name(g),
+                      l->path != NULL ? "/" : "",
+                      l->path != NULL ? l->path : "", why);
+}
+
+/* Take the item of `v` out of the link. */
 static void leave(struct core *c, struct weblink *l, const struct listing *v,
                   const char *why, bool needs_note)
 {
     const struct group *g = group_find_id(c, l->group_id);
+    const bool had_ended = webcover_is_removed(l);
     char key[KEY_SIZE], *text;
 
-    l->has_new_pins = true;
     timer_start(c->web->tick, 0);
-    if (json_object_size(l->items) > 1) {
-        json_object_del(l->items, key_of(v->by, v->name, key));
-        return;
-    }
-    l->until = 0;
-    if (g == NULL || l->is_for_player) {
+    delete_pin(l, key_of(v->by, v->name, key));
+    if (had_ended || (l->until != 0 && !webcover_is_removed(l)) || g == NULL ||
+        l->is_for_player) {
         return;
     }
     snprintf(key, sizeof key, "%08" PRIx32, l->id);
-    text = mem_printf(_("The link %s to %s%s%s has ended: %s."), key,
-                      l->name != NULL ? l->name : group_name(g),
-                      l->path != NULL ? "/" : "",
-                      l->path != NULL ? l->path : "", _(why));
+    text = describe_end(l, g, _(why));
     core_warn(c, 0, WEBCOVER_ENDED, group_name(g), "%s", text);
     if (needs_note) {
         diary_keep_note(c->diary,
@@ -200,7 +234,8 @@ bool webcover_has(const struct weblink *l, const char *by, const char *name)
 {
     char key[KEY_SIZE];
 
-    return json_object_get(l->items, key_of(by, name, key)) != NULL;
+    return json_object_get(l->items, key_of(by, name, key)) != NULL &&
+           !is_removed(l, key);
 }
 
 /* ---- The rule ----------------------------------------------------------- */
@@ -334,7 +369,8 @@ void webcover_published(struct core *c, const struct listing *v,
 
     TAILQ_FOREACH(l, &c->web->list, entry)
     {
-        if (webcover_admit(c, l, v, m) && request != 0 && !l->is_for_player) {
+        if (webcover_admit(c, l, v, m) && request != 0 && !l->is_for_player &&
+            webcover_has(l, v->by, v->name)) {
             core_warn(c, request, "link_kept", NULL,
                       _("The link %08x now gives this version of %s. To revoke "
                         "it: unlink %08x"),
@@ -383,7 +419,7 @@ const struct index_row *webcover_original(struct core *c,
     struct pin pin;
 
     *is_served = false;
-    if (!read_pin(l, item, &pin)) {
+    if (!read_pin(l, item, &pin) || is_removed(l, item)) {
         return NULL;
     }
     *is_served = pin.served[0] != '\0';
@@ -397,7 +433,7 @@ void webcover_original_missing(struct core *c, struct weblink *l,
     const struct group *g = group_find_id(c, l->group_id);
     struct pin pin;
 
-    if (g != NULL && read_pin(l, item, &pin)) {
+    if (g != NULL && read_pin(l, item, &pin) && !is_removed(l, item)) {
         l->has_lost_items = true;
         leave(c, l, (struct listing[]){item_of(g, item)},
               N_("its original was moved or deleted"), true);
@@ -454,6 +490,103 @@ void webcover_withdrawn(struct core *c, const char *group, const char *hash,
         withdraw(c, (struct listing[]){catalog_listing(f)},
                  !text_equal(by, profile_user(c->profile)),
                  row == NULL || transfer_is_going(row->transfer));
+    }
+}
+
+/* ---- Removed copies ----------------------------------------------------- */
+
+static bool is_last_copy(struct core *c, const struct index_row *row,
+                         const struct listing *v)
+{
+    const struct index_row *other = NULL;
+
+    /* Removing an update leaves the previous version. */
+    if (row->transfer != NULL && transfer_is_update(row->transfer)) {
+        return false;
+    }
+    while ((other = index_named_copy(c->index, row->name, other)) != NULL) {
+        if (other != row && other->order == NULL && index_is_of(other, v) &&
+            !transfer_is_going(other->transfer)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void warn_of_removal(struct core *c, const struct weblink *l,
+                            const char *name, uint64_t request)
+{
+    const struct group *g = group_find_id(c, l->group_id);
+    char *text;
+
+    if (g == NULL || l->is_for_player) {
+        return;
+    }
+    text = webcover_is_removed(l)
+               ? describe_end(l, g, _("this computer no longer has its item"))
+               : mem_printf(_("The link %08x to %s no longer gives %s."), l->id,
+                            group_name(g), name);
+    core_warn(c, request, WEBCOVER_ENDED, group_name(g), "%s", text);
+    free(text);
+}
+
+void webcover_removing(struct core *c, const struct index_row *row,
+                       bool can_undo, uint64_t request)
+{
+    const json_int_t deadline = can_undo ? clock_wall() + REMOVED_KEEP_S : 0;
+    char key[KEY_SIZE], copy[CARD_HASH_SIZE];
+    struct weblink *l;
+    struct listing v;
+    struct pin pin;
+
+    indexrow_listing(row, &v);
+    if (c->web == NULL || !is_last_copy(c, row, &v)) {
+        return;
+    }
+    key_of(v.by, v.name, key);
+    hex_encode(row->copy, INDEX_HASH, copy);
+    TAILQ_FOREACH(l, &c->web->list, entry)
+    {
+        if (get_pin(l, &v, &pin) && !is_removed(l, key)) {
+            json_object_set_new(l->removed, key,
+                                json_pack("[sI]", copy, deadline));
+            l->has_new_pins = true;
+            timer_start(c->web->tick, 0);
+            warn_of_removal(c, l, v.name, request);
+        }
+    }
+}
+
+void webcover_restored(struct core *c, const struct index_row *row)
+{
+    char key[KEY_SIZE], copy[CARD_HASH_SIZE];
+    struct weblink *l;
+
+    key_of(row->by, row->name, key);
+    hex_encode(row->copy, INDEX_HASH, copy);
+    TAILQ_FOREACH(l, &c->web->list, entry)
+    {
+        const json_t *removal = json_object_get(l->removed, key);
+
+        if (text_equal(json_string_value(json_array_get(removal, 0)), copy)) {
+            json_object_del(l->removed, key);
+            l->has_new_pins = true;
+            timer_start(c->web->tick, 0);
+        }
+    }
+}
+
+void webcover_expire_removed(struct weblink *l, int64_t now)
+{
+    const char *key;
+    json_t *removal, *next;
+
+    json_object_foreach_safe(l->removed, next, key, removal)
+    {
+        if (json_integer_value(json_array_get(removal, 1)) <= now) {
+            l->has_lost_items = true;
+            delete_pin(l, key);
+        }
     }
 }
 

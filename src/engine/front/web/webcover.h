@@ -84,6 +84,20 @@ void webcover_unpublished(struct core *c, const struct listing *v);
  * version `hash`. */
 void webcover_withdrawn(struct core *c, const char *group, const char *hash,
                         const char *by);
+/* The command `request` is about to remove or forget the copy `row`. If that is
+ * the item's last copy here, its links stop giving it, and the command gets a
+ * warning for each. With `can_undo` they keep its pin for a while, so that
+ * withdrawals and new versions still apply to it. */
+void webcover_removing(struct core *c, const struct index_row *row,
+                       bool can_undo, uint64_t request);
+/* `undo` has brought back the copy `row`, so its links give it again. */
+void webcover_restored(struct core *c, const struct index_row *row);
+/* Whether all items of the link were removed. To the user and to guests it has
+ * ended then. */
+bool webcover_is_removed(const struct weblink *l);
+/* Delete the pins of the removed items that `undo` can no longer restore. */
+void webcover_expire_removed(struct weblink *l, int64_t now);
+
 /* Compare all pins with the groups' file lists, to catch up on new versions and
  * withdrawals. The second function schedules this, with a delay that grows with
  * the number of pins. */

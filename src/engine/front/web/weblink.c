@@ -49,6 +49,7 @@ struct weblink *weblink_new(void)
 
     l->until = INT64_MAX;
     l->items = json_object();
+    l->removed = json_object();
     l->record = json_object();
     l->uploads = json_object();
     l->guests = json_array();
@@ -65,6 +66,7 @@ void weblink_free(struct weblink *l)
         free(l->inside);
         webinbox_unref(l->inbox);
         json_decref(l->items);
+        json_decref(l->removed);
         json_decref(l->record);
         json_decref(l->uploads);
         json_decref(l->guests);
@@ -172,7 +174,8 @@ static const struct group *usable_group(struct core *c, const struct weblink *l)
 {
     const struct group *g = group_find_id(c, l->group_id);
 
-    return clock_wall() < l->until && weblink_refusal(g, l->kind) == NULL
+    return clock_wall() < l->until && !webcover_is_removed(l) &&
+                   weblink_refusal(g, l->kind) == NULL
                ? g
                : NULL;
 }
@@ -218,7 +221,7 @@ static bool resolve(void *arg, const char *token, enum webserver_kind kind,
         .name = l->name,
         .path = l->path,
         .until = l->until,
-        .has_lost_items = l->has_lost_items,
+        .has_lost_items = l->has_lost_items || json_object_size(l->removed) > 0,
         .inbox = l->inbox,
         .original = l->inbox != NULL ? weblink_original(w->core, l) : NULL};
     return true;
@@ -413,14 +416,15 @@ static void save_link(struct weblinks *w, struct weblink *l)
     put(w, link_rows, l,
         json_pack(
             "{s:I,s:s,s:s,s:s*,s:s*,s:I,s:I,s:b,s:O,s:I,s:s*,s:I,s:s*,s:b,s:O,"
-            "s:O,s:O*,s:b}",
+            "s:O,s:O*,s:b,s:O}",
             "id", (json_int_t)l->id, "hash", hash, "group", l->group_id, "name",
             l->name, "path", l->path, "made", (json_int_t)l->made, "until",
             (json_int_t)l->until, "local", l->kind == WEBSERVER_LOCAL, "items",
             l->items, "number", (json_int_t)l->number, "network", l->network,
             "quota", (json_int_t)l->quota, "inside", inside, "own_phone",
             l->is_for_own_phone, "record", l->record, "uploads", l->uploads,
-            "url", l->url, "lost_items", l->has_lost_items));
+            "url", l->url, "lost_items", l->has_lost_items, "removed",
+            l->removed));
     l->has_new_pins = false;
     link_originals_check_soon(w->originals);
     free(inside);
@@ -529,6 +533,7 @@ static void on_row(void *arg, const struct profiledb_row *row)
         profiledb_delete(db, PROFILEDB_NOTES, row->key, row->key_size);
         weblink_free(l);
     } else {
+        json_object_update(l->removed, json_object_get(j, "removed"));
         json_object_update(l->record, json_object_get(j, "record"));
         json_object_update(l->uploads, json_object_get(j, "uploads"));
         load_counts(w, l);
@@ -606,9 +611,10 @@ void weblinks_settle(struct core *c)
     }
     for (struct weblink *l = TAILQ_FIRST(&w->list); l != NULL; l = next) {
         next = TAILQ_NEXT(l, entry);
+        webcover_expire_removed(l, now);
         if (l->until <= now) {
             weblinks_end(w, l);
-        } else {
+        } else if (!webcover_is_removed(l)) {
             has_links[l->kind] |= !weburl_is_away(w, l);
             if (l->kind == WEBSERVER_HOME && wait_s > HOME_TICK_S) {
                 wait_s = HOME_TICK_S;

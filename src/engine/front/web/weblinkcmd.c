@@ -285,7 +285,7 @@ static bool is_first(const struct weblinks *w, enum webserver_kind kind)
 {
     const struct weblink *l = TAILQ_FIRST(&w->list);
 
-    while (l != NULL && l->kind != kind) {
+    while (l != NULL && (l->kind != kind || webcover_is_removed(l))) {
         l = TAILQ_NEXT(l, entry);
     }
     return l == NULL;
@@ -775,7 +775,8 @@ void weblinkcmd_list(struct core *c, const struct command *command)
     rows_init(&rows, ROWS_LINKS);
     TAILQ_FOREACH(l, &c->web->list, entry)
     {
-        if (!l->is_for_player && (g = meant(c, l, command)) != NULL) {
+        if (!l->is_for_player && !webcover_is_removed(l) &&
+            (g = meant(c, l, command)) != NULL) {
             fill_row(c, l, g, rows_add(&rows));
         }
     }
@@ -821,7 +822,8 @@ void weblinkcmd_end(struct core *c, const struct command *typed)
         if (command.text == NULL
                 ? meant(c, l, &command) != NULL
                 : l == by_url || text_equal(command.text, weblink_id(l, id))) {
-            ended += !l->is_for_player || command.text != NULL;
+            ended += command.text != NULL ||
+                     (!l->is_for_player && !webcover_is_removed(l));
             weblinks_end(c->web, l);
         }
     }

@@ -23,9 +23,12 @@ struct weblink {
     /* The hash of the secret token. */
     uint8_t hash[SHA256_SIZE];
     char *group_id;
-    char *name;      /* of the linked item; NULL for a link to a whole group */
-    char *path;      /* linked file or folder inside that item, or NULL */
-    json_t *items;   /* the covered items: "BY/NAME" -> pin (webcover.h) */
+    char *name;    /* of the linked item; NULL for a link to a whole group */
+    char *path;    /* linked file or folder inside that item, or NULL */
+    json_t *items; /* the covered items: "BY/NAME" -> pin (webcover.h) */
+    /* Those that were removed, while `undo` can restore them:
+     * "BY/NAME" -> [copy key, deadline in seconds since 1970]. */
+    json_t *removed;
     json_t *record;  /* of the files that it gives (webrecord.h) */
     json_t *uploads; /* guests' files that no version has had yet (likewise) */
     json_t *guests;  /* [address, bytes, time] for each, most recent first */

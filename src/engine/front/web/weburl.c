@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/front/web/webcover.h"
 #include "engine/front/web/webhome.h"
 #include "engine/front/web/weblinktypes.h"
 #include "engine/front/web/weblisten.h"
@@ -359,7 +360,8 @@ void weburl_add_status(struct core *c, struct rows *list)
     {
         const struct group *g = group_find_id(c, l->group_id);
 
-        if (l->breakage.text != NULL && !l->is_for_player && g != NULL) {
+        if (l->breakage.text != NULL && !l->is_for_player && g != NULL &&
+            !webcover_is_removed(l)) {
             add_entry(list, l, group_name(g));
         }
     }
