@@ -76,7 +76,12 @@ def freed_now(lab: Lab, anna: Client, bob: Client) -> None:
     Album(lab, anna)
     get(bob)
     leave_alone(anna, bob)
-    follow_advice(bob, remove(bob))
+    said = remove(bob)
+    spared = bob.do('trash --empty')
+    check(len(spared) == 20 == len(trashed(bob)), 'without --all, --empty spares a last copy')
+    bob.do('undo')
+    remove(bob)
+    follow_advice(bob, said)
     check(not trashed(bob), 'the command in the answer frees the space')
     bob.refused('undo', 'not_found')
     bob.do('list')  # its last command gives the exit status
@@ -195,6 +200,24 @@ def full_disk(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 @mounts
+def last_copy_on_full_disk(lab: Lab, anna: Client, bob: Client) -> None:
+    with small_disk(lab.path('small'), '24m') as disk:
+        for name in 'last', 'log':
+            publish(anna, name, 0)
+            bob.do('download_file club %s %s/' % (name, disk))
+        leave_alone(anna, bob, 'last')
+        remove(bob, 'last')
+        bob.do('follow club log --into ' + disk)
+        fill(disk)
+        publish(anna, 'log', 1)
+        entry = wait_problem(bob, 'disk_full')
+        check('nowhere else' in entry['message'] and 'old files' not in entry['message']
+              and not entry['command'], 'a last copy is not called old files: %s' % entry)
+        follow_advice(bob, entry['message'])
+        check(not bob.do('trash'), 'its command frees the space')
+
+
+@mounts
 def full_profile(lab: Lab, anna: Client, _: Client) -> None:
     with small_disk(lab.path('cora'), '32m') as disk:
         cora = lab.member('cora', 'club', anna)
@@ -222,7 +245,7 @@ def full_profile(lab: Lab, anna: Client, _: Client) -> None:
 def main() -> None:
     try_namespace()
     run_parts(last_version, freed_now, holder_long_gone, unpublished_edits, edited_last_copy,
-              over_max, full_disk, full_profile)
+              over_max, full_disk, last_copy_on_full_disk, full_profile)
 
 
 run(main)

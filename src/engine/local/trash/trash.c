@@ -129,7 +129,7 @@ static void delete_link(void *open, const char *path, uint64_t size)
 
     (void)size;
     if (entry != NULL && entry->link != NULL) {
-        (void)trash_delete(o, path, TRASH_FOR_EMPTY, NULL);
+        (void)trash_delete(o, path, TRASH_FOR_UNDO, NULL);
     }
 }
 

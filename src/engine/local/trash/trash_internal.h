@@ -99,9 +99,13 @@ struct trash_verdict {
 struct trash_verdict trash_judge(struct open_bin *o, const char *path,
                                  enum proof_rigor rigor);
 
+/* Whether `trash --empty` needs --all to delete the file. */
+bool trash_is_spared(struct trash_verdict verdict);
+
 enum trash_cause {
     TRASH_FOR_AGE,
     TRASH_FOR_SPACE,     /* also thinning */
+    TRASH_FOR_UNDO,      /* `undo` has made the file anew */
     TRASH_FOR_EMPTY,     /* the user has asked */
     TRASH_FOR_EMPTY_ALL, /* the only cause that overrides the rule */
 };

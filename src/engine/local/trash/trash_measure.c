@@ -23,7 +23,7 @@ static void count_file(void *sizes, const char *path, uint64_t size)
         trash_judge(s->open, path, PROOF_BY_MTIME);
 
     s->bytes += size;
-    s->spared += verdict.may_delete ? 0 : size;
+    s->spared += trash_is_spared(verdict) ? size : 0;
     s->archived += verdict.retention == TRASH_ARCHIVED ? size : 0;
     if (s->top == NULL) {
         s->top = mem_strndup(path, strcspn(path, "/"));

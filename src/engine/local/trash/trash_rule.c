@@ -170,14 +170,22 @@ struct trash_verdict trash_judge(struct open_bin *o, const char *path,
                                   period_start(o, entry) + trash_period()};
 }
 
+bool trash_is_spared(struct trash_verdict verdict)
+{
+    return !verdict.may_delete || verdict.retention == TRASH_LAST_COPY;
+}
+
 /* Whether `cause` chooses a file that may be deleted. */
 static bool is_chosen(const struct open_bin *o, struct trash_verdict verdict,
                       enum trash_cause cause)
 {
     const int64_t now = trash_clock_agreed();
 
-    if (cause == TRASH_FOR_EMPTY) {
+    if (cause == TRASH_FOR_UNDO) {
         return true;
+    }
+    if (cause == TRASH_FOR_EMPTY) {
+        return !trash_is_spared(verdict);
     }
     if (verdict.retention == TRASH_LAST_COPY &&
         now < o->bin->time_ms / 1000 + LAST_COPY_S) {

@@ -135,10 +135,11 @@ static char *why_no_room(const struct follow_item *i)
     }
     command =
         status_inline(status_command("trash", "--empty", r->directory, NULL));
-    text = mem_printf(_("%s, of which the trash takes %s; %s frees that space, "
-                        "except for your own edits and files that --keep or a "
-                        "ransomware alarm protects"),
-                      why, units_size(r->trash, trash), command);
+    text =
+        mem_printf(_("%s, of which the trash takes %s; %s frees that space, "
+                     "except for your own edits, last copies, and files that "
+                     "--keep or a ransomware alarm protects"),
+                   why, units_size(r->trash, trash), command);
     free(command);
     free(why);
     return text;

@@ -94,9 +94,8 @@ static char *describe_last_copy(const struct transfer *t, const char *name)
 {
     const enum lastcopy_outcome outcome = t->last_copy.outcome;
     char *path = mem_join(t->record->directory, t->record->file_name);
-    char *remedy = status_inline(
-        status_command("trash", "--empty", path,
-                       outcome == LASTCOPY_EDITS ? "--all" : "", NULL));
+    char *remedy =
+        status_inline(status_command("trash", "--empty", path, "--all", NULL));
     char *text;
 
     switch (outcome) {
@@ -131,9 +130,11 @@ static char *describe_last_copy(const struct transfer *t, const char *name)
         text = mem_printf(
             ngettext(
                 "%s is removed. No other computer is known to have it, so it "
-                "stays in the trash for %d day; %s frees the space now",
+                "stays in the trash for %d day; %s deletes it for good, "
+                "with its older files",
                 "%s is removed. No other computer is known to have it, so it "
-                "stays in the trash for %d days; %s frees the space now",
+                "stays in the trash for %d days; %s deletes it for good, "
+                "with its older files",
                 TRASH_LAST_COPY_DAYS),
             name, TRASH_LAST_COPY_DAYS, remedy);
     }
