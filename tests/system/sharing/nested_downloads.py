@@ -3,9 +3,23 @@
 """A folder is published without the downloads in it."""
 import os
 
-from clientlib import Lab, check, run, wait_for
+from clientlib import Client, Lab, check, run, wait_for
 from placelib import fill
 from publishlib import contents, wait_listed
+
+
+def clear(lab: Lab, anna: Client, bob: Client, top: str) -> None:
+    anna.do('unfollow club')
+    bob.do('upload_file %s club' % fill(lab.path('apart'), {'d.jpg': 60}))
+    anna.do('download_file club apart %s/' % lab.path('elsewhere'))
+    for name in 'trip', 'note', 'apart':
+        anna.do('stop_share club ' + name)
+    anna.do('clear')
+    check(anna.transfer('apart') is None, 'clear forgets a download outside the folder')
+    anna.do('upload_file %s club' % top)
+    check(contents(bob, 'anna-all').keys() == {'a.jpg', 'new.jpg'}, 'and hands it none')
+    for name in 'trip', 'note':
+        anna.do('resume club ' + name)
 
 
 def main() -> None:
@@ -32,6 +46,8 @@ def main() -> None:
         check(wait_listed(bob, 'anna-all', 'new.jpg') == {'a.jpg': 10, 'new.jpg': 50},
               'a watch leaves out what a rule brings')
         wait_for(lambda: 'later (a download)' in anna.log(), 'its notice')
+
+        clear(lab, anna, bob, top)
 
         with open(top + '/in/note', 'w') as f:
             f.write('my own note')

@@ -29,7 +29,9 @@
 #include "engine/sync/pending/pending_control.h"
 #include "engine/sync/oldversion/oldversion_access.h"
 #include "engine/sync/location/location_monitor.h"
+#include "engine/sync/mirror/published_folders.h"
 #include "engine/sync/share/sharecmd.h"
+#include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_choice.h"
@@ -705,24 +707,93 @@ static void on_cleared(void *arg)
     task_end(arg, 0, r->command->text);
 }
 
-void itemcmd_clear(struct core *c, const struct command *command)
+struct clear_task {
+    struct task task;
+    struct published_folders *folders;
+    /* The directories of finished downloads, and those of them that lie outside
+     * all `folders`. */
+    struct map *directories, *outside;
+};
+
+static void clear_task_free(void *task)
 {
+    struct clear_task *k = task;
+
+    published_folders_free(k->folders);
+    map_free(k->directories, free);
+    map_free(k->outside, NULL);
+}
+
+static const struct task_type clear_task_type = {
+    .size = sizeof(struct clear_task), .clear = clear_task_free};
+
+/* Only its row keeps such a download out of a folder that contains it. */
+static bool may_be_exposed(const struct clear_task *k,
+                           const struct index_row *row)
+{
+    return k->folders != NULL && sharing_is_download(row) &&
+           (!row->is_away || row->is_unmounted);
+}
+
+static void find_outside(void *task)
+{
+    struct clear_task *k = task;
+    const char *directory;
+    size_t cursor = 0;
+
+    while ((directory = map_next(k->directories, &cursor, NULL, NULL)) !=
+           NULL) {
+        if (published_folders_find(k->folders, directory) == NULL) {
+            (void)map_put_text(k->outside, directory, k);
+        }
+    }
+}
+
+static char *describe_cleared(unsigned count, unsigned kept)
+{
+    char *first =
+        mem_printf(ngettext("%u file is forgotten; its data stays",
+                            "%u files are forgotten; their data stays", count),
+                   count);
+    char *text;
+
+    if (kept == 0) {
+        return first;
+    }
+    text =
+        mem_printf(ngettext("%s. %u download is not, since the folder that "
+                            "contains it would publish it",
+                            "%s. %u downloads are not, since the folder that "
+                            "contains them would publish them",
+                            kept),
+                   first, kept);
+    free(first);
+    return text;
+}
+
+static void forget_finished(void *task)
+{
+    struct clear_task *k = task;
+    struct task *r = &k->task;
+    struct core *c = r->core;
     struct index_row *row;
     size_t cursor = 0;
-    unsigned count = pending_control_clear(c);
-    struct task *r = task_new(c, command, &task_stateless);
+    unsigned count = pending_control_clear(c), kept = 0;
 
     while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
-        if (is_finished(c, row)) {
+        if (!is_finished(c, row)) {
+            continue;
+        }
+        if (may_be_exposed(k, row) &&
+            map_get_text(k->outside, row->directory) == NULL) {
+            kept++;
+        } else {
             transfer_pool_forget(c, row, 0);
             count++;
         }
     }
     free(r->command->text);
-    r->command->text =
-        mem_printf(ngettext("%u file is forgotten; its data stays",
-                            "%u files are forgotten; their data stays", count),
-                   count);
+    r->command->text = describe_cleared(count, kept);
     task_commit(r, NULL);
     /* In their lane, so that the answer follows the removals. */
     disk_submit(c->port, &(struct disk_job){.work = no_work,
@@ -730,6 +801,28 @@ void itemcmd_clear(struct core *c, const struct command *command)
                                             .arg = r,
                                             .lane = profile_db(c->profile),
                                             .class = DISK_NORMAL});
+}
+
+void itemcmd_clear(struct core *c, const struct command *command)
+{
+    struct clear_task *k = task_new(c, command, &clear_task_type);
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    k->folders = published_folders_list(c);
+    k->directories = map_new();
+    k->outside = map_new();
+    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
+        if (may_be_exposed(k, row) && is_finished(c, row)) {
+            free(map_put_text(k->directories, row->directory,
+                              mem_strdup(row->directory)));
+        }
+    }
+    if (map_count(k->directories) > 0) {
+        task_read(&k->task, DISK_NORMAL, find_outside, forget_finished);
+    } else {
+        forget_finished(k);
+    }
 }
 
 /* ---- Peers, by order of the user --------------------------------------- */
