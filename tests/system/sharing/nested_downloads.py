@@ -22,6 +22,18 @@ def clear(lab: Lab, anna: Client, bob: Client, top: str) -> None:
         anna.do('resume club ' + name)
 
 
+def old_version(lab: Lab, anna: Client, top: str) -> None:
+    before = os.listdir(top)
+    get = 'download_file club trip --version ' + anna.transfer('trip')['hash']
+    path = anna.do(get)[0]['path']
+    check(os.path.dirname(path) == anna.home and os.listdir(top) == before,
+          'an old version is not built inside the folder')
+    anna.do('serve %s club' % anna.home)
+    check('name a destination' in anna.refused(get, 'invalid'), 'nor in a served directory')
+    anna.do('%s %s' % (get, lab.path('past')))
+    anna.do('unserve %s club' % anna.home)
+
+
 def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -48,6 +60,7 @@ def main() -> None:
         wait_for(lambda: 'later (a download)' in anna.log(), 'its notice')
 
         clear(lab, anna, bob, top)
+        old_version(lab, anna, top)
 
         with open(top + '/in/note', 'w') as f:
             f.write('my own note')

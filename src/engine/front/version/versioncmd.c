@@ -19,6 +19,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/provenance.h"
+#include "engine/sync/mirror/published_folders.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/pending/inquiry.h"
 #include "engine/sync/pending/word_check.h"
@@ -321,6 +322,8 @@ static void submit(void *query)
     } else if (j->command->kind == COMMAND_REVERT) {
         versionjob_lock(j, on_locked);
     } else if (j->command->kind == COMMAND_DOWNLOAD_FILE) {
+        published_folders_free(j->published);
+        j->published = published_folders_list(j->task.core);
         task_write(&j->task, DISK_BULK, work, on_worked);
     } else {
         task_read(&j->task, DISK_BULK, work, on_worked);

@@ -13,6 +13,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/versionfiles.h"
+#include "engine/sync/mirror/published_folders.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "msgq/command.h"
 #include "util/clock.h"
@@ -215,6 +216,7 @@ void versionjob_close(struct versionjob *j)
     item_record_free(j->copy);
     versionfiles_free(j->files);
     versionpast_free(j->past);
+    published_folders_free(j->published);
     revert_close(&j->revert);
     rows_close(&j->rows);
     rules_free(j->ignore.rules);

@@ -60,6 +60,9 @@ struct versionjob {
     const struct version *version; /* the one the command names, or NULL */
     struct manifest *manifest;     /* of `version` */
 
+    /* Used by `get --version` without a destination; may be NULL. */
+    struct published_folders *published;
+
     /* Used by `revert`. */
     struct copylock lock, staging;
     task_fn *on_locked;

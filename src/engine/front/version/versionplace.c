@@ -15,6 +15,7 @@
 #include "engine/local/selection/selection.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/checkout.h"
+#include "engine/sync/mirror/published_folders.h"
 #include "engine/sync/transfer/transfer_names.h"
 #include "msgq/command.h"
 #include "util/bitfield.h"
@@ -85,17 +86,25 @@ static bool lies_in(const char *directory, const struct item_record *copy)
     return result;
 }
 
-/* Beside a served file it would be published. */
+/* An old version is no download, so a folder around it would publish it. */
 static int choose_place(struct versionjob *j, struct item_record *r)
 {
-    const char *name = naming_usual(r->manifest);
+    const char *name = naming_usual(r->manifest), *folder;
 
     r->directory = downloadcmd_split(j->command->path, &name);
     if (!command_has(j->command, COMMAND_OPTION_USUAL_PLACE)) {
         r->file_name = mem_strdup(name);
-    } else if (j->copy != NULL && !j->is_served) {
+    } else if (j->copy != NULL &&
+               published_folders_find(j->published, j->copy->directory) ==
+                   NULL) {
         mem_set_string(&r->directory, j->copy->directory);
         name_by_date(r, j->copy->file_name);
+    } else if ((folder = published_folders_find(j->published, r->directory)) !=
+               NULL) {
+        return err_set(
+            &j->err, P2P_EINVAL,
+            _("the old version would be published with %s; name a destination"),
+            folder);
     } else {
         name_by_date(r, name);
     }
