@@ -60,7 +60,7 @@ def changes(lab: Lab, anna: Client, bob: Client) -> None:
         run_command(anna, advice)
         anna.do('wait club album')
         check(tree(bob.home + '/album') == tree(str(top)), 'then Bob has it all')
-    save(top, 'draft.tmp', '.1.jpg.swp', 'Thumbs.db', 'new/.DS_Store')
+    save(top, '1.jpg~', '.1.jpg.swp', 'Thumbs.db', 'new/.DS_Store')
     os.mkfifo(top / 'pipe')
     (top / 'outside').symlink_to(lab.dir)
     anna.do('wait club album')
@@ -147,6 +147,45 @@ def download_inside(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('wait club album')
 
 
+def temporary_names(lab: Lab, anna: Client, bob: Client) -> None:
+    top = start(lab, anna, bob, 'share %s club --watch')
+    (top / '.p2pignore').write_text('/diary.txt\n/mail.db\n')
+    anna.do('share %s club' % top)
+    (top / 'mail.db').write_bytes(b'SQLite format 3\0')
+    save(top, 'diary.txt', 'diary.txt~', '1.jpg~', 'room1.temp', 'lost.txt~')
+    advice = fails(anna, 'room1.temp', 'lost.txt~')
+    check('diary' not in advice and '1.jpg' not in advice, 'backups are excused: ' + advice)
+    (top / 'diary.txt~').unlink()
+    run_command(anna, advice)
+    anna.do('unwatch club album')
+    save(top, 'mail.db-wal')
+    anna.do('wait club album')
+    check('room1.temp' in tree(bob.home + '/album'), 'the advice publishes it')
+
+
+def unlisted_download(lab: Lab, anna: Client, bob: Client) -> None:
+    top = start(lab, anna, bob)
+    theirs = Path(lab.path('theirs'))
+    save(theirs, 'moved.pdf', 'ignored/a', 'shared.pdf')
+    names = os.listdir(theirs)
+    for name in names:
+        bob.do('share %s club' % (theirs / name))
+        anna.do('get club %s %s/' % (name, top))
+    anna.do('wait club album')
+    anna.stop()  # so that she misses the notices
+    for name in names:
+        bob.do('unpublish club ' + name)
+    anna.start()
+    check('forget' not in fails(anna, *names), 'forget is not advised')
+    (top / 'moved.pdf').rename(lab.path('moved.pdf'))
+    anna.do('share %s club' % (top / 'shared.pdf'))
+    run_command(anna, fails(anna, 'shared.pdf'))
+    advice = fails(anna, 'ignored')
+    add_lines(advice)
+    run_command(anna, advice)
+    anna.do('wait club album')
+
+
 def kept(lab: Lab, anna: Client, bob: Client) -> None:
     top = start(lab, anna, bob)
     laptop = lab.client('laptop')
@@ -186,8 +225,12 @@ def served(lab: Lab, anna: Client, bob: Client) -> None:
     if not restart_without_privileges(anna):
         return
     top = start(lab, anna, bob, 'serve %s club')
-    save(top, '.hidden', 'a.tmp')
+    save(top, '.hidden', '1.jpg~')
     (top / 'link').symlink_to('1.jpg')
+    anna.do('wait club 1.jpg')
+    save(top, 'room1.temp')
+    fails(anna, 'room1.temp', 'rename', line='wait club 1.jpg')
+    (top / 'room1.temp').rename(top / 'room1.txt')
     anna.do('wait club 1.jpg')
     os.close(os.open(top / 'locked', os.O_CREAT | os.O_WRONLY, 0))
     add_lines(fails(anna, 'locked', line='wait club 1.jpg'))
@@ -223,8 +266,8 @@ def first_share() -> None:
 
 
 def main() -> None:
-    run_parts(changes, during_the_wait, private, lost_patterns, download_inside, kept, unreadable,
-              served)
+    run_parts(changes, during_the_wait, private, lost_patterns, download_inside, temporary_names,
+              unlisted_download, kept, unreadable, served)
     first_share()
 
 

@@ -68,7 +68,7 @@ def is_private(path: str) -> bool:
 
 
 def is_excused(path: str) -> bool:
-    return path.startswith('private') or path.endswith('.tmp') or path == 'Thumbs.db'
+    return path.startswith('private') or path == 'Thumbs.db'
 
 
 class Computer:

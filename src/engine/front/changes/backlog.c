@@ -23,6 +23,7 @@
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/pending/original.h"
+#include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "msgq/status.h"
 #include "net/loop.h"
@@ -341,15 +342,17 @@ static void refuse_unshared(struct flush *f)
     struct unshared *u = &f->unshared;
     const uint32_t *n = u->counting.totals;
     const bool is_busy =
+        u->counting.total > 0 &&
         n[LEFTOUT_BUSY] + n[LEFTOUT_ARRIVING] == u->counting.total;
     const bool is_single = u->place != NULL && strcmp(u->place, u->top) != 0;
     char *share =
         u->place != NULL
             ? status_command("share", u->place, f->task.command->group, NULL)
             : NULL;
-    char *advice = omission_advise(
-        &u->counting,
-        (struct omission_place){is_single ? NULL : u->top, share});
+    const struct omission_place place = {is_single ? NULL : u->top, share};
+    char *advice = u->counting.total > 0
+                       ? omission_advise(&u->counting, place)
+                       : omission_advise_unlisted(&u->unlisted, place);
 
     free(share);
     refuse(f, is_busy ? P2P_EBUSY : P2P_EINVAL, is_single ? u->place : u->top,
@@ -363,12 +366,34 @@ static void compare_work(void *flush)
     unshared_scan(&f->unshared, &f->task.is_stopped);
 }
 
+static void compare_done(void *flush);
+
+static void on_download_list(void *flush, int code, const char *text,
+                             const struct catalog *list)
+{
+    struct flush *f = flush;
+
+    (void)
+        code; /* without a list, nothing shows that the item is in the group */
+    (void)text;
+    if (task_resume(&f->task, 0, NULL)) {
+        unshared_check_group(&f->unshared, list);
+        compare_done(f);
+    }
+}
+
 static void compare_done(void *flush)
 {
     struct flush *f = flush;
     struct unshared *u = &f->unshared;
+    const bool is_incomplete = u->counting.total + u->unlisted.total > 0;
 
-    if (f->hash == NULL || u->counting.total > 0) {
+    if (unshared_next_group(u) != NULL) {
+        filelist_ask_known(f->task.core->files, unshared_next_group(u),
+                           FILELIST_HELD, on_download_list, f);
+        return;
+    }
+    if (f->hash == NULL || is_incomplete) {
         core_warn_left_out(f->task.core, f->task.command->request,
                            f->task.command->group, &u->all);
     }
@@ -377,7 +402,7 @@ static void compare_done(void *flush)
                mem_printf(_("%s. If you have moved it, share its new path; if "
                             "it is gone, 'forget' it."),
                           u->err.text));
-    } else if (u->counting.total > 0) {
+    } else if (is_incomplete) {
         refuse_unshared(f);
     } else {
         await_copies(f);
@@ -411,7 +436,8 @@ static void check_served(struct flush *f, const struct mirror *s)
         refuse(f, P2P_EINVAL, mirror_directory(s), mem_strdup(b.reason));
         return;
     }
-    unshared_open_served(&f->unshared, f->task.core, mirror_directory(s));
+    unshared_open_served(&f->unshared, f->task.core, mirror_group(s),
+                         mirror_directory(s));
     task_read(&f->task, DISK_BULK, compare_work, compare_done);
 }
 

@@ -4,13 +4,16 @@
 #include "engine/front/changes/unshared.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "engine/core/state/core.h"
+#include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/exclusion.h"
+#include "engine/local/disk/sidecar.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/hash_reuse.h"
@@ -19,15 +22,20 @@
 #include "engine/local/store/itemrecord.h"
 #include "engine/sync/mirror/stat_compare.h"
 #include "engine/sync/share/sharing.h"
+#include "util/fd.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/name_escape.h"
 
-/* A downloaded folder, which may lie inside the one that is scanned. */
+/* A download, which may lie inside the folder that is scanned. */
 struct unshared_download {
+    struct unshared_download *next; /* with the same file name */
+    struct unshared_download *next_unchecked;
     struct index_key row;
-    char *path;
+    bool is_directory;
+    char *path, *group, *by, *name;
+    char *inner_path; /* in the folder; NULL until the scan has excused it */
 };
 
 /* A scan of the folder, or of a download inside it. */
@@ -35,6 +43,7 @@ struct unshared_pass {
     struct unshared *u;
     struct rules *outer; /* the folder's rules; NULL when it is the folder */
     const char *prefix;  /* the download's path in the folder */
+    const struct hash_reuse *item; /* its version; NULL if it is served */
 };
 
 static void compare(struct unshared_pass *p, struct index_key row);
@@ -63,16 +72,79 @@ static bool is_directory(const struct unshared *u, const char *path)
     return stat_entry(u, path, &status) && S_ISDIR(status.st_mode);
 }
 
+/* Returns the path of the file that `path` is the ~ backup of, or NULL; free().
+ */
+static char *backup_source(const char *path)
+{
+    const size_t length = strlen(path);
+
+    return strlen(last_name(path)) > 1 && path[length - 1] == '~'
+               ? mem_strndup(path, length - 1)
+               : NULL;
+}
+
+/* Returns the path of the database that `path` is a journal of, or NULL;
+ * free(). */
+static char *journal_database(const struct unshared *u, const char *path)
+{
+    const size_t stem = sidecar_stem(path);
+    const int dir = path[stem] != '\0'
+                        ? open(u->top, O_PATH | O_DIRECTORY | O_CLOEXEC)
+                        : -1;
+    const bool is_journal = dir >= 0 && sidecar_has_database(dir, path);
+
+    fd_close(dir);
+    return is_journal ? mem_strndup(path, stem) : NULL;
+}
+
+/* A line that ignores a file also covers its backup and its journals. */
+static bool is_ignored(const struct unshared *u, struct rules *rules,
+                       const char *path)
+{
+    const bool is_folder = is_directory(u, path);
+    char *main_file;
+    bool result;
+
+    if (rules == NULL || rules_is_listed(rules, path, is_folder)) {
+        return rules != NULL;
+    }
+    main_file = backup_source(path);
+    main_file = main_file != NULL ? main_file : journal_database(u, path);
+    result = !is_folder && main_file != NULL &&
+             rules_is_listed(rules, main_file, false);
+    free(main_file);
+    return result;
+}
+
+/* Whether `path`, which is relative to the item of `p`, is the unpublished
+ * backup of a published file. A served file that is not published makes `wait`
+ * fail by itself. */
+static bool is_backup(const struct unshared_pass *p, const char *path)
+{
+    char *source = backup_source(path);
+    struct stat status;
+    bool result = false;
+
+    if (source != NULL && p->item != NULL) {
+        result =
+            hash_reuse_has(p->item, source) && !hash_reuse_has(p->item, path);
+    } else if (source != NULL) {
+        result = stat_entry(p->u, source, &status) && S_ISREG(status.st_mode);
+    }
+    free(source);
+    return result;
+}
+
 /* `rules` is NULL if no line may excuse the entry. */
 static struct omission_facts examine(const struct unshared *u,
                                      struct rules *rules, const char *path)
 {
-    const bool is_folder = is_directory(u, path);
+    const char *name = last_name(path);
 
-    return (struct omission_facts){
-        .is_listed = rules != NULL && rules_is_listed(rules, path, is_folder),
-        .is_temporary = !is_folder && exclusion_is_transient(last_name(path)),
-        .is_served = u->place == NULL};
+    return (struct omission_facts){.is_listed = is_ignored(u, rules, path),
+                                   .is_temporary = *name != '.' &&
+                                                   exclusion_is_transient(name),
+                                   .is_served = u->place == NULL};
 }
 
 /* An entry is listed once, and not below a directory that counts. */
@@ -97,35 +169,53 @@ static void add(struct unshared *u, const char *path, enum leftout_cause cause,
     free(printable);
 }
 
-static void judge(struct unshared *u, struct rules *rules, const char *path,
-                  enum leftout_cause cause)
+static void judge(const struct unshared_pass *p, struct rules *rules,
+                  const char *path, enum leftout_cause cause)
 {
+    struct unshared *u = p->u;
     /* Such a directory has only entries that have a cause of their own. */
     const bool is_bare = cause == LEFTOUT_IGNORED && is_directory(u, path) &&
                          rules_ask_empty(rules, path) != LEFTOUT_NONE;
+    struct omission_facts facts = examine(u, rules, path);
 
-    add(u, path, cause,
-        !is_bare && omission_counts(cause, examine(u, rules, path)));
+    facts.is_backup = is_backup(p, path) && !is_directory(u, path);
+    add(u, path, cause, !is_bare && omission_counts(cause, facts));
 }
 
-/* ---- Downloads inside the folder ------------------------------------------
- */
+/* ---- Downloads inside the folder ----------------------------------------- */
 
-static const struct unshared_download *find_download(const struct unshared *u,
-                                                     const char *path)
+static struct unshared_download *find_download(const struct unshared *u,
+                                               const char *path)
 {
+    struct unshared_download *d = map_get_text(u->inner, last_name(path));
     struct stat here, there;
 
-    for (size_t i = 0; i < u->inner_count; i++) {
-        const struct unshared_download *d = &u->inner[i];
-
-        if (strcmp(last_name(d->path), last_name(path)) == 0 &&
-            stat_entry(u, path, &here) && stat(d->path, &there) == 0 &&
+    for (; d != NULL; d = d->next) {
+        if (stat_entry(u, path, &here) && stat(d->path, &there) == 0 &&
             here.st_dev == there.st_dev && here.st_ino == there.st_ino) {
-            return d;
+            break;
         }
     }
-    return NULL;
+    return d;
+}
+
+/* Queue the download that is at `path` or contains it for
+ * unshared_check_group(). */
+static void note_excused(struct unshared *u, const char *path)
+{
+    struct unshared_download *d = NULL;
+    char *part = mem_strdup(path), *slash;
+
+    while ((d = find_download(u, part)) == NULL &&
+           (slash = strrchr(part, '/')) != NULL) {
+        *slash = '\0';
+    }
+    if (d != NULL && d->inner_path == NULL) {
+        d->inner_path = mem_strdup(part);
+        d->next_unchecked = u->unchecked;
+        u->unchecked = d;
+    }
+    free(part);
 }
 
 /* The rules leave out a downloaded folder as a whole, with whatever the user
@@ -136,8 +226,12 @@ static void enter_download(struct unshared *u, struct rules *rules,
     const struct unshared_download *d = find_download(u, path);
 
     add(u, path, LEFTOUT_DOWNLOAD, false);
-    if (d != NULL) {
-        compare(&(struct unshared_pass){u, rules, path}, d->row);
+    if (!is_ignored(u, rules, path)) {
+        note_excused(u, path);
+    }
+    if (d != NULL && d->is_directory && u->place != NULL) {
+        compare(&(struct unshared_pass){.u = u, .outer = rules, .prefix = path},
+                d->row);
     }
 }
 
@@ -149,6 +243,7 @@ static void add_inner(const struct unshared_pass *p, struct rules *own,
     struct omission_facts facts = examine(p->u, p->outer, full);
 
     facts.is_listed |= rules_is_listed(own, path, is_directory(p->u, full));
+    facts.is_backup = is_backup(p, path) && !is_directory(p->u, full);
     if (omission_counts(cause, facts)) {
         add(p->u, full, LEFTOUT_DOWNLOAD, true);
     }
@@ -167,7 +262,7 @@ static void on_left_out(void *arg, struct rules *rules, const char *path,
     } else if (cause == LEFTOUT_DOWNLOAD) {
         enter_download(p->u, rules, path);
     } else {
-        judge(p->u, rules, path, cause);
+        judge(p, rules, path, cause);
     }
 }
 
@@ -204,7 +299,7 @@ static bool is_forbidden(const struct unshared *u, const char *path)
 
 /* The comparison takes every published path, so the rules are asked whether
  * they would hold back its change. */
-static void add_own_change(struct unshared *u, struct rules *rules,
+static void add_own_change(const struct unshared_pass *p, struct rules *rules,
                            const char *path, enum change_kind kind)
 {
     const enum leftout_cause held =
@@ -213,10 +308,10 @@ static void add_own_change(struct unshared *u, struct rules *rules,
             : LEFTOUT_NONE;
 
     if (held == LEFTOUT_STILL_PUBLISHED) {
-        judge(u, rules, path, held);
+        judge(p, rules, path, held);
     } else {
-        judge(u, NULL, path,
-              is_forbidden(u, path) ? LEFTOUT_PERMISSION : u->cause);
+        judge(p, kind == CHANGE_NEW ? rules : NULL, path,
+              is_forbidden(p->u, path) ? LEFTOUT_PERMISSION : p->u->cause);
     }
 }
 
@@ -234,12 +329,12 @@ static void add_change(const struct unshared_pass *p,
                       hidden > 0 ? LEFTOUT_TEMPORARY : LEFTOUT_UNWATCHED);
         }
     } else if (hidden > 0) {
-        judge(p->u, NULL, path, LEFTOUT_TEMPORARY);
+        judge(p, rules, path, LEFTOUT_TEMPORARY);
     } else {
-        add_own_change(p->u, rules, path, x->kind);
+        add_own_change(p, rules, path, x->kind);
     }
     if (p->outer == NULL && x->from != NULL) {
-        judge(p->u, NULL, x->from, p->u->cause);
+        judge(p, NULL, x->from, p->u->cause);
     }
     free(path);
 }
@@ -273,7 +368,7 @@ static void add_reported(struct unshared *u)
         if (x->cause == LEFTOUT_BUSY || x->cause == LEFTOUT_MOVED ||
             x->cause == LEFTOUT_ARRIVING || x->cause == LEFTOUT_DECAYED ||
             x->cause == LEFTOUT_UNREADABLE) {
-            judge(u, NULL, x->path, x->cause);
+            add(u, x->path, x->cause, true);
         }
     }
 }
@@ -292,13 +387,15 @@ static void compare(struct unshared_pass *p, struct index_key row)
                                  .arg = p};
 
     rows_init(&rows, ROWS_CHANGES);
+    p->item = item;
     if (item == NULL) {
         (void)err_set(&e, P2P_EIO, _("cannot read %s"), "profile.db");
     } else if (stat_compare_run(&s, item, &e) == 0 && rows.count > 0) {
         add_changes(p, item, &rows);
     }
     if (e.code != 0 && p->outer != NULL) {
-        judge(u, p->outer, p->prefix, LEFTOUT_DOWNLOAD);
+        add(u, p->prefix, LEFTOUT_DOWNLOAD,
+            !is_ignored(u, p->outer, p->prefix));
     } else if (e.code != 0) {
         u->err = e;
     }
@@ -306,15 +403,34 @@ static void compare(struct unshared_pass *p, struct index_key row)
     hash_reuse_free(item);
 }
 
+/* `serve` gives all temporary names one cause, also junk and the partial data
+ * of downloads. */
+static enum leftout_cause served_cause(struct rules *rules,
+                                       const struct leftout_entry *x)
+{
+    const enum leftout_cause other = x->cause == LEFTOUT_TEMPORARY
+                                         ? rules_ask_path(rules, x->path)
+                                         : LEFTOUT_NONE;
+
+    return other == LEFTOUT_LITTER || other == LEFTOUT_DOWNLOAD ? other
+                                                                : x->cause;
+}
+
 /* `serve` has just scanned the directory. */
 static void judge_served(struct unshared *u)
 {
     struct rules *rules = rules_load(
-        u->top, &(struct rules_setup){.db = u->db, .hidden = HIDDEN_NONE});
+        u->top, &(struct rules_setup){.db = u->db, .downloads = u->downloads});
 
     for (size_t i = 0; i < u->reported.count; i++) {
-        judge(u, rules, u->reported.entries[i].path,
-              u->reported.entries[i].cause);
+        const struct leftout_entry *x = &u->reported.entries[i];
+
+        if (x->cause == LEFTOUT_DOWNLOAD) {
+            enter_download(u, rules, x->path);
+        } else {
+            judge(&(struct unshared_pass){.u = u}, rules, x->path,
+                  served_cause(rules, x));
+        }
     }
     rules_free(rules);
 }
@@ -332,39 +448,94 @@ void unshared_scan(struct unshared *u, const atomic_bool *cancel)
 
 /* ---- On the loop --------------------------------------------------------- */
 
-void unshared_open_served(struct unshared *u, struct core *c, const char *top)
+static void list_downloads(struct unshared *u, const struct core *c)
+{
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    u->inner = map_new();
+    while ((row = index_next_copy(c->index, NULL, &cursor)) != NULL) {
+        struct unshared_download *d;
+
+        if (!sharing_is_download(row)) {
+            continue;
+        }
+        d = mem_alloc(sizeof *d);
+        *d = (struct unshared_download){
+            .row = row->key,
+            .is_directory = row->is_directory,
+            .path = mem_join(row->directory, row->file_name),
+            .group = mem_strdup(row->group),
+            .by = mem_strdup(row->by),
+            .name = mem_strdup(row->name)};
+        d->next = map_put_text(u->inner, row->file_name, d);
+    }
+}
+
+static void free_downloads(void *first)
+{
+    for (struct unshared_download *d = first, *next; d != NULL; d = next) {
+        next = d->next;
+        free(d->path);
+        free(d->group);
+        free(d->by);
+        free(d->name);
+        free(d->inner_path);
+        free(d);
+    }
+}
+
+const char *unshared_next_group(const struct unshared *u)
+{
+    return u->unchecked != NULL ? u->unchecked->group : NULL;
+}
+
+static bool is_in_list(const struct catalog *list,
+                       const struct unshared_download *d)
+{
+    const struct catalog_file *f =
+        list != NULL ? catalog_named(list, d->name) : NULL;
+
+    while (f != NULL && strcmp(f->by, d->by) != 0) {
+        f = catalog_next_named(f);
+    }
+    return f != NULL;
+}
+
+void unshared_check_group(struct unshared *u, const struct catalog *list)
+{
+    const char *group = unshared_next_group(u);
+    struct unshared_download **link = &u->unchecked, *d;
+
+    while ((d = *link) != NULL) {
+        if (strcmp(d->group, group) != 0) {
+            link = &d->next_unchecked;
+            continue;
+        }
+        *link = d->next_unchecked;
+        if (!is_in_list(list, d)) {
+            leftout_add(&u->unlisted, d->inner_path, LEFTOUT_DOWNLOAD);
+        }
+    }
+}
+
+void unshared_open_served(struct unshared *u, struct core *c, const char *group,
+                          const char *top)
 {
     u->db = profile_db(c->profile);
     u->top = mem_strdup(top);
     u->named = map_new();
-}
-
-static void list_downloads(struct unshared *u, const struct core *c)
-{
-    const struct index_row *row;
-    size_t cursor = 0, room = 0;
-
-    while ((row = index_next_copy(c->index, NULL, &cursor)) != NULL) {
-        if (!row->is_directory || !sharing_is_download(row)) {
-            continue;
-        }
-        if (u->inner_count == room) {
-            room = 2 * room + 8;
-            u->inner = mem_resize(u->inner, room, sizeof *u->inner);
-        }
-        u->inner[u->inner_count++] = (struct unshared_download){
-            row->key, mem_join(row->directory, row->file_name)};
-    }
+    u->downloads = sharing_list_downloads(c, group);
+    list_downloads(u, c);
 }
 
 void unshared_open(struct unshared *u, struct core *c,
                    const struct index_row *row)
 {
     u->place = mem_join(row->directory, row->file_name);
-    unshared_open_served(u, c, row->is_directory ? u->place : row->directory);
+    unshared_open_served(u, c, row->group,
+                         row->is_directory ? u->place : row->directory);
     u->row = row->key;
-    u->downloads = sharing_list_downloads(c, row->group);
-    list_downloads(u, c);
 }
 
 void unshared_close(struct unshared *u)
@@ -372,10 +543,8 @@ void unshared_close(struct unshared *u)
     leftout_close(&u->reported);
     leftout_close(&u->all);
     leftout_close(&u->counting);
-    for (size_t i = 0; i < u->inner_count; i++) {
-        free(u->inner[i].path);
-    }
-    free(u->inner);
+    leftout_close(&u->unlisted);
+    map_free(u->inner, free_downloads);
     free(u->top);
     free(u->place);
     free(u->downloads);

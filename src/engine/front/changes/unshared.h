@@ -11,6 +11,7 @@
 #include "msgq/leftout.h"
 #include "util/err.h"
 
+struct catalog;
 struct core;
 
 struct unshared {
@@ -21,8 +22,9 @@ struct unshared {
     /* Results. */
     struct leftout all; /* absolute paths */
     struct leftout
-        counting;   /* those that make `wait` fail; relative to `top` */
-    struct err err; /* the folder could not be scanned */
+        counting; /* those that make `wait` fail; relative to `top` */
+    struct leftout unlisted; /* downloads that make it fail, likewise */
+    struct err err;          /* the folder could not be scanned */
 
     /* These may be read. */
     char *top;   /* the folder, or the directory of a single file */
@@ -32,8 +34,10 @@ struct unshared {
     struct profiledb *db;
     struct index_key row;
     char *downloads;
-    struct unshared_download *inner;
-    size_t inner_count;
+    struct map *inner; /* all downloads, by file name */
+    /* The downloads that the scan has excused and whose items are not checked
+     * yet. */
+    struct unshared_download *unchecked;
     struct map *named;
     const atomic_bool *cancel;
 };
@@ -41,10 +45,18 @@ struct unshared {
 /* Prepare to scan the copy of `row`, or the served directory `top`. */
 void unshared_open(struct unshared *u, struct core *c,
                    const struct index_row *row);
-void unshared_open_served(struct unshared *u, struct core *c, const char *top);
+void unshared_open_served(struct unshared *u, struct core *c, const char *group,
+                          const char *top);
 void unshared_close(struct unshared *u); /* also a zeroed struct */
 
 /* Fill in the results. Blocks. */
 void unshared_scan(struct unshared *u, const atomic_bool *cancel);
+
+/* A download inside the folder is excused only while its group lists the item.
+ * After the scan, unshared_next_group() names a group whose list is needed, or
+ * returns NULL. unshared_check_group() takes that list, which is NULL if there
+ * is none, and adds to `unlisted`. */
+const char *unshared_next_group(const struct unshared *u);
+void unshared_check_group(struct unshared *u, const struct catalog *list);
 
 #endif /* P2P_ENGINE_UNSHARED_H */

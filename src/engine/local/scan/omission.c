@@ -16,8 +16,9 @@ enum { NAMED_MAX = 10 /* entries of each cause */ };
 
 enum omission_weight {
     COUNTS,
-    UNREAD,           /* it counts, and `share` fails too */
-    UNLESS_TEMPORARY, /* hidden names count, except where `serve` omits them */
+    UNREAD,               /* it counts, and `share` fails too */
+    UNLESS_SERVED_HIDDEN, /* `serve` omits hidden names and journals on purpose
+                           */
     UNLESS_SERVED,
     EXCUSED,
 };
@@ -34,6 +35,7 @@ enum omission_remedy {
     IGNORE_OR_INCLUDE,
     RESTORE_PATTERNS,
     MOVE_OUT,
+    MOVE_OR_SHARE,
 };
 
 /* A present line of a .p2pignore excuses an entry, whatever its cause. */
@@ -77,7 +79,7 @@ static const struct omission_row {
     {LEFTOUT_TAKEN, EXCUSED, NO_REMEDY, NULL}, /* it is not on this disk */
     {LEFTOUT_KEPT, COUNTS, PUBLISH_ALL,
      N_("kept after a deletion or an exclusion")},
-    {LEFTOUT_TEMPORARY, UNLESS_TEMPORARY, IGNORE_OR_PUBLISH, NULL},
+    {LEFTOUT_TEMPORARY, UNLESS_SERVED_HIDDEN, IGNORE_OR_PUBLISH, NULL},
     {LEFTOUT_LITTER, EXCUSED, NO_REMEDY, NULL},
 };
 _Static_assert(sizeof table / sizeof *table == LEFTOUT_CAUSES,
@@ -95,15 +97,15 @@ static const struct omission_row *find_row(enum leftout_cause cause)
 
 bool omission_counts(enum leftout_cause cause, struct omission_facts facts)
 {
-    if (facts.is_listed) {
+    if (facts.is_listed || facts.is_backup) {
         return false;
     }
     switch (find_row(cause)->weight) {
     case COUNTS:
     case UNREAD:
         return true;
-    case UNLESS_TEMPORARY:
-        return !facts.is_temporary && !facts.is_served;
+    case UNLESS_SERVED_HIDDEN:
+        return !facts.is_served || facts.is_temporary;
     case UNLESS_SERVED:
         return !facts.is_served;
     case EXCUSED:
@@ -194,6 +196,9 @@ static char *word_remedy(enum omission_remedy remedy, const char *ignore,
     case IGNORE:
         return mem_strdup(ignore);
     case IGNORE_OR_PUBLISH:
+        if (share == NULL) { /* `serve` never publishes such a name */
+            return mem_printf(_("To publish it, rename it. %s"), ignore);
+        }
         return mem_printf(_("%s To publish it instead, share again without "
                             "changing .p2pignore."),
                           ignore);
@@ -206,6 +211,10 @@ static char *word_remedy(enum omission_remedy remedy, const char *ignore,
                           ignore);
     case MOVE_OUT:
         return mem_printf(_("Copy it out of the download. %s"), ignore);
+    case MOVE_OR_SHARE:
+        return mem_printf(
+            _("Move it out of the folder, or share it by its own path. %s"),
+            ignore);
     case NO_REMEDY:
         break;
     }
@@ -272,5 +281,18 @@ char *omission_advise(struct leftout *l, struct omission_place place)
             append_cause(&out, l, &table[i], place);
         }
     }
+    return take_text(&out);
+}
+
+char *omission_advise_unlisted(struct leftout *l, struct omission_place place)
+{
+    static const struct omission_row row = {
+        LEFTOUT_DOWNLOAD, COUNTS, MOVE_OR_SHARE,
+        N_("a download that its group no longer lists")};
+    struct buf out;
+
+    free(leftout_text(l)); /* sorts the entries */
+    buf_init(&out, SIZE_MAX / 2);
+    append_cause(&out, l, &row, place);
     return take_text(&out);
 }

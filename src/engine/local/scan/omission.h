@@ -11,7 +11,8 @@
 
 struct omission_facts {
     bool is_listed;    /* a present line of a .p2pignore matches it */
-    bool is_temporary; /* it is a file with a temporary name */
+    bool is_backup;    /* an editor's backup of a published file */
+    bool is_temporary; /* its name is temporary, and not hidden */
     bool is_served;    /* it lies in a served directory */
 };
 
@@ -30,5 +31,8 @@ struct omission_place {
  * command or .p2pignore lines that settle them; free(). Paths are relative to
  * the folder. Sorts `l`. */
 char *omission_advise(struct leftout *l, struct omission_place place);
+
+/* The same for downloads whose items have left their groups' lists. */
+char *omission_advise_unlisted(struct leftout *l, struct omission_place place);
 
 #endif /* P2P_ENGINE_OMISSION_H */
