@@ -116,11 +116,12 @@ static void on_done(void *arg, int code, const char *why, struct manifest *m,
 }
 
 static void on_report(void *arg, const char *path, struct leftout *left_out,
-                      uint32_t hidden)
+                      struct leftout *lost, uint32_t hidden)
 {
     struct fixture *f = arg;
     char *text = leftout_text(left_out);
 
+    (void)lost;
     (void)path;
     (void)hidden;
     snprintf(f->left_out, sizeof f->left_out, "%s", text);

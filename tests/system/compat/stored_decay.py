@@ -16,10 +16,10 @@ def main() -> None:
         alice = lab.online('alice')
         wait_for(lambda: 'bit rot' in (alice.transfer('year')['reason'] or ''), 'the upgrade')
         os.chmod(top + '/rots', 0o600)
-        row, = alice.do('upload_file %s club' % top)
-        check([(entry['path'], entry['cause']) for entry in row['left_out']]
-              == [('rots', 'decayed')], 'decay that 0.2 found stays known')
+        refusal = alice.refused('upload_file %s club' % top, 'io')
+        check('except for rots (it has bit rot' in refusal, 'decay that 0.2 found stays known')
         check('1 changed' in alice.log(), 'and an edit that it found is published')
+        alice.do('list')  # its last command gives the exit status
 
 
 enter_namespace()

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from clientlib import Client, check, run, wait_for
 from placelib import enter_namespace, fill
-from publishlib import contents, version
+from publishlib import contents, do_despite_loss, version
 from samplelib import CaseLab, address
 from statuslib import entries
 
@@ -16,7 +16,7 @@ FILES = dict.fromkeys(['a', '.env', '.ssh/key', 'IMG.MOV', 'album/private/x'], 9
 
 
 def sizes(client: Client, top: Path, options: str = '') -> dict[str, int]:
-    client.do('upload_file %s club %s' % (top, options))
+    do_despite_loss(client, 'upload_file %s club %s' % (top, options))
     return {path: size for path, size in contents(client, 'top').items() if 'ignore' not in path}
 
 

@@ -11,6 +11,7 @@ from backloglib import run_parts
 from clientlib import (AS_OTHERS, Client, HomeLab, Lab, check, restart_without_privileges, run,
                        wait_for)
 from placelib import tree
+from publishlib import contents
 
 
 def save(top: Path, *names: str) -> None:
@@ -66,7 +67,7 @@ def changes(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('wait club album')
     (top / '3.jpg').unlink()
     (top / '3.jpg').symlink_to(lab.config)
-    anna.do('share %s club' % top)
+    fails(anna, '3.jpg', line='share %s club' % top)
     fails(anna, '3.jpg')
     bob.do('get club album')
     top.rename(lab.path('moved'))
@@ -221,6 +222,25 @@ def unreadable(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('wait club album')
 
 
+def lost_content(lab: Lab, anna: Client, bob: Client) -> None:
+    top = start(lab, anna, bob)
+    share = 'share %s club' % top
+    save(top, 'films/a', 'films/b', 'diary.txt')
+    anna.do(share)
+    (top.parent / '.p2pignore').write_text('diary.txt\n')
+    os.utime(top / 'diary.txt', (1, 1))
+    anna.do(share)  # the private file still has its published content
+    save(top, 'diary.txt', 'new.jpg')
+    (top / 'films').rename(lab.path('films'))
+    (top / 'films').symlink_to(lab.path('films'))
+    fails(anna, 'films', 'diary.txt', line=share)
+    check('new.jpg' in contents(bob, 'album'), 'the rest is published')
+    advice = fails(anna, 'films', 'diary.txt', line=share)
+    add_lines(advice)
+    run_command(anna, advice)
+    lab.member('cid', 'club', anna).do('get club album')
+
+
 def served(lab: Lab, anna: Client, bob: Client) -> None:
     if not restart_without_privileges(anna):
         return
@@ -267,7 +287,7 @@ def first_share() -> None:
 
 def main() -> None:
     run_parts(changes, during_the_wait, private, lost_patterns, download_inside, temporary_names,
-              unlisted_download, kept, unreadable, served)
+              unlisted_download, kept, unreadable, lost_content, served)
     first_share()
 
 

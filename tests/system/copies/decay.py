@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Decay in an original never replaces the members' good copies, and is repaired from them."""
 import os
+import re
 import shutil
 import subprocess
 
@@ -45,7 +46,13 @@ def edit_unseen(path: str) -> None:
 
 def share(anna: Client, top: str, options: str = '') -> list:
     """What is left out."""
-    row, = anna.do('upload_file %s club %s' % (top, options))
+    reply = anna.ask('upload_file %s club %s' % (top, options))
+    if not reply['ok']:  # the version lists the good content, which is not here
+        found = re.search(r'is shared, except for (.*) \(it has bit rot', reply['error']['message'])
+        check(found, 'only bit rot makes it fail: %s' % reply)
+        anna.do('list')  # its last command gives the exit status
+        return [(path, 'decayed') for path in found[1].split(', ')]
+    row, = reply['result']
     return [(entry['path'], entry['cause']) for entry in row['left_out'] or []]
 
 
@@ -70,6 +77,7 @@ def shared_again(top: str, anna: Client, bob: Client, decay: Decayer) -> None:
     bad = decay(top + '/rots', 0, MIB)
     advice = anna.refused('verify club album', 'verify')
     check('rots' in advice and '--repair' in advice and 'share it again' not in advice, advice)
+    check('--repair' in anna.refused('upload_file %s club' % top, 'io'), 'share fails')
     check(share(anna, top) == [('rots', 'decayed')], 'sharing again names the file')
     check(version(bob, 'album') == first, 'and makes no version')
 

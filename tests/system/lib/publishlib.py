@@ -2,11 +2,12 @@
 """What the tests of publishing versions share."""
 import contextlib
 import os
+import re
 import shutil
 import socket
 import threading
 
-from clientlib import Client, Lab, check, sha256, wait_for
+from clientlib import Client, Failure, Lab, check, sha256, wait_for
 from placelib import listed, tree
 
 
@@ -35,6 +36,16 @@ class PublicationGate:
                 near, far = server.accept()[0], socket.create_connection(('127.0.0.1', port))
                 for args in (near, far, True), (far, near, False):
                     threading.Thread(target=self.pump, args=args, daemon=True).start()
+
+
+def do_despite_loss(client: Client, line: str) -> dict:
+    """Run a command that must publish, but may fail for content that this computer has lost.
+    Returns the whole reply."""
+    reply = client.ask(line)
+    lost = 'is shared, except for .*(bit rot|now a link out of|private now)'
+    if not reply['ok'] and not re.search(lost, reply['error']['message']):
+        raise Failure('%s: %s: %s' % (client.name, line, reply['error']))
+    return reply
 
 
 def version(client: Client, name: str) -> str:

@@ -8,7 +8,7 @@ from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
 from placelib import fill
 from profilelib import change
-from publishlib import contents, version
+from publishlib import contents, do_despite_loss, version
 from statuslib import entries
 from turnlib import computers
 
@@ -21,7 +21,7 @@ def make(lab: Lab, paths: str, patterns: dict[str, str]) -> Path:
 
 
 def share(client: Client, top: Path) -> set[str]:
-    client.do('upload_file %s club' % top)
+    do_despite_loss(client, 'upload_file %s club' % top)
     return {path for path in contents(client, top.name) if not path.endswith('.p2pignore')}
 
 

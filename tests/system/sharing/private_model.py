@@ -28,6 +28,7 @@ from clientlib import NO_TIMEOUTS, Client, Failure, Lab, check, freeze, run, wai
 from linklib import begin, rest_of
 from placelib import may_mount, plugged, try_namespace
 from privatelib import MARKER, UNPUBLISHED, Entry, Folder, Impossible
+from publishlib import do_despite_loss
 
 SEEDS = range(1, 13)
 # A rotated directory on exFAT; an unpublished file in a shared subfolder; a hidden entry behind a
@@ -86,7 +87,7 @@ class Play:
 
     def do(self, line: str) -> Any:
         self.folder.steps.append('$ ' + line.replace(str(self.folder.place) + '/', ''))
-        return self.alice.do(line)
+        return do_despite_loss(self.alice, line).get('result')
 
     def share(self, item: Item, options: str = '') -> None:
         self.do('share %s %s --as %s%s%s' % (item.path, self.group, item.name,

@@ -49,8 +49,9 @@ class Folder:
         self.add('step%d' % self.steps)
         if self.steps == 1 or self.mode == MODES[0]:
             reply = self.client.ask(self.mode % self.top)
-            check(reply['ok'] or '.p2pignore cannot be used' in reply['error']['message'],
-                  'only a frozen directory makes share fail')
+            causes = '.p2pignore cannot be used|now a link out of|private now'
+            check(reply['ok'] or re.search(causes, reply['error']['message']),
+                  'only a frozen directory or lost content makes share fail')
         wanted = {*paths.split(), *('step%d' % (n + 1) for n in range(self.steps))}
         wait_for(lambda: self.paths() == wanted, '%s: %s' % (self.mode, what))
 

@@ -106,6 +106,7 @@ void receipt_free(struct receipt *r)
     free(r->from);
     free(r->holder);
     free(r->report.left_out);
+    free(r->report.lost);
     free(r);
 }
 
@@ -178,8 +179,10 @@ void receipt_finish(struct receipt *r, int64_t time)
 void receipt_set_report(struct receipt *r, const struct receipt_report *report)
 {
     free(r->report.left_out);
+    free(r->report.lost);
     r->report = *report;
     r->report.left_out = mem_strdup(report->left_out);
+    r->report.lost = mem_strdup(report->lost);
 }
 
 const struct receipt_report *receipt_report(const struct receipt *r)

@@ -21,6 +21,7 @@ enum {
 /* What the last sharing of a folder found. */
 struct receipt_report {
     char *left_out; /* as leftout_text() gives it; NULL: no report */
+    char *lost;     /* likewise, of lost_content.h; not kept */
     uint32_t left_out_count, litter, hidden;
     uint64_t request; /* the command that is answered with it; not kept */
 };

@@ -50,6 +50,7 @@
 #include "util/mem.h"
 #include "util/piece.h"
 #include "util/name_escape.h"
+#include "engine/local/scan/lost_content.h"
 #include "engine/local/scan/rescan.h"
 #include "engine/local/scan/swept.h"
 #include "wire/manifest.h"
@@ -90,7 +91,8 @@ struct share {
     struct rescan *rescan;
 
     struct tree tree;
-    struct map *local; /* of published_restore() */
+    struct leftout lost; /* lost_content.h */
+    struct map *local;   /* of published_restore() */
     uint32_t piece_count;
     uint8_t (*hashes)[32]; /* of pieces */
     int leaves_fd;
@@ -122,6 +124,7 @@ static void share_unref(struct share *s)
         (void)unlink(s->leaves_path);
     }
     tree_close(&s->tree);
+    leftout_close(&s->lost);
     manifest_free(s->manifest);
     manifest_free(s->model);
     manifest_free(s->parsed);
@@ -791,6 +794,9 @@ static void finish_work(void *arg)
             build_manifest(s, &c->err);
         }
     }
+    if (c->err.code == 0 && s->watch.recent == NULL) { /* a watch goes on */
+        lost_content_find(&s->tree, s->manifest, &s->lost);
+    }
     if (s->remembers && s->tree.is_directory) {
         (void)rules_store_verdicts(s->tree.rules, s->tree.is_whole);
     }
@@ -828,7 +834,7 @@ static void hand_over(struct share *s)
         s->ops->on_all_known(s->arg);
     }
     if (s->ops->on_report != NULL) {
-        s->ops->on_report(s->arg, s->tree.path, &s->tree.left_out,
+        s->ops->on_report(s->arg, s->tree.path, &s->tree.left_out, &s->lost,
                           s->tree.hidden);
     }
     s->ops->on_done(s->arg, 0, "", given, stamps);

@@ -46,10 +46,11 @@ struct share_ops {
     /* At most 4 times a second. */
     void (*on_progress)(void *arg, uint64_t done, uint64_t total);
     /* Right before a successful on_done: the real path (no "." or link), what
-     * was left out of a directory, and how many hidden names were not. All is
-     * borrowed. NULL: nobody wants to know. */
+     * was left out of a directory, the result of lost_content_find(), and how
+     * many hidden names were not left out. All is borrowed. NULL: nobody wants
+     * to know. */
     void (*on_report)(void *arg, const char *path, struct leftout *left_out,
-                      uint32_t hidden);
+                      struct leftout *lost, uint32_t hidden);
     /* Once. code 0: `m` and `stamps` (per file, manifest order) are handed
      * over (manifest_free, free). Otherwise both are NULL and `why` is a
      * sentence. */

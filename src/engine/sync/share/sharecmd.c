@@ -258,7 +258,7 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
 static bool split_path(struct sharecmd *s, const char *path);
 
 static void on_report(void *arg, const char *path, struct leftout *left_out,
-                      uint32_t hidden)
+                      struct leftout *lost, uint32_t hidden)
 {
     struct sharecmd *s = arg;
 
@@ -283,6 +283,7 @@ static void on_report(void *arg, const char *path, struct leftout *left_out,
     }
     s->report = (struct receipt_report){
         .left_out = leftout_text(left_out),
+        .lost = leftout_text(lost),
         .left_out_count = left_out->total,
         .litter = left_out->totals[LEFTOUT_LITTER],
         .hidden = hidden,
@@ -479,10 +480,12 @@ static void hash_again(struct sharecmd *s)
     free(s->stamps);
     bitfield_free(s->good);
     free(s->report.left_out);
+    free(s->report.lost);
     s->manifest = NULL;
     s->stamps = NULL;
     s->good = NULL;
     s->report.left_out = NULL;
+    s->report.lost = NULL;
     s->has_layout = false;
     s->phase = TRANSFER_HASHING;
     start_hashing(s, m->root_pem);

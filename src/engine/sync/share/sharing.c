@@ -168,6 +168,7 @@ void sharing_close_first(struct sharing_first *first)
     bitfield_free(first->good);
     free(first->leaves_path);
     free(first->report.left_out);
+    free(first->report.lost);
     memset(first, 0, sizeof *first);
 }
 
@@ -217,6 +218,7 @@ void sharing_drop(struct sharecmd *s)
     copylock_release(&s->place);
     sharing_close_first(&s->first);
     free(s->report.left_out);
+    free(s->report.lost);
     if (s->leaves_path != NULL) {
         unlink(s->leaves_path); /* already gone if the item was adopted */
     }

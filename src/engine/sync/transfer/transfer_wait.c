@@ -118,8 +118,8 @@ static void fill_further(const struct transfer *t, uint64_t request,
     free(name);
 }
 
-/* `share` fails if it could not read something. The reply keeps its row, since
- * the rest is published. */
+/* `share` fails if it could not read something, or cannot send all of its
+ * version. The reply keeps its row, since the rest is published. */
 static void refuse_unread(const struct transfer *t, struct event *reply)
 {
     const char *list = receipt_report(t->receipt)->left_out;
@@ -130,6 +130,11 @@ static void refuse_unread(const struct transfer *t, struct event *reply)
         if (omission_is_unread(entry.cause)) {
             leftout_add(&unread, entry.path, entry.cause);
         }
+        free(entry.path);
+    }
+    list = receipt_report(t->receipt)->lost;
+    while (leftout_next(&list, &entry)) {
+        leftout_add(&unread, entry.path, entry.cause);
         free(entry.path);
     }
     if (unread.total > 0) {
