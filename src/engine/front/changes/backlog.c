@@ -373,8 +373,8 @@ static void on_download_list(void *flush, int code, const char *text,
 {
     struct flush *f = flush;
 
-    (void)
-        code; /* without a list, nothing shows that the item is in the group */
+    /* Without a list, nothing shows that the item is in the group. */
+    (void)code;
     (void)text;
     if (task_resume(&f->task, 0, NULL)) {
         unshared_check_group(&f->unshared, list);

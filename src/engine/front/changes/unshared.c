@@ -4,7 +4,6 @@
 #include "engine/front/changes/unshared.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -13,7 +12,6 @@
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/exclusion.h"
-#include "engine/local/disk/sidecar.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/hash_reuse.h"
@@ -22,7 +20,6 @@
 #include "engine/local/store/itemrecord.h"
 #include "engine/sync/mirror/stat_compare.h"
 #include "engine/sync/share/sharing.h"
-#include "util/fd.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -83,37 +80,10 @@ static char *backup_source(const char *path)
                : NULL;
 }
 
-/* Returns the path of the database that `path` is a journal of, or NULL;
- * free(). */
-static char *journal_database(const struct unshared *u, const char *path)
-{
-    const size_t stem = sidecar_stem(path);
-    const int dir = path[stem] != '\0'
-                        ? open(u->top, O_PATH | O_DIRECTORY | O_CLOEXEC)
-                        : -1;
-    const bool is_journal = dir >= 0 && sidecar_has_database(dir, path);
-
-    fd_close(dir);
-    return is_journal ? mem_strndup(path, stem) : NULL;
-}
-
-/* A line that ignores a file also covers its backup and its journals. */
 static bool is_ignored(const struct unshared *u, struct rules *rules,
                        const char *path)
 {
-    const bool is_folder = is_directory(u, path);
-    char *main_file;
-    bool result;
-
-    if (rules == NULL || rules_is_listed(rules, path, is_folder)) {
-        return rules != NULL;
-    }
-    main_file = backup_source(path);
-    main_file = main_file != NULL ? main_file : journal_database(u, path);
-    result = !is_folder && main_file != NULL &&
-             rules_is_listed(rules, main_file, false);
-    free(main_file);
-    return result;
+    return rules != NULL && rules_is_listed(rules, path, is_directory(u, path));
 }
 
 /* Whether `path`, which is relative to the item of `p`, is the unpublished
