@@ -11,4 +11,20 @@ CORRECTIONS: list[Correction] = []
 
 # Changes in which no random script differs, so they excuse nothing.
 # A phrase of NEWS -> its test, below tests/.
-TESTED_ELSEWHERE: dict[str, str] = {}
+TESTED_ELSEWHERE: dict[str, str] = {
+    'with an unknown key in its settings': 'system/tracker/tracker_signup.py',
+    'an unknown key makes status exit': 'system/status/unknown_keys.py',
+    'lists only the groups that you are in': 'system/hosting/home_strangers.py',
+    'journals and ~ backups of a private file': 'system/sharing/private_rules.py',
+    'its new hidden entries are secrets': 'system/sharing/private_rules.py',
+    'bins of photo programs are junk': 'system/sharing/private_rules.py',
+    'with the cause not_utf8': 'system/sharing/private_rules.py',
+    'has been missing for two seconds': 'system/links/link_missing.py',
+    'remove and forget end the links': 'system/links/link_removed.py',
+    'trash --empty spares a removed last copy': 'system/versions/trash_last.py',
+    'clear does not forget a download': 'system/sharing/nested_downloads.py',
+    'get --version without a destination': 'system/sharing/nested_downloads.py',
+    'unpublished file with a temporary name': 'system/copies/copies_unshared.py',
+    'if the version lists content': 'system/copies/copies_unshared.py',
+    'do not count toward a mass change': 'system/status/tool_data.py',
+}
