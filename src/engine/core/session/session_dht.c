@@ -201,7 +201,8 @@ const char *session_dht_name_at(const struct session *s, const char *far_end)
 
 bool session_dht_is_allowed(const struct session *s, const char *pin)
 {
-    return dht_dialer_is_on(s->dht) && session_dht_name(s, pin) != NULL;
+    return s != NULL && dht_dialer_is_on(s->dht) &&
+           session_dht_name(s, pin) != NULL;
 }
 
 struct tunnel *session_dht_use_tunnel(struct session *s, const char *pin)

@@ -65,7 +65,7 @@ static bool has_udp(void *arg, const char *group)
     const struct core *c = arg;
     struct route route = route_of(c, group);
 
-    return c->session != NULL && session_dht_is_allowed(c->session, route.pin);
+    return session_dht_is_allowed(c->session, route.pin);
 }
 
 struct dialer *ways_new_dialer(struct core *c, const char *from)

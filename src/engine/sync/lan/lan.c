@@ -423,9 +423,10 @@ static bool has_failed(const struct session *s, const char *pin)
 static bool has_any(void *arg, const struct group *g)
 {
     const struct lan *l = arg;
+    const struct session *s = l->core->session; /* NULL: no tracker is known */
 
-    return trackerless_hub_has_talk(arg, g) &&
-           has_failed(l->core->session, group_pin(g));
+    return s != NULL && trackerless_hub_has_talk(arg, g) &&
+           has_failed(s, group_pin(g));
 }
 
 /* Hubs count holders that we count too, but never us. */

@@ -23,7 +23,7 @@ struct names_call {
 
 static bool is_allowed(const struct core *c, const struct group *g)
 {
-    return c->session != NULL && profile_key(c->profile) != NULL &&
+    return profile_key(c->profile) != NULL &&
            session_dht_is_allowed(c->session, group_pin(g));
 }
 
