@@ -451,7 +451,7 @@ void webcover_drop_unserved(struct core *c, struct weblink *l)
     {
         if (read_pin(l, key, &pin) && pin.served[0] != '\0' &&
             index_main(c->index, (struct listing[]){item_of(g, key)},
-                       INDEX_ANY_KIND) == NULL) {
+                       INDEX_ORIGINAL) == NULL) {
             webcover_original_missing(c, l, key);
         }
     }
