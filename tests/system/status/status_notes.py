@@ -383,14 +383,14 @@ def some_are_lost(lab: Lab, anna: Client, bob: Client) -> None:
 def hidden_files_go_too(lab: Lab, anna: Client, bob: Client) -> None:
     album = followed(lab, anna, bob, 'album', options='--watch')
     anna.do('upload_file %s club' % write(album, range(8), 2))
-    write(album + '/.dtrash', range(1), 3)
+    write(album + '/.edits', range(1), 3)
     wait_for(lambda: 'the hidden ones' in note(anna, 'files_lost')['message'], 'the advice to tell')
     for n in range(8):
         os.unlink('%s/%d.jpg' % (album, n))
     wait_for(lambda: entries(anna, 'stalled'), 'the watch to stop')
     check('the hidden ones' in note(anna, 'files_lost')['message'], 'the advice still tells')
     anna.do(note(anna, 'files_lost')['command'])
-    check(not os.path.exists(album + '/.dtrash/0.jpg'), 'it is true')
+    check(not os.path.exists(album + '/.edits/0.jpg'), 'it is true')
 
 
 def some_are_removed(lab: Lab, anna: Client, bob: Client) -> None:

@@ -33,7 +33,7 @@ def quiet_week(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('upload_file %s club --watch' % photos)
     wait_for(lambda: all(tree(bob.home + '/' + os.path.basename(top)) == tree(top)
                          for top in (school, photos)), 'essays and photos')
-    write(photos + '/.dtrash', range(1), 8)
+    write(photos + '/.edits', range(1), 8)
     wait_for(lambda: 'List such names in .p2pignore' in str(anna.do('status')), 'the advice')
     for day in range(7):
         add_lines(school)
@@ -62,7 +62,7 @@ def quiet_week(lab: Lab, anna: Client, bob: Client) -> None:
         wait_tracker(anna, bob)
         wait_for(lambda: 'no_tracker' not in str(bob.do('status')), 'the note to go')
     with open(photos + '/.p2pignore', 'w') as f:
-        f.write('.dtrash\n')
+        f.write('.edits\n')
     wait_for(lambda: 'p2pignore' not in str(anna.do('status')), 'the advice to work')
 
 
