@@ -17,6 +17,7 @@
 #include "engine/front/web/weblisten.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/follow/follows.h"
+#include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/pending/pending_store.h"
 #include "engine/sync/pending/pending_control.h"
 #include "engine/sync/pending/pending.h"
@@ -202,12 +203,14 @@ static int set_up(void **state)
 
     weblinks_open(&lab.core, &(struct weblisten_settings){0},
                   weblinkcmd_resume);
+    lab.core.mirrors = mirrors_new(&lab.core);
     return rv;
 }
 
 static int tear_down(void **state)
 {
     itemlab_settle();
+    mirrors_free(lab.core.mirrors);
     weblinks_close(&lab.core);
     return itemlab_tear_down(state);
 }
