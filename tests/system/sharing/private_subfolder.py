@@ -31,21 +31,21 @@ def watched(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def move(anna: Client, top: Path, place: Path, scans_top: bool = False) -> None:
-    def share_notes() -> int:
-        anna.do('upload_file %s club --as trip --replace' % place)
-        return contents(anna, 'trip')['notes']
-
+    share = 'upload_file %s club --as trip --replace' % place
     prepare(anna, top)
     (top / 'trip').rename(place)
     if scans_top:
         anna.do('upload_file %s club' % top)
     for _ in range(2):
-        check(share_notes() == PUBLIC, 'a subfolder that has moved to %s' % place)
+        check('except for notes (private now' in anna.refused(share, 'io'),
+              'share says that the published content is gone')
+        check(contents(anna, 'trip')['notes'] == PUBLIC, 'a subfolder that has moved to %s' % place)
     (top / 'other/notes').write_text('new')
     anna.do('upload_file %s club' % (top / 'other'))
     check(contents(anna, 'other')['notes'] == 3, 'the changes of a namesake are published')
     (place / '.p2pignore').write_text('!/notes\n')
-    check(share_notes() == PRIVATE, 'a line that names the file')
+    anna.do(share)
+    check(contents(anna, 'trip')['notes'] == PRIVATE, 'a line that names the file')
 
 
 def renamed(lab: Lab, anna: Client, bob: Client) -> None:
@@ -62,7 +62,7 @@ def replaced(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('upload_file %s club' % album)
     shutil.rmtree(album / 'trip')
     (top / 'trip').rename(album / 'trip')
-    anna.do('upload_file %s club' % album)
+    anna.refused('upload_file %s club' % album, 'io')
     check(contents(anna, 'album') == {'e': 1, 'trip/c': PUBLIC, 'trip/notes': 1},
           'a subfolder that replaces a published one in another folder')
 
