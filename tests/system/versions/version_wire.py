@@ -50,7 +50,8 @@ def whole_after_failure(lab, anna, bob, evil):
     add_photo(lab, anna, evil, 'a-third')
     check(has(lab, bob, 'a-third') and calls(evil, 'bob', 'item.get_part'),
           'patches that do not fit cost the whole')
-    sizes = [len(base64.b64decode(part['zstd'])) for part in parts]
+    # Bob may also have fetched the manifest to estimate the update.
+    sizes = [len(base64.b64decode(data)) for data in {part['zstd'] for part in parts}]
     check(0 < sum(sizes) < 64 * FILES and all(size % 1024 == 0 for size in sizes),
           'which is compressed, to whole KiB: %s' % sizes)
     evil.answers['item.publish'] = lambda params: (
