@@ -83,6 +83,9 @@ def story(archive):
         lab.server('tracker').start()
         cora, hana = (opens_whole(lab, facts, name) for name in ('cora', 'hana'))
         check(touched(before) == [], 'no file was read: %s' % touched(before))
+        wait_for(lambda: any(row['name'] == 'slides' and row['seeders'] > 0
+                             for row in hana.do('list_files family --fresh')),
+                 "the tracker to count hana's copies")
         check(facts['dismissed'] not in [row['id'] for row in hana.do('status')],
               'a dismissed note stays so')
         cora.do('limit up none')

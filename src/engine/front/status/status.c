@@ -248,6 +248,10 @@ static bool may_last(void *status, const struct row_status *entry)
     if (is_unseen && has_stall_ended(s, entry)) {
         return false;
     }
+    /* The tracker's counts are wrong until our copies are announced. */
+    if (is_unseen && entry->kind == STATUS_ONLY_COPY && entry->is_dismissed) {
+        return true;
+    }
     switch (entry->kind) {
     case STATUS_DAMAGED:
     case STATUS_CHANGED:
