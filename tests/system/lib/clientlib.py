@@ -236,7 +236,7 @@ class Tracker:
         self.process = subprocess.Popen(
             self.prefix +
             [os.path.join(self.build or BUILD, 'p2p-tracker'),
-             '--config', self.lab.config, '--data-dir', self.data,
+             '--config', os.devnull, '--data-dir', self.data,
              '--listen', listen % self.port, '--http', self.http,
              *self.lab.options],
             stdin=subprocess.DEVNULL, stdout=log, stderr=log)
