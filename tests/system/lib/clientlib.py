@@ -236,7 +236,7 @@ class Tracker:
         self.process = subprocess.Popen(
             self.prefix +
             [os.path.join(self.build or BUILD, 'p2p-tracker'),
-             '--config', os.devnull, '--data-dir', self.data,
+             '--config', self.lab.tracker_config, '--data-dir', self.data,
              '--listen', listen % self.port, '--http', self.http,
              *self.lab.options],
             stdin=subprocess.DEVNULL, stdout=log, stderr=log)
@@ -404,6 +404,7 @@ class Lab:
     `options` are its own, and `build` is where it was built."""
     options = ()
     build = None
+    tracker_config = os.devnull  # `config` gets the keys of a client's 'set'
 
     def __init__(self, host=None, options=(), build=None):
         self.build = build

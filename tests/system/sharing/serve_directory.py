@@ -184,7 +184,7 @@ def hard_times(lab, server, member, top):
 def reload_tracker(lab, text):
     """Let the tracker read another configuration."""
     before = lab.tracker.log().count('configuration reloaded')
-    with open(lab.config, 'w') as f:
+    with open(lab.tracker_config, 'w') as f:
         f.write(text)
     lab.tracker.process.send_signal(signal.SIGHUP)
     wait_for(lambda: lab.tracker.log().count('configuration reloaded') > before,
@@ -223,7 +223,9 @@ def past_the_quota(lab, server, member, top):
 
 def main():
     allow_inspection()
-    with Lab() as lab:
+    lab = Lab()
+    lab.tracker_config = make_file(lab.path('tracker.conf'), 0)
+    with lab:
         top = lab.path('archive')
         os.makedirs(os.path.join(top, 'sub', 'dir'))
         for i in range(COUNT):
