@@ -18,7 +18,7 @@ struct hit;
 struct page_line;
 struct page_table;
 
-/* What lies over the view, apart from dialogs. */
+/* The overlays that can cover the view. Dialogs are tracked separately. */
 enum {
     OVERLAY_HELP = 1 << 0,
     OVERLAY_MENU = 1 << 1,

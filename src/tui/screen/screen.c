@@ -658,8 +658,8 @@ static struct frame_context context_now(const struct screen *s)
                                        (s->prompt.open ? OVERLAY_PROMPT : 0U));
 }
 
-/* What the last frame showed at a cell. False if that has another meaning by
- * now. */
+/* Find the click target that the last frame drew at a cell. Returns false if
+ * the screen has changed since, so that the target is stale. */
 static bool find_hit(struct screen *s, const struct cells *shown, int x, int y,
                      struct hit *hit)
 {

@@ -100,8 +100,8 @@ struct view_ops {
      * the lists are all there is. */
     void (*update)(struct ui *ui);
 
-    /* What it shows is gone: go back to where it was opened. Asked after
-     * update(), and before every frame and input. NULL: never. */
+    /* Whether the view's subject is gone, so that it must close. Called after
+     * update(), and before every frame and input. May be NULL. */
     bool (*is_over)(const struct ui *ui);
 
     /* ACTION_IN_... that hold now, besides those of the pane in use. */
